@@ -107,6 +107,15 @@ export default tseslint.config(
     },
   },
   {
+    ignores: ['src/runtime/reset-socket.ts'],
+    rules: {
+      'no-restricted-properties': [
+        'error',
+        { property: 'resetAndDestroy', message: 'It can hang the process at its end: use resetSocket.' },
+      ],
+    },
+  },
+  {
     files: ['eslint.config.js', '*.config.js', '*.config.ts'],
     rules: { 'no-restricted-syntax': 'off' },
   },

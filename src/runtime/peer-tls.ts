@@ -4,6 +4,7 @@ import { connect, createServer, type TLSSocket } from 'node:tls'
 import { reasonOf } from '../platform/connect-first.js'
 import type { Logger } from '../platform/logger.js'
 import { PeerRefusal } from '../platform/peer-network.js'
+import { resetSocket } from './reset-socket.js'
 import type { SocketSecurity } from './socket-peer-network.js'
 import { firstByte } from './tls/first-byte.js'
 import type { TlsContext } from './tls/tls-context.js'
@@ -40,32 +41,33 @@ export class PeerTls implements SocketSecurity {
 
   async accept(socket: Socket): Promise<Socket | undefined> {
     const peer = `${socket.remoteAddress}:${socket.remotePort}`
+    const { context, hosts } = this.options
+    let accepted: TLSSocket | undefined
     try {
-      return await this.secured(socket)
+      const first = await this.firstAllowed(socket)
+      if (first !== 'tls') return first && socket
+      accepted = await handshake(socket, context)
+      const refusal = await context.refusalOf(accepted, undefined, hosts()) // TLS-63
+      if (refusal !== undefined) throw new PeerRefusal(refusal)
+      return accepted
     } catch (error) {
       this.options.logger.warn({ peer }, `a server was refused: ${reasonOf(error)}`)
       // A reset, so that the other server can tell it from the usual end of a connection.
-      if (!socket.destroyed) socket.resetAndDestroy()
+      resetSocket(socket, accepted)
       return undefined
     }
   }
 
-  /** Throws the reason why it is refused. */
-  private async secured(socket: Socket): Promise<Socket | undefined> {
-    const { context, acceptsPlain, timeout, hosts } = this.options
+  /** How the connection begins; undefined if it ends first. Throws the reason why it is refused. */
+  private async firstAllowed(socket: Socket): Promise<'tls' | 'plain' | undefined> {
+    const { acceptsPlain, timeout } = this.options
     const first = await firstByte(socket, timeout)
-    if (first === undefined) {
-      if (socket.destroyed) return undefined
+    if (first === undefined && !socket.destroyed)
       throw new PeerRefusal(`it sent nothing within ${timeout} ms`) // TLS-65
-    }
-    if (first === 'plain') {
-      if (acceptsPlain) return socket // TLS-61
+    // TLS-61
+    if (first === 'plain' && !acceptsPlain)
       throw new PeerRefusal('it speaks plain text, and sslQuorum demands TLS')
-    }
-    const accepted = await handshake(socket, context)
-    const refusal = await context.refusalOf(accepted, undefined, hosts()) // TLS-63
-    if (refusal !== undefined) throw new PeerRefusal(refusal)
-    return accepted
+    return first
   }
 
   async connect(socket: Socket, host: string): Promise<Socket> {

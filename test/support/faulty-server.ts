@@ -9,6 +9,7 @@ import { type AddressInfo, createConnection, createServer, type Server, type Soc
 import type { Request } from '../../spec/vocabulary/index.js'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
 import { type EmbeddedServer, startServer } from '../../src/runtime/embedded-server.js'
+import { resetSocket } from '../../src/runtime/reset-socket.js'
 import { defaultMaxBuffer, JuteWriter, requestNames, writeReply } from '../../src/wire/index.js'
 
 export type Operation = Request['op']
@@ -123,7 +124,7 @@ class Faulty implements FaultyServer {
   private drop(): void {
     this.server?.close()
     this.server = undefined
-    for (const client of this.clients) client.resetAndDestroy()
+    for (const client of this.clients) resetSocket(client)
   }
 
   private get isSilent(): boolean {

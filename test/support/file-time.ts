@@ -9,7 +9,7 @@ import test, { registerCompletionHandler } from 'ava'
 
 const patience = 30_000
 registerCompletionHandler(() => {
-  // Otherwise Node 26 may loop forever at its end, while it closes sockets that were still connecting.
+  // Node loops forever at its end if it can't close a socket (src/runtime/reset-socket.ts), and ava would wait for it.
   process.once('beforeExit', () => process.exit())
   setTimeout(() => {
     process.stderr.write(`${test.meta.file} left something open, and is ended\n`)

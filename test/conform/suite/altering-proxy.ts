@@ -1,6 +1,7 @@
 /** A proxy that alters a server's replies, which simulates a faulty server. */
 import { createConnection, createServer, type AddressInfo } from 'node:net'
 
+import { resetSocket } from '../../../src/runtime/reset-socket.js'
 /**
  * A reply's frame without its length: xid, zxid, err, record. It is altered in place; `false` drops it, and `reset` resets the connection
  * instead.
@@ -31,7 +32,7 @@ export async function startAlteringProxy(
         const told = isGreeted ? alter(frame.subarray(4)) : undefined
         isGreeted = true
         if (told === undefined) client.write(frame)
-        if (told === 'reset') client.resetAndDestroy()
+        if (told === 'reset') resetSocket(client)
       }
     })
     if (closes) behind.on('close', () => client.end())

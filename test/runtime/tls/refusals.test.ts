@@ -1,7 +1,8 @@
 /** What the log and the client learn about a refused TLS connection. */
-import { createConnection } from 'node:net'
+import { createConnection, type Socket } from 'node:net'
 import { connect } from 'node:tls'
 import test from 'ava'
+import { resetSocket } from '../../../src/runtime/reset-socket.js'
 import { handshakeFault } from '../../../src/runtime/tls/handshake-fault.js'
 import { run, until } from '../../server/keys/keyed-server.js'
 import { clientWith, isServed, secured, stranger } from '../../support/secured-server.js'
@@ -23,9 +24,9 @@ for (const clientAuth of ['need', 'want'] as const)
 
 test('a health check that only connects is no refusal, whether it ends the connection or resets it', async (t) => {
   const { server, lines } = await run(t, secured)
-  for (const end of ['end', 'destroy', 'resetAndDestroy'] as const)
+  for (const end of [(socket: Socket) => socket.end(), (socket: Socket) => socket.destroy(), resetSocket])
     await new Promise<void>((resolve) => {
-      const socket = createConnection({ port: server.securePort, host: '127.0.0.1' }, () => socket[end]())
+      const socket = createConnection({ port: server.securePort, host: '127.0.0.1' }, () => end(socket))
       socket.on('close', () => resolve()).resume()
     })
   t.false(await isServed(server.securePort, stranger))

@@ -93,6 +93,7 @@ const forbidden: readonly (readonly [file: string, text: string, why: RegExp])[]
     /circle: spec\/tree\/tree-types.ts -> /,
   ],
   ['src/text/colors.ts', use('./colors.js'), /circle: src\/text\/colors.ts -> src\/text\/colors.ts/],
+  ['src/runtime/server.ts', 'export const it = (of: Socket) => of.resetAndDestroy()\n', /use resetSocket/],
   ['src/tree/tree.ts', 'export const it = (value: any) => value\n', /no-explicit-any/],
   ['src/tree/tree.ts', `import { it } from './it.js'\nexport type Uses = it\n`, /consistent-type-imports/],
 ]
