@@ -7,6 +7,9 @@ import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import test, { registerCompletionHandler } from 'ava'
 
+// Reading source maps takes a third of a file's start. A file that is named, or runs again after a failure, has them.
+if (process.env['ZOOSPEC_TEST_WITHOUT_MAPS'] !== undefined) process.setSourceMapsEnabled(false)
+
 const patience = 30_000
 registerCompletionHandler(() => {
   // Node loops forever at its end if it can't close a socket (src/runtime/reset-socket.ts), and ava would wait for it.

@@ -51,12 +51,18 @@ const computing = chosen.filter((file) => onlyComputes(file, sourceOf))
 const colour = process.stdout.isTTY && process.env['NO_COLOR'] === undefined ? { FORCE_COLOR: '1' } : {}
 
 /** @returns ava's exit code, and the tests that failed if nothing else went wrong */
-async function run(args: readonly string[]): Promise<{ code: number; failed: readonly string[] }> {
+async function run(
+  args: readonly string[],
+  isOfAll = false,
+): Promise<{ code: number; failed: readonly string[] }> {
   const ava = spawn(process.execPath, [join(root, 'node_modules/ava/entrypoints/cli.mjs'), ...args], {
     env: {
       ...process.env,
       ...colour,
+      // Node 20 reads them at each start, which takes longer than the rest of it. Only long tests install packages.
+      ...(long || selected ? {} : { NODE_EXTRA_CA_CERTS: undefined }),
       ...(night ? { NIGHT: '1' } : {}),
+      ...(isOfAll ? { ZOOSPEC_TEST_WITHOUT_MAPS: '1' } : {}),
       ZOOSPEC_TEST_TIMES: times,
       ZOOSPEC_TEST_COMPUTING: computing.join(),
     },
@@ -71,12 +77,10 @@ async function run(args: readonly string[]): Promise<{ code: number; failed: rea
 }
 
 // Long tests often wait for other programs, so more of them run at the same time, and those that only compute yield to them.
-const first = await run([
-  ...(long ? ['--concurrency', '6'] : []),
-  ...(night ? ['--timeout', '20m'] : []),
-  ...chosen,
-  ...given,
-])
+const first = await run(
+  [...(long ? ['--concurrency', '6'] : []), ...(night ? ['--timeout', '20m'] : []), ...chosen, ...given],
+  !selected,
+)
 let { code } = first
 
 // Real servers have real timeouts, which the load of other tests can exceed. So failed files run again alone.
