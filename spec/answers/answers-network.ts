@@ -1,7 +1,7 @@
 /** The ensemble of ensemble-network.ts with clients, who get answers to their writes, reads and syncs. */
 import { ensembleNetwork, type EnsembleSetup, type Seen } from '../ensemble/ensemble-network.js'
 import type { Server } from '../ensemble/ensemble-server.js'
-import type { View, World } from '../ensemble/ensemble-world.js'
+import { type View, viewOf, type World } from '../ensemble/ensemble-world.js'
 import { ofTheirServers } from '../ensemble/server-invariants.js'
 import { type Part, inParts } from '../notation/in-parts.js'
 import { serverName } from '../quorum/server-name.js'
@@ -79,7 +79,7 @@ export function answersNetwork(
     worldSteps: inParts<AnswersWorld, View, AnswersStep>([
       ...others,
       ...all.map((sid): Part<AnswersWorld, View, AnswersStep> => ({
-        steps: (world, views) => requests(world, views[sid - 1]!, ensemble, sid),
+        steps: (world, views) => requests(world, viewOf(views, sid), ensemble, sid),
       })),
     ]),
 

@@ -54,8 +54,10 @@ export function seeFirst(ensemble: Ensemble, epochZxid: Zxid): Ensemble {
 export function activate(ensemble: Ensemble, active: Configuration | undefined): Ensemble {
   const { version, pending } = ensemble
   if (active === undefined || version === undefined || active.version <= version) return ensemble
-  const isLater = (pending?.version ?? 0) > active.version
-  return { ...withMembers(ensemble, active), pending: isLater ? pending! : null }
+  return {
+    ...withMembers(ensemble, active),
+    pending: pending && pending.version > active.version ? pending : null,
+  }
 }
 
 /** RECONFIGURATION-21: the members whose quorums a proposal needs: pending ones count only from their own proposal on. */

@@ -70,6 +70,12 @@ const told = (
   ...Object.fromEntries(requests.map(({ number }) => [number, outcome])),
 })
 
+const identityRefused = {
+  target: 'closed',
+  actions: 'failAll',
+  meta: { rule: ['CLIENT-18', 'CLIENT-19'] },
+} as const
+
 export const clientMachine = setup({
   types: { context: {} as ClientContext, events: {} as ClientEvents },
   guards: {
@@ -166,11 +172,7 @@ export const clientMachine = setup({
       on: {
         ASK: { actions: ['enqueue', 'sendWaiting'], meta: { rule: 'CLIENT-30' } },
         ANSWER: { actions: 'takeAnswer', meta: { rule: 'CLIENT-30' } },
-        IDENTITY_REFUSED: {
-          target: 'closed',
-          actions: 'failAll',
-          meta: { rule: ['CLIENT-18', 'CLIENT-19'] },
-        },
+        IDENTITY_REFUSED: identityRefused,
         LOST: {
           target: 'waiting',
           actions: 'failWrites',
@@ -185,11 +187,7 @@ export const clientMachine = setup({
       on: {
         ASK: { actions: ['enqueue', 'sendReads'], meta: { rule: 'CLIENT-72' } },
         ANSWER: { actions: 'takeAnswer', meta: { rule: 'CLIENT-30' } },
-        IDENTITY_REFUSED: {
-          target: 'closed',
-          actions: 'failAll',
-          meta: { rule: ['CLIENT-18', 'CLIENT-19'] },
-        },
+        IDENTITY_REFUSED: identityRefused,
         LOST: { target: 'waiting', actions: 'failWrites', meta: { rule: ['CLIENT-32', 'CLIENT-73'] } },
         RESUMED: { actions: 'ping', meta: { rule: 'CLIENT-26' } },
         CLOSE: { target: 'closed', actions: 'failAll', meta: { rule: 'CLIENT-50' } },
@@ -205,11 +203,7 @@ export const clientMachine = setup({
       on: {
         ANSWER: { actions: 'takeAnswer', meta: { rule: 'CLIENT-30' } },
         ENDED: { target: 'closed', actions: 'failAll', meta: { rule: 'CLIENT-50' } },
-        IDENTITY_REFUSED: {
-          target: 'closed',
-          actions: 'failAll',
-          meta: { rule: ['CLIENT-18', 'CLIENT-19'] },
-        },
+        IDENTITY_REFUSED: identityRefused,
         LOST: { target: 'closed', actions: 'failAll', meta: { rule: 'CLIENT-50' } },
       },
     },

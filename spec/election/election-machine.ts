@@ -53,6 +53,19 @@ export const electionSetup = setup({
   },
 })
 
+/** In each role, a server answers those that still look. */
+const settled = {
+  on: {
+    NOTIFICATION: [
+      { guard: 'isFromNonVoter', actions: 'answer', meta: { rule: 'ELECTION-62' } },
+      { guard: 'isFromLooking', actions: 'answer', meta: { rule: 'ELECTION-36' } },
+      { meta: { rule: 'ELECTION-37' } },
+    ],
+    ESTABLISHED: { actions: 'updateEpoch', meta: { rule: 'ELECTION-58' } },
+    LOOK: { target: 'looking', actions: 'beginRound', meta: { rule: 'ELECTION-24' } },
+  },
+} as const
+
 /** The machine's definition, which variants patch. */
 export const electionConfig = {
   id: 'election',
@@ -133,39 +146,9 @@ export const electionConfig = {
         },
       },
     },
-    following: {
-      on: {
-        NOTIFICATION: [
-          { guard: 'isFromNonVoter', actions: 'answer', meta: { rule: 'ELECTION-62' } },
-          { guard: 'isFromLooking', actions: 'answer', meta: { rule: 'ELECTION-36' } },
-          { meta: { rule: 'ELECTION-37' } },
-        ],
-        ESTABLISHED: { actions: 'updateEpoch', meta: { rule: 'ELECTION-58' } },
-        LOOK: { target: 'looking', actions: 'beginRound', meta: { rule: 'ELECTION-24' } },
-      },
-    },
-    leading: {
-      on: {
-        NOTIFICATION: [
-          { guard: 'isFromNonVoter', actions: 'answer', meta: { rule: 'ELECTION-62' } },
-          { guard: 'isFromLooking', actions: 'answer', meta: { rule: 'ELECTION-36' } },
-          { meta: { rule: 'ELECTION-37' } },
-        ],
-        ESTABLISHED: { actions: 'updateEpoch', meta: { rule: 'ELECTION-58' } },
-        LOOK: { target: 'looking', actions: 'beginRound', meta: { rule: 'ELECTION-24' } },
-      },
-    },
-    observing: {
-      on: {
-        NOTIFICATION: [
-          { guard: 'isFromNonVoter', actions: 'answer', meta: { rule: 'ELECTION-62' } },
-          { guard: 'isFromLooking', actions: 'answer', meta: { rule: 'ELECTION-36' } },
-          { meta: { rule: 'ELECTION-37' } },
-        ],
-        ESTABLISHED: { actions: 'updateEpoch', meta: { rule: 'ELECTION-58' } },
-        LOOK: { target: 'looking', actions: 'beginRound', meta: { rule: 'ELECTION-24' } },
-      },
-    },
+    following: settled,
+    leading: settled,
+    observing: settled,
   },
 } as const satisfies Parameters<typeof electionSetup.createMachine>[0]
 

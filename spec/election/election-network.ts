@@ -111,10 +111,6 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
     return leader === undefined || !leads(views[leader]!)
   }
 
-  function look(process: number, world: ElectionWorld): ElectionWorldStep['events'] {
-    return [{ process, event: { type: 'LOOK', history: world.histories[process]! } }]
-  }
-
   function started(process: number, world: ElectionWorld): ElectionWorld {
     if (!repeats) return world
     const channels = world.channels.map((row, from) => {
@@ -141,8 +137,8 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
       steps.push({ action, world: after, events, crashed: [], cut: [], isFault, text, rules: [rule] })
     }
     const view = views[process]!
+    const history = world.histories[process]!
     if (!isUp(view)) {
-      const history = world.histories[process]!
       const events = [{ process, event: { type: 'START' as const, history } }]
       add({ type: 'start', process }, started(process, world), events, 'ELECTION-23')
       return steps
@@ -157,7 +153,8 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
     add({ type: 'crash', process }, world, [{ process, event: { type: 'CRASH' } }], 'ELECTION-25', true)
     if (!isLooking(view)) {
       const type = hasCause(process, views) ? 'look' : 'lapse'
-      add({ type, process }, world, look(process, world), 'ELECTION-24', type === 'lapse')
+      const event = { type: 'LOOK', history } as const
+      add({ type, process }, world, [{ process, event }], 'ELECTION-24', type === 'lapse')
     }
     if (leads(view) && isFollowed(sids[process]!, views)) {
       const { after, events } = established(process, world, views)

@@ -42,19 +42,12 @@ export function supportersOutside(context: ElectionContext, claim: Heard): reado
 
 /** Whether some servers are a quorum (ELECTION-42). */
 export function isEnough({ server }: ElectionContext, supporters: readonly Supporter[]): boolean {
-  return isQuorumOfAll(
-    server.ensemble.quorums,
-    supporters.map(({ sid }) => sid),
-  )
+  return isQuorumOfAll(server.ensemble.quorums, sidsOf(supporters))
 }
 
 /** Whether servers that follow a leader are enough to join it, though a configuration is pending (RECONFIGURATION-44). */
 export function isEnoughToJoin({ server }: ElectionContext, supporters: readonly Supporter[]): boolean {
-  const [active] = server.ensemble.quorums
-  return isQuorumOfAll(
-    [active!],
-    supporters.map(({ sid }) => sid),
-  )
+  return isQuorumOfAll(server.ensemble.quorums.slice(0, 1), sidsOf(supporters))
 }
 
 /**
@@ -67,6 +60,7 @@ export function leads({ server, round }: ElectionContext, tally: readonly Heard[
   return put(tally, claim).some(({ from, state }) => from === leader && state === 'leading')
 }
 
+const sidsOf = (supporters: readonly Supporter[]) => supporters.map(({ sid }) => sid)
 const supporter = ({ from, state }: Heard): Supporter => ({ sid: from, isLooking: state === 'looking' })
 
 function inOrder(supporters: readonly Supporter[]): readonly Supporter[] {

@@ -50,13 +50,12 @@ export function composedNetwork(machines: Machines, stepElection: StepElection, 
   const voters: readonly Voter[] = [...participants, ...observers].map((sid) =>
     serverOf(sid, { quorums: [quorumsOf(ensemble, 'epoch')], observers }),
   )
-  const partsOf = (process: number): Parts => ({
-    voter: voters[process]!,
+  const parts = voters.map((voter, process): Parts => ({
+    voter,
     stepElection,
     stepServer: (server, event) => broadcast.step(process, server, event),
     rounds: setup.rounds,
-  })
-  const parts = voters.map((_, process) => partsOf(process))
+  }))
 
   return {
     name: 'composed',

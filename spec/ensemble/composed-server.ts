@@ -32,22 +32,16 @@ interface Send {
   readonly isLast?: boolean
 }
 
-export interface ComposedStep {
-  readonly local: ComposedLocal
+/** A step in the network, with numbered processes. */
+export interface ComposedStep<Local = ComposedLocal> {
+  readonly local: Local
   readonly sends: readonly Send[]
   readonly closes: readonly number[]
   readonly notes: readonly Seen[]
   readonly rules: readonly string[]
 }
 
-/** A server's step in the ensemble's network, with numbered processes. */
-interface ServerStep {
-  readonly local: Server
-  readonly sends: readonly Send[]
-  readonly closes: readonly number[]
-  readonly notes: readonly Seen[]
-  readonly rules: readonly string[]
-}
+type ServerStep = ComposedStep<Server>
 
 /** Steps a server's parts. */
 export interface Parts {

@@ -5,6 +5,7 @@ import type { Sid } from '../broadcast/zxid.js'
 import type { Part } from '../notation/in-parts.js'
 import { none, reaches, type View, viewOf, type World, type WorldStep } from './ensemble-world.js'
 import { serverName } from '../quorum/server-name.js'
+import { subsets } from '../notation/subsets.js'
 
 /** The settings of an exploration. */
 export interface WorldRules {
@@ -44,19 +45,22 @@ function elections(
         (reaches(world, leader, sid) &&
           !isBetter(viewOf(views, sid), sid, viewOf(views, leader), leader, anyTie)),
     )
-    return smallestQuorums(ensemble, voters, leader).map((quorum) => ({
-      ...none,
-      action: { do: 'elect', leader, quorum } as const,
-      world,
-      events: quorum.map((sid) => ({ process: sid - 1, event: { type: 'ELECTED', leader } as const })),
-      text:
-        quorum.length === 1
-          ? `server ${leader} elects itself`
-          : `servers ${quorum.join(', ')} elect server ${leader}`,
-      rules: ['ENSEMBLE-20'],
-    }))
+    return smallestQuorums(ensemble, voters, leader).map((quorum) => election(world, leader, quorum))
   })
 }
+
+/** The step in which a quorum settles on a leader. */
+export const election = (world: World, leader: Sid, quorum: readonly Sid[]): WorldStep => ({
+  ...none,
+  action: { do: 'elect', leader, quorum },
+  world,
+  events: quorum.map((sid) => ({ process: sid - 1, event: { type: 'ELECTED', leader } })),
+  text:
+    quorum.length === 1
+      ? `server ${leader} elects itself`
+      : `servers ${quorum.join(', ')} elect server ${leader}`,
+  rules: ['ENSEMBLE-20'],
+})
 
 /** ELECTION-20: the later epoch, then the later zxid, then the larger sid. */
 export function isBetter(a: Vote, sidA: Sid, b: Vote, sidB: Sid, anyTie: boolean): boolean {
@@ -70,22 +74,12 @@ function smallestQuorums(
   voters: readonly Sid[],
   leader: Sid,
 ): readonly (readonly Sid[])[] {
-  const others = voters.filter((sid) => sid !== leader)
-  const found: Sid[][] = []
-  for (let chosen = 0; chosen < 2 ** others.length; chosen++) {
-    const quorum = [leader, ...others.filter((_, at) => (chosen >> at) & 1)].sort((a, b) => a - b)
-    if (!isQuorum(ensemble, quorum, 'epoch')) continue
-    const isSmallest = quorum.every(
-      (sid) =>
-        !isQuorum(
-          ensemble,
-          quorum.filter((other) => other !== sid),
-          'epoch',
-        ) || sid === leader,
-    )
-    if (isSmallest) found.push(quorum)
-  }
-  return found
+  const elects = (sids: readonly Sid[]): boolean => isQuorum(ensemble, sids, 'epoch')
+  const isNeeded = (sid: Sid, quorum: readonly Sid[]): boolean =>
+    sid === leader || !elects(quorum.filter((other) => other !== sid))
+  return subsets(voters.filter((sid) => sid !== leader))
+    .map((others) => [leader, ...others].sort((a, b) => a - b))
+    .filter((quorum) => elects(quorum) && quorum.every((sid) => isNeeded(sid, quorum)))
 }
 
 /** ENSEMBLE-21: a looking server finds a leading one. */

@@ -6,9 +6,9 @@ import type { Invariant } from '../notation/invariant.js'
 import { isQuorum } from '../broadcast/ensemble-quorums.js'
 import { lastLogged } from '../broadcast/store.js'
 import type { Disk, Ensemble, Note, Txn } from '../broadcast/broadcast-types.js'
-import { counterOf, follows, formatZxid, lastCounter, type Sid } from '../broadcast/zxid.js'
+import { counterOf, follows, formatZxid, lastCounter } from '../broadcast/zxid.js'
 import type { Server } from './ensemble-server.js'
-import type { View, World } from './ensemble-world.js'
+import { sidsWhere, type View, type World } from './ensemble-world.js'
 import { serverName } from '../quorum/server-name.js'
 
 /** Whether a server answers reads with what it has applied. */
@@ -244,7 +244,7 @@ export const ofViews = (members: Ensemble | ((world: World) => Ensemble)): reado
     broken({ views, world }) {
       const ensemble = typeof members === 'function' ? members(world) : members
       for (const { request, zxid } of world.committed) {
-        const sids = views.flatMap(({ onDisk }, at): Sid[] => (onDisk.includes(request) ? [at + 1] : []))
+        const sids = sidsWhere(views, ({ onDisk }) => onDisk.includes(request))
         if (isQuorum(ensemble, sids, 'write')) continue
         const names = sids.map((sid) => serverName(sid, ensemble))
         const who = names.length === 0 ? 'nobody' : `only ${names.join(' and ')}`

@@ -20,12 +20,22 @@ import {
 import { formatPacket } from './format-ensemble.js'
 import { livenessOf } from './liveness.js'
 import { inParts } from '../notation/in-parts.js'
-import { ignore, isSilent, learn, newWorld, reaches, type View, type World } from './ensemble-world.js'
+import {
+  ignore,
+  isSilent,
+  learn,
+  newWorld,
+  reaches,
+  type View,
+  violated,
+  type World,
+} from './ensemble-world.js'
 import type { QuorumRules } from '../quorum/quorum.js'
 import { serverName } from '../quorum/server-name.js'
 import { showServer, showWorld } from './show-ensemble.js'
 import { tellEvent } from './tell-event.js'
 import { worldSteps } from './world-steps.js'
+import { subsets } from '../notation/subsets.js'
 
 /** The members of an ensemble, and its initial state. */
 export interface EnsembleSetup {
@@ -174,7 +184,7 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
     learn(world: World, _process: number, seen: Seen): World {
       if (seen.type === 'ignored') return ignore(world, seen.request)
       if (seen.type !== 'broken') return learn(world, seen)
-      return { ...world, broken: world.broken ?? { rule: seen.rule, found: seen.found } }
+      return violated(world, seen.rule, seen.found)
     },
 
     invariants: {
@@ -208,11 +218,12 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
 
 /** Whether a step changes and sends nothing. */
 function isIdle(before: Server, { server, sends, closes, notes }: ServerStep): boolean {
-  const [one, other] = [before, server].map(({ peer }) => Object.entries({ ...peer, ...noEffects }))
-  const isSame = one!.length === other!.length && one!.every(([, value], at) => value === other![at]![1])
+  const [one, other] = [fieldsOf(before), fieldsOf(server)]
+  const isSame = one.length === other.length && one.every((value, at) => value === other[at])
   return isSame && stateOf(before) === stateOf(server) && sends.length + closes.length + notes.length === 0
 }
 
+const fieldsOf = ({ peer }: Server): readonly unknown[] => Object.values({ ...peer, ...noEffects })
 const stateOf = (server: Server): string => ('state' in server ? server.state : server.life)
 
 /** Whether a leader waits in vain: a quorum has answered, but not accepted its epoch. */
@@ -238,8 +249,4 @@ const synchronized = (to: Sid, fuzzy: readonly Txn[], holds = false): Event => (
 function caughtBy(snapshot: Snapshot | null, txns: readonly Txn[]): readonly (readonly Txn[])[] {
   if (snapshot === null) return [[]]
   return subsets(txns.filter((txn) => !snapshot.txns.some(({ request }) => request === txn.request)))
-}
-
-function subsets(txns: readonly Txn[]): readonly (readonly Txn[])[] {
-  return Array.from({ length: 2 ** txns.length }, (_, chosen) => txns.filter((__, at) => (chosen >> at) & 1))
 }

@@ -22,17 +22,15 @@ export interface ServerStep extends Effects {
   readonly did: string
 }
 
+interface Taken<Context> {
+  readonly value: string
+  readonly context: Context
+  readonly transition: { readonly rules: readonly string[]; readonly actions: readonly string[] }
+}
+
 /** A machine as a pure step; null if no transition accepts the event. */
 export interface Stepper<Context, Event> {
-  step(
-    state: string,
-    context: Context,
-    event: Event,
-  ): {
-    readonly value: string
-    readonly context: Context
-    readonly transition: { readonly rules: readonly string[]; readonly actions: readonly string[] }
-  } | null
+  step(state: string, context: Context, event: Event): Taken<Context> | null
   can(state: string, context: Context, event: Event): boolean
   /** Its initial state: `elected` unless a variant changes it. */
   initial?(context: Context): { readonly value: string; readonly context: Context }
@@ -136,7 +134,7 @@ function begun(
       return { ...made, server: { life, peer } }
     case 'leading': {
       const { value, context } = firstOf(machines.leader, leaderOf(peer))
-      return entered(machines, { life, state: value, peer: context }, { type: 'LEAD' }, made)
+      return atOnce(machines, { life, state: value, peer: context }, { type: 'LEAD' }, made)
     }
     case 'following': {
       if (leader === undefined)
@@ -144,7 +142,7 @@ function begun(
           'machine server: a server comes to following without a leader; only ELECTED names one, so let it come to looking',
         )
       const { value, context } = firstOf(machines.follower, followerOf(peer, leader))
-      return entered(machines, { life, state: value, peer: context }, { type: 'FOLLOW' }, made)
+      return atOnce(machines, { life, state: value, peer: context }, { type: 'FOLLOW' }, made)
     }
     default:
       throw new Error(
@@ -164,37 +162,24 @@ function refusedByAsking(
   made: Omit<ServerStep, 'server'>,
 ): ServerStep | null {
   if (server.life !== 'following' || !made.closes.includes(server.peer.leader)) return null
-  const left = takeEvent(machines, server, { type: 'CLOSED', from: server.peer.leader })
-  return left === null ? null : asOne(made, left)
+  return atOnce(machines, server, { type: 'CLOSED', from: server.peer.leader }, made)
 }
 
-/** A role begins with its first event in the same step: nothing can come between. */
-function entered(
+/** One more event in the same step, such as a role's first: nothing can come between. */
+function atOnce(
   machines: Machines,
   server: Server,
   event: FollowerEvent | LeaderEvent,
   made: Omit<ServerStep, 'server'>,
 ): ServerStep | null {
-  const first = takeEvent(machines, server, event)
-  return first === null ? null : asOne(made, first)
-}
-
-const asOne = (made: Omit<ServerStep, 'server'>, next: ServerStep): ServerStep => ({
-  ...next,
-  ...followedBy(made, next),
-  rules: [...made.rules, ...next.rules],
-})
-
-interface Taken {
-  readonly value: string
-  readonly context: FollowerContext | LeaderContext
-  readonly transition: { readonly rules: readonly string[]; readonly actions: readonly string[] }
+  const next = takeEvent(machines, server, event)
+  return next === null ? null : { ...next, ...followedBy(made, next), rules: [...made.rules, ...next.rules] }
 }
 
 function afterRole(
   machines: Machines,
   server: Extract<Server, { readonly state: string }>,
-  { value, context, transition }: Taken,
+  { value, context, transition }: Taken<FollowerContext | LeaderContext>,
 ): ServerStep | null {
   const { sends, closes, notes } = context
   const did = `${server.life === 'leading' ? 'leader' : 'follower'}: ${transition.actions.join(', ')}`

@@ -68,6 +68,12 @@ export const counts = ({ knows }: Pick<View, 'knows'>, sid: Sid): boolean =>
 
 export const viewOf = <Seen>(views: readonly Seen[], sid: Sid): Seen => views[sid - 1]!
 
+/** The servers whose views meet a condition. */
+export const sidsWhere = <Seen>(
+  views: readonly Seen[],
+  holds: (view: Seen, sid: Sid) => boolean,
+): readonly Sid[] => views.flatMap((view, at) => (holds(view, at + 1) ? [at + 1] : []))
+
 /** A possible step. */
 export interface WorldStep {
   readonly action: WorldAction
@@ -126,6 +132,12 @@ export const isCut = ({ cut }: World, a: Sid, b: Sid): boolean =>
 export const isSilent = ({ silent = [] }: World, a: Sid, b: Sid): boolean =>
   silent.includes(a) || silent.includes(b)
 
+/** The world with a violation. Only the first one is kept. */
+export const violated = (world: World, rule: string, found: string): World => ({
+  ...world,
+  broken: world.broken ?? { rule, found },
+})
+
 /** The world after a client has sent its next request. */
 export function ask(world: World, server: Sid): World {
   const request = world.requests + 1
@@ -137,7 +149,7 @@ export function ask(world: World, server: Sid): World {
 export function ignore(world: World, request: number): World {
   if (world.proposed.some((txn) => txn.request === request)) return world
   const found = `the leader ignores write ${request}, so its client waits for ever on an open connection`
-  return { ...world, broken: world.broken ?? { rule: 'SERVICE-12', found } }
+  return violated(world, 'SERVICE-12', found)
 }
 
 /** The world after a server's step. */
@@ -158,7 +170,7 @@ export function learn(world: World, note: Note): World {
       const known: World = { ...world, established }
       if (lost !== undefined) {
         const found = `server ${leader} leads epoch ${epoch} without ${formatZxid(lost.zxid)} (write ${lost.request}), which was committed`
-        return { ...known, broken: world.broken ?? { rule: 'BROADCAST-71', found } }
+        return violated(known, 'BROADCAST-71', found)
       }
       return history.reduce(commit, known)
     }
@@ -172,11 +184,11 @@ function commit(world: World, txn: Txn): World {
   const committed: World = { ...world, ...asked, committed: [...world.committed, txn] }
   if (isOvertaken) {
     const found = `write ${txn.request} is committed after a later write of the same client`
-    return { ...committed, broken: world.broken ?? { rule: 'SERVICE-23', found } }
+    return violated(committed, 'SERVICE-23', found)
   }
   if (last !== undefined && last.zxid >= txn.zxid) {
     const found = `${formatZxid(txn.zxid)} is committed after ${formatZxid(last.zxid)}`
-    return { ...committed, broken: world.broken ?? { rule: 'BROADCAST-75', found } }
+    return violated(committed, 'BROADCAST-75', found)
   }
   return committed
 }

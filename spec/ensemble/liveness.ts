@@ -3,7 +3,11 @@ import { isQuorum } from '../broadcast/ensemble-quorums.js'
 import type { Ensemble } from '../broadcast/broadcast-types.js'
 import { formatZxid, type Sid } from '../broadcast/zxid.js'
 import { serverName } from '../quorum/server-name.js'
-import { reaches, type View, type World } from './ensemble-world.js'
+import { reaches, sidsWhere, type View, viewOf, type World } from './ensemble-world.js'
+
+/** Whether a server serves all that was committed, and has nothing left to do. */
+export const servesAll = ({ committed }: World, { isServing, isBehind, served }: View): boolean =>
+  isServing && !isBehind && served === committed.length
 
 export function livenessOf(ensemble: Ensemble) {
   const leaderIn = (views: readonly View[]): Sid =>
@@ -15,13 +19,13 @@ export function livenessOf(ensemble: Ensemble) {
 
   /** Running servers that a leader reaches, without those that have accepted a later epoch (BROADCAST-26). */
   const meantBy = (leader: Sid, world: World, views: readonly View[]): readonly Sid[] =>
-    views.flatMap(({ life, isServing, acceptedEpoch }, at) => {
-      const isMeant = life !== 'down' && (at + 1 === leader || reaches(world, leader, at + 1))
-      return isMeant && (isServing || acceptedEpoch <= views[leader - 1]!.acceptedEpoch) ? [at + 1] : []
-    })
-
-  const isComplete = ({ committed }: World, { isServing, isBehind, served }: View): boolean =>
-    isServing && !isBehind && served === committed.length
+    sidsWhere(
+      views,
+      ({ life, isServing, acceptedEpoch }, sid) =>
+        life !== 'down' &&
+        reaches(world, leader, sid) &&
+        (isServing || acceptedEpoch <= viewOf(views, leader).acceptedEpoch),
+    )
 
   return {
     rule: 'BROADCAST-85',
@@ -31,12 +35,12 @@ export function livenessOf(ensemble: Ensemble) {
       const leader = leaderIn(views)
       if (leader === 0) return false
       const meant = meantBy(leader, world, views)
-      return isQuorum(ensemble, meant, 'write') && meant.every((sid) => isComplete(world, views[sid - 1]!))
+      return isQuorum(ensemble, meant, 'write') && meant.every((sid) => servesAll(world, viewOf(views, sid)))
     },
 
     /** Whether a quorum runs and is connected: the others can then stay down or disconnected forever. */
     endures(world: World, views: readonly View[]): boolean {
-      const running = views.flatMap(({ life }, at) => (life === 'down' ? [] : [at + 1]))
+      const running = sidsWhere(views, ({ life }) => life !== 'down')
       return connectedSets(world, running).some(isEnough)
     },
 
@@ -48,7 +52,7 @@ export function livenessOf(ensemble: Ensemble) {
       const waiting = world.proposed.find(
         ({ request }) => !world.committed.some((txn) => txn.request === request),
       )
-      const behind = meantBy(leader, world, views).filter((sid) => !isComplete(world, views[sid - 1]!))
+      const behind = meantBy(leader, world, views).filter((sid) => !servesAll(world, viewOf(views, sid)))
       if (waiting !== undefined && behind.includes(leader))
         return `${formatZxid(waiting.zxid)} (write ${waiting.request}) is proposed, and never committed${while_}`
       return behind.length === 0
@@ -58,7 +62,7 @@ export function livenessOf(ensemble: Ensemble) {
   }
 
   function whileDown(views: readonly View[]): string {
-    const down = views.flatMap(({ life }, at) => (life === 'down' ? [at + 1] : []))
+    const down = sidsWhere(views, ({ life }) => life === 'down')
     const running = ensemble.participants.filter((sid) => !down.includes(sid))
     if (down.length === 0) return ''
     const quorum = isEnough(running)
@@ -75,16 +79,12 @@ export function livenessOf(ensemble: Ensemble) {
 /** The largest sets of servers that all reach each other. */
 export function connectedSets(world: World, sids: readonly Sid[]): readonly (readonly Sid[])[] {
   const alone = sids.length > 1 ? sids.find((sid) => world.silent?.includes(sid)) : undefined
-  if (alone !== undefined) {
-    const others = sids.filter((sid) => sid !== alone)
-    return [[alone], ...connectedSets(world, others)]
-  }
-  const apart = world.cut.find(([a, b]) => sids.includes(a) && sids.includes(b))
-  if (apart === undefined) return [sids]
-  return apart.flatMap((sid) =>
+  const without = (sid: Sid) =>
     connectedSets(
       world,
       sids.filter((other) => other !== sid),
-    ),
-  )
+    )
+  if (alone !== undefined) return [[alone], ...without(alone)]
+  const apart = world.cut.find(([a, b]) => sids.includes(a) && sids.includes(b))
+  return apart === undefined ? [sids] : apart.flatMap(without)
 }

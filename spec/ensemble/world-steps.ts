@@ -12,162 +12,118 @@ import {
   isSilent,
   none,
   reaches,
+  sidsWhere,
   type View,
   viewOf,
   type World,
+  type WorldAction,
   type WorldStep,
 } from './ensemble-world.js'
 import { serverName } from '../quorum/server-name.js'
+import type { Event } from './server-state.js'
 
 /** All possible steps in a state; the views are by sid, from 1 on. */
 export function worldSteps(ensemble: Ensemble): readonly Part<World, View, WorldStep>[] {
   const all = [...ensemble.participants, ...ensemble.observers]
+  const byEach = (steps: (world: World, view: View, name: string, sid: Sid) => readonly WorldStep[]) =>
+    byServer(all, (world, view, sid) => steps(world, view, serverName(sid, ensemble), sid))
   return [
-    ...byServer(all, (world, view, sid) => requests(world, view, ensemble, sid)),
+    ...byEach(requests),
     { steps: (world, views) => all.flatMap((sid) => givingUp(world, views, ensemble, sid)) },
-    ...byServer(all, (world, view, sid) => handsOver(world, view, ensemble, sid)),
-    ...byServer(all, (world, view, sid) => starts(world, view, ensemble, sid)),
-    ...byServer(all, (world, view, sid) => faults(world, view, ensemble, sid)),
+    ...byEach(handsOver),
+    ...byEach(starts),
+    ...byEach(faults),
     { steps: (world) => links(world, all, ensemble) },
-    ...byServer(all, (world, view, sid) => silences(world, view, all, ensemble, sid)),
+    ...byEach((world, view, name, sid) => silences(world, view, name, sid, all)),
   ]
 }
 
 /** Whether a server's role accepts requests and disk errors; its machine decides when. */
 const hasRole = (life: View['life']): boolean => life === 'leading' || life === 'following'
 
-function requests(
+/** A step that is one event of one server. */
+const stepOf = (
   world: World,
-  { life, hasToSave }: View,
-  ensemble: Ensemble,
   sid: Sid,
-): readonly WorldStep[] {
+  action: Exclude<WorldAction['do'], 'elect' | 'join' | 'cut' | 'heal'>,
+  event: Event,
+  rule: string,
+  text: string,
+): WorldStep => ({
+  ...none,
+  action: { do: action, server: sid },
+  world,
+  events: [{ process: sid - 1, event }],
+  text,
+  rules: [rule],
+})
+
+function requests(world: World, { life, hasToSave }: View, name: string, sid: Sid): readonly WorldStep[] {
   const steps: WorldStep[] = []
   if (hasRole(life)) {
     const request = world.requests + 1
-    steps.push({
-      ...none,
-      action: { do: 'request', server: sid },
-      world: ask(world, sid),
-      events: [{ process: sid - 1, event: { type: 'CLIENT', request } }],
-      text: `a client asks ${serverName(sid, ensemble)} for write ${request}`,
-      rules: ['ENSEMBLE-10'],
-    })
+    const text = `a client asks ${name} for write ${request}`
+    steps.push(stepOf(ask(world, sid), sid, 'request', { type: 'CLIENT', request }, 'ENSEMBLE-10', text))
   }
-  if (hasToSave) {
-    steps.push({
-      ...none,
-      action: { do: 'snapshot', server: sid },
-      world,
-      events: [{ process: sid - 1, event: { type: 'SNAPSHOT' } }],
-      text: `${serverName(sid, ensemble)} takes a snapshot`,
-      rules: ['BROADCAST-58'],
-    })
-  }
+  if (hasToSave)
+    steps.push(
+      stepOf(world, sid, 'snapshot', { type: 'SNAPSHOT' }, 'BROADCAST-58', `${name} takes a snapshot`),
+    )
   return steps
 }
 
 /** ENSEMBLE-23: no server waits forever for others that don't answer. */
 function givingUp(world: World, views: readonly View[], ensemble: Ensemble, sid: Sid): readonly WorldStep[] {
   const { life, leader, isServing, isUnaccepted, knows = ensemble, alsoNeeds } = viewOf(views, sid)
-  const giveUp = (text: string): WorldStep => ({
-    ...none,
-    action: { do: 'give up', server: sid },
-    world,
-    events: [{ process: sid - 1, event: { type: 'GIVE_UP' } }],
-    text,
-    rules: ['ENSEMBLE-23'],
-  })
-  if (life === 'following' && !reaches(world, sid, leader)) {
-    return [
-      giveUp(
-        `${serverName(sid, ensemble)} hears nothing of ${serverName(leader, ensemble)}, and gives it up`,
-      ),
-    ]
-  }
+  const giveUp = (why: string) => [
+    stepOf(world, sid, 'give up', { type: 'GIVE_UP' }, 'ENSEMBLE-23', `${serverName(sid, ensemble)} ${why}`),
+  ]
+  if (life === 'following' && !reaches(world, sid, leader))
+    return giveUp(`hears nothing of ${serverName(leader, ensemble)}, and gives it up`)
   if (life !== 'leading') return []
-  if (isUnaccepted)
-    return [giveUp(`${serverName(sid, ensemble)} has no quorum that accepts its epoch, and stops leading`)]
+  if (isUnaccepted) return giveUp('has no quorum that accepts its epoch, and stops leading')
   // RECONFIGURATION-35: while members are pending, a learner that waits for UPTODATE doesn't count.
   const needsServing = isServing && isChanging(knows)
-  const followers = views.flatMap((view, at) =>
-    view.leader === sid &&
-    view.life !== 'down' &&
-    counts(view, at + 1) &&
-    reaches(world, sid, at + 1) &&
-    (view.isServing || !needsServing)
-      ? [at + 1]
-      : [],
+  const followers = sidsWhere(
+    views,
+    (view, other) =>
+      view.leader === sid &&
+      view.life !== 'down' &&
+      counts(view, other) &&
+      reaches(world, sid, other) &&
+      (view.isServing || !needsServing),
   )
   // Before it serves, it also needs servers that accept its epoch.
   const hasQuorum = isQuorum(knows, followers, 'write') && (isServing || isQuorum(knows, followers, 'epoch'))
   const canCommit = alsoNeeds === undefined || areEnoughFor(alsoNeeds, followers)
-  return hasQuorum && canCommit
-    ? []
-    : [giveUp(`${serverName(sid, ensemble)} has no quorum, and stops leading`)]
+  return hasQuorum && canCommit ? [] : giveUp('has no quorum, and stops leading')
 }
 
 /** ENSEMBLE-61: a leader that is told to stop leaves its learners to another one. */
-function handsOver(
-  world: World,
-  { life, isServing, isBehind }: View,
-  ensemble: Ensemble,
-  sid: Sid,
-): readonly WorldStep[] {
-  if (life !== 'leading' || !isServing || isBehind) return []
-  return [
-    {
-      ...none,
-      action: { do: 'hand over', server: sid },
-      world,
-      events: [{ process: sid - 1, event: { type: 'GIVE_UP' } }],
-      text: `${serverName(sid, ensemble)} hands over its leadership`,
-      rules: ['ENSEMBLE-61'],
-    },
-  ]
+function handsOver(world: World, view: View, name: string, sid: Sid): readonly WorldStep[] {
+  if (view.life !== 'leading' || !view.isServing || view.isBehind) return []
+  const text = `${name} hands over its leadership`
+  return [stepOf(world, sid, 'hand over', { type: 'GIVE_UP' }, 'ENSEMBLE-61', text)]
 }
 
-function starts(world: World, { life, isStuck }: View, ensemble: Ensemble, sid: Sid): readonly WorldStep[] {
+function starts(world: World, { life, isStuck }: View, name: string, sid: Sid): readonly WorldStep[] {
   if (life !== 'down' || isStuck) return []
   return [
-    {
-      ...none,
-      action: { do: 'start', server: sid },
-      world,
-      events: [{ process: sid - 1, event: { type: 'START' } }],
-      isRepair: true,
-      text: `${serverName(sid, ensemble)} starts`,
-      rules: ['ENSEMBLE-31'],
-    },
+    { ...stepOf(world, sid, 'start', { type: 'START' }, 'ENSEMBLE-31', `${name} starts`), isRepair: true },
   ]
 }
 
-function faults(world: World, { life }: View, ensemble: Ensemble, sid: Sid): readonly WorldStep[] {
+function faults(world: World, { life }: View, name: string, sid: Sid): readonly WorldStep[] {
   const steps: WorldStep[] = []
   if (life !== 'down') {
-    steps.push({
-      ...none,
-      action: { do: 'crash', server: sid },
-      world,
-      events: [{ process: sid - 1, event: { type: 'CRASH' } }],
-      crashed: [sid - 1],
-      isFault: true,
-      text: `${serverName(sid, ensemble)} crashes`,
-      rules: ['ENSEMBLE-30'],
-    })
+    const crash = stepOf(world, sid, 'crash', { type: 'CRASH' }, 'ENSEMBLE-30', `${name} crashes`)
+    steps.push({ ...crash, crashed: [sid - 1] })
   }
   if (hasRole(life)) {
-    steps.push({
-      ...none,
-      action: { do: 'disk error', server: sid },
-      world,
-      events: [{ process: sid - 1, event: { type: 'DISK_ERROR' } }],
-      isFault: true,
-      text: `${serverName(sid, ensemble)} can't write to its log`,
-      rules: ['BROADCAST-66'],
-    })
+    const text = `${name} can't write to its log`
+    steps.push(stepOf(world, sid, 'disk error', { type: 'DISK_ERROR' }, 'BROADCAST-66', text))
   }
-  return steps
+  return steps.map((step) => ({ ...step, isFault: true }))
 }
 
 function links(world: World, all: readonly Sid[], ensemble: Ensemble): readonly WorldStep[] {
@@ -215,12 +171,11 @@ function links(world: World, all: readonly Sid[], ensemble: Ensemble): readonly 
 function silences(
   world: World,
   { life }: View,
-  all: readonly Sid[],
-  ensemble: Ensemble,
+  name: string,
   sid: Sid,
+  all: readonly Sid[],
 ): readonly WorldStep[] {
   const { silent = [], ...rest } = world
-  const name = serverName(sid, ensemble)
   if (silent.includes(sid)) {
     const left = silent.filter((other) => other !== sid)
     return [

@@ -1,6 +1,7 @@
 /** Invariants of all quorum systems, checked over all subsets of small ensembles. */
 import type { Invariant } from '../notation/invariant.js'
 import type { Sid } from './quorum.js'
+import { subsets } from '../notation/subsets.js'
 
 /** A quorum system as its verdict on each set, so that wrong systems can be tested too. */
 export type Verifier = (servers: readonly Sid[]) => boolean
@@ -8,13 +9,7 @@ export type Verifier = (servers: readonly Sid[]) => boolean
 /** An invariant of a quorum system over some voters. */
 export type QuorumInvariant = Invariant<[verifier: Verifier, voters: readonly Sid[]]>
 
-/** Every subset, the empty one first. */
-export function subsetsOf(servers: readonly Sid[]): readonly (readonly Sid[])[] {
-  return servers.reduce<readonly (readonly Sid[])[]>(
-    (subsets, sid) => [...subsets, ...subsets.map((subset) => [...subset, sid])],
-    [[]],
-  )
-}
+export { subsets as subsetsOf }
 
 const named = (servers: readonly Sid[]): string => `{${servers.join(', ')}}`
 
@@ -23,7 +18,7 @@ export const quorumInvariants: readonly QuorumInvariant[] = [
     rule: 'QUORUM-40',
     name: 'any two quorums have a server in common',
     broken(verifier, voters) {
-      const quorums = subsetsOf(voters).filter(verifier)
+      const quorums = subsets(voters).filter(verifier)
       for (const one of quorums) {
         const apart = quorums.find((other) => !other.some((sid) => one.includes(sid)))
         if (apart !== undefined) return `${named(one)} and ${named(apart)} are quorums`
@@ -35,7 +30,7 @@ export const quorumInvariants: readonly QuorumInvariant[] = [
     rule: 'QUORUM-41',
     name: 'a set that contains a quorum is one',
     broken(verifier, voters) {
-      for (const quorum of subsetsOf(voters).filter(verifier)) {
+      for (const quorum of subsets(voters).filter(verifier)) {
         const more = voters.map((sid) => [...quorum, sid]).find((set) => !verifier(set))
         if (more !== undefined) return `${named(quorum)} is a quorum, ${named(more)} is not`
       }

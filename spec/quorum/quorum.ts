@@ -1,4 +1,5 @@
 /** Which sets of servers can decide: majorities, weights, groups. Pure functions over sids. */
+import { subsets } from '../notation/subsets.js'
 
 /** A server's number in its ensemble. */
 export type Sid = number
@@ -56,9 +57,7 @@ export function listed(
   isEnough: (servers: readonly Sid[], voters: readonly Sid[]) => boolean,
   mayLead: (server: Sid) => boolean = () => true,
 ): QuorumSystem {
-  const sets = Array.from({ length: 2 ** voters.length }, (_, chosen) =>
-    voters.filter((__, at) => (chosen >> at) & 1),
-  ).filter((servers) => isEnough(servers, voters))
+  const sets = subsets(voters).filter((servers) => isEnough(servers, voters))
   const isLeast = (set: readonly Sid[]): boolean =>
     !sets.some((other) => other.length < set.length && other.every((sid) => set.includes(sid)))
   return { kind: 'listed', voters, quorums: sets.filter(isLeast), leaders: voters.filter(mayLead) }

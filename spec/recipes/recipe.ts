@@ -3,6 +3,7 @@ import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import type { Invariant } from '../notation/invariant.js'
 import type { RecipeClient, RecipeStep, RecipeWorld } from './recipe-world.js'
 import type { Asks, Change, Data, Request } from './request.js'
+import type { Znodes } from './znodes.js'
 
 /** The recipes of the spec. */
 export const recipeNames = [
@@ -89,6 +90,13 @@ export function requestsOf<Context>(
     return typeof request === 'function' ? request(context) : request
   }
 }
+
+/** The znodes after the last write. */
+export const znodesIn = ({ znodes: [now = []] }: Pick<RecipeWorld, 'znodes'>): Znodes => now
+
+/** Whether a client has a znode of its present session. */
+export const hasZnode = (world: Pick<RecipeWorld, 'znodes'>, at: number): boolean =>
+  znodesIn(world).some(({ client, isFormer }) => client === at && !isFormer)
 
 /** A client with several znodes in a folder: nobody deletes the others while the session lives. */
 export const oneZnodeEach = <Context>(rule: string, folder: string): RecipeInvariant<Context> => ({

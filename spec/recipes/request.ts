@@ -65,5 +65,8 @@ export const asks = <Context>(request: Request | ((context: Context) => Request)
   asks: request,
 })
 
+/** Whether a path has the id of the client that hears it. */
+export const isOwn = (path: string): boolean => path.includes('{me}')
+
 /** The number that the service has appended to a path. */
 export const numberOf = (path: string): string => path.slice(-10)

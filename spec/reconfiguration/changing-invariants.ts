@@ -3,9 +3,9 @@ import type { OwnView } from './own-elections.js'
 import { isQuorum } from '../broadcast/ensemble-quorums.js'
 import { isVoter, withMembers } from '../broadcast/members.js'
 import type { Configuration, Ensemble } from '../broadcast/broadcast-types.js'
-import { formatZxid, type Sid } from '../broadcast/zxid.js'
-import { type Each, isServing, type Known, ofViews } from '../ensemble/ensemble-invariants.js'
-import type { World } from '../ensemble/ensemble-world.js'
+import { formatZxid } from '../broadcast/zxid.js'
+import { type Each, isServing, type Known, noted, ofViews } from '../ensemble/ensemble-invariants.js'
+import { sidsWhere, type World } from '../ensemble/ensemble-world.js'
 import { formatMembers, formatTxn } from '../ensemble/format-ensemble.js'
 import type { Invariant } from '../notation/invariant.js'
 
@@ -39,11 +39,7 @@ const ofWorld: readonly Invariant<[World]>[] = [
       return `${describe(fork.before)} is followed by ${after.map(({ members }) => describe(members)).join(' and by ')}`
     },
   },
-  {
-    rule: 'RECONFIGURATION-83',
-    name: 'the version of a server’s active members never goes back',
-    broken: ({ broken }) => (broken?.rule === 'RECONFIGURATION-83' ? broken.found : null),
-  },
+  noted('RECONFIGURATION-83', 'the version of a server’s active members never goes back'),
 ]
 
 const ofEach: readonly Invariant<[Each]>[] = [
@@ -85,8 +81,9 @@ const ofAllViews = (first: Ensemble): readonly Invariant<[ChangingViews]>[] => [
       const last = world.activations?.at(-1)
       if (last === undefined) return null
       const { before, members } = last
-      const knowing = views.flatMap(({ knows }, at): readonly Sid[] =>
-        Math.max(knows.version!, knows.pending?.version ?? 0) >= members.version ? [at + 1] : [],
+      const knowing = sidsWhere(
+        views,
+        ({ knows }) => Math.max(knows.version!, knows.pending?.version ?? 0) >= members.version,
       )
       const missing = [before, members].find((each) => !isQuorum(withMembers(first, each), knowing))
       return missing === undefined
@@ -100,9 +97,7 @@ const ofAllViews = (first: Ensemble): readonly Invariant<[ChangingViews]>[] => [
     broken({ views }) {
       const leaders = views.flatMap(({ life, isServing, knows }, at) => {
         const sid = at + 1
-        const followers = views.flatMap((view, index) =>
-          view.leader === sid && view.isServing ? [index + 1] : [],
-        )
+        const followers = sidsWhere(views, (view) => view.leader === sid && view.isServing)
         return life === 'leading' && isServing && isVoter(knows, sid) && isQuorum(knows, followers)
           ? [`server ${sid} with ${formatMembers(knows)}`]
           : []

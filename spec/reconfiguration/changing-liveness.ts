@@ -4,8 +4,8 @@ import { isQuorum } from '../broadcast/ensemble-quorums.js'
 import { isVoter, withMembers } from '../broadcast/members.js'
 import type { Ensemble } from '../broadcast/broadcast-types.js'
 import type { Sid } from '../broadcast/zxid.js'
-import { connectedSets } from '../ensemble/liveness.js'
-import { reaches, viewOf, type World } from '../ensemble/ensemble-world.js'
+import { connectedSets, servesAll } from '../ensemble/liveness.js'
+import { reaches, sidsWhere, viewOf, type World } from '../ensemble/ensemble-world.js'
 
 /** What some servers know: the newest active members, and pending ones that are newer. */
 function inForce(views: readonly OwnView[], sids: readonly Sid[]): readonly Ensemble[] {
@@ -18,9 +18,6 @@ function inForce(views: readonly OwnView[], sids: readonly Sid[]): readonly Ense
   return [active, ...pending].map((members) => ({ ...members, pending: null }))
 }
 
-const servesAll = ({ committed }: World, { isServing, isBehind, served }: OwnView): boolean =>
-  isServing && !isBehind && served === committed.length
-
 export const canGoOn = {
   rule: 'RECONFIGURATION-85',
   name: 'quorums of the active and the pending members can come to serve all that was committed',
@@ -29,16 +26,15 @@ export const canGoOn = {
     views.some(({ life, isServing, knows }, at) => {
       const leader = at + 1
       if (life !== 'leading' || !isServing || !isVoter(knows, leader) || knows.pending !== null) return false
-      const ready = views.flatMap((view, index): readonly Sid[] =>
-        view.leader === leader && reaches(world, leader, index + 1) && servesAll(world, view)
-          ? [index + 1]
-          : [],
+      const ready = sidsWhere(
+        views,
+        (view, sid) => view.leader === leader && reaches(world, leader, sid) && servesAll(world, view),
       )
       return isQuorum(knows, ready)
     }),
 
   endures(world: World, views: readonly OwnView[]): boolean {
-    const running = views.flatMap(({ life }, at) => (life === 'down' ? [] : [at + 1]))
+    const running = sidsWhere(views, ({ life }) => life !== 'down')
     return (
       running.length > 0 &&
       connectedSets(world, running).some((sids) =>

@@ -4,7 +4,9 @@ import { isQuorum } from '../broadcast/ensemble-quorums.js'
 import { isVoter } from '../broadcast/members.js'
 import type { Note } from '../broadcast/broadcast-types.js'
 import { epochOf, formatZxid, type Sid } from '../broadcast/zxid.js'
-import { counts, type World } from '../ensemble/ensemble-world.js'
+import { counts, sidsWhere, viewOf, type World } from '../ensemble/ensemble-world.js'
+import { noted } from '../ensemble/ensemble-invariants.js'
+import { servesAll } from '../ensemble/liveness.js'
 import { formatMembers } from '../ensemble/format-ensemble.js'
 import type { Invariant } from '../notation/invariant.js'
 import type { OperatedWorld } from './operator-steps.js'
@@ -22,22 +24,18 @@ export function lostBy({ committed }: World, note: Note): string | null {
     : `server ${leader} leads without ${formatZxid(lost.zxid)} (write ${lost.request}), which was committed`
 }
 
-export const noWriteIsLost: Invariant<[World]> = {
-  rule: 'BROADCAST-71',
-  name: 'no committed write is lost',
-  broken: ({ broken }) => (broken?.rule === 'BROADCAST-71' ? broken.found : null),
-}
+export const noWriteIsLost = noted('BROADCAST-71', 'no committed write is lost')
 
 const listOf = ({ knows }: Pick<OwnView, 'knows'>): string => formatMembers(knows).slice(1, -1)
 
 /** The servers that lead with a quorum of their own list. */
 const leadersIn = (views: readonly OwnView[]): readonly Sid[] =>
-  views.flatMap(({ life, isServing, knows }, at) => {
-    const sid = at + 1
-    const supporters = views.flatMap((view, index) =>
-      view.leader === sid && view.isServing && counts(view, index + 1) ? [index + 1] : [],
+  sidsWhere(views, ({ life, isServing, knows }, sid) => {
+    const supporters = sidsWhere(
+      views,
+      (view, other) => view.leader === sid && view.isServing && counts(view, other),
     )
-    return life === 'leading' && isServing && isVoter(knows, sid) && isQuorum(knows, supporters) ? [sid] : []
+    return life === 'leading' && isServing && isVoter(knows, sid) && isQuorum(knows, supporters)
   })
 
 export const oneEnsembleServes: Invariant<[{ readonly views: readonly OwnView[] }]> = {
@@ -47,7 +45,7 @@ export const oneEnsembleServes: Invariant<[{ readonly views: readonly OwnView[] 
     const leaders = leadersIn(views)
     return leaders.length < 2
       ? null
-      : `several lead: ${leaders.map((sid) => `server ${sid} with the list ${listOf(views[sid - 1]!)}`).join(', ')}`
+      : `several lead: ${leaders.map((sid) => `server ${sid} with the list ${listOf(viewOf(views, sid))}`).join(', ')}`
   },
 }
 
@@ -56,21 +54,20 @@ export const comesBack = ({ steps }: Procedure, returning: readonly Sid[]) => ({
   rule: 'RECONFIGURATION-85',
   name: 'the procedure ends, and all running servers serve',
 
-  holds: ({ done, committed }: OperatedWorld, views: readonly OwnView[]): boolean =>
-    done === steps.length &&
+  holds: (world: OperatedWorld, views: readonly OwnView[]): boolean =>
+    world.done === steps.length &&
     leadersIn(views).length === 1 &&
     views.every(
-      ({ life, isServing, isBehind, served }, at) =>
-        (life === 'down' && !returning.includes(at + 1)) ||
-        (isServing && !isBehind && served === committed.length),
+      (view, at) => (view.life === 'down' && !returning.includes(at + 1)) || servesAll(world, view),
     ),
 
   lacks({ done }: OperatedWorld, views: readonly OwnView[]): string {
     const next = steps[done]
     if (next !== undefined) return `the operator never gets to the end of "${next.text}"`
     if (leadersIn(views).length === 0) return 'no leader is ever established again'
-    const waiting = views.flatMap(({ life, isServing }, at) =>
-      isServing || (life === 'down' && !returning.includes(at + 1)) ? [] : [at + 1],
+    const waiting = sidsWhere(
+      views,
+      ({ life, isServing }, sid) => !isServing && (life !== 'down' || returning.includes(sid)),
     )
     return `server ${waiting.join(' and ')} never serves`
   },

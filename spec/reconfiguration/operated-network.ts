@@ -5,7 +5,7 @@ import { withMembers } from '../broadcast/members.js'
 import { emptyDisk } from '../broadcast/store.js'
 import { ensembleNetwork, type Seen } from '../ensemble/ensemble-network.js'
 import { type Machines, newServer, type Server } from '../ensemble/ensemble-server.js'
-import { counts, newWorld, viewOf } from '../ensemble/ensemble-world.js'
+import { counts, newWorld, sidsWhere, viewOf } from '../ensemble/ensemble-world.js'
 import { worldSteps } from '../ensemble/world-steps.js'
 import { inParts, type Part } from '../notation/in-parts.js'
 import { comesBack, lostBy, noWriteIsLost, oneEnsembleServes } from './operated-invariants.js'
@@ -97,9 +97,7 @@ function isPossible(
   if (action.do === 'start') return !stopped.includes(action.server)
   if (action.do !== 'join') return true
   const [server, leader] = [viewOf(views, action.server), viewOf(views, action.leader)]
-  const supporters = views.flatMap((view, at) =>
-    view.leader === action.leader && counts(view, at + 1) ? [at + 1] : [],
-  )
+  const supporters = sidsWhere(views, (view, sid) => view.leader === action.leader && counts(view, sid))
   // Nobody can join a standalone server. ELECTION-54: the joining server itself doesn't count.
   return leader.knows.participants.length > 1 && isQuorum(server.knows, supporters, 'epoch')
 }

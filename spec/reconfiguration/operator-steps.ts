@@ -5,7 +5,7 @@ import type { Sid } from '../broadcast/zxid.js'
 import type { Event } from '../ensemble/ensemble-server.js'
 import { none, viewOf, type World, type WorldStep } from '../ensemble/ensemble-world.js'
 import type { Part } from '../notation/in-parts.js'
-import type { OperatorStep, Procedure, Sight } from './procedure.js'
+import type { OperatorStep, Procedure } from './procedure.js'
 
 /** The ensemble, and how far the operator is. */
 export interface OperatedWorld extends World {
@@ -34,19 +34,11 @@ export const operatorSteps = ({ steps }: Procedure): Part<OperatedWorld, OwnView
   },
 })
 
-function isPossible(step: OperatorStep, views: readonly OwnView[]): boolean {
-  return (
-    step.do !== 'wait' ||
-    shows(
-      step.until,
-      step.servers.map((sid) => viewOf(views, sid)),
-    )
-  )
-}
-
-function shows(sight: Sight, views: readonly OwnView[]): boolean {
+function isPossible(step: OperatorStep, all: readonly OwnView[]): boolean {
+  if (step.do !== 'wait') return true
+  const views = step.servers.map((sid) => viewOf(all, sid))
   if (!views.every(({ isServing }) => isServing)) return false
-  switch (sight) {
+  switch (step.until) {
     case 'serve':
       return true
     case 'follow':
@@ -70,24 +62,16 @@ function take(step: OperatorStep, world: OperatedWorld, views: readonly OwnView[
     rules: ['RECONFIGURATION-50'],
   }
   const each = (event: OperatedEvent, sids = servers) => sids.map((sid) => ({ process: sid - 1, event }))
+  const started = { ...all.world, stopped: stopped.filter((sid) => !servers.includes(sid)) }
   switch (step.do) {
     case 'wait':
       return all
     case 'expect':
-      return {
-        ...all,
-        world: { ...all.world, stopped: stopped.filter((sid) => !servers.includes(sid)) },
-        text,
-        rules: ['RECONFIGURATION-51'],
-      }
+      return { ...all, world: started, text, rules: ['RECONFIGURATION-51'] }
     case 'wipe':
       return { ...all, events: each({ type: 'WIPE' }) }
     case 'start':
-      return {
-        ...all,
-        world: { ...all.world, stopped: stopped.filter((sid) => !servers.includes(sid)) },
-        events: each({ type: 'START_WITH', list: step.list }),
-      }
+      return { ...all, world: started, events: each({ type: 'START_WITH', list: step.list }) }
     case 'stop': {
       // One may have crashed before.
       const running = servers.filter((sid) => viewOf(views, sid).life !== 'down')

@@ -6,12 +6,13 @@ import { isQuorum, mayLead } from '../broadcast/ensemble-quorums.js'
 import { activate, activeOf, isChanging, isVoter, willVote } from '../broadcast/members.js'
 import type { Configuration, Ensemble, Members } from '../broadcast/broadcast-types.js'
 import type { Sid } from '../broadcast/zxid.js'
-import { isBetter } from '../ensemble/elections.js'
+import { election, isBetter } from '../ensemble/elections.js'
 import { formatGroups } from '../ensemble/format-ensemble.js'
 import {
   counts,
   none,
   reaches,
+  sidsWhere,
   type View,
   viewOf,
   type World,
@@ -19,6 +20,7 @@ import {
   type WorldStep,
 } from '../ensemble/ensemble-world.js'
 import type { Part } from '../notation/in-parts.js'
+import { subsets } from '../notation/subsets.js'
 
 /** The part of a server's state that the world sees, with the members as this server knows them. */
 export type OwnView = View & { readonly knows: Ensemble }
@@ -62,14 +64,8 @@ function elections(
           newestOf(views, other)?.version === newestOf(views, group)?.version,
       )
     return groups.filter(isNeeded).map((quorum) => ({
-      ...none,
-      action: { do: 'elect', leader, quorum } as const,
-      world,
+      ...election(world, leader, quorum),
       events: quorum.map((sid) => elected(sid, leader, newestOf(views, quorum))),
-      text:
-        quorum.length === 1
-          ? `server ${leader} elects itself`
-          : `servers ${quorum.join(', ')} elect server ${leader}`,
       rules: ['ENSEMBLE-20', 'RECONFIGURATION-43'],
     }))
   })
@@ -137,8 +133,9 @@ function hasQuorumFor(
   knows: Ensemble,
 ): boolean {
   const reached = (isOf: (view: OwnView) => boolean): readonly Sid[] =>
-    views.flatMap((view, at) =>
-      at + 1 !== sid && reaches(world, sid, at + 1) && counts(view, at + 1) && isOf(view) ? [at + 1] : [],
+    sidsWhere(
+      views,
+      (view, other) => other !== sid && reaches(world, sid, other) && counts(view, other) && isOf(view),
     )
   const followers = reached((view) => view.leader === leader)
   const voters = [sid, ...reached((view) => view.leader === leader || view.life === 'looking')]
@@ -166,8 +163,4 @@ function takesOver(world: World, views: readonly OwnView[], sid: Sid): readonly 
       rules: ['RECONFIGURATION-32'],
     },
   ]
-}
-
-function subsets(sids: readonly Sid[]): readonly (readonly Sid[])[] {
-  return Array.from({ length: 2 ** sids.length }, (_, chosen) => sids.filter((__, at) => (chosen >> at) & 1))
 }

@@ -30,12 +30,13 @@ export const ofRestorations: readonly Invariant<[RestoringWorld]>[] = [
     rule: 'RESTORATION-81',
     name: 'zxids after a restoration are later than those of the backup',
     broken({ committed, restoration }) {
-      const place = committed.findIndex(({ request }) => request === restoration?.request)
+      if (restoration === null) return null
+      const place = committed.findIndex(({ request }) => request === restoration.request)
       const later = place === -1 ? [] : committed.slice(place + 1)
-      const early = later.find(({ zxid }) => epochOf(zxid) <= restoration!.backupEpoch)
+      const early = later.find(({ zxid }) => epochOf(zxid) <= restoration.backupEpoch)
       return early === undefined
         ? null
-        : `${formatZxid(early.zxid)} is committed after the restoration of a backup from epoch ${restoration!.backupEpoch}`
+        : `${formatZxid(early.zxid)} is committed after the restoration of a backup from epoch ${restoration.backupEpoch}`
     },
   },
 ]

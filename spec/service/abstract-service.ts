@@ -127,7 +127,6 @@ function refusal(state: Service, event: ServiceEvent): { rule: string; why: stri
     case 'connect':
       return { rule: 'SERVICE-10', why: `connection ${event.connection} has made its handshake already` }
     case 'request':
-      return { rule: 'SERVICE-10', why: `connection ${event.connection} is not open` }
     case 'disconnect':
       return { rule: 'SERVICE-10', why: `connection ${event.connection} is not open` }
     case 'abandon':

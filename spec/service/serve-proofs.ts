@@ -1,5 +1,5 @@
 /** Serves the requests by which a client proves who it is, and refuses others until it has. Rules SERVICE-13, 35, 37 and WIRE-58. */
-import { ErrorCode, type Reply, type Request } from '../vocabulary/index.js'
+import { ErrorCode, type Id, type Reply, type Request } from '../vocabulary/index.js'
 import { answerToken } from '../authentication/answer-token.js'
 import { hangUp, say, take } from './take-request.js'
 import type { On } from './serve-sessions.js'
@@ -16,10 +16,7 @@ export function serveAuth(service: Service, event: On<'serve'>, submodels: Submo
     const failed = say(rest, from, { ...reply, err: ErrorCode.AuthFailed }, ['SERVICE-37'])
     return hangUp(failed, from, submodels)
   }
-  const proved = {
-    ...rest,
-    connections: put(rest.connections, from.id, { ...rest.connections.get(from.id)!, identities }),
-  }
+  const proved = withIdentities(rest, from.id, identities)
   return say(proved, from, { ...reply, err: ErrorCode.Ok, result: { op: 'auth' } }, ['SERVICE-13'])
 }
 
@@ -35,10 +32,13 @@ export function serveSasl(service: Service, event: On<'serve'>, submodels: Submo
   const reply = { xid: waiting.xid, zxid: 0n, err }
   const rules = ['SERVICE-35', rule]
   if (closes) return hangUp(say(rest, from, reply, rules), from, submodels)
-  const left = rest.connections.get(from.id)!
-  const identities = [...from.identities, ...proved]
-  const joined = { ...rest, connections: put(rest.connections, from.id, { ...left, identities }) }
+  const joined = withIdentities(rest, from.id, [...from.identities, ...proved])
   return say(joined, from, { ...reply, result: { op: 'sasl', token } }, rules)
+}
+
+function withIdentities(service: Service, id: number, identities: readonly Id[]): Service {
+  const connection = { ...service.connections.get(id)!, identities }
+  return { ...service, connections: put(service.connections, id, connection) }
 }
 
 /** WIRE-58: whatever the request is. */

@@ -9,15 +9,15 @@ import {
   canRenew as canRenewAny,
   goneFrom,
   isOverdue as isAnyOverdue,
-  newcomer,
   type On,
+  openSession,
   refuseAhead,
   refuseSession as refuse,
   renewSession as renew,
-  welcome,
 } from './serve-sessions.js'
-import { put, type Service, type Session, without } from './service-state.js'
+import { type Service, without } from './service-state.js'
 import type { Submodels } from './submodels.js'
+import { success } from './take-request.js'
 
 const refusedCodes: ReadonlySet<number> = new Set(
   [...writes, 'sync' as const].flatMap((op) => (op === 'malformed' ? [] : [OpCode[op]])),
@@ -61,27 +61,7 @@ export function createSession(
   event: On<'connect'>,
   submodels: Submodels<unknown>,
 ): Service {
-  const { connection, request, now, grant } = event
-  const timeOut = submodels.negotiate(request.timeOut, service.settings)
-  const session: Session = {
-    id: grant.sessionId,
-    passwd: grant.passwd,
-    timeOut,
-    created: timeOut,
-    heard: now,
-    connection,
-    givenUp: false,
-    seen: service.zxid,
-    isLocal: true,
-  }
-  return readOnly({
-    ...service,
-    now,
-    sessions: put(service.sessions, session.id, session),
-    connections: put(service.connections, connection, newcomer(session.id, event)),
-    outputs: [{ type: 'connected', connection, response: welcome(session, event) }],
-    rules: ['SERVICE-83'],
-  })
+  return readOnly(openSession({ ...service, rules: ['SERVICE-83'] }, event, submodels, true))
 }
 
 export const renewSession: typeof renew = (...given) => readOnly(renew(...given))
@@ -97,12 +77,7 @@ export function refuseWrite(service: Service, event: On<'serve'>): Service {
 /** SERVICE-84: no write and no zxid. */
 export function closeSession(service: Service, event: On<'serve'>, submodels: Submodels<unknown>): Service {
   const { from, waiting, rest } = take(service, event)
-  const reply: Reply = {
-    xid: waiting.xid,
-    zxid: service.zxid,
-    err: ErrorCode.Ok,
-    result: { op: 'closeSession' },
-  }
+  const reply = success(waiting, service, { op: 'closeSession' })
   const left = hangUp(say(rest, from, reply, ['SERVICE-84']), from, submodels)
   return { ...left, sessions: without(left.sessions, from.session) }
 }

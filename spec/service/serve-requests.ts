@@ -7,7 +7,7 @@ import type { Evaluation } from '../tree/tree-types.js'
 import type { Asked, ConnectionId, Malformed, ServiceOutput } from './service-events.js'
 import { outcomeOfMalformed } from './malformed.js'
 import type { Submodels } from './submodels.js'
-import { hangUp, replyOf, say, take } from './take-request.js'
+import { hangUp, replyOf, say, success, take } from './take-request.js'
 import { commit, endSession, notify, type On } from './serve-sessions.js'
 import { type Connection, type Service, type Waiting, put } from './service-state.js'
 
@@ -92,7 +92,7 @@ export const isSync = asks(({ op }) => op === 'sync')
 export const isReconfig = asks(({ op }) => op === 'reconfig')
 export const isCloseSession = asks(({ op }) => op === 'closeSession')
 export const isWatchRequest = asks(({ op }) => watchRequests.has(op))
-export const isWrite = asks((request) => isWriteRequest(request))
+export const isWrite = asks(isWriteRequest)
 export const isRead = asks((request) => !isWriteRequest(request))
 
 // --- the result (the machine's actions) ---
@@ -133,8 +133,7 @@ export const refuseReconfig = failing(ErrorCode.ReconfigDisabled, 'SERVICE-36')
 /** SERVICE-32 */
 export function servePing(service: Service, event: On<'serve'>): Service {
   const { from, rest } = take(service, event)
-  const reply: Reply = { xid: Xid.ping, zxid: service.zxid, err: ErrorCode.Ok, result: { op: 'ping' } }
-  return say(rest, from, reply, ['SERVICE-32'])
+  return say(rest, from, success({ xid: Xid.ping }, service, { op: 'ping' }), ['SERVICE-32'])
 }
 
 /** SERVICE-38: the identities, as the client may see them. */
@@ -144,16 +143,14 @@ export function serveWhoAmI(service: Service, event: On<'serve'>): Service {
     authScheme: scheme,
     user: scheme === 'digest' ? id.split(':')[0]! : id,
   }))
-  const result: Result = { op: 'whoAmI', clientInfo }
-  return say(rest, from, { xid: waiting.xid, zxid: service.zxid, err: ErrorCode.Ok, result }, ['SERVICE-38'])
+  return say(rest, from, success(waiting, service, { op: 'whoAmI', clientInfo }), ['SERVICE-38'])
 }
 
 /** SERVICE-33: later requests see everything that was committed before it was served. */
 export function serveSync(service: Service, event: On<'serve'>): Service {
   const { from, waiting, rest } = take(service, event)
   const { path } = waiting.request as Extract<Request, { op: 'sync' }>
-  const result: Result = { op: 'sync', path }
-  return say(rest, from, { xid: waiting.xid, zxid: service.zxid, err: ErrorCode.Ok, result }, ['SERVICE-33'])
+  return say(rest, from, success(waiting, service, { op: 'sync', path }), ['SERVICE-33'])
 }
 
 /** SERVICE-57: the session's end is a write; then comes its reply; then the connection closes. */
@@ -164,12 +161,7 @@ export function serveCloseSession(
 ): Service {
   const { from, waiting, rest } = take(service, event)
   const ended = endSession(rest, from.session, event.now, submodels)
-  const reply: Reply = {
-    xid: waiting.xid,
-    zxid: ended.zxid,
-    err: ErrorCode.Ok,
-    result: { op: 'closeSession' },
-  }
+  const reply = success(waiting, ended, { op: 'closeSession' })
   return hangUp(say(ended, from, reply, ['SERVICE-57', ...ended.rules]), from, submodels)
 }
 
@@ -242,21 +234,11 @@ export function enqueue(service: Service, event: On<'request'>): Service {
   const { connection, xid, request, finding, now } = event
   const from = service.connections.get(connection)!
   const session = service.sessions.get(from.session)
+  const waiting: Waiting = { xid, request, isLate: session?.givenUp === true, ...(finding && { finding }) }
   return {
     ...service,
     now,
-    connections: put(service.connections, connection, {
-      ...from,
-      waiting: [
-        ...from.waiting,
-        {
-          xid,
-          request,
-          isLate: session?.givenUp === true,
-          ...(finding === undefined ? {} : { finding }),
-        },
-      ],
-    }),
+    connections: put(service.connections, connection, { ...from, waiting: [...from.waiting, waiting] }),
     sessions:
       session === undefined || request.op === 'auth' || request.op === 'sasl'
         ? service.sessions

@@ -124,20 +124,11 @@ export function refuseSession(
 ): Service {
   const { connection, request, now } = event
   const left = leaveEarlier(service, request.sessionId, submodels)
-  const response: ConnectResponse = {
-    protocolVersion: 0,
-    timeOut: 0,
-    sessionId: 0n,
-    passwd: noPassword,
-    ...(request.readOnly === undefined ? {} : { readOnly: false }),
-  }
+  const response = welcome({ timeOut: 0, id: 0n, passwd: noPassword }, event)
   return {
     ...left,
     now,
-    connections: put(left.connections, connection, {
-      ...newcomer(0n, event),
-      life: 'gone',
-    }),
+    connections: put(left.connections, connection, { ...newcomer(0n, event), life: 'gone' }),
     outputs: [...left.outputs, { type: 'connected', connection, response }, { type: 'closed', connection }],
     rules: ['SERVICE-52'],
   }
@@ -287,7 +278,10 @@ export function newcomer(
 }
 
 /** The handshake's answer (SESSION-18), without `readOnly` if the request had none (WIRE-22). */
-export function welcome(session: Session, { request }: On<'connect'>): ConnectResponse {
+export function welcome(
+  session: Pick<Session, 'id' | 'timeOut' | 'passwd'>,
+  { request }: On<'connect'>,
+): ConnectResponse {
   return {
     protocolVersion: 0,
     timeOut: session.timeOut,

@@ -16,54 +16,30 @@ function isSessionOwner(owner: bigint): boolean {
 }
 
 /** What must hold in a state. */
-export function invariants(service: Service): readonly Broken[] {
+export function invariants({ tree, zxid, sessions, connections }: Service): readonly Broken[] {
   const broken: Broken[] = []
-  for (const [path, node] of service.tree) {
-    if (
-      isSessionOwner(node.ephemeralOwner) &&
-      !service.sessions.has(BigInt.asIntN(64, node.ephemeralOwner))
-    ) {
-      broken.push({
-        rule: 'SERVICE-59',
-        found: `${path} belongs to session 0x${node.ephemeralOwner.toString(16)}, which is over`,
-      })
-    }
-    for (const [field, zxid] of [
-      ['czxid', node.czxid],
-      ['mzxid', node.mzxid],
-      ['pzxid', node.pzxid],
-    ] as const) {
-      if (zxid > service.zxid)
-        broken.push({
-          rule: 'SERVICE-20',
-          found: `${path} has ${field} ${zxid}, after the last write ${service.zxid}`,
-        })
-    }
-    if (path !== '/' && !service.tree.has(path.slice(0, path.lastIndexOf('/')) || '/')) {
-      broken.push({ rule: 'SERVICE-21', found: `${path} has no parent` })
-    }
+  const add = (rule: string, found: string) => broken.push({ rule, found })
+  for (const [path, node] of tree) {
+    const owner = node.ephemeralOwner
+    if (isSessionOwner(owner) && !sessions.has(BigInt.asIntN(64, owner)))
+      add('SERVICE-59', `${path} belongs to session 0x${owner.toString(16)}, which is over`)
+    for (const field of ['czxid', 'mzxid', 'pzxid'] as const)
+      if (node[field] > zxid)
+        add('SERVICE-20', `${path} has ${field} ${node[field]}, after the last write ${zxid}`)
+    if (path !== '/' && !tree.has(path.slice(0, path.lastIndexOf('/')) || '/'))
+      add('SERVICE-21', `${path} has no parent`)
   }
-  for (const session of service.sessions.values()) {
-    if (session.seen > service.zxid) {
-      broken.push({
-        rule: 'SERVICE-24',
-        found: `session 0x${session.id.toString(16)} saw ${session.seen}, and the last write is ${service.zxid}`,
-      })
-    }
-    if (session.connection === null) continue
-    const connection = service.connections.get(session.connection)
-    if (connection?.life !== 'open' || connection.session !== session.id) {
-      broken.push({
-        rule: 'SERVICE-53',
-        found: `session 0x${session.id.toString(16)} is on connection ${session.connection}, which is not its own`,
-      })
-    }
+  for (const { id, seen, connection } of sessions.values()) {
+    if (seen > zxid)
+      add('SERVICE-24', `session 0x${id.toString(16)} saw ${seen}, and the last write is ${zxid}`)
+    if (connection === null) continue
+    const own = connections.get(connection)
+    if (own?.life !== 'open' || own.session !== id)
+      add('SERVICE-53', `session 0x${id.toString(16)} is on connection ${connection}, which is not its own`)
   }
-  for (const { id, life, session } of service.connections.values()) {
-    if (life === 'open' && service.sessions.get(session)?.connection !== id) {
-      broken.push({ rule: 'SERVICE-53', found: `connection ${id} is open, and its session is not on it` })
-    }
-  }
+  for (const { id, life, session } of connections.values())
+    if (life === 'open' && sessions.get(session)?.connection !== id)
+      add('SERVICE-53', `connection ${id} is open, and its session is not on it`)
   return broken
 }
 

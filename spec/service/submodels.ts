@@ -2,15 +2,12 @@
  * The functions that the service calls: tree, ACL, watches, session rules. `standard-service.ts` binds them to the models of
  * the neighbouring folders; a variant can bind others.
  */
-import type { Bytes, Id, SessionId, WatcherEvent, Request, Zxid } from '../vocabulary/index.js'
+import type { Bytes, Id, SessionId, Request, Zxid } from '../vocabulary/index.js'
 import type { Change, Evaluate, Evaluation, Settings, Tree, ZnodeChange } from '../tree/tree-types.js'
+import type { Fired } from '../watcher/watcher-model.js'
 import type { ConnectionId } from './service-events.js'
 
-/** A notification and its connection. */
-export interface Fired {
-  readonly connection: ConnectionId
-  readonly event: WatcherEvent
-}
+export type { Fired }
 
 /** The result of a step on watches. */
 export interface Watched<W> {

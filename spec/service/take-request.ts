@@ -1,5 +1,5 @@
 /** Takes a connection's next request, replies to it, and closes the connection. Rules SERVICE-12, SERVICE-30, SERVICE-55. */
-import type { Reply } from '../vocabulary/index.js'
+import { ErrorCode, type Reply, type Result } from '../vocabulary/index.js'
 import type { Evaluation } from '../tree/tree-types.js'
 import { goneFrom, type On } from './serve-sessions.js'
 import { type Connection, type Service, type Waiting, put } from './service-state.js'
@@ -12,6 +12,11 @@ import type { Submodels } from './submodels.js'
 export function replyOf(waiting: Waiting, service: Service, { err, result }: Evaluation): Reply {
   const header = { xid: waiting.xid, zxid: service.zxid, err }
   return result === undefined ? header : { ...header, result }
+}
+
+/** The reply to a request that succeeds without the tree. */
+export function success({ xid }: Pick<Waiting, 'xid'>, { zxid }: Service, result: Result): Reply {
+  return { xid, zxid, err: ErrorCode.Ok, result }
 }
 
 /**

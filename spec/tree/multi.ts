@@ -78,14 +78,8 @@ export function multi(
       return { tree, err: ErrorCode.Ok, result: { op: 'multi', results }, changes: [], rule: 'TREE-81' }
     }
     case 'done': {
-      const { results, changes } = parts
-      return {
-        tree: parts.tree,
-        err: ErrorCode.Ok,
-        result: { op: 'multi', results },
-        changes,
-        rule: 'TREE-80',
-      }
+      const result = { op: 'multi', results: parts.results } as const
+      return { tree: parts.tree, err: ErrorCode.Ok, result, changes: parts.changes, rule: 'TREE-80' }
     }
   }
 }

@@ -27,8 +27,9 @@ function covering(tree: Tree, path: string): string | undefined {
 /** Whether a hard limit refuses this many more znodes and bytes (TREE-92). */
 export function exceedsQuota(tree: Tree, path: string, count: number, bytes: number): boolean {
   const covered = covering(tree, path)
-  const limits = covered === undefined ? undefined : tree.get(`${root}${covered}/${limitName}`)
-  const counts = covered === undefined ? undefined : tree.get(`${root}${covered}/${countName}`)
+  if (covered === undefined) return false
+  const limits = tree.get(`${root}${covered}/${limitName}`)
+  const counts = tree.get(`${root}${covered}/${countName}`)
   if (limits === undefined || counts === undefined) return false
   const limit = parse(limits.data)
   const now = parse(counts.data)

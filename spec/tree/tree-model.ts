@@ -6,6 +6,7 @@ import { read, type Read } from './reads.js'
 import { judge, type Judge } from './check-order.js'
 import type { At, Evaluate, Evaluation, Settings, Tree, Znode, ZnodeChange } from './tree-types.js'
 import { deleted, write } from './writes.js'
+import { countBelow } from './znode-map.js'
 
 const anyone = { perms: 31, id: { scheme: 'world', id: 'anyone' } }
 
@@ -103,12 +104,7 @@ export function reapable(
     const isUnused = node.cversion === 0 && longest > 0 && now - node.mtime > longest
     const isSpent = node.ephemeralOwner === containerOwner && (node.cversion > 0 || isUnused)
     const isPast = ttl !== undefined && ttl !== 0n && BigInt(now - node.mtime) > ttl
-    if ((isSpent || isPast) && !hasChildren(tree, path)) paths.push(path)
+    if ((isSpent || isPast) && countBelow(tree, path) === 0) paths.push(path)
   }
   return paths
-}
-
-function hasChildren(tree: Tree, path: string): boolean {
-  for (const each of tree.keys()) if (each.startsWith(`${path}/`)) return true
-  return false
 }

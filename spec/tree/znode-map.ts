@@ -48,8 +48,9 @@ function namesIn(tree: Tree): ReadonlyMap<string, Names> {
   const names = new Map<string, Map<string, true>>()
   for (const path of tree.keys()) {
     if (path === '/') continue
-    const below = names.get(parentOf(path)!) ?? new Map<string, true>()
-    names.set(parentOf(path)!, below.set(nameOf(path), true))
+    const parent = parentOf(path)!
+    const below = names.get(parent) ?? new Map<string, true>()
+    names.set(parent, below.set(nameOf(path), true))
   }
   known.set(tree, names)
   return names

@@ -1,6 +1,6 @@
 /** One client of a double barrier: several get in together, and out together. */
 import { assign, setup } from 'xstate'
-import { type Answer, asks, numberOf } from '../request.js'
+import { type Answer, asks, isOwn, numberOf } from '../request.js'
 
 export interface BarrierContext {
   readonly own: string | null
@@ -19,7 +19,6 @@ export const size = 2
 
 const folder = '/barrier'
 const create = { create: `${folder}/{me}-member-`, ephemeral: true, sequential: true } as const
-const isOwn = (path: string): boolean => path.includes('{me}')
 const isGate = (path: string): boolean => path.startsWith(`${folder}/gate-`)
 
 /** What a client finds among the children. */

@@ -1,6 +1,6 @@
 /** Clients of a double barrier, and what holds for them. */
 import { statement } from '../../notation/invariant.js'
-import { clientsIn, isIn, oneZnodeEach, type Recipe } from '../recipe.js'
+import { clientsIn, isIn, oneZnodeEach, type Recipe, hasZnode, znodesIn } from '../recipe.js'
 import type { RecipeWorld } from '../recipe-world.js'
 import { numberOf } from '../request.js'
 import type { Znodes } from '../znodes.js'
@@ -27,11 +27,12 @@ export const barrierRecipe: Recipe<BarrierContext> = {
       rule: 'BARRIER-30',
       name: 'a gate opens only while enough are there',
       broken(after, before) {
-        const opened = after.znodes[0]!.find(
-          (each) => isGate(each) && !before.znodes[0]!.some(({ path }) => path === each.path),
+        const opened = znodesIn(after).find(
+          (each) => isGate(each) && !znodesIn(before).some(({ path }) => path === each.path),
         )
-        const members = opened === undefined ? size : newcomers(before.znodes[0]!, opened.path)
-        return members >= size ? null : `${opened!.path} opens for ${members}`
+        if (opened === undefined) return null
+        const members = newcomers(znodesIn(before), opened.path)
+        return members >= size ? null : `${opened.path} opens for ${members}`
       },
     },
     {
@@ -42,22 +43,14 @@ export const barrierRecipe: Recipe<BarrierContext> = {
         if (step.kind !== 'read' && step.kind !== 'change') return null
         const { value, context } = before.clients[step.client]!
         if (value === 'out' || after.clients[step.client]!.value !== 'out') return null
-        const left = after.znodes[0]!.find(
+        const left = znodesIn(after).find(
           (each) => !isGate(each) && numberOf(each.path) <= numberOf(context.gate!),
         )
         return left === undefined ? null : `${left.path} is still there`
       },
     },
-    statement(
-      'BARRIER-34',
-      'a client that is in, and whose session lives, has a member',
-      ({ clients, znodes }) =>
-        clients.every(
-          ({ value, isOver }, at) =>
-            !isIn(value, 'in') ||
-            isOver ||
-            znodes[0]!.some(({ client, isFormer }) => client === at && !isFormer),
-        ),
+    statement('BARRIER-34', 'a client that is in, and whose session lives, has a member', (world) =>
+      world.clients.every(({ value, isOver }, at) => !isIn(value, 'in') || isOver || hasZnode(world, at)),
     ),
   ],
   goal: {
@@ -65,11 +58,11 @@ export const barrierRecipe: Recipe<BarrierContext> = {
     name: 'clients get in when enough have come, and out when all want to',
     holds(world) {
       const entering = clientsIn(world, 'entering')
-      const gates = world.znodes[0]!.filter(isGate)
+      const gates = znodesIn(world).filter(isGate)
       const isWelcome = (own: string | null): boolean =>
         own !== null && gates.some(({ path }) => numberOf(own) <= numberOf(path))
       const hasMembers = (gate: string): boolean =>
-        world.znodes[0]!.some((each) => !isGate(each) && numberOf(each.path) <= numberOf(gate))
+        znodesIn(world).some((each) => !isGate(each) && numberOf(each.path) <= numberOf(gate))
       return (
         entering.length < size &&
         !entering.some(({ context }) => isWelcome(context.own)) &&

@@ -1,6 +1,6 @@
 /** One client of a lock. */
 import { assign, setup } from 'xstate'
-import { type Answer, asks, type Change, numberOf } from '../request.js'
+import { type Answer, asks, isOwn, type Change, numberOf } from '../request.js'
 
 export interface LockContext {
   /** The client's own znode, once it has been seen. */
@@ -27,7 +27,6 @@ const create = ({ isReader }: LockContext): Change => ({
   ephemeral: true,
   sequential: true,
 })
-const isOwn = (path: string): boolean => path.includes('{me}')
 const isReadersOwn = (path: string): boolean => path.includes('-read-')
 
 /** The client's znode among the children, and the last one before it that excludes it: for a reader, that of a writer. */

@@ -1,6 +1,14 @@
 /** Clients that share a lock, and what holds for them. */
 import { statement } from '../../notation/invariant.js'
-import { clientsIn, isIn, oneZnodeEach, type Recipe, type RecipeInvariant } from '../recipe.js'
+import {
+  clientsIn,
+  isIn,
+  oneZnodeEach,
+  type Recipe,
+  type RecipeInvariant,
+  hasZnode,
+  znodesIn,
+} from '../recipe.js'
 import type { RecipeWorld } from '../recipe-world.js'
 import { numberOf } from '../request.js'
 import { childrenOf, zero } from '../znodes.js'
@@ -39,15 +47,12 @@ export const lockRecipe: Recipe<LockContext> = {
       'a holder whose session lives has no znode before its own that excludes it',
       (world) =>
         world.clients.every(({ value, isOver, context }, at) => {
-          const { own, ahead } = placeIn(childrenOf(world.znodes[0]!, '/lock', at))
+          const { own, ahead } = placeIn(childrenOf(znodesIn(world), '/lock', at))
           return !isIn(value, 'holding') || isOver || (own === context.own && ahead === null)
         }),
     ),
-    statement('LOCK-42', 'a client that neither has nor wants the lock has no znode', ({ clients, znodes }) =>
-      clients.every(
-        ({ value }, at) =>
-          value !== 'idle' || !znodes[0]!.some(({ client, isFormer }) => client === at && !isFormer),
-      ),
+    statement('LOCK-42', 'a client that neither has nor wants the lock has no znode', (world) =>
+      world.clients.every(({ value }, at) => value !== 'idle' || !hasZnode(world, at)),
     ),
     statement('LOCK-46', 'a client that only takes a free lock waits for no other', (world) =>
       clientsIn(world, 'acquiring.waiting').every(({ context }) => !context.isTrying),

@@ -1,6 +1,6 @@
 /** Members of a group that want the same name, as a process does that starts anew, and what holds for them. */
 import { statement } from '../../notation/invariant.js'
-import { clientsIn, isIn, type Recipe } from '../recipe.js'
+import { clientsIn, isIn, type Recipe, znodesIn } from '../recipe.js'
 import type { RecipeWorld } from '../recipe-world.js'
 import { type MemberContext, membershipMachine } from './membership-machine.js'
 
@@ -25,17 +25,17 @@ export const membershipRecipe: Recipe<MemberContext> = {
     ),
     statement('MEMBERSHIP-32', 'a client deletes no znode of another session', (after, before, step) => {
       const owner = ownerIn(before)
-      const isDeleted = before.znodes[0]!.length > 0 && after.znodes[0]!.length === 0
+      const isDeleted = znodesIn(before).length > 0 && znodesIn(after).length === 0
       return step.kind !== 'change' || !isDeleted || owner === step.client
     }),
     statement('MEMBERSHIP-34', 'a client changes no znode of another session', (after, before, step) => {
-      const [[was], [is]] = [before.znodes[0]!, after.znodes[0]!]
+      const [[was], [is]] = [znodesIn(before), znodesIn(after)]
       const isChanged = was?.created === is?.created && was?.version !== is?.version
       return step.kind !== 'change' || !isChanged || ownerIn(before) === step.client
     }),
     statement('MEMBERSHIP-35', 'a member whose session lives shows its newest data', (world) =>
       clientsIn(world, 'listed').every(
-        ({ isOver, context }) => isOver || world.znodes[0]![0]?.data === context.data,
+        ({ isOver, context }) => isOver || znodesIn(world)[0]?.data === context.data,
       ),
     ),
   ],

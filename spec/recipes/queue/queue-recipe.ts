@@ -1,5 +1,5 @@
 /** Clients of a queue, and what happens to its items. */
-import { clientsIn, type Recipe } from '../recipe.js'
+import { clientsIn, type Recipe, znodesIn } from '../recipe.js'
 import type { RecipeWorld } from '../recipe-world.js'
 import { firstFree, type QueueContext, queueMachine } from './queue-machine.js'
 
@@ -30,8 +30,9 @@ export const queueRecipe: Recipe<QueueContext> = {
     {
       rule: 'QUEUE-31',
       name: 'each item that was put in is there once, until it is finished',
-      broken({ clients, znodes, called = {} }: RecipeWorld<QueueContext>) {
-        const there = znodes[0]!.filter(({ path }) => path.startsWith('/queue/item-')).length
+      broken(world: RecipeWorld<QueueContext>) {
+        const { clients, called = {} } = world
+        const there = znodesIn(world).filter(({ path }) => path.startsWith('/queue/item-')).length
         const put = sum(clients.map(({ context }) => context.put))
         const finished = sum(clients.map(({ context }) => context.finished))
         const { PUT: mostPut = 0, FINISH: mostFinished = 0 } = called
@@ -47,6 +48,6 @@ export const queueRecipe: Recipe<QueueContext> = {
     rule: 'QUEUE-32',
     name: 'a client that wants an item gets one if there is one',
     holds: (world) =>
-      clientsIn(world, 'taking').length === 0 || firstFree(world.znodes[0]!.map(({ path }) => path)) === null,
+      clientsIn(world, 'taking').length === 0 || firstFree(znodesIn(world).map(({ path }) => path)) === null,
   },
 }

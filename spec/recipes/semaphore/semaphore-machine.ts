@@ -1,6 +1,6 @@
 /** One client of a semaphore. */
 import { assign, setup } from 'xstate'
-import { type Answer, asks } from '../request.js'
+import { type Answer, asks, isOwn } from '../request.js'
 
 export interface SemaphoreContext {
   /** The client's own znode, once it has been seen. */
@@ -17,7 +17,6 @@ export type SemaphoreEvents =
 export const leases = 2
 
 const create = { create: '/leases/{me}-lease-', ephemeral: true, sequential: true } as const
-const isOwn = (path: string): boolean => path.includes('{me}')
 
 export const semaphoreMachine = setup({
   types: { context: {} as SemaphoreContext, events: {} as SemaphoreEvents },

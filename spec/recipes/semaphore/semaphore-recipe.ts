@@ -1,6 +1,6 @@
 /** Clients of a semaphore, and what holds for them. */
 import { statement } from '../../notation/invariant.js'
-import { clientsIn, oneZnodeEach, type Recipe } from '../recipe.js'
+import { clientsIn, oneZnodeEach, type Recipe, hasZnode } from '../recipe.js'
 import { leases, type SemaphoreContext, semaphoreMachine } from './semaphore-machine.js'
 
 export const semaphoreRecipe: Recipe<SemaphoreContext> = {
@@ -14,14 +14,8 @@ export const semaphoreRecipe: Recipe<SemaphoreContext> = {
       (world) => clientsIn(world, 'holding').filter(({ isOver }) => !isOver).length <= leases,
     ),
     oneZnodeEach('SEMAPHORE-33', '/leases/'),
-    statement(
-      'SEMAPHORE-31',
-      'a client that neither has nor wants a lease has no znode',
-      ({ clients, znodes }) =>
-        clients.every(
-          ({ value }, at) =>
-            value !== 'idle' || !znodes[0]!.some(({ client, isFormer }) => client === at && !isFormer),
-        ),
+    statement('SEMAPHORE-31', 'a client that neither has nor wants a lease has no znode', (world) =>
+      world.clients.every(({ value }, at) => value !== 'idle' || !hasZnode(world, at)),
     ),
   ],
   goal: {

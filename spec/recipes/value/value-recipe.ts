@@ -1,5 +1,5 @@
 /** Clients that share a value, and what they see of it. */
-import { clientsIn, type Recipe } from '../recipe.js'
+import { clientsIn, type Recipe, znodesIn } from '../recipe.js'
 import type { RecipeWorld } from '../recipe-world.js'
 import type { SeenZnode } from '../request.js'
 import { find, seen, zero } from '../znodes.js'
@@ -29,7 +29,7 @@ export const valueRecipe: Recipe<ValueContext> = {
       rule: 'VALUE-21',
       name: 'a client that waits for a change shows the value that its server had last',
       broken(world: RecipeWorld<ValueContext>) {
-        const now = seen(find(world.znodes[0]!, '/config', -1), -1)!
+        const now = seen(find(znodesIn(world), '/config', -1), -1)!
         const at = `${now.created}.${now.version}`
         const stale = clientsIn(world, 'watching.waiting').find(
           ({ isOver, read, context }) =>
@@ -43,7 +43,7 @@ export const valueRecipe: Recipe<ValueContext> = {
     rule: 'VALUE-22',
     name: 'each client that watches the value shows the newest',
     holds(world) {
-      const now = seen(find(world.znodes[0]!, '/config', -1), -1)!
+      const now = seen(find(znodesIn(world), '/config', -1), -1)!
       return clientsIn(world, 'watching').every(
         ({ isOver, context: { shown } }) =>
           isOver || (shown !== null && shown.created === now.created && shown.version === now.version),

@@ -1,0 +1,5 @@
+/** Every choice among some values, for steps and quorums that the rules leave open. */
+
+/** Every subset, the empty one first. Each keeps the order of the values. */
+export const subsets = <Value>(values: readonly Value[]): readonly (readonly Value[])[] =>
+  Array.from({ length: 2 ** values.length }, (_, chosen) => values.filter((__, at) => (chosen >> at) & 1))
