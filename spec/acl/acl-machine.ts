@@ -9,7 +9,8 @@ import { type AclSettings, digestOf, isAnyone, isValidId, matches, userSchemesOf
 
 /** A client, and the settings that matter for what it asks. */
 export interface Client {
-  readonly settings: Partial<AclSettings>
+  /** `decide` takes the place of the lists below: the checker passes a variant's machine so. */
+  readonly settings: Partial<AclSettings> & { readonly decide?: Decide }
   readonly identities: readonly Id[]
 }
 
@@ -97,8 +98,11 @@ const decisions = {
 } as const
 type Line = (typeof decisions)[AclEvent['type']][number]
 
+export type Decide = (client: Client, event: AclEvent) => string
+
 /** The state in which the machine answers. */
 export function decide(client: Client, event: AclEvent): Line['target'] {
+  if (client.settings.decide !== undefined) return client.settings.decide(client, event) as Line['target']
   const lines: readonly Line[] = decisions[event.type]
   return lines.find((line) => !('guard' in line) || guards[line.guard]({ context: client, event }))!.target
 }

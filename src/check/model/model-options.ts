@@ -24,6 +24,8 @@ export interface ModelOption {
   readonly about: string
   /** Ids of the machines it runs: a variant of one of them is checked by it. */
   readonly machines: readonly string[]
+  /** Machines that it runs too, and that other models check by default. */
+  readonly alsoRuns?: readonly string[]
   readonly bounds: Readonly<Record<string, BoundOption>>
   /** Whether a variant uses this model only if it is named: smaller models run the same machines. */
   readonly onlyByName?: true
@@ -38,6 +40,10 @@ export interface ModelOption {
   /** The models whose invariants this model can check (default: only its own). */
   readonly checksAlso?: readonly string[]
 }
+
+/** Whether a variant's change of a machine takes effect in a model. */
+export const runs = ({ machines, alsoRuns = [] }: ModelOption, machine: string): boolean =>
+  machines.includes(machine) || alsoRuns.includes(machine)
 
 /** Whether a model checks variants of these machines by default. */
 export function runsChanged({ machines, onlyByName }: ModelOption, changed: readonly string[]): boolean {
@@ -109,7 +115,7 @@ export function elsewhere(
   models: readonly ModelOption[],
 ): Elsewhere | null {
   const leftBy = (each: ModelOption) => ({
-    machines: Object.keys(machines).filter((id) => !each.machines.includes(id)),
+    machines: Object.keys(machines).filter((id) => !runs(each, id)),
     rules: [...invariants, ...goals]
       .filter((own) => !checksStatesOf(each, own.model))
       .map(({ rule }) => rule),

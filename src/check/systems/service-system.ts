@@ -12,6 +12,7 @@ import {
   eventsOf,
   type ServiceAction,
 } from './service/service-actions.js'
+import { serviceMachineWith } from './service/changed-parts.js'
 import { container, node } from './service/client-requests.js'
 import { brokenGuarantees, statements } from './service/guarantees.js'
 import { decode } from './service/decode-service.js'
@@ -28,19 +29,11 @@ import { canonicalPlaces, rename } from './service/service-symmetry.js'
 import { formatService, messagesOf } from './service/format-service.js'
 import { followWatches, type Taken } from './service/client-watches.js'
 import { Coverage } from '../coverage/coverage.js'
-import { coveredMachine, coveredSteady } from '../coverage/covered-steps.js'
+import { coveredSteady } from '../coverage/covered-steps.js'
 import type { ServiceEvent } from '../../../spec/service/service-events.js'
-import { abstractService } from '../../../spec/service/abstract-service.js'
-import { serviceMachine, standardSubmodels } from '../../../spec/service/standard-service.js'
 import type { Service } from '../../../spec/service/service-state.js'
-import type { Submodels } from '../../../spec/service/submodels.js'
-import type { Judge } from '../../../spec/tree/check-order.js'
-import { treeMachine, type TreeContext, type TreeEvent } from '../../../spec/tree/tree-machine.js'
-import { evaluateBy } from '../../../spec/tree/tree-model.js'
-import type { Evaluate } from '../../../spec/tree/tree-types.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { Watches } from '../../../spec/watcher/watcher-model.js'
-import type { PureMachine } from '../../machine/compile-pure.js'
 import type { Model } from '../model/model.js'
 import { canonical } from '../values/canonical.js'
 import { rulesOf } from './statements.js'
@@ -83,7 +76,7 @@ export function service(
 ): Model<ServiceState, ServiceAction> {
   const { sessions, requests, symmetry } = { ...defaultServiceBounds, ...bounds }
   const coverage = new Coverage()
-  const spec: Spec = coveredSteady(machineWith(variant, coverage), variant, coverage)
+  const spec: Spec = coveredSteady(serviceMachineWith(variant, coverage), variant, coverage)
   const settle = (state: ServiceState): ServiceState =>
     symmetry ? rename(state, canonicalPlaces(state)) : state
   const clients = Array.from({ length: sessions }, () => ({
@@ -195,20 +188,6 @@ export function service(
     },
     show: (state) => formatService(viewOf(state)),
   }
-}
-
-/** The service's machine; its requests are judged by the tree's machine if the variant changes that one. */
-function machineWith(variant: Variant | undefined, coverage: Coverage): typeof serviceMachine {
-  if (variant?.machines[treeMachine.id] === undefined) return serviceMachine
-  const tree: PureMachine<TreeContext, TreeEvent> = coveredMachine(treeMachine, variant, coverage)
-  const { value, context } = tree.initial({ asked: null, outcome: null })
-  const judge: Judge = (_, asked) => {
-    const event = { type: 'REQUEST', asked: { ...asked, at: { zxid: 0n, now: 0 } } } as const
-    const outcome = tree.step(value, context, event)?.context.outcome
-    return outcome?.err === 0 ? undefined : (outcome ?? undefined)
-  }
-  const evaluate: Evaluate = (...asked) => evaluateBy(judge, ...asked)
-  return abstractService({ ...standardSubmodels, evaluate } as Submodels<unknown>).machine
 }
 
 /** Takes an action's events one by one, judges each, and keeps what clients know. */

@@ -23,6 +23,7 @@ export interface Subsystem {
   readonly about: string
   /** The ids of its machines, which variants can change. */
   readonly machines: readonly string[]
+  readonly alsoRuns?: readonly string[]
   readonly bounds: Readonly<Record<string, BoundOption>>
   /** Whether a variant uses it only if it is named: another model runs its machine. */
   readonly onlyByName?: true
@@ -43,6 +44,7 @@ export const subsystems: readonly Subsystem[] = [
     name: 'service',
     about: 'one abstract ZooKeeper with several sessions',
     machines: ['service', 'tree'],
+    alsoRuns: ['acl', 'session', 'watcher'],
     bounds: {
       sessions: { default: defaultServiceBounds.sessions, min: 1, about: 'client sessions' },
       requests: { default: defaultServiceBounds.requests, about: 'requests from all sessions together' },

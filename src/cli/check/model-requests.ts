@@ -11,6 +11,7 @@ import {
   type ModelOption,
   modelsFor,
   runsChanged,
+  runs,
 } from '../../check/model/model-options.js'
 import { procedures } from '../../check/systems/lists/procedure-space.js'
 import { neverTests } from '../../check/variants/changed-events.js'
@@ -146,7 +147,7 @@ function runningAll(
   help: string,
 ): ModelOption {
   const changed = Object.keys(variant?.machines ?? {})
-  const missing = changed.filter((machine) => !model.machines.includes(machine))
+  const missing = changed.filter((machine) => !runs(model, machine))
   const counts = model.machines.some((machine) => machine === 'leader' || machine === 'election')
   if (variant?.quorums !== undefined && !counts)
     throw new UsageError(

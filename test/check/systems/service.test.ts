@@ -139,6 +139,31 @@ test("a change of the tree's machine changes the service", async (t) => {
   t.is(broken[0], 'SERVICE-21')
 })
 
+for (const [machine, guards, rule] of [
+  ['acl', { someEntryPermits: () => false }, 'SERVICE-25'],
+  ['session', { isOverdue: () => true }, 'SERVICE-56'],
+  ['session', { passwordIsRight: () => true }, 'SERVICE-47'],
+  ['watcher', { isHere: () => false }, 'SERVICE-43'],
+] as const) {
+  test(`a change of ${Object.keys(guards).join()} in the machine ${machine} changes the service`, async (t) => {
+    const { violations } = await explore(
+      service({ sessions: 1, requests: 2 }, variantOf(machine, provide({ guards }))),
+    )
+    t.is(violations[0]?.violation.rule, rule)
+  })
+}
+
+test('the unchanged machines of all subsystems give the service its own states', async (t) => {
+  const bounds = { sessions: 1, requests: 1 }
+  const same: Change = (machine) => machine
+  const variant = {
+    ...variantOf('tree', same),
+    machines: { tree: same, acl: same, session: same, watcher: same },
+  }
+  const { violations, distinct } = await explore(service(bounds, variant))
+  t.deepEqual([violations, distinct], [[], (await explore(service(bounds))).distinct])
+})
+
 test('a mistake is found with symmetry and without, after as many steps', async (t) => {
   const { change, broken } = mistakes.find(({ broken: [rule] }) => rule === 'SERVICE-51')!
   for (const symmetry of [true, false])
