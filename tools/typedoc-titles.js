@@ -1,5 +1,10 @@
 // A plugin for typedoc: it lists pages of docs/ and spec/ by their headings instead of file names, and links each page to the site.
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { JSX } from 'typedoc'
+
+/** A page's address comes from its heading. These pages had another one: headings by earlier file name. */
+const moved = { 'authentication.html': 'Diagrams: authentication' }
 
 export function load(application) {
   application.converter.on('resolveBegin', (context) => {
@@ -9,6 +14,14 @@ export function load(application) {
         .join('')
         .match(/^# (.+)$/m)
       if (heading) page.name = heading[1].replace(/[`*]/g, '')
+    }
+  })
+  application.renderer.on('endRender', ({ project, outputDirectory }) => {
+    for (const [file, heading] of Object.entries(moved)) {
+      const page = project.documents.find(({ name }) => name === heading)
+      const address = `../${application.renderer.router.getFullUrl(page)}`
+      const forward = `<!doctype html><meta http-equiv="refresh" content="0; url=${address}"><a href="${address}">${heading}</a>\n`
+      writeFileSync(join(outputDirectory, 'documents', file), forward, { flag: 'wx' })
     }
   })
   application.renderer.hooks.on('sidebar.begin', ({ relativeURL }) =>

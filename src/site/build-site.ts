@@ -13,7 +13,7 @@ import { ruleNotes } from './rule-notes.js'
 import { openedScenarios, scenarioSection } from './scenario-links.js'
 import { searchRows } from './search-rows.js'
 import { isPicture, siteLink, type SiteLinks } from './site-links.js'
-import { programPages, type SitePage, sitePages } from './site-pages.js'
+import { movedPages, programPages, type SitePage, sitePages } from './site-pages.js'
 
 /** The checkout's files. */
 export interface SiteSources {
@@ -71,6 +71,9 @@ export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<s
   )
   for (const path of new Set([...links.files, ...named, judgedBy]))
     site.set(isPicture(path) ? path : `source/${path}.txt`, sources.read(path))
+  // A guide keeps its own address.
+  for (const name of movedPages.filter((each) => !sources.has(`docs/${each}.md`)))
+    site.set(`source/docs/${name}.md.txt`, sources.read(`docs/machines/${name}.md`))
   return site
 }
 

@@ -95,6 +95,13 @@ export const sitePages: readonly SitePage[] = [
   { name: 'spec.html', title: 'How to read', source: 'spec/README.md', group: 'rules' },
 ]
 
+/** Pages of `docs/machines` that also open at their earlier addresses in `docs`. */
+export const movedPages: readonly string[] = [
+  ...['acl', 'authentication', 'barrier', 'broadcast', 'client', 'counter', 'election', 'ensemble'],
+  ...['lock', 'membership', 'queue', 'restoration', 'semaphore', 'server', 'service', 'session'],
+  ...['tls', 'topic', 'tree', 'value', 'watcher', 'wire'],
+]
+
 /** An interactive page. Its script has the same name. */
 export interface ProgramPage {
   readonly name: string

@@ -37,6 +37,13 @@ test('each thing that the search finds has its place', (t) => {
   t.is(found.find(({ name }) => name === 'NoNode -101')?.to, 'wire.html#errors.-101')
 })
 
+test('the pages of machines open at their earlier addresses, except where a guide has one', (t) => {
+  const shown = (name: string) => readFileSync(`${site}source/docs/${name}.md.txt`, 'utf8')
+  for (const name of ['acl', 'authentication', 'ensemble', 'wire'])
+    t.is(shown(name), readFileSync(`docs/machines/${name}.md`, 'utf8'))
+  t.is(shown('client'), readFileSync('docs/client.md', 'utf8'))
+})
+
 function isThere(target: string, anchor: string | undefined): boolean {
   if (anchor === undefined) return existsSync(site + target)
   if (target === 'source.html' && anchor !== 'main')
