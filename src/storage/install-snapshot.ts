@@ -4,6 +4,7 @@
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { DataTree } from '../tree/data-tree.js'
+import { mustBeWithin } from '../tree/zxid.js'
 import { type Disk, inFolder } from './disk.js'
 import type { Folders } from './folders.js'
 import { type NamedFile, replacedFolder, sorted, zxidOf } from './names.js'
@@ -27,8 +28,10 @@ export async function installSnapshot(
   sessions: readonly SessionEntry[],
 ): Promise<void> {
   const { disk } = place
+  const zxid = tree.lastProcessedZxid
   // From here on a restart completes the installation.
   await saveSnapshot({ ...place, method: 'checked' }, tree, sessions, undefined, prefix)
+  mustBeWithin(tree.lastProcessedZxid, zxid, 'a snapshot that replaces the log has all that was applied')
   finishInstalling(disk, folders)
 }
 

@@ -11,7 +11,7 @@ import { type Disk, inFolder, type WriteFile } from './disk.js'
 import { reasonOf, StorageError } from './errors.js'
 import { logHeader, writeRecord } from './log-format.js'
 import { fileName } from './names.js'
-import { mustBeLater } from '../tree/zxid.js'
+import { mustBeLater, mustBeWithin } from '../tree/zxid.js'
 
 export interface LogWriterOptions {
   readonly disk: Disk
@@ -44,6 +44,7 @@ export class LogWriter {
   /** The zxids of the first record that waits to be written, and of the last that was encoded. */
   private first: Zxid = 0n
   private appended: Zxid = 0n
+  private written: Zxid = 0n
   private isScheduled = false
   private isSyncing = false
   private isFailed = false
@@ -153,6 +154,7 @@ export class LogWriter {
   }
 
   private done(upTo: Zxid): void {
+    mustBeWithin(upTo, this.written, 'only what was written is durable')
     this.isSyncing = false
     this.options.onDurable(upTo)
     if (this.isFailed) return
@@ -176,6 +178,7 @@ export class LogWriter {
       this.grow(bytes.length)
       this.file!.append(bytes)
       this.size += bytes.length
+      this.written = this.appended
       // A writer that once held much doesn't keep it.
       if (bytes.length > 1 << 22) this.writer = new JuteWriter(1 << 16)
       else this.writer.clear()

@@ -7,9 +7,14 @@ import { outsideOf } from '../../src/runtime/server.js'
 import { defaultConfig } from '../../src/server/config/config.js'
 import { MemberData } from '../../src/server/ensemble/member-data.js'
 import { DiskMetrics } from '../../src/server/metrics/disk-metrics.js'
+import type { Disk, WriteFile } from '../../src/storage/disk.js'
 import { EpochFiles } from '../../src/storage/epoch-files.js'
 import { foldersOf, makeFolders } from '../../src/storage/folders.js'
+import { installSnapshot } from '../../src/storage/install-snapshot.js'
+import type { LogWriter } from '../../src/storage/log-writer.js'
 import type { Transaction } from '../../src/tree/txn.js'
+import { importMutated } from '../../tools/mutants/import-mutated.js'
+import { mutants } from '../../tools/mutants/list/index.js'
 import { Bench, open } from '../support/bench.js'
 import { temporaryFolder } from '../support/data-directory.js'
 
@@ -19,11 +24,11 @@ const transaction = (zxid: bigint): Transaction => ({
 })
 const lost = { message: /this server has lost its order$/ }
 
-function memberData(dataDir: string): MemberData {
+function memberData(dataDir: string, Data = MemberData): MemberData {
   const config = { ...defaultConfig(), dataDir, preAllocSizeInKb: 64 }
   const [outside, folders] = [outsideOf(config), foldersOf(dataDir, null)]
   makeFolders(outside.disk, folders)
-  const data = new MemberData({
+  const data = new Data({
     ...{ outside, config, folders, logger: silent },
     ...{ metrics: new DiskMetrics(), onFailure() {} },
   })
@@ -89,6 +94,56 @@ test('BROADCAST-54: a leader commits in the order of its proposals', (t) => {
   proposals.begin(5n)
   proposals.add(transaction(5n))
   t.throws(() => proposals.takeCommitted([]), lost)
+})
+
+test('BROADCAST-45: a snapshot replaces no log if the tree has changed meanwhile', async (t) => {
+  const folder = temporaryFolder(t)
+  const data = memberData(folder)
+  data.apply(transaction(5n))
+  const installed = installSnapshot(data.directory.place, foldersOf(folder, null), data.tree, [])
+  data.apply(transaction(6n))
+  await t.throwsAsync(installed, { message: /^a snapshot that replaces the log/ })
+})
+
+const mutated = <Module>(module: string, id: string) =>
+  importMutated(
+    module,
+    mutants.find((each) => each.id === id)!,
+  ) as Promise<Module>
+
+test('BROADCAST-41: a truncated log that keeps a later transaction serves nobody', async (t) => {
+  const broken = await mutated<{ MemberData: typeof MemberData }>(
+    'dist/src/server/ensemble/member-data.js',
+    'trunc-keeps-the-first-transaction-behind',
+  )
+  const data = memberData(temporaryFolder(t), broken.MemberData)
+  await data.saveFirstSnapshot()
+  for (const zxid of [1n, 2n, 3n]) data.append(transaction(zxid))
+  await t.throwsAsync(data.truncate(1n), { message: /^a truncated log ends where its leader says/ })
+})
+
+test('SERVICE-70: a log that counts what came during a sync reports nothing as durable', async (t) => {
+  const broken = await mutated<{ LogWriter: typeof LogWriter }>(
+    'dist/src/storage/log-writer.js',
+    'sync-counts-what-came-meanwhile',
+  )
+  const folder = temporaryFolder(t)
+  const { disk, clock } = outsideOf({ ...defaultConfig(), dataDir: folder })
+  let endSync = (): void => t.fail('no sync has begun')
+  const create = (path: string): WriteFile =>
+    Object.assign(disk.create(path), {
+      sync: (done: (error: null) => void) => void (endSync = () => done(null)),
+    })
+  const log = new broken.LogWriter({
+    disk: Object.assign(Object.create(disk) as Disk, { create }),
+    clock: Object.assign(Object.create(clock) as typeof clock, { soon: (run: () => void) => run() }),
+    ...{ logger: silent, folder, forceSync: true, preAllocSize: 1024, sizeLimit: 0, syncWarningMs: 1000 },
+    ...{ onDurable: () => t.fail('reported as durable'), onFailure() {} },
+  })
+  log.append(transaction(1n))
+  log.append(transaction(2n))
+  t.throws(() => endSync(), { message: /^only what was written is durable/ })
+  log.abandon()
 })
 
 test('BROADCAST-79: no epoch is promised or begun that contradicts an earlier promise', async (t) => {
