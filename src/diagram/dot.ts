@@ -1,6 +1,6 @@
 /** Writes a chart for Graphviz: states with substates are clusters. */
-import { allTransitions, type Chart, type ChartState } from './chart.js'
-import { formatTransition } from './label.js'
+import { allStates, allTransitions, type Chart, type ChartState } from './chart.js'
+import { formatDetails, formatTransition } from './label.js'
 
 /** The digraph, for Graphviz's `dot`, which supports clusters. */
 export function dotOf(chart: Chart): string {
@@ -15,18 +15,14 @@ export function dotOf(chart: Chart): string {
       const attributes = [`label=${quote(formatTransition(transition))}`]
       if (isCluster(chart, source)) attributes.push(`ltail=${quote(`cluster_${source}`)}`)
       if (isCluster(chart, target)) attributes.push(`lhead=${quote(`cluster_${target}`)}`)
-      return `  ${quote(anchor(chart, source))} -> ${quote(anchor(chart, target))} [${attributes.join(', ')}]`
+      return `  ${quote(anchor(chart.root, source))} -> ${quote(anchor(chart.root, target))} [${attributes.join(', ')}]`
     }),
     '}\n',
   ].join('\n')
 }
 
 function body(state: ChartState): string[] {
-  const title = [state.name]
-  if (state.entry.length > 0) title.push(`entry / ${state.entry.join(', ')}`)
-  if (state.exit.length > 0) title.push(`exit / ${state.exit.join(', ')}`)
-  title.push(...state.transitions.filter(({ target }) => target === undefined).map(formatTransition))
-  const label = quote(title.join('\n'))
+  const label = quote([state.name, ...formatDetails(state)].join('\n'))
   if (state.states.length === 0)
     return [`${quote(state.path)} [label=${label}${state.kind === 'final' ? ', peripheries=2' : ''}]`]
   const lines = [`subgraph ${quote(`cluster_${state.path}`)} {`, `  label=${label}; style=rounded`]
@@ -35,24 +31,15 @@ function body(state: ChartState): string[] {
   }
   lines.push(...state.states.flatMap(body).map((line) => `  ${line}`), '}')
   if (state.initial !== undefined)
-    lines.push(`${quote(`${state.path}#start`)} -> ${quote(firstLeaf(state, state.initial))}`)
+    lines.push(`${quote(`${state.path}#start`)} -> ${quote(anchor(state, state.initial))}`)
   return lines
 }
 
 /** A state's node. A cluster has none, so its initial dot is used. */
-function anchor(chart: Chart, path: string): string {
-  const state = find(chart.root, path)
+function anchor(within: ChartState, path: string): string {
+  const state = find(within, path)
   if (state === undefined || state.states.length === 0) return path
-  return state.initial === undefined ? anchor(chart, state.states[0]?.path ?? path) : `${path}#start`
-}
-
-function firstLeaf(state: ChartState, path: string): string {
-  const found = find(state, path)
-  return found === undefined || found.states.length === 0
-    ? path
-    : found.initial === undefined
-      ? firstLeaf(found, found.states[0]?.path ?? path)
-      : `${path}#start`
+  return state.initial === undefined ? anchor(state, state.states[0]?.path ?? path) : `${path}#start`
 }
 
 function isCluster(chart: Chart, path: string): boolean {
@@ -60,12 +47,7 @@ function isCluster(chart: Chart, path: string): boolean {
 }
 
 function find(state: ChartState, path: string): ChartState | undefined {
-  if (state.path === path) return state
-  for (const inner of state.states) {
-    const found = find(inner, path)
-    if (found !== undefined) return found
-  }
-  return undefined
+  return allStates(state).find((each) => each.path === path)
 }
 
 function quote(text: string): string {

@@ -20,13 +20,14 @@ function transitionSpans(transition: ChartTransition): { head: Span[]; tail: Spa
   if (turn !== undefined) head.push({ text: `#${turn}`, style: 'note' })
   const guard = formatGuard(transition)
   if (guard !== '') head.push(...words(guard, 'guard'))
-  head.push(...rules.map((text): Span => ({ text, style: 'rule' })))
-  const tail = actions.map((name, at): Span => {
-    const slash = at === 0 ? '/ ' : ''
-    return { text: `${slash}${name}${at < actions.length - 1 ? ',' : ''}`, style: 'action' }
-  })
-  return { head, tail }
+  head.push(...ruleSpans(rules))
+  return { head, tail: actionSpans(actions.map((name, at) => (at === 0 ? `/ ${name}` : name))) }
 }
+
+const ruleSpans = (rules: readonly string[]): Span[] => rules.map((text) => ({ text, style: 'rule' }))
+
+const actionSpans = (names: readonly string[]): Span[] =>
+  names.map((name, at) => ({ text: at < names.length - 1 ? `${name},` : name, style: 'action' }))
 
 /** The guard in brackets; `[else]` if all earlier guards must be false. */
 export function formatGuard({ guard, turn }: ChartTransition): string {
@@ -48,31 +49,25 @@ export function formatTransition(transition: ChartTransition): string {
     .join(' ')
 }
 
+/** A state's entry, exit and internal transitions, as lines of plain text. */
+export function formatDetails({ entry, exit, transitions }: ChartState): string[] {
+  return [
+    ...(entry.length > 0 ? [`entry / ${entry.join(', ')}`] : []),
+    ...(exit.length > 0 ? [`exit / ${exit.join(', ')}`] : []),
+    ...transitions.filter(({ target }) => target === undefined).map(formatTransition),
+  ]
+}
+
 /** The text in a state's box below its name: entry, exit, internal transitions, and transitions that leave the picture. */
 export function stateLines(
   state: ChartState,
   { box }: Widths,
   leaving: readonly ChartTransition[] = [],
 ): Line[] {
-  const lines: Line[] = []
-  if (state.rules.length > 0)
-    lines.push(
-      ...wrap(
-        state.rules.map((text): Span => ({ text, style: 'rule' })),
-        box,
-      ),
-    )
-  for (const [word, actions] of [
-    ['entry', state.entry],
-    ['exit', state.exit],
-  ] as const) {
-    if (actions.length === 0) continue
-    const names = actions.map((name, at): Span => ({
-      text: at < actions.length - 1 ? `${name},` : name,
-      style: 'action',
-    }))
-    lines.push(...wrap([{ text: `${word} /`, style: 'note' }, ...names], box))
-  }
+  const lines = wrap(ruleSpans(state.rules), box)
+  for (const word of ['entry', 'exit'] as const)
+    if (state[word].length > 0)
+      lines.push(...wrap([{ text: `${word} /`, style: 'note' }, ...actionSpans(state[word])], box))
   for (const transition of state.transitions) {
     if (transition.target !== undefined) continue
     const { head, tail } = transitionSpans(transition)

@@ -41,7 +41,7 @@ import { lifeMachine } from '../server/life/life-machine.js'
 import { memberMachine } from '../server/ensemble/member-machine.js'
 
 export interface RegisteredMachine {
-  /** Its page in `docs/`. */
+  /** Its page in `docs/machines/`. */
   readonly subsystem: string
   readonly layer: 'spec' | 'src'
   /** Relative to the checkout. */

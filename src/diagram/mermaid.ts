@@ -1,6 +1,6 @@
 /** Writes a chart as Mermaid's stateDiagram-v2, which GitHub shows in Markdown. */
 import { allTransitions, type Chart, type ChartState } from './chart.js'
-import { formatTransition } from './label.js'
+import { formatDetails, formatTransition } from './label.js'
 import { isWithin } from './view.js'
 
 /** The diagram, without the Markdown fence. */
@@ -17,10 +17,9 @@ function inside(chart: Chart, state: ChartState): string[] {
   const lines: string[] = []
   if (state.initial !== undefined) lines.push(`[*] --> ${idOf(state.initial)}`)
   for (const child of state.states) lines.push(...declaration(chart, child))
-  const outward = allTransitions(chart).filter(
-    ({ source, target }) => target !== undefined && source === state.path,
+  const within = state.transitions.filter(
+    ({ target }) => target !== undefined && isWithin(target, state.path) && target !== state.path,
   )
-  const within = outward.filter(({ target }) => isWithin(target ?? '', state.path) && target !== state.path)
   if (within.length > 0) lines.push(`state "any state" as ${anyOf(state)}`)
   for (const transition of within)
     lines.push(
@@ -38,12 +37,7 @@ function inside(chart: Chart, state: ChartState): string[] {
 
 function declaration(chart: Chart, state: ChartState): string[] {
   const id = idOf(state.path)
-  const kept = state.transitions.filter(({ target }) => target === undefined).map(formatTransition)
-  const details = [
-    ...(state.entry.length > 0 ? [`entry / ${state.entry.join(', ')}`] : []),
-    ...(state.exit.length > 0 ? [`exit / ${state.exit.join(', ')}`] : []),
-    ...kept,
-  ].map(escape)
+  const details = formatDetails(state).map(escape)
   // In Mermaid, a state with substates can only have a title.
   const title = state.states.length > 0 ? [state.name, ...details].join('<br/>') : state.name
   const lines = [`state "${title}" as ${id}`]

@@ -83,11 +83,9 @@ function stateSvg(state: PlacedState, mark: MarkOf): string {
   }
   const hasLines = lines.length > 0
   const titleY = hasLines || isFrame ? y + 20 : y + height / 2 + 5
-  const titleSpan = { text: title, style: 'title' } as const
-  const titleX = isFrame ? x + 14 : x + (width - textWidth(titleSpan)) / 2
   parts.push(
     isFrame
-      ? `<text class="title" x="${num(titleX)}" y="${num(titleY)}">${escape(title)}</text>`
+      ? `<text class="title" x="${num(x + 14)}" y="${num(titleY)}">${escape(title)}</text>`
       : `<text class="title" text-anchor="middle" x="${num(x + width / 2)}" y="${num(titleY)}">${escape(title)}</text>`,
   )
   if (hasLines) {

@@ -1,6 +1,6 @@
 /** A sequence diagram as SVG: time goes down, and messages go from the sending step to the receiving one. */
 import { escape, num } from '../svg.js'
-import { textWidth, wrapText, type Style } from '../text-width.js'
+import { type Line, textWidth, wrapText } from '../text-width.js'
 import { formatChange } from '../../text/changed-part.js'
 import { type Label, labelHeight, labelsOf, levelsOf, partOf } from './sequence-labels.js'
 import {
@@ -52,15 +52,9 @@ interface Place {
   readonly labels: readonly (readonly Label[])[]
 }
 
-/** A part of a line of text. */
-interface Piece {
-  readonly text: string
-  readonly style: Style
-}
-
 interface Row {
   readonly step: SequenceStep
-  readonly lines: readonly (readonly Piece[])[]
+  readonly lines: readonly Line[]
 }
 
 /** The SVG document. */
@@ -96,7 +90,7 @@ export function sequenceSvg(sequence: Sequence, title: string): string {
   ].join('\n')
 }
 
-function verdictOf(violation: Sequence['violation'], width: number): readonly Piece[] {
+function verdictOf(violation: Sequence['violation'], width: number): Line {
   if (violation === null) return []
   const { rule, name, found } = violation
   return [
@@ -132,7 +126,7 @@ function placeOf({ lifelines, messages }: Sequence, rows: readonly Row[]): Place
 
 function rowOf(step: SequenceStep, lifelines: readonly string[]): Row {
   const own = step.at.length === 1 ? lifelines[step.at[0]!] : undefined
-  const [first = [], ...more] = wrapText(step.text, 'event', words).map((text): Piece[] => [
+  const [first = [], ...more] = wrapText(step.text, 'event', words).map((text): Line => [
     { text, style: 'event' },
   ])
   const rules = { text: step.rules.join(' '), style: 'rule' as const }
@@ -143,10 +137,8 @@ function rowOf(step: SequenceStep, lifelines: readonly string[]): Row {
     step,
     lines: [
       ...(rules.text !== '' && isBeside ? [first, ...more].with(-1, [...last, rules]) : [first, ...more]),
-      ...(isBeside
-        ? []
-        : wrapText(rules.text, 'rule', words).map((text): Piece[] => [{ text, style: 'rule' }])),
-      ...changes.map((text): Piece[] => [{ text: text.replaceAll(bound, ' '), style: 'action' }]),
+      ...(isBeside ? [] : wrapText(rules.text, 'rule', words).map((text): Line => [{ text, style: 'rule' }])),
+      ...changes.map((text): Line => [{ text: text.replaceAll(bound, ' '), style: 'action' }]),
     ],
   }
 }
@@ -236,7 +228,7 @@ function cross(x: number, y: number, size: number): string {
   return `<path class="cross" d="M${num(x - size)} ${num(y - size)}l${2 * size} ${2 * size}m0 ${-2 * size}l${-2 * size} ${2 * size}"/>`
 }
 
-function textAt(pieces: readonly Piece[], x: number, y: number, also: string): string {
+function textAt(pieces: Line, x: number, y: number, also: string): string {
   const [first, ...more] = pieces
   const spans = more.map(({ text, style }) => `<tspan class="${style}" dx="8">${escape(text)}</tspan>`)
   return `<text class="${first?.style ?? 'action'}${also === '' ? '' : ` ${also}`}" x="${num(x)}" y="${num(y)}">${escape(first?.text ?? '')}${spans.join('')}</text>`

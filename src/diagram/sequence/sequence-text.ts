@@ -23,15 +23,8 @@ export function formatSequence(sequence: Sequence, { width, paint }: Look): stri
   const whole = Math.min(30, wide(texts, 9))
   const isRoomy = width - lead - whole * count >= goodWords
   // The step's text describes the message, so its type is enough at the arrow.
-  const wanted = isRoomy
-    ? whole
-    : Math.min(
-        whole,
-        wide(
-          texts.map((text) => text.split(' ')[0]!),
-          5,
-        ),
-      )
+  const types = texts.map((text) => text.replace(/ .*/s, ''))
+  const wanted = isRoomy ? whole : Math.min(whole, wide(types, 5))
   const gap = Math.max(8, Math.min(wanted, Math.floor((width - lead - minWords) / count)))
   const chart = lead + gap * count
   const beside = width - chart >= minWords
