@@ -5,6 +5,7 @@ import type { Ask } from './ask.js'
 import { forEachOf } from './for-each-of.js'
 import { freshStat } from './fresh-stat.js'
 import { wasNeverSent } from './lost-writes.js'
+import { orNull } from './result-of.js'
 import { hasCode, ZooKeeperError } from './zookeeper-error.js'
 
 const mostRequests = 100
@@ -66,11 +67,6 @@ export async function deleteTree(ask: Ask, path: string, asked: string): Promise
 }
 
 async function childrenOf(ask: Ask, path: string): Promise<readonly string[]> {
-  try {
-    const result = await ask({ op: 'getChildren', path, watch: false })
-    return 'children' in result ? result.children : []
-  } catch (error) {
-    if (hasCode(error, 'NoNode')) return []
-    throw error
-  }
+  const result = await orNull(ask({ op: 'getChildren', path, watch: false }))
+  return result !== null && 'children' in result ? result.children : []
 }

@@ -4,7 +4,7 @@ import { withJson } from './json.js'
 import { onAbort } from './or-aborted.js'
 import type { Asked } from './request-queue.js'
 import type { SessionConnection } from './session-connection.js'
-import { ZooKeeperError } from './zookeeper-error.js'
+import { hasCode, ZooKeeperError } from './zookeeper-error.js'
 
 /** Rejects with the signal's reason when it aborts; a request that was sent may take effect all the same. */
 export async function resultOf(
@@ -59,7 +59,7 @@ export async function orNull<T>(read: Promise<T>): Promise<T | null> {
   try {
     return await read
   } catch (error) {
-    if (error instanceof ZooKeeperError && error.code === 'NoNode') return null
+    if (hasCode(error, 'NoNode')) return null
     throw error
   }
 }

@@ -50,7 +50,7 @@ export class SessionConnection implements SessionContext, LoginHost {
   private lastZxid = 0n
   private failures = 0
   private readonly handshake: SessionHandshake
-  /** The one thing that the client does later: the next attempt, or a look at the connection. */
+  /** The one thing that the client does later: the next attempt, or a check of the connection. */
   private readonly timer: LateTimer
   /** Whether there is a connection that was not given up. */
   private isOpen = false

@@ -48,7 +48,7 @@ import { type Shared, stateOf } from './shared-session.js'
 import { ZooKeeperError } from './zookeeper-error.js'
 
 /** The record of an operation: some share one. */
-type ResultOf<Op extends Result['op'], Any = Result> = Any extends { readonly op: infer Ops }
+type ResultOf<Op extends Request['op'], Any = Result> = Any extends { readonly op: infer Ops }
   ? Op extends Ops
     ? Any
     : never
@@ -112,16 +112,14 @@ export class ZooKeeperClient implements RecipeClient {
   async exists(path: string, call: Call = {}): Promise<Stat | null> {
     checkOptions('exists', path, call, callOptions)
     const request = { op: 'exists', path: this.absolute(path, 'exists'), watch: false } as const
-    const read = (): Promise<Result> => this.send('exists', path, request, call)
-    return this.traced('exists', path, () =>
-      orNull(read().then((result) => (result as ResultOf<'exists'>).stat)),
-    )
+    const read = () => this.send('exists', path, request, call).then(({ stat }) => stat)
+    return this.traced('exists', path, () => orNull(read()))
   }
 
   async getData(path: string, call: Call = {}): Promise<Znode> {
     checkOptions('getData', path, call, callOptions)
     const request = { op: 'getData', path: this.absolute(path, 'getData'), watch: false } as const
-    const { data, stat } = (await this.ask('getData', path, request, call)) as ResultOf<'getData'>
+    const { data, stat } = await this.ask('getData', path, request, call)
     return { data: Buffer.isBuffer(data) ? data : Buffer.from(data ?? []), stat }
   }
 
@@ -132,12 +130,7 @@ export class ZooKeeperClient implements RecipeClient {
   ): Promise<{ readonly children: string[]; readonly stat: Stat }> {
     checkOptions('getChildren', path, call, callOptions)
     const request = { op: 'getChildren2', path: this.absolute(path, 'getChildren'), watch: false } as const
-    const { children, stat } = (await this.ask(
-      'getChildren',
-      path,
-      request,
-      call,
-    )) as ResultOf<'getChildren2'>
+    const { children, stat } = await this.ask('getChildren', path, request, call)
     return { children: children.toSorted(), stat }
   }
 
@@ -157,7 +150,7 @@ export class ZooKeeperClient implements RecipeClient {
     const { version = -1, signal } = options
     const own = this.absolute(path, 'setData')
     const request = { op: 'setData', path: own, data: bytesOf(data, 'setData', path), version } as const
-    return ((await this.ask('setData', path, request, { signal })) as ResultOf<'setData'>).stat
+    return (await this.ask('setData', path, request, { signal })).stat
   }
 
   async delete(path: string, options: Deletion = {}): Promise<void> {
@@ -180,7 +173,7 @@ export class ZooKeeperClient implements RecipeClient {
   async getACL(path: string, call: Call = {}): Promise<AccessList> {
     checkOptions('getACL', path, call, callOptions)
     const request = { op: 'getACL', path: this.absolute(path, 'getACL') } as const
-    const { acl, stat } = (await this.ask('getACL', path, request, call)) as ResultOf<'getACL'>
+    const { acl, stat } = await this.ask('getACL', path, request, call)
     return { acl, stat }
   }
 
@@ -190,7 +183,7 @@ export class ZooKeeperClient implements RecipeClient {
     const { version = -1, signal } = options
     const own = this.absolute(path, 'setACL')
     const request = { op: 'setACL', path: own, acl: aclOf(acl, 'setACL', path), version } as const
-    return ((await this.ask('setACL', path, request, { signal })) as ResultOf<'setACL'>).stat
+    return (await this.ask('setACL', path, request, { signal })).stat
   }
 
   /** CLIENT-36: the next read shows every earlier write, even if its answer was lost. */
@@ -207,12 +200,7 @@ export class ZooKeeperClient implements RecipeClient {
     checkOptions('multi', undefined, call, callOptions)
     const ops = operations.map((operation) => partOf(operation, this.chroot))
     return this.traced('multi', undefined, async () => {
-      const { results } = (await this.send(
-        'multi',
-        undefined,
-        { op: 'multi', ops },
-        call,
-      )) as ResultOf<'multi'>
+      const { results } = await this.send('multi', undefined, { op: 'multi', ops }, call)
       const failed = results.findIndex(
         (part) =>
           part.op === 'error' && part.err !== ErrorCode.RuntimeInconsistency && part.err !== ErrorCode.Ok,
@@ -276,7 +264,12 @@ export class ZooKeeperClient implements RecipeClient {
   }
 
   /** @hidden */
-  protected ask(operation: string, path: string | undefined, request: Request, call: Call): Promise<Result> {
+  protected ask<Asked extends Request>(
+    operation: string,
+    path: string | undefined,
+    request: Asked,
+    call: Call,
+  ): Promise<ResultOf<Asked['op']>> {
     return this.traced(operation, path, () => this.send(operation, path, request, call))
   }
 
@@ -285,15 +278,16 @@ export class ZooKeeperClient implements RecipeClient {
     return traced === undefined ? run() : traced({ operation, path }, run)
   }
 
-  private send(
+  private send<Asked extends Request>(
     operation: string,
     path: string | undefined,
-    request: Request,
+    request: Asked,
     { signal }: Call,
-  ): Promise<Result> {
+  ): Promise<ResultOf<Asked['op']>> {
     const { connection, holding, ephemerals } = this.shared
     const send = (): Promise<Result> => resultOf(connection, { operation, path, request }, signal)
-    return holding(canChangeEphemerals(request) ? ephemerals.around(request, send) : send())
+    const result = holding(canChangeEphemerals(request) ? ephemerals.around(request, send) : send())
+    return result as Promise<ResultOf<Asked['op']>>
   }
 
   /** For calls that are several requests. */

@@ -28,11 +28,12 @@ export async function enterBarrier(
     await own.create(signal)
     for (;;) {
       const seen = await whenReady(client, folder, size, own, signal)
-      if (seen.own === undefined) await own.create(signal)
+      const name = seen.own
+      if (name === undefined) await own.create(signal)
       else {
         const gate = seen.open ?? `gate-${endOf(seen.group.at(-1)!)}`
         if (seen.open !== undefined || (await tryOpen(client, folder, gate, seen.group, signal)))
-          return new Held(client.session, () => leave(client, folder, own, seen.own!, gate))
+          return new Held(client.session, () => leave(client, folder, own, name, gate))
       }
     }
   })

@@ -1,6 +1,7 @@
 /** A number that several clients add to or set (COUNTER-10 to COUNTER-14). Curator's `DistributedAtomicLong` can read and change it, too. */
 import type { Call, Operation } from '../client-types.js'
 import { callOptions, checkOptions, shown } from '../check-options.js'
+import { orNull } from '../result-of.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { createFolder } from './create-folder.js'
 import { type LockedCall, lockedOptions } from './lock.js'
@@ -82,14 +83,11 @@ export class Counter {
   }
 
   private async read(call: Call): Promise<{ readonly value: bigint; readonly version: number } | null> {
-    try {
-      const { data, stat } = await this.client.getData(this.path, call)
-      if (data.length !== 8) throw this.refusal(`the znode has ${data.length} bytes, and a counter has 8`)
-      return { value: data.readBigInt64BE(), version: stat.version }
-    } catch (error) {
-      if (error instanceof ZooKeeperError && error.code === 'NoNode') return null
-      throw error
-    }
+    const znode = await orNull(this.client.getData(this.path, call))
+    if (znode === null) return null
+    const { data, stat } = znode
+    if (data.length !== 8) throw this.refusal(`the znode has ${data.length} bytes, and a counter has 8`)
+    return { value: data.readBigInt64BE(), version: stat.version }
   }
 
   private async begin({ signal }: Call): Promise<void> {

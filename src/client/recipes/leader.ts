@@ -1,6 +1,6 @@
 /** Who leads a group, for those who don't (LOCK-51). */
 import type { Call, Znode } from '../client-types.js'
-import { ZooKeeperError } from '../zookeeper-error.js'
+import { orNull } from '../result-of.js'
 import { childOf, contendersIn } from './contenders.js'
 import type { RecipeClient } from './recipe-client.js'
 
@@ -14,18 +14,9 @@ export async function* watchLeader(
   for await (const children of client.watchChildren(folder, call)) {
     const first = contendersIn(children ?? [])[0] ?? null
     if (first === last) continue
-    const znode = first === null ? null : await readIfThere(client, childOf(folder, first), call)
-    if (znode === undefined) continue // Its end is the next change.
+    const znode = first === null ? null : await orNull(client.getData(childOf(folder, first), call))
+    if (first !== null && znode === null) continue // Its end is the next change.
     last = first
     yield znode
-  }
-}
-
-async function readIfThere(client: RecipeClient, path: string, call: Call): Promise<Znode | undefined> {
-  try {
-    return await client.getData(path, call)
-  } catch (error) {
-    if (error instanceof ZooKeeperError && error.code === 'NoNode') return undefined
-    throw error
   }
 }

@@ -1,6 +1,7 @@
 /** A lock that Curator's `InterProcessMutex` and kazoo's `Lock` can share (LOCK-10 to LOCK-50). */
 import { callOptions, checkOptions } from '../check-options.js'
 import type { Call, Data, Operation, Results } from '../client-types.js'
+import { orNull } from '../result-of.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { contend } from './contend.js'
 import { childOf, type ContenderKind, contendersIn, isReader, lastAhead, nameEnds } from './contenders.js'
@@ -151,13 +152,12 @@ async function queueUp(
 }
 
 /** None without a folder: the servers delete an empty one. */
-async function childrenOf(client: RecipeClient, folder: string, call: Call): Promise<readonly string[]> {
-  try {
-    return (await client.getChildren(folder, call)).children
-  } catch (error) {
-    if (error instanceof ZooKeeperError && error.code === 'NoNode') return []
-    throw error
-  }
+export async function childrenOf(
+  client: RecipeClient,
+  folder: string,
+  call: Call,
+): Promise<readonly string[]> {
+  return (await orNull(client.getChildren(folder, call)))?.children ?? []
 }
 
 async function whenGone(client: RecipeClient, path: string, signal: AbortSignal): Promise<void> {

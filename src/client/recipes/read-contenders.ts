@@ -1,7 +1,8 @@
 /** Who holds a lock and who waits for it, for those who want to know (LOCK-51). */
 import type { Call } from '../client-types.js'
-import { ZooKeeperError } from '../zookeeper-error.js'
+import { orNull } from '../result-of.js'
 import { childOf, contendersIn, lastAhead } from './contenders.js'
+import { childrenOf } from './lock.js'
 import type { RecipeClient } from './recipe-client.js'
 
 /** A client that holds a lock, or waits for it. */
@@ -19,10 +20,10 @@ export async function readContenders(
   folder: string,
   call: Call,
 ): Promise<readonly Contender[]> {
-  const children = (await orNone(client.getChildren(folder, call)))?.children ?? []
+  const children = await childrenOf(client, folder, call)
   const read = contendersIn(children).map(async (child) => {
-    const znode = await orNone(client.getData(childOf(folder, child), call))
-    return znode === undefined ? [] : [{ child, znode }]
+    const znode = await orNull(client.getData(childOf(folder, child), call))
+    return znode === null ? [] : [{ child, znode }]
   })
   const found = (await Promise.all(read)).flat()
   const queue = found.map(({ child }) => child)
@@ -31,13 +32,4 @@ export async function readContenders(
     isHolder: lastAhead(queue, place) === undefined,
     token: stat.czxid,
   }))
-}
-
-async function orNone<T>(read: Promise<T>): Promise<T | undefined> {
-  try {
-    return await read
-  } catch (error) {
-    if (error instanceof ZooKeeperError && error.code === 'NoNode') return undefined
-    throw error
-  }
 }

@@ -58,9 +58,9 @@ async function whenAmongFirst(
 ): Promise<string | null> {
   for await (const children of client.watchChildren(folder, { signal })) {
     const queue = (children ?? []).toSorted(bySequence)
-    const place = queue.findIndex((name) => own.isAt(name))
-    if (place === -1) break
-    if (place < leases) return childOf(folder, queue[place]!)
+    const name = queue.find((each) => own.isAt(each))
+    if (name === undefined) break
+    if (queue.indexOf(name) < leases) return childOf(folder, name)
   }
   return null
 }

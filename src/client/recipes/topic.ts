@@ -144,7 +144,8 @@ class Reader {
         yield data
       }
       // TOPIC-23
-      if (unread.length > 0) await this.settle(unread.at(-1)!.slice('event-'.length), this.place, signal)
+      const newest = unread.at(-1)
+      if (newest !== undefined) await this.settle(newest.slice('event-'.length), this.place, signal)
     }
   }
 
