@@ -3,7 +3,7 @@ import type { Reply, Request } from '../../../spec/vocabulary/index.js'
 import type { Client } from '../../client/recording-client.js'
 import { UnreadableAnswer } from '../../client/recorded-events.js'
 import { FrameError } from '../../wire/index.js'
-import { withLimit } from './with-limit.js'
+import { inTime } from './with-limit.js'
 import { unreadable } from './wrong-output.js'
 
 /** The default time limit for answers, in milliseconds. */
@@ -38,6 +38,12 @@ export class NoAnswer extends Error {
   }
 }
 
+/** For `catch`: returns a {@link NoAnswer}, and throws other errors again. */
+export function noAnswerOf(error: unknown): NoAnswer {
+  if (error instanceof NoAnswer) return error
+  throw error
+}
+
 /** An operation that servers have is refused as an unknown one. */
 export const missingOperation = (op: string): NoAnswer =>
   new NoAnswer('WIRE-50', `${op} returns Unimplemented`, { problem: 'operations are missing:' })
@@ -52,12 +58,9 @@ export const failing = (op: string, error: string): NoAnswer =>
 export async function askWithin(client: Client, request: Request, patience: number): Promise<Reply> {
   const before = client.heard('reply').length
   const answer = client.request(request).catch(() => undefined)
-  const reply = await withLimit(
-    answer.then((found) => ({ found })),
-    patience,
-  )
-  if (reply?.found !== undefined) return validReply(reply.found, request)
-  throw reply === undefined ? explainSilence(client, request, before, patience) : closingOf(client, request)
+  const reply = await inTime(answer, patience, () => explainSilence(client, request, before, patience))
+  if (reply === undefined) throw closingOf(client, request)
+  return validReply(reply, request)
 }
 
 /** Errors are negative; any other value belongs to another field. */

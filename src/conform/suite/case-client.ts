@@ -16,7 +16,7 @@ import { formatHex } from '../../tree/zxid.js'
 import { explainSilence } from './ask-within.js'
 import { DeviationError } from './deviation.js'
 import { stillOpen } from './still-open.js'
-import { withLimit } from './with-limit.js'
+import { inTime } from './with-limit.js'
 
 /** A sent request with its xid and its reply, which is undefined if the connection ended without one. */
 export interface Sent {
@@ -55,20 +55,10 @@ export class CaseClient {
   ) {}
 
   /** The handshake; undefined if the connection ends without an answer. */
-  async greet(hello: ConnectRequest): Promise<ConnectResponse | undefined> {
+  greet(hello: ConnectRequest): Promise<ConnectResponse | undefined> {
     this.lastRequest = performance.now()
-    const answer = this.client.greet(hello).then(
-      (response) => ({ response }),
-      () => ({ response: undefined }),
-    )
-    const found = await withLimit(answer, this.patience)
-    if (found !== undefined) return found.response
-    throw new DeviationError(
-      'SERVICE-10',
-      `the handshake is not answered within ${this.patience / 1000} s`,
-      [],
-      'the handshake is not answered',
-    )
+    const answer = this.client.greet(hello).catch(() => undefined)
+    return this.answered(answer, 'SERVICE-10', 'the handshake', 'the handshake is not answered')
   }
 
   /**
@@ -108,15 +98,11 @@ export class CaseClient {
   }
 
   /** A request's reply. Throws {@link DeviationError} if the target doesn't answer at all. */
-  async answer({ request, reply }: Sent): Promise<Reply | undefined> {
-    const { client } = this
-    const found = await withLimit(
-      reply.then((answer) => ({ answer })),
-      this.patience,
-    )
-    if (found !== undefined) return found.answer
-    const { rule, message, cause } = explainSilence(client, request, 0, this.patience)
-    throw new DeviationError(rule, message, [], cause)
+  answer({ request, reply }: Sent): Promise<Reply | undefined> {
+    return inTime(reply, this.patience, () => {
+      const { rule, message, cause } = explainSilence(this.client, request, 0, this.patience)
+      return new DeviationError(rule, message, [], cause)
+    })
   }
 
   /**
@@ -149,18 +135,12 @@ export class CaseClient {
     this.wasLate ||= this.silence > (this.client.response?.timeOut ?? Infinity) / 2
     if (this.isOver) return
     this.lastRequest = performance.now()
-    void this.probe().then(
-      (reply) => this.probeReplies.add(reply),
-      () => {},
-    )
+    void this.probe()
   }
 
   /** Sends a request that is not part of the case and doesn't count for the session's timeout. Undefined if no reply comes. */
   async requestAside(request: Asked): Promise<Reply | undefined> {
-    if (request.op === 'malformed') return undefined
-    const reply = await this.client.request(request, fixedXids.get(request.op)).catch(() => undefined)
-    if (reply !== undefined) this.probeReplies.add(reply)
-    return reply
+    return request.op === 'malformed' ? undefined : this.sendAside(request, fixedXids.get(request.op))
   }
 
   /** The shortest time for which the session has had no request, in milliseconds. */
@@ -183,38 +163,30 @@ export class CaseClient {
     this.renewed = performance.now()
   }
 
-  private probe(): Promise<Reply> {
-    return this.probeRequest.op === 'ping'
-      ? this.client.ping()
-      : this.client.request(this.probeRequest, firstProbeXid)
+  private async sendAside(request: Request, xid: number | undefined): Promise<Reply | undefined> {
+    const reply = await this.client.request(request, xid).catch(() => undefined)
+    if (reply !== undefined) this.probeReplies.add(reply)
+    return reply
+  }
+
+  private probe(): Promise<Reply | undefined> {
+    return this.sendAside(this.probeRequest, fixedXids.get(this.probeRequest.op) ?? firstProbeXid)
   }
 
   /** The last write that the server has applied (WIRE-33); undefined if the connection has ended. */
   private async lastApplied(): Promise<Zxid | undefined> {
     this.lastRequest = performance.now()
-    const answer = await withLimit(
-      this.probe().then(
-        (reply) => {
-          this.probeReplies.add(reply)
-          return { reached: reply.zxid }
-        },
-        () => ({ reached: undefined }),
-      ),
-      this.patience,
-    )
-    if (answer !== undefined) return answer.reached
-    throw new DeviationError(
-      'SERVICE-32',
-      `a ping is not answered within ${this.patience / 1000} s`,
-      [],
-      'ping is not answered',
-    )
+    return (await this.answered(this.probe(), 'SERVICE-32', 'a ping', 'ping is not answered'))?.zxid
+  }
+
+  private answered<T>(answer: Promise<T>, rule: string, what: string, cause: string): Promise<T> {
+    const why = `${what} is not answered within ${this.patience / 1000} s`
+    return inTime(answer, this.patience, () => new DeviationError(rule, why, [], cause))
   }
 
   /** Expects the server to close the connection because of one of these rules. */
-  async end(rules: readonly string[]): Promise<void> {
-    const ended = this.client.closed.then(() => true)
-    if ((await withLimit(ended, this.patience)) === undefined) throw stillOpen(rules)
+  end(rules: readonly string[]): Promise<void> {
+    return inTime(this.client.closed, this.patience, () => stillOpen(rules))
   }
 
   /** The target's new messages, without the replies to {@link receiveAll}. */

@@ -52,7 +52,7 @@ export class CaseClients {
     return this.all.some(({ isIgnored, isSilent, silence, client }) => {
       const { sessionId, response } = client
       const isLeft = isIgnored && !isSilent && this.spec.hasSession(sessionId)
-      const isLast = this.all.findLast((each) => each.client.sessionId === sessionId)!.client === client
+      const isLast = this.all.findLast((each) => each.client.sessionId === sessionId)?.client === client
       return isLeft && isLast && silence >= response!.timeOut
     })
   }
@@ -93,9 +93,10 @@ export class CaseClients {
     const earlier = this.all.filter(({ client }) => !client.isClosed && client.sessionId === asked?.id)
     const { made, response } = await this.openConnection(name, server, hello, wanted.seen <= 0n)
     const isWelcome = response !== undefined && response.timeOut > 0
-    if (isWelcome && asked === undefined) this.options.sessionIds.add(response.sessionId)
-    if (isWelcome && asked === undefined)
+    if (isWelcome && asked === undefined) {
+      this.options.sessionIds.add(response.sessionId)
       this.sessions.set(name, { id: response.sessionId, passwd: response.passwd })
+    }
     const left = earlier.find((each) => !each.isIgnored && each.server !== server)
     return async () => {
       this.spec.connect(made.id, hello, response, left?.id)
@@ -116,8 +117,11 @@ export class CaseClients {
   }
 
   /** Pings in time, however slow the machine is. */
-  keepAlive(): void {
-    for (const each of this.all) if (!each.isSilent && !each.isIgnored) each.keepAlive()
+  keepAliveDuring<T>(work: () => Promise<T>): Promise<T> {
+    const pings = setInterval(() => {
+      for (const each of this.all) if (!each.isSilent && !each.isIgnored) each.keepAlive()
+    }, 300)
+    return work().finally(() => clearInterval(pings))
   }
 
   /** Ends all sessions, whatever state they are in. */

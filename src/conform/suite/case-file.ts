@@ -93,9 +93,9 @@ export function parseCases(text: string, file: string, before?: string): readonl
 
 function draftOf(line: string): Draft | undefined {
   const [, ids, says] = heading.exec(line) ?? []
-  if (ids === undefined) return undefined
+  if (ids === undefined || says === undefined) return undefined
   const rules = ids.split(', ')
-  return { name: `${ids}: ${says!}`, rules, source: undefined, destructive: undefined, steps: [] }
+  return { name: `${ids}: ${says}`, rules, source: undefined, destructive: undefined, steps: [] }
 }
 
 function command(line: string, fail: (why: string) => never): CaseCommand {
@@ -109,7 +109,8 @@ function command(line: string, fail: (why: string) => never): CaseCommand {
   const [, path] = /^reap (\/\S+)$/.exec(line) ?? []
   if (path !== undefined) return { type: 'reaping', path }
   const [, filling, container] = /^(\w+): refill (\/\S+)$/.exec(line) ?? []
-  if (filling !== undefined) return { type: 'refilling', client: filling, path: container! }
+  if (filling !== undefined && container !== undefined)
+    return { type: 'refilling', client: filling, path: container }
   const [, which, action] = /^(server(?: [1-9])?|servers): (.*)$/.exec(line) ?? []
   if (action !== undefined) {
     const known = serverActions.find((each) => each === action)

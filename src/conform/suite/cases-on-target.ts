@@ -6,6 +6,7 @@ import { requestNames } from '../../wire/index.js'
 import { Coverage } from '../traces/rule-coverage.js'
 import { NoAnswer, usualPatience } from './ask-within.js'
 import { playBytes } from './bytes/play-exchange.js'
+import { CaseClients } from './case-clients.js'
 import { type Case, serverActionsOf, serversOf } from './case.js'
 import { quotas, unplaced } from './case-paths.js'
 import { CrashPlay } from './crashes/play-crashes.js'
@@ -23,6 +24,7 @@ import { ParallelSpec } from './parallel-spec.js'
 import { openTo, type Target } from './target.js'
 import type { TargetServers } from './target-servers.js'
 import type { VisitOptions } from './visit-options.js'
+import { succeeds } from './with-limit.js'
 
 /** The suite's own connections and znodes on a target. */
 export interface SuiteParts {
@@ -42,7 +44,7 @@ interface Done {
 
 export class CasesOnTarget {
   private count = 0
-  private readonly playing = new Set<Play>()
+  private readonly playing = new Set<CaseClients>()
   private isStopped = false
 
   constructor(
@@ -79,12 +81,12 @@ export class CasesOnTarget {
 
   /** A case that names servers is played with each of the ensemble's as its first; any other on one of them, in turn. */
   private async playOnAll(each: Case): Promise<Done> {
-    const { addresses } = this.target
+    const { address, addresses } = this.target
     const why = this.whyNotPlayed(each)
     if (why !== undefined) return { result: skipped(each, why), isClean: true }
     const { patience = usualPatience, configured } = this.options
     const needsLimit = each.exchange?.('').forLimit !== undefined && configured?.maxBuffer === undefined
-    if (needsLimit && (await acceptsLongFrames(addresses[0]!, patience)))
+    if (needsLimit && (await acceptsLongFrames(address, patience)))
       return {
         result: skipped(
           each,
@@ -122,8 +124,8 @@ export class CasesOnTarget {
     const lacking = needed.filter((feature) => missing.has(feature))
     const servers = serversOf(each)
     if (lacking.length > 0) return `the server does not offer ${lacking.join(', ')}`
-    const unreached = needed.find((feature) => faulty.has(feature))
-    if (unreached !== undefined) return notReached(faulty.get(unreached)!)
+    const [fault] = needed.flatMap((feature) => faulty.get(feature) ?? [])
+    if (fault !== undefined) return notReached(fault)
     if (servers > addresses.length)
       return `an ensemble of ${servers} servers is needed (name all servers, or use --launch with --servers ${servers})`
     const lack = unconfigured(each, this.target.settings, this.options.configured ?? {})
@@ -164,7 +166,7 @@ export class CasesOnTarget {
       { ...initial, isEnsemble },
       steps,
     )
-    const on = playOf(each, spec, {
+    const options: PlayOptions = {
       open: (server) => openTo(addressOf(server)),
       isEnsemble,
       servers: addresses.length,
@@ -180,18 +182,23 @@ export class CasesOnTarget {
       checkInterval: this.options.configured?.checkInterval ?? 0,
       // Half of the least timeout unless configured (SESSION-21).
       tickTime: target.settings.minSessionTimeout / 2,
-    })
-    this.playing.add(on)
+    }
+    const clients = new CaseClients(spec, options)
+    const script =
+      each.crashes === undefined
+        ? new CasePlay(each, clients, spec, options)
+        : new CrashPlay(each.crashes, clients, spec, options)
+    this.playing.add(clients)
     const { deviation, isUnclear, isLate, transcript }: Played =
       each.exchange === undefined
-        ? await on.play()
+        ? await clients.keepAliveDuring(() => script.play())
         : await playBytes(each, addressOf(1), each.exchange(root), {
             patience,
             isAlone: needsTargetAlone(each, this.options.control),
             maxBuffer: this.options.configured?.maxBuffer,
           })
-    await on.end()
-    this.playing.delete(on)
+    await clients.end()
+    this.playing.delete(clients)
     coverage?.add(steps)
     const paths = !needsZnode(each) ? [] : needsQuotas ? [root, quotas + root] : [root]
     const { ended, isClean } = await this.cleanUp(each, paths, deviation !== undefined)
@@ -234,16 +241,13 @@ export class CasesOnTarget {
       return { isClean: true }
     } catch (error) {
       if (!isAlone && each.destructive === undefined) return { isClean: false }
-      const isBack = canRenew && (await servers.renew().then(...isDone))
+      const isBack = canRenew && (await succeeds(servers.renew()))
       const why = `the server no longer serves: ${(error as Error).message}`
       if (!isBack) outages.lost = why
       return { ended: { rule: each.rules[0]!, why, allowed: [], line: undefined }, isClean: true }
     }
   }
 }
-
-/** Whether a promise is fulfilled. */
-const isDone = [() => true, () => false] as const
 
 /** The operations that were running when a target ended, because each may be another cause. */
 function lastAsked({ exchange }: Case, transcript: readonly string[]): string {
@@ -266,24 +270,11 @@ function broken(each: Case, found: Omit<Deviation, 'line'>, played?: Result): Re
 /** Some only speak of frames, and leave no trace in the tree. */
 function needsZnode({ exchange }: Case): boolean {
   if (exchange === undefined) return true
-  const [one, other] = ['/a', '/b'].map((root) => Buffer.concat([...(exchange(root).sent ?? [])]))
-  return !one!.equals(other!)
+  const sentBelow = (root: string) => Buffer.concat(exchange(root).sent ?? [])
+  return !sentBelow('/a').equals(sentBelow('/b'))
 }
 
 /** Whether a case must run alone. */
 export function needsTargetAlone(each: Case, control: ServerControl | undefined): boolean {
   return serverActionsOf(each).length > 0 || (each.destructive !== undefined && control?.renew !== undefined)
-}
-
-/** A case that is under way. */
-interface Play {
-  play(): Promise<Played>
-  end(): Promise<void>
-  drop(): void
-}
-
-function playOf(each: Case, spec: ParallelSpec, options: PlayOptions): Play {
-  return each.crashes === undefined
-    ? new CasePlay(each, spec, options)
-    : new CrashPlay(each.crashes, spec, options)
 }

@@ -1,5 +1,5 @@
 /** Groups failed cases by cause, because one mistake can fail hundreds. */
-import { notReached } from './deviation.js'
+import { type Deviation, notReached } from './deviation.js'
 import type { Result } from './result.js'
 import { waiverOf, type Waivers } from './verdict.js'
 
@@ -20,11 +20,14 @@ export interface Cause {
   readonly waived: string | undefined
 }
 
+type Broken = Result & { readonly deviation: Deviation }
+
+const isBroken = (result: Result): result is Broken => result.deviation !== undefined
+
 /** The cause with the most affected cases first, waived ones last. */
 export function causesOf(results: readonly Result[], waivers: Waivers = new Map()): readonly Cause[] {
-  const groups = new Map<string, Result[]>()
-  for (const result of results) {
-    if (result.deviation === undefined) continue
+  const groups = new Map<string, Broken[]>()
+  for (const result of results.filter(isBroken)) {
     const key = [waiverOf(result, waivers) ?? '', keyOf(result.deviation)].join('\n')
     groups.set(key, [...(groups.get(key) ?? []), result])
   }
@@ -34,10 +37,10 @@ export function causesOf(results: readonly Result[], waivers: Waivers = new Map(
     .sort((a, b) => rank(b) - rank(a))
 }
 
-function causeOf(results: readonly Result[], all: readonly Result[], waived: string | undefined): Cause {
+function causeOf(results: readonly Broken[], all: readonly Result[], waived: string | undefined): Cause {
   const reached = [isAbout, isAtEnd].map((is) => results.filter(is)).find((found) => found.length > 0) ?? []
   const example = shortest(ofMostFrequentRule(reached.length > 0 ? reached : results))
-  const { rule, why, cause } = example.deviation!
+  const { rule, why, cause } = example.deviation
   const ended = results.filter((each) => each !== example && !reached.includes(each))
   const notBegun = cause === undefined ? [] : all.filter((each) => each.why === notReached(cause))
   const cost = results.length + notBegun.length
@@ -45,22 +48,22 @@ function causeOf(results: readonly Result[], all: readonly Result[], waived: str
 }
 
 /** A case that names the violated rule has tested what it is for. */
-const isAbout = ({ case: { rules }, deviation }: Result): boolean => rules.includes(deviation!.rule)
+const isAbout = ({ case: { rules }, deviation }: Broken): boolean => rules.includes(deviation.rule)
 
 /** If no case names the rule, one without remaining steps has. */
-const isAtEnd = ({ case: { steps }, deviation }: Result): boolean =>
-  deviation!.line === undefined || deviation!.line === steps.at(-1)?.line
+const isAtEnd = ({ case: { steps }, deviation }: Broken): boolean =>
+  deviation.line === undefined || deviation.line === steps.at(-1)?.line
 
 /** One mistake may show under several rules: most cases show it under its own. */
-function ofMostFrequentRule(results: readonly Result[]): readonly Result[] {
-  const ofRule = (of: Result) => results.filter(({ deviation }) => deviation!.rule === of.deviation!.rule)
+function ofMostFrequentRule(results: readonly Broken[]): readonly Broken[] {
+  const ofRule = (of: Broken) => results.filter(({ deviation }) => deviation.rule === of.deviation.rule)
   return results.map(ofRule).reduce((one, other) => (other.length > one.length ? other : one))
 }
 
-const shortest = (results: readonly Result[]): Result =>
+const shortest = (results: readonly Broken[]): Broken =>
   results.reduce((one, other) => (other.transcript.length < one.transcript.length ? other : one))
 
 /** Without the case's own names and numbers, if the mistake has no text of its own. */
-function keyOf({ rule, why, cause }: NonNullable<Result['deviation']>): string {
+function keyOf({ rule, why, cause }: Deviation): string {
   return cause ?? `${rule} ${why.replaceAll(/"[^"]*"|0x[0-9a-f]+|\/[^\s,:]*|\d+(\.\d+)?/g, '…')}`
 }

@@ -1,21 +1,14 @@
 /** Checks whether a session that should be alive or over is, by reconnecting to it, and names the violated rule. */
-import type { Client } from '../../client/recording-client.js'
 import type { CaseClient } from './case-client.js'
+import type { CaseClientsOptions } from './case-clients.js'
 import { DeviationError } from './deviation.js'
 import { withLimit } from './with-limit.js'
-
-export interface SessionOptions {
-  /** Connects to a server, by its number in the case, from 1. */
-  readonly open: (server: number) => Promise<Client>
-  /** Time limit for answers, in milliseconds. */
-  readonly patience: number
-}
 
 /** SESSION-33, SERVICE-56: an ephemeral znode is there though its client was silent for longer than its timeout. */
 export async function lateExpiry(
   of: CaseClient,
   path: string | undefined,
-  options: SessionOptions,
+  options: CaseClientsOptions,
 ): Promise<DeviationError> {
   const silence = `${Math.round(of.silence)} ms after the last request of ${of.name}`
   if (path !== undefined && (await isExpired(of, options)))
@@ -36,7 +29,7 @@ export async function lateExpiry(
 /** SESSION-25: a client's session expired although it never stopped pinging. Undefined if the session still exists. */
 export async function earlyExpiry(
   of: CaseClient,
-  options: SessionOptions,
+  options: CaseClientsOptions,
 ): Promise<DeviationError | undefined> {
   const { timeOut = Infinity } = of.client.response ?? {}
   if (!of.client.isClosed || of.age <= timeOut || !(await isExpired(of, options))) return undefined
@@ -51,7 +44,7 @@ export async function earlyExpiry(
 /** SESSION-42: a server refuses an expired session. */
 async function isExpired(
   { client, server }: CaseClient,
-  { open, patience }: SessionOptions,
+  { open, patience }: CaseClientsOptions,
 ): Promise<boolean> {
   const { sessionId, passwd, response } = client
   const again = await open(server).catch(() => undefined)

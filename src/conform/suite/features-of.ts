@@ -1,5 +1,5 @@
 /** The features of a target that a case needs. */
-import { CreateMode, OpCode } from '../../../spec/vocabulary/index.js'
+import { type AskedAcl, CreateMode, OpCode } from '../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../spec/service/service-events.js'
 import type { Exchange } from './bytes/exchange.js'
 import type { Case, CaseCommand } from './case.js'
@@ -66,10 +66,8 @@ function featuresOfFields(request: Exclude<Asked, { op: 'malformed' }>): readonl
   return found
 }
 
-function isOpen(
-  acl: readonly { readonly perms: number; readonly id: { readonly scheme: string } }[] | null,
-): boolean {
-  return acl?.length === 1 && acl[0]!.id.scheme === 'world' && acl[0]!.perms === 31
+function isOpen(acl: readonly AskedAcl[] | null): boolean {
+  return acl?.length === 1 && acl.every(({ id, perms }) => id.scheme === 'world' && perms === 31)
 }
 
 /** The features of the readable requests; the last ping tests the connection. */

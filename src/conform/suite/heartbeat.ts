@@ -3,6 +3,7 @@ import type { Request } from '../../../spec/vocabulary/index.js'
 import type { Client } from '../../client/recording-client.js'
 import { askWithin } from './ask-within.js'
 import type { Feature } from './target.js'
+import { succeeds } from './with-limit.js'
 
 /** The request that only tests whether a server answers: `ping`, if the target has it. */
 export function probeRequest(isOffered: (feature: Feature) => boolean): Request {
@@ -13,7 +14,7 @@ export function probeRequest(isOffered: (feature: Feature) => boolean): Request 
     { op: 'getData', path, watch: false },
     { op: 'getChildren', path, watch: false },
   ]
-  return signs.find(({ op }) => isOffered(op)) ?? signs[0]!
+  return signs.find(({ op }) => isOffered(op)) ?? { op: 'ping' }
 }
 
 const second = 1000
@@ -44,12 +45,9 @@ export class Heartbeat {
   }
 
   /** Whether a server answers: within the patience, counted from when it last did. */
-  async isAnswering(client: Client): Promise<boolean> {
+  isAnswering(client: Client): Promise<boolean> {
     const silent = performance.now() - (this.answered.get(client) ?? performance.now())
-    return this.beat(client, Math.max(second, this.patience - silent)).then(
-      () => true,
-      () => false,
-    )
+    return succeeds(this.beat(client, Math.max(second, this.patience - silent)))
   }
 
   private async beat(client: Client, patience = this.patience): Promise<void> {

@@ -18,7 +18,7 @@ export async function countAcceptedConnections(
   )
   for (const client of tried) if (client !== undefined) sessionIds.add(client.sessionId)
   // A server may accept a connection and close it a moment later.
-  const accepted = tried.filter((client) => client?.isClosed === false)
-  await Promise.all(accepted.map((client) => disconnect(client!)))
+  const accepted = tried.filter((client) => client !== undefined).filter(({ isClosed }) => !isClosed)
+  await Promise.all(accepted.map(disconnect))
   return accepted.length === wanted ? Infinity : Math.max(1, accepted.length)
 }

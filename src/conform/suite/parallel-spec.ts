@@ -109,10 +109,10 @@ export class ParallelSpec {
   /** Applies a request, with its reply if one came. */
   request(connection: ConnectionId, xid: number, request: Asked, reply: Reply | undefined): void {
     this.step({ type: 'request', connection, xid, request, now: this.now() })
-    const zxid = reply?.zxid ?? 0n
+    const { zxid = 0n, err } = reply ?? {}
     if (this.initial.isEnsemble === true && zxid > 0n && zxid < this.state.zxid && !isWriteRequest(request))
       return this.serveLagging(connection, request, zxid)
-    if (zxid > 0n) this.adoptZxid(request, zxid, reply!.err)
+    if (zxid > 0n) this.adoptZxid(request, zxid, err)
     this.step({ type: 'serve', connection, now: this.now() }, request.op === 'closeSession')
   }
 

@@ -7,7 +7,7 @@ import { parentOf } from '../../../spec/tree/paths.js'
 import type { Command } from '../../scenario/scenario-command.js'
 import { type Case, type CaseCommand, serversOf, type Step, type ToServer } from './case.js'
 import type { CaseClient } from './case-client.js'
-import { CaseClients, type CaseClientsOptions, newSession } from './case-clients.js'
+import { type CaseClients, type CaseClientsOptions, newSession } from './case-clients.js'
 import { placed, placedRequest, unplaced } from './case-paths.js'
 import { DeviationError, type Deviation, deviationOf } from './deviation.js'
 import { earlyExpiry, lateExpiry } from './ended-sessions.js'
@@ -54,27 +54,25 @@ const reportTolerance = 2000
 type Ask = Extract<Command, { type: 'request' }>
 
 export class CasePlay {
-  private readonly clients: CaseClients
   private readonly transcript: string[] = []
   private readonly comparison: OutputComparison
   /** The clients are on several servers, which may lag behind each other. */
-  private isSpread = false
+  private readonly isSpread: boolean
   private isRunning = true
   private isLate = false
 
   constructor(
     private readonly of: Case,
+    private readonly clients: CaseClients,
     private readonly spec: ParallelSpec,
     private readonly options: PlayOptions,
   ) {
-    this.clients = new CaseClients(spec, options)
+    this.isSpread = serversOf(of) > 1
     this.comparison = new OutputComparison(spec, this.transcript, options.isEnsemble)
   }
 
   async play(): Promise<Played> {
     let line: number | undefined
-    this.isSpread = serversOf(this.of) > 1
-    const alive = setInterval(() => this.clients.keepAlive(), 300)
     try {
       for (const step of this.of.steps) {
         line = step.line
@@ -90,8 +88,6 @@ export class CasePlay {
       const isUnclear = this.clients.all.some((each) => each.isCutShort || each.wasLate)
       const deviation = deviationOf((await this.earlyExpiry()) ?? error, line)
       return { deviation, isUnclear, isLate: this.isLate, transcript: this.transcript }
-    } finally {
-      clearInterval(alive)
     }
   }
 
@@ -103,16 +99,6 @@ export class CasePlay {
       if (found !== undefined) return found
     }
     return undefined
-  }
-
-  /** Ends all sessions, whatever state they are in. */
-  end(): Promise<void> {
-    return this.clients.end()
-  }
-
-  /** All clients disconnect at once. */
-  drop(): void {
-    this.clients.drop()
   }
 
   private async take({ commands, text }: Step): Promise<void> {

@@ -2,6 +2,7 @@
 import type { Case } from './case.js'
 import { DeviationError, deviationOf, notReached } from './deviation.js'
 import { type Result, skipped } from './result.js'
+import { severalAtOnce } from './several-at-once.js'
 
 export interface PlayedCase {
   /** Unique, for example `ELECTION-40: a better vote replaces the proposal`. */
@@ -33,23 +34,14 @@ export async function runPlayedCases<Each extends PlayedCase>(
   play: (each: Each) => Promise<Result>,
 ): Promise<readonly Result[]> {
   const results: Result[] = []
-  const waiting = cases.map((each, at) => ({ each, at }))
   /** What makes all other cases useless. */
   let cause: string | undefined
-  const worker = async (): Promise<void> => {
-    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
-      const { each, at } = next
-      const result = cause === undefined ? await play(each) : skipped(headingOf(each), notReached(cause))
-      cause ??= result.deviation?.cause
-      results[at] = result
-      ended?.(result)
-    }
-  }
-  try {
-    await Promise.all(Array.from({ length: atOnce }, worker))
-  } finally {
-    waiting.length = 0
-  }
+  await severalAtOnce(cases.entries(), atOnce, async ([at, each]) => {
+    const result = cause === undefined ? await play(each) : skipped(headingOf(each), notReached(cause))
+    cause ??= result.deviation?.cause
+    results[at] = result
+    ended?.(result)
+  })
   return results
 }
 
@@ -82,6 +74,6 @@ export async function resultOf(
 }
 
 /** A case as the reports know it. */
-function headingOf({ name, rules, file }: PlayedCase): Case {
+export function headingOf({ name, rules, file }: PlayedCase): Case {
   return { name, rules, file, source: undefined, destructive: undefined, steps: [] }
 }

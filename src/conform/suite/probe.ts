@@ -4,11 +4,11 @@ import { defaultSettings } from '../../../spec/tree/default-settings.js'
 import { askWithin, NoAnswer } from './ask-within.js'
 import { quotas } from './case-paths.js'
 import type { Configured } from './configured.js'
-import { open, UnusableTarget } from './suite-root.js'
+import { creation, UnusableTarget } from './suite-root.js'
 import { detectBehaviour, notifiesOfUnreadable, behaviourOf } from './releases.js'
 import { connect, disconnect } from './suite-sessions.js'
 import type { Address, Feature, Target } from './target.js'
-import { quotaOf, type Tried } from './try-operations.js'
+import type { Tried } from './try-operations.js'
 import type { VisitOptions } from './visit-options.js'
 
 /** What is already known about a target. */
@@ -80,10 +80,11 @@ async function askOrDefault<T>(usual: T, ask: () => Promise<T>): Promise<T> {
   }
 }
 
+/** Quotas exist if their znodes can be created. */
 async function hasNoQuotas(address: Address, root: string, patience: number): Promise<boolean> {
   return askOrDefault(true, async () => {
     const client = await connect(address, undefined, patience)
-    const { err } = await askWithin(client, quotaOf(root), patience)
+    const { err } = await askWithin(client, creation(quotas + root), patience)
     await disconnect(client)
     return err !== ErrorCode.Ok
   })
@@ -113,8 +114,7 @@ async function sessionBounds(
 /** TREE-92: whether a hard limit of one znode prevents a second one. */
 async function enforcesQuota(address: Address, path: string, patience: number): Promise<boolean> {
   const client = await connect(address, undefined, patience)
-  const make = (at: string, text = '') =>
-    askWithin(client, { op: 'create', path: at, data: Buffer.from(text), acl: open, flags: 0 }, patience)
+  const make = (at: string, text?: string) => askWithin(client, creation(at, text), patience)
   await make(path)
   await make(quotas + path)
   await make(`${quotas}${path}/zookeeper_limits`, 'countHardLimit=1')

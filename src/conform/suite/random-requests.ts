@@ -37,13 +37,16 @@ const watch = fc.constantFrom('', ' watch', ' watch')
 const create = fc
   .tuple(fc.constantFrom('create', 'create', 'create2'), path, data, mode, acl)
   .map(([op, at, bytes, kind, list]) => `${op} ${at} data=${bytes} mode=${kind} acl=${list}`)
+const deletion = fc.tuple(path, version).map(([at, expected]) => `delete ${at} version=${expected}`)
+const setData = fc
+  .tuple(path, data, version)
+  .map(([at, bytes, expected]) => `setData ${at} data=${bytes} version=${expected}`)
+
 const part = fc.oneof(
   fc.tuple(path, data, mode).map(([at, bytes, kind]) => `create ${at} data=${bytes} mode=${kind}`),
   fc.tuple(path, mode).map(([at, kind]) => `create2 ${at} mode=${kind}`),
-  fc.tuple(path, version).map(([at, expected]) => `delete ${at} version=${expected}`),
-  fc
-    .tuple(path, data, version)
-    .map(([at, bytes, expected]) => `setData ${at} data=${bytes} version=${expected}`),
+  deletion,
+  setData,
   fc.tuple(path, version).map(([at, expected]) => `check ${at} version=${expected}`),
 )
 const paths = fc
@@ -53,16 +56,8 @@ const paths = fc
 /** A request that may be sent to a server that others use. */
 export const request = fc.oneof(
   { weight: 12, arbitrary: create },
-  {
-    weight: 6,
-    arbitrary: fc.tuple(path, version).map(([at, expected]) => `delete ${at} version=${expected}`),
-  },
-  {
-    weight: 8,
-    arbitrary: fc
-      .tuple(path, data, version)
-      .map(([at, bytes, expected]) => `setData ${at} data=${bytes} version=${expected}`),
-  },
+  { weight: 6, arbitrary: deletion },
+  { weight: 8, arbitrary: setData },
   {
     weight: 14,
     arbitrary: fc

@@ -29,21 +29,18 @@ export function subtreeOf(tree: Tree, root: string, settings: Settings): Subtree
 
 /** BROADCAST-74: all servers of an ensemble have the same tree. Throws {@link DeviationError} if they differ. */
 export function requireEqual(surveys: readonly Subtree[]): Subtree {
-  const [first, ...others] = surveys
+  const [first = new Map<string, ReadZnode>(), ...others] = surveys
   for (const [at, other] of others.entries()) {
-    const paths = [...new Set([...first!.keys(), ...other.keys()])]
-    const differing = paths.filter((path) => !isSame(first!.get(path), other.get(path)))
+    const paths = [...new Set([...first.keys(), ...other.keys()])]
+    const differing = paths.filter((path) => !isSame(first.get(path), other.get(path)))
     // A missing znode is reported before its parent's different Stat.
-    const path = differing.find((each) => !first!.has(each) || !other.has(each)) ?? differing[0]
+    const path = differing.find((each) => !first.has(each) || !other.has(each)) ?? differing[0]
     if (path === undefined) continue
-    const [one, two] = [first!, other].map((survey) => {
-      const found = survey.get(path)
-      return found === undefined ? 'missing' : formatValue(found)
-    })
-    const why = `after a crash ${path} is ${one!} on server 1, and ${two!} on server ${at + 2}`
+    const shown = (survey: Subtree) => (survey.has(path) ? formatValue(survey.get(path)) : 'missing')
+    const why = `after a crash ${path} is ${shown(first)} on server 1, and ${shown(other)} on server ${at + 2}`
     throw new DeviationError('BROADCAST-74', why, ['the same on all servers'])
   }
-  return first!
+  return first
 }
 
 /**

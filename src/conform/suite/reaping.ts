@@ -1,9 +1,9 @@
 /** Waits for the target to delete containers and TTL nodes, and checks that it deletes no container with a child. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { CreateMode, ErrorCode, type Stat } from '../../../spec/vocabulary/index.js'
+import { CreateMode, ErrorCode, openAcl, type Stat } from '../../../spec/vocabulary/index.js'
 import type { CaseClient } from './case-client.js'
 import { DeviationError } from './deviation.js'
-import { open } from './suite-root.js'
+import { creation } from './suite-root.js'
 
 export interface ReapingOptions {
   /** A znode's Stat as another client sees it; undefined if it doesn't exist. */
@@ -33,18 +33,13 @@ const looks = 10
 
 /** SERVICE-61: fills a container and empties it, again and again. It may be reaped while it is empty, and never with its child. */
 export async function refill(path: string, from: CaseClient, checkInterval: number): Promise<void> {
-  const made = { data: Buffer.alloc(0), acl: open }
+  const container = { data: Buffer.alloc(0), acl: openAcl, flags: CreateMode.container }
   const child = `${path}/child`
   const until = performance.now() + looks * checkInterval
   while (performance.now() < until && !from.client.isClosed) {
-    const filled = await from.requestAside({
-      op: 'create',
-      path: child,
-      flags: CreateMode.persistent,
-      ...made,
-    })
+    const filled = await from.requestAside(creation(child))
     if (filled?.err === ErrorCode.NoNode)
-      await from.requestAside({ op: 'createContainer', path, flags: CreateMode.container, ...made })
+      await from.requestAside({ op: 'createContainer', path, ...container })
     else if ((await from.requestAside({ op: 'delete', path: child, version: -1 }))?.err === ErrorCode.NoNode)
       throw new DeviationError('SERVICE-61', `${child} was created, and is gone before a client deletes it`)
   }

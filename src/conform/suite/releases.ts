@@ -1,7 +1,7 @@
 /** Differences between Apache's releases that clients can see, and which variant a target follows. */
-import { ErrorCode, Perms, type Request } from '../../../spec/vocabulary/index.js'
+import { ErrorCode, openAcl, Perms, type Request } from '../../../spec/vocabulary/index.js'
 import { askWithin } from './ask-within.js'
-import { open } from './suite-root.js'
+import { creation } from './suite-root.js'
 import { connect, disconnect } from './suite-sessions.js'
 import type { Address, Feature } from './target.js'
 
@@ -36,7 +36,7 @@ export function behaviourOf(release: Release): Behaviour {
 }
 
 const data = new Uint8Array()
-const make = (path: string, acl = open): Request => ({ op: 'create', path, data, acl, flags: 0 })
+
 const hidden = [{ perms: Perms.ALL & ~Perms.READ, id: { scheme: 'world', id: 'anyone' } }]
 
 /**
@@ -54,18 +54,18 @@ export async function detectBehaviour(
   const client = await connect(address, undefined, patience)
   const ask = (request: Request) => askWithin(client, request, patience)
   const path = `${root}/release`
-  await ask(make(path))
+  await ask(creation(path))
   if (!isMissing('persistentWatches')) await ask({ op: 'addWatch', path, mode: 0 })
   await ask({ op: 'getData', path, watch: true })
   for (let times = 0; times < 2; times++) await ask({ op: 'setData', path, data, version: -1 })
-  await ask(make(`${path}/hidden`, hidden))
+  await ask(creation(`${path}/hidden`, '', hidden))
   const existsNeedsRead = isMissing('exists')
     ? usual.existsNeedsRead
     : (await ask({ op: 'exists', path: `${path}/hidden`, watch: false })).err === ErrorCode.NoAuth
-  const part = { op: 'create2', path: `${path}/part`, data, acl: open, flags: 0 } as const
+  const part = { op: 'create2', path: `${path}/part`, data, acl: openAcl, flags: 0 } as const
   const { result } = isMissing('multi', 'create2') ? {} : await ask({ op: 'multi', ops: [part] })
   const local = [{ perms: Perms.ALL, id: { scheme: 'ip', id: '::1' } }]
-  const { err: refusal } = await ask(make(`${path}/local`, local))
+  const { err: refusal } = await ask(creation(`${path}/local`, '', local))
   await disconnect(client)
   const changes = client.heard('notification').filter(({ notification: { event } }) => event.path === path)
   return {
@@ -86,7 +86,7 @@ export async function notifiesOfUnreadable(
 ): Promise<boolean> {
   const client = await connect(address, undefined, patience)
   await askWithin(client, { op: 'exists', path, watch: true }, patience)
-  await askWithin(client, make(path, hidden), patience)
+  await askWithin(client, creation(path, '', hidden), patience)
   await disconnect(client)
   return client.heard('notification').length > 0
 }

@@ -2,6 +2,7 @@
 import type { Case } from './case.js'
 import { type Result, skipped } from './result.js'
 import { needsTargetAlone } from './cases-on-target.js'
+import { severalAtOnce } from './several-at-once.js'
 import type { Address, Target } from './target.js'
 import type { VisitOptions } from './visit-options.js'
 import { Interrupted, visitTarget } from './visit-target.js'
@@ -33,19 +34,16 @@ export async function runSuite(
     return await visitTarget(addresses, { ...options, cases }, async ({ target, faults, play }) => {
       known = faults
       for (const each of faults) ended?.(each)
-      const all = cases.map((each, at) => ({ each, at }))
-      const isAlone = ({ each }: { readonly each: Case }) => needsTargetAlone(each, options.control)
-      const worker = async (waiting: typeof all): Promise<void> => {
-        for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
-          const result = await play(next.each)
-          if (options.signal?.aborted === true) return
-          results[next.at] = result
-          ended?.(result)
-        }
+      const playOne = async ([at, each]: [number, Case]): Promise<void> => {
+        const result = await play(each)
+        if (options.signal?.aborted === true) return
+        results[at] = result
+        ended?.(result)
       }
-      const together = all.filter((each) => !isAlone(each))
-      await Promise.all(Array.from({ length: Math.min(atOnce, fitting(target)) }, () => worker(together)))
-      await worker(all.filter(isAlone))
+      const alone = [...cases.entries()].filter(([, each]) => needsTargetAlone(each, options.control))
+      const together = [...cases.entries()].filter(([, each]) => !needsTargetAlone(each, options.control))
+      await severalAtOnce(together, Math.min(atOnce, fitting(target)), playOne)
+      await severalAtOnce(alone, 1, playOne)
       return { target, faults, results }
     })
   } catch (error) {

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import {
   CreateMode,
   ErrorCode,
+  openAcl,
   type Reply,
   type Request,
   type Stat,
@@ -15,7 +16,7 @@ import { parentOf } from '../../../spec/tree/paths.js'
 import type { Znode } from '../../../spec/tree/tree-types.js'
 import type { Client } from '../../client/recording-client.js'
 import { formatError } from '../traces/format-event.js'
-import { askWithin, missingOperation, usualPatience } from './ask-within.js'
+import { askWithin, missingOperation } from './ask-within.js'
 import { quotas } from './case-paths.js'
 import type { InitialState } from './parallel-spec.js'
 import type { ReadZnode, Subtree } from './read-subtree.js'
@@ -30,7 +31,14 @@ export class UnusableTarget extends Error {
 const ownName = /^zoospec-[0-9a-z]+$/
 export const purpose = Buffer.from('made by zoospec conform; it may go when "running" below it is gone')
 
-export const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
+/** Creates a persistent znode. */
+export const creation = (path: string, text = '', acl = openAcl): Request => ({
+  op: 'create',
+  path,
+  data: Buffer.from(text),
+  acl,
+  flags: CreateMode.persistent,
+})
 
 export class SuiteRoot {
   private count = 0
@@ -46,7 +54,7 @@ export class SuiteRoot {
   constructor(
     private readonly clients: readonly Client[],
     readonly root: string,
-    private readonly patience = usualPatience,
+    private readonly patience: number,
   ) {}
 
   /** Creates the suite's znode if it doesn't exist, and an ephemeral in it that marks the running suite. */
@@ -171,7 +179,7 @@ export class SuiteRoot {
     if (err === ErrorCode.Ok || err === ErrorCode.NoNode) return this.made.delete(path) || true
     if (err !== ErrorCode.NotEmpty || isOpen || !this.offers('setACL')) return false
     // A client without other permissions may still have ADMIN and change the ACL.
-    const opened = await this.ask({ op: 'setACL', path, acl: open, version: -1 })
+    const opened = await this.ask({ op: 'setACL', path, acl: openAcl, version: -1 })
     return opened.err === ErrorCode.Ok && this.remove(path, true)
   }
 
@@ -199,7 +207,7 @@ export class SuiteRoot {
 
   private create(path: string, data: Uint8Array = new Uint8Array(), flags = 0): Promise<Reply> {
     this.made.add(path)
-    return this.ask({ op: 'create', path, data, acl: open, flags })
+    return this.ask({ op: 'create', path, data, acl: openAcl, flags })
   }
 }
 
@@ -217,7 +225,7 @@ function newZnode(zxid: Zxid, data: Uint8Array = new Uint8Array()): Znode {
   const versions = { version: 0, cversion: 0, aversion: 0 }
   return {
     data,
-    acl: open,
+    acl: openAcl,
     czxid: zxid,
     mzxid: zxid,
     pzxid: zxid,

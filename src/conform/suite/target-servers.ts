@@ -11,6 +11,7 @@ import type { ServerAction, ServerControl } from './server-control.js'
 import type { SessionIds } from './session-ids.js'
 import { connect, disconnect, connectWhenReady, startLimit } from './suite-sessions.js'
 import type { Address } from './target.js'
+import { succeeds } from './with-limit.js'
 
 /** What happened to a server that doesn't answer. */
 export interface Failure {
@@ -102,24 +103,16 @@ export class TargetServers {
 
   /** A server that has only answered handshakes so far is not tested further. */
   private createsSessions(server: number): Promise<boolean> {
-    return connect(this.addresses[server - 1]!, undefined, Math.max(1000, this.patience / 2)).then(
-      (client) => disconnect(client).then(() => true),
-      () => false,
-    )
+    const limit = Math.max(1000, this.patience / 2)
+    return succeeds(connect(this.addresses[server - 1]!, undefined, limit).then(disconnect))
   }
 
   /** The suite has a session again on a server that did not answer, if it serves again. */
   private async reconnect(server: number): Promise<Failure> {
-    const address = this.addresses[server - 1]!
     const old = this.connections.get(server)
     const isSilent = old?.isClosed === false
     old?.destroy()
-    const hasEnded = () => this.control?.hasEnded?.(server) ?? false
-    const join = async (limit: number) =>
-      this.connections.set(
-        server,
-        await connectWhenReady(address, { hasEnded, patience: this.patience, limit }),
-      )
+    const join = async (limit?: number) => this.connections.set(server, await this.sessionOn(server, limit))
     // A process that ends closes its connections first.
     if (!isSilent) await sleep(exitTime)
     const isKnownToRun = this.control?.hasEnded?.(server) === false
@@ -134,12 +127,11 @@ export class TargetServers {
     try {
       await this.control.kill(server).catch(() => {}) // it may be gone
       await this.control.start(server)
-      await join(startLimit * this.patience)
+      await join()
       return { text: says, isPermanent: false }
     } catch (error) {
       // The cause may be in the server's data and end it at each start.
-      const isNew =
-        this.all.length === 1 && (await this.restartWithoutData(() => join(startLimit * this.patience)))
+      const isNew = this.all.length === 1 && (await this.restartWithoutData(() => join()))
       if (isNew) return { text: `${says}, and restarts only without its data`, isPermanent: false }
       return { text: `${says}, and does not restart (${(error as Error).message})`, isPermanent: true }
     }
@@ -149,13 +141,7 @@ export class TargetServers {
   private async restartWithoutData(join: () => Promise<unknown>): Promise<boolean> {
     if (this.control?.renew === undefined) return false
     this.sessionIds.clear()
-    return this.control
-      .renew()
-      .then(join)
-      .then(
-        () => true,
-        () => false,
-      )
+    return succeeds(this.control.renew().then(join))
   }
 
   /** All of them run again, whatever a case has left. */
@@ -178,17 +164,15 @@ export class TargetServers {
   /** Opens a session on each running server, which needs a quorum. */
   private async connectAll(): Promise<void> {
     const missing = this.all.filter((each) => !this.down.has(each) && !this.connections.has(each))
-    const opened = await Promise.all(
-      missing.map((each) =>
-        connectWhenReady(this.addresses[each - 1]!, {
-          hasEnded: () => this.control?.hasEnded?.(each) ?? false,
-          patience: this.patience,
-        }),
-      ),
-    )
-    for (const [at, client] of opened.entries()) this.connections.set(missing[at]!, client)
+    const opened = await Promise.all(missing.map(async (each) => [each, await this.sessionOn(each)] as const))
+    for (const [server, client] of opened) this.connections.set(server, client)
     this.clients.splice(0, this.clients.length, ...this.connections.values())
-    for (const { sessionId } of opened) this.sessionIds.add(sessionId)
+    for (const [, { sessionId }] of opened) this.sessionIds.add(sessionId)
+  }
+
+  private sessionOn(server: number, limit = startLimit * this.patience): Promise<Client> {
+    const hasEnded = () => this.control?.hasEnded?.(server) ?? false
+    return connectWhenReady(this.addresses[server - 1]!, { hasEnded, patience: this.patience, limit })
   }
 
   private dropClients(): void {

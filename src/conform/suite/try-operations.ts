@@ -2,12 +2,11 @@
  * Tries each operation once before the cases, on a connection of its own. An operation that is missing or has an unreadable reply is
  * reported once, and cases that need it are skipped.
  */
-import { ErrorCode, type Reply, type Request } from '../../../spec/vocabulary/index.js'
+import { ErrorCode, openAcl, type Reply, type Request } from '../../../spec/vocabulary/index.js'
 import { formatError } from '../traces/format-event.js'
-import { askWithin, failing, NoAnswer, missingOperation } from './ask-within.js'
-import type { Case } from './case.js'
-import { quotas } from './case-paths.js'
-import { open, purpose, UnusableTarget } from './suite-root.js'
+import { askWithin, failing, missingOperation, NoAnswer, noAnswerOf } from './ask-within.js'
+import { headingOf } from './played-cases.js'
+import { purpose, UnusableTarget } from './suite-root.js'
 import type { Outages } from './outages.js'
 import type { Result } from './result.js'
 import { connect, disconnect } from './suite-sessions.js'
@@ -35,19 +34,19 @@ const questions: Partial<Record<Feature, (path: string) => Request>> = {
   delete: (path) => ({ op: 'delete', path: `${path}/none`, version: -1 }),
   sync: (path) => ({ op: 'sync', path }),
   getACL: (path) => ({ op: 'getACL', path }),
-  setACL: (path) => ({ op: 'setACL', path, acl: open, version: -1 }),
+  setACL: (path) => ({ op: 'setACL', path, acl: openAcl, version: -1 }),
   auth: () => ({ op: 'auth', authType: 0, scheme: 'digest', auth: Buffer.from('zoospec:conform') }),
   multi: (path) => ({
     op: 'multi',
-    ops: [{ op: 'create', path: `${path}/multi`, data, acl: open, flags: 0 }],
+    ops: [{ op: 'create', path: `${path}/multi`, data, acl: openAcl, flags: 0 }],
   }),
   setWatches: () => ({ op: 'setWatches', ...watches }),
   closeSession: () => ({ op: 'closeSession' }),
-  create2: (path) => ({ op: 'create2', path: `${path}/create2`, data, acl: open, flags: 0 }),
+  create2: (path) => ({ op: 'create2', path: `${path}/create2`, data, acl: openAcl, flags: 0 }),
   sasl: () => ({ op: 'sasl', token: Buffer.from('token') }),
   reconfig: () => ({ op: 'reconfig', ...members, curConfigId: -1n }),
-  containers: (path) => ({ op: 'createContainer', path: `${path}/container`, data, acl: open, flags: 4 }),
-  ttl: (path) => ({ op: 'createTTL', path: `${path}/ttl`, data, acl: open, flags: 5, ttl: 3_600_000n }),
+  containers: (path) => ({ op: 'createContainer', path: `${path}/container`, data, acl: openAcl, flags: 4 }),
+  ttl: (path) => ({ op: 'createTTL', path: `${path}/ttl`, data, acl: openAcl, flags: 5, ttl: 3_600_000n }),
   persistentWatches: (path) => ({ op: 'addWatch', path, mode: 0 }),
   removeWatches: (path) => ({ op: 'removeWatches', path, type: 3 }),
   multiRead: (path) => ({ op: 'multiRead', ops: [{ op: 'getData', path, watch: false }] }),
@@ -163,10 +162,7 @@ async function askOnNewConnection(
   const client = await connect(address, undefined, patience).catch(refusalOf)
   if (client instanceof NoAnswer) return client
   try {
-    return await askWithin(client, request, patience)
-  } catch (error) {
-    if (error instanceof NoAnswer) return error
-    throw error
+    return await askWithin(client, request, patience).catch(noAnswerOf)
   } finally {
     if (request.op === 'closeSession') client.destroy()
     else await disconnect(client)
@@ -180,25 +176,10 @@ function refusalOf(error: unknown): NoAnswer {
 
 /** A faulty operation as the result of a case. */
 function faultOf(feature: Feature, { rule, message }: NoAnswer, cause: string): Result {
-  const [op] = features[feature].split(', ')
-  const of: Case = {
-    name: `${rule}: ${op!} is answered`,
-    rules: [rule],
-    source: undefined,
-    destructive: undefined,
-    file: 'src/conform/suite/try-operations.ts',
-    steps: [],
-  }
+  const [op = ''] = features[feature].split(', ')
+  const file = 'src/conform/suite/try-operations.ts'
+  const of = headingOf({ name: `${rule}: ${op} is answered`, rules: [rule], file })
   const allowed = [`a reply (--without ${feature} skips the cases that need it)`]
   const deviation = { rule, why: message, allowed, line: undefined, cause }
-  return { case: of, outcome: 'broken', deviation, transcript: [`> a: ${op!}`], decided: [], seconds: 0 }
+  return { case: of, outcome: 'broken', deviation, transcript: [`> a: ${op}`], decided: [], seconds: 0 }
 }
-
-/** Quotas exist if their znodes can be created. */
-export const quotaOf = (root: string): Request => ({
-  op: 'create',
-  path: quotas + root,
-  data,
-  acl: open,
-  flags: 0,
-})

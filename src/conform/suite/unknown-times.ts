@@ -2,7 +2,7 @@
  * Maps the spec's times to the target's. The time at which a server applied a write is unknown until a Stat contains it; from then on, all
  * Stats must agree.
  */
-type Plain = Readonly<Record<string, unknown>>
+import { isRecord } from '../traces/differing-fields.js'
 
 /** Later than any clock. */
 const first = 1e15
@@ -46,7 +46,7 @@ export class UnknownTimes {
 
   /** Learns the target's times that the spec didn't know yet. Returns what is wrong with one, if anything. */
   learn(expected: unknown, actual: unknown): string | undefined {
-    if (!isPlain(expected) || !isPlain(actual)) return undefined
+    if (!isRecord(expected) || !isRecord(actual)) return undefined
     for (const [key, value] of Object.entries(expected)) {
       const other = actual[key]
       if (!isTime(key)) {
@@ -82,7 +82,7 @@ export class UnknownTimes {
   /** The output with the target's times, as far as they are known. */
   inTargetsTime<T>(value: T): T {
     if (Array.isArray(value)) return value.map((each: unknown) => this.inTargetsTime(each)) as T
-    if (!isPlain(value)) return value
+    if (!isRecord(value)) return value
     return Object.fromEntries(
       Object.entries(value).map(([key, each]) => [
         key,
@@ -96,7 +96,3 @@ export class UnknownTimes {
 export const withAnyTime = (text: string): string => text.replaceAll(/"([cm]time)":1\d{15}\b/g, '"$1":"any"')
 
 const isTime = (key: string): boolean => key === 'ctime' || key === 'mtime'
-
-function isPlain(value: unknown): value is Plain {
-  return typeof value === 'object' && value !== null && !(value instanceof Uint8Array)
-}

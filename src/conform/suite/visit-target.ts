@@ -1,6 +1,6 @@
 /** Runs the suite on one target: probes it, plays the cases and cleans up. */
 import type { Client } from '../../client/recording-client.js'
-import { NoAnswer, usualPatience } from './ask-within.js'
+import { noAnswerOf, usualPatience } from './ask-within.js'
 import type { Case } from './case.js'
 import { CasesOnTarget } from './cases-on-target.js'
 import { featuresOf } from './features-of.js'
@@ -94,7 +94,7 @@ class SuiteOnTarget {
     )
     const outages = new Outages(servers)
     this.outages = outages
-    const creation = await this.unlessStopped(suiteRoot.ensureRoot().then(() => undefined, failedBy))
+    const creation = await this.unlessStopped(suiteRoot.ensureRoot().then(() => undefined, noAnswerOf))
     if (creation !== undefined) suiteRoot.offers = (feature) => feature !== 'create'
     const { without = [], cases: chosen } = options
     const wanted = Math.min(mostConnections, 4 * (chosen?.length ?? Infinity))
@@ -109,7 +109,7 @@ class SuiteOnTarget {
     const offers = (feature: Feature) => !tried.missing.has(feature) && !tried.faults.has(feature)
     suiteRoot.offers = offers
     heartbeat.start(probeRequest(offers))
-    await this.unlessStopped(suiteRoot.deleteLeftovers().catch(failedBy))
+    await this.unlessStopped(suiteRoot.deleteLeftovers().catch(noAnswerOf))
     const known = { addresses, root, tried, connections, patience: brief }
     const target = await this.unlessStopped(probe(known, options))
     const isNeeded = (feature: Feature) => feature === 'create' || (needed?.has(feature) ?? true)
@@ -158,11 +158,6 @@ const leastPatience = 3000
 
 /** Time limit for cleaning up after an interruption, in milliseconds. */
 const cleanupTime = 3000
-
-function failedBy(error: unknown): NoAnswer {
-  if (error instanceof NoAnswer) return error
-  throw error
-}
 
 async function unlessInterrupted<T>(
   working: Promise<T>,

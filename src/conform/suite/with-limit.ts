@@ -1,4 +1,4 @@
-/** Awaits a promise with a time limit. */
+/** Awaits a promise: with a time limit, or only for whether it is fulfilled. */
 
 /** A promise's value; undefined if it takes longer than the given number of milliseconds. */
 export async function withLimit<T>(wanted: Promise<T>, ms: number): Promise<T | undefined> {
@@ -10,3 +10,18 @@ export async function withLimit<T>(wanted: Promise<T>, ms: number): Promise<T | 
     clearTimeout(timer)
   }
 }
+
+/** A promise's value, which may be undefined. Throws the error of `late` if it takes longer than the given number of milliseconds. */
+export async function inTime<T>(wanted: Promise<T>, ms: number, late: () => Error): Promise<T> {
+  const boxed = wanted.then((value) => ({ value }))
+  const settled = await withLimit(boxed, ms)
+  if (settled === undefined) throw late()
+  return settled.value
+}
+
+/** Whether a promise is fulfilled. */
+export const succeeds = (work: Promise<unknown>): Promise<boolean> =>
+  work.then(
+    () => true,
+    () => false,
+  )

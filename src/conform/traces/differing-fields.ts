@@ -46,7 +46,7 @@ function differences(found: unknown, due: unknown, path: string): readonly Diffe
   )
 }
 
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !(value instanceof Uint8Array)
 
 function formatField(value: unknown): string {

@@ -4,7 +4,7 @@ import type { Case } from '../case.js'
 import type { Played } from '../play-case.js'
 import type { Address } from '../target.js'
 import { requestNames } from '../../../wire/index.js'
-import { headerOf, hello, ping } from './by-hand.js'
+import { any, headerOf, hello, ping } from './by-hand.js'
 import type { Exchange, Reply } from './exchange.js'
 import { type Due, wrongFrame } from './wrong-bytes.js'
 
@@ -82,8 +82,8 @@ export async function playExchange(
       const cause = `${name} is not answered${closed ? ', and the connection closed' : ''}`
       return wrong(`frame ${at + 1} is missing: ${cause}`, [pattern], { cause })
     }
-    if (new RegExp(`^${pattern}$`).test(found.toString('hex'))) continue
-    const isDue = (later: Due) => new RegExp(`^${later.pattern}$`).test(found.toString('hex'))
+    const isDue = (frame: Due) => new RegExp(`^${frame.pattern}$`).test(found.toString('hex'))
+    if (isDue(each)) continue
     const mistake = wrongFrame(found, each, rule!, due.slice(at + 1).find(isDue))
     return wrong(`frame ${at + 1}: ${mistake.why}`, [pattern], { rule: mistake.rule, cause: mistake.cause })
   }
@@ -99,7 +99,7 @@ export async function playExchange(
 }
 
 /** The response to a new client: version 0, a timeout, an id, a password and the readOnly byte, which has a case of its own. */
-const welcomes = `00000000${'.'.repeat(24)}00000010${'.'.repeat(32)}(00)?`
+const welcomes = `00000000${any(12)}00000010${any(16)}(00)?`
 
 const pong: Reply = { xid: -2, err: 0, body: '' }
 

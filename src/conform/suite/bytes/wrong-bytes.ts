@@ -76,9 +76,9 @@ function valuesOf(frame: Buffer, pattern: string, name: string): typeof other | 
   if (place === undefined) return undefined
   const [from, to] = place as [number, number]
   const due = Buffer.from(pattern.replace('.{16}', '0'.repeat(16)).slice(2 * from, 2 * to), 'hex')
-  const [one, two] = [frame.subarray(from, to), due].map((bytes) => {
+  const shown = (bytes: Buffer): string => {
     if (name === 'zxid') return formatHex(bytes.readBigInt64BE())
     return name === 'err' ? formatError(bytes.readInt32BE()) : String(bytes.readInt32BE())
-  })
-  return { found: one!, due: two! }
+  }
+  return { found: shown(frame.subarray(from, to)), due: shown(due) }
 }

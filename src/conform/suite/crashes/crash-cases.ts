@@ -1,5 +1,6 @@
 /** Crash cases: what the clients write, and when the server is killed. */
 import type { Case } from '../case.js'
+import { headingOf } from '../played-cases.js'
 import type { Crashes } from './crashes.js'
 
 interface CrashCase extends Crashes {
@@ -57,13 +58,9 @@ const cases: readonly CrashCase[] = [
 ]
 
 export function crashCases(): readonly Case[] {
+  const file = 'src/conform/suite/crashes/crash-cases.ts'
   return cases.map(({ rules, title, ...crashes }) => ({
-    name: `${rules}: ${title}`,
-    rules: rules.split(', '),
-    source: undefined,
-    destructive: undefined,
-    file: 'src/conform/suite/crashes/crash-cases.ts',
-    steps: [],
+    ...headingOf({ name: `${rules}: ${title}`, rules: rules.split(', '), file }),
     crashes,
   }))
 }

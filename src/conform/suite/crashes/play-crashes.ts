@@ -3,7 +3,7 @@
  * applies the surviving writes in the order of their zxids, and the trees must be equal. In an ensemble, each server is killed in turn.
  */
 import { parseRequest } from '../../../scenario/scenario-command.js'
-import { CaseClients, newSession } from '../case-clients.js'
+import { type CaseClients, newSession } from '../case-clients.js'
 import { placedRequest } from '../case-paths.js'
 import { DeviationError, deviationOf } from '../deviation.js'
 import { OutputComparison } from '../output-comparison.js'
@@ -19,7 +19,6 @@ const names = ['a', 'b', 'c']
 const timeOut = 30_000
 
 export class CrashPlay {
-  private readonly clients: CaseClients
   private readonly comparison: OutputComparison
   private readonly transcript: string[] = []
   private readonly writers: Writers
@@ -27,17 +26,16 @@ export class CrashPlay {
 
   constructor(
     private readonly crashes: Crashes,
+    private readonly clients: CaseClients,
     private readonly spec: ParallelSpec,
     private readonly options: PlayOptions,
   ) {
-    this.clients = new CaseClients(spec, options)
     this.comparison = new OutputComparison(spec, [], options.isEnsemble)
     this.writers = new Writers(crashes.writes, options)
   }
 
   async play(): Promise<Played> {
     const { servers } = this.options
-    const alive = setInterval(() => this.clients.keepAlive(), 300)
     try {
       for (const [at, client] of names.entries()) {
         await this.clients.connect({ ...newSession, timeOut, client, server: this.serverOf(at) })
@@ -53,17 +51,7 @@ export class CrashPlay {
       if (!(error instanceof DeviationError)) throw error
       const deviation = deviationOf(error, undefined)
       return { deviation, isLate: this.isLate, transcript: this.transcript }
-    } finally {
-      clearInterval(alive)
     }
-  }
-
-  end(): Promise<void> {
-    return this.clients.end()
-  }
-
-  drop(): void {
-    this.clients.drop()
   }
 
   private get all(): readonly number[] {
@@ -98,9 +86,9 @@ export class CrashPlay {
       await control('start', killed)
       await this.compare('SERVICE-70')
       // Before the next crash, each client is on another server again.
-      const at = names.findIndex((_, each) => this.serverOf(each) === server)
-      if (at === -1) return
-      await this.clients.connect({ ...newSession, timeOut, client: names[at]!, session: names[at]!, server })
+      const client = names.find((_, at) => this.serverOf(at) === server)
+      if (client === undefined) return
+      await this.clients.connect({ ...newSession, timeOut, client, session: client, server })
       await this.comparison.compare(this.clients.all, false)
     } else {
       await control('start', killed)
