@@ -34,6 +34,11 @@ export class Random {
   below(limit: number): number {
     return Math.floor(this.part() * limit)
   }
+
+  /** One of some items, of which there is at least one. */
+  pick<Item>(items: readonly Item[]): Item {
+    return items[this.below(items.length)]!
+  }
 }
 
 /** A hash of a number, without a visible relation to it. */

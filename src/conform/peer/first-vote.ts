@@ -28,7 +28,7 @@ export function checkFirstVote(sid: number, members: readonly ScriptedMember[]):
   throw new DeviationError(
     'ELECTION-73',
     `in the first vote of a new server, ${differences.join(', and ')}`,
-    [describeVote({ ...wanted, config: null })],
+    [describeVote(wanted)],
     `wrong in the first vote: ${wrong.join(', ')}`,
   )
 }

@@ -7,14 +7,11 @@ import type { DataTree } from '../../tree/data-tree.js'
 import { readLeaderMessage } from '../../wire/peer/leader-message-bytes.js'
 import { learnerPacket } from '../../wire/peer/learner-message-bytes.js'
 import type { LeaderMessage, LearnerMessage } from '../../wire/peer/quorum-message.js'
-import type { QuorumPacket } from '../../wire/peer/quorum-packet.js'
 import { DeviationError } from '../suite/deviation.js'
-import { PacketConnection } from './packet-connection.js'
+import { longestData, PacketConnection } from './packet-connection.js'
 import { nameOfMessage } from '../../check/on-servers/spec-packets.js'
 import { longestSession } from './longest-session.js'
 import { writesOf } from './transactions.js'
-
-const longestData = 1 << 24
 
 /** A learner's history when it gets NEWLEADER. */
 export interface Synchronized {
@@ -33,6 +30,8 @@ export class LeaderConnection extends PacketConnection<LeaderMessage, LearnerMes
   tree: DataTree | undefined
   private snapshot: SnapshotIntake | undefined
   private requests = 0
+  protected readonly read = readLeaderMessage
+  protected readonly bytesOf = learnerPacket
   /** Whether PINGs are answered: a learner does so from UPTODATE on. */
   isAnswering = false
 
@@ -85,14 +84,6 @@ export class LeaderConnection extends PacketConnection<LeaderMessage, LearnerMes
       if (isSnap) has = [...new Set([...writesOf(this.tree!), ...has.slice(history.length)])]
       return { has, pending, snapshot: isSnap ? begin.zxid : undefined }
     }
-  }
-
-  protected read(packet: QuorumPacket): LeaderMessage {
-    return readLeaderMessage(packet)
-  }
-
-  protected bytesOf(message: LearnerMessage): Buffer {
-    return learnerPacket(message)
   }
 
   protected handlesInternally(message: LeaderMessage): boolean {

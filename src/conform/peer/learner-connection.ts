@@ -7,10 +7,9 @@ import type { Transaction } from '../../tree/txn.js'
 import { leaderPacket } from '../../wire/peer/leader-message-bytes.js'
 import { readLearnerMessage } from '../../wire/peer/learner-message-bytes.js'
 import type { LeaderMessage, LearnerMessage } from '../../wire/peer/quorum-message.js'
-import type { QuorumPacket } from '../../wire/peer/quorum-packet.js'
 import { DeviationError } from '../suite/deviation.js'
 import { nameOfMessage } from '../../check/on-servers/spec-packets.js'
-import { waitUntil } from './wait-until.js'
+import { holdsWithin } from './wait-until.js'
 import { sessionOf, withZxid, write } from './transactions.js'
 import { PacketConnection } from './packet-connection.js'
 
@@ -28,14 +27,8 @@ export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMe
   readonly unanswered = new Set<'SYNC' | 'REVALIDATE'>()
   /** Sessions that the server has heard from, as its answers to PINGs say. */
   readonly touched = new Set<SessionId>()
-
-  protected read(packet: QuorumPacket): LearnerMessage {
-    return readLearnerMessage(packet)
-  }
-
-  protected bytesOf(message: LeaderMessage): Buffer {
-    return leaderPacket(message)
-  }
+  protected readonly read = readLearnerMessage
+  protected readonly bytesOf = leaderPacket
 
   /** Sends SNAP and a tree that contains the transactions. */
   sendSnapshot(zxid: bigint, transactions: readonly Transaction[]): void {
@@ -60,24 +53,21 @@ export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMe
   /** The server acknowledges a zxid `times` times. It may acknowledge others too (BROADCAST-57). */
   async expectAck(rule: string, zxid: bigint, times = 1): Promise<void> {
     const isThere = () => this.acks.filter((each) => each === zxid).length >= times
-    const found = await waitUntil(() => isThere() || this.isEnded || undefined, this.options.patience)
+    await holdsWithin(() => isThere() || this.isEnded, this.options.patience)
     if (isThere()) return
     const last = this.acks.at(-1)
     const lastAck = last === undefined ? 'no ACK arrives' : `the last ACK is ${formatHex(last)}`
-    throw new DeviationError(
-      rule,
-      found === undefined ? lastAck : `${lastAck}, and the server closes the connection`,
-      [`ACK ${formatHex(zxid)}`],
-    )
+    const found = this.isEnded ? `${lastAck}, and the server closes the connection` : lastAck
+    throw new DeviationError(rule, found, [`ACK ${formatHex(zxid)}`])
   }
 
   /** The server closes the connection because of the last packet, without acknowledging it. */
   async expectRefusal(rule: string, why: string): Promise<void> {
     const before = this.acks.length
-    await waitUntil(() => this.isEnded || this.acks.length > before || undefined, this.options.patience)
-    if (this.isEnded && this.acks.length === before) return
-    const found =
-      this.acks.length > before ? `ACK ${formatHex(this.acks[before]!)}` : 'the connection stays open'
+    await holdsWithin(() => this.isEnded || this.acks.length > before, this.options.patience)
+    const ack = this.acks[before]
+    if (this.isEnded && ack === undefined) return
+    const found = ack === undefined ? 'the connection stays open' : `ACK ${formatHex(ack)}`
     throw new DeviationError(rule, `${found}: ${why}`, ['the server closes the connection'])
   }
 
@@ -104,8 +94,8 @@ export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMe
 
   /** The next write of a leader that serves. */
   nextWrite(): Transaction {
-    this.last!++
-    return write(epochOf(this.last!), Number(counterOf(this.last!)))
+    const zxid = ++this.last!
+    return write(epochOf(zxid), Number(counterOf(zxid)))
   }
 
   protected handlesInternally(message: LearnerMessage): boolean {

@@ -5,10 +5,10 @@ import { type QuorumPacket, QuorumPacketStream } from '../../wire/peer/quorum-pa
 import { DeviationError } from '../suite/deviation.js'
 import { nameOfMessage } from '../../check/on-servers/spec-packets.js'
 import type { Transcript } from './transcript.js'
-import { waitUntil } from './wait-until.js'
+import { holdsWithin, waitUntil } from './wait-until.js'
 
 /** Bytes that a packet may have. */
-const longestData = 1 << 24
+export const longestData = 1 << 24
 /** Milliseconds between the parts of a packet. */
 const longestPause = 1000
 
@@ -50,8 +50,8 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
     ended: () => (this.isEnded = true),
   }
 
-  protected abstract read(packet: QuorumPacket): Heard
-  protected abstract bytesOf(message: Said): Buffer
+  protected abstract readonly read: (packet: QuorumPacket) => Heard
+  protected abstract readonly bytesOf: (message: Said) => Buffer
   /** Handles a message that cases don't see. */
   protected abstract handlesInternally(message: Heard): boolean
 
@@ -78,9 +78,7 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
       this.readCount++
       return found
     }
-    const received =
-      found === undefined ? 'no message arrives' : found === null ? this.end : nameOfMessage(found)
-    throw new DeviationError(rule, received, types)
+    throw new DeviationError(rule, this.nameOf(found), types)
   }
 
   /** The oldest unread message. */
@@ -92,12 +90,16 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
   async expectNothing(rule: string, milliseconds: number, instead: string): Promise<void> {
     const found = await this.nextWithin(milliseconds)
     if (found === undefined) return
-    throw new DeviationError(rule, found === null ? this.end : nameOfMessage(found), [instead])
+    throw new DeviationError(rule, this.nameOf(found), [instead])
+  }
+
+  endsWithin(milliseconds: number): Promise<boolean> {
+    return holdsWithin(() => this.isEnded, milliseconds)
   }
 
   /** The server must close this connection; its messages before that don't matter. */
   async expectClosed(rule: string, why: string): Promise<void> {
-    if ((await waitUntil(() => (this.isEnded ? true : undefined), this.options.patience)) === true) return
+    if (await this.endsWithin(this.options.patience)) return
     throw new DeviationError(rule, `the connection stays open: ${why}`, ['the server closes it'])
   }
 
@@ -105,9 +107,7 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
   async expectCloseNext(rule: string, instead: string): Promise<void> {
     const found = await this.nextWithin(this.options.patience)
     if (found === null) return
-    throw new DeviationError(rule, found === undefined ? 'no message arrives' : nameOfMessage(found), [
-      instead,
-    ])
+    throw new DeviationError(rule, this.nameOf(found), [instead])
   }
 
   /** The oldest unread message, null at the connection's end, undefined if nothing comes in time. */
@@ -118,7 +118,9 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
     }, within)
   }
 
-  private get end(): string {
+  private nameOf(found: Heard | null | undefined): string {
+    if (found === undefined) return 'no message arrives'
+    if (found !== null) return nameOfMessage(found)
     return this.fault === '' ? 'the connection is closed' : this.fault
   }
 

@@ -16,13 +16,5 @@ export function runPeerSuite(
 
 async function playPeerCase(each: PeerCase, options: StageOptions): Promise<Result> {
   const stage = await Stage.set(each.servers, options, each.isTimed)
-  const play = async (): Promise<void> => {
-    try {
-      await stage.start()
-      await each.play(stage)
-    } finally {
-      await stage.clear()
-    }
-  }
-  return resultOf(each, play, { transcript: stage.transcript.lines })
+  return resultOf(each, () => stage.run(() => each.play(stage)), { transcript: stage.transcript.lines })
 }

@@ -1,62 +1,37 @@
 /** A scripted member of the ensemble: its vote, its learners, and its connection as a learner. */
-import type { PeerAddress, PeerNetwork, PeerPort } from '../../platform/peer-network.js'
+import type { Link, PeerPort } from '../../platform/peer-network.js'
 import type { LearnerInfo } from '../../wire/peer/quorum-message.js'
 import { DeviationError } from '../suite/deviation.js'
+import { succeeds } from '../suite/with-limit.js'
 import { LeaderConnection } from './leader-connection.js'
 import { LearnerConnection } from './learner-connection.js'
-import { ScriptedVoter } from './scripted-voter.js'
-import { Transcript } from './transcript.js'
+import { type MemberOptions, ScriptedVoter } from './scripted-voter.js'
 import { waitUntil } from './wait-until.js'
-
-type Address = PeerAddress & { readonly host: string }
-
-export interface MemberOptions {
-  readonly network: PeerNetwork
-  readonly sid: number
-  readonly quorum: Address
-  readonly election: Address
-  /** The server under test. */
-  readonly server: { readonly sid: number; readonly quorum: Address; readonly election: Address }
-  /** Time limit for answers, in milliseconds. */
-  readonly patience: number
-  /** Milliseconds. */
-  readonly tickTime: number
-}
 
 /** A learner's default FOLLOWERINFO. */
 export type LearnerOptions = Partial<LearnerInfo> & { readonly isObserver?: boolean }
 
 export class ScriptedMember {
-  voter!: ScriptedVoter
+  readonly voter: ScriptedVoter
   /** Connections of the server to this member's quorum port. */
   private readonly learners: LearnerConnection[] = []
   private usedLearners = 0
   private readonly leaders: LeaderConnection[] = []
   private port: PeerPort | undefined
-  private transcript = new Transcript()
 
-  constructor(private readonly options: MemberOptions) {}
+  constructor(private readonly options: MemberOptions) {
+    this.voter = new ScriptedVoter(options)
+  }
 
   get sid(): number {
     return this.options.sid
   }
 
-  /** Before it listens. */
-  join(transcript: Transcript): void {
-    const { network, sid, election, server, patience } = this.options
-    this.transcript = transcript
-    this.voter = new ScriptedVoter({
-      ...{ network, sid, patience, transcript },
-      at: election,
-      server: { sid: server.sid, at: server.election },
-    })
-  }
-
   async listen(): Promise<void> {
-    const { network, quorum, sid, patience, tickTime } = this.options
+    const { network, quorum } = this.options
     await this.voter.listen()
     this.port = await network.listen(quorum, (link) => {
-      const learner = new LearnerConnection(link, { sid, patience, tickTime, transcript: this.transcript })
+      const learner = new LearnerConnection(link, this.options)
       this.learners.push(learner)
       return learner.listener
     })
@@ -105,8 +80,7 @@ export class ScriptedMember {
       })
       if (!isWelcome) return connection
       // A server that doesn't lead yet may close the connection at once (BROADCAST-65).
-      const isRefused = await waitUntil(() => (connection.isEnded ? true : undefined), 50)
-      return isRefused === true ? undefined : connection
+      return (await connection.endsWithin(50)) ? undefined : connection
     }, patience)
     if (connection !== undefined) return connection
     throw new DeviationError(rule, `server ${server.sid} was elected, but accepts no learner`, [
@@ -116,17 +90,13 @@ export class ScriptedMember {
 
   /** A new connection to the server's quorum port; undefined if it is refused. */
   async connect(): Promise<LeaderConnection | undefined> {
-    const { network, server, sid, patience, tickTime } = this.options
+    const { network, server, patience } = this.options
     let connection: LeaderConnection | undefined
-    try {
-      await network.connect(server.quorum, patience, (link) => {
-        connection = new LeaderConnection(link, { sid, patience, tickTime, transcript: this.transcript })
-        return connection.listener
-      })
-    } catch {
-      return undefined
+    const listen = (link: Link) => {
+      connection = new LeaderConnection(link, this.options)
+      this.leaders.push(connection)
+      return connection.listener
     }
-    this.leaders.push(connection!)
-    return connection
+    return (await succeeds(network.connect(server.quorum, patience, listen))) ? connection : undefined
   }
 }

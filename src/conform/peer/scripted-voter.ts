@@ -2,25 +2,30 @@
  * The election port of a scripted member: sends the notifications of a case and records those of the server under test. Of two connections
  * between the same servers, the one that the greater sid has opened stays (ELECTION-70).
  */
+import { ignoreEvents } from '../../platform/connect-first.js'
 import type { Link, LinkListener, PeerAddress, PeerNetwork, PeerPort } from '../../platform/peer-network.js'
 import { ElectionStream } from '../../wire/peer/election-stream.js'
 import { type InitialMessage, initialMessageBytes } from '../../wire/peer/initial-message.js'
 import { type Notification, notificationBytes, readNotification } from '../../wire/peer/notification.js'
 import { DeviationError } from '../suite/deviation.js'
-import { describeVote, type Transcript } from './transcript.js'
-import { waitUntil } from './wait-until.js'
+import type { ConnectionOptions } from './packet-connection.js'
+import { describeVote } from './transcript.js'
+import { holdsWithin, waitUntil } from './wait-until.js'
 
 /** A notification without the fields that never change. */
 export type Vote = Pick<Notification, 'state' | 'leader' | 'zxid' | 'round' | 'peerEpoch'>
 
-export interface VoterOptions {
-  readonly network: PeerNetwork
+/** The ports of a member for other members. */
+export interface Ports {
   readonly sid: number
-  readonly at: PeerAddress & { readonly host: string }
-  readonly server: { readonly sid: number; readonly at: PeerAddress }
-  readonly transcript: Transcript
-  /** Time limit for answers, in milliseconds. */
-  readonly patience: number
+  readonly quorum: PeerAddress & { readonly host: string }
+  readonly election: PeerAddress & { readonly host: string }
+}
+
+export interface MemberOptions extends Ports, ConnectionOptions {
+  readonly network: PeerNetwork
+  /** The server under test. */
+  readonly server: Ports
 }
 
 export class ScriptedVoter {
@@ -37,7 +42,7 @@ export class ScriptedVoter {
   private port: PeerPort | undefined
   private isClosed = false
 
-  constructor(private readonly options: VoterOptions) {}
+  constructor(private readonly options: MemberOptions) {}
 
   get sid(): number {
     return this.options.sid
@@ -48,9 +53,9 @@ export class ScriptedVoter {
 
   /** Also after {@link close}, as a server that returns. */
   async listen(): Promise<void> {
-    const { network, at } = this.options
+    const { network, election } = this.options
     this.isClosed = false
-    this.port = await network.listen(at, (link) => this.accept(link))
+    this.port = await network.listen(election, (link) => this.listenerOf(link, true))
   }
 
   async close(): Promise<void> {
@@ -85,7 +90,7 @@ export class ScriptedVoter {
     if (link === undefined)
       throw new DeviationError('ELECTION-70', `the server does not connect to ${this.sid}`)
     this.lastLine = ''
-    this.options.transcript.sent(this.sid, describeVote({ ...told, config: null }))
+    this.options.transcript.sent(this.sid, describeVote(told))
     this.lastVote = notificationBytes({ ...told, config: null })
     this.sendRaw(this.lastVote)
   }
@@ -107,14 +112,8 @@ export class ScriptedVoter {
     const { network, server, patience } = this.options
     let isEnded = false
     const ended = (): void => void (isEnded = true)
-    const link = await network.connect(server.at, patience, () => ({
-      received() {},
-      drained() {},
-      ended: ended,
-    }))
-    const found = await waitUntil(() => (isEnded ? true : undefined), within)
-    link.close()
-    return found === true
+    const link = await network.connect(server.election, patience, () => ({ ...ignoreEvents, ended }))
+    return holdsWithin(() => isEnded, within).finally(() => link.close())
   }
 
   /** The first matching notification since the last mark. Throws `DeviationError` if none comes. @param wanted describes it in reports */
@@ -132,21 +131,17 @@ export class ScriptedVoter {
 
   /** Connects to the server, as the one of greater sid does. */
   async connect(): Promise<void> {
-    const { network, server, sid, at, patience } = this.options
+    const { network, server, sid, election, patience } = this.options
     const listener = (link: Link): LinkListener => this.listenerOf(link, false)
-    const dial = () => network.connect(server.at, patience, listener).catch(() => undefined)
+    const dial = () => network.connect(server.election, patience, listener).catch(() => undefined)
     const link = await waitUntil(() => (this.isClosed ? undefined : dial()), patience)
     if (link === undefined) return
     if (this.isClosed) return link.close()
     // In one write, because Apache closes a connection if they come in parts.
-    link.send(initialMessageBytes({ sid: BigInt(sid), addresses: [at] }))
+    link.send(initialMessageBytes({ sid: BigInt(sid), addresses: [election] }))
     this.link?.close()
     this.link = link
     if (this.lastVote !== undefined) this.sendRaw(this.lastVote)
-  }
-
-  private accept(link: Link): LinkListener {
-    return this.listenerOf(link, true)
   }
 
   private listenerOf(link: Link, isAccepted: boolean): LinkListener {

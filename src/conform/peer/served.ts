@@ -1,6 +1,7 @@
 /** Reads the history of the server under test, through clients and from its vote. */
 import { formatHex, makeZxid } from '../../tree/zxid.js'
 import type { Transaction } from '../../tree/txn.js'
+import type { Notification } from '../../wire/peer/notification.js'
 import type { LearnerConnection } from './learner-connection.js'
 import type { Stage } from './stage.js'
 import { nameOfWrite } from './transactions.js'
@@ -42,13 +43,16 @@ export async function expectVisible(
 
 /** The server is looking for a leader, and its vote has this epoch and zxid. */
 export async function expectVote(stage: Stage, rule: string, epoch: number, zxid: bigint): Promise<void> {
-  const { voter } = stage.first
   const wanted = `LOOKING, with epoch ${epoch} and ${formatHex(zxid)}`
-  const own = BigInt(stage.sid)
-  const vote = await voter.expectVote(
+  const vote = await ownVote(stage, rule, wanted)
+  if (vote.peerEpoch !== BigInt(epoch) || vote.zxid !== zxid) stage.deviates(rule, vote, [wanted])
+}
+
+/** The server's vote for itself. @param wanted describes it in reports */
+export function ownVote({ first, sid }: Stage, rule: string, wanted: string): Promise<Notification> {
+  return first.voter.expectVote(
     rule,
     wanted,
-    ({ state, leader }) => state === 'LOOKING' && leader === own,
+    ({ state, leader }) => state === 'LOOKING' && leader === BigInt(sid),
   )
-  if (vote.peerEpoch !== BigInt(epoch) || vote.zxid !== zxid) stage.deviates(rule, vote, [wanted])
 }

@@ -6,15 +6,15 @@ import { freeMembers, memberLine } from '../../runtime/ensemble-processes.js'
 import { ScratchFolder } from '../../runtime/scratch-folder.js'
 import { ServerProcess } from '../../runtime/server-process.js'
 import { SocketPeerNetwork } from '../../runtime/socket-peer-network.js'
-import type { PeerAddress } from '../../platform/peer-network.js'
 import type { Notification } from '../../wire/peer/notification.js'
 import { DeviationError } from '../suite/deviation.js'
 import { UnusableTarget } from '../suite/suite-root.js'
 import { longestSession } from './longest-session.js'
 import { ScriptedMember } from './scripted-member.js'
 import { checkFirstVote } from './first-vote.js'
+import type { Ports } from './scripted-voter.js'
 import { describeVote, Transcript } from './transcript.js'
-import { waitUntil } from './wait-until.js'
+import { holdsWithin, waitUntil } from './wait-until.js'
 
 export interface StageOptions {
   /** The shell command that starts the server under test (see `ServerProcess`). */
@@ -52,15 +52,16 @@ export class Stage {
     options: StageOptions,
     private readonly folder: ScratchFolder,
     private readonly server: ServerProcess,
-    others: readonly ScriptedMember[],
-    target: { readonly sid: number; readonly election: PeerAddress },
+    own: Ports,
+    others: readonly Ports[],
   ) {
-    this.tickTime = options.tickTime
-    this.patience = options.patience
-    this.others = others
-    this.sid = target.sid
-    this.electionPort = target.election.port
-    for (const other of others) other.join(this.transcript)
+    const { tickTime, patience } = options
+    this.tickTime = tickTime
+    this.patience = patience
+    this.sid = own.sid
+    this.electionPort = own.election.port
+    const shared = { network: new SocketPeerNetwork(), server: own, transcript: this.transcript }
+    this.others = others.map((ports) => new ScriptedMember({ ...ports, ...shared, tickTime, patience }))
   }
 
   /**
@@ -69,13 +70,14 @@ export class Stage {
    */
   static async set(servers: number, options: StageOptions, isTimed = true): Promise<Stage> {
     const members = await freeMembers(servers)
-    const addressesOf = ({ quorum, election }: (typeof members)[0]) => ({
+    const portsOf = ({ sid, quorum, election }: (typeof members)[0]): Ports => ({
+      sid,
       quorum: { host, port: quorum },
       election: { host, port: election },
     })
     const sid = Math.ceil(servers / 2)
     const own = members[sid - 1]!
-    const { command, patience, tickTime } = options
+    const { command, tickTime } = options
     const factor = isTimed ? 1 : untimedFactor
     const folder = new ScratchFolder('peer')
     const server = new ServerProcess({
@@ -92,18 +94,9 @@ export class Stage {
       clientPort: own.client,
       sid,
     })
-    const network = new SocketPeerNetwork()
-    const target = { sid, ...addressesOf(own) }
-    const others = members
-      .filter((each) => each !== own)
-      .map(
-        (each) =>
-          new ScriptedMember({
-            ...{ network, sid: each.sid, ...addressesOf(each), server: target, patience, tickTime },
-          }),
-      )
-    const stage = new Stage(options, folder, server, others, target)
-    await Promise.all(others.map((other) => other.listen()))
+    const others = members.filter((each) => each !== own).map(portsOf)
+    const stage = new Stage(options, folder, server, portsOf(own), others)
+    await Promise.all(stage.others.map((other) => other.listen()))
     return stage
   }
 
@@ -129,10 +122,8 @@ export class Stage {
     this.mark()
     this.server.start()
     const votes = () =>
-      this.others.some(({ voter }) => voter.newVotes.length > 0 || voter.fault !== '') ||
-      !this.isRunning ||
-      undefined
-    if ((await waitUntil(votes, longestStart)) === true && this.isRunning) {
+      this.others.some(({ voter }) => voter.newVotes.length > 0 || voter.fault !== '') || !this.isRunning
+    if ((await holdsWithin(votes, longestStart)) && this.isRunning) {
       if (!this.hasVoted) checkFirstVote(this.sid, this.others)
       this.hasVoted = true
       return
@@ -146,6 +137,19 @@ export class Stage {
     const printed = this.server.output === '' ? 'it printed nothing' : `it printed:\n${this.server.output}`
     const what = this.isRunning ? `sends no vote within ${longestStart / 1000} s` : 'exits'
     throw new UnusableTarget(`the server that the command starts ${what}; ${printed}`)
+  }
+
+  /** Starts the server, plays on it, and clears the stage. */
+  async run(play: () => Promise<void>): Promise<void> {
+    try {
+      await this.start()
+      await play()
+    } finally {
+      for (const client of this.clients) client.destroy()
+      await this.server.kill()
+      await Promise.all(this.others.map((other) => other.close()))
+      this.folder.remove()
+    }
   }
 
   /** Ends it as a crash would. */
@@ -170,8 +174,8 @@ export class Stage {
 
   /** Checks that the server does not connect to a member as its learner, for longer than any election takes. */
   async expectLooking(rule: string, member: ScriptedMember): Promise<void> {
-    const found = await waitUntil(() => (member.hasLearner ? true : undefined), 600)
-    if (found === true) this.deviates(rule, `it follows server ${member.sid}`, ['it keeps looking'])
+    if (await holdsWithin(() => member.hasLearner, 600))
+      this.deviates(rule, `it follows server ${member.sid}`, ['it keeps looking'])
   }
 
   /** Whether its process runs. */
@@ -192,39 +196,33 @@ export class Stage {
 
   /** A client of an earlier session, as soon as the server serves; undefined if it doesn't accept the client in time. */
   returningClient(hello: Hello): Promise<Client | undefined> {
-    const port = this.server.clientPort
     return waitUntil(async () => {
-      const client = await openClient({ port }).catch(() => undefined)
-      if (client === undefined) return undefined
-      this.clients.push(client)
-      const response = await client.greet(hello).catch(() => undefined)
+      const client = await this.open()
+      const response = await client?.greet(hello).catch(() => undefined)
       return response === undefined || response.timeOut === 0 ? undefined : client
     }, this.patience)
   }
 
   /** Requests a session, again if the server closes the connection, until `isHeard`. */
   async requestSession(isHeard: () => boolean): Promise<void> {
-    const port = this.server.clientPort
     await waitUntil(async () => {
-      const client = await openClient({ port }).catch(() => undefined)
+      const client = await this.open()
       if (client === undefined) return undefined
-      this.clients.push(client)
       void client.greet({ timeOut: longestSession }).catch(() => {})
-      return waitUntil(() => isHeard() || (client.isClosed ? false : undefined), this.patience).then(
-        (found) => found !== false || undefined,
-      )
+      await holdsWithin(() => isHeard() || client.isClosed, this.patience)
+      return isHeard() || !client.isClosed || undefined
     }, this.patience)
+  }
+
+  /** A connection to the client port, without a handshake; undefined if it is refused. */
+  private async open(): Promise<Client | undefined> {
+    const client = await openClient({ port: this.server.clientPort }).catch(() => undefined)
+    if (client !== undefined) this.clients.push(client)
+    return client
   }
 
   /** The newest client. */
   get latestClient(): Client {
     return this.clients.at(-1)!
-  }
-
-  async clear(): Promise<void> {
-    for (const client of this.clients) client.destroy()
-    await this.server.kill()
-    await Promise.all(this.others.map((other) => other.close()))
-    this.folder.remove()
   }
 }

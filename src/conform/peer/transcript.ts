@@ -27,6 +27,6 @@ export function describeVote({
   peerEpoch,
   zxid,
   round,
-}: Omit<Notification, 'version'>): string {
+}: Omit<Notification, 'version' | 'config'>): string {
   return `${state}, for server ${leader} with epoch ${peerEpoch} and ${formatHex(zxid)}, round ${round}`
 }

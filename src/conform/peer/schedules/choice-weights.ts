@@ -49,7 +49,7 @@ export class ChoiceWeights {
   }
 
   private factor(of: string): number {
-    const known = this.drawn.get(of) ?? factors[this.random.below(factors.length)]!
+    const known = this.drawn.get(of) ?? this.random.pick(factors)
     this.drawn.set(of, known)
     return known
   }

@@ -6,7 +6,7 @@ import { nameOfMessage, nameOfPacket } from '../../../check/on-servers/spec-pack
 import { DeviationError } from '../../suite/deviation.js'
 import type { LeaderConnection } from '../leader-connection.js'
 import type { LearnerConnection } from '../learner-connection.js'
-import { waitUntil } from '../wait-until.js'
+import { holdsWithin } from '../wait-until.js'
 import { isSameHistory } from './same-history.js'
 
 /** Time for a packet that a leader may hold back, in milliseconds. */
@@ -64,8 +64,7 @@ async function expectNext(link: LeaderConnection, rule: string, packet: LeaderPa
 /** Whether the leader sends the next packet after UPTODATE. The first one shows it. */
 async function isHeldBack(link: LeaderConnection): Promise<boolean> {
   if (link.heldBack === undefined || link.heldBack.length > 0) return link.heldBack !== undefined
-  const isSent = await waitUntil(() => link.unread !== undefined || link.isEnded || undefined, moment)
-  return isSent === undefined
+  return !(await holdsWithin(() => link.unread !== undefined || link.isEnded, moment))
 }
 
 async function expectSynchronization(

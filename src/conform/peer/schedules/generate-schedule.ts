@@ -27,13 +27,11 @@ const candidates = 40
 
 export class ScheduleGenerator {
   private readonly random: Random
-  /** How many schedules reached each situation. */
-  private readonly seen = new Map<string, number>()
+  /** How many schedules reached each situation, and the latest of them. */
+  private readonly situations = new Map<string, { times: number; paths: readonly ScheduledEnsemble[] }>()
   private readonly played = new Set<string>()
   /** How many schedules ended with each wrong packet. */
   private readonly wrongPackets = new Map<string, number>()
-  /** The latest schedules that reached each situation. */
-  private readonly paths = new Map<string, readonly ScheduledEnsemble[]>()
   private readonly known = new KnownMistakes()
 
   /** Initial disks that no schedule has used yet. */
@@ -63,7 +61,7 @@ export class ScheduleGenerator {
       const initial = disk === undefined ? fresh : this.afterCrash(disk)
       made.push(this.extend((isNew ? undefined : this.pathToExtend()) ?? new ScheduledEnsemble(initial)))
     }
-    const exposure = this.known.exposureIn(made, (mistakes) => this.any(mistakes))
+    const exposure = this.known.exposureIn(made, this.random)
     if (exposure !== undefined) {
       const { schedule, choices, ending } = exposure
       // If a step exposes the mistake, the ending may expose another one.
@@ -94,26 +92,22 @@ export class ScheduleGenerator {
     const times = (name: string) => this.wrongPackets.get(name) ?? 0
     if (prefixes.size === 0) return undefined
     const fewest = Math.min(...[...prefixes.keys()].map(times))
-    const least = this.any([...prefixes.keys()].filter((name) => times(name) === fewest))
+    const least = this.random.pick([...prefixes.keys()].filter((name) => times(name) === fewest))
     this.wrongPackets.set(least, times(least) + 1)
-    return this.any(prefixes.get(least)!)
-  }
-
-  private any<Thing>(things: readonly Thing[]): Thing {
-    return things[this.random.below(things.length)]!
+    return this.random.pick(prefixes.get(least)!)
   }
 
   /** All disks in random order, then again. */
   private nextDisk(): EnsemblesWithDisk {
     if (this.disks.length === 0) this.disks = this.allDisks ??= ensemblesByDisk()
-    const disk = this.any(this.disks)
+    const disk = this.random.pick(this.disks)
     this.disks = this.disks.filter((each) => each !== disk)
     return disk
   }
 
   /** As after a crash of all servers: some have restarted already. */
   private afterCrash(disk: EnsemblesWithDisk): InitialEnsemble {
-    const initial = this.any(this.any(disk))
+    const initial = this.random.pick(this.random.pick(disk))
     const sids = Array.from({ length: initial.servers }, (_, at) => at + 1)
     return { ...initial, down: sids.filter(() => this.random.below(2) === 0) }
   }
@@ -121,16 +115,16 @@ export class ScheduleGenerator {
   /** A schedule near a known mistake or a rare situation; undefined at first. */
   private pathToExtend(): ScheduledEnsemble | undefined {
     const near = this.known.pathsNearby()
-    if (near.length > 0 && this.random.below(3) === 0) return this.any(this.any(near))
-    return this.paths.size > 0 ? this.rarestPath() : undefined
+    if (near.length > 0 && this.random.below(3) === 0) return this.random.pick(this.random.pick(near))
+    return this.situations.size > 0 ? this.rarestPath() : undefined
   }
 
   /** A schedule that reached the rarest of some random situations. */
   private rarestPath(): ScheduledEnsemble {
-    const all = [...this.paths.keys()]
-    const some = Array.from({ length: 8 }, () => this.any(all))
-    const rarest = some.reduce((best, each) => (this.seen.get(each)! < this.seen.get(best)! ? each : best))
-    return this.any(this.paths.get(rarest)!)
+    const all = [...this.situations.values()]
+    const some = Array.from({ length: 8 }, () => this.random.pick(all))
+    const rarest = some.reduce((best, each) => (each.times < best.times ? each : best))
+    return this.random.pick(rarest.paths)
   }
 
   /** Adds random choices. */
@@ -160,9 +154,9 @@ export class ScheduleGenerator {
     for (let choices = 1; choices <= schedule.taken.length; choices++)
       reach(`is to get ${packetsDue(schedule, choices)}`, choices)
     for (const [situation, choices] of first) {
-      this.seen.set(situation, (this.seen.get(situation) ?? 0) + 1)
-      const paths = this.paths.get(situation) ?? []
-      this.paths.set(situation, [...paths, schedule.upTo(choices)].slice(-pathsPerSituation))
+      const { times = 0, paths = [] } = this.situations.get(situation) ?? {}
+      const latest = [...paths, schedule.upTo(choices)].slice(-pathsPerSituation)
+      this.situations.set(situation, { times: times + 1, paths: latest })
     }
     this.known.learn(schedule)
   }
@@ -170,7 +164,10 @@ export class ScheduleGenerator {
   /** Higher for rare situations that were not played yet. */
   private scoreOf({ turns }: ScheduledEnsemble): number {
     const situations = [...new Set(turns.map(situationOf))]
-    return situations.reduce((sum, each) => sum + (this.played.has(each) ? 0.1 : 1) / this.seen.get(each)!, 0)
+    return situations.reduce(
+      (sum, each) => sum + (this.played.has(each) ? 0.1 : 1) / this.situations.get(each)!.times,
+      0,
+    )
   }
 }
 

@@ -37,6 +37,6 @@ export const ruleOfVote = (
   { peerEpoch, zxid }: Pick<Notification, 'peerEpoch' | 'zxid'>,
 ): string | undefined =>
   divergences.find(({ reaction }) => {
-    const [epoch, last] = (reaction && voteOf(reaction.server)) ?? []
-    return last !== undefined && BigInt(epoch!) === peerEpoch && isSameHistory(zxid, BigInt(last))
+    const vote = reaction && voteOf(reaction.server)
+    return vote !== undefined && BigInt(vote[0]) === peerEpoch && isSameHistory(zxid, BigInt(vote[1]))
   })?.mistake.rule

@@ -1,4 +1,5 @@
 /** Tracks which known mistakes the schedules so far would expose, and which schedules come close to the others. */
+import type { Random } from '../../../random/random.js'
 import type { KnownMistake } from './mistaken-servers.js'
 import { questions } from './questions.js'
 import type { ScheduledEnsemble } from './schedule.js'
@@ -47,21 +48,15 @@ export class KnownMistakes {
     }
   }
 
-  /**
-   * The shortest schedule with a new exposure, of a mistake with the fewest exposures so far.
-   * @param any draws one of them
-   */
-  exposureIn(
-    made: readonly ScheduledEnsemble[],
-    any: (things: readonly KnownMistake[]) => KnownMistake,
-  ): Exposure | undefined {
+  /** The shortest schedule with a new exposure, of a mistake with the fewest exposures so far. */
+  exposureIn(made: readonly ScheduledEnsemble[], random: Random): Exposure | undefined {
     const found = made.flatMap((schedule) => this.exposuresIn(schedule))
     if (found.length === 0) return undefined
     const mistakes = [...new Set(found.map(({ mistake }) => mistake))]
     const timesExposed = ({ id }: KnownMistake) =>
       [...this.shown].filter((key) => key.startsWith(`${id} `)).length
     const fewest = Math.min(...mistakes.map(timesExposed))
-    const drawn = any(mistakes.filter((mistake) => timesExposed(mistake) === fewest))
+    const drawn = random.pick(mistakes.filter((mistake) => timesExposed(mistake) === fewest))
     return found
       .filter(({ mistake }) => mistake.id === drawn.id)
       .reduce((best, each) => (each.choices < best.choices ? each : best))

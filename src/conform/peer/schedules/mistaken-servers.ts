@@ -99,7 +99,7 @@ export function reactionOf(
 }
 
 /** The epoch and zxid in a looking server's vote. */
-export const voteOf = ({ life, peer }: Server): readonly number[] | undefined =>
+export const voteOf = ({ life, peer }: Server): readonly [epoch: number, zxid: number] | undefined =>
   life === 'looking' ? [peer.disk.currentEpoch, peer.database.lastProcessed] : undefined
 
 /** Whether the other servers see no difference. */

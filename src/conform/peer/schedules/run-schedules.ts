@@ -1,7 +1,8 @@
 /** Plays generated schedules on the server under test, and shortens those that find a deviation. */
-import type { Case } from '../../suite/case.js'
 import { DeviationError } from '../../suite/deviation.js'
+import { headingOf, type RunOptions } from '../../suite/played-cases.js'
 import type { Result } from '../../suite/result.js'
+import { severalAtOnce } from '../../suite/several-at-once.js'
 import { Stage, type StageOptions } from '../stage.js'
 import { ScheduleGenerator } from './generate-schedule.js'
 import { stepOf } from './played-steps.js'
@@ -9,24 +10,14 @@ import { replaySchedule } from './schedule.js'
 import type { Schedule } from './turn.js'
 import { SchedulePlay } from './schedule-play.js'
 
-export interface ScheduleOptions extends StageOptions {
+export interface ScheduleOptions extends StageOptions, RunOptions {
   readonly seed: number
   /** How many are played. */
   readonly schedules: number
-  /** Number of servers at the same time. */
-  readonly atOnce: number
-  /** Called after each schedule. */
-  readonly ended?: (result: Result) => void
 }
 
 interface Played {
-  readonly outcome: Result['outcome']
-  readonly deviation: DeviationError | undefined
-  /** Why it is skipped. */
-  readonly excuse?: string | undefined
-  readonly transcript: readonly string[]
-  readonly rules: readonly string[]
-  readonly steps: readonly string[]
+  readonly result: Omit<Result, 'case' | 'seconds'>
   /** How many choices had led to its end. */
   readonly choices: number
 }
@@ -39,70 +30,48 @@ export async function runSchedules(options: ScheduleOptions): Promise<readonly R
   const results: Result[] = []
   /** Only the first schedule for a rule is shortened. */
   const shown = new Set<string>()
-  let next = 0
-  const worker = async (): Promise<void> => {
-    while (next < options.schedules) {
-      const number = ++next
-      const began = performance.now()
-      const schedule = await schedules.next()
-      let played = await play(schedule, options)
-      const rule = played.deviation?.rule
-      if (played.outcome === 'broken' && rule !== undefined && !shown.has(rule)) {
-        shown.add(rule)
-        played = await shorten(schedule, played, options)
-      }
-      const result = resultOf(`schedule ${number} of seed ${options.seed}`, played, began)
-      results[number - 1] = result
-      options.ended?.(result)
+  const places = Array.from({ length: options.schedules }, (_, at) => at)
+  await severalAtOnce(places, options.atOnce, async (at) => {
+    const began = performance.now()
+    const schedule = await schedules.next()
+    let played = await play(schedule, options)
+    const rule = played.result.deviation?.rule
+    if (rule !== undefined && !shown.has(rule)) {
+      shown.add(rule)
+      played = await shorten(schedule, played, options)
     }
-  }
-  try {
-    await Promise.all(Array.from({ length: options.atOnce }, worker))
-  } finally {
-    // If one can't be played, no other starts.
-    next = options.schedules
-  }
+    const name = `schedule ${at + 1} of seed ${options.seed}`
+    const heading = headingOf({ name, rules: [], file: 'src/conform/peer/schedules' })
+    const result = { case: heading, ...played.result, seconds: (performance.now() - began) / 1000 }
+    results[at] = result
+    options.ended?.(result)
+  })
   return results
 }
 
 /** Choices that the spec no longer allows are left out. */
 async function play(schedule: Schedule, options: StageOptions): Promise<Played> {
   const ensemble = replaySchedule(schedule)
-  const rules = [...new Set(ensemble.turns.flatMap((turn) => turn.rules))]
-  const stepsUntil = (choices: number) => [
-    ...new Set(
-      ensemble.turns.filter((turn) => turn.choices <= choices).map((turn) => stepOf(turn, ensemble.taken)),
-    ),
-  ]
   const stage = await Stage.set(schedule.initial.servers, options)
   const played = new SchedulePlay(stage)
+  let outcome: Pick<Result, 'outcome' | 'why' | 'deviation'> = { outcome: 'kept' }
   try {
-    await stage.start()
-    await played.play(ensemble)
-    return {
-      outcome: 'kept',
-      deviation: undefined,
-      transcript: stage.transcript.lines,
-      rules,
-      steps: stepsUntil(played.choices),
-      choices: played.choices,
-    }
+    await stage.run(() => played.play(ensemble))
   } catch (error) {
     if (!(error instanceof DeviationError)) throw error
-    const { excuse } = played
-    const outcome = excuse === undefined ? 'broken' : 'skipped'
-    return {
-      outcome,
-      excuse,
-      deviation: error,
-      transcript: stage.transcript.lines,
-      rules,
-      steps: stepsUntil(played.choices),
-      choices: played.choices,
-    }
-  } finally {
-    await stage.clear()
+    const { rule, message: why, allowed } = error
+    outcome =
+      played.excuse === undefined
+        ? { outcome: 'broken', deviation: { rule, why, allowed, line: undefined } }
+        : { outcome: 'skipped', why: played.excuse }
   }
+  const { turns, taken } = ensemble
+  const { choices } = played
+  const decided = [...new Set(turns.flatMap(({ rules }) => rules))]
+  const steps = [
+    ...new Set(turns.filter((turn) => turn.choices <= choices).map((turn) => stepOf(turn, taken))),
+  ]
+  return { result: { ...outcome, transcript: stage.transcript.lines, decided, steps }, choices }
 }
 
 /** Removes choices as long as the same rule is broken. */
@@ -118,24 +87,8 @@ async function shorten(
     for (let at = best.length - size; at >= 0 && performance.now() < until; at -= size) {
       const fewer = [...best.slice(0, at), ...best.slice(at + size)]
       const played = await play({ initial, choices: fewer, ending }, options)
-      if (played.outcome !== 'broken' || played.deviation?.rule !== broken.deviation!.rule) continue
-      ;[best, found] = [fewer, played]
+      if (played.result.deviation?.rule === broken.result.deviation?.rule) [best, found] = [fewer, played]
     }
   }
   return found
-}
-
-function resultOf(
-  name: string,
-  { outcome, deviation, excuse, transcript, rules, steps }: Played,
-  began: number,
-): Result {
-  const file = 'src/conform/peer/schedules'
-  const heading: Case = { name, rules: [], file, source: undefined, destructive: undefined, steps: [] }
-  const seconds = (performance.now() - began) / 1000
-  const result = { case: heading, outcome, transcript, decided: rules, steps, seconds }
-  if (excuse !== undefined) return { ...result, why: excuse }
-  if (deviation === undefined) return result
-  const { rule, message: why, allowed } = deviation
-  return { ...result, deviation: { rule, why, allowed, line: undefined } }
 }

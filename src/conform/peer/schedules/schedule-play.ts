@@ -5,14 +5,14 @@
 import { formatHex } from '../../../tree/zxid.js'
 import type { Disk, LeaderPacket, LearnerPacket, Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import { nameOfMessage, nameOfPacket } from '../../../check/on-servers/spec-packets.js'
-import type { Notification } from '../../../wire/peer/notification.js'
 import { DeviationError } from '../../suite/deviation.js'
-import { joinLeader } from '../electing.js'
+import { firstVote, joinLeader } from '../electing.js'
 import { LeaderConnection } from '../leader-connection.js'
 import { LearnerConnection } from '../learner-connection.js'
+import { ownVote } from '../served.js'
 import { initLimit, type Stage } from '../stage.js'
 import type { Vote } from '../scripted-voter.js'
-import { waitUntil } from '../wait-until.js'
+import { holdsWithin } from '../wait-until.js'
 import { DiskTracker, type History, historyOf } from './disk-tracker.js'
 import { expectFromLeader, expectFromLearner } from './expected-packets.js'
 import { isSameHistory } from './same-history.js'
@@ -75,8 +75,7 @@ export class SchedulePlay {
     } catch (error) {
       if (!(error instanceof DeviationError) || turn === undefined || turn.event.type === 'START') throw error
       // A process that exits closes its connections first.
-      const hasExited = await waitUntil(() => !this.stage.isRunning || undefined, 500)
-      if (hasExited !== true) throw error
+      if (!(await holdsWithin(() => !this.stage.isRunning, 500))) throw error
       // This rule has the server stop.
       if (turn.isRefused && turn.rules.includes('BROADCAST-55')) return
       throw new DeviationError(turn.rules[0]!, 'its process exits', [
@@ -99,7 +98,7 @@ export class SchedulePlay {
     const divergences = turn?.divergences ?? []
     await this.stage.pause(moment)
     if (divergences.some(({ reaction }) => reaction !== undefined && reaction.sends.length > 0))
-      await waitUntil(() => this.hasUnread || undefined, longMoment)
+      await holdsWithin(() => this.hasUnread, longMoment)
     const patience = (initLimit * this.stage.tickTime) / 2
     for (const [sid, { lastSent, unread, isEnded }] of this.links) {
       if (performance.now() - lastSent > patience) this.excuse = 'the machine was too slow for a verdict'
@@ -187,8 +186,7 @@ export class SchedulePlay {
   private async elect({ world, views, describe }: Turn, leader: number): Promise<void> {
     const { stage } = this
     stage.transcript.note(describe())
-    const { voter } = stage.first
-    const own = await voter.expectVote('ELECTION-31', 'LOOKING', ({ state }) => state === 'LOOKING')
+    const own = await firstVote(stage)
     const { epoch, zxid } = views[leader - 1]!
     const vote = { leader: BigInt(leader), zxid: BigInt(zxid), peerEpoch: BigInt(epoch), round: own.round }
     for (const { sid, voter } of stage.others) {
@@ -225,7 +223,7 @@ export class SchedulePlay {
     const packet = event as Packet & { readonly from: number }
     const link = this.links.get(packet.from)!
     const limit = (initLimit * this.stage.tickTime) / 2
-    if ((await waitUntil(() => link.isEnded || undefined, limit)) === true) return
+    if (await link.endsWithin(limit)) return
     throw new DeviationError(rules[0]!, `the connection stays open after ${nameOfPacket(packet)}`, [
       'it is closed',
     ])
@@ -247,9 +245,9 @@ export class SchedulePlay {
     const expected = historyOf(peer.disk.currentEpoch, peer.database.lastProcessed)
     const text = `LOOKING, with epoch ${expected.peerEpoch} and ${formatHex(expected.zxid)}`
     // A leader without a quorum steps down at any time.
-    const hasEnded = () => stage.first.voter.newVotes.length > 0 || !stage.isRunning || undefined
-    await waitUntil(hasEnded, initLimit * stage.tickTime)
-    const vote = await this.ownVote(text)
+    const hasEnded = () => stage.first.voter.newVotes.length > 0 || !stage.isRunning
+    await holdsWithin(hasEnded, initLimit * stage.tickTime)
+    const vote = await ownVote(this.stage, 'ELECTION-24', text)
     const isClaimed = ({ peerEpoch, zxid }: History) =>
       vote.peerEpoch === peerEpoch && isSameHistory(vote.zxid, zxid)
     if (isClaimed(expected)) return
@@ -266,15 +264,8 @@ export class SchedulePlay {
     await this.stage.kill()
     await this.stage.start()
     const text = `LOOKING, with ${formatHex(zxid)}, as before`
-    const vote = await this.ownVote(text)
+    const vote = await ownVote(this.stage, 'ELECTION-24', text)
     if (vote.zxid < zxid) this.stage.deviates(rule, vote, [text])
-  }
-
-  /** Expects the server's vote for itself. */
-  private ownVote(text: string): Promise<Notification> {
-    const { first, sid } = this.stage
-    const isOwn = ({ state, leader }: Vote) => state === 'LOOKING' && leader === BigInt(sid)
-    return first.voter.expectVote('ELECTION-24', text, isOwn)
   }
 }
 

@@ -48,7 +48,7 @@ export class ScheduledEnsemble {
     this.model = model
     this.tested = testedOf(initial.servers) - 1
     const state = initialOf(initial)
-    const server = state.locals[this.tested]!
+    const server = this.serverIn(state)
     this.checkpoints = [{ state, turns: 0, faulty: mistakes.map((mistake) => ({ mistake, server })) }]
   }
 
@@ -198,7 +198,7 @@ export class ScheduledEnsemble {
   /** Ends with a packet that the rules refuse: the server under test has to close the connection. */
   private refuseAtLast(type: WrongPacketType): boolean {
     const { state } = this.latest
-    const before = state.locals[this.tested]!
+    const before = this.serverIn(state)
     const wrong = this.refused(this.taken.length).find(({ event }) => event.type === type)
     if (wrong === undefined) return false
     const { event, rule } = wrong
@@ -227,7 +227,11 @@ export class ScheduledEnsemble {
   }
 
   private serverAt(choices: number): Server {
-    return this.stateAfter(choices).locals[this.tested]!
+    return this.serverIn(this.stateAfter(choices))
+  }
+
+  private serverIn({ locals }: State): Server {
+    return locals[this.tested]!
   }
 
   private get views(): readonly View[] {
@@ -238,19 +242,19 @@ export class ScheduledEnsemble {
     return locals.map((local, process) => this.network.view(process, local))
   }
 
-  private ownEvent({ locals }: State): Event | undefined {
-    return this.network.events(this.tested, locals[this.tested]!)[0]
+  private ownEvent(state: State): Event | undefined {
+    return this.network.events(this.tested, this.serverIn(state))[0]
   }
 
   private turnOf(state: State, action: Action, event: Event, after: State): Turn {
-    const before = state.locals[this.tested]!
+    const before = this.serverIn(state)
     const { sends, closes, rules } = this.network.step(this.tested, before, event)!
     return {
       describe: () => this.model.tell(state, action, after).text,
       event,
       world: action.kind === 'world' ? (action.action as WorldAction) : undefined,
       before,
-      after: after.locals[this.tested]!,
+      after: this.serverIn(after),
       sends: sends.map(({ to, message }) => ({ to: to + 1, packet: message })),
       closes: closes.map((process) => process + 1),
       rules,
