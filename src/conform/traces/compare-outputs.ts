@@ -60,8 +60,8 @@ function resultInOrder(result: Result): Result {
 type ClientInfo = Extract<Result, { op: 'whoAmI' }>['clientInfo'][number]
 
 function byIdentity(a: ClientInfo, b: ClientInfo): number {
-  const [one, other] = [a, b].map(({ authScheme, user }) => `${authScheme}:${user}`)
-  return one! < other! ? -1 : one! > other! ? 1 : 0
+  const [one, other] = [`${a.authScheme}:${a.user}`, `${b.authScheme}:${b.user}`]
+  return one < other ? -1 : one > other ? 1 : 0
 }
 
 /** TREE-82: a multi's results are the same for creations with and without a Stat. */

@@ -37,7 +37,7 @@ export class ElectionValidator {
     const step =
       input.type === 'NAMED'
         ? followNamed(spec, input['leader'] as number)
-        : stepElection(spec, specEvent(input))
+        : stepElection(spec, plain(input) as ElectionEvent)
     if (step === null)
       return reject(
         event,
@@ -90,8 +90,6 @@ function followNamed({ context }: ElectionState, leader: number): ElectionStep {
     rules: ['RECONFIGURATION-32'],
   }
 }
-
-const specEvent = (input: TraceEvent['input']): ElectionEvent => plain(input) as ElectionEvent
 
 /** The spec counts with plain numbers. */
 function plain(value: unknown): unknown {

@@ -1,4 +1,6 @@
-/** Reads the members of an ensemble from the first event of a member's election. */
+/** The first events of a member's trace: the ensemble's members, and its own state when a role begins. */
+import type { Ensemble, Txn } from '../../../spec/broadcast/broadcast-types.js'
+import { noEffects } from '../../../spec/broadcast/effects.js'
 import type { Member, Sid } from '../../../spec/quorum/quorum.js'
 
 export interface EnsembleInput extends MemberList {
@@ -12,4 +14,21 @@ export interface MemberList {
   readonly observers: readonly Sid[]
   /** Empty if a simple majority decides. */
   readonly groups: readonly (readonly Member[])[]
+}
+
+/** The fields that the BEGIN events of leaders and learners share. */
+export interface RoleBegins {
+  readonly member: Sid
+  readonly zxid: bigint
+  readonly acceptedEpoch: number
+  readonly currentEpoch: number
+}
+
+/** The spec's server at a BEGIN event. A trace has the last zxid of its history, not the transactions. */
+export function peerAtFirst(begins: RoleBegins, ensemble: Ensemble, committedLog: readonly Txn[] = []) {
+  const { member: sid, acceptedEpoch, currentEpoch } = begins
+  const zxid = Number(begins.zxid)
+  const disk = { acceptedEpoch, currentEpoch, snapshot: { zxid, txns: [] }, log: [] }
+  const database = { txns: [], lastProcessed: zxid, committedLog }
+  return { sid, ensemble, disk, database, toLog: [], startsOver: false, ...noEffects }
 }

@@ -91,7 +91,7 @@ export class ExpectedOutputs {
       return { ...difference(head, output, fields), due, fields }
     }
     if (output.type === 'notification') return { ...explainUnwatched(output), due }
-    const { rule } = ruleOfExpected(head, this.queueOf(output.connection))
+    const rule = ruleOfExpected(head, this.queueOf(output.connection))
     return { rule, why: `${formatOutput(output)}: another output is due first`, due }
   }
 
@@ -100,8 +100,7 @@ export class ExpectedOutputs {
     const queue = this.queueOf(connection)
     const [head] = queue
     if (head === undefined || head.output.type === 'closed') return undefined
-    const { rule, due } = ruleOfExpected(head, queue)
-    return { rule, why: ending, due: [due] }
+    return { rule: ruleOfExpected(head, queue), why: ending, due: [formatOutput(head.output)] }
   }
 
   /** The connections with expected outputs. */
@@ -124,21 +123,14 @@ export function explainUnwatched(output: ServiceOutput): { readonly rule: string
   }
 }
 
-/**
- * The expected output, and the rule that requires it now. For a late notification, the output after it decides which of three rules that
- * is.
- */
-function ruleOfExpected(
-  head: ExpectedOutput,
-  queue: readonly ExpectedOutput[],
-): { rule: string; due: string } {
-  const due = formatOutput(head.output)
-  if (head.output.type === 'reply') return { rule: 'SERVICE-12', due }
+/** The rule that requires the expected output now. For a late notification, the output after it decides which of three rules that is. */
+function ruleOfExpected(head: ExpectedOutput, queue: readonly ExpectedOutput[]): string {
+  if (head.output.type === 'reply') return 'SERVICE-12'
   if (head.output.type !== 'notification')
-    return { rule: head.rules.includes('SESSION-52') ? 'SESSION-52' : 'SERVICE-10', due }
-  if (head.rules.includes('SERVICE-43')) return { rule: 'SERVICE-43', due }
+    return head.rules.includes('SESSION-52') ? 'SESSION-52' : 'SERVICE-10'
+  if (head.rules.includes('SERVICE-43')) return 'SERVICE-43'
   const isOwn = queue.some(({ step, output }) => step === head.step && output.type === 'reply')
-  return { rule: isOwn ? 'SERVICE-42' : 'SERVICE-40', due }
+  return isOwn ? 'SERVICE-42' : 'SERVICE-40'
 }
 
 /** How an output differs from the expected one, and the rule that decides it. */
@@ -149,29 +141,21 @@ function difference(
 ): { rule: string; why: string } {
   const due = head.output
   const decided = head.rules.find((id) => !id.startsWith('SERVICE-')) ?? head.rules[0] ?? 'SERVICE-12'
+  const wrong = (rule: string, what: string) => ({ rule, why: `${formatOutput(found)}: ${what}` })
   if (due.type === 'reply' && found.type === 'reply') {
-    if (due.reply.xid !== found.reply.xid) {
-      const rule = head.rules.includes('SERVICE-32') ? 'SERVICE-32' : 'SERVICE-12'
-      return { rule, why: `${formatOutput(found)}: the reply to xid ${due.reply.xid} is due` }
-    }
-    if (due.reply.err !== found.reply.err) {
-      return {
-        rule: decided,
-        why: `${formatOutput(found)}: ${formatError(found.reply.err)} instead of ${formatError(due.reply.err)}`,
-      }
-    }
-    if (due.reply.zxid !== found.reply.zxid) {
-      return {
-        rule: 'SERVICE-30',
-        why: `${formatOutput(found)}: the header's zxid is not ${formatHex(due.reply.zxid)}`,
-      }
-    }
-    return { rule: decided, why: `${formatOutput(found)}: ${formatFields(fields)}` }
+    const { xid, err, zxid } = due.reply
+    if (found.reply.xid !== xid)
+      return wrong(
+        head.rules.includes('SERVICE-32') ? 'SERVICE-32' : 'SERVICE-12',
+        `the reply to xid ${xid} is due`,
+      )
+    if (found.reply.err !== err)
+      return wrong(decided, `${formatError(found.reply.err)} instead of ${formatError(err)}`)
+    if (found.reply.zxid !== zxid) return wrong('SERVICE-30', `the header's zxid is not ${formatHex(zxid)}`)
   }
   if (due.type === 'notification' && found.type === 'notification') {
     const isHeader = isSame(due.notification.event, found.notification.event)
-    const rule = isHeader ? 'SERVICE-46' : 'SERVICE-41'
-    return { rule, why: `${formatOutput(found)}: another notification is due` }
+    return wrong(isHeader ? 'SERVICE-46' : 'SERVICE-41', 'another notification is due')
   }
-  return { rule: decided, why: `${formatOutput(found)}: ${formatFields(fields)}` }
+  return wrong(decided, formatFields(fields))
 }

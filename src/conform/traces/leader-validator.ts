@@ -1,6 +1,6 @@
 /**
- * Replays a leader's turns on the spec's leader: its learners' packets must be allowed, and each learner must get the expected packets in
- * order. A leader may close a connection at any time, but must not use it afterwards.
+ * Replays the turns of one leadership on the spec's leader: its learners' packets must be allowed, and each learner must get the expected
+ * packets in order. A leader may close a connection at any time, but must not use it afterwards.
  */
 import type { LeaderPacket, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { type LeaderEvent, learnerOf } from '../../../spec/broadcast/leader-context.js'
@@ -29,7 +29,7 @@ type Input = TraceEvent['input'] & {
 type Question = 'SYNC' | 'REVALIDATE'
 
 export class LeaderValidator {
-  private spec: SpecLeader | undefined
+  private readonly spec: SpecLeader
   /** The learners' sids by connection, because several observers may have the same sid. */
   private readonly sids = new Map<number, Sid>()
   private readonly unanswered = new Map<number, Record<Question, number>>()
@@ -37,35 +37,28 @@ export class LeaderValidator {
   /** Connections that the spec's leader closes in the current turn. */
   private ending: readonly Sid[] = []
 
-  /** @param ensemble what the trace's last election said of it */
+  /** @param begins the input of the BEGIN event @param ensemble what the trace's last election said of it */
   constructor(
-    private readonly ensemble: () => EnsembleInput | undefined,
+    begins: TraceEvent['input'],
+    ensemble: EnsembleInput,
     private readonly coverage?: Coverage,
-  ) {}
+  ) {
+    this.spec = beginLeader(begins as unknown as LeaderBegins, ensemble)
+  }
 
   accept(event: TraceEvent): Rejection | undefined {
     this.rule = general
     try {
-      if (event.input.type === 'BEGIN') this.begin(event.input)
-      else this.turn(event, event.input as Input)
+      this.turn(event, event.input as Input)
       return undefined
     } catch (error) {
       if (!(error instanceof Rejected)) throw error
-      const { rule, message, allowed } = error
-      return { event, rule, why: `leader ${event.instance}: ${message}`, allowed }
+      return leaderRejection(event, error.message, error.rule, error.allowed)
     }
-  }
-
-  private begin(input: TraceEvent['input']): void {
-    const ensemble = this.ensemble() ?? this.reject('the trace has no ENSEMBLE event')
-    this.spec = beginLeader(input as unknown as LeaderBegins, ensemble)
-    this.sids.clear()
-    this.unanswered.clear()
   }
 
   private turn({ before, after, vars }: TraceEvent, input: Input): void {
     const { spec } = this
-    if (spec === undefined) return this.reject('the trace has no BEGIN event for the leader')
     const { sent = [], closed = [] } = (vars ?? {}) as {
       readonly sent?: readonly SentPacket[]
       readonly closed?: readonly number[]
@@ -111,18 +104,18 @@ export class LeaderValidator {
         return [{ type: 'LEAD' }]
       case 'ACCEPTED_EPOCH_WRITTEN':
       case 'CURRENT_EPOCH_WRITTEN':
-        return spec!.value === 'left' ? [] : [{ type: 'WRITE' }] // it gave up while it wrote to disk
+        return spec.value === 'left' ? [] : [{ type: 'WRITE' }] // it gave up while it wrote to disk
       case 'PROPOSE':
-        if (spec!.value === 'left') return []
-        if (input.members !== undefined) return [reconfigOf(spec!.context, input.members)]
-        return [{ type: 'CLIENT', request: spec!.context.lastProposed + 1 }]
+        if (spec.value === 'left') return []
+        if (input.members !== undefined) return [reconfigOf(spec.context, input.members)]
+        return [{ type: 'CLIENT', request: spec.context.lastProposed + 1 }]
       case 'LOGGED':
-        return spec!.context.toLog.filter((txn) => txn.zxid <= Number(zxid)).map(() => ({ type: 'LOG' }))
+        return spec.context.toLog.filter((txn) => txn.zxid <= Number(zxid)).map(() => ({ type: 'LOG' }))
       case 'HALF_TICK':
       case 'GIVE_UP':
         return hasLeft ? [{ type: 'GIVE_UP' }] : []
       case 'LOG_FAILED':
-        return hasLeft ? [{ type: spec!.can('DISK_ERROR') ? 'DISK_ERROR' : 'GIVE_UP' }] : []
+        return hasLeft ? [{ type: spec.can('DISK_ERROR') ? 'DISK_ERROR' : 'GIVE_UP' }] : []
       case 'CLOSED':
         this.lose(learner)
         return []
@@ -153,7 +146,7 @@ export class LeaderValidator {
   }
 
   private olderLog(input: Input, sent: readonly SentPacket[]): readonly Txn[] {
-    const { context } = this.spec!
+    const { context } = this.spec
     return olderLog(context.database.committedLog, sent, (connection) =>
       connection === input.learner
         ? Number(input.zxid)
@@ -163,8 +156,8 @@ export class LeaderValidator {
 
   private useLog(committedLog: readonly Txn[]): void {
     const { spec } = this
-    const { database } = spec!.context
-    spec!.context = { ...spec!.context, database: { ...database, committedLog } }
+    const { database } = spec.context
+    spec.context = { ...spec.context, database: { ...database, committedLog } }
   }
 
   private expect({ sends, closes, transitions }: LeaderTurn, due: LeaderPackets): void {
@@ -182,7 +175,7 @@ export class LeaderValidator {
   private checkClosed(closed: readonly number[]): void {
     const { ending, spec } = this
     this.ending = []
-    if (ending.length === 0 || spec!.value === 'left') return
+    if (ending.length === 0 || spec.value === 'left') return
     const left = closed.map((connection) => this.sids.get(connection))
     for (const sid of ending)
       if (!left.includes(sid)) this.reject(`the connection of ${nameOfSid(sid)} stays open`, ['it is closed'])
@@ -215,7 +208,7 @@ export class LeaderValidator {
   /** BROADCAST-57: committed and older transactions may be acknowledged again. */
   private isKnownAck(event: LeaderEvent): boolean {
     if (event.type !== 'ACK') return false
-    const { context } = this.spec!
+    const { context } = this.spec
     const stage = learnerOf(context, event.from)?.stage
     const last = Math.max(makeZxid(context.epoch, 0), context.lastCommitted)
     return (stage === 'newLeader' || stage === 'acked' || stage === 'uptodate') && event.zxid <= last
@@ -229,7 +222,7 @@ export class LeaderValidator {
   private lose(connection: number): void {
     const from = this.sids.get(connection)
     this.sids.delete(connection)
-    if (from !== undefined) this.reached(this.spec!.take({ type: 'CLOSED', from })?.transitions ?? [])
+    if (from !== undefined) this.reached(this.spec.take({ type: 'CLOSED', from })?.transitions ?? [])
   }
 
   private reached(transitions: LeaderTurn['transitions']): void {
@@ -248,10 +241,10 @@ export class LeaderValidator {
   /** The service's validator checks the transactions' content; here only the log's last record counts. */
   private shorten(): void {
     const { spec } = this
-    const { disk, database } = spec!.context
+    const { disk, database } = spec.context
     if (disk.log.length === 0 && database.txns.length === 0) return
-    spec!.context = {
-      ...spec!.context,
+    spec.context = {
+      ...spec.context,
       disk: { ...disk, log: [] },
       database: { ...database, txns: [] },
     }
@@ -263,13 +256,22 @@ export class LeaderValidator {
   }
 
   private formatStages(): string {
-    const { learners } = this.spec!.context
+    const { learners } = this.spec.context
     return learners.map(({ sid, stage }) => `${nameOfSid(sid)} is ${stage}`).join(', ') || 'no learner'
   }
 
   private reject(why: string, allowed: readonly string[] = []): never {
     throw new Rejected(this.rule, why, allowed)
   }
+}
+
+export function leaderRejection(
+  event: TraceEvent,
+  why: string,
+  rule = general,
+  allowed: readonly string[] = [],
+): Rejection {
+  return { event, rule, why: `leader ${event.instance}: ${why}`, allowed }
 }
 
 /** The rules that choose a learner's synchronization. */

@@ -4,7 +4,7 @@
  */
 import { isSameValue } from '../../machine/same-value.js'
 import type { AnyStateNode } from 'xstate'
-import type { Ensemble, Txn } from '../../../spec/broadcast/broadcast-types.js'
+import type { Ensemble } from '../../../spec/broadcast/broadcast-types.js'
 import { noEffects } from '../../../spec/broadcast/effects.js'
 import {
   type FollowerContext,
@@ -13,11 +13,11 @@ import {
 } from '../../../spec/broadcast/follower-actions.js'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { lastLogged } from '../../../spec/broadcast/store.js'
-import { lastCounter } from '../../../spec/broadcast/zxid.js'
+import { formatZxid, lastCounter } from '../../../spec/broadcast/zxid.js'
 import { compilePure } from '../../machine/compile-pure.js'
 import { rulesOf, transitionsOf } from '../../machine/structure.js'
 import type { TraceEvent } from '../../trace/trace-event.js'
-import type { MemberList } from './ensemble-input.js'
+import { type MemberList, peerAtFirst, type RoleBegins } from './ensemble-input.js'
 import { formatValue } from './format-event.js'
 import type { Rejection } from './rejection.js'
 import { membersIn } from './leader-members.js'
@@ -38,6 +38,15 @@ type Input = TraceEvent['input'] & {
   readonly nextLeader?: number
 }
 
+/** The BEGIN event of a learner's trace. */
+interface LearnerBegins extends RoleBegins {
+  /** Earlier traces have none. */
+  readonly leader?: number
+  readonly reconfigEnabled?: boolean
+  readonly isObserver: boolean
+  readonly startsOver: boolean
+}
+
 export class LearnerValidator {
   private value = 'left'
   private context: FollowerContext | undefined
@@ -50,7 +59,7 @@ export class LearnerValidator {
 
   accept(event: TraceEvent): Rejection | undefined {
     const input = event.input as Input
-    if (input.type === 'BEGIN') return this.begin(input)
+    if (input.type === 'BEGIN') return this.begin(input as unknown as LearnerBegins)
     if (this.context === undefined) return this.reject(event, 'the trace has no BEGIN event for the learner')
     this.sent = []
     for (const each of this.eventsOf(event, input)) {
@@ -67,25 +76,8 @@ export class LearnerValidator {
     return this.reject(event, `${input.type} sent ${formatValue(found)}`, [formatValue(this.sent)])
   }
 
-  private begin(input: Input): undefined {
-    const {
-      member,
-      leader = 0, // earlier traces have none
-      acceptedEpoch,
-      currentEpoch,
-      isObserver,
-      startsOver,
-      reconfigEnabled = false,
-    } = input as unknown as {
-      readonly member: number
-      readonly leader?: number
-      readonly reconfigEnabled?: boolean
-      readonly acceptedEpoch: number
-      readonly currentEpoch: number
-      readonly isObserver: boolean
-      readonly startsOver: boolean
-    }
-    const zxid = Number(input.zxid)
+  private begin(begins: LearnerBegins): undefined {
+    const { member, leader = 0, isObserver, startsOver, reconfigEnabled = false } = begins
     const ensemble: Ensemble = {
       participants: isObserver ? [leader] : [leader, member],
       observers: isObserver ? [member] : [],
@@ -94,12 +86,7 @@ export class LearnerValidator {
       committedLogLimit: 1,
       counterLimit: lastCounter,
     }
-    const disk = { acceptedEpoch, currentEpoch, snapshot: { zxid, txns: [] }, log: [] }
-    const database = { txns: [], lastProcessed: zxid, committedLog: [] }
-    this.context = followerOf(
-      { sid: member, ensemble, disk, database, toLog: [], startsOver, ...noEffects },
-      leader,
-    )
+    this.context = followerOf({ ...peerAtFirst(begins, ensemble), startsOver }, leader)
     this.value = 'elected'
     this.waiting = undefined
   }
@@ -112,7 +99,10 @@ export class LearnerValidator {
       case 'GIVE_UP':
         return hasLeft ? [{ type: 'GIVE_UP' }] : []
       case 'LOG_FAILED':
-        return hasLeft ? [this.can('DISK_ERROR') ? { type: 'DISK_ERROR' } : { type: 'GIVE_UP' }] : []
+        if (!hasLeft) return []
+        return [
+          { type: spec.can(this.value, this.context!, { type: 'DISK_ERROR' }) ? 'DISK_ERROR' : 'GIVE_UP' },
+        ]
       case 'FORWARD':
         return this.forwards(input)
       case 'LOGGED':
@@ -157,8 +147,7 @@ export class LearnerValidator {
     if (packet?.type !== 'TRUNC') return [this.packetOf(input)]
     const isCut = !hasLeft && input.zxid !== undefined
     const zxid = isCut ? Number(input.zxid) : packet.zxid + 1
-    const log: readonly Txn[] = []
-    this.context = { ...context, disk: { ...context.disk, snapshot: { zxid, txns: [] }, log } }
+    this.context = { ...context, disk: { ...context.disk, snapshot: { zxid, txns: [] }, log: [] } }
     return isCut ? [packet, { type: 'WRITE' }] : [packet]
   }
 
@@ -166,10 +155,6 @@ export class LearnerValidator {
     const { waiting } = this
     this.waiting = undefined
     return waiting === undefined ? [] : [waiting]
-  }
-
-  private can(type: 'DISK_ERROR'): boolean {
-    return spec.can(this.value, this.context!, { type })
   }
 
   /** @returns why the spec takes no such step */
@@ -192,8 +177,8 @@ export class LearnerValidator {
     const last = notLogged.at(-1) ?? pending.at(-1)
     const due = this.value === 'broadcast' ? pending[0] : notLogged[committed]
     return [
-      `a proposal after ${hex(last?.zxid ?? database.lastProcessed)}`,
-      due === undefined ? 'no COMMIT: no proposal is pending' : `the commit of ${hex(due.zxid)}`,
+      `a proposal after ${formatZxid(last?.zxid ?? database.lastProcessed)}`,
+      due === undefined ? 'no COMMIT: no proposal is pending' : `the commit of ${formatZxid(due.zxid)}`,
       `in epoch ${epoch}`,
     ]
   }
@@ -261,5 +246,3 @@ function plain(value: unknown): unknown {
   if (zxid === undefined) return rest
   return { ...rest, [rest.type === 'ACKEPOCH' ? 'lastZxid' : 'zxid']: Number(zxid) }
 }
-
-const hex = (zxid: number): string => `0x${zxid.toString(16)}`

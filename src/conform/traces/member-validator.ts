@@ -2,7 +2,7 @@
 import type { TraceEvent } from '../../trace/trace-event.js'
 import { ElectionValidator } from './election-validator.js'
 import type { EnsembleInput } from './ensemble-input.js'
-import { LeaderValidator } from './leader-validator.js'
+import { leaderRejection, LeaderValidator } from './leader-validator.js'
 import { checkMemberEvent } from './member-inputs.js'
 import { LearnerValidator } from './learner-validator.js'
 import type { Rejection } from './rejection.js'
@@ -12,14 +12,14 @@ import { checkTransition } from './state-mapping.js'
 export class MemberValidator {
   private readonly election: ElectionValidator
   private readonly learner: LearnerValidator
-  private readonly leader: LeaderValidator
+  /** A new one for each BEGIN event. */
+  private leader: LeaderValidator | undefined
   private ensemble: EnsembleInput | undefined
 
   /** @param coverage counts the rules that decide, where somebody wants to know */
-  constructor(coverage?: Coverage) {
+  constructor(private readonly coverage?: Coverage) {
     this.election = new ElectionValidator(coverage)
     this.learner = new LearnerValidator(coverage)
-    this.leader = new LeaderValidator(() => this.ensemble, coverage)
   }
 
   /** Checks an event. Throws `TraceInputError` if it is malformed. */
@@ -35,7 +35,18 @@ export class MemberValidator {
       this.ensemble = input as unknown as EnsembleInput
     if (subsystem === 'election') return this.election.accept(event)
     if (subsystem === 'learner') return this.learner.accept(event)
-    if (subsystem === 'leader') return this.leader.accept(event)
+    if (subsystem === 'leader') return this.acceptOfLeader(event)
     return checkTransition(event)
+  }
+
+  private acceptOfLeader(event: TraceEvent): Rejection | undefined {
+    if (event.input.type === 'BEGIN') {
+      if (this.ensemble === undefined) return leaderRejection(event, 'the trace has no ENSEMBLE event')
+      this.leader = new LeaderValidator(event.input, this.ensemble, this.coverage)
+      return undefined
+    }
+    if (this.leader === undefined)
+      return leaderRejection(event, 'the trace has no BEGIN event for the leader')
+    return this.leader.accept(event)
   }
 }

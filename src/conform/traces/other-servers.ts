@@ -9,6 +9,7 @@ import type { Connection, Service, Session } from '../../../spec/service/service
 import { passwordOf } from '../../../spec/session/password.js'
 import type { Txn } from '../../tree/txn.js'
 import { formatError } from './format-event.js'
+import { idleSession } from './recovered-state.js'
 import type { Commit } from './trace-inputs.js'
 
 /** A connection of another server's, which is in no trace of this one. */
@@ -31,9 +32,10 @@ export function writeElsewhere(
 ): Step {
   if (txn.op === 'createSession') return createElsewhere(service, state, session, txn.timeOut, now)
   if (txn.op === 'deleteContainer') return service.step(state, { type: 'reap', path: txn.path, now })
-  if (txn.op === 'closeSession' && state.sessions.has(session)) {
+  const known = state.sessions.get(session)
+  if (txn.op === 'closeSession' && known !== undefined) {
     // The leader has decided whether its client closed the session or it expired.
-    const ending = put(state, { ...state.sessions.get(session)!, givenUp: true })
+    const ending = put(state, { ...known, givenUp: true })
     return service.step(ending, { type: 'expire', session, now })
   }
   // SESSION-51: a client may have ended a session that was over already.
@@ -107,10 +109,7 @@ export function applyRevalidation(
 ): Service {
   const known = state.sessions.get(id)
   if (!isAlive) return known === undefined ? state : put(state, { ...known, givenUp: true })
-  if (known !== undefined) return state
-  const passwd = passwordOf(id)
-  const times = { timeOut, created: timeOut, heard: now }
-  return put(state, { id, passwd, ...times, connection: null, givenUp: false, seen: 0n })
+  return known === undefined ? put(state, idleSession(id, timeOut, now)) : state
 }
 
 /** SERVICE-14: another server has received requests of a session. An expired session stays expired. */
@@ -124,11 +123,10 @@ export function renewSession(state: Service, id: SessionId, timeOut: number, now
 export function refuseMovedWrite(
   state: Service,
   { zxid, time, session, err = 0 }: Commit,
-  id: number,
+  connection: Connection,
 ): Service {
-  const connection = state.connections.get(id)!
   const connections = new Map(state.connections)
-  connections.set(id, { ...connection, waiting: connection.waiting.slice(1) })
+  connections.set(connection.id, { ...connection, waiting: connection.waiting.slice(1) })
   const history = { zxid, time, session, err, tree: state.tree, before: null }
   return { ...state, now: time, zxid, connections, history, outputs: [], rules: ['SESSION-51'] }
 }

@@ -1,40 +1,27 @@
 /** Converts the recovered state in a server's `start` event to an initial state of the spec's service. */
 import { passwordOf } from '../../../spec/session/password.js'
 import type { Session } from '../../../spec/service/service-state.js'
-import type { Tree, Znode } from '../../../spec/tree/tree-types.js'
+import type { Tree } from '../../../spec/tree/tree-types.js'
+import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { isSame } from './compare-outputs.js'
 import type { Input } from './trace-inputs.js'
 
 /** Sessions start with their whole timeout ahead (SERVICE-70). */
-export function recovered(
-  { zxid, sessions, nodes }: Extract<Input, { type: 'start' }>,
-  now: number,
-): {
-  zxid: bigint
-  now: number
-  sessions: ReadonlyMap<bigint, Session>
-  tree: ReadonlyMap<string, Znode> | undefined
-} {
+export function recovered({ zxid, sessions, nodes }: Extract<Input, { type: 'start' }>, now: number) {
   return {
     zxid,
     now,
     sessions: new Map(
-      sessions.map(({ sessionId, timeOut }) => [
-        sessionId,
-        {
-          id: sessionId,
-          passwd: passwordOf(sessionId),
-          timeOut,
-          created: timeOut,
-          heard: now,
-          connection: null,
-          givenUp: false,
-          seen: 0n,
-        },
-      ]),
+      sessions.map(({ sessionId, timeOut }) => [sessionId, idleSession(sessionId, timeOut, now)]),
     ),
-    tree: nodes === undefined ? undefined : new Map(nodes),
+    ...(nodes === undefined ? {} : { tree: new Map(nodes) }),
   }
+}
+
+/** A session without a connection, whose timeout begins now. */
+export function idleSession(id: SessionId, timeOut: number, now: number): Session {
+  const passwd = passwordOf(id)
+  return { id, passwd, timeOut, created: timeOut, heard: now, connection: null, givenUp: false, seen: 0n }
 }
 
 /** Whether a server has recovered the tree that it had, in any order. */

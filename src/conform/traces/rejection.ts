@@ -16,13 +16,12 @@ export interface Rejection {
 
 /** Thrown within the validator. */
 export class Rejected extends Error {
-  readonly rule: string
-  readonly allowed: readonly string[]
-  readonly fields: readonly DifferingField[]
-  constructor(rule: string, why: string, allowed: readonly string[], fields: readonly DifferingField[] = []) {
+  constructor(
+    readonly rule: string,
+    why: string,
+    readonly allowed: readonly string[],
+    readonly fields: readonly DifferingField[] = [],
+  ) {
     super(why)
-    this.rule = rule
-    this.allowed = allowed
-    this.fields = fields
   }
 }

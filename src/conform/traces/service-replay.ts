@@ -22,7 +22,7 @@ export class ServiceReplay {
   state: Service
   /** When the event happened that is replayed. */
   time = 0
-  private readonly expected = new ExpectedOutputs()
+  readonly expected = new ExpectedOutputs()
 
   constructor(
     readonly service: AbstractService,
@@ -53,7 +53,7 @@ export class ServiceReplay {
   /** Reads of a connection that is gone have no reader. */
   passReads(id: ConnectionId): void {
     for (;;) {
-      const waiting = this.state.connections.get(id)!.waiting[0]
+      const waiting = this.state.connections.get(id)?.waiting[0]
       if (waiting === undefined || this.isOrdered(waiting.request, id)) return
       this.step({ type: 'serve', connection: id, now: this.time })
     }
@@ -86,16 +86,6 @@ export class ServiceReplay {
     if (this.expected.first(connection) === undefined) return false
     this.expected.forget(connection)
     return true
-  }
-
-  /** Drops a connection's expected outputs. */
-  forget(connection: ConnectionId): void {
-    this.expected.forget(connection)
-  }
-
-  /** Expects the end of a connection that no step of the spec requires. */
-  expectClosed(connection: ConnectionId, rule: string): void {
-    this.expected.add([{ type: 'closed', connection }], [rule], false)
   }
 
   checkNothingMissing(): void {

@@ -4,11 +4,11 @@
  */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import type { Settings, Tree } from '../../../spec/tree/tree-types.js'
-import type { ConnectionId, ServiceEvent } from '../../../spec/service/service-events.js'
+import type { ConnectionId } from '../../../spec/service/service-events.js'
 import { isClientAhead } from '../../../spec/service/serve-sessions.js'
 import { isWriteRequest } from '../../../spec/service/serve-requests.js'
 import { passwordOf } from '../../../spec/session/password.js'
-import type { Service } from '../../../spec/service/service-state.js'
+import type { Connection, Service } from '../../../spec/service/service-state.js'
 import type { AbstractService } from '../../../spec/service/abstract-service.js'
 import { isSame } from './compare-outputs.js'
 import type { Coverage } from './rule-coverage.js'
@@ -86,7 +86,7 @@ export class ServiceValidator {
         // The session's creation may wait for the disk or a quorum until after its timeout.
         if (!this.state.sessions.has(input.session) && (this.handshakes.size > 0 || this.role === 'leading'))
           this.expiredEarly.add(input.session)
-        else this.replay.step({ type: 'giveUp', session: input.session, now: this.replay.time })
+        else this.giveUp(input.session)
         return
       case 'revalidated':
         return this.revalidated(input)
@@ -117,9 +117,7 @@ export class ServiceValidator {
     if ((from.zxid & 0xffff_ffffn) !== 0n) this.lastWrite = from.zxid
     this.role = input.role
     this.epoch = input.epoch ?? 0
-    const { tree, ...others } = from
-    const rest = { ...others, epoch: this.epoch }
-    this.replay.start(input.settings, tree === undefined ? rest : { ...rest, tree })
+    this.replay.start(input.settings, { ...from, epoch: this.epoch })
     this.isStarted = true
     this.handshakes.clear()
     this.expiredEarly.clear()
@@ -142,15 +140,7 @@ export class ServiceValidator {
     const leaderDecides = isLearner(this.role) && isSame(passwd, passwordOf(sessionId))
     const isAwaited = !isClientAhead(this.state, input) && (sessionId === 0n || leaderDecides)
     if (isAwaited) this.handshakes.set(input.connection, { input, time: this.replay.time, isGone: false })
-    else this.finishHandshake(input, noGrant)
-  }
-
-  private finishHandshake(
-    input: Extract<Input, { type: 'connect' }>,
-    grant: Extract<ServiceEvent, { type: 'connect' }>['grant'],
-    now = this.replay.time,
-  ): void {
-    this.replay.step({ ...input, grant, now })
+    else this.replay.step({ ...input, grant: noGrant, now: this.replay.time })
   }
 
   /** SESSION-53: the leader's answer renews the session or refuses it. */
@@ -164,7 +154,7 @@ export class ServiceValidator {
     this.handshakes.delete(connection)
     const { sessionId, timeOut } = handshake.input.request
     this.replay.state = applyRevalidation(this.state, sessionId, isAlive, timeOut, this.replay.time)
-    this.finishHandshake(handshake.input, noGrant)
+    this.replay.step({ ...handshake.input, grant: noGrant, now: this.replay.time })
     if (handshake.isGone) this.disconnect(connection)
   }
 
@@ -209,9 +199,9 @@ export class ServiceValidator {
           this.replay.step({ type: 'giveUp', session, now })
         return this.replay.step({ type: 'expire', session, now }, true)
       case 'reap':
-        return this.replay.step({ type: 'reap', path: input.path!, now })
+        return this.replay.step({ type: 'reap', path: input.path, now })
       case 'elsewhere':
-        return this.writeElsewhere({ ...input, txn: input.txn! })
+        return this.writeElsewhere(input)
       case 'request':
         return this.serveWrite(input)
     }
@@ -228,8 +218,8 @@ export class ServiceValidator {
     this.replay.state = { ...this.state, history: { ...history, before: null } } // earlier trees are not needed
   }
 
-  private createSession(input: Commit): void {
-    const connection = input.connection!
+  private createSession(input: Commit & { readonly cause: 'createSession' }): void {
+    const { connection } = input
     const handshake = this.handshakes.get(connection)
     if (handshake === undefined) {
       return this.replay.reject('SERVICE-50', `connection ${connection} has not asked for a session`)
@@ -237,11 +227,9 @@ export class ServiceValidator {
     this.handshakes.delete(connection)
     // SESSION-30: not the transaction's time, which is another clock's.
     const grant = { sessionId: input.session, passwd: passwordOf(input.session) }
-    this.finishHandshake(handshake.input, grant, handshake.time)
+    this.replay.step({ ...handshake.input, grant, now: handshake.time })
     if (handshake.isGone) this.disconnect(connection)
-    if (this.expiredEarly.delete(input.session)) {
-      this.replay.step({ type: 'giveUp', session: input.session, now: this.replay.time })
-    }
+    if (this.expiredEarly.delete(input.session)) this.giveUp(input.session)
   }
 
   private writeElsewhere(input: Commit & { readonly txn: Txn }): void {
@@ -252,17 +240,20 @@ export class ServiceValidator {
       () => `${txn.op} ${formatHex(zxid)} of another server's client`,
       txn.op === 'closeSession',
     )
-    if (this.expiredEarly.delete(session))
-      this.replay.step({ type: 'giveUp', session, now: this.replay.time })
+    if (this.expiredEarly.delete(session)) this.giveUp(session)
   }
 
-  private serveWrite(input: Commit): void {
+  private giveUp(session: SessionId): void {
+    this.replay.step({ type: 'giveUp', session, now: this.replay.time })
+  }
+
+  private serveWrite(input: Commit & { readonly cause: 'request' }): void {
     const { connection: id, xid } = input
-    const connection = this.state.connections.get(id!)
+    if (this.state.connections.get(id)?.life === 'gone') this.replay.passReads(id)
+    const connection = this.state.connections.get(id)
     if (connection === undefined)
       return this.replay.reject('SERVICE-12', `connection ${id} of the write does not exist`)
-    if (connection.life === 'gone') this.replay.passReads(connection.id)
-    const waiting = this.state.connections.get(connection.id)!.waiting[0]
+    const [waiting] = connection.waiting
     if (waiting === undefined) {
       return this.replay.reject('SERVICE-12', `connection ${id} of the write has no pending request`)
     }
@@ -270,23 +261,23 @@ export class ServiceValidator {
       const oldest = `the oldest request of connection ${id} is ${waiting.request.op} with xid ${waiting.xid}`
       return this.replay.reject('SERVICE-11', `the write with xid ${xid} took effect too early: ${oldest}`)
     }
-    if (input.isMoved === true) return this.refuseMoved(input, connection.id)
+    if (input.isMoved === true) return this.refuseMoved(input, connection)
     const unordered = waiting.request.op === 'closeSession'
-    const serve = { type: 'serve', connection: connection.id, now: input.time } as const
+    const serve = { type: 'serve', connection: id, now: input.time } as const
     const isReconfig = waiting.request.op === 'reconfig'
     this.replay.step(isReconfig ? { ...serve, configuration: decided(input) } : serve, unordered)
   }
 
   /** SESSION-52: such a request has no reply: its connection ends. */
-  private refuseMoved(input: Commit, id: ConnectionId): void {
-    this.replay.state = refuseMovedWrite(this.state, input, id)
-    if (this.state.connections.get(id)!.life === 'gone') return
-    this.disconnect(id)
-    this.replay.expectClosed(id, 'SESSION-52')
+  private refuseMoved(input: Commit, connection: Connection): void {
+    this.replay.state = refuseMovedWrite(this.state, input, connection)
+    if (connection.life === 'gone') return
+    this.disconnect(connection.id)
+    this.replay.expected.add([{ type: 'closed', connection: connection.id }], ['SESSION-52'], false)
   }
 
   private disconnect(connection: ConnectionId): void {
-    this.replay.forget(connection)
+    this.replay.expected.forget(connection)
     const handshake = this.handshakes.get(connection)
     if (handshake !== undefined) handshake.isGone = true
     else if (this.state.connections.get(connection)?.life === 'open') {

@@ -8,7 +8,7 @@ import { type LeaderContext, type LeaderEvent, leaderOf } from '../../../spec/br
 import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
 import { lastCounter, type Sid } from '../../../spec/broadcast/zxid.js'
 import { compilePure, type PureTransition } from '../../machine/compile-pure.js'
-import type { EnsembleInput } from './ensemble-input.js'
+import { type EnsembleInput, peerAtFirst, type RoleBegins } from './ensemble-input.js'
 import { membersAtFirst } from './leader-members.js'
 
 const spec = compilePure(leaderMachine)
@@ -32,37 +32,21 @@ export interface LeaderTurn extends Pick<LeaderContext, 'closes' | 'notes'> {
 const committedLogLimit = 500
 
 /** The BEGIN event of a leader's trace. */
-export interface LeaderBegins {
-  readonly member: Sid
-  readonly zxid: bigint
-  readonly acceptedEpoch: number
-  readonly currentEpoch: number
+export interface LeaderBegins extends RoleBegins {
   readonly committed: readonly { readonly zxid: bigint; readonly count: number }[]
   readonly forceSnapSync?: boolean
 }
 
-export function beginLeader(
-  { member, zxid, acceptedEpoch, currentEpoch, committed, forceSnapSync = false }: LeaderBegins,
-  members: EnsembleInput,
-): SpecLeader {
-  const lastProcessed = Number(zxid)
+export function beginLeader(begins: LeaderBegins, members: EnsembleInput): SpecLeader {
+  const { committed, forceSnapSync = false } = begins
   const committedLog = committed.flatMap((run) =>
     Array.from({ length: run.count }, (_, at) => ({
       zxid: Number(run.zxid) + at,
       request: Number(run.zxid) + at,
     })),
   )
-  return new SpecLeader(
-    leaderOf({
-      sid: member,
-      ensemble: { ...membersAtFirst(members), forceSnapSync, committedLogLimit, counterLimit: lastCounter },
-      disk: { acceptedEpoch, currentEpoch, snapshot: { zxid: lastProcessed, txns: [] }, log: [] },
-      database: { txns: [], lastProcessed, committedLog },
-      toLog: [],
-      startsOver: false,
-      ...noEffects,
-    }),
-  )
+  const ensemble = { ...membersAtFirst(members), forceSnapSync, committedLogLimit, counterLimit: lastCounter }
+  return new SpecLeader(leaderOf(peerAtFirst(begins, ensemble, committedLog)))
 }
 
 export class SpecLeader {

@@ -30,30 +30,30 @@ export interface RenewedSession {
 }
 
 /** A write takes effect. */
-export interface Commit {
+export type Commit = Cause & {
   readonly type: 'commit'
   readonly zxid: Zxid
   /** The transaction's time, in milliseconds since 1970. */
   readonly time: number
   /** 0 for a reaping. */
   readonly session: SessionId
-  /** `elsewhere`: a request of another server's client, or a transaction of the leader. */
-  readonly cause: 'createSession' | 'request' | 'expire' | 'reap' | 'elsewhere'
-  /** For `createSession` and `request`: the client's connection. */
-  readonly connection?: ConnectionId
-  /** Of a request. */
-  readonly xid?: number
-  /** Of a reaping. */
-  readonly path?: string
+
   /** An error transaction's code, 0 for any other. */
   readonly err?: number
-  /** For `elsewhere`: the change. */
-  readonly txn?: Txn
+
   /** For `request`: the write is refused, because its session has moved to another server (SESSION-51). */
   readonly isMoved?: boolean
   /** Of a successful `reconfig`: the new text. */
   readonly configuration?: Bytes
 }
+
+type Cause =
+  | { readonly cause: 'createSession'; readonly connection: ConnectionId }
+  | { readonly cause: 'request'; readonly connection: ConnectionId; readonly xid: number }
+  | { readonly cause: 'expire' }
+  | { readonly cause: 'reap'; readonly path: string }
+  /** A request of another server's client, or a transaction of the leader. */
+  | { readonly cause: 'elsewhere'; readonly txn: Txn }
 
 /** Every input of a `service` event. */
 export type Input =
