@@ -2,39 +2,29 @@
 import type { EnsembleClient } from './ensemble-client.js'
 import type { Fault } from './fault.js'
 import { setRate } from './machine-clock.js'
+import { usualLatency } from './network.js'
 import type { SimulatedEnsemble } from './simulated-ensemble.js'
+import type { SimulatedMember } from './simulated-member.js'
 
-const usualLatency = { least: 0.1, most: 2 }
+/** A fault of one server's process, disk or clock. */
+type MachineFault = Exclude<Extract<Fault, { readonly sid: number }>, { readonly type: 'isolate' }>
 
 export function applyFault(ensemble: SimulatedEnsemble, fault: Fault): void {
   const { queue, network } = ensemble
   ensemble.reached.begin(fault.type)
   ensemble.story.add('fault', JSON.stringify(fault))
   queue.after('for' in fault ? fault.for : 1000, () => ensemble.reached.end(fault.type))
-  const member = 'sid' in fault ? ensemble.member(fault.sid) : undefined
   const client = 'client' in fault ? ensemble.clients[fault.client] : undefined
   const later = (action: () => void) => queue.after('for' in fault ? fault.for : 0, action)
-  const startLater = () =>
-    later(() => {
-      if (!member!.isUp) member!.start()
-    })
+  if ('sid' in fault && fault.type !== 'isolate')
+    return applyToMachine(ensemble.member(fault.sid), fault, later)
   switch (fault.type) {
-    case 'crash':
-      member!.crash(fault.kind)
-      return startLater()
     case 'powerLoss':
       for (const each of ensemble.members) each.crash(fault.kind)
       // One after the other: first a quorum that lacks the others' data.
       for (const each of ensemble.members)
-        queue.after(fault.for * each.options.random.part(), () => {
-          if (!each.isUp) each.start()
-        })
+        queue.after(fault.for * each.options.random.part(), () => each.startIfDown())
       return
-    case 'crashAtDisk':
-      return member!.crashAtDisk(fault.operation, startLater)
-    case 'wipe':
-      member!.wipe()
-      return startLater()
     case 'cut':
       return cutFor(ensemble, [[ensemble.host(fault.from), ensemble.host(fault.to)]], fault.for)
     case 'isolate':
@@ -46,18 +36,6 @@ export function applyFault(ensemble: SimulatedEnsemble, fault: Fault): void {
     case 'slowNetwork':
       network.latency = { least: 1, most: fault.most }
       return later(() => (network.latency = usualLatency))
-    case 'slowDisk':
-      member!.diskFactor = fault.factor
-      return later(() => (member!.diskFactor = 1))
-    case 'fullDisk':
-      member!.isDiskFull = true
-      return later(() => (member!.isDiskFull = false))
-    case 'setClock':
-      member!.clockError.ahead += fault.ahead
-      return
-    case 'clockRate':
-      setRate(member!.clockError, fault.rate, queue)
-      return later(() => setRate(member!.clockError, 1, queue))
     case 'reconfigure':
       return ensemble.administrator?.reconfigure(fault)
     case 'loseClient':
@@ -74,6 +52,38 @@ export function applyFault(ensemble: SimulatedEnsemble, fault: Fault): void {
   }
 }
 
+/** @param later runs an action when the fault's time is over */
+function applyToMachine(
+  member: SimulatedMember,
+  fault: MachineFault,
+  later: (action: () => void) => void,
+): void {
+  const { queue } = member.options.network
+  const startLater = () => later(() => member.startIfDown())
+  switch (fault.type) {
+    case 'crash':
+      member.crash(fault.kind)
+      return startLater()
+    case 'crashAtDisk':
+      return member.crashAtDisk(fault.operation, startLater)
+    case 'wipe':
+      member.wipe()
+      return startLater()
+    case 'slowDisk':
+      member.diskFactor = fault.factor
+      return later(() => (member.diskFactor = 1))
+    case 'fullDisk':
+      member.isDiskFull = true
+      return later(() => (member.isDiskFull = false))
+    case 'setClock':
+      member.clockError.ahead += fault.ahead
+      return
+    case 'clockRate':
+      setRate(member.clockError, fault.rate, queue)
+      return later(() => setRate(member.clockError, 1, queue))
+  }
+}
+
 /** Ends all faults. */
 export function healAll(ensemble: SimulatedEnsemble): void {
   const { network, members, clients } = ensemble
@@ -85,7 +95,7 @@ export function healAll(ensemble: SimulatedEnsemble): void {
     member.isDiskFull = false
     setRate(member.clockError, 1, ensemble.queue)
     member.disarm()
-    if (!member.isUp) member.start()
+    member.startIfDown()
   }
 }
 

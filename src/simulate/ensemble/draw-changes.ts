@@ -17,7 +17,7 @@ export const calm = 3000
 export function drawChanges(seed: number, size: Members, only?: readonly Fault['type'][]): readonly Timed[] {
   if (only?.includes('reconfigure') !== true) return []
   const random = new Random(seed, stream)
-  const every = [500, 2000, 8000][random.below(3)]!
+  const every = random.pick([500, 2000, 8000])
   const changes: Timed[] = []
   for (let at = calm - Math.log(1 - random.part()) * every; at < size.duration;) {
     changes.push({ at: Math.round(at), fault: drawMembers(random, size.servers + size.observers) })
@@ -32,7 +32,7 @@ function drawMembers(random: Random, count: number): Fault {
   const first = 1 + random.below(count)
   const roles = all.map((sid) => (sid === first ? 0 : random.below(10)))
   const voters = all.filter((_, at) => roles[at]! < 6)
-  const observers = all.filter((_, at) => roles[at]! === 6 || roles[at]! === 7)
+  const observers = all.filter((_, at) => roles[at] === 6 || roles[at] === 7)
   const moved = [...voters, ...observers].filter(() => random.below(8) === 0)
   return { type: 'reconfigure', voters, observers, moved }
 }

@@ -61,7 +61,7 @@ const kinds: readonly Kind[] = [
   lasting('crash', 12, ({ sid }) => ({ sid, kind: 'kill' as const })),
   lasting('crash', 8, ({ sid }) => ({ sid, kind: 'ordered' as const })),
   lasting('crash', 8, ({ sid }) => ({ sid, kind: 'scattered' as const })),
-  lasting('powerLoss', 8, ({ random }) => ({ kind: cuts[random.below(2)]! })),
+  lasting('powerLoss', 8, ({ random }) => ({ kind: random.pick(cuts) })),
   lasting('crashAtDisk', 12, ({ random, sid }) => ({ sid, operation: 1 + random.below(40) })),
   lasting('cut', 8, ({ sid, other }) => ({ from: sid, to: other }), isSeveral),
   lasting('isolate', 8, server),
@@ -89,7 +89,7 @@ const kinds: readonly Kind[] = [
 export function drawSchedule(seed: number, size: Size, only?: readonly Fault['type'][]): Schedule {
   const random = new Random(seed, stream)
   // Some runs are calm, some are not; and each has some kinds of faults only, so that a few of them meet often.
-  const every = [2000, 5000, 10_000, 30_000][random.below(4)]!
+  const every = random.pick([2000, 5000, 10_000, 30_000])
   const possible = kinds.filter(({ isFor }) => isFor(size))
   const some = possible.filter(() => random.below(2) === 0)
   const asked = possible.filter(({ type }) => only?.includes(type))

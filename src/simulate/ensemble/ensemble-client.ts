@@ -1,7 +1,8 @@
 /** What a simulation does with its clients, of whatever kind. */
 import type { ConnectResponse, SessionId } from '../../../spec/vocabulary/index.js'
-import type { PeerNetwork } from '../../platform/peer-network.js'
+import type { Link, LinkListener, PeerNetwork } from '../../platform/peer-network.js'
 import type { Random } from '../../random/random.js'
+import { clientPort } from './config-file.js'
 import type { EventQueue } from './event-queue.js'
 import type { ClientHistory } from './judge/client-history.js'
 import type { Hello } from './judge/handshake.js'
@@ -27,14 +28,17 @@ export interface EnsembleClient {
   end(): void
 }
 
-export interface EnsembleClientOptions {
-  readonly name: string
+/** What a client's machine has. */
+export interface ClientMachine {
   readonly network: PeerNetwork
   readonly queue: EventQueue
   readonly random: Random
   /** Where the servers are. */
   readonly hosts: readonly string[]
-  readonly port: number
+}
+
+export interface EnsembleClientOptions extends ClientMachine {
+  readonly name: string
   /** The session timeout that it requests, in milliseconds. */
   readonly timeOut: number
   /** Its requests, instead of the usual ones. */
@@ -44,4 +48,13 @@ export interface EnsembleClientOptions {
   sessionOpened(asked: Hello, response: ConnectResponse): void
   /** Runs the checks of what it receives. */
   judge(work: () => void): void
+}
+
+/** Connects to a server that is drawn at random. */
+export function connectToAny(
+  { network, hosts, random }: ClientMachine,
+  timeout: number,
+  listener: (link: Link) => LinkListener,
+): Promise<Link> {
+  return network.connect({ host: random.pick(hosts), port: clientPort }, timeout, listener)
 }

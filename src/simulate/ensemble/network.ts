@@ -13,6 +13,8 @@ export interface Latency {
   readonly most: number
 }
 
+export const usualLatency: Latency = { least: 0.1, most: 2 }
+
 interface Listening {
   readonly accept: (link: Link) => LinkListener
   readonly accepted: Set<Link>
@@ -27,7 +29,7 @@ export class SimulatedNetwork implements Wires {
   /** The number of times that a machine's programs have exited. */
   private readonly lives = new Map<string, number>()
   private readonly connections = new Set<Connection>()
-  latency: Latency = { least: 0.1, most: 2 }
+  latency = usualLatency
 
   constructor(
     readonly queue: EventQueue,
@@ -82,7 +84,7 @@ export class SimulatedNetwork implements Wires {
   reset(a: string, b: string, hears: 'both' | 'any' = 'both'): void {
     for (const connection of [...this.connections])
       if (connection.isBetween(a, b))
-        connection.reset(hears === 'both' ? hears : ([0, 1, 'both'] as const)[this.random.below(3)]!)
+        connection.reset(hears === 'both' ? hears : this.random.pick([0, 1, 'both'] as const))
   }
 
   /** The machine's programs exit. Its system closes their connections, unless the machine is off too. */

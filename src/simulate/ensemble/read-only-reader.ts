@@ -7,19 +7,12 @@ import {
   type Zxid,
 } from '../../../spec/vocabulary/index.js'
 import { Client } from '../../client/recording-client.js'
-import type { PeerNetwork } from '../../platform/peer-network.js'
-import type { Random } from '../../random/random.js'
 import { formatHex } from '../../tree/zxid.js'
-import type { EventQueue } from './event-queue.js'
+import { type ClientMachine, connectToAny } from './ensemble-client.js'
 import type { SpecOrder } from './judge/spec-order.js'
 import { Violation } from './judge/violation.js'
 
-export interface ReadOnlyReaderOptions {
-  readonly network: PeerNetwork
-  readonly queue: EventQueue
-  readonly random: Random
-  readonly hosts: readonly string[]
-  readonly port: number
+export interface ReadOnlyReaderOptions extends ClientMachine {
   readonly order: SpecOrder
   judge(work: () => void): void
 }
@@ -83,7 +76,7 @@ export class ReadOnlyReader {
     const { random, queue } = this.options
     this.session = { id: client.sessionId, passwd: client.passwd }
     while (!this.isOver && random.below(20) > 0) {
-      const path = paths[random.below(paths.length)]!
+      const path = random.pick(paths)
       const { zxid, err, result } = await this.ask(client, { op: 'getData', path, watch: true })
       this.judgeRead(path, zxid, err, result?.op === 'getData' ? result.stat.mzxid : undefined)
       const refused = await this.ask(client, { op: 'setData', path, data: null, version: -1 })
@@ -125,20 +118,16 @@ export class ReadOnlyReader {
   }
 
   private open(): Promise<Client> {
-    const { network, hosts, random, port } = this.options
-    const host = hosts[random.below(hosts.length)]!
     return new Promise((resolve, reject) => {
-      network
-        .connect({ host, port }, timeOut / 3, (link) => {
-          const client = new Client(link)
-          resolve(client)
-          return {
-            received: (bytes: Buffer) => client.received(bytes),
-            drained: () => {},
-            ended: () => client.ended(),
-          }
-        })
-        .catch(reject)
+      connectToAny(this.options, timeOut / 3, (link) => {
+        const client = new Client(link)
+        resolve(client)
+        return {
+          received: (bytes: Buffer) => client.received(bytes),
+          drained: () => {},
+          ended: () => client.ended(),
+        }
+      }).catch(reject)
     })
   }
 }

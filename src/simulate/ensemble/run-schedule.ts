@@ -2,7 +2,6 @@
 import { formatHex } from '../../tree/zxid.js'
 import { isDeepStrictEqual } from 'node:util'
 import { nodesOf } from '../../server/trace-start.js'
-import type { TraceEvent } from '../../trace/trace-event.js'
 import { applyFault, healAll } from './apply-fault.js'
 import { copyFilesRegularly } from './copy-files.js'
 import type { Schedule } from './fault.js'
@@ -44,8 +43,6 @@ export interface RunResult {
 }
 
 export interface RunOptions extends Omit<EnsembleOptions, 'steering'> {
-  /** Called for every step of a server, in order. */
-  readonly tracer?: (event: TraceEvent) => void
   /** Called now and then, with the simulation's time. */
   readonly progress?: (time: number) => void
 }
@@ -53,7 +50,6 @@ export interface RunOptions extends Omit<EnsembleOptions, 'steering'> {
 export async function runSchedule(schedule: Schedule, options: RunOptions = {}): Promise<RunResult> {
   const ensemble = new SimulatedEnsemble(schedule, options)
   const { queue } = ensemble
-  ensemble.tracer = options.tracer
   ensemble.start()
   if (ensemble.administrator !== undefined) copyFilesRegularly(ensemble)
   for (const { at, fault } of schedule.faults) queue.after(at, () => applyFault(ensemble, fault))
@@ -99,9 +95,10 @@ export async function recover(ensemble: SimulatedEnsemble): Promise<number> {
   const begun = queue.now
   await untilServed(ensemble)
   // A server that accepted a later epoch from a failed leader rejoins with the next election.
-  for (let leader = leaderOf(ensemble); isAnyLeftOut(ensemble, leader); leader = leaderOf(ensemble)) {
-    leader!.crash('kill')
-    leader!.start()
+  for (let leader = leaderOf(ensemble); leader !== undefined; leader = leaderOf(ensemble)) {
+    if (!isAnyLeftOut(ensemble, leader)) break
+    leader.crash('kill')
+    leader.start()
     await untilServed(ensemble)
     if (queue.now - begun > 20 * recoveryBound) break
   }
@@ -120,15 +117,14 @@ async function untilServed(ensemble: SimulatedEnsemble): Promise<void> {
     )
   }
   while (!isServed() && ensemble.violation === undefined) {
-    if (queue.now - begun > recoveryBound)
-      ensemble.judge(() => {
-        const states = members.map(({ sid, server }) => `server ${sid} ${server?.mode ?? 'down'}`)
-        const waiting = clients.filter((client) => !client.isReady).length
-        throw new Violation(
-          'BROADCAST-85',
-          `${recoveryBound / 1000} s after the last fault: ${states.join(', ')}; ${waiting} clients are not served`,
-        )
-      })
+    if (queue.now - begun > recoveryBound) {
+      const states = members.map(({ sid, server }) => `server ${sid} ${server?.mode ?? 'down'}`)
+      const waiting = clients.filter((client) => !client.isReady).length
+      const found = `${states.join(', ')}; ${waiting} clients are not served`
+      return ensemble.fail(
+        new Violation('BROADCAST-85', `${recoveryBound / 1000} s after the last fault: ${found}`),
+      )
+    }
     await ensemble.runUntil(queue.now + 100)
   }
 }
@@ -146,8 +142,8 @@ function isLeftOut({ server }: SimulatedMember, leader: SimulatedMember): boolea
   )
 }
 
-function isAnyLeftOut({ members }: SimulatedEnsemble, leader: SimulatedMember | undefined): boolean {
-  return leader !== undefined && members.some((member) => isLeftOut(member, leader))
+function isAnyLeftOut({ members }: SimulatedEnsemble, leader: SimulatedMember): boolean {
+  return members.some((member) => isLeftOut(member, leader))
 }
 
 /** Ends the load, and waits until lost sessions have expired. */

@@ -47,7 +47,7 @@ export async function* search(
     const random = new Random(seed, stream)
     const isVaried = basis.length > 0 && random.below(2) === 0
     const drawn = drawSchedule(seed, size, options.only)
-    const schedule = isVaried ? vary(basis[random.below(basis.length)]!, drawn, random) : drawn
+    const schedule = isVaried ? vary(random.pick(basis), drawn, random) : drawn
     const result = await runSchedule(schedule, options)
     const before = reached.size
     for (const turn of result.reached) reached.add(turn)

@@ -2,11 +2,11 @@
  * A client of a simulated ensemble. It keeps its session across connections, and misbehaves as real ones do: it changes servers
  * with writes in flight, and is silent for too long.
  */
-import type { Request, SessionId } from '../../../spec/vocabulary/index.js'
+import type { ConnectResponse, Request, SessionId } from '../../../spec/vocabulary/index.js'
 import { Client } from '../../client/recording-client.js'
 import type { ClientEvent } from '../../client/recorded-events.js'
 import type { Link } from '../../platform/peer-network.js'
-import type { EnsembleClient, EnsembleClientOptions } from './ensemble-client.js'
+import { connectToAny, type EnsembleClient, type EnsembleClientOptions } from './ensemble-client.js'
 import type { ClientHistory } from './judge/client-history.js'
 import type { SetWatches } from './judge/client-watches.js'
 import type { Hello } from './judge/handshake.js'
@@ -78,9 +78,9 @@ export class SimulatedClient implements EnsembleClient {
     return this.session?.id ?? 0n
   }
 
-  private ask(request: Request): void {
+  private ask(connection: Client, request: Request): void {
     this.isLeaving ||= request.op === 'closeSession'
-    this.inFlight.set(this.send(this.connection!, request, this.connections), request)
+    this.inFlight.set(this.send(connection, request, this.connections), request)
   }
 
   /** @returns its xid */
@@ -96,12 +96,13 @@ export class SimulatedClient implements EnsembleClient {
     if (this.isOver) return
     const { queue, random } = this.options
     queue.after(random.part() * Math.min(longestPause, this.patience / 4), () => this.work())
-    if (!this.isReady || queue.now < this.silentUntil) return
+    const { connection } = this
+    if (connection === undefined || !this.isReady || queue.now < this.silentUntil) return
     this.endSilence()
-    this.keepAlive()
+    this.keepAlive(connection)
     if (!this.isBusy || this.isLeaving || !this.isReady) return
-    this.askSome()
-    if (!this.isLeaving) this.misbehave()
+    this.askSome(connection)
+    if (!this.isLeaving) this.misbehave(connection)
   }
 
   /** After a long silence it continues as if it had just heard from the server. */
@@ -111,28 +112,28 @@ export class SimulatedClient implements EnsembleClient {
   }
 
   /** Sends one request, or several at once. */
-  private askSome(): void {
+  private askSome(connection: Client): void {
     const { random } = this.options
     const count = random.below(6) === 0 ? 2 + random.below(5) : 1
     for (let asked = 0; asked < count && !this.isLeaving && this.inFlight.size < mostInFlight; asked++)
-      this.ask(this.workload.next())
+      this.ask(connection, this.workload.next())
   }
 
   /** Rarely changes its server with writes in flight, or is silent for too long. */
-  private misbehave(): void {
+  private misbehave(connection: Client): void {
     const { random } = this.options
     const draw = random.below(200)
     if (draw < 8) {
-      for (let left = random.below(4); left > 0; left--) this.ask(this.workload.write())
-      if (draw < 3) this.leave()
-      else this.useTwoConnections()
+      for (let left = random.below(4); left > 0; left--) this.ask(connection, this.workload.write())
+      if (draw < 3) this.leave(connection)
+      else this.useTwoConnections(connection)
     } else if (draw === 8 && !this.isCalm) this.pause(random.part() * 2 * this.patience)
   }
 
-  private keepAlive(): void {
+  private keepAlive(connection: Client): void {
     const silence = this.options.queue.now - this.heardAt
-    if (silence > (this.patience * 2) / 3) this.connection!.destroy()
-    else if (silence > this.patience / 3) void this.connection!.ping().catch(() => {})
+    if (silence > (this.patience * 2) / 3) connection.destroy()
+    else if (silence > this.patience / 3) void connection.ping().catch(() => {})
   }
 
   /** Milliseconds of silence after which its session ends. */
@@ -141,23 +142,22 @@ export class SimulatedClient implements EnsembleClient {
   }
 
   /** Drops its connection, whatever is under way, for another one. */
-  private leave(): void {
-    const { connection } = this
+  private leave(connection: Client): void {
     this.forgetConnection()
-    connection!.destroy()
+    connection.destroy()
     void this.connect()
   }
 
   /** Connects to another server, and continues to write through both connections. */
-  private useTwoConnections(): void {
+  private useTwoConnections(former: Client): void {
     const { queue, random } = this.options
-    const { session, connection: former, connections: number } = this
+    const { session, connections: number } = this
     this.forgetConnection()
     void this.connect()
     const writeOn = () => {
-      if (former!.isClosed || this.isOver || this.session !== session) return
-      if (this.isReady && !this.isLeaving) this.send(former!, this.workload.write(), number)
-      if (random.below(4) === 0) former!.destroy()
+      if (former.isClosed || this.isOver || this.session !== session) return
+      if (this.isReady && !this.isLeaving) this.send(former, this.workload.write(), number)
+      if (random.below(4) === 0) former.destroy()
       else queue.after(random.part() * 40, writeOn)
     }
     queue.after(random.part() * 40, writeOn)
@@ -171,10 +171,8 @@ export class SimulatedClient implements EnsembleClient {
   }
 
   private async connect(): Promise<void> {
-    const { network, hosts, random, port } = this.options
-    const host = hosts[random.below(hosts.length)]!
     try {
-      await network.connect({ host, port }, this.patience / 3, (link) => this.use(link))
+      await connectToAny(this.options, this.patience / 3, (link) => this.use(link))
     } catch {
       this.connectLater()
     }
@@ -221,14 +219,15 @@ export class SimulatedClient implements EnsembleClient {
 
   private take(client: Client, asked: Hello): void {
     this.options.judge(() => {
-      for (const event of client.events.splice(0)) if (client === this.connection) this.handle(event, asked)
+      for (const event of client.events.splice(0))
+        if (client === this.connection) this.handle(client, event, asked)
     })
   }
 
-  private handle(event: ClientEvent, asked: Hello): void {
+  private handle(client: Client, event: ClientEvent, asked: Hello): void {
     switch (event.type) {
       case 'connected':
-        return this.connected(event.response, asked)
+        return this.connected(client, event.response, asked)
       case 'notification':
         return this.history!.notified(event.notification)
       case 'reply': {
@@ -244,7 +243,7 @@ export class SimulatedClient implements EnsembleClient {
     }
   }
 
-  private connected(response: NonNullable<Client['response']>, asked: Hello): void {
+  private connected(connection: Client, response: ConnectResponse, asked: Hello): void {
     this.options.sessionOpened(asked, response)
     const { timeOut, sessionId, passwd } = response
     if (timeOut === 0) {
@@ -253,7 +252,7 @@ export class SimulatedClient implements EnsembleClient {
         this.history?.expired()
         this.forgetSession()
       }
-      this.connection!.destroy()
+      connection.destroy()
       return
     }
     this.isReady = true
@@ -262,12 +261,12 @@ export class SimulatedClient implements EnsembleClient {
       this.history = this.options.historyOf(sessionId, this.connections)
       this.nextXid = 1
       this.workload.newSession()
-      this.ask(this.workload.identity)
+      this.ask(connection, this.workload.identity)
       return
     }
     this.watchesToSet = this.history!.moved(this.connections)
-    this.ask(this.workload.identity)
-    if (this.watchesToSet !== undefined) void this.connection!.request(this.watchesToSet).catch(() => {})
+    this.ask(connection, this.workload.identity)
+    if (this.watchesToSet !== undefined) void connection.request(this.watchesToSet).catch(() => {})
   }
 
   /** The next connection begins another session. */

@@ -11,7 +11,7 @@ import type { Transaction } from '../../tree/txn.js'
 import { RecipesInUse } from '../recipes/recipes-in-use.js'
 import { type Workloads, workloads } from '../recipes/workloads.js'
 import { Administrator } from './administrator.js'
-import { clientPort, configFile, syncLimit } from './config-file.js'
+import { configFile, syncLimit } from './config-file.js'
 import type { EnsembleClient, EnsembleClientOptions } from './ensemble-client.js'
 import { EventQueue } from './event-queue.js'
 import type { Schedule } from './fault.js'
@@ -45,6 +45,8 @@ export interface EnsembleSteering {
 export interface EnsembleOptions {
   readonly logger?: (sid: bigint) => Logger
   readonly steering?: EnsembleSteering
+  /** Called for every step of a server, in order. */
+  readonly tracer?: (event: TraceEvent) => void
   /** Called with each line of the story. */
   readonly told?: (line: string) => void
   /** The recipes that a schedule can name. */
@@ -67,13 +69,12 @@ export class SimulatedEnsemble {
   readonly order: SpecOrder
   /** Reads from servers without a quorum, in the runs in which they serve. */
   readonly reader: ReadOnlyReader | undefined
-  /** Called for every step of a server, for a trace. */
-  tracer: ((event: TraceEvent) => void) | undefined
+  private readonly tracer: EnsembleOptions['tracer']
   /** The first violation. */
   violation: Violation | undefined
   private readonly turns = new Map<string, ServerValidator>()
   readonly reached = new Reached()
-  readonly counts = { commits: 0, elections: 0, failures: 0 }
+  readonly counts = { commits: 0, elections: 0 }
   readonly shared: Shared
   private readonly commits: CommitOrder
   readonly active: ActiveMembers
@@ -88,8 +89,9 @@ export class SimulatedEnsemble {
 
   constructor(
     readonly schedule: Schedule,
-    { logger, steering, told, recipes = workloads }: EnsembleOptions = {},
+    { logger, steering, tracer, told, recipes = workloads }: EnsembleOptions = {},
   ) {
+    this.tracer = tracer
     this.story = new Story(this.queue, told)
     const { seed, servers, observers, localSessions = false } = schedule
     this.network = new SimulatedNetwork(this.queue, new Random(seed, streams.network))
@@ -145,7 +147,7 @@ export class SimulatedEnsemble {
         queue: this.queue,
         random: chance,
         hosts: this.hosts,
-        port: clientPort,
+
         order: this.order,
         judge: (work) => this.judge(work),
       })
@@ -160,7 +162,7 @@ export class SimulatedEnsemble {
       (sid) =>
         new SimulatedMember({
           sid: BigInt(sid),
-          host: this.hosts[sid - 1]!,
+          host: this.host(sid),
           network: this.network,
           random: new Random(seed, streams.members + sid),
           ensemble: ensemble!,
@@ -183,8 +185,13 @@ export class SimulatedEnsemble {
     try {
       work()
     } catch (error) {
-      this.violation = error instanceof Violation ? error : new Violation('none', describe(error))
+      this.fail(error)
     }
+  }
+
+  /** Stops the simulation, unless an earlier violation has. */
+  fail(error: unknown): void {
+    this.violation ??= error instanceof Violation ? error : new Violation('none', describe(error))
   }
 
   start(): void {
@@ -210,9 +217,7 @@ export class SimulatedEnsemble {
         return this.violation !== undefined
       })
     } catch (error) {
-      this.judge(() => {
-        throw error
-      })
+      this.fail(error)
     }
   }
 
@@ -236,8 +241,8 @@ export class SimulatedEnsemble {
       queue: this.queue,
       random,
       hosts: this.hosts,
-      port: clientPort,
-      timeOut: timeOuts[random.below(timeOuts.length)]!,
+
+      timeOut: random.pick(timeOuts),
       ...(requests === undefined ? {} : { requests }),
       isAlive: (session) => this.order.isAlive(session),
       sessionOpened: (asked, response) => {
@@ -298,18 +303,13 @@ export class SimulatedEnsemble {
 
   /** A server has stopped by itself, which only a full or torn disk justifies. It is restarted. */
   private failed(sid: bigint, error: Error): void {
-    this.counts.failures++
     this.reached.mayHaveTurned()
     const member = this.member(Number(sid))
     if (!member.hasFailedToWrite && !(error instanceof StorageError && member.repair())) {
       const where = error instanceof StorageError ? `${error.file}: ${error.message}` : describe(error)
-      this.judge(() => {
-        throw new Violation('BROADCAST-80', `server ${sid} stops without a fault: ${where}`)
-      })
+      this.fail(new Violation('BROADCAST-80', `server ${sid} stops without a fault: ${where}`))
     }
-    this.queue.after(1000, () => {
-      if (!member.isUp) member.start()
-    })
+    this.queue.after(1000, () => member.startIfDown())
   }
 }
 

@@ -24,11 +24,12 @@ import { KeptConfiguration } from './kept-configuration.js'
 import type { SimulatedNetwork } from './network.js'
 
 /** A crash after which nothing is left that was not synced. */
-const nothingKept = { part: () => 0 }
+export const nothingKept = { part: () => 0 }
 
 const unused = () => {
   throw new Error('nothing of this kind is simulated')
 }
+export const noCompression = { gzip: unused, gunzip: unused, compressBlock: unused, uncompressBlock: unused }
 
 /**
  * What survives a crash: all writes (the server is killed), some unsynced ones (the machine crashes), or only synced
@@ -87,7 +88,7 @@ export class SimulatedMember {
   constructor(readonly options: SimulatedMemberOptions) {
     this.clock = new MachineClock(options.network.queue, this.clockError)
     this.kept = new KeptConfiguration(options.ensemble)
-    this.syncTime = [3, 3, 15, 60][options.random.below(4)]!
+    this.syncTime = options.random.pick([3, 3, 15, 60])
   }
 
   get sid(): bigint {
@@ -123,7 +124,7 @@ export class SimulatedMember {
         listener: new ClientPort(own),
         random: () => random.part(),
         hash: nodeHash,
-        compression: { gzip: unused, gunzip: unused, compressBlock: unused, uncompressBlock: unused },
+        compression: noCompression,
         process: { id: 1, version: 'simulated', environment: () => [], fileDescriptors: unused },
         network: own,
         elect: async (decided, deserted) => {
@@ -161,6 +162,10 @@ export class SimulatedMember {
     }
     server.start().then(started, ended)
     server.stopped.catch(ended)
+  }
+
+  startIfDown(): void {
+    if (!this.isUp) this.start()
   }
 
   /** Stops the server at once, and its machine unless it is only killed. */

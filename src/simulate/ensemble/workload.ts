@@ -2,6 +2,7 @@
 import {
   AddWatchMode,
   CreateMode,
+  openAcl,
   type Reply,
   type Request,
   type SessionId,
@@ -9,7 +10,6 @@ import {
 } from '../../../spec/vocabulary/index.js'
 import type { Random } from '../../random/random.js'
 
-const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 /** Full access for the owner, read access for others. */
 const own = [
   { perms: 31, id: { scheme: 'auth', id: '' } },
@@ -96,7 +96,7 @@ export class Workload implements Requests {
       case 0:
         return { ...this.create(kept, CreateMode.persistent), acl: own }
       case 1:
-        return { op: 'setACL', path: kept, acl: this.random.below(2) === 0 ? own : open, version: -1 }
+        return { op: 'setACL', path: kept, acl: this.random.below(2) === 0 ? own : openAcl, version: -1 }
       case 2:
         return { op: 'getACL', path: kept }
       case 3:
@@ -132,13 +132,13 @@ export class Workload implements Requests {
       }
       default: {
         const types = [WatcherType.any, WatcherType.data, WatcherType.children]
-        return { op: 'removeWatches', path: this.watchable(), type: types[this.random.below(3)]! }
+        return { op: 'removeWatches', path: this.watchable(), type: this.random.pick(types) }
       }
     }
   }
 
   private watchable(): string {
-    return ['/held', '/queue', this.register(), this.any(), '/box0'][this.random.below(5)]!
+    return this.random.pick(['/held', '/queue', this.register(), this.any(), '/box0'])
   }
 
   /** A reply has arrived. */
@@ -155,7 +155,7 @@ export class Workload implements Requests {
     const paths = ['/queue', '/held', ...Array.from({ length: registers }, (_, at) => `/r${at}`)]
     return {
       op: 'multi',
-      ops: paths.map((path) => ({ op: 'create', path, data: null, acl: open, flags: 0 })),
+      ops: paths.map((path) => ({ op: 'create', path, data: null, acl: openAcl, flags: 0 })),
     }
   }
 
@@ -178,7 +178,7 @@ export class Workload implements Requests {
   }
 
   private create(path: string, flags: number): Extract<Request, { readonly flags: number }> {
-    return { op: 'create', path, data: this.value(), acl: open, flags }
+    return { op: 'create', path, data: this.value(), acl: openAcl, flags }
   }
 
   private createEphemeral(): Request {

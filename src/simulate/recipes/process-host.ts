@@ -2,16 +2,10 @@
 import type { SessionConnection } from '../../client/session-connection.js'
 import type { Runtime } from '../../client/start-client.js'
 import type { Cancel } from '../../platform/clock.js'
-import type { Link, LinkListener, PeerNetwork } from '../../platform/peer-network.js'
-import type { Random } from '../../random/random.js'
-import type { EventQueue } from '../ensemble/event-queue.js'
+import type { Link, LinkListener } from '../../platform/peer-network.js'
+import { type ClientMachine, connectToAny } from '../ensemble/ensemble-client.js'
 
-export interface ProcessHostOptions {
-  readonly network: PeerNetwork
-  readonly queue: EventQueue
-  readonly random: Random
-  readonly hosts: readonly string[]
-  readonly port: number
+export interface ProcessHostOptions extends ClientMachine {
   /** Called for each new connection. */
   opened(): void
   /** What the client sends, and what it gets from its current connection. */
@@ -37,12 +31,10 @@ export class ProcessHost implements Runtime {
   constructor(private readonly options: ProcessHostOptions) {}
 
   open(): void {
-    const { network, random, hosts, port } = this.options
     const number = ++this.connections
-    const host = hosts[random.below(hosts.length)]!
-    network
-      .connect({ host, port }, longestAttempt, (link) => this.use(link, number))
-      .catch(() => this.lost(number))
+    connectToAny(this.options, longestAttempt, (link) => this.use(link, number)).catch(() =>
+      this.lost(number),
+    )
   }
 
   send(bytes: Uint8Array): void {

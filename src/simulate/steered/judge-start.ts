@@ -9,7 +9,7 @@ import { sorted } from '../../storage/names.js'
 import { recover } from '../../storage/recovery.js'
 import { Violation } from '../ensemble/judge/violation.js'
 import type { SimulatedDisk } from '../simulated-disk.js'
-import type { SimulatedMember } from '../ensemble/simulated-member.js'
+import { noCompression, nothingKept, type SimulatedMember } from '../ensemble/simulated-member.js'
 
 /** A write of a scenario. */
 export interface Write {
@@ -18,10 +18,6 @@ export interface Write {
 }
 
 const folders = foldersOf('/data', null)
-const none = () => {
-  throw new Error('no snapshot is compressed')
-}
-const compression = { gzip: none, gunzip: none, compressBlock: none, uncompressBlock: none }
 
 /** Checks a server's disk each time that it has changed. */
 export class StartJudge {
@@ -46,11 +42,11 @@ function judgeStart({ sid, disk }: SimulatedMember, committed: readonly Write[])
   const again = records.find((zxid, at) => at > 0 && zxid <= records[at - 1]!)
   if (again !== undefined) fail('BROADCAST-81', `it would find ${formatHex(again)} twice or out of order`)
   // A copy without the unsynced writes.
-  const left = disk.afterCrash({ part: () => 0 }, 'ordered')
+  const left = disk.afterCrash(nothingKept, 'ordered')
   try {
     const { tree, sessions } = recover({
       disk: left,
-      compression,
+      compression: noCompression,
       folders,
       tree: { extendedTypes: false },
       trustEmpty: false,

@@ -1,8 +1,8 @@
 /** A client whose only write is the creation of its session. */
 import { Client } from '../../client/recording-client.js'
 import type { PeerNetwork } from '../../platform/peer-network.js'
+import { clientPort } from '../ensemble/config-file.js'
 
-const port = 2181
 /** Milliseconds: longer than any scenario. */
 const timeOut = 3_600_000
 
@@ -18,7 +18,7 @@ export class SteeredClient {
   ) {}
 
   connect(host: string): void {
-    const connected = this.network.connect({ host, port }, timeOut, (link) => {
+    const connected = this.network.connect({ host, port: clientPort }, timeOut, (link) => {
       const client = new Client(link)
       this.client = client
       client.greet({ timeOut }).catch(() => {})

@@ -243,7 +243,7 @@ export class SteeredEnsemble {
   letGo(): void {
     this.isSteered = false
     this.ensemble.network.healAll()
-    for (const member of this.ensemble.members) if (!member.isUp) member.start()
+    for (const member of this.ensemble.members) member.startIfDown()
     this.packets.open()
     for (const finish of [...this.syncs.values()].flat()) finish()
     this.syncs.clear()
@@ -301,13 +301,10 @@ export class SteeredEnsemble {
 
   /** SERVICE-26 */
   private acknowledged(session: bigint): void {
-    this.ensemble.judge(() => {
-      if (!this.ensemble.order.state.sessions.has(session))
-        throw new Violation(
-          'SERVICE-26',
-          `a client gets session ${formatHex(session)}, which is not committed`,
-        )
-    })
+    if (this.ensemble.order.isAlive(session)) return
+    this.ensemble.fail(
+      new Violation('SERVICE-26', `a client gets session ${formatHex(session)}, which is not committed`),
+    )
   }
 
   private electAgain(): void {

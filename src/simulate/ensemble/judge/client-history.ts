@@ -2,6 +2,7 @@
  * Checks all that one client sees: its writes and reads in order, never back in time, with the spec's results.
  * `client-watches.ts` checks its watches.
  */
+import { writes } from '../../../../spec/service/serve-requests.js'
 import {
   ErrorCode,
   type Notification,
@@ -16,21 +17,6 @@ import { inspect } from 'node:util'
 import { ClientWatches, type SetWatches } from './client-watches.js'
 import type { SpecOrder } from './spec-order.js'
 import { Violation } from './violation.js'
-
-/** Requests that are writes. */
-const writes = new Set<Request['op']>([
-  'create',
-  'create2',
-  'createContainer',
-  'createTTL',
-  'delete',
-  'setData',
-  'setACL',
-  'check',
-  'multi',
-  'closeSession',
-  'reconfig',
-])
 
 interface Asked {
   readonly request: Request

@@ -8,6 +8,7 @@ import {
   type Zxid,
 } from '../../../../spec/vocabulary/index.js'
 import { fire, noWatches, watch, type Watches } from '../../../../spec/watcher/watcher-model.js'
+import { nameOf } from '../../../conform/traces/format-event.js'
 import { formatHex } from '../../../tree/zxid.js'
 import type { SpecOrder } from './spec-order.js'
 import { Violation } from './violation.js'
@@ -148,8 +149,6 @@ export class ClientWatches {
   }
 }
 
-const names = new Map(Object.entries(EventType).map(([name, type]) => [type as number, name]))
-
 function textOf({ type, path }: WatcherEvent): string {
-  return `${names.get(type) ?? type} ${path}`
+  return `${nameOf(EventType, type)} ${path}`
 }
