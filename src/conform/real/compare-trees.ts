@@ -1,7 +1,7 @@
 /** Reads the tree of each server and compares them. */
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client } from '../../client/recording-client.js'
 import { connectClient } from '../../runtime/client-socket.js'
+import { withLimit } from '../suite/with-limit.js'
 
 /** Data, Stat and ACL of each znode, as text, by its path. */
 export type Tree = ReadonlyMap<string, string>
@@ -13,12 +13,8 @@ const own = ['/zookeeper/config']
 const patience = 20_000
 
 /** Undefined if the server doesn't answer. */
-export async function readTree(port: number): Promise<Tree | undefined> {
-  const late = new AbortController()
-  const tree = read(port).catch(() => undefined)
-  const found = await Promise.race([tree, sleep(patience, undefined, { signal: late.signal })])
-  late.abort()
-  return found
+export function readTree(port: number): Promise<Tree | undefined> {
+  return withLimit(read(port), patience).catch(() => undefined)
 }
 
 async function read(port: number): Promise<Tree> {
@@ -57,25 +53,17 @@ export function differenceOf(trees: ReadonlyMap<number, Tree>): string | undefin
   const paths = new Set([...trees.values()].flatMap((tree) => [...tree.keys()]))
   // A missing znode is reported before its parent's different Stat.
   for (const path of paths) {
-    const [having, lacking] = groupServers(trees, (tree) => tree.has(path))
+    const lacking = [...trees].filter(([, tree]) => !tree.has(path)).map(([name]) => name)
+    const having = [...trees.keys()].filter((name) => !lacking.includes(name))
     if (lacking.length > 0) return `${serversOf(having)} ${path}, which ${serversOf(lacking, 'lack')}`
   }
   for (const path of paths) {
-    const [first] = trees.values()
-    const [same, others] = groupServers(trees, (tree) => tree.get(path) === first!.get(path))
-    if (others.length === 0) continue
-    const [one, another] = [same[0]!, others[0]!]
-    return `${path} differs between server ${one} and server ${another}: ${trees.get(one)!.get(path)!} and ${trees.get(another)!.get(path)!}`
+    const [one, ...others] = [...trees].map(([name, tree]) => ({ name, text: tree.get(path) }))
+    const another = others.find(({ text }) => text !== one?.text)
+    if (one !== undefined && another !== undefined)
+      return `${path} differs between server ${one.name} and server ${another.name}: ${one.text} and ${another.text}`
   }
   return undefined
-}
-
-function groupServers(
-  trees: ReadonlyMap<number, Tree>,
-  is: (tree: Tree) => boolean,
-): readonly [number[], number[]] {
-  const names = [...trees.keys()]
-  return [names.filter((name) => is(trees.get(name)!)), names.filter((name) => !is(trees.get(name)!))]
 }
 
 function serversOf(names: readonly number[], verb: 'have' | 'lack' = 'have'): string {

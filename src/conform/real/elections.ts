@@ -4,7 +4,8 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ProxiedEnsemble } from '../../runtime/proxied-ensemble.js'
-import type { HeldPackets } from './held-packets.js'
+import { waitUntil } from '../peer/wait-until.js'
+import { type HeldPackets, pairsOf } from './held-packets.js'
 
 /** Milliseconds. Servers without an answer repeat their notifications after growing pauses. */
 const patience = 20_000
@@ -27,8 +28,10 @@ export class Elections {
     const found = await this.among(quorum, () => {
       const leaders = quorum.flatMap((name) => this.leaderOf(name) ?? [])
       const [leader] = leaders
-      const isOne = leaders.length === quorum.length - 1 && leaders.every((other) => other === leader)
-      return isOne && this.leaderOf(leader!) === undefined ? leader : undefined
+      if (leader === undefined || leaders.length !== quorum.length - 1) return undefined
+      return leaders.every((other) => other === leader) && this.leaderOf(leader) === undefined
+        ? leader
+        : undefined
     })
     if (found !== undefined) this.settle(quorum, quorum)
     return found
@@ -61,16 +64,14 @@ export class Elections {
     return true
   }
 
-  release(): void {
-    const { names, election } = this.ensemble
-    for (const from of names) for (const to of names) if (from !== to) election.release(from, to)
+  release(names = this.ensemble.names): void {
+    for (const [from, to] of pairsOf(names)) this.ensemble.election.release(from, to)
   }
 
   private hold(): void {
     const { names, election } = this.ensemble
-    for (const from of names)
-      for (const to of names)
-        if (from !== to) election.hold(from, to, (told) => told !== null && told !== 'hello')
+    for (const [from, to] of pairsOf(names))
+      election.hold(from, to, (told) => told !== null && told !== 'hello')
   }
 
   /**
@@ -110,20 +111,8 @@ export class Elections {
     )
   }
 
-  private async among(
-    names: readonly number[],
-    found: () => number | undefined,
-  ): Promise<number | undefined> {
-    const { election } = this.ensemble
-    for (const from of names) for (const to of names) if (from !== to) election.release(from, to)
-    try {
-      for (const end = performance.now() + patience; performance.now() < end; await sleep(20)) {
-        const leader = found()
-        if (leader !== undefined) return leader
-      }
-      return undefined
-    } finally {
-      this.hold()
-    }
+  private among(names: readonly number[], found: () => number | undefined): Promise<number | undefined> {
+    this.release(names)
+    return waitUntil(found, patience, 20).finally(() => this.hold())
   }
 }

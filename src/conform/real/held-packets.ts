@@ -2,10 +2,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ProxiedEnsemble } from '../../runtime/proxied-ensemble.js'
 import { PacketType, type QuorumPacket } from '../../wire/peer/quorum-packet.js'
+import { holdsWithin } from '../peer/wait-until.js'
 import { messageOf, type SharedHistory, describeMessage, type Write } from './shared-zxids.js'
 
 /** Packets that scenarios leave out. */
 const free: readonly number[] = [PacketType.PING, PacketType.REVALIDATE, PacketType.SYNC]
+const isHeld = (packet: QuorumPacket | null): boolean => packet === null || !free.includes(packet.type)
 
 /** Time limit for an expected packet, in milliseconds. */
 const patience = 8000
@@ -27,16 +29,12 @@ export class HeldPackets {
     private readonly past: SharedHistory,
   ) {
     for (const write of past.writes) this.writes.set(write.number, write)
-    this.forAll((from, to) =>
-      ensemble.quorum.hold(from, to, (packet) => packet === null || !free.includes(packet.type)),
-    )
+    for (const [from, to] of pairsOf(ensemble.names)) ensemble.quorum.hold(from, to, isHeld)
   }
 
   /** Held packets from one server to another, the oldest first. */
   waiting(from: number, to: number): readonly string[] {
-    const held = this.ensemble.quorum
-      .waiting(from, to)
-      .filter((packet) => packet === null || !free.includes(packet.type))
+    const held = this.ensemble.quorum.waiting(from, to).filter(isHeld)
     for (const packet of held) if (packet !== null) this.learn(packet)
     return held.map((packet) => (packet === null ? 'its end' : this.describe(packet)))
   }
@@ -78,10 +76,10 @@ export class HeldPackets {
 
   /** Waits until a leader has assigned a zxid to a write. */
   async untilProposed(write: number): Promise<void> {
-    for (const end = performance.now() + quiet; performance.now() < end; await sleep(10)) {
-      this.forAll((from, to) => void this.waiting(from, to))
-      if (this.writes.has(write)) return
-    }
+    await holdsWithin(() => {
+      for (const [from, to] of pairsOf(this.ensemble.names)) this.waiting(from, to)
+      return this.writes.has(write)
+    }, quiet)
   }
 
   cut(a: number, b: number): void {
@@ -108,19 +106,13 @@ export class HeldPackets {
   /** Delivers all held packets in order and holds back no more. */
   async release(): Promise<void> {
     const { names, quorum } = this.ensemble
-    for (const from of names)
-      for (const to of names)
-        for (let left = from === to ? 0 : quorum.waiting(from, to).length; left > 0; left--) {
-          quorum.pass(from, to)
-          await sleep(moment)
-        }
-    this.forAll((from, to) => this.ensemble.quorum.release(from, to))
-    this.forAll((from, to) => this.heal(from, to))
-  }
-
-  private forAll(act: (from: number, to: number) => void): void {
-    const { names } = this.ensemble
-    for (const from of names) for (const to of names) if (from !== to) act(from, to)
+    for (const [from, to] of pairsOf(names))
+      for (let left = quorum.waiting(from, to).length; left > 0; left--) {
+        quorum.pass(from, to)
+        await sleep(moment)
+      }
+    for (const [from, to] of pairsOf(names)) quorum.release(from, to)
+    for (const [from, to] of pairsOf(names)) this.heal(from, to)
   }
 
   private learn(packet: QuorumPacket): void {
@@ -132,3 +124,7 @@ export class HeldPackets {
     if (number !== undefined) this.writes.set(Number(number), { number: Number(number), zxid: header.zxid })
   }
 }
+
+/** Each server with each other one, in both orders. */
+export const pairsOf = (names: readonly number[]): readonly (readonly [number, number])[] =>
+  names.flatMap((from) => names.filter((to) => to !== from).map((to) => [from, to] as const))

@@ -13,6 +13,7 @@ import { leaveFiles } from '../../storage/left-files.js'
 import { zxidOf } from '../../storage/names.js'
 import { type Recovered, recover } from '../../storage/recovery.js'
 import type { Transaction } from '../../tree/txn.js'
+import { makeZxid } from '../../tree/zxid.js'
 import { UnusableTarget } from '../suite/suite-root.js'
 import type { Write } from './shared-zxids.js'
 import { dataOf, pathOf, type Writers } from './writers.js'
@@ -102,5 +103,5 @@ function recoveredFrom(name: number, dataFolder: string): Recovered {
 }
 
 function realZxid(zxid: number, epochsAhead: number): bigint {
-  return (BigInt(epochOf(zxid) + epochsAhead) << 32n) | BigInt(counterOf(zxid))
+  return makeZxid(epochOf(zxid) + epochsAhead, counterOf(zxid))
 }

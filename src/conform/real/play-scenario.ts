@@ -17,6 +17,7 @@ import { ModelWalk } from '../../check/replay/model-walk.js'
 import { ProxiedEnsemble } from '../../runtime/proxied-ensemble.js'
 import { ScratchFolder } from '../../runtime/scratch-folder.js'
 import { epochOf } from '../../tree/zxid.js'
+import { waitUntil } from '../peer/wait-until.js'
 import { UnusableTarget } from '../suite/suite-root.js'
 import { installDisks, writesOf } from './install-disks.js'
 import type { SharedHistory } from './shared-zxids.js'
@@ -64,15 +65,16 @@ const starting = 30_000
  * @throws InputError for a scenario that servers can't be led along, UnusableTarget where the servers don't serve at all
  */
 export async function playScenario(
-  { request, start, steps, ...rest }: Counterexample,
+  scenario: Counterexample,
   spec: AnyModel,
   { launch, taken }: PlayOptions,
 ): Promise<Played> {
+  const { request } = scenario
   if (!steeredModels.includes(request.model))
     throw new InputError(
       `--real plays scenarios of the models ${steeredModels.join(', ')}; this one is of ${request.model}`,
     )
-  const path = walkPath({ request, start, steps, ...rest }, new ModelWalk(spec) as unknown as EnsembleWalk)
+  const path = walkPath(scenario, new ModelWalk(spec) as unknown as EnsembleWalk)
   const [first] = path
   if (first === undefined) throw new InputError('the spec does not allow the first step of this scenario')
   const sids = chooseSids(path)
@@ -110,7 +112,8 @@ async function writeHistory(
 ): Promise<SharedHistory> {
   const wrong = await untilServing(ensemble)
   if (wrong !== undefined) throw new UnusableTarget(`the servers form no ensemble: ${wrong.found}`)
-  const [before, after] = [path[0]!.before, path.at(-1)!.after]
+  const { before, action, after: begun } = path[0]!
+  const { after } = path.at(-1)!
   const past = before.world.requests
   const { clientPort } = ensemble.server(1)
   for (let write = 1; write <= Math.max(1, after.world.requests); write++) {
@@ -122,7 +125,6 @@ async function writeHistory(
   const zxid = await untilSame(ensemble)
   await ensemble.killAll()
   const epochsAhead = epochOf(zxid) - before.locals[0]!.peer.disk.acceptedEpoch
-  const { action, after: begun } = path[0]!
   if (action.kind !== 'world' || (action.action as WorldDoes).do !== 'find')
     return { epochsAhead, writes: past === 0 ? [] : [{ number: past, zxid }] }
   installDisks(
@@ -137,11 +139,13 @@ async function writeHistory(
 
 /** Waits until all servers have the same tree, and returns the last zxid. */
 async function untilSame(ensemble: ProxiedEnsemble): Promise<bigint> {
-  for (const end = performance.now() + starting; performance.now() < end; await sleep(50)) {
+  const sharedZxid = async () => {
     const statuses = await Promise.all(ensemble.names.map((name) => ensemble.status(name)))
     const [first, ...others] = statuses.map((word) => word?.zxid)
-    if (first !== undefined && others.every((zxid) => zxid === first)) return first
+    return others.every((zxid) => zxid === first) ? first : undefined
   }
+  const zxid = await waitUntil(sharedZxid, starting, 50)
+  if (zxid !== undefined) return zxid
   throw new UnusableTarget('the servers do not reach the same zxid')
 }
 

@@ -12,6 +12,7 @@ import { isLate, type WalkedStep, type WorldDoes } from '../../check/on-servers/
 import type { Leaving } from '../../runtime/peer-proxies.js'
 import type { ProxiedEnsemble } from '../../runtime/proxied-ensemble.js'
 import { PacketType, type QuorumPacket } from '../../wire/peer/quorum-packet.js'
+import { holdsWithin } from '../peer/wait-until.js'
 import { checkFinalState } from './final-state.js'
 import { Elections } from './elections.js'
 import { HeldPackets } from './held-packets.js'
@@ -50,7 +51,7 @@ export class RealServers implements LedServers {
     private readonly writers: Writers,
     past: SharedHistory,
     /** Of a scenario that has them message by message. */
-    private readonly settled: ReadonlyMap<WalkedStep, Election> = new Map(),
+    private readonly settled: ReadonlyMap<WalkedStep, Election>,
   ) {
     this.packets = new HeldPackets(ensemble, past)
     this.elections = new Elections(ensemble, this.packets)
@@ -263,11 +264,9 @@ export class RealServers implements LedServers {
   /** Whether a client gets no reply to a write that the scenario's step has committed. */
   private async untold({ before, after }: WalkedStep): Promise<string | undefined> {
     const committed = after.world.committed.slice(before.world.committed.length)
-    for (const { request } of committed) {
-      const waits = () => this.writers.stateOf(request) === 'pending'
-      for (const end = performance.now() + answering; waits(); await sleep(20))
-        if (performance.now() > end) return `it does not commit write ${request}: the client gets no reply`
-    }
+    for (const { request } of committed)
+      if (!(await holdsWithin(() => this.writers.stateOf(request) !== 'pending', answering)))
+        return `it does not commit write ${request}: the client gets no reply`
     return undefined
   }
 }

@@ -50,13 +50,8 @@ function electorate(
   )
   for (let count = 1; count <= others.length; count++) {
     const found = [...own, ...others.slice(0, count)]
-    if (
-      isQuorum(
-        ensemble,
-        found.map(({ server }) => server),
-      )
-    )
-      return found
+    const sids = found.map(({ server }) => server)
+    if (isQuorum(ensemble, sids)) return found
   }
   return undefined
 }

@@ -44,7 +44,7 @@ export function messageOf(packet: QuorumPacket): QuorumMessage {
 /** A packet of the spec. @param writes all that the scenario's servers have proposed so far */
 export function describePacket(packet: Packet, writes: readonly Txn[]): string {
   const places = writes.map(({ zxid, request }) => ({ zxid: BigInt(zxid), number: request }))
-  return describe(fieldsOfPacket(packet), places)
+  return describe(fieldsOf(packet), places)
 }
 
 /** A real server's. @param epochsAhead how much later its epochs are than the scenario's */
@@ -53,7 +53,7 @@ export function describeMessage(
   writes: readonly Write[],
   epochsAhead: number,
 ): string {
-  const { epoch, ...rest } = fieldsOfMessage(message)
+  const { epoch, ...rest } = fieldsOf(message)
   // -1 is no epoch (BROADCAST-25).
   const relative = epoch === undefined || epoch < 0 ? epoch : epoch - epochsAhead
   return describe(relative === undefined ? rest : { ...rest, epoch: relative }, writes)
@@ -73,7 +73,7 @@ function describe({ type, epoch, zxid }: PacketFields, writes: readonly Write[])
   return `${words.join(' ')} ${last === undefined ? 'with no write' : `up to write ${last.number}`}`
 }
 
-function fieldsOfPacket(packet: Packet): PacketFields {
+function fieldsOf(packet: Packet | QuorumMessage): PacketFields {
   const { type } = packet
   switch (type) {
     case 'FOLLOWERINFO':
@@ -86,32 +86,13 @@ function fieldsOfPacket(packet: Packet): PacketFields {
       return { type, epoch: packet.currentEpoch, zxid: BigInt(packet.lastZxid) }
     case 'PROPOSAL':
     case 'INFORM':
-      return { type, zxid: BigInt(packet.txn.zxid) }
-    default:
-      return 'zxid' in packet ? { type, zxid: BigInt(packet.zxid) } : { type }
-  }
-}
-
-function fieldsOfMessage(message: QuorumMessage): PacketFields {
-  const { type } = message
-  switch (type) {
-    case 'FOLLOWERINFO':
-    case 'OBSERVERINFO':
-      return { type, epoch: message.acceptedEpoch }
-    case 'LEADERINFO':
-    case 'NEWLEADER':
-      return { type, epoch: message.epoch }
-    case 'ACKEPOCH':
-      return { type, epoch: message.currentEpoch, zxid: message.lastZxid }
-    case 'PROPOSAL':
-    case 'INFORM':
-      return { type, zxid: message.transaction.header.zxid }
+      return { type, zxid: 'txn' in packet ? BigInt(packet.txn.zxid) : packet.transaction.header.zxid }
     case 'SNAP':
     case 'DIFF':
     case 'TRUNC':
     case 'COMMIT':
     case 'ACK':
-      return { type, zxid: message.zxid }
+      return { type, zxid: BigInt(packet.zxid) }
     default:
       return { type }
   }

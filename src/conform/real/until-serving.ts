@@ -31,8 +31,9 @@ export async function untilServing(
     for (const name of names) {
       const server = ensemble.server(name)
       if (server.isRunning) continue
-      failures.set(name, (failures.get(name) ?? 0) + 1)
-      if (failures.get(name)! > failuresAtMost) {
+      const failed = (failures.get(name) ?? 0) + 1
+      failures.set(name, failed)
+      if (failed > failuresAtMost) {
         // Each start prints the same.
         const lines = [...new Set(server.output.split('\n'))].join('\n')
         const printed = lines === '' ? '' : `: ${lines}`
@@ -41,7 +42,7 @@ export async function untilServing(
       server.start()
     }
     const statuses = await Promise.all(names.map((name) => ensemble.status(name)))
-    const silent = silentOf(statuses).map((at) => names[at]!)
+    const silent = silentOf(names, statuses)
     if (silent.length === 0) return undefined
     const now = performance.now()
     if (!statuses.includes(undefined)) begun = Math.min(begun, now)
@@ -61,11 +62,11 @@ export async function untilServing(
 }
 
 /** The servers without a leader, and leaders of an old epoch. */
-function silentOf(words: readonly (ServerStatus | undefined)[]): readonly number[] {
+function silentOf(names: readonly number[], words: readonly (ServerStatus | undefined)[]): readonly number[] {
   const leading = words.flatMap((word) => (word?.mode === 'leader' ? [epochOf(word.zxid)] : []))
   const newest = Math.max(...leading)
-  return words.flatMap((word, at) => {
-    const serves = word?.mode !== undefined && (word.mode !== 'leader' || epochOf(word.zxid) === newest)
-    return serves ? [] : [at]
+  return names.filter((_, at) => {
+    const word = words[at]
+    return word?.mode === undefined || (word.mode === 'leader' && epochOf(word.zxid) !== newest)
   })
 }

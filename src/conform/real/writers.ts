@@ -3,15 +3,15 @@
  * ephemeral, which must disappear with it.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { openAcl } from '../../../spec/vocabulary/index.js'
 import type { Client } from '../../client/recording-client.js'
 import { connectClient } from '../../runtime/client-socket.js'
+import { withLimit } from '../suite/with-limit.js'
 
 /** Milliseconds: longer than any scenario. */
 const timeOut = 3_600_000
 /** Milliseconds in which a server that serves answers a handshake. */
 const connectTime = 3000
-
-const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 
 export const pathOf = (write: number): string => `/write-${write}`
 export const dataOf = (write: number): Buffer => Buffer.from(`write ${write}`)
@@ -56,7 +56,7 @@ export class Writers {
     const client = await connectClient({ port, timeOut })
     const { sessionId, passwd } = client
     this.writers.set(write, { session: { sessionId, passwd, timeOut }, state: undefined })
-    await client.request({ op: 'create', path: ephemeralOf(write), data: null, acl: open, flags: 1 })
+    await client.request({ op: 'create', path: ephemeralOf(write), data: null, acl: openAcl, flags: 1 })
     client.destroy()
   }
 
@@ -66,7 +66,7 @@ export class Writers {
     const client = await connected(port, writer.session)
     if (client === undefined) return false
     writer.state = 'pending'
-    client.request({ op: 'create', path: pathOf(write), data: dataOf(write), acl: open, flags: 0 }).then(
+    client.request({ op: 'create', path: pathOf(write), data: dataOf(write), acl: openAcl, flags: 0 }).then(
       ({ err }) => (writer.state = err === 0 ? 'acknowledged' : 'refused'),
       () => (writer.state = 'disconnected'),
     )
@@ -78,10 +78,8 @@ export class Writers {
     const [last] = [...this.writers.values()].slice(-1)
     const client = await connected(port, last!.session)
     if (client === undefined) return
-    const found = await Promise.race([
-      client.request({ op: 'getChildren', path: '/', watch: false }).catch(() => undefined),
-      sleep(connectTime, undefined),
-    ])
+    const asked = client.request({ op: 'getChildren', path: '/', watch: false })
+    const found = await withLimit(asked, connectTime).catch(() => undefined)
     client.destroy()
     if (found?.result?.op !== 'getChildren') return
     const { children } = found.result
@@ -98,7 +96,7 @@ export class Writers {
 async function connected(port: number, session: Writer['session']): Promise<Client | undefined> {
   for (const end = performance.now() + connectTime; performance.now() < end; await sleep(50)) {
     const attempt = connectClient({ port, ...session }).catch(() => undefined)
-    const client = await Promise.race([attempt, sleep(connectTime, undefined)])
+    const client = await withLimit(attempt, connectTime)
     if (client !== undefined && client.response?.timeOut !== 0) return client
     void attempt.then((late) => late?.destroy())
   }
