@@ -63,8 +63,8 @@ export class CommandError extends Error {
 
 /** Reads a line. Throws {@link CommandError}. */
 export function parseCommand(line: string): Command {
-  const named = /^([A-Za-z]\w*):\s*(.*)$/.exec(line)
-  if (named !== null) return clientCommand(named[1]!, named[2]!)
+  const [, client, text = ''] = /^([A-Za-z]\w*):\s*(.*)$/.exec(line) ?? []
+  if (client !== undefined) return clientCommand(client, text)
   const [verb, ...rest] = words(line)
   switch (verb) {
     case 'wait':

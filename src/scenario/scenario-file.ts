@@ -48,32 +48,25 @@ export function parseScenario(text: string): Scenario {
     .split(/\r?\n/)
     .map((line) => line.trimEnd())
   const blocks: Block[] = []
-  let above: string[] = []
   let at = 0
-  while (at < lines.length) {
-    const line = lines[at]!
-    if (line.trim() === '' || line.startsWith('#')) {
-      above.push(line)
-      at++
-      continue
-    }
+  const takeWhile = (isTaken: (line: string) => boolean): string[] => {
+    const from = at
+    while (at < lines.length && isTaken(lines[at]!)) at++
+    return lines.slice(from, at)
+  }
+  for (;;) {
+    const above = takeWhile((line) => line === '' || line.startsWith('#'))
+    if (at === lines.length) return { blocks, below: above }
     const first = at
-    const commands: string[] = []
-    while (at < lines.length && lines[at] !== rule && lines[at]!.trim() !== '') {
-      const command = lines[at++]!
-      if (!command.startsWith('#')) commands.push(command.trim())
-    }
+    const written = takeWhile((line) => line !== '' && line !== rule)
+    const commands = written.filter((line) => !line.startsWith('#')).map((line) => line.trim())
     let recorded: string[] | undefined
     if (lines[at] === rule) {
       if (commands.length === 0) throw new ScenarioError(at + 1, 'no command above ----')
-      recorded = []
-      at++
-      while (at < lines.length && lines[at]!.trim() !== '') recorded.push(lines[at++]!)
+      recorded = takeWhile((line) => line !== '').slice(1)
     }
     blocks.push({ above, commands, line: first + 1, recorded })
-    above = []
   }
-  return { blocks, below: above }
 }
 
 /** Formats a file with the given output of each block. */

@@ -35,10 +35,8 @@ const keptSchedules = 50
 
 /** Why reports can't be merged; undefined if they can. */
 export function differenceOf(reports: readonly PartReport[]): string | undefined {
-  const [first, ...others] = reports
-  const other = others.find(({ run, part }) => nameOf(run, part.of) !== nameOf(first!.run, first!.part.of))
-  if (other === undefined) return undefined
-  return `${nameOf(first!.run, first!.part.of)}, and ${nameOf(other.run, other.part.of)}`
+  const names = [...new Set(reports.map(({ run, part }) => nameOf(run, part.of)))]
+  return names.length < 2 ? undefined : names.slice(0, 2).join(', and ')
 }
 
 /** @param reports at least one, all of the same run. If a part was run again, the report with the most pieces counts */

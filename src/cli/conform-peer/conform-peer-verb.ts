@@ -28,8 +28,20 @@ export async function conformPeerWith(args: readonly string[], output: Output): 
   const command = flags.get('launch')
   if (typeof command !== 'string')
     throw new UsageError("conform peer needs --launch 'COMMAND', which starts your server", conformPeerHelp)
-  if (Object.keys(realFlags).some((name) => flags.has(name)))
-    return conformReal(command, flags, output, conformPeerHelp)
+  try {
+    const isReal = Object.keys(realFlags).some((name) => flags.has(name))
+    return await (isReal
+      ? conformReal(command, flags, output, conformPeerHelp)
+      : playScripted(command, flags, output))
+  } catch (error) {
+    if (!(error instanceof UnusableTarget)) throw error
+    output.aside.write(`${error.message}\n`)
+    return 2
+  }
+}
+
+/** Plays cases and schedules, with scripted members around the server. */
+async function playScripted(command: string, flags: Flags, output: Output): Promise<number> {
   const whole = (name: string, usual: number, most = 9999) =>
     wholeNumber(flags, name, conformPeerHelp, { usual, most })
   const part = partOf(flags, conformPeerHelp)
@@ -58,26 +70,20 @@ export async function conformPeerWith(args: readonly string[], output: Output): 
     progress(output, `${++done} of ${planned} cases and schedules`)
   }
   const began = performance.now()
-  try {
-    const results = [...(await runPeerSuite(cases, { ...options, ended }))]
-    for (const group of groups) results.push(...(await runSchedules({ ...options, ...group, ended })))
-    progress(output, '')
-    if (record !== undefined) {
-      const file = record.end()
-      output.aside.write(`part ${formatShard(part!.shard)}: wrote ${file}\n`)
-      if (planned === 0) return 0
-    }
-    const seconds = (performance.now() - began) / 1000
-    return printReport(
-      { subject: command, target: { command, tickTime }, results, waivers, seconds },
-      flags,
-      output,
-    )
-  } catch (error) {
-    if (!(error instanceof UnusableTarget)) throw error
-    output.aside.write(`${error.message}\n`)
-    return 2
+  const results = [...(await runPeerSuite(cases, { ...options, ended }))]
+  for (const group of groups) results.push(...(await runSchedules({ ...options, ...group, ended })))
+  progress(output, '')
+  if (part !== undefined && record !== undefined) {
+    const file = record.end()
+    output.aside.write(`part ${formatShard(part.shard)}: wrote ${file}\n`)
+    if (planned === 0) return 0
   }
+  const seconds = (performance.now() - began) / 1000
+  return printReport(
+    { subject: command, target: { command, tickTime }, results, waivers, seconds },
+    flags,
+    output,
+  )
 }
 
 function casesOf(flags: Flags): readonly PeerCase[] {

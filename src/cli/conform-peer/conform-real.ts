@@ -5,7 +5,6 @@ import { fileURLToPath } from 'node:url'
 import type { Counterexample } from '../../check/model/counterexample.js'
 import { followedJson, formatFollowed } from '../../check/on-servers/format-followed.js'
 import { type Played, playScenario } from '../../conform/real/play-scenario.js'
-import { UnusableTarget } from '../../conform/suite/suite-root.js'
 import { locateRequest, readCounterexampleFile } from '../../runtime/check/counterexample-files.js'
 import { spaceOf } from '../../runtime/check/requested-space.js'
 import { type Output, progress } from '../terminal/output.js'
@@ -32,7 +31,7 @@ const caseFlags = [
 const root = fileURLToPath(new URL('../../../../', import.meta.url))
 const mostServers = 7
 
-/** @returns the exit code: 0 if the servers follow the rules, 1 if they violate one, 2 if they can't be started */
+/** @returns the exit code: 0 if the servers follow the rules, 1 if they violate one. Throws `UnusableTarget` if they can't be started */
 export async function conformReal(
   launch: string,
   flags: Flags,
@@ -45,27 +44,21 @@ export async function conformReal(
   const conflicting = caseFlags.find((name) => flags.has(name))
   if (conflicting !== undefined) throw new UsageError(`--${conflicting} can't be combined with --real`, help)
   const scenarios = scenariosFor(servers, flags.get('scenario'), help)
-  try {
-    let isBroken = false
-    for (const scenario of scenarios) {
-      const { plain } = await spaceOf(scenario.request)
-      const { steps } = scenario
-      const taken = (count: number) => progress(output, `${count} of ${steps.length} steps`)
-      let played = await playScenario(scenario, plain, { launch, taken })
-      for (let left = tries - 1; left > 0 && played.broken === null; left--) {
-        const again = await playScenario(scenario, plain, { launch, taken })
-        if (again.broken !== null || again.matched > played.matched) played = again
-      }
-      progress(output, '')
-      printPlayed(scenario, played, flags, output)
-      isBroken ||= played.broken !== null
+  let isBroken = false
+  for (const scenario of scenarios) {
+    const { plain } = await spaceOf(scenario.request)
+    const { steps } = scenario
+    const taken = (count: number) => progress(output, `${count} of ${steps.length} steps`)
+    let played = await playScenario(scenario, plain, { launch, taken })
+    for (let left = tries - 1; left > 0 && played.broken === null; left--) {
+      const again = await playScenario(scenario, plain, { launch, taken })
+      if (again.broken !== null || again.matched > played.matched) played = again
     }
-    return isBroken ? 1 : 0
-  } catch (error) {
-    if (!(error instanceof UnusableTarget)) throw error
-    output.aside.write(`${error.message}\n`)
-    return 2
+    progress(output, '')
+    printPlayed(scenario, played, flags, output)
+    isBroken ||= played.broken !== null
   }
+  return isBroken ? 1 : 0
 }
 
 function scenariosFor(servers: number, file: string | true | undefined, help: string): Counterexample[] {

@@ -5,24 +5,21 @@ import { CaseFileError, parseProgram } from '../../conform/suite/case-file.js'
 import { isCore } from '../../conform/suite/core-cases.js'
 import { readCases } from '../../conform/suite/read-cases.js'
 import { decodeText } from '../../text/decode-text.js'
+import { textFlag } from '../arguments/text-flag.js'
 import { type Flags, UsageError } from '../usage.js'
 
 export function chosenCases(flags: Flags, help: string): readonly Case[] {
-  const text = (name: string) => {
-    const value = flags.get(name)
-    return typeof value === 'string' ? value : undefined
-  }
-  const [file, level, only, except] = ['case', 'level', 'only', 'except'].map(text)
+  const [file, level, only, except] = ['case', 'level', 'only', 'except'].map((name) => textFlag(flags, name))
   if (level !== undefined && level !== 'core')
     throw new UsageError(`--level is "${level}"; expected core, or no --level for all cases`, help)
   const all = file === undefined ? readCases() : ownCases(file, help)
   const levelled = level === undefined ? all : all.filter(isCore)
   const named = levelled.filter(({ name }) => only === undefined || name.includes(only))
   if (named.length === 0) throw new UsageError(`no case has "${String(only)}" in its name`, help)
-  const remaining = named.filter((each) => except === undefined || !isNamed(each, except))
-  if (remaining.length === named.length && except !== undefined)
-    throw new UsageError(`--except "${except}" matches no case`, help)
-  if (remaining.length === 0) throw new UsageError(`--except "${except!}" excludes all cases`, help)
+  if (except === undefined) return named
+  const remaining = named.filter((each) => !isNamed(each, except))
+  if (remaining.length === named.length) throw new UsageError(`--except "${except}" matches no case`, help)
+  if (remaining.length === 0) throw new UsageError(`--except "${except}" excludes all cases`, help)
   return remaining
 }
 

@@ -14,7 +14,7 @@ export function configuredOf(flags: Flags, help: string): ConfiguredArgument {
   const configured = Object.fromEntries(
     lines.map((line) => {
       const [, key = '', text = ''] = /^([^=]*)=?(.*)$/.exec(line)!
-      const name = Object.hasOwn(configuredKeys, key) ? configuredKeys[key]! : undefined
+      const name = Object.hasOwn(configuredKeys, key) ? configuredKeys[key] : undefined
       const value = name === undefined ? undefined : valueOf(name, text)
       if (name !== undefined && value !== undefined) return [name, value]
       const keys = Object.keys(configuredKeys).join(', ')

@@ -7,6 +7,7 @@ import { releases } from '../../conform/suite/releases.js'
 import { serverActions } from '../../conform/suite/server-control.js'
 import { commandedTarget, namesServer } from '../../runtime/commanded-target.js'
 import { addressOf } from '../arguments/address-argument.js'
+import { textFlag } from '../arguments/text-flag.js'
 import { chosenCases } from './chosen-cases.js'
 import { configuredOf } from './configured-argument.js'
 import { conformFlags, conformHelp } from './conform-help.js'
@@ -36,7 +37,7 @@ export interface ConformArguments {
 export function conformArguments(args: readonly string[]): ConformArguments {
   const { positional, flags } = parseArguments(args, conformFlags, 1, conformHelp)
   const other = flags.get('compare')
-  const launch = textOf(flags, 'launch')
+  const launch = textFlag(flags, 'launch')
   if (launch !== undefined && (positional.length > 0 || other !== undefined))
     throw new UsageError('--launch starts the server itself: omit HOST:PORT and --compare', conformHelp)
   if (launch === undefined && flags.has('servers'))
@@ -79,13 +80,8 @@ export function conformArguments(args: readonly string[]): ConformArguments {
 /** Cases name servers by one digit. */
 const mostServers = 9
 
-const textOf = (flags: Flags, name: string): string | undefined => {
-  const value = flags.get(name)
-  return typeof value === 'string' ? value : undefined
-}
-
 function releaseOf(flags: Flags): Pick<SuiteOptions, 'release'> {
-  const given = textOf(flags, 'release')
+  const given = textFlag(flags, 'release')
   const release = releases.find((each) => each === given)
   if (release !== undefined) return { release }
   if (given === undefined) return {}
@@ -94,7 +90,7 @@ function releaseOf(flags: Flags): Pick<SuiteOptions, 'release'> {
 
 /** The `--exec-...` commands. */
 function controlOf(flags: Flags, addresses: readonly Address[]): Pick<SuiteOptions, 'control'> {
-  const [kill, start, pause, resume] = serverActions.map((action) => textOf(flags, `exec-${action}`))
+  const [kill, start, pause, resume] = serverActions.map((action) => textFlag(flags, `exec-${action}`))
   if ((kill === undefined) !== (start === undefined) || (pause === undefined) !== (resume === undefined))
     throw new UsageError('--exec-kill needs --exec-start, and --exec-pause needs --exec-resume', conformHelp)
   if (kill === undefined || start === undefined) {

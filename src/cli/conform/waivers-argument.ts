@@ -15,10 +15,11 @@ export function waiversOf(flags: Flags, help: string): Waivers {
     if (line.trim() === '' || line.startsWith('#')) continue
     const [, rule, why] = /^([A-Z]+-\d+): (.+)$/.exec(line) ?? []
     const where = `${file}:${at + 1}`
-    if (why === undefined) throw new UsageError(`${where}: expected "RULE-12: reason", found "${line}"`, help)
-    if (!rules().has(rule!))
-      throw new UsageError(`${where}: there is no rule ${rule!}; npx zoospec explain finds rules`, help)
-    waivers.set(rule!, why)
+    if (rule === undefined || why === undefined)
+      throw new UsageError(`${where}: expected "RULE-12: reason", found "${line}"`, help)
+    if (!rules().has(rule))
+      throw new UsageError(`${where}: there is no rule ${rule}; npx zoospec explain finds rules`, help)
+    waivers.set(rule, why)
   }
   return waivers
 }

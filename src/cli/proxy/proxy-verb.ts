@@ -3,7 +3,6 @@ import { ConnectionReader } from '../../conform/proxy/connection-reader.js'
 import { formatMessage } from '../../conform/proxy/format-message.js'
 import { TrafficChecker } from '../../conform/proxy/traffic-checker.js'
 import type { ProxiedMessage } from '../../conform/proxy/proxied-message.js'
-import { inputOf } from '../../conform/proxy/traffic-validator.js'
 import { indentedText } from '../../rules/read-rules.js'
 import { withoutSecrets } from '../../conform/proxy/without-secrets.js'
 import { startTcpProxy, type Onlooker } from '../../runtime/tcp-proxy.js'
@@ -95,7 +94,7 @@ class ProxyListener implements Onlooker {
       output.write(`${connection} ${formatMessage(message)}\n`)
     this.trace?.tracer({
       ...{ time: Date.now(), subsystem: 'wire', instance: String(connection) },
-      input: inputOf(message),
+      input: { ...message },
     })
     for (const { rule, why } of this.judge.take(connection, message)) {
       this.broken++

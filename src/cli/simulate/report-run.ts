@@ -1,5 +1,6 @@
 /** Prints what a simulated run came to, and shortens the schedule of one that failed. */
 import type { Schedule } from '../../simulate/ensemble/fault.js'
+import type { Violation } from '../../simulate/ensemble/judge/violation.js'
 import type { RunResult } from '../../simulate/ensemble/run-schedule.js'
 import { shrink } from '../../simulate/ensemble/shrink.js'
 import type { Output } from '../terminal/output.js'
@@ -27,7 +28,7 @@ export function reportRun(
     }
     return output.write(`${JSON.stringify({ ...line, ...rest, violation: broken })}\n`)
   }
-  const verdict = violation === undefined ? 'no rule broken' : `${ruleOf(result)} broken`
+  const verdict = violation === undefined ? 'no rule broken' : `${ruleOf(violation)} broken`
   const reads = unjudged === 0 ? `${judged} reads judged` : `${judged} reads judged, ${unjudged} not`
   output.write(
     `seed ${seed}: ${verdict}; ${faults.length} faults, ${elections} elections, ${commits} writes, ` +
@@ -40,6 +41,6 @@ export const shortened = (schedule: Schedule, result: RunResult, output: Output)
     if (process.stderr.isTTY) output.aside.write(`\rshortening: run ${runs}, ${faults} faults `)
   })
 
-export function ruleOf({ violation }: RunResult): string {
-  return violation!.rule === 'none' ? 'an internal error of the server' : violation!.rule
+export function ruleOf({ rule }: Violation): string {
+  return rule === 'none' ? 'an internal error of the server' : rule
 }

@@ -2,9 +2,10 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { faultTypes } from '../../simulate/ensemble/draw-schedule.js'
 import type { Schedule } from '../../simulate/ensemble/fault.js'
-import { type RunOptions, type RunResult, runSchedule } from '../../simulate/ensemble/run-schedule.js'
+import type { Violation } from '../../simulate/ensemble/judge/violation.js'
+import { type RunOptions, runSchedule } from '../../simulate/ensemble/run-schedule.js'
 import { readSchedule, ScheduleError, scheduleText } from '../../simulate/ensemble/schedule-file.js'
-import { search } from '../../simulate/ensemble/search.js'
+import { search, type SearchRun } from '../../simulate/ensemble/search.js'
 import { workloads } from '../../simulate/recipes/workloads.js'
 import { type Output, terminal } from '../terminal/output.js'
 import { requireFile } from '../arguments/input-file.js'
@@ -55,10 +56,9 @@ export async function simulate(args: readonly string[], output: Output = termina
   const part = partOf(flags, simulateHelp)
   const only = namesOf(flags, 'faults', faultTypes())
   if (part !== undefined) return simulatePart(part, { size, seed, seeds, only, earlier }, flags, output)
-  if (flags.has('log') && seeds > 1)
-    throw new UsageError('--log is for one run; expected --seeds 1, or --schedule FILE', simulateHelp)
-  if (flags.has('trace') && seeds > 1)
-    throw new UsageError('--trace is for one run; expected --seeds 1, or --schedule FILE', simulateHelp)
+  const single = ['log', 'trace'].find((name) => flags.has(name))
+  if (single !== undefined && seeds > 1)
+    throw new UsageError(`--${single} is for one run; expected --seeds 1, or --schedule FILE`, simulateHelp)
   const trace = traceOf(flags)
   const started = Date.now()
   let simulated = 0
@@ -81,7 +81,7 @@ export async function simulate(args: readonly string[], output: Output = termina
     trace.close()
     if (process.stderr.isTTY) output.aside.write('\r')
     reportRun(run.schedule, run.result, flags, output, seeds === 1 ? '' : `, ${run.added} new steps`)
-    if (run.result.violation !== undefined) return fails(run.schedule, run.result, flags, output)
+    if (run.result.violation !== undefined) return fails(run, run.result.violation, flags, output)
   }
   if (flags.has('json')) return 0
   const seconds = (Date.now() - started) / 1000
@@ -148,17 +148,22 @@ async function again(file: string, flags: Flags, output: Output): Promise<number
   trace.close()
   reportRun(schedule, result, flags, output, '')
   if (result.violation === undefined) return 0
-  if (!flags.has('json')) output.write(`${ruleOf(result)}: ${result.violation.message}\n`)
+  if (!flags.has('json')) output.write(`${ruleOf(result.violation)}: ${result.violation.message}\n`)
   return 1
 }
 
 /** Prints the violation and writes the schedule; then shrinks it, which may take minutes, and writes it again. */
-async function fails(schedule: Schedule, result: RunResult, flags: Flags, output: Output): Promise<number> {
+async function fails(
+  { schedule, result }: SearchRun,
+  violation: Violation,
+  flags: Flags,
+  output: Output,
+): Promise<number> {
   const file = String(flags.get('out') ?? `simulation-${schedule.seed}.json`)
   const keep = (kept: Schedule) => writeOrReport(file, scheduleText(kept), output)
   const isForPeople = !flags.has('json')
   const isKept = keep(schedule)
-  if (isForPeople) output.write(`\n${ruleOf(result)}: ${result.violation!.message}\n`)
+  if (isForPeople) output.write(`\n${ruleOf(violation)}: ${violation.message}\n`)
   let shrunk = { schedule, result }
   if (!flags.has('no-shrink')) {
     output.aside.write(`${isKept ? `wrote ${file}; ` : ''}shortening the schedule\n`)

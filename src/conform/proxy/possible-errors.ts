@@ -3,10 +3,8 @@ import type { Request } from '../../../spec/vocabulary/index.js'
 import { readSpecPage } from '../../rules/spec-page.js'
 import { specPage } from '../../rules/read-rules.js'
 
-interface Possible {
-  /** The operations in a row of the table; undefined if the row describes them in words, which can mean any. */
-  readonly operations: ReadonlySet<string> | undefined
-}
+/** The operations in a row of the table; `any` if the row describes them in words. */
+type Possible = readonly string[] | 'any'
 
 let table: ReadonlyMap<number, Possible> | undefined
 
@@ -15,10 +13,10 @@ function readTable(): ReadonlyMap<number, Possible> {
   return new Map(
     rows.flatMap(({ cells: { err: code, 'answered to': where } }): (readonly [number, Possible])[] => {
       if (code === undefined || where === undefined) return []
-      if (where.startsWith('none')) return [[Number(code), { operations: new Set() }]]
+      if (where.startsWith('none')) return [[Number(code), []]]
       const names = where.split(', ')
       const isList = names.every((name) => /^\w+$/.test(name))
-      return [[Number(code), { operations: isList ? new Set(names) : undefined }]]
+      return [[Number(code), isList ? names : 'any']]
     }),
   )
 }
@@ -26,7 +24,6 @@ function readTable(): ReadonlyMap<number, Possible> {
 /** Whether an operation may return an error in some state of a service. */
 export function isPossible(op: Request['op'], err: number): boolean {
   table ??= readTable()
-  const possible = table.get(err)
-  if (possible === undefined) return false
-  return possible.operations === undefined || possible.operations.has(op)
+  const possible = table.get(err) ?? []
+  return possible === 'any' || possible.includes(op)
 }

@@ -75,10 +75,10 @@ export class SessionView {
       type === EventType.NodeDeleted
         ? ['data', 'child']
         : [type === EventType.NodeChildrenChanged ? 'child' : 'data']
-    const given = tables.filter((table) => (this.standard[table].get(path) ?? 0) > 0)
+    const given = tables.find((table) => (this.standard[table].get(path) ?? 0) > 0)
     // One notification may use up a watch in both tables, or be one of two: the second may still come.
-    if (given.length > 0) this.allow(given[0]!, path, -1)
-    if (given.length > 0 || this.persistent.has(path)) return true
+    if (given !== undefined) this.allow(given, path, -1)
+    if (given !== undefined || this.persistent.has(path)) return true
     return type !== EventType.NodeChildrenChanged && this.hasRecursiveAbove(path)
   }
 

@@ -72,19 +72,21 @@ export class TrafficChecker {
 
   private reply(connection: number, view: SessionView, reply: Reply): readonly Finding[] {
     const at = view.pending.findIndex(({ xid }) => xid === reply.xid)
-    if (at === -1) return [{ rule: 'SERVICE-12', why: `a reply with xid ${reply.xid}, which no request has` }]
-    const [asked] = view.pending.splice(at, 1)
+    const asked = view.pending[at]
+    if (asked === undefined)
+      return [{ rule: 'SERVICE-12', why: `a reply with xid ${reply.xid}, which no request has` }]
+    view.pending.splice(at, 1)
     const findings: Finding[] = []
-    if (at > 0 && !mayOvertake(asked!, reply))
+    if (at > 0 && !mayOvertake(asked, reply))
       findings.push({
         rule: 'SERVICE-12',
         why: `the reply to xid ${reply.xid} arrives before the reply to the earlier xid ${view.pending[0]!.xid}`,
       })
-    const { request } = asked!
+    const { request, acknowledged } = asked
     if (request === undefined) return findings
     if (reply.err !== ErrorCode.Ok && !isPossible(request.op, reply.err))
       findings.push({ rule: 'SERVICE-22', why: `${request.op} can't fail with ${formatError(reply.err)}` })
-    findings.push(...this.zxids(connection, view, asked!, reply))
+    findings.push(...this.zxids(connection, request, acknowledged, reply))
     view.leaveWatch(request, reply.err)
     this.learn(connection, request, reply)
     // Nobody can continue the session any more.
@@ -93,20 +95,21 @@ export class TrafficChecker {
   }
 
   /** SERVICE-20, SERVICE-24, SERVICE-30, SERVICE-40 */
-  private zxids(connection: number, view: SessionView, asked: SeenRequest, reply: Reply): Finding[] {
+  private zxids(connection: number, request: Request, acknowledged: Zxid, reply: Reply): Finding[] {
+    const view = this.viewOf(connection)
     const { zxid } = reply
     if (zxid <= 0n) return []
     const findings: Finding[] = []
-    const what = asked.request!.op
+    const what = request.op
     if (zxid < view.seen)
       findings.push({
         rule: 'SERVICE-24',
         why: `${what} returns zxid ${formatHex(zxid)}, but its client has already seen ${formatHex(view.seen)}`,
       })
-    if (isWriteRequest(asked.request!) && zxid <= asked.acknowledged)
+    if (isWriteRequest(request) && zxid <= acknowledged)
       findings.push({
         rule: 'SERVICE-20',
-        why: `${what} has zxid ${formatHex(zxid)}, but ${formatHex(asked.acknowledged)} was acknowledged before the request`,
+        why: `${what} has zxid ${formatHex(zxid)}, but ${formatHex(acknowledged)} was acknowledged before the request`,
       })
     for (const stat of statsOf(reply))
       if (stat.czxid > zxid || stat.mzxid > zxid || stat.pzxid > zxid)
@@ -125,7 +128,7 @@ export class TrafficChecker {
     view.seen = zxid > view.seen ? zxid : view.seen
     const session = this.sessions.get(connection)
     if (session !== undefined) this.seen.set(session, view.seen)
-    if (isWriteRequest(asked.request!) && zxid > this.acknowledged) this.acknowledged = zxid
+    if (isWriteRequest(request) && zxid > this.acknowledged) this.acknowledged = zxid
     return findings
   }
 

@@ -17,9 +17,6 @@ const fields: Readonly<Record<ProxiedMessage['type'], readonly string[]>> = {
   closed: [],
 }
 
-/** A message as a trace's input, and back: both are plain values. */
-export const inputOf = (message: ProxiedMessage): TraceEvent['input'] => ({ ...message })
-
 export class TrafficValidator {
   private readonly judge = new TrafficChecker()
 

@@ -17,5 +17,5 @@ export function withoutSecrets(message: ProxiedMessage): ProxiedMessage {
 /** `user:password` without the password; another scheme's proof is left out whole. */
 function userOf(auth: Bytes | null): Bytes {
   const end = auth?.indexOf(':'.charCodeAt(0)) ?? -1
-  return end === -1 ? none : auth!.subarray(0, end + 1)
+  return auth === null || end === -1 ? none : auth.subarray(0, end + 1)
 }
