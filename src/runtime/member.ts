@@ -9,7 +9,6 @@ import { Configuration } from '../server/ensemble/configuration.js'
 import { openElection } from '../server/ensemble/election-service.js'
 import { EnsembleServer } from '../server/ensemble/ensemble-server.js'
 import { MemberTrace } from '../server/ensemble/member-trace.js'
-import { currentMembership } from '../server/ensemble/membership.js'
 import { LimitedLogger } from '../server/limited-logger.js'
 import { reportOpenAccess } from '../server/report-open-access.js'
 import type { Tracer } from '../trace/trace-event.js'
@@ -68,7 +67,7 @@ export async function startMember({
       network: networks.quorum,
       elect: (decided, deserted) =>
         openElection(
-          { sid, ensemble, configuration, config, network: networks.election, clock, logger, trace },
+          { sid, configuration, config, network: networks.election, clock, logger, trace },
           decided,
           deserted,
         ),
@@ -76,7 +75,7 @@ export async function startMember({
     {
       config: whole,
       logger,
-      members: currentMembership(sid, configuration),
+      sid,
       configuration,
       ...(trace === undefined ? {} : { trace }),
     },

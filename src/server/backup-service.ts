@@ -5,17 +5,16 @@ import type { Disk } from '../storage/disk.js'
 import { reasonOf } from '../storage/errors.js'
 import { zxidOf } from '../storage/names.js'
 import { type ReceivedSnapshot, receiveSnapshot } from '../storage/receive-snapshot.js'
-import { saveSnapshot, type SnapshotPlace } from '../storage/snapshot-file.js'
+import { saveSnapshot } from '../storage/snapshot-file.js'
 import { removeStaleEphemerals } from '../storage/stale-ephemerals.js'
-import type { DataTree, TreeOptions } from '../tree/data-tree.js'
+import type { DataTree } from '../tree/data-tree.js'
 import { configPath } from '../tree/paths.js'
 import { epochOf, formatHex, lastEpoch, makeZxid } from '../tree/zxid.js'
 import { type Backup, BackupError, type Restored, type SnapshotTaken } from './backup.js'
+import type { DataDirectory } from './data-directory.js'
 
 /** The server as a backup needs it. */
 export interface BackupHost {
-  readonly place: SnapshotPlace
-  readonly treeOptions: TreeOptions
   /** Why nothing can be restored here now; undefined if it can. */
   restoreRefusal(): string | undefined
   /** Writes a snapshot of committed data. @returns its path; undefined if this server doesn't serve */
@@ -43,6 +42,7 @@ export class BackupService implements Backup {
   private isRestoring = false // RESTORATION-11
 
   constructor(
+    private readonly directory: Pick<DataDirectory, 'place' | 'treeOptions'>,
     private readonly host: BackupHost,
     private readonly logger: Logger,
   ) {}
@@ -82,7 +82,7 @@ export class BackupService implements Backup {
     tree.lastProcessedZxid = await host.nextZxid(newest)
     const znodes = tree.size
     dropOrigin(tree, logger)
-    const place = { ...host.place, method: 'checked' } as const
+    const place = { ...this.directory.place, method: 'checked' } as const
     const draft = (await saveSnapshot(place, tree, [], undefined, 'tmp.'))!
     try {
       const zxid = await host.replaceTree(tree, draft)
@@ -96,7 +96,7 @@ export class BackupService implements Backup {
 
   private async receive(snapshot: AsyncIterable<Uint8Array>): Promise<ReceivedSnapshot> {
     try {
-      return await receiveSnapshot(this.host.place, snapshot, this.host.treeOptions)
+      return await receiveSnapshot(this.directory.place, snapshot, this.directory.treeOptions)
     } catch (error) {
       const isDisk = error instanceof Error && 'syscall' in error
       const why = `${isDisk ? "can't store the snapshot" : 'this is no whole snapshot'}: ${reasonOf(error)}`
@@ -105,6 +105,6 @@ export class BackupService implements Backup {
   }
 
   private get disk(): Disk {
-    return this.host.place.disk
+    return this.directory.place.disk
   }
 }

@@ -10,13 +10,14 @@ import { authenticator, type Hash } from './authenticate.js'
 import { acceptsTls, type ServerConfig } from './config/config.js'
 import { ServerCore } from './core.js'
 import { Database } from './database.js'
-import type { Inspection } from './four-letter/inspection.js'
 import type { Outside } from './outside.js'
 import type { ProposerParts } from './replication/proposer.js'
 import type { Replication } from './replication/replication.js'
 import type { ServerParts } from './server-context.js'
+import { type Location, ServerInspection } from './inspect.js'
+import type { ServerMetrics } from './metrics/server-metrics.js'
 
-type Given = 'config' | 'logger' | 'metrics' | 'tracer' | 'isReadOnly' | 'epochZxid'
+type Given = 'config' | 'logger' | 'tracer' | 'isReadOnly' | 'epochZxid'
 
 export interface CoreParts extends Pick<ServerParts, Given> {
   readonly outside: Outside
@@ -31,13 +32,14 @@ export interface CoreParts extends Pick<ServerParts, Given> {
   /** Never where there is one server (SESSION-71). */
   readonly hasLocalSessions?: boolean
   readonly replicate: (proposer: ProposerParts) => Replication
-  readonly inspect: (state: Database, sessions: SessionTracker) => Inspection
+  readonly metrics: ServerMetrics
+  readonly location: Location
 }
 
 export function createCore(parts: CoreParts): ServerCore {
-  const { outside, sid, tree, found, ids, begins, hasLocalSessions, replicate, inspect, ...given } = parts
+  const { outside, sid, tree, found, ids, begins, hasLocalSessions, replicate, location, ...given } = parts
   const { clock, hash, listener, random, sasl } = outside
-  const { config } = given
+  const { config, metrics } = given
   const { state, sessions } = assemble(config, hash, tree, found, begins, ids, hasLocalSessions)
   const wall = (): number => clock.now()
   const core: ServerCore = new ServerCore({
@@ -52,7 +54,8 @@ export function createCore(parts: CoreParts): ServerCore {
       reconfigEnabled: config.reconfigEnabled,
       sid,
     }),
-    inspection: inspect(state, sessions),
+    metrics: metrics.clients,
+    inspection: new ServerInspection(() => core, state, sessions, outside, metrics, location),
     transport: listener,
     random,
     now: () => clock.steady(),

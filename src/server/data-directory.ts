@@ -3,7 +3,10 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { Logger } from '../platform/logger.js'
 import { isDeclaredNew, removeDeclaration } from '../storage/declared-new.js'
 import type { StorageError } from '../storage/errors.js'
-import type { Folders } from '../storage/folders.js'
+import type { SessionIds } from '../session/session-ids.js'
+import { FolderClaim } from '../storage/folder-claim.js'
+import { type Folders, foldersOf, makeFolders } from '../storage/folders.js'
+import { startSessionIds } from '../storage/session-ids-file.js'
 import { LogWriter } from '../storage/log-writer.js'
 import type { Recovered } from '../storage/recovery.js'
 import { saveSnapshot, type SnapshotPlace } from '../storage/snapshot-file.js'
@@ -20,7 +23,6 @@ import type { Outside } from './outside.js'
 export interface DataDirectoryOptions {
   readonly outside: Outside
   readonly config: ServerConfig
-  readonly folders: Folders
   readonly logger: Logger
   readonly metrics: DiskMetrics
   /** The log is durable up to a zxid. */
@@ -36,6 +38,7 @@ export interface Found extends Recovered {
 }
 
 export class DataDirectory {
+  readonly folders: Folders
   readonly treeOptions: TreeOptions
   /** Where snapshots go, and how. */
   readonly place: SnapshotPlace
@@ -43,24 +46,40 @@ export class DataDirectory {
   log: LogWriter
   /** Of the tree that it follows. */
   snapshots!: SnapshotPolicy
+  private readonly claim = new FolderClaim()
 
   constructor(private readonly options: DataDirectoryOptions) {
-    const { outside, config, folders, logger } = options
+    const { outside, config, logger } = options
     const { disk, clock, compression } = outside
     const { snapshotCompression: method, serializeLastProcessedZxid: withZxid } = config
+    this.folders = foldersOf(config.dataDir, config.dataLogDir)
     this.treeOptions = treeOptions(config, compression, logger)
-    this.place = { disk, clock, compression, method, withZxid, folder: folders.snapshots }
+    this.place = { disk, clock, compression, method, withZxid, folder: this.folders.snapshots }
     this.log = this.newLog()
+  }
+
+  /** Creates the folders and claims them until `release`. @returns the ids of this server's sessions */
+  async open(sid: number): Promise<SessionIds> {
+    const { outside, config, logger } = this.options
+    const { disk, clock } = outside
+    makeFolders(disk, this.folders, config.dataDirAutocreate)
+    await this.claim.take(disk, this.folders, logger)
+    return startSessionIds(disk, this.folders.snapshots, sid, clock.now())
+  }
+
+  /** Another server may use the folders. */
+  release(): void {
+    this.claim.release()
   }
 
   /** Loads the newest snapshot, and the later transactions of the log. */
   recover(onApplied?: (transaction: Transaction) => void): Found {
-    const { outside, config, folders, logger, metrics } = this.options
+    const { outside, config, logger, metrics } = this.options
     const { disk, clock, compression } = outside
     const recovered = measuredRecovery(metrics, clock, {
       disk,
       compression,
-      folders,
+      folders: this.folders,
       tree: this.treeOptions,
       trustEmpty: config.snapshotTrustEmpty,
       logger,
@@ -78,13 +97,13 @@ export class DataDirectory {
 
   /** The next snapshots are of this tree. */
   follow(tree: DataTree, sessions: () => readonly SessionEntry[]): void {
-    const { outside, config, folders, logger, metrics } = this.options
+    const { outside, config, logger, metrics } = this.options
     const { snapCount, snapSizeLimitInKb, snapRetainCount } = config
     this.snapshots = new SnapshotPolicy({
       ...this.place,
       random: outside.random,
       logger,
-      folders,
+      folders: this.folders,
       tree,
       sessions,
       snapCount,
@@ -113,12 +132,12 @@ export class DataDirectory {
   }
 
   private newLog(): LogWriter {
-    const { outside, config, folders, logger, metrics, onLogged, onFailure } = this.options
+    const { outside, config, logger, metrics, onLogged, onFailure } = this.options
     return new LogWriter({
       disk: outside.disk,
       clock: outside.clock,
       logger,
-      folder: folders.logs,
+      folder: this.folders.logs,
       forceSync: config.forceSync,
       preAllocSize: config.preAllocSizeInKb * 1024,
       sizeLimit: Math.max(0, config.txnLogSizeLimitInKb) * 1024,

@@ -5,7 +5,7 @@ import type { Connection } from './connection/connection.js'
 import type { ServerCore } from './core.js'
 import type { SessionTracker } from '../session/session-tracker.js'
 import { shortName } from './request-kinds.js'
-import type { ProcessInfo } from './outside.js'
+import type { Outside } from './outside.js'
 import type { Database } from './database.js'
 import type { ConnectionView, Figure, Inspection } from './four-letter/inspection.js'
 import type { Family } from './metrics/family.js'
@@ -13,9 +13,14 @@ import { figuresOf } from './metrics/figures.js'
 import { dataGauges, fileGauges, requestGauges, shownSize } from './metrics/gauges.js'
 import type { ServerMetrics } from './metrics/server-metrics.js'
 import type { Sizes } from './stats.js'
+import { type Folders, folderSizes } from '../storage/folders.js'
+import type { ClientPorts } from './client-ports.js'
 
 /** The data of a member of an ensemble, in addition to that of every server. */
 export interface MemberView {
+  readonly sid: number
+  /** The mode in `srvr`: leader, follower, observer or read-only. */
+  readonly mode: string
   /** Its role and phase; undefined in read-only mode. */
   readonly peerState: string | undefined
   metrics(): readonly Family[]
@@ -26,19 +31,11 @@ export interface MemberView {
   readonly proposalSizes: Sizes | undefined
 }
 
-/** Where the server is. Sizes in bytes. */
+/** Where the server is. */
 export interface Location {
-  /** For plain text; -1: none. */
-  port(): number
-  /** For TLS; -1: none. */
-  securePort(): number
-  /** The mode in `srvr`: standalone, leader, follower or observer. */
-  mode(): string
-  /** Its sid; 0 for a standalone server. */
-  readonly sid: number
-  readonly dataDir: string
-  readonly dataLogDir: string
-  directorySizes(): { readonly snapshots: number; readonly logs: number }
+  /** They may move. */
+  readonly ports: ClientPorts
+  readonly folders: Folders
   /** Undefined for a standalone server. */
   readonly member?: MemberView
 }
@@ -50,7 +47,7 @@ export class ServerInspection implements Inspection {
     private readonly coreOf: () => ServerCore,
     private readonly state: Database,
     private readonly sessions: SessionTracker,
-    private readonly process: ProcessInfo,
+    private readonly outside: Pick<Outside, 'disk' | 'process'>,
     private readonly measured: ServerMetrics,
     private readonly location: Location,
   ) {}
@@ -59,18 +56,18 @@ export class ServerInspection implements Inspection {
     return this.coreOf()
   }
 
-  version = () => this.process.version
+  version = () => this.outside.process.version
   latency = () => this.core.context.stats.latency
   received = () => this.core.context.stats.packetsReceived
   sent = () => this.core.context.stats.packetsSent
   outstanding = () => this.core.context.throttle.outstanding
   lastZxid = () => this.state.tree.lastProcessedZxid
   digests = () => this.state.tree.digest?.history ?? []
-  mode = () => this.location.mode()
+  mode = () => this.location.member?.mode ?? 'standalone'
   nodeCount = () => shownSize(this.state.tree)
   connectionCount = () => this.core.connections.size
-  environment = () => this.process.environment()
-  directorySizes = () => this.location.directorySizes()
+  environment = () => this.outside.process.environment()
+  directorySizes = () => folderSizes(this.outside.disk, this.location.folders)
   watchSummary = () => this.state.watches.summary()
   ephemerals = () => [...this.state.tree.ephemerals].map(([id, paths]) => [id, [...paths]] as const)
   membership = () => this.location.member?.membership
@@ -86,28 +83,29 @@ export class ServerInspection implements Inspection {
   configuration(): readonly Figure[] {
     const { config } = this.core.context
     const { min, max } = sessionTimeouts(config)
-    const { snapshots, logs } = this.location.directorySizes()
+    const { snapshots, logs } = this.directorySizes()
+    const { ports, folders, member } = this.location
     return [
-      ['clientPort', this.location.port()],
-      ['secureClientPort', this.location.securePort()],
-      ['dataDir', this.location.dataDir],
+      ['clientPort', ports.port],
+      ['secureClientPort', ports.securePort],
+      ['dataDir', folders.snapshots],
       ['dataDirSize', snapshots],
-      ['dataLogDir', this.location.dataLogDir],
+      ['dataLogDir', folders.logs],
       ['dataLogSize', logs],
       ['tickTime', config.tickTime],
       ['maxClientCnxns', config.maxClientCnxns],
       ['minSessionTimeout', min],
       ['maxSessionTimeout', max],
       ['clientPortListenBacklog', config.clientPortListenBacklog],
-      ['serverId', this.location.sid],
-      ...(this.location.member?.configuration() ?? []),
+      ['serverId', member?.sid ?? 0],
+      ...(member?.configuration() ?? []),
     ]
   }
 
   metrics(): readonly Figure[] {
     const { peerState } = this.location.member ?? {}
     return [
-      ['version', this.process.version],
+      ['version', this.outside.process.version],
       ['server_state', this.mode()],
       ...(peerState === undefined ? [] : [['peer_state', peerState] as const]),
       ...figuresOf(this.families()),
@@ -119,7 +117,7 @@ export class ServerInspection implements Inspection {
       ...(this.location.member?.metrics() ?? []),
       ...requestGauges(this.core),
       ...dataGauges(this.state, this.sessions),
-      ...fileGauges(this.process),
+      ...fileGauges(this.outside.process),
       ...this.measured.families(),
     ]
   }

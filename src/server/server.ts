@@ -5,10 +5,7 @@ import { compile } from '../machine/compile.js'
 import { afterArrivals } from '../platform/clock.js'
 import type { Logger } from '../platform/logger.js'
 import { reasonOf, StorageError } from '../storage/errors.js'
-import { FolderClaim } from '../storage/folder-claim.js'
-import { type Folders, foldersOf, folderSizes, makeFolders } from '../storage/folders.js'
 import { installRestored } from '../storage/install-snapshot.js'
-import { startSessionIds } from '../storage/session-ids-file.js'
 import { reportUnknownAcls } from '../storage/report-unknown-acls.js'
 import type { Tracer } from '../trace/trace-event.js'
 import type { SessionIds } from '../session/session-ids.js'
@@ -20,7 +17,6 @@ import type { ServerConfig } from './config/config.js'
 import type { ServerCore } from './core.js'
 import { createCore } from './create-core.js'
 import { DataDirectory } from './data-directory.js'
-import { ServerInspection } from './inspect.js'
 import { type LifeContext, type LifeEvent, lifeMachine } from './life/life-machine.js'
 import { startMaintenance } from './maintenance.js'
 import type { Outside } from './outside.js'
@@ -61,11 +57,8 @@ export class Server implements RunningServer, LifeContext {
   readonly backup: Backup
   private ids!: SessionIds
   private readonly metrics = new ServerMetrics()
-  private inspection: ServerInspection | undefined
   private readonly logger: Logger
   private readonly tracer: Tracer | undefined
-  private readonly folders: Folders
-  private readonly claim = new FolderClaim()
   private readonly directory: DataDirectory
   private state = life.initial
   private readonly timers: ServerTimers
@@ -78,19 +71,17 @@ export class Server implements RunningServer, LifeContext {
     this.config = options.config
     this.logger = options.logger
     this.tracer = options.tracer
-    this.folders = foldersOf(this.config.dataDir, this.config.dataLogDir)
     this.ending = new ServerEnd(this.logger)
     this.timers = new ServerTimers(outside.clock, () => this.core.flush())
     this.directory = new DataDirectory({
       outside,
       config: this.config,
-      folders: this.folders,
       logger: this.logger,
       metrics: this.metrics.disk,
       onLogged: (zxid) => this.logged(zxid),
       onFailure: (error) => this.fail(error),
     })
-    this.backup = new BackupService(this.backupHost(), this.logger)
+    this.backup = new BackupService(this.directory, this.backupHost(), this.logger)
   }
 
   get stopped(): Promise<void> {
@@ -102,13 +93,13 @@ export class Server implements RunningServer, LifeContext {
     try {
       await this.recoverAndListen()
     } catch (error) {
-      this.claim.release()
+      this.directory.release()
       throw error
     }
   }
 
   metricFamilies(): readonly Family[] {
-    return this.inspection?.families() ?? this.metrics.families()
+    return this.core?.context.parts.inspection.families() ?? this.metrics.families()
   }
 
   async stop(): Promise<void> {
@@ -124,7 +115,7 @@ export class Server implements RunningServer, LifeContext {
     this.timers.stop()
     this.directory.abandon()
     this.outside.listener.destroy()
-    this.claim.release()
+    this.directory.release()
     await this.outside.listener.closed(0)
     this.ending.killed()
   }
@@ -132,7 +123,7 @@ export class Server implements RunningServer, LifeContext {
   announce(state: 'recovering' | 'serving' | 'stopping' | 'stopped'): void {
     this.logger[state === 'recovering' ? 'debug' : 'info'](
       state === 'serving'
-        ? { ...openPortsOf(this), data: this.folders.snapshots, pid: this.outside.process.id }
+        ? { ...openPortsOf(this), data: this.directory.folders.snapshots, pid: this.outside.process.id }
         : {},
       state,
     )
@@ -155,12 +146,9 @@ export class Server implements RunningServer, LifeContext {
   }
 
   private async recoverAndListen(): Promise<void> {
-    const { config, folders, logger } = this
-    const { disk, clock, listener } = this.outside
+    const { config, logger } = this
     this.step({ type: 'RECOVER' })
-    makeFolders(disk, folders, config.dataDirAutocreate)
-    await this.claim.take(disk, folders, logger)
-    this.ids = await startSessionIds(disk, folders.snapshots, standaloneSid, clock.now())
+    this.ids = await this.directory.open(standaloneSid)
     const found = this.directory.recover()
     if (found.mayBeLost) throw mayBeLost(config.dataDir)
     const { tree, sessions, isFresh } = found
@@ -177,7 +165,7 @@ export class Server implements RunningServer, LifeContext {
     reportUnknownAcls(tree, logger)
     this.serveTree(tree, sessions, isFresh)
     try {
-      Object.assign(this, await openClientPorts(listener, this.core, config))
+      Object.assign(this, await openClientPorts(this.outside.listener, this.core, config))
     } catch (error) {
       this.directory.abandon()
       throw error
@@ -199,11 +187,24 @@ export class Server implements RunningServer, LifeContext {
   }
 
   private serveTree(tree: DataTree, found: ReadonlyMap<SessionId, number>, isFresh: boolean): void {
-    const { config, outside, tracer } = this
+    const { config, directory, ids, logger, metrics, outside, tracer } = this
     const begins = outside.clock.steady()
-    this.core = this.createCore(tree, found, begins)
+    this.core = createCore({
+      outside,
+      config,
+      sid: BigInt(standaloneSid),
+      tree,
+      found,
+      ids,
+      begins,
+      replicate: (proposer) => new LocalReplication(directory.log, proposer),
+      logger,
+      metrics,
+      tracer,
+      location: { ports: this, folders: directory.folders },
+    })
     const { sessions } = this.core.context.parts
-    this.directory.follow(tree, () => sessions.entries())
+    directory.follow(tree, () => sessions.entries())
     if (tracer !== undefined) startTrace(tracer, config, tree, found, isFresh, begins)
   }
 
@@ -211,8 +212,6 @@ export class Server implements RunningServer, LifeContext {
     const { directory } = this
     const isServing = () => life.stateName(this.state) === 'serving'
     return {
-      place: directory.place,
-      treeOptions: directory.treeOptions,
       restoreRefusal: () => (isServing() ? undefined : 'the server is not serving'),
       takeSnapshot: async () => (isServing() ? directory.snapshots.take() : undefined),
       nextZxid: async (newest) => epochAfter(newest, this.core.state.tree.lastProcessedZxid),
@@ -222,13 +221,13 @@ export class Server implements RunningServer, LifeContext {
 
   /** SERVICE-73: earlier writes are answered, and then every connection ends. */
   private async replaceTree(tree: DataTree, draft: string): Promise<Zxid> {
-    const { core: old, directory, outside, folders, tracer } = this
+    const { core: old, directory, outside, tracer } = this
     old.stop()
     await directory.close()
     if (life.stateName(this.state) !== 'serving')
       throw new BackupError('unavailable', 'the server has stopped')
     try {
-      installRestored(outside.disk, folders, draft)
+      installRestored(outside.disk, directory.folders, draft)
     } catch (error) {
       this.fail(new StorageError(draft, reasonOf(error), 'Repair the disk, then restart the server'))
       throw error
@@ -245,7 +244,7 @@ export class Server implements RunningServer, LifeContext {
   private async end(): Promise<void> {
     await this.outside.listener.closed(2000)
     await this.directory.close()
-    this.claim.release()
+    this.directory.release()
     stopTrace(this.tracer, this.outside.clock.steady())
     this.ending.finish()
   }
@@ -265,35 +264,6 @@ export class Server implements RunningServer, LifeContext {
   private fail(error: StorageError): void {
     this.ending.failed(error)
     this.step({ type: 'FAIL' })
-  }
-
-  private createCore(tree: DataTree, found: ReadonlyMap<SessionId, number>, begins: number): ServerCore {
-    const { disk, process } = this.outside
-    const { config, directory, folders, ids, logger, metrics, outside, tracer } = this
-    const about = {
-      dataDir: folders.snapshots,
-      dataLogDir: folders.logs,
-      port: () => this.port,
-      securePort: () => this.securePort,
-      mode: () => 'standalone',
-      sid: 0,
-      directorySizes: () => folderSizes(disk, folders),
-    }
-    return createCore({
-      outside,
-      config,
-      sid: BigInt(standaloneSid),
-      tree,
-      found,
-      ids,
-      begins,
-      replicate: (proposer) => new LocalReplication(directory.log, proposer),
-      logger,
-      metrics: metrics.clients,
-      tracer,
-      inspect: (state, sessions) =>
-        (this.inspection = new ServerInspection(() => this.core, state, sessions, process, metrics, about)),
-    })
   }
 
   private tick(): void {

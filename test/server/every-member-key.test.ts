@@ -10,10 +10,9 @@ import { memberKeys } from '../../src/server/config/keys.js'
 import { readConfig } from '../../src/server/config/read-config.js'
 import { openElection } from '../../src/server/ensemble/election-service.js'
 import { MemberData } from '../../src/server/ensemble/member-data.js'
-import { foldersOf } from '../../src/storage/folders.js'
 import type { TraceEvent } from '../../src/trace/trace-event.js'
 import { LeaderAndObserver } from '../support/leader-and-observer.js'
-import { Members, until } from '../support/members.js'
+import { fixedConfiguration, Members, until } from '../support/members.js'
 import { peerSecurityEffects } from './keys/peer-security-keys.js'
 import { sslEffects } from './keys/ssl-keys.js'
 import { electionKeys } from './keys/election-keys.js'
@@ -41,12 +40,11 @@ async function write(client: Client, count: number, size = 0): Promise<void> {
 
 /** A member's data with this folder and these lines of `zoo.cfg`. */
 function dataOf(line: string, dataDir: string): MemberData {
-  const config = configOf(line)
+  const config = { ...configOf(line), dataDir }
   const outside = outsideOf(config)
   const data = new MemberData({
     outside,
     config,
-    folders: foldersOf(dataDir, null),
     logger: silent,
     metrics: new DiskMetrics(),
     onFailure: () => {},
@@ -125,7 +123,7 @@ const effects: Readonly<Record<string, (t: ExecutionContext) => Promise<void>>> 
     const election = await openElection(
       {
         sid: 1n,
-        ensemble: ensemble!,
+        configuration: fixedConfiguration(ensemble!),
         config,
         clock: outsideOf(config).clock,
         logger: silent,

@@ -1,14 +1,14 @@
 /** A member of an ensemble whose other servers never run: it finds no leader, and serves reads. */
 import type { Cancel } from '../../src/platform/clock.js'
 import { silent } from '../../src/platform/logger.js'
-import { QuorumVerifier } from '../../src/quorum/quorum-verifier.js'
 import { outsideOf } from '../../src/runtime/server.js'
 import { SocketPeerNetwork } from '../../src/runtime/socket-peer-network.js'
 import { SystemClock } from '../../src/runtime/system-clock.js'
 import { defaultConfig, type ServerConfig } from '../../src/server/config/config.js'
 import type { ServerCore } from '../../src/server/core.js'
 import { EnsembleServer } from '../../src/server/ensemble/ensemble-server.js'
-import { until } from './members.js'
+import { fixedConfiguration, until } from './members.js'
+import { readConfigText } from '../../src/server/config/dynamic-config.js'
 
 /** Its search for a leader would take seconds, so tests shorten it. */
 class FastClock extends SystemClock {
@@ -34,7 +34,7 @@ export async function startWithoutQuorum(
     readOnlyMode: true,
     ...settings,
   }
-  const address = { host: '127.0.0.1', port: 1 }
+  const lines = [1, 2, 3].map((sid) => `server.${sid}=127.0.0.1:${sid}1:${sid}2`)
   const server = new EnsembleServer(
     {
       ...outsideOf(config),
@@ -52,17 +52,8 @@ export async function startWithoutQuorum(
     {
       config,
       logger: silent,
-      members: {
-        sid: 1n,
-        isObserver: false,
-        voterCount: 3,
-        electionPorts: [1],
-        quorums: new QuorumVerifier({ voters: [1n, 2n, 3n], groups: new Map(), weights: new Map() }),
-        configText: 'version=0',
-        configVersion: 0n,
-        ownQuorumAddresses: [address],
-        quorumAddressesOf: () => [address],
-      },
+      sid: 1n,
+      configuration: fixedConfiguration(readConfigText(lines.join('\n'), 'test')),
     },
   )
   await server.start()

@@ -9,10 +9,12 @@ import { freePorts } from '../../src/runtime/free-ports.js'
 import { SystemClock } from '../../src/runtime/system-clock.js'
 import { outsideOf } from '../../src/runtime/server.js'
 import { SocketPeerNetwork } from '../../src/runtime/socket-peer-network.js'
-import { QuorumVerifier } from '../../src/quorum/quorum-verifier.js'
 import { defaultConfig, type ServerConfig } from '../../src/server/config/config.js'
 import type { ElectionService } from '../../src/server/ensemble/ensemble-options.js'
 import { EnsembleServer } from '../../src/server/ensemble/ensemble-server.js'
+import { readConfigText } from '../../src/server/config/dynamic-config.js'
+import type { EnsembleConfig } from '../../src/server/config/ensemble-config.js'
+import { Configuration } from '../../src/server/ensemble/configuration.js'
 
 export class Members {
   readonly servers = new Map<bigint, EnsembleServer>()
@@ -51,8 +53,11 @@ export class Members {
       dataDir: join(this.folder, String(sid)),
       ...this.config,
     }
-    const voters = [...this.ports.keys()].filter((each) => !this.observers.includes(each))
-    const addressOf = (of: bigint) => ({ host: '127.0.0.1', port: this.ports.get(of)! })
+    const lines = [...this.ports].map(([of, port]) => {
+      const quorum = of === sid ? [{ host: '127.0.0.1', port }] : this.addressesOf(of)
+      const addresses = quorum.map(({ host, port }) => `${host}:${port}:${10n + of}`).join('|')
+      return `server.${of}=${addresses}:${this.observers.includes(of) ? 'observer' : 'participant'}`
+    })
     const election: ElectionService = {
       look: (vote) => void this.looking.set(sid, vote),
       established: () => {},
@@ -76,17 +81,8 @@ export class Members {
       {
         config,
         logger: this.logger,
-        members: {
-          sid,
-          isObserver: this.observers.includes(sid),
-          quorums: new QuorumVerifier({ voters, groups: new Map(), weights: new Map() }),
-          configText: 'version=0',
-          configVersion: 0n,
-          voterCount: voters.length,
-          electionPorts: [],
-          ownQuorumAddresses: [addressOf(sid)],
-          quorumAddressesOf: (of) => this.addressesOf(of),
-        },
+        sid,
+        configuration: fixedConfiguration(readConfigText(lines.join('\n'), 'test')),
       },
     )
     await server.start()
@@ -141,6 +137,10 @@ export class Members {
     rmSync(this.folder, { recursive: true, force: true })
   }
 }
+
+/** The configuration of an ensemble without `reconfigEnabled`. */
+export const fixedConfiguration = (ensemble: EnsembleConfig): Configuration =>
+  new Configuration(ensemble, { isVersioned: false, logger: silent })
 
 /** Waits until a condition holds. Throws its description after 30 seconds. */
 export async function until(what: string, holds: () => boolean): Promise<void> {

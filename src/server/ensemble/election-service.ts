@@ -12,7 +12,7 @@ import { StorageError } from '../../storage/errors.js'
 import type { Notification } from '../../wire/peer/notification.js'
 import type { ServerConfig } from '../config/config.js'
 import { configText, type EnsembleConfig, verifierOf } from '../config/ensemble-config.js'
-import { Configuration } from './configuration.js'
+import type { Configuration } from './configuration.js'
 import { LimitedLogger } from '../limited-logger.js'
 import { ElectionPort } from './election-port.js'
 import type { ElectionService } from './ensemble-options.js'
@@ -21,9 +21,7 @@ import type { MemberTrace } from './member-trace.js'
 
 export interface ElectionServiceOptions {
   readonly sid: bigint
-  readonly ensemble: EnsembleConfig
-  /** Where the ensemble's configuration may change: begins as `ensemble`. */
-  readonly configuration?: Configuration | undefined
+  readonly configuration: Configuration
   readonly config: ServerConfig
   readonly network: PeerNetwork
   readonly clock: Clock
@@ -73,7 +71,6 @@ export function electionOptions(sid: bigint, ensemble: EnsembleConfig, seen = en
 
 class MemberElection implements ElectionService {
   private readonly election: Election
-  private readonly configuration: Configuration
   private isLooking = false
   private lookingSince = 0
   /** Milliseconds of the search until the next warning. */
@@ -95,10 +92,8 @@ class MemberElection implements ElectionService {
     private readonly decided: (leader: bigint) => void,
     private readonly deserted: () => void,
   ) {
-    const { sid, ensemble, config, network } = options
+    const { sid, configuration, config, network } = options
     const logger = (this.logger = new LimitedLogger(options.logger, options.clock))
-    const configuration = (this.configuration =
-      options.configuration ?? new Configuration(ensemble, { isVersioned: false, logger }))
     const own = configuration.memberOf(sid)!
     this.servers = serversOf(configuration)
     this.connections = new ElectionConnections({
@@ -133,7 +128,7 @@ class MemberElection implements ElectionService {
   private begin(): Election {
     const { sid, trace, config } = this.options
     const { minNotificationInterval, maxNotificationInterval } = config
-    const { active, seen } = this.configuration
+    const { active, seen } = this.options.configuration
     trace?.ensemble(active, seen)
     return new Election(electionOptions(sid, active, seen), {
       first: minNotificationInterval,
@@ -196,8 +191,8 @@ class MemberElection implements ElectionService {
   }
 
   membersChanged(): void {
-    const { configuration, connections, election } = this
-    const { sid, trace } = this.options
+    const { connections, election } = this
+    const { sid, configuration, trace } = this.options
     election.update(electionOptions(sid, configuration.active, configuration.seen))
     connections.follow(peersOf(sid, configuration))
     this.followPort()
@@ -219,7 +214,7 @@ class MemberElection implements ElectionService {
   /** ELECTION-77, RECONFIGURATION-43 */
   private adoptNewer(from: bigint, { config }: Notification): void {
     try {
-      this.configuration.received(from, config, this.isLooking)
+      this.options.configuration.received(from, config, this.isLooking)
     } catch (error) {
       // It continues to look with its own, which others count.
       if (!(error instanceof StorageError)) throw error
@@ -229,7 +224,7 @@ class MemberElection implements ElectionService {
 
   /** A server that has left the ensemble stays where it is. */
   private followPort(): void {
-    const own = this.configuration.active.members.get(this.options.sid)
+    const own = this.options.configuration.active.members.get(this.options.sid)
     if (own !== undefined) this.port.follow(own, this.now())
   }
 
@@ -243,7 +238,7 @@ class MemberElection implements ElectionService {
 
   private searchText(): string {
     const { sid } = this.options
-    const { voters } = electionOptions(sid, this.configuration.active)
+    const { voters } = electionOptions(sid, this.options.configuration.active)
     const votes = [...this.lastNotifications]
       .filter(([from]) => voters.has(from))
       .map(([from, { state, leader }]) => `server ${from} is ${state} and votes for ${leader}`)

@@ -5,7 +5,7 @@ import type { ServerConfig } from '../config/config.js'
 import type { Outside } from '../outside.js'
 import type { Configuration } from './configuration.js'
 import type { MemberTrace } from './member-trace.js'
-import type { MemberEvents, Membership } from './role.js'
+import type { MemberEvents } from './role.js'
 
 export interface ElectionService {
   /** Looks for a leader; `decided` is called with its sid. */
@@ -31,9 +31,9 @@ export interface EnsembleOutside extends Outside {
 
 export interface EnsembleOptions {
   readonly config: ServerConfig
-  readonly members: Membership
-  /** The ensemble's configuration, if it may change; `members` is its state at the start. */
-  readonly configuration?: Configuration
+  /** This member's number. */
+  readonly sid: bigint
+  readonly configuration: Configuration
   readonly logger: Logger
   readonly events?: MemberEvents
   /** Called for every step of its roles. */

@@ -3,9 +3,6 @@ import { EffectLoop } from '../../broadcast/effect-loop.js'
 import type { Leaving } from '../../broadcast/leaving.js'
 import { compile } from '../../machine/compile.js'
 import { afterArrivals } from '../../platform/clock.js'
-import { FolderClaim } from '../../storage/folder-claim.js'
-import { type Folders, foldersOf, makeFolders } from '../../storage/folders.js'
-import { startSessionIds } from '../../storage/session-ids-file.js'
 import type { DataTree } from '../../tree/data-tree.js'
 import type { Backup } from '../backup.js'
 import { BackupService } from '../backup-service.js'
@@ -27,20 +24,19 @@ import { MemberClients } from './member-clients.js'
 import { MemberData } from './member-data.js'
 import { type MemberContext, type MemberEvent, memberMachine } from './member-machine.js'
 import type { MemberStatus } from './member-status.js'
-import type { Role, RoleParts } from './role.js'
+import { currentMembership } from './membership.js'
+import type { Membership, Role, RoleParts } from './role.js'
 
 const life = compile(memberMachine)
 /** Bytes of a packet in addition to the largest request: a multi's transaction is longer than its request. */
 const packetMargin = 1 << 20
 
 export class EnsembleServer implements MemberContext {
-  private readonly folders: Folders
-  private readonly claim = new FolderClaim()
   private readonly search: LeaderSearch
   private readonly clients: MemberClients
   private readonly timers: ServerTimers
   private readonly configuration: FollowedConfiguration
-  private data!: MemberData
+  private readonly data: MemberData
   private role: Role | undefined
   private at = life.initial
   private readonly loop = new EffectLoop<never>(() => {})
@@ -56,23 +52,29 @@ export class EnsembleServer implements MemberContext {
     private readonly outside: EnsembleOutside,
     private readonly options: EnsembleOptions,
   ) {
-    const { config } = options
+    const { config, logger } = options
     const availability = new Availability(this.metrics.quorum, () => outside.clock.elapsed())
-    this.folders = foldersOf(config.dataDir, config.dataLogDir)
+    this.data = new MemberData({
+      outside,
+      config,
+      logger,
+      metrics: this.metrics.disk,
+      onFailure: (error) => this.fail(error),
+      onAppend: options.events?.appended,
+    })
     this.search = new LeaderSearch(outside, options, availability)
-    this.clients = new MemberClients(outside, options, this.folders, this.metrics, availability)
-    this.ending = new ServerEnd(options.logger)
+    this.clients = new MemberClients(outside, options, this.data, this.metrics, availability)
+    this.ending = new ServerEnd(logger)
     this.timers = new ServerTimers(outside.clock, () => {
       this.core?.flush()
       this.readOnly?.flush()
     })
     this.configuration = new FollowedConfiguration(outside, options, this, this.clients)
-    this.memberBackup = new MemberBackup(outside.clock, config, {
-      data: () => this.data,
+    this.memberBackup = new MemberBackup(outside.clock, config, this.data, {
       role: () => this.role,
       leader: () => this.leader,
     })
-    this.backup = new BackupService(this.memberBackup, options.logger)
+    this.backup = new BackupService(this.data.directory, this.memberBackup, logger)
   }
 
   get port(): number {
@@ -116,12 +118,12 @@ export class EnsembleServer implements MemberContext {
 
   /** For the admin server. */
   get status(): MemberStatus {
-    const { members, configuration } = this.options
+    const { sid, configuration } = this.options
     return {
-      sid: members.sid,
+      sid,
       state: this.state,
       leader: this.role === undefined ? -1n : this.leader,
-      members: configuration?.active.members ?? new Map(),
+      members: configuration.active.members,
       learners: this.role?.learners ?? [],
     }
   }
@@ -143,21 +145,8 @@ export class EnsembleServer implements MemberContext {
 
   /** Rejects when the data can't be read, or a port can't be had. */
   async start(): Promise<void> {
-    const { config, logger, members } = this.options
-    const { clock, disk } = this.outside
-    makeFolders(disk, this.folders, config.dataDirAutocreate)
-    await this.claim.take(disk, this.folders, logger)
     try {
-      const ids = await startSessionIds(disk, this.folders.snapshots, Number(members.sid), clock.now())
-      this.data = new MemberData({
-        outside: this.outside,
-        config,
-        folders: this.folders,
-        logger,
-        metrics: this.metrics.disk,
-        onFailure: (error) => this.fail(error),
-        onAppend: this.options.events?.appended,
-      })
+      const ids = await this.data.directory.open(Number(this.options.sid))
       this.data.load()
       this.configuration.loaded()
       await this.data.saveFirstSnapshot()
@@ -170,10 +159,10 @@ export class EnsembleServer implements MemberContext {
         this.metrics.quorum.disloyalty.value++
         this.role?.giveUp('the voters have elected another leader')
       })
-      await this.clients.open(this.data, ids)
+      await this.clients.open(ids)
     } catch (error) {
       await this.search.close()
-      this.claim.release()
+      this.data.directory.release()
       throw error
     }
     this.keepTime()
@@ -198,7 +187,7 @@ export class EnsembleServer implements MemberContext {
     await this.search.close()
     this.outside.listener.destroy()
     this.role?.giveUp('killed')
-    this.claim.release()
+    this.data.directory.release()
     await this.outside.listener.closed(0)
     this.ending.killed()
   }
@@ -211,7 +200,7 @@ export class EnsembleServer implements MemberContext {
   // --- actions of the machine ---
 
   isLeader(): boolean {
-    return this.leader === this.options.members.sid
+    return this.leader === this.options.sid
   }
 
   look(): void {
@@ -257,7 +246,7 @@ export class EnsembleServer implements MemberContext {
     this.role = this.data.role = undefined
     const settled = this.data
       .settle(database)
-      .then(() => this.search.prepare(this.configuration.members.isObserver, nextLeader))
+      .then(() => this.search.prepare(this.members.isObserver, nextLeader))
     settled.then(
       () => this.step({ type: 'SETTLED' }),
       (error: unknown) => this.fail(error),
@@ -274,6 +263,11 @@ export class EnsembleServer implements MemberContext {
 
   // --- roles ---
 
+  /** The ensemble by the configuration that is active now. */
+  private get members(): Membership {
+    return currentMembership(this.options.sid, this.options.configuration)
+  }
+
   private begin(role: Role): void {
     this.search.found()
     this.role = this.data.role = role
@@ -285,7 +279,7 @@ export class EnsembleServer implements MemberContext {
     const { network, clock } = this.outside
     return {
       ...{ config, configuration, network, clock, logger, trace },
-      members: this.configuration.members,
+      members: this.members,
       data: this.data,
       metrics: this.metrics.quorum,
       aheadOfLeader: this.search.aheadOfLeader,
@@ -352,7 +346,7 @@ export class EnsembleServer implements MemberContext {
     this.outside.listener.stopAccepting()
     await this.outside.listener.closed(2000)
     await this.data.close()
-    this.claim.release()
+    this.data.directory.release()
     this.ending.finish()
   }
 

@@ -4,8 +4,7 @@ import { configPath } from '../../tree/paths.js'
 import type { ClientPorts } from '../client-ports.js'
 import { ClientAddress } from './client-address.js'
 import type { EnsembleOptions, EnsembleOutside } from './ensemble-options.js'
-import { currentMembers } from './membership.js'
-import type { Membership } from './role.js'
+import { configText } from '../config/ensemble-config.js'
 
 /** The member, as far as it follows. */
 export interface Following {
@@ -15,8 +14,7 @@ export interface Following {
 }
 
 export class FollowedConfiguration {
-  /** None where the configuration can't change. */
-  private readonly addresses: readonly ClientAddress[] = []
+  private readonly addresses: readonly ClientAddress[]
 
   constructor(
     private readonly outside: EnsembleOutside,
@@ -24,10 +22,8 @@ export class FollowedConfiguration {
     private readonly server: Following,
     ports: { -readonly [Port in keyof ClientPorts]: number },
   ) {
-    const { config, configuration, logger, members } = options
-    if (configuration === undefined) return
+    const { config, configuration, logger, sid } = options
     configuration.watch((isActive) => this.changed(isActive))
-    const { sid } = members
     const { listener } = outside
     const common = { sid, config, configuration, logger, listener }
     this.addresses = [
@@ -36,15 +32,10 @@ export class FollowedConfiguration {
     ]
   }
 
-  /** The ensemble by the configuration that is active now. */
-  get members(): Membership {
-    return currentMembers(this.options)
-  }
-
   /** The server has read its disk. */
   loaded(): void {
     const data = this.server.tree.get(configPath)?.data
-    this.options.configuration?.recall(Buffer.from(data ?? []).toString())
+    this.options.configuration.recall(Buffer.from(data ?? []).toString())
   }
 
   /** A port that could not be opened is tried again. Call it from time to time. */
@@ -56,7 +47,7 @@ export class FollowedConfiguration {
     this.server.membersChanged()
     if (!isActive) return
     this.tick()
-    const { configText, configVersion } = this.members
-    this.server.tree.setConfig(Buffer.from(configText), configVersion, this.outside.clock.now())
+    const { active, version } = this.options.configuration
+    this.server.tree.setConfig(Buffer.from(configText(active)), version, this.outside.clock.now())
   }
 }

@@ -1,10 +1,9 @@
 /** A member's search for a leader: when it begins, with which vote, and how long it takes. */
-import { pause } from '../../platform/clock.js'
+import { type Cancel, pause } from '../../platform/clock.js'
 import { formatHex } from '../../tree/zxid.js'
 import type { Availability } from '../metrics/availability.js'
 import type { ElectionService, EnsembleOptions, EnsembleOutside } from './ensemble-options.js'
 import { AheadOfLeader } from './ahead-of-leader.js'
-import { LookDelay } from './look-delay.js'
 import type { MemberData } from './member-data.js'
 
 /** SERVICE-80: the shortest search, in milliseconds, before the server serves reads. */
@@ -12,22 +11,25 @@ const shortestSearch = 2000
 /** Milliseconds between two attempts to follow a leader that this server refuses. */
 const refusedPause = 1000
 
+/** Milliseconds between the beginnings of two roles. */
+const shortestRole = 50
+
 export class LeaderSearch {
   /** Why a leader is found again and again. */
   readonly aheadOfLeader: AheadOfLeader
-  private readonly delay: LookDelay
   private election: ElectionService | undefined
   /** RECONFIGURATION-32: named by the last leader; there is no election then. */
   private nextLeader: bigint | undefined
   /** When the search began, in milliseconds of a monotonic clock. */
   private began = 0
+  private roleBegan = 0
+  private endWait: Cancel = () => {}
 
   constructor(
     private readonly outside: EnsembleOutside,
     private readonly options: Pick<EnsembleOptions, 'config' | 'logger'>,
     private readonly availability: Availability,
   ) {
-    this.delay = new LookDelay(outside.clock, outside.random, options.config.observerElectionDelayMs)
     this.aheadOfLeader = new AheadOfLeader(options.config, outside.clock, options.logger)
   }
 
@@ -61,22 +63,29 @@ export class LeaderSearch {
   /** There is a leader, and a role begins. */
   found(): void {
     this.availability.elected()
-    this.delay.begin()
+    this.roleBegan = this.outside.clock.elapsed()
   }
 
   /** Resolves when the next search may begin after a role. @param nextLeader named by the last leader */
   async prepare(isObserver: boolean, nextLeader: bigint | undefined): Promise<void> {
     this.nextLeader = nextLeader
     if (nextLeader !== undefined) return
+    const { clock, random } = this.outside
     // Each attempt is logged.
-    if (this.aheadOfLeader.isLasting) await pause(this.outside.clock, refusedPause)
+    if (this.aheadOfLeader.isLasting) await pause(clock, refusedPause)
     this.aheadOfLeader.isLasting = false
-    await this.delay.wait(isObserver)
+    // ENSEMBLE-24: a server that elects itself alone would do nothing else.
+    const rest = this.roleBegan + shortestRole - clock.elapsed()
+    if (rest > 0) await pause(clock, rest)
+    // ELECTION-64: observers wait at random, so that they don't all ask at once.
+    const wait = isObserver ? Math.floor(random() * this.options.config.observerElectionDelayMs) : 0
+    if (wait > 0) await new Promise<void>((resolve) => (this.endWait = clock.every(wait, resolve)))
+    this.endWait()
   }
 
   /** The server stops: it doesn't search again. */
   cancel(): void {
-    this.delay.cancel()
+    this.endWait()
   }
 
   /** ENSEMBLE-43: this server's epoch is that of its leader. */

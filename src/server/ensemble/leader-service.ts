@@ -34,8 +34,7 @@ export class LeaderService implements Role {
   private readonly links: LearnerLinks
   private readonly measured: LeaderMetrics
   private isOver = false
-  /** Absent where the configuration can't change. */
-  private readonly configuration: LeaderConfiguration | undefined
+  private readonly configuration: LeaderConfiguration
   /** RECONFIGURATION-31, ENSEMBLE-61: its learners leave it once they have its last packets. */
   private endsInOrder = false
   /** SERVICE-76: to be done before its learners are told that it no longer leads. */
@@ -61,9 +60,9 @@ export class LeaderService implements Role {
       tickTime: config.tickTime,
       initLimit: config.initLimit,
       syncLimit: config.syncLimit,
-      config: (epoch) => configOf(parts, epoch),
+      config: (epoch) => parts.configuration.ofLeader(makeZxid(epoch)), // BROADCAST-101
       get configVersion() {
-        return parts.configuration?.latestWithSameVoters ?? 0n
+        return parts.configuration.latestWithSameVoters
       },
       forceSnapSync: config.forceSnapshotSync,
       mostSnapshots: config.maxConcurrentSnapSyncs,
@@ -71,11 +70,10 @@ export class LeaderService implements Role {
     this.leader = new Leader(options, {
       logFrom: (zxid, before) => data.logFrom(zxid, before),
       sizeOf,
-      canLead: (sid, text) => this.configuration?.canLead(sid, text) !== false,
+      canLead: (sid, text) => this.configuration.canLead(sid, text),
       isTraced: trace !== undefined,
     })
-    this.configuration =
-      parts.configuration && new LeaderConfiguration(parts.configuration, parts, this.leader)
+    this.configuration = new LeaderConfiguration(parts.configuration, parts, this.leader)
     this.measured = new LeaderMetrics(parts)
     this.links = new LearnerLinks(parts, this.leader, this.loop, this.measured.acks, () => this.flush())
   }
@@ -102,7 +100,7 @@ export class LeaderService implements Role {
   /** Listens before it leads, because a learner stops trying after a rejected connection. */
   async start(): Promise<void> {
     const { config, network, members, logger } = this.parts
-    const { ownQuorumAddresses: addresses, line = `server.${members.sid}` } = members
+    const { ownQuorumAddresses: addresses, line } = members
     const own = { kind: 'quorum', addresses, onAllIPs: config.quorumListenOnAllIPs, line } as const
     await this.parts.data.closeGap()
     try {
@@ -169,7 +167,8 @@ export class LeaderService implements Role {
       case 'APPEND':
         return this.append(effect.transaction)
       case 'ACTIVATED':
-        return this.endInOrderUnless(this.configuration?.activate(effect.text))
+        if (!this.configuration.activate(effect.text)) this.endsInOrder = true
+        return
       case 'COMMIT':
         return this.commit(effect.transaction)
       case 'ESTABLISHED':
@@ -206,10 +205,11 @@ export class LeaderService implements Role {
   private established(epoch: number): void {
     const { parts } = this
     parts.logger.info({ epoch }, 'leading: in sync with a quorum')
-    const canLead = this.configuration?.establish(epoch)
-    this.endInOrderUnless(canLead)
     // RECONFIGURATION-42
-    if (canLead === false) this.giveUp('the configuration that it has completed has other leaders')
+    if (!this.configuration.establish(epoch)) {
+      this.endsInOrder = true
+      this.giveUp('the configuration that it has completed has other leaders')
+    }
     parts.established(epoch)
     this.measured.established()
     // An epoch begins without a transaction (BROADCAST-10), and clients don't see that (SERVICE-62).
@@ -218,10 +218,6 @@ export class LeaderService implements Role {
     this.core = parts.serve(
       (proposer) => (this.replication = new LeaderReplication(this, { ...proposer, reconfiguration })),
     )
-  }
-
-  private endInOrderUnless(canLead: boolean | undefined): void {
-    this.endsInOrder ||= canLead === false
   }
 
   private received(id: number, message: Received): void {
@@ -317,11 +313,6 @@ export class LeaderService implements Role {
   private flush(): void {
     this.core?.flush()
   }
-}
-
-/** BROADCAST-101 */
-function configOf({ configuration, members }: RoleParts, epoch: number): string {
-  return configuration?.ofLeader(makeZxid(epoch)) ?? members.configText
 }
 
 function sizeOf({ txn }: Transaction): number {

@@ -47,7 +47,7 @@ export class LearnerService implements Role, LeaderListener {
       tickTime: config.tickTime,
       initLimit: config.initLimit,
       syncLimit: config.syncLimit,
-      configVersion: parts.configuration?.version ?? 0n,
+      configVersion: parts.configuration.version,
     }
     this.learner = new Learner(own, (text, nextLeader) => this.isMovedBy(text, nextLeader))
     this.link = new LeaderLink(parts, leader, this.learner, this)
@@ -119,13 +119,13 @@ export class LearnerService implements Role, LeaderListener {
       case 'WRITE_SNAPSHOT':
         return this.durably(data.installSnapshot(), { type: 'SNAPSHOT_WRITTEN' })
       case 'CONFIGURED':
-        return configuration?.accept(effect.text)
+        return configuration.accept(effect.text)
       case 'BEGIN_EMPTY':
         return data.beginEmpty()
       case 'RECEIVE_SNAPSHOT':
         return link.receiveSnapshot(effect.zxid)
       case 'ACTIVATED':
-        return configuration?.activate(effect.text)
+        return configuration.activate(effect.text)
       case 'COMMIT':
         return this.commit(effect.transaction)
       case 'ESTABLISHED':
@@ -172,7 +172,7 @@ export class LearnerService implements Role, LeaderListener {
   /** RECONFIGURATION-33 */
   private isMovedBy(text: string, nextLeader = this.leader): boolean {
     const { configuration, members } = this.parts
-    const next = configuration?.after(text)
+    const next = configuration.after(text)
     if (next === undefined) return false
     const isVoter = next.members.get(nextLeader)?.role === 'participant'
     // RECONFIGURATION-34: a removed observer returns as a follower, so that it can be counted when it is added again.

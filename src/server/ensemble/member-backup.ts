@@ -3,9 +3,8 @@
  * others take them over. What it reports then is that of spec/restoration.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
-import type { DataTree, TreeOptions } from '../../tree/data-tree.js'
+import type { DataTree } from '../../tree/data-tree.js'
 import { sorted } from '../../storage/names.js'
-import type { SnapshotPlace } from '../../storage/snapshot-file.js'
 import { epochOf, formatHex, lastCounter, lastEpoch, makeZxid } from '../../tree/zxid.js'
 import type { Clock } from '../../platform/clock.js'
 import { BackupError } from '../backup.js'
@@ -16,7 +15,6 @@ import type { Role } from './role.js'
 
 /** The member as its backup needs it. */
 export interface BackedUp {
-  data(): MemberData
   role(): Role | undefined
   leader(): bigint
 }
@@ -33,17 +31,10 @@ export class MemberBackup implements BackupHost {
   constructor(
     private readonly clock: Clock,
     { initLimit, syncLimit, tickTime }: ServerConfig,
+    private readonly data: MemberData,
     private readonly member: BackedUp,
   ) {
     this.patience = Math.max(10_000, 2 * (initLimit + syncLimit) * tickTime)
-  }
-
-  get place(): SnapshotPlace {
-    return this.member.data().directory.place
-  }
-
-  get treeOptions(): TreeOptions {
-    return this.member.data().directory.treeOptions
   }
 
   restoreRefusal(): string | undefined {
@@ -62,12 +53,12 @@ export class MemberBackup implements BackupHost {
   }
 
   async takeSnapshot(): Promise<string | undefined> {
-    return this.member.role()?.core === undefined ? undefined : this.member.data().directory.snapshots.take()
+    return this.member.role()?.core === undefined ? undefined : this.data.directory.snapshots.take()
   }
 
   /** The last zxid of the leader's epoch, which no transaction gets. An older epoch than the snapshot's has to end first. */
   async nextZxid(newest: Zxid): Promise<Zxid> {
-    const { epochs } = this.member.data()
+    const { epochs } = this.data
     const epoch = epochOf(newest)
     if (epoch >= lastEpoch - 1)
       throw new BackupError('invalid', `no epoch is left after zxid ${formatHex(newest)}`)
@@ -75,7 +66,7 @@ export class MemberBackup implements BackupHost {
       this.checkLeads()
       await epochs.writeAccepted(Math.max(epochs.accepted, epoch)) // RESTORATION-20
       this.checkLeads()
-      const ending = await this.roleAfter(async () => this.member.data().endEpoch())
+      const ending = await this.roleAfter(async () => this.data.endEpoch())
       if (ending !== 'leads') throw this.unchanged(ending)
     }
     return makeZxid(epochs.current, lastCounter)
@@ -83,7 +74,7 @@ export class MemberBackup implements BackupHost {
 
   async replaceTree(tree: DataTree, draft: string): Promise<Zxid> {
     this.checkLeads()
-    const data = this.member.data()
+    const { data } = this
     const restored = tree.lastProcessedZxid
     if (epochOf(restored) !== data.epochs.current)
       throw new BackupError(
@@ -113,7 +104,7 @@ export class MemberBackup implements BackupHost {
 
   /** Whether the disk still has a restored snapshot: another leader's replaces it. */
   private hasSnapshot(restored: Zxid): boolean {
-    const { disk, folder } = this.place
+    const { disk, folder } = this.data.directory.place
     return sorted('snapshot', disk.list(folder)).some(({ zxid }) => zxid === restored)
   }
 

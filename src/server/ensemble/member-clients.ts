@@ -1,6 +1,7 @@
 /** Serves a member's clients: by the core of its role, by one that only reads, or by none while there is no leader. */
 import type { SessionIds } from '../../session/session-ids.js'
-import type { Folders } from '../../storage/folders.js'
+import type { Tracer } from '../../trace/trace-event.js'
+import { makeZxid } from '../../tree/zxid.js'
 import { type ClientPorts, openClientPorts, openPortsOf } from '../client-ports.js'
 import type { ServerCore } from '../core.js'
 import type { Availability } from '../metrics/availability.js'
@@ -8,11 +9,12 @@ import type { ServerMetrics } from '../metrics/server-metrics.js'
 import { NoReplication } from '../replication/no-replication.js'
 import type { ProposerParts } from '../replication/proposer.js'
 import type { Replication } from '../replication/replication.js'
-import { stopTrace } from '../trace-start.js'
+import { createCore } from '../create-core.js'
+import { startTrace, stopTrace } from '../trace-start.js'
 import type { EnsembleOptions, EnsembleOutside } from './ensemble-options.js'
-import { clientTracer, memberCore } from './member-core.js'
+import { memberView } from './member-inspection.js'
 import type { MemberData } from './member-data.js'
-import { currentMembers } from './membership.js'
+import { currentMembership } from './membership.js'
 import { NotServing } from './not-serving.js'
 import type { Role } from './role.js'
 
@@ -24,13 +26,12 @@ export class MemberClients implements ClientPorts {
   private readonly notServing: NotServing
   /** Takes new connections. */
   private serving: ServerCore | undefined
-  private data!: MemberData
   private ids!: SessionIds
 
   constructor(
     private readonly outside: EnsembleOutside,
     private readonly options: EnsembleOptions,
-    private readonly folders: Folders,
+    private readonly data: MemberData,
     private readonly metrics: ServerMetrics,
     private readonly availability: Availability,
   ) {
@@ -38,14 +39,14 @@ export class MemberClients implements ClientPorts {
   }
 
   /** Opens the ports, and logs them with those for other servers. Rejects if that fails. */
-  async open(data: MemberData, ids: SessionIds): Promise<void> {
-    this.data = data
+  async open(ids: SessionIds): Promise<void> {
     this.ids = ids
     Object.assign(this, await openClientPorts(this.outside.listener, this.notServing, this.options.config))
-    const { logger, members } = this.options
+    const { logger, sid, configuration } = this.options
+    const members = currentMembership(sid, configuration)
     const quorumPorts = [...new Set(members.ownQuorumAddresses.map(({ port }) => port))]
     const ports = { ...openPortsOf(this), quorumPorts, electionPorts: [...new Set(members.electionPorts)] }
-    logger.info({ sid: String(members.sid), ...ports, data: this.folders.snapshots }, 'member starts')
+    logger.info({ sid: String(sid), ...ports, data: this.data.directory.folders.snapshots }, 'member starts')
   }
 
   /** The role has a quorum, or is up to date with its leader. */
@@ -68,7 +69,7 @@ export class MemberClients implements ClientPorts {
     const { clock } = this.outside
     this.notServing.leaderLost(clock.elapsed())
     this.shut(core)
-    stopTrace(clientTracer(this.options), clock.steady())
+    stopTrace(this.tracer, clock.steady())
     this.data.endSessions()
   }
 
@@ -109,9 +110,41 @@ export class MemberClients implements ClientPorts {
     core.flush()
   }
 
+  /** Local sessions begin and end outside of the order of writes, which a trace of clients follows. */
+  private get tracer(): Tracer | undefined {
+    const { config, trace } = this.options
+    return config.localSessionsEnabled ? undefined : trace?.clients
+  }
+
+  /** @param role none while the server looks for a leader: then it only serves reads */
   private coreOf(role: Role | undefined, replicate: (proposer: ProposerParts) => Replication): ServerCore {
-    const { outside, folders, data, ids, metrics } = this
-    const options = { ...this.options, members: currentMembers(this.options) }
-    return memberCore({ ports: this, outside, options, folders, data, ids, metrics, role }, replicate)
+    const { outside, ids, metrics } = this
+    const { config, configuration, logger, sid } = this.options
+    const { tree, epochs, sessions: found, directory } = this.data
+    const members = currentMembership(sid, configuration)
+    const begins = outside.clock.steady()
+    const isReadOnly = role === undefined
+    tree.setConfig(Buffer.from(members.configText), members.configVersion, outside.clock.now())
+    // Sessions of a read-only server are not part of the committed order.
+    const tracer = role && this.tracer
+    if (role !== undefined && tracer !== undefined)
+      startTrace(tracer, config, tree, found, false, begins, { role: role.name, epoch: epochs.current })
+    return createCore({
+      outside,
+      config,
+      sid,
+      tree,
+      found,
+      ids,
+      begins,
+      hasLocalSessions: config.localSessionsEnabled || isReadOnly, // SESSION-93, SERVICE-83: as long as this role
+      replicate,
+      logger,
+      metrics,
+      tracer,
+      location: { ports: this, folders: directory.folders, member: memberView(config, members, role) },
+      isReadOnly,
+      epochZxid: makeZxid(epochs.current),
+    })
   }
 }

@@ -52,9 +52,8 @@ export class MemberData {
   private readonly effects = new Set<Promise<void>>()
 
   constructor(private readonly options: MemberDataOptions) {
-    const { outside, config, folders } = options
+    const { outside, config } = options
     this.committedLog = new CommittedLog(config.commitLogCount)
-    this.epochs = new EpochFiles(outside.disk, folders.snapshots)
     this.directory = new DataDirectory({
       ...options,
       onLogged: (zxid) => {
@@ -64,6 +63,7 @@ export class MemberData {
         if (this.entries !== undefined) this.directory.snapshots.consider(this.directory.log)
       },
     })
+    this.epochs = new EpochFiles(outside.disk, this.directory.folders.snapshots)
   }
 
   /** Reads the disk, as a restart would (BROADCAST-13, BROADCAST-14). */
@@ -165,15 +165,15 @@ export class MemberData {
     const { snapshotSizeFactor: share } = this.options.config
     if (share < 0) return []
     const limit = share === 0 ? Infinity : Math.max(smallLog, this.tree.approximateDataSize * share)
-    return readLogFrom(this.options.outside.disk, this.options.folders, zxid, before, limit)
+    return readLogFrom(this.options.outside.disk, this.directory.folders, zxid, before, limit)
   }
 
   /** BROADCAST-41: truncates the log, and reloads the rest. */
   async truncate(zxid: Zxid): Promise<Truncated> {
     const { disk } = this.options.outside
     await this.directory.close()
-    const dropped = await keepLater({ ...this.directory.place, folders: this.options.folders }, zxid)
-    const isTruncated = truncateLog(disk, this.options.folders, zxid)
+    const dropped = await keepLater({ ...this.directory.place, folders: this.directory.folders }, zxid)
+    const isTruncated = truncateLog(disk, this.directory.folders, zxid)
     if (isTruncated) {
       this.load()
       mustBeWithin(this.tree.lastProcessedZxid, zxid, 'a truncated log ends where its leader says')
@@ -211,7 +211,7 @@ export class MemberData {
   /** BROADCAST-45, RESTORATION-22: replaces all data on disk, the log too, by a snapshot of the tree. */
   async installSnapshot(): Promise<void> {
     await this.directory.close()
-    const { folders } = this.options
+    const { folders } = this.directory
     const isLoss = this.replaced !== undefined && lacks(this.tree, this.replaced)
     const dropped = isLoss ? await keepAll({ ...this.directory.place, folders }) : undefined
     await installSnapshot(this.directory.place, folders, this.tree, this.sessionEntries())
@@ -225,9 +225,8 @@ export class MemberData {
 
   /** SERVICE-76: replaces all data by a restored tree, whose snapshot is written to a draft. */
   async restore(tree: DataTree, draft: string): Promise<void> {
-    const { outside, folders } = this.options
     await this.directory.close()
-    installRestored(outside.disk, folders, draft)
+    installRestored(this.options.outside.disk, this.directory.folders, draft)
     this.committedLog.clear()
     this.entries = undefined
     this.lastLogged = tree.lastProcessedZxid

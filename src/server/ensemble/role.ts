@@ -32,7 +32,7 @@ export interface Membership {
   readonly voterCount: number
   readonly electionPorts: readonly number[]
   /** This server's line in `zoo.cfg`, for messages. */
-  readonly line?: string
+  readonly line: string
   /** Where this server listens while it leads; at least one. */
   readonly ownQuorumAddresses: readonly PeerAddress[]
   /** Where another listens while it leads. */
@@ -59,8 +59,7 @@ export interface EstablishedWith {
 export interface RoleParts {
   readonly config: ServerConfig
   readonly members: Membership
-  /** Absent where it can't change. */
-  readonly configuration: Configuration | undefined
+  readonly configuration: Configuration
   readonly network: PeerNetwork
   readonly clock: Clock
   readonly logger: Logger

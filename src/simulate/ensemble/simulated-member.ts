@@ -9,7 +9,6 @@ import { Configuration } from '../../server/ensemble/configuration.js'
 import { openElection } from '../../server/ensemble/election-service.js'
 import type { ElectionService } from '../../server/ensemble/ensemble-options.js'
 import { EnsembleServer } from '../../server/ensemble/ensemble-server.js'
-import { currentMembership } from '../../server/ensemble/membership.js'
 import { MemberTrace } from '../../server/ensemble/member-trace.js'
 import type { EstablishedWith, MemberEvents } from '../../server/ensemble/role.js'
 import { StorageError } from '../../storage/errors.js'
@@ -131,7 +130,7 @@ export class SimulatedMember {
           const steered = steering?.elect(decided)
           if (steered === undefined)
             return openElection(
-              { sid, ensemble, configuration, config: whole, network: own, clock, logger, trace },
+              { sid, configuration, config: whole, network: own, clock, logger, trace },
               decided,
               deserted,
             )
@@ -142,7 +141,7 @@ export class SimulatedMember {
       {
         config: whole,
         logger,
-        members: currentMembership(sid, configuration),
+        sid,
         configuration,
         events: this.events(() => server),
         trace,

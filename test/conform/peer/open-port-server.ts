@@ -75,8 +75,8 @@ SocketPeerNetwork.prototype.listen = function (at, use): Promise<PeerPort> {
 }
 
 EnsembleServer.prototype.look = function () {
-  const { members } = (this as unknown as { options: EnsembleOptions }).options
-  const [at] = members.ownQuorumAddresses
+  const { sid, configuration } = (this as unknown as { options: EnsembleOptions }).options
+  const [at] = configuration.memberOf(sid)!.quorum
   if (port === undefined) void listen.call(new SocketPeerNetwork(), at!, arrive)
   port = at!.port
   isLooking = true

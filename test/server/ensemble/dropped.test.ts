@@ -10,7 +10,6 @@ import { outsideOf } from '../../../src/runtime/server.js'
 import { DiskMetrics } from '../../../src/server/metrics/disk-metrics.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
 import { MemberData } from '../../../src/server/ensemble/member-data.js'
-import { foldersOf } from '../../../src/storage/folders.js'
 import { readSnapshot, snapshotPieces } from '../../../src/storage/read-snapshot.js'
 import { writeSnapshotStream } from '../../../src/storage/snapshot-stream.js'
 import { DataTree } from '../../../src/tree/data-tree.js'
@@ -33,7 +32,6 @@ async function grown(t: ExecutionContext) {
   const data = new MemberData({
     outside: outsideOf(config),
     config,
-    folders: foldersOf(dataDir, null),
     logger: { debug() {}, info() {}, warn, error: warn },
     metrics: new DiskMetrics(),
     onFailure: (error) => t.fail(String(error)),

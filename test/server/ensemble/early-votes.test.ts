@@ -8,7 +8,7 @@ import { SystemClock } from '../../../src/runtime/system-clock.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
 import { readConfigText } from '../../../src/server/config/dynamic-config.js'
 import { openElection } from '../../../src/server/ensemble/election-service.js'
-import { until } from '../../support/members.js'
+import { fixedConfiguration, until } from '../../support/members.js'
 
 /** While it stands, nothing is repeated, and no wait ends by itself. */
 class StandingClock extends SystemClock {
@@ -28,7 +28,8 @@ test('ELECTION-38: a vote that came too early is sent again at once', async (t) 
   const start = (sid: number) =>
     openElection(
       {
-        ...{ sid: BigInt(sid), ensemble, config: { ...defaultConfig(), syncLimit: 5 }, logger: silent },
+        ...{ sid: BigInt(sid), config: { ...defaultConfig(), syncLimit: 5 }, logger: silent },
+        configuration: fixedConfiguration(ensemble),
         network: new SocketPeerNetwork(),
         clock,
       },

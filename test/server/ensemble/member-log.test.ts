@@ -62,7 +62,7 @@ test('a quorum port in use is an error with the server’s line and the port', a
   members.elect(3n)
   await lines.until(
     new RegExp(
-      `^error: server\\.3: can't open the quorum port 127\\.0\\.0\\.1:${port}: another process listens there; expected`,
+      `^error: server\\.3=\\S+: can't open the quorum port 127\\.0\\.0\\.1:${port}: another process listens there; expected`,
     ),
   )
   t.pass()
@@ -81,7 +81,7 @@ test('a leader that can’t be reached is named with its address and the reason'
 /** Each leader has a first address that never answers, and a second one that does once it leads. */
 class HalfSilent extends Members {
   protected override addressesOf(sid: bigint): readonly PeerAddress[] {
-    return [{ host: 'silent', port: 1 }, ...super.addressesOf(sid)]
+    return [{ host: 'silent', port: Number(sid) }, ...super.addressesOf(sid)]
   }
 
   protected override network(): PeerNetwork {

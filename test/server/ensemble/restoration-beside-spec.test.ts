@@ -6,6 +6,7 @@ import type { Clock } from '../../../src/platform/clock.js'
 import type { BackupError } from '../../../src/server/backup.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
 import { type BackedUp, MemberBackup } from '../../../src/server/ensemble/member-backup.js'
+import type { MemberData } from '../../../src/server/ensemble/member-data.js'
 import { DataTree } from '../../../src/tree/data-tree.js'
 import { makeZxid } from '../../../src/tree/zxid.js'
 
@@ -62,11 +63,16 @@ async function byMember(backupEpoch: number, waits: readonly Serves[]): Promise<
       files.push(`snapshot.${lastProcessedZxid.toString(16)}`)
     },
   }
-  const member = new MemberBackup({ every: () => () => {} } as unknown as Clock, defaultConfig(), {
-    data: () => data,
-    role: () => role,
-    leader: () => 1n,
-  } as unknown as BackedUp)
+  const clock = { every: () => () => {} } as unknown as Clock
+  const member = new MemberBackup(
+    clock,
+    defaultConfig(),
+    data as unknown as MemberData,
+    {
+      role: () => role,
+      leader: () => 1n,
+    } as unknown as BackedUp,
+  )
   try {
     tree.lastProcessedZxid = await member.nextZxid(makeZxid(backupEpoch, 7))
     await member.replaceTree(tree, '')

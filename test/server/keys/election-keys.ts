@@ -10,6 +10,7 @@ import { readConfig } from '../../../src/server/config/read-config.js'
 import { openElection } from '../../../src/server/ensemble/election-service.js'
 import { majority } from '../../broadcast/majority.js'
 import type { Effects } from './keyed-server.js'
+import { fixedConfiguration } from '../../support/members.js'
 
 const read = (lines: readonly string[]) => {
   const usual = ['dataDir=/d', 'initLimit=5', 'syncLimit=5', 'server.1=a:1:2', 'server.2=b:1:2']
@@ -58,7 +59,8 @@ async function repetitions(...lines: readonly string[]): Promise<readonly number
     throw new Error('nobody listens')
   }
   const network: PeerNetwork = { listen: async () => ({ close: async () => {} }), connect }
-  const options = { sid: 1n, ensemble: ensemble!, config, clock, logger: silent, network }
+  const configuration = fixedConfiguration(ensemble!)
+  const options = { sid: 1n, configuration, config, clock, logger: silent, network }
   const election = await openElection(options, () => {})
   election.look({ zxid: 0n, epoch: 0 })
   await clock.pass(1000)
@@ -76,7 +78,8 @@ async function attempts(code: string, ...lines: readonly string[]): Promise<numb
     throw Object.assign(new Error(code), { code })
   }
   const network: PeerNetwork = { listen, connect: () => new Promise(() => {}) }
-  const options = { sid: 1n, ensemble: ensemble!, config, clock, logger: silent, network }
+  const configuration = fixedConfiguration(ensemble!)
+  const options = { sid: 1n, configuration, config, clock, logger: silent, network }
   openElection(options, () => {}).catch(() => {})
   await clock.pass(10_000)
   return count

@@ -47,7 +47,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     id: 'observers-look-at-once',
-    file: 'src/server/ensemble/look-delay.ts',
+    file: 'src/server/ensemble/leader-search.ts',
     find: 'if (wait > 0)',
     replace: 'if (wait < 0)',
     rules: ['ELECTION-64'],

@@ -45,9 +45,9 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   {
     id: 'trunc-behind-the-log',
     file: 'src/server/ensemble/member-data.ts',
-    find: 'const isTruncated = truncateLog(disk, this.options.folders, zxid);',
+    find: 'const isTruncated = truncateLog(disk, this.directory.folders, zxid);',
     replace:
-      "const isTruncated = truncateLog(disk, this.options.folders, zxid);\n        if (!isTruncated) this.options.onFailure(new Error('the log can not be cut'));",
+      "const isTruncated = truncateLog(disk, this.directory.folders, zxid);\n        if (!isTruncated) this.options.onFailure(new Error('the log can not be cut'));",
     rules: ['BROADCAST-41'],
   },
   {

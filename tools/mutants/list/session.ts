@@ -22,9 +22,9 @@ export const sessionMutants: readonly Mutant[] = [
   },
   {
     id: 'each-role-begins-its-ids-anew',
-    file: 'src/server/ensemble/member-core.ts',
-    find: 'found,\n        ids,',
-    replace: 'found,\n        ids: new ids.constructor(Number(members.sid), begins),',
+    file: 'src/server/ensemble/member-clients.ts',
+    find: 'found,\n            ids,',
+    replace: 'found,\n            ids: new ids.constructor(Number(sid), begins),',
     rules: ['SESSION-11', 'SESSION-12'],
     tests: ['dist/test/server/ensemble/ensemble-server.test.js'],
     unseen: 'it takes a machine whose clock is set back, and clients can’t do that',

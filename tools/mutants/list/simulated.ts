@@ -90,7 +90,7 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   {
     id: 'trunc-done-in-words-only',
     file: 'src/server/ensemble/member-data.ts',
-    find: 'const isTruncated = truncateLog(disk, this.options.folders, zxid);',
+    find: 'const isTruncated = truncateLog(disk, this.directory.folders, zxid);',
     replace: 'const isTruncated = true;',
     rules: ['BROADCAST-41'],
   },
