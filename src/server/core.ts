@@ -203,7 +203,7 @@ export class ServerCore {
     if (origin.cause === 'createSession') this.goOn(origin.connection, { type: 'ESTABLISHED' })
     if (origin.cause === 'request') {
       origin.pending.transaction = transaction
-      this.replies.answerFinal(origin.pending, outcomeOf(transaction, applied))
+      this.replies.answerFinal(origin.pending, outcomeOf(applied))
     }
     if (isEnd) clientSessions.sessionClosed(clientId) // SERVICE-57, SESSION-62, SESSION-64, WATCHER-71
   }

@@ -15,7 +15,7 @@ import { read, type ReadRequest } from '../tree/evaluate-read.js'
 import { reapable, type ReapOptions } from '../tree/reap.js'
 import type { WatchTable } from '../watcher/watchers-by-path.js'
 import type { ConnectionNumber } from './effects.js'
-import { done, type Outcome } from './outcome.js'
+import { done, type Outcome, outcomeOf } from './outcome.js'
 import { WatchRequests } from './watch-requests.js'
 
 /** The identities that an `auth` request proves; undefined if there are none. `known`: those that its connection has. */
@@ -115,8 +115,7 @@ export class Database {
   }
 
   private plainRead(request: ReadRequest, by: Asker): Outcome {
-    const answer = read(this.tree, this.access, request, by)
-    return answer.op === 'error' ? { err: answer.err } : { err: ErrorCode.Ok, result: answer }
+    return outcomeOf(read(this.tree, this.access, request, by))
   }
 
   private watchingRead(

@@ -7,7 +7,9 @@ import {
   EventType,
   type Acl,
   type Bytes,
-  type Stat,
+  type MultiResult,
+  OpCode,
+  type Result,
   type Zxid,
 } from '../../spec/vocabulary/index.js'
 import { compact } from './compact-bytes.js'
@@ -23,17 +25,16 @@ export type { TreeOptions } from './znode-table.js'
 /** Called for each change, in the order in which watches fire, with the znode's ACL or its last one. */
 export type OnChange = (type: EventType, path: string, acl: readonly Acl[]) => void
 
-/** The result of a transaction. */
-export interface Applied {
-  readonly err: number
-  readonly path?: string
-  readonly stat?: Stat
-  /** The parts of a multi, each with the operation that it was. */
-  readonly parts?: readonly (Applied & { readonly op: MultiTxnPart['op'] })[]
-}
+/** The result of a transaction as its client gets it, or its error. */
+export type Applied = Result | Failure
+type Failure = Extract<MultiResult, { readonly op: 'error' }>
 
-const ok: Applied = { err: ErrorCode.Ok }
-const noNode: Applied = { err: ErrorCode.NoNode }
+const noNode: Failure = { op: 'error', err: ErrorCode.NoNode }
+const deleted = { op: 'delete' } as const
+const checked = { op: 'check' } as const
+const closed = { op: 'closeSession' } as const
+/** A new session gets a handshake, not a result. */
+const noResult: Failure = { op: 'error', err: ErrorCode.Ok }
 
 export class DataTree extends ZnodeTable {
   /** The last write, for replies to clients (SERVICE-62). After a snapshot of an epoch without a write, it is the snapshot's zxid. */
@@ -65,67 +66,65 @@ export class DataTree extends ZnodeTable {
   private applyTxn(header: TxnHeader, txn: Txn, onChange: OnChange): Applied {
     switch (txn.op) {
       case 'multi':
-        return this.applyMulti(header, txn.txns, onChange)
+        return { op: 'multi', results: this.applyMulti(header, txn.txns, onChange) }
       case 'setACL':
         return this.setAcl(txn.path, txn.acl, txn.version)
       case 'createSession':
-        return ok
+        return noResult
       case 'closeSession':
         this.closeSession(header, txn.paths, onChange)
-        return ok
+        return closed
+      // WIRE-54: a check is logged so when it succeeds.
+      case 'error':
+        return txn.err === ErrorCode.Ok ? checked : txn
       default:
         return this.applyPart(header, txn, onChange)
     }
   }
 
-  private applyPart(header: TxnHeader, txn: MultiTxnPart, onChange: OnChange): Applied {
+  private applyPart(header: TxnHeader, txn: MultiTxnPart, onChange: OnChange): MultiResult {
     switch (txn.op) {
       case 'create':
       case 'create2':
-        return this.create(header, txn, txn.ephemeral ? header.clientId : 0n, txn.op === 'create2', onChange)
+        return this.create(header, txn, txn.ephemeral ? header.clientId : 0n, onChange)
       case 'createContainer':
-        return this.create(header, txn, containerOwner, true, onChange)
+        return this.create(header, txn, containerOwner, onChange)
       case 'createTTL':
-        return this.create(header, txn, ownerOfTtl(txn.ttl), true, onChange)
+        return this.create(header, txn, ownerOfTtl(txn.ttl), onChange)
       case 'delete':
       case 'deleteContainer':
         return this.delete(header, txn.path, onChange)
       case 'setData':
         return this.setData(header, txn.path, txn.data, txn.version, onChange)
       case 'check':
-        return { err: ErrorCode.Ok, path: txn.path }
+        return checked
       case 'error':
-        return { err: txn.err }
+        return txn
     }
   }
 
-  private applyMulti(header: TxnHeader, parts: readonly MultiTxnPart[], onChange: OnChange): Applied {
-    const failed = parts.find((part) => part.op === 'error')
-    if (failed === undefined) {
-      const results = parts.map((part) => ({ ...this.applyPart(header, part, onChange), op: part.op }))
-      return { err: results.find((each) => each.err !== ErrorCode.Ok)?.err ?? ErrorCode.Ok, parts: results }
-    }
+  /** SERVICE-31, WIRE-62, TREE-81: a multi itself has no error, whatever the results of its parts. */
+  private applyMulti(header: TxnHeader, parts: readonly MultiTxnPart[], onChange: OnChange): MultiResult[] {
+    const at = parts.findIndex((part) => part.op === 'error')
+    if (at === -1) return parts.map((part) => this.applyPart(header, part, onChange))
     // TREE-81: before the part that failed: nothing wrong, but nothing done; after it: never looked at.
-    const at = parts.indexOf(failed)
-    const results = parts.map((part, i) => {
+    return parts.map((part, i) => {
       const own = part.op === 'error' ? part.err : ErrorCode.RuntimeInconsistency
-      return { op: 'error' as const, err: i < at ? ErrorCode.Ok : own }
+      return { op: 'error', err: i < at ? ErrorCode.Ok : own }
     })
-    return { err: failed.op === 'error' ? failed.err : ErrorCode.Ok, parts: results }
   }
 
   private create(
     header: TxnHeader,
-    txn: { path: string; data: Bytes | null; acl: readonly Acl[]; parentCVersion: number },
+    txn: Extract<MultiTxnPart, { readonly parentCVersion: number }>,
     owner: bigint,
-    withStat: boolean,
     onChange: OnChange,
-  ): Applied {
+  ): MultiResult {
     const { path } = txn
     const parentPath = parentOf(path) ?? ''
     const name = nameOf(path)
     const parent = this.nodes.get(parentPath)
-    if (parent === undefined) return { err: ErrorCode.NoNode, path }
+    if (parent === undefined) return noNode
     const creations = txn.parentCVersion === -1 ? (parent.creations + 1) | 0 : txn.parentCVersion
     // Also when the znode is there already: a fuzzy snapshot may have the child and not the parent's count.
     if (creations > parent.creations) {
@@ -139,7 +138,7 @@ export class DataTree extends ZnodeTable {
     if (there !== undefined) {
       if (there.isChildOf(parent)) {
         this.learnAcl(path, txn.acl, header.zxid)
-        return { err: ErrorCode.NodeExists, path }
+        return { op: 'error', err: ErrorCode.NodeExists }
       }
       // A log replayed over a fuzzy snapshot may delete a parent that was created again since, and leave its children. The
       // log creates them again, so the old ones must not count.
@@ -156,11 +155,14 @@ export class DataTree extends ZnodeTable {
     this.insert(path, node)
     parent.addChild(node)
     // As Apache does, before a counting znode gets its counts.
-    const stat = withStat ? node.stat() : undefined
+    const result: MultiResult =
+      txn.op === 'create'
+        ? { op: 'create', path }
+        : { op: header.type === OpCode.multi ? 'create2' : txn.op, path, stat: node.stat() } // TREE-82
     this.quotas.created(parentPath, name, path, node)
     onChange(EventType.NodeCreated, path, node.acl) // TREE-41, WATCHER-30
     onChange(EventType.NodeChildrenChanged, parentPath === '' ? '/' : parentPath, parent.acl)
-    return stat === undefined ? { err: ErrorCode.Ok, path } : { err: ErrorCode.Ok, path, stat }
+    return result
   }
 
   /** ACL-25: the log creates a znode again that a fuzzy snapshot has without its ACL. */
@@ -169,23 +171,23 @@ export class DataTree extends ZnodeTable {
     if (node?.czxid === zxid && this.listless.delete(path)) node.acl = this.acls.use(acl) // no snapshot is under way
   }
 
-  private delete(header: TxnHeader, path: string, onChange: OnChange): Applied {
+  private delete(header: TxnHeader, path: string, onChange: OnChange): MultiResult {
     const parentPath = parentOf(path) ?? ''
     const name = nameOf(path)
     const parent = this.nodes.get(parentPath)
-    if (parent === undefined) return { err: ErrorCode.NoNode, path }
+    if (parent === undefined) return noNode
     if (header.zxid > parent.pzxid) {
       this.changing(parentPath, parent)
       parent.pzxid = header.zxid // TREE-50
       this.changed(parentPath, parent)
     }
     const node = this.nodes.get(path)
-    if (node === undefined) return { err: ErrorCode.NoNode, path }
+    if (node === undefined) return noNode
     this.quotas.deleting(parentPath, name)
     this.remove(path, node)
     onChange(EventType.NodeDeleted, path, node.acl) // TREE-50, WATCHER-32
     onChange(EventType.NodeChildrenChanged, parentPath === '' ? '/' : parentPath, parent.acl)
-    return { err: ErrorCode.Ok, path }
+    return deleted
   }
 
   private setData(
@@ -194,7 +196,7 @@ export class DataTree extends ZnodeTable {
     data: Bytes | null,
     version: number,
     onChange: OnChange,
-  ): Applied {
+  ): MultiResult {
     const node = this.nodes.get(path)
     if (node === undefined) return noNode
     this.changing(path, node)
@@ -206,7 +208,7 @@ export class DataTree extends ZnodeTable {
     const stat = node.stat()
     this.quotas.changed(path, 0, more)
     onChange(EventType.NodeDataChanged, path, node.acl) // TREE-59, WATCHER-31, RECONFIGURATION-63
-    return { err: ErrorCode.Ok, path, stat }
+    return header.type === OpCode.reconfig ? { op: 'getData', data, stat } : { op: 'setData', stat } // RECONFIGURATION-62
   }
 
   private setAcl(path: string, acl: readonly Acl[], version: number): Applied {
@@ -219,7 +221,7 @@ export class DataTree extends ZnodeTable {
     this.listless.delete(path)
     node.aversion = version // TREE-65
     this.changed(path, node)
-    return { err: ErrorCode.Ok, path, stat: node.stat() }
+    return { op: 'setACL', stat: node.stat() }
   }
 
   // TREE-85, SERVICE-59; in no order that matters (SERVICE-45)

@@ -54,7 +54,7 @@ function implementation(rules: Settings) {
   const apply = (transaction: Transaction): Outcome => {
     const applied = tree.apply(transaction, (type, path) => changes.push(`${changeNames.get(type)} ${path}`))
     preparer.outstanding.applied(transaction.header.zxid)
-    return outcomeOf(transaction, applied)
+    return outcomeOf(applied)
   }
   return { tree, state, preparer, changes, apply }
 }

@@ -112,8 +112,8 @@ export const serviceMutants: readonly Mutant[] = [
   {
     id: 'create2-shows-the-parent',
     file: 'src/tree/data-tree.ts',
-    find: 'const stat = withStat ? node.stat() : undefined;',
-    replace: 'const stat = withStat ? parent.stat() : undefined;',
+    find: 'path, stat: node.stat() }',
+    replace: 'path, stat: parent.stat() }',
     rules: ['TREE-41'],
   },
   {
