@@ -124,7 +124,7 @@ export class ServerCore {
 
   /** The log's records up to a zxid are on disk. */
   logDurable(zxid: Zxid): void {
-    this.replicate(() => this.parts.replication.durable(zxid))
+    this.replicate(() => this.parts.replication.durable?.(zxid))
   }
 
   /** Input from the disk or other servers, which the replication processes. @param input returns what is decided by it */

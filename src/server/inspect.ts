@@ -1,7 +1,7 @@
 /** Collects the data for four-letter words from the core and its process. */
 import type { SessionId } from '../../spec/vocabulary/index.js'
 import { sessionTimeouts } from './config/config.js'
-import type { Connection } from './connection/connection.js'
+import { type Connection, ConnectionStats } from './connection/connection.js'
 import type { ServerCore } from './core.js'
 import type { SessionTracker } from '../session/session-tracker.js'
 import { shortName } from './request-kinds.js'
@@ -149,7 +149,7 @@ export class ServerInspection implements Inspection {
   }
 
   resetConnectionStats(): void {
-    for (const connection of this.core.connections.values()) connection.stats.reset()
+    for (const connection of this.core.connections.values()) connection.stats = new ConnectionStats()
   }
 
   resetServerStats(): void {
@@ -163,7 +163,7 @@ export class ServerInspection implements Inspection {
     return {
       address: `/${connection.peer}`,
       isSecure: connection.isSecure,
-      reading: connection.isReading && connection.word === '',
+      reading: connection.gate.isOpen && connection.word === '',
       queued: connection.outstanding,
       received: stats.received,
       sent: stats.sent,

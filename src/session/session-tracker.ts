@@ -65,9 +65,9 @@ export class SessionTracker implements LifeContext {
 
   /** SESSION-94: decides the end of a session, if it is local. */
   closeLocal(id: SessionId): boolean {
-    const isLocal = this.local?.isOpen(id) === true
-    if (isLocal) this.local!.close(id)
-    return isLocal
+    if (this.local?.isOpen(id) !== true) return false
+    this.local.close(id)
+    return true
   }
 
   /** A session whose id exists already: another server's, or a local one. It exists once {@link add} is called. */

@@ -71,7 +71,14 @@ class Held {
       transport: { send: () => 'taken', close: end, drop: end, pause: () => {}, resume: () => {} },
       replication: new LocalReplication(
         { append: ({ header }) => void this.logged.push(header.zxid) },
-        { state, sessions, now: () => this.core.now(), reconfigEnabled: false, sid: 1n },
+        {
+          state,
+          sessions,
+          now: () => this.core.now(),
+          wall: () => this.core.now(),
+          reconfigEnabled: false,
+          sid: 1n,
+        },
       ),
       logger: silent,
       now: () => this.now,

@@ -67,6 +67,7 @@ export class Bench {
           state,
           sessions,
           now: () => this.core.now(),
+          wall: () => this.core.now(),
           reconfigEnabled: whole.reconfigEnabled,
           sid: BigInt(sid),
         },

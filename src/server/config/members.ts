@@ -87,7 +87,7 @@ export function memberText({ role, quorum, election, client, secureClient }: Mem
 export const clientText = ({ host, port }: ClientAddress): string => `${bracketed(host ?? '0.0.0.0')}:${port}`
 
 /** Whether a client address has no host, or one that means every address of the machine. */
-export function isEverywhere(host: string | undefined): boolean {
+export function isEverywhere(host: string | undefined): host is undefined | '0.0.0.0' | '::' {
   return host === undefined || host === '0.0.0.0' || host === '::'
 }
 

@@ -112,10 +112,10 @@ function sharesAddress(one: Member, other: Member): boolean {
 
 /** RECONFIGURATION-12: each machine has addresses of its own for clients without a host, or on a loopback address. */
 function addressesOf({ quorum, election, client, secureClient }: Member): readonly string[] {
-  const forClients = [client, secureClient].filter(
-    (address) => !isEverywhere(address?.host) && !isLoopback(address!.host!),
-  )
-  return [...quorum, ...election, ...forClients].map((address) => `${address!.host}:${address!.port}`)
+  const forClients = [client, secureClient]
+    .filter((address) => address !== undefined)
+    .filter(({ host }) => !isEverywhere(host) && !isLoopback(host))
+  return [...quorum, ...election, ...forClients].map(({ host, port }) => `${host}:${port}`)
 }
 
 function isLoopback(host: string): boolean {

@@ -12,7 +12,7 @@ import {
   connectionMachine,
   type Hosted,
 } from './connection-machine.js'
-import { type Gated, ReadGate } from './read-gate.js'
+import { ReadGate } from './read-gate.js'
 
 const machine = compile(connectionMachine)
 const awaiting = machine.stateOf('awaitingHandshake')
@@ -23,11 +23,7 @@ const closing = machine.stateOf('closing')
 const closed = machine.stateOf('closed')
 
 /** A connection. `Order` keeps its session's requests in order, and is only stored here. */
-export class Connection<Order = unknown> implements Hosted, Gated {
-  readonly id: ConnectionNumber
-  /** The client's address, without the port. */
-  readonly ip: string
-  readonly port: number
+export class Connection<Order = unknown> implements Hosted {
   readonly established: number
   /** The time of its last bytes before the handshake. Milliseconds. */
   heardAt: number
@@ -55,23 +51,22 @@ export class Connection<Order = unknown> implements Hosted, Gated {
   isLeaving = false
   /** Requests in progress. */
   outstanding = 0
-  readonly stats = new ConnectionStats()
+  stats = new ConnectionStats()
   private state = machine.initial
-  readonly gate = new ReadGate(this)
+  readonly gate: ReadGate
   /** Called for each step of the machine during a trace, with the event and both states. */
   onStep: ((event: ConnectionEvent['type'], before: string, after: string) => void) | undefined
 
   constructor(
     readonly host: ConnectionHost<Connection<Order>>,
-    private readonly transport: Pick<Transport, 'pause' | 'resume'>,
-    id: ConnectionNumber,
-    ip: string,
-    port: number,
+    transport: Pick<Transport, 'pause' | 'resume'>,
+    readonly id: ConnectionNumber,
+    /** The client's address, without the port. */
+    readonly ip: string,
+    readonly port: number,
     now: number,
   ) {
-    this.id = id
-    this.ip = ip
-    this.port = port
+    this.gate = new ReadGate(transport, id)
     this.established = now
     this.heardAt = now
     this.credentials = new Credentials(ip)
@@ -124,10 +119,6 @@ export class Connection<Order = unknown> implements Hosted, Gated {
     return this.state === closing || this.state === closed
   }
 
-  get isReading(): boolean {
-    return this.gate.isOpen
-  }
-
   get stateName(): string {
     return machine.stateName(this.state)
   }
@@ -137,14 +128,6 @@ export class Connection<Order = unknown> implements Hosted, Gated {
     const before = this.state
     this.state = machine.step(before, this, event)
     this.onStep?.(event.type, machine.stateName(before), machine.stateName(this.state))
-  }
-
-  pause(): void {
-    this.transport.pause(this.id)
-  }
-
-  resume(): void {
-    this.transport.resume(this.id)
   }
 }
 
@@ -168,16 +151,5 @@ export class ConnectionStats {
     this.lastResponse = now
     this.lastLatency = now - arrived
     ;(this.latency ??= new Latency()).add(this.lastLatency)
-  }
-
-  reset(): void {
-    this.received = 0
-    this.sent = 0
-    this.lastType = 0
-    this.lastCxid = -1
-    this.lastZxid = -1n
-    this.lastResponse = 0
-    this.lastLatency = 0
-    this.latency = undefined
   }
 }

@@ -2,12 +2,7 @@
  * Pauses reading from a connection whose client doesn't read, or has pending requests while the server has too many, which
  * bounds the server's memory; and while its client is being authenticated.
  */
-
-/** A connection whose reading can be paused. */
-export interface Gated {
-  pause(): void
-  resume(): void
-}
+import type { ConnectionNumber, Transport } from '../effects.js'
 
 /**
  * Why a connection is not read: its client still has to read its output (WIRE-81); there is too much in progress, and some of it is its own
@@ -19,7 +14,10 @@ export class ReadGate {
   /** The bits of the present reasons. */
   private closed = 0
 
-  constructor(private readonly gated: Gated) {}
+  constructor(
+    private readonly transport: Pick<Transport, 'pause' | 'resume'>,
+    private readonly id: ConnectionNumber,
+  ) {}
 
   /** Whether the connection is read. */
   get isOpen(): boolean {
@@ -32,7 +30,7 @@ export class ReadGate {
     if (isPresent) this.closed |= reasons[reason]
     else this.closed &= ~reasons[reason]
     if (wasOpen === this.isOpen) return
-    if (wasOpen) this.gated.pause()
-    else this.gated.resume()
+    if (wasOpen) this.transport.pause(this.id)
+    else this.transport.resume(this.id)
   }
 }

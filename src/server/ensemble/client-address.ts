@@ -61,7 +61,7 @@ export class ClientAddress {
 
   /** An address in `zoo.cfg` restricts one that the configuration leaves open. */
   private hostOf({ host }: Configured): string | null {
-    if (!isEverywhere(host)) return host!
+    if (!isEverywhere(host)) return host
     return isEverywhere(this.configured?.host) ? this.host : null
   }
 }

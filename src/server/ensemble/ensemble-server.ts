@@ -26,6 +26,7 @@ import { type MemberContext, type MemberEvent, memberMachine } from './member-ma
 import type { MemberStatus } from './member-status.js'
 import { currentMembership } from './membership.js'
 import type { Membership, Role, RoleParts } from './role.js'
+import { reasonOf } from '../../storage/errors.js'
 
 const life = compile(memberMachine)
 /** Bytes of a packet in addition to the largest request: a multi's transaction is longer than its request. */
@@ -332,7 +333,7 @@ export class EnsembleServer implements MemberContext {
 
   private fail(error: unknown): void {
     if (!this.ending.failed(error)) return
-    this.role?.logFailed(this.ending.failure!.message)
+    this.role?.logFailed(reasonOf(error))
     this.step({ type: 'FAIL' })
   }
 

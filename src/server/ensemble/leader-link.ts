@@ -157,7 +157,7 @@ export class LeaderLink {
     if (rest === undefined) return false
     this.stream.push(rest)
     this.intake = undefined
-    this.parts.data.takeSnapshot()
+    this.parts.data.takeSnapshot(intake)
     this.listener.tell({ type: 'SNAPSHOT_RECEIVED' })
     return true
   }

@@ -3,7 +3,7 @@ import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { EffectLoop } from '../../broadcast/effect-loop.js'
 import { Leader } from '../../broadcast/leader.js'
 import type { LeaderEvent } from '../../broadcast/leader-event.js'
-import type { LeaderEffect, Received } from '../../broadcast/leader-effects.js'
+import type { LeaderEffect } from '../../broadcast/leader-effects.js'
 import type { LeaderOptions } from '../../broadcast/leader-host.js'
 import type { Leaving } from '../../broadcast/leaving.js'
 import { formatHex, makeZxid } from '../../tree/zxid.js'
@@ -169,14 +169,12 @@ export class LeaderService implements Role {
       case 'ACTIVATED':
         if (!this.configuration.activate(effect.text)) this.endsInOrder = true
         return
-      case 'COMMIT':
-        return this.commit(effect.transaction)
       case 'ESTABLISHED':
         return this.established(effect.epoch)
+      case 'COMMIT':
       case 'SYNCED':
-        return this.core!.replicate(() => this.replication!.synced())
       case 'RECEIVED':
-        return this.received(effect.from, effect.message)
+        return this.serve(effect)
       case 'CLOSE':
         return this.close(effect.to, effect.why)
       case 'LEFT':
@@ -196,10 +194,17 @@ export class LeaderService implements Role {
     this.measured.proposalSizes.add(this.parts.data.append(transaction))
   }
 
-  private commit(transaction: Transaction): void {
+  /** The effects that only an established leader has. */
+  private serve(effect: Effect<'COMMIT' | 'SYNCED' | 'RECEIVED'>): void {
+    const { core, replication } = this
+    if (core === undefined || replication === undefined)
+      throw new Error(`${effect.type} before the leader is established`)
+    if (effect.type === 'SYNCED') return core.replicate(() => replication.synced())
+    if (effect.type === 'RECEIVED') return this.received(effect, core, replication)
+    const { transaction } = effect
     this.measured.committed(transaction)
     this.parts.committed(transaction)
-    this.core!.replicate(() => this.replication!.committed(transaction))
+    core.replicate(() => replication.committed(transaction))
   }
 
   private established(epoch: number): void {
@@ -220,34 +225,34 @@ export class LeaderService implements Role {
     )
   }
 
-  private received(id: number, message: Received): void {
+  private received(
+    { from: id, message }: Effect<'RECEIVED'>,
+    core: ServerCore,
+    replication: LeaderReplication,
+  ): void {
     const sid = this.links.sidOf(id)
     switch (message.type) {
       case 'REQUEST':
-        return this.core!.replicate(() => this.replication!.request(sid, message))
+        return core.replicate(() => replication.request(sid, message))
       case 'SYNC':
         return this.loop.run(() => this.leader.sync(id))
-      case 'REVALIDATE':
-        return this.revalidate(id, message)
+      case 'REVALIDATE': {
+        const { sessionId, timeout } = message
+        this.parts.metrics.revalidations.value++
+        const isValid = replication.renew(sid, sessionId, timeout)
+        core.context.trace?.renewed(sessionId, timeout, isValid)
+        return this.links.send(id, { type: 'REVALIDATE', sessionId, isValid })
+      }
       case 'PING':
-        return this.touch(message.touched)
+        return this.touch(core, message.touched)
     }
   }
 
-  private revalidate(id: number, { sessionId, timeout }: Extract<Received, { type: 'REVALIDATE' }>): void {
-    this.parts.metrics.revalidations.value++
-    const isValid = this.replication?.renew(this.links.sidOf(id), sessionId, timeout) ?? false
-    this.core?.context.trace?.renewed(sessionId, timeout, isValid)
-    this.links.send(id, { type: 'REVALIDATE', sessionId, isValid })
-  }
-
   /** SESSION-55: only reports extend a session. A silent or lost learner ends none. */
-  private touch(sessions: readonly TouchedSession[]): void {
-    const { core } = this
-    if (core === undefined) return
-    core.context.trace?.sessionsTouched(sessions)
+  private touch({ context }: ServerCore, sessions: readonly TouchedSession[]): void {
+    context.trace?.sessionsTouched(sessions)
     for (const { sessionId, timeout } of sessions)
-      core.context.parts.sessions.touch(sessionId, timeout, this.parts.clock.steady())
+      context.parts.sessions.touch(sessionId, timeout, this.parts.clock.steady())
   }
 
   private logSynchronization({ learner, by }: Effect<'SYNCHRONIZES'>): void {

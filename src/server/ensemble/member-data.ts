@@ -39,8 +39,6 @@ export class MemberData {
   role: { logged(zxid: Zxid): void } | undefined
   readonly directory: DataDirectory
   private entries: (() => readonly SessionEntry[]) | undefined
-  /** A tree that a leader is sending. */
-  private intake: SnapshotIntake | undefined
   private lastLogged: Zxid = 0n
   private durable: Zxid = 0n
   /** A mark of the tree that a leader's snapshot replaces. */
@@ -197,13 +195,11 @@ export class MemberData {
   beginSnapshot(zxid: Zxid): SnapshotIntake {
     const { juteMaxBuffer } = this.options.config
     this.beginEmpty()
-    return (this.intake = new SnapshotIntake(zxid, this.directory.treeOptions, 2 * juteMaxBuffer))
+    return new SnapshotIntake(zxid, this.directory.treeOptions, 2 * juteMaxBuffer)
   }
 
   /** Replaces the tree in memory by the received snapshot. */
-  takeSnapshot(): void {
-    const { tree, sessions } = this.intake!
-    this.intake = undefined
+  takeSnapshot({ tree, sessions }: SnapshotIntake): void {
     this.committedLog.clear()
     this.use(tree, new Map(sessions))
   }

@@ -31,9 +31,9 @@ export function answerHot(
   out.int(xid)
   out.long(state.lastZxid)
   out.int(err)
-  if (err === ErrorCode.Ok) {
-    if (type === OpCode.getData) out.compactBuffer(node!.stored)
-    writeNodeStat(out, node!)
+  if (node !== undefined && err === ErrorCode.Ok) {
+    if (type === OpCode.getData) out.compactBuffer(node.stored)
+    writeNodeStat(out, node)
   }
   out.endFrame(frame)
   if (!watch) return path

@@ -110,11 +110,6 @@ export class LeaderReplication implements Replication {
     return [{ type: 'SYNCED', pending: this.syncs.shift()! }]
   }
 
-  /** The leader counts its own log as one of the quorum's (BROADCAST-53), so durability alone makes nothing final. */
-  durable(): readonly [] {
-    return []
-  }
-
   private enter(origin: Origin, make: (zxid: Zxid) => Transaction): void {
     this.leader.propose((zxid) => {
       const transaction = make(zxid)

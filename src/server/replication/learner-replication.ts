@@ -3,14 +3,11 @@
  * transactions.
  */
 import { OpCode, type SessionId } from '../../../spec/vocabulary/index.js'
+import type { Forwarded } from '../../broadcast/learner-event.js'
 import type { Transaction } from '../../tree/txn.js'
-import type { LearnerMessage } from '../../wire/peer/quorum-message.js'
 import type { Client, Pending } from '../pipeline/session-order.js'
 import { sessionRecord } from './forwarded-request.js'
 import type { Committed, Decision, Origin, OwnOrigin, Replication } from './replication.js'
-
-/** The messages that a learner forwards for its clients. */
-export type Forwarded = Extract<LearnerMessage, { type: 'REQUEST' | 'SYNC' | 'REVALIDATE' }>
 
 export class LearnerReplication implements Replication {
   readonly leads = false
@@ -71,11 +68,6 @@ export class LearnerReplication implements Replication {
     return [{ type: 'REVALIDATED', sessionId, isAlive }]
   }
 
-  /** Durability alone makes nothing final: the leader decides. */
-  durable(): readonly [] {
-    return []
-  }
-
   /** The leader has committed a transaction. They arrive in the order of their zxids. */
   committed(transaction: Transaction): readonly Committed[] {
     const origin = this.originOf(transaction)
@@ -98,10 +90,11 @@ export class LearnerReplication implements Replication {
       return connection === undefined ? { cause: 'elsewhere' } : { cause: 'createSession', connection }
     }
     const writes = this.writes.get(clientId)
+    const pending = writes?.[0]
     // Another xid: the session sent the request through its previous server.
-    if (writes?.[0]?.xid !== cxid) return { cause: 'elsewhere' }
-    const pending = writes!.shift()!
-    if (writes!.length === 0) this.writes.delete(clientId)
+    if (writes === undefined || pending?.xid !== cxid) return { cause: 'elsewhere' }
+    writes.shift()
+    if (writes.length === 0) this.writes.delete(clientId)
     return { cause: 'request', pending }
   }
 }

@@ -6,10 +6,6 @@ export class NoReplication implements Replication {
   readonly outstanding = 0
   readonly proposedCount = 0
 
-  durable(): readonly [] {
-    return []
-  }
-
   propose = refuse
   proposeSession = refuse
   proposeOwn = refuse

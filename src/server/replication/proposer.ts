@@ -14,8 +14,8 @@ export interface ProposerParts {
   readonly sessions: SessionTracker
   /** The time by which sessions expire. */
   readonly now: () => number
-  /** SERVICE-22: milliseconds since 1970, for transactions; as `now` where it is absent. */
-  readonly wall?: () => number
+  /** SERVICE-22: milliseconds since 1970, for transactions. */
+  readonly wall: () => number
   readonly reconfigEnabled: boolean
   /** The leader of an ensemble; absent on a standalone server. */
   readonly reconfiguration?: Reconfiguration | undefined
@@ -43,13 +43,13 @@ export class Proposer {
     zxid: Zxid,
     through = this.parts.sid,
   ): Transaction {
-    const refusal = malformed?.err ?? this.refusalOf(request!)
+    const refusal = request === undefined ? malformed!.err : this.refusalOf(request)
     const by = { sessionId, identities, through, localErr }
     const place = this.place(zxid, xid)
     let transaction: Transaction
     if (refusal !== undefined)
       transaction = this.transaction(sessionId, zxid, xid, OpCode.error, { op: 'error', err: refusal })
-    else if (request!.op === 'reconfig') transaction = this.reconfig(request!, by, place)
+    else if (request?.op === 'reconfig') transaction = this.reconfig(request, by, place)
     else transaction = this.prepare(request as WriteRequest, by, place)
     if (type === OpCode.closeSession) this.parts.sessions.close(sessionId) // SESSION-60
     return transaction
@@ -103,16 +103,11 @@ export class Proposer {
     return this.prepare({ op: 'reconfig', configure, propose }, by, place)
   }
 
-  private time(): number {
-    const { now, wall = now } = this.parts
-    return wall()
-  }
-
   private place(zxid: Zxid, cxid: number): Place {
-    return { cxid, zxid, now: this.time() }
+    return { cxid, zxid, now: this.parts.wall() }
   }
 
   private transaction(clientId: SessionId, zxid: Zxid, cxid: number, type: number, txn: Txn): Transaction {
-    return this.parts.state.preparer.signed({ clientId, cxid, zxid, time: this.time(), type }, txn)
+    return this.parts.state.preparer.signed({ clientId, cxid, zxid, time: this.parts.wall(), type }, txn)
   }
 }

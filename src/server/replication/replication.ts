@@ -63,6 +63,6 @@ export interface Replication {
   revalidate?(sessionId: SessionId, timeout: number): void
   /** SESSION-50: a session was renewed here; absent where sessions can't move. */
   renewed?(sessionId: SessionId): void
-  /** The log's records up to a zxid are on disk. @returns the transactions that are final by that */
-  durable(zxid: Zxid): readonly Decision[]
+  /** The log's records up to a zxid are on disk; absent where that alone makes nothing final (BROADCAST-53). */
+  durable?(zxid: Zxid): readonly Decision[]
 }

@@ -41,8 +41,9 @@ async function grown(t: ExecutionContext) {
 }
 
 async function send(data: MemberData, tree: DataTree): Promise<void> {
-  data.beginSnapshot(tree.lastProcessedZxid).push(Buffer.concat([...writeSnapshotStream(tree, [])]))
-  data.takeSnapshot()
+  const intake = data.beginSnapshot(tree.lastProcessedZxid)
+  intake.push(Buffer.concat([...writeSnapshotStream(tree, [])]))
+  data.takeSnapshot(intake)
   await data.installSnapshot()
   await data.close()
 }

@@ -55,7 +55,7 @@ export const replicationMutants: readonly Mutant[] = [
   {
     id: 'learner-takes-any-write-for-its-own',
     file: 'src/server/replication/learner-replication.ts',
-    find: 'if (writes?.[0]?.xid !== cxid)',
+    find: 'if (writes === undefined || pending?.xid !== cxid)',
     replace: 'if (writes === undefined)',
     rules: ['SERVICE-12'],
     tests,
