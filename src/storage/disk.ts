@@ -54,3 +54,8 @@ export type Claim =
 export function inFolder(folder: string, name: string): string {
   return `${folder}/${name}`
 }
+
+/** Resolves when all that was appended to a file is on disk. */
+export function synced(file: WriteFile): Promise<void> {
+  return new Promise((resolve, reject) => file.sync((error) => (error === null ? resolve() : reject(error))))
+}

@@ -79,8 +79,8 @@ function contentOf(disk: Disk, folder: string): string {
   const names = disk.list(folder)
   const found = (['snapshot', 'log'] satisfies FileKind[]).flatMap((kind) => {
     const files = sorted(kind, names)
-    if (files.length === 0) return []
-    const last = files.at(-1)!.name
+    const last = files.at(-1)?.name
+    if (last === undefined) return []
     return files.length === 1 ? [last] : [`${files.length} ${kind}s up to ${last}`]
   })
   return found.length === 0 ? 'neither' : found.join(' and ')

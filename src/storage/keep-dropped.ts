@@ -55,14 +55,13 @@ export async function keepAll({ disk, clock, folders }: Place): Promise<Dropped 
   return keep(disk, folders, found, async (into) => {
     const snapshot = sorted('snapshot', disk.list(folders.snapshots)).at(-1)
     const needed = logsAfter(logs, snapshot?.zxid ?? -1n)
-    const files = needed.map(({ name }) => [folders.logs, name] as const)
-    for (const [folder, name] of snapshot === undefined
-      ? files
-      : [[folders.snapshots, snapshot.name], ...files]) {
-      const path = inFolder(folder!, name!)
+    const files = needed.map(({ name }) => ({ folder: folders.logs, name }))
+    if (snapshot !== undefined) files.unshift({ folder: folders.snapshots, name: snapshot.name })
+    for (const { folder, name } of files) {
+      const path = inFolder(folder, name)
       // Without the zeros after its records.
       const end = found.places.find((place) => place.name === name)?.end ?? disk.size(path)
-      const file = disk.create(inFolder(into, name!))
+      const file = disk.create(inFolder(into, name))
       try {
         await copy(disk, clock, path, 0, end, (piece) => file.append(piece))
       } finally {

@@ -2,7 +2,7 @@
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { type Disk, inFolder } from './disk.js'
 import type { Folders } from './folders.js'
-import { LogReader } from './log-reader.js'
+import { type LogReader, readLog } from './log-reader.js'
 import { sorted } from './names.js'
 
 /** Later than each transaction: their zxids are enough. */
@@ -19,27 +19,22 @@ export function lastZxidIn(disk: Disk, { snapshots, logs }: Folders): Zxid {
 export function lastLogged(disk: Disk, logs: string): Zxid {
   // The last log can be empty, and its name is then a zxid that no transaction has.
   for (const { name } of sorted('log', disk.list(logs)).toReversed()) {
-    const found = lastRecord(disk, inFolder(logs, name))
+    const found = readLog(disk, inFolder(logs, name), lastRecord)
     if (found !== undefined) return found
   }
   return 0n
 }
 
-function lastRecord(disk: Disk, path: string): Zxid | undefined {
-  const log = new LogReader(disk, path)
-  try {
-    let last: Zxid | undefined
-    if (!log.header()) return undefined
-    for (;;) {
-      const found = log.next(undecoded)
-      if (found.kind === 'earlier') last = found.zxid
-      if (found.kind === 'record' || found.kind === 'earlier') continue
-      // Damage hides no later transactions.
-      const next = log.isZeroFrom(log.offset) ? undefined : log.laterRecord()
-      if (next === undefined) return last
-      log.skipTo(next)
-    }
-  } finally {
-    log.close()
+function lastRecord(log: LogReader): Zxid | undefined {
+  let last: Zxid | undefined
+  if (!log.header()) return undefined
+  for (;;) {
+    const found = log.next(undecoded)
+    if (found.kind === 'earlier') last = found.zxid
+    if (found.kind === 'record' || found.kind === 'earlier') continue
+    // Damage hides no later transactions.
+    const next = log.isZeroFrom(log.offset) ? undefined : log.laterRecord()
+    if (next === undefined) return last
+    log.skipTo(next)
   }
 }

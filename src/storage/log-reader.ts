@@ -17,6 +17,16 @@ const windowSize = 1 << 17
 
 type Bad = Extract<RecordAt, { kind: 'bad' }>
 
+/** Reads a log, and closes it. */
+export function readLog<T>(disk: Disk, path: string, read: (log: LogReader) => T): T {
+  const log = new LogReader(disk, path)
+  try {
+    return read(log)
+  } finally {
+    log.close()
+  }
+}
+
 export class LogReader {
   private readonly file: ReadFile
   private window = Buffer.allocUnsafeSlow(windowSize)

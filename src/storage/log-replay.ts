@@ -9,7 +9,7 @@ import type { Transaction } from '../tree/txn.js'
 import { type Disk, inFolder } from './disk.js'
 import { StorageError } from './errors.js'
 import { logHeaderSize } from './log-format.js'
-import { LogReader } from './log-reader.js'
+import { type LogReader, readLog } from './log-reader.js'
 import { epochOf, followsOnDisk, formatHex, makeZxid } from '../tree/zxid.js'
 import { type NamedFile } from './names.js'
 
@@ -38,14 +38,8 @@ export class LogReplay {
   /** Applies the transactions that are newer than the tree. */
   run(logs: readonly NamedFile[]): void {
     const { disk, folder } = this.options
-    logs.forEach(({ name }, index) => {
-      const log = new LogReader(disk, inFolder(folder, name))
-      try {
-        this.read(name, log, logs[index + 1])
-      } finally {
-        log.close()
-      }
-    })
+    for (const [index, { name }] of logs.entries())
+      readLog(disk, inFolder(folder, name), (log) => this.read(name, log, logs[index + 1]))
   }
 
   private get last(): Zxid {

@@ -34,7 +34,6 @@ export interface LogWriterOptions {
 }
 
 export class LogWriter {
-  private readonly options: LogWriterOptions
   private file: WriteFile | undefined
   /** The path of the file that was written last. */
   private path = ''
@@ -56,9 +55,7 @@ export class LogWriter {
   /** Records since the last sync began. */
   private unsynced = 0
 
-  constructor(options: LogWriterOptions) {
-    this.options = options
-  }
+  constructor(private readonly options: LogWriterOptions) {}
 
   /** Bytes of the current file's records. */
   get bytes(): number {
@@ -172,11 +169,12 @@ export class LogWriter {
     this.guard('created', () => {
       this.file ??= this.create()
     })
-    if (this.isFailed) return
+    const { file } = this
+    if (this.isFailed || file === undefined) return
     this.guard('written', () => {
       const bytes = this.writer.view()
-      this.grow(bytes.length)
-      this.file!.append(bytes)
+      this.grow(file, bytes.length)
+      file.append(bytes)
       this.size += bytes.length
       this.written = this.appended
       // A writer that once held much doesn't keep it.
@@ -205,11 +203,11 @@ export class LogWriter {
   }
 
   /** Grows the file ahead of its records, so that a sync rarely has to note a new size. */
-  private grow(more: number): void {
+  private grow(file: WriteFile, more: number): void {
     const { preAllocSize } = this.options
     if (preAllocSize === 0 || this.size + more + 4096 < this.allocated) return
     this.allocated = Math.ceil((this.size + more + preAllocSize) / 4096) * 4096
-    this.file!.resize(this.allocated)
+    file.resize(this.allocated)
   }
 
   private guard(done: string, action: () => void): void {

@@ -4,7 +4,7 @@ import type { Transaction } from '../tree/txn.js'
 import { type Disk, inFolder } from './disk.js'
 import type { Folders } from './folders.js'
 import { logHeaderSize, smallestRecord } from './log-format.js'
-import { LogReader } from './log-reader.js'
+import { LogReader, readLog } from './log-reader.js'
 import { counterOf, epochOf, followsOnDisk } from '../tree/zxid.js'
 import { type NamedFile, sorted } from './names.js'
 
@@ -61,12 +61,7 @@ function logsFrom(disk: Disk, folder: string, zxid: Zxid): readonly NamedFile[] 
 }
 
 function reaches(disk: Disk, folder: string, name: string, zxid: Zxid): boolean {
-  const log = new LogReader(disk, inFolder(folder, name))
-  try {
-    return log.header() && log.next(zxid).kind === 'earlier'
-  } finally {
-    log.close()
-  }
+  return readLog(disk, inFolder(folder, name), (log) => log.header() && log.next(zxid).kind === 'earlier')
 }
 
 /** The records of logs, up to an unreadable one. */

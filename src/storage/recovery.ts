@@ -10,7 +10,7 @@ import type { Transaction } from '../tree/txn.js'
 import { type Disk, inFolder } from './disk.js'
 import { reasonOf, StorageError } from './errors.js'
 import { checkFolders, type Folders } from './folders.js'
-import { LogReader } from './log-reader.js'
+import { type LogReader, readLog } from './log-reader.js'
 import { readSnapshot, snapshotPieces } from './read-snapshot.js'
 import { LogReplay } from './log-replay.js'
 import { formatHex } from '../tree/zxid.js'
@@ -126,14 +126,8 @@ function checkWithoutSnapshot(
 }
 
 function hasRecords(disk: Disk, folder: string, logs: readonly NamedFile[]): boolean {
-  return logs.some(({ name }) => {
-    const log = new LogReader(disk, inFolder(folder, name))
-    try {
-      return log.header() && log.next(-1n).kind === 'record'
-    } finally {
-      log.close()
-    }
-  })
+  const hasRecord = (log: LogReader) => log.header() && log.next(-1n).kind === 'record'
+  return logs.some(({ name }) => readLog(disk, inFolder(folder, name), hasRecord))
 }
 
 /** Loads the newest snapshot that is whole. */

@@ -1,5 +1,5 @@
 /** Replaces a small file atomically. */
-import { type Disk, inFolder } from './disk.js'
+import { type Disk, inFolder, synced } from './disk.js'
 
 /** The suffix of a file until it is complete. */
 const draftSuffix = '.tmp'
@@ -21,9 +21,7 @@ export async function prepareFile(
   const draft = disk.create(path + draftSuffix)
   try {
     draft.append(Buffer.from(text))
-    await new Promise<void>((resolve, reject) =>
-      draft.sync((error) => (error === null ? resolve() : reject(error))),
-    )
+    await synced(draft)
   } finally {
     draft.close()
   }

@@ -2,7 +2,7 @@
 import { type Clock, nextTurn } from '../platform/clock.js'
 import type { Compression } from '../platform/compression.js'
 import type { DataTree } from '../tree/data-tree.js'
-import { type Disk, inFolder, type WriteFile } from './disk.js'
+import { type Disk, inFolder, synced } from './disk.js'
 import { fileName } from './names.js'
 import { compressed, type CompressionMethod, suffixOf } from './snapshot-compression.js'
 import { type SessionEntry, writeSnapshot } from './snapshot-format.js'
@@ -53,8 +53,4 @@ export async function saveSnapshot(
   if (path !== draft) disk.rename(draft, path)
   disk.syncFolder(folder)
   return path
-}
-
-function synced(file: WriteFile): Promise<void> {
-  return new Promise((resolve, reject) => file.sync((error) => (error === null ? resolve() : reject(error))))
 }

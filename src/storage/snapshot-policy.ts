@@ -45,12 +45,7 @@ export class SnapshotPolicy {
   /** Writes a snapshot at once, after one that is under way. @returns its path; undefined if it was cancelled */
   async take(): Promise<string | undefined> {
     while (this.running !== undefined) await this.running
-    const taken = saveSnapshot(
-      this.options,
-      this.options.tree,
-      this.options.sessions(),
-      () => this.isCancelled,
-    )
+    const taken = this.write()
     this.running = taken.then(
       () => (this.running = undefined),
       () => (this.running = undefined),
@@ -80,11 +75,16 @@ export class SnapshotPolicy {
     return half + Math.floor(this.options.random() * half)
   }
 
+  private write(): Promise<string | undefined> {
+    const { tree, sessions } = this.options
+    return saveSnapshot(this.options, tree, sessions(), () => this.isCancelled)
+  }
+
   private async save(): Promise<void> {
-    const { clock, tree, sessions, logger, onSaved } = this.options
+    const { clock, tree, logger, onSaved } = this.options
     const started = clock.elapsed()
     try {
-      const file = await saveSnapshot(this.options, tree, sessions(), () => this.isCancelled)
+      const file = await this.write()
       if (file === undefined) return
       const ms = clock.elapsed() - started
       onSaved?.(ms)
@@ -96,17 +96,10 @@ export class SnapshotPolicy {
   }
 
   private async removeOld(): Promise<void> {
-    const { disk, clock, compression, folders, snapRetainCount, logger } = this.options
+    const { snapRetainCount: keep, logger } = this.options
     try {
       const isCancelled = () => this.isCancelled
-      const { removed: gone, unreadable } = await purge({
-        disk,
-        clock,
-        compression,
-        folders,
-        keep: snapRetainCount,
-        isCancelled,
-      })
+      const { removed: gone, unreadable } = await purge({ ...this.options, keep, isCancelled })
       if (gone.length > 0) logger.info({ files: gone }, 'old files removed')
       if (unreadable.length > 0)
         logger.warn({ files: unreadable }, 'unreadable snapshots: the purge keeps other ones instead')

@@ -2,7 +2,7 @@
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { type Disk, inFolder } from './disk.js'
 import type { Folders } from './folders.js'
-import { LogReader } from './log-reader.js'
+import { type LogReader, readLog } from './log-reader.js'
 import { sorted } from './names.js'
 
 /**
@@ -17,7 +17,7 @@ export function truncateLog(disk: Disk, folders: Folders, zxid: Zxid): boolean {
   // All files: Apache logs some transactions twice, so an earlier file may have them too.
   for (const { name } of sorted('log', disk.list(folders.logs)).toReversed()) {
     const path = inFolder(folders.logs, name)
-    const { isAtStart, hasLater, offset } = placeBehind(disk, path, zxid)
+    const { isAtStart, hasLater, offset } = readLog(disk, path, (log) => placeBehind(log, zxid))
     if (isAtStart && (hasLater || isLast)) disk.remove(path)
     else if (hasLater) {
       // Removals must be durable before a gap appears before them.
@@ -31,20 +31,11 @@ export function truncateLog(disk: Disk, folders: Folders, zxid: Zxid): boolean {
 }
 
 /** The offset of the first record after a zxid. */
-function placeBehind(
-  disk: Disk,
-  path: string,
-  zxid: Zxid,
-): { isAtStart: boolean; hasLater: boolean; offset: number } {
-  const log = new LogReader(disk, path)
-  try {
-    if (!log.header()) return { isAtStart: true, hasLater: false, offset: 0 }
-    for (let isAtStart = true; ; isAtStart = false) {
-      const { offset } = log
-      const found = log.next(zxid)
-      if (found.kind !== 'earlier') return { isAtStart, hasLater: found.kind === 'record', offset }
-    }
-  } finally {
-    log.close()
+function placeBehind(log: LogReader, zxid: Zxid): { isAtStart: boolean; hasLater: boolean; offset: number } {
+  if (!log.header()) return { isAtStart: true, hasLater: false, offset: 0 }
+  for (let isAtStart = true; ; isAtStart = false) {
+    const { offset } = log
+    const found = log.next(zxid)
+    if (found.kind !== 'earlier') return { isAtStart, hasLater: found.kind === 'record', offset }
   }
 }
