@@ -1,5 +1,5 @@
 /** The fields of a certificate that Node.js doesn't offer, from its DER. */
-import { type Der, derValues, oidOf } from './der.js'
+import { contentOf, type Der, derValues, oidOf, twoValues } from './der.js'
 import { type SignatureMethod, signatureMethod } from './signature-method.js'
 
 export interface Extension {
@@ -24,19 +24,19 @@ const booleanTag = 1
 
 /** @param certificate in DER. Throws RangeError if it is none */
 export function certificateFields(certificate: Uint8Array): CertificateFields {
-  const [whole] = derValues(certificate)
-  const [body, algorithm] = derValues(whole!.content)
-  const fields = [...derValues(body!.content)]
+  const [body, algorithm] = twoValues(contentOf(certificate))
+  const fields = [...derValues(body.content)]
   const version = fields[0]?.tag === versionTag ? fields.shift()!.content.at(-1)! + 1 : 1
   const [serial, , issuer, , subject] = fields
-  if (subject === undefined) throw new RangeError('a certificate without a subject')
+  if (serial === undefined || issuer === undefined || subject === undefined)
+    throw new RangeError('a certificate without a subject')
   const extensions = fields.find(({ tag }) => tag === extensionsTag)
   return {
     version,
-    serial: serialText(serial!),
-    issuer: issuer!,
+    serial: serialText(serial),
+    issuer,
     subject,
-    signedBy: signatureMethod(algorithm!),
+    signedBy: signatureMethod(algorithm),
     extensions: extensionsOf(extensions?.content),
   }
 }
@@ -45,11 +45,11 @@ export function certificateFields(certificate: Uint8Array): CertificateFields {
 export function extensionsOf(list: Uint8Array | undefined): ReadonlyMap<string, Extension> {
   const extensions = new Map<string, Extension>()
   if (list === undefined) return extensions
-  for (const each of derValues(derValues(list)[0]!.content)) {
-    const [id, ...rest] = derValues(each.content)
-    const name = oidOf(id!.content)
+  for (const each of derValues(contentOf(list))) {
+    const [id, second, ...rest] = twoValues(each.content)
+    const name = oidOf(id.content)
     if (extensions.has(name)) throw new RangeError(`the extension ${name} is there twice`)
-    extensions.set(name, { isCritical: isTrue(rest[0]), value: rest.at(-1)!.content })
+    extensions.set(name, { isCritical: isTrue(second), value: (rest.at(-1) ?? second).content })
   }
   return extensions
 }

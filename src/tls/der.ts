@@ -18,6 +18,23 @@ export function derValues(bytes: Uint8Array): readonly Der[] {
   return values
 }
 
+/** The same where one must be there. */
+export function someValues(bytes: Uint8Array): readonly [Der, ...Der[]] {
+  const [first, ...rest] = derValues(bytes)
+  if (first === undefined) throw new RangeError('no DER value where one is expected')
+  return [first, ...rest]
+}
+
+/** The same where two must be there. */
+export function twoValues(bytes: Uint8Array): readonly [Der, Der, ...Der[]] {
+  const [first, second, ...rest] = someValues(bytes)
+  if (second === undefined) throw new RangeError('one DER value where two are expected')
+  return [first, second, ...rest]
+}
+
+/** The content of the first value: the members of a sequence, for example. */
+export const contentOf = (bytes: Uint8Array): Uint8Array => someValues(bytes)[0].content
+
 function valueAt(bytes: Uint8Array, at: number): Der {
   const [tag, first] = [bytes[at], bytes[at + 1]]
   let start = at + 2

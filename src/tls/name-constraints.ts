@@ -1,6 +1,6 @@
 /** Whether an authority may sign certificates with certain names (RFC 5280, 4.2.1.10). */
 import type { CertificateFields } from './certificate-fields.js'
-import { type Der, derValues, oidOf } from './der.js'
+import { contentOf, type Der, derValues, oidOf, someValues, twoValues } from './der.js'
 import { distinguishedName } from './subject-name.js'
 
 /** Kinds of names, by their tags. */
@@ -12,7 +12,7 @@ const mailAttribute = '1.2.840.113549.1.9.1'
 
 /** @param constraints the value of the authority's extension @param below a certificate that it has signed, maybe through others */
 export function permitsNames(constraints: Uint8Array, below: CertificateFields): boolean {
-  const lists = derValues(derValues(constraints)[0]!.content)
+  const lists = derValues(contentOf(constraints))
   const basesIn = (list: number): readonly Der[] =>
     lists.filter(({ tag }) => tag === list).flatMap(({ content }) => derValues(content).map(baseOf))
   const [permitted, excluded] = [basesIn(permittedTag), basesIn(excludedTag)]
@@ -27,22 +27,22 @@ export function permitsNames(constraints: Uint8Array, below: CertificateFields):
 }
 
 function baseOf({ content }: Der): Der {
-  const [base, ...limits] = derValues(content)
+  const [base, ...limits] = someValues(content)
   // Some authorities write down the default, a minimum of 0.
   if (limits.some(({ tag, content }) => tag !== minimumTag || content.some((byte) => byte !== 0)))
     throw new RangeError('a constraint of names with a distance')
-  return base!
+  return base
 }
 
 function namesOf({ subject, extensions }: CertificateFields): readonly Der[] {
   const alternatives = extensions.get(alternativeNames)
-  const names = alternatives === undefined ? [] : derValues(derValues(alternatives.value)[0]!.content)
+  const names = alternatives === undefined ? [] : derValues(contentOf(alternatives.value))
   const attributes = derValues(subject.content).flatMap(({ content }) => derValues(content))
   const valuesOf = (attribute: string, tag: number): readonly Der[] =>
     attributes
-      .map(({ content }) => derValues(content))
-      .filter(([type]) => oidOf(type!.content) === attribute)
-      .map(([, value]) => ({ ...value!, tag }))
+      .map(({ content }) => twoValues(content))
+      .filter(([type]) => oidOf(type.content) === attribute)
+      .map(([, value]) => ({ ...value, tag }))
   // Without a host's name among the others, the common name is one, if it can be.
   const hosts = names.some(({ tag }) => tag === hostTag)
     ? []
@@ -88,7 +88,7 @@ const textOf = (bytes: Uint8Array): string => new TextDecoder().decode(bytes).to
 
 /** The parts of a subject, equal whatever their case, their spaces and their kinds of text are. */
 const partsOf = (subject: Uint8Array): readonly string[] =>
-  derValues(derValues(subject)[0]!.content).map((part) =>
+  derValues(contentOf(subject)).map((part) =>
     distinguishedName({ ...part, content: part.bytes })
       .toLowerCase()
       .replaceAll(/(\\? )+/g, ' ')

@@ -1,6 +1,6 @@
 /** Whether a chain of certificates has the policy that one of them demands (RFC 5280, 6.1). */
 import type { CertificateFields } from './certificate-fields.js'
-import { derValues, oidOf } from './der.js'
+import { contentOf, derValues, oidOf } from './der.js'
 
 export const policyIds = {
   policies: '2.5.29.32',
@@ -18,8 +18,7 @@ export function hasDemandedPolicy(chain: readonly CertificateFields[]): boolean 
   let common: readonly string[] | undefined
   for (const { extensions } of chain) {
     const own = namesIn(extensions.get(policyIds.policies)?.value).map(([name]) => name!)
-    if (!own.includes(anyPolicy))
-      common = common === undefined ? own : own.filter((each) => common!.includes(each))
+    if (!own.includes(anyPolicy)) common = common?.filter((each) => own.includes(each)) ?? own
     if (common?.length === 0) return false
     const mappings = namesIn(extensions.get(policyIds.mappings)?.value)
     common = common?.flatMap((each) => {
@@ -33,15 +32,14 @@ export function hasDemandedPolicy(chain: readonly CertificateFields[]): boolean 
 function demandsPolicy({ extensions }: CertificateFields): boolean {
   const constraints = extensions.get(policyIds.constraints)
   return (
-    constraints !== undefined &&
-    derValues(derValues(constraints.value)[0]!.content).some(({ tag }) => tag === demandTag)
+    constraints !== undefined && derValues(contentOf(constraints.value)).some(({ tag }) => tag === demandTag)
   )
 }
 
 /** Each entry of both lists begins with identifiers. */
 function namesIn(list: Uint8Array | undefined): readonly (readonly string[])[] {
   if (list === undefined) return []
-  return derValues(derValues(list)[0]!.content).map(({ content }) =>
+  return derValues(contentOf(list)).map(({ content }) =>
     derValues(content).map((each) => oidOf(each.content)),
   )
 }

@@ -1,6 +1,6 @@
 /** Reads the lists by which authorities revoke certificates. */
 import { extensionsOf, serialText } from './certificate-fields.js'
-import { type Der, derValues } from './der.js'
+import { contentOf, type Der, derValues, someValues, twoValues } from './der.js'
 import { type SignatureMethod, signatureMethod } from './signature-method.js'
 import { distinguishedName } from './subject-name.js'
 
@@ -24,9 +24,8 @@ const [sequenceTag, utcTimeTag, generalizedTimeTag, extensionsTag] = [0x30, 0x17
 
 /** @param list in DER. Throws RangeError if it is none */
 export function revocationList(list: Uint8Array): RevocationList {
-  const [whole] = derValues(list)
-  const [body, algorithm, signature] = derValues(whole!.content)
-  const fields = derValues(body!.content)
+  const [body, algorithm, signature] = twoValues(contentOf(list))
+  const fields = derValues(body.content)
   // The version is optional.
   const [, issuer, from, ...rest] = fields[0]?.tag === sequenceTag ? fields : fields.slice(1)
   if (issuer === undefined || from === undefined || signature === undefined)
@@ -40,12 +39,12 @@ export function revocationList(list: Uint8Array): RevocationList {
     until: until === undefined ? Infinity : timeOf(until),
     revoked: new Set(
       derValues(entries?.content ?? new Uint8Array()).map((entry) =>
-        serialText(derValues(entry.content)[0]!),
+        serialText(someValues(entry.content)[0]),
       ),
     ),
     isPartial: [...extensions.values()].some(({ isCritical }) => isCritical),
-    body: body!.bytes,
-    signedBy: signatureMethod(algorithm!),
+    body: body.bytes,
+    signedBy: signatureMethod(algorithm),
     signature: signature.content.subarray(1),
   }
 }

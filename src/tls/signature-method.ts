@@ -1,5 +1,5 @@
 /** How certificates and revocation lists are signed. */
-import { type Der, derValues, oidOf } from './der.js'
+import { contentOf, type Der, derValues, oidOf, someValues } from './der.js'
 
 export interface SignatureMethod {
   /** Null: the method has its own. */
@@ -36,8 +36,8 @@ const pssHashes: Readonly<Record<string, string>> = {
 
 /** Undefined if the signature proves nothing. @param algorithm as a certificate or a revocation list names it */
 export function signatureMethod(algorithm: Der): SignatureMethod | undefined {
-  const [id, parameters] = derValues(algorithm.content)
-  const name = oidOf(id!.content)
+  const [id, parameters] = someValues(algorithm.content)
+  const name = oidOf(id.content)
   if (name !== pss) {
     const hash = hashes[name]
     return hash === undefined ? undefined : { hash }
@@ -48,6 +48,6 @@ export function signatureMethod(algorithm: Der): SignatureMethod | undefined {
     return found && derValues(found.content)[0]
   }
   const [digest, salt] = [valueOf(0), valueOf(2)]
-  const hash = digest === undefined ? 'sha1' : pssHashes[oidOf(derValues(digest.content)[0]!.content)]
+  const hash = digest === undefined ? 'sha1' : pssHashes[oidOf(contentOf(digest.content))]
   return hash === undefined ? undefined : { hash, saltLength: salt?.content.at(-1) ?? 20 }
 }

@@ -1,6 +1,6 @@
 /** TLS-30: the subject of a certificate as Java's `X500Principal.getName()` writes it. ACLs name it so. */
 import { certificateFields } from './certificate-fields.js'
-import { type Der, derValues, oidOf } from './der.js'
+import { type Der, derValues, oidOf, twoValues } from './der.js'
 
 /** The types that have a name; all others are written as numbers. */
 const names: Readonly<Record<string, string>> = {
@@ -31,11 +31,11 @@ export function distinguishedName(name: Der): string {
 }
 
 function attributeText(attribute: Der): string {
-  const [type, value] = derValues(attribute.content)
-  const oid = oidOf(type!.content)
+  const [type, value] = twoValues(attribute.content)
+  const oid = oidOf(type.content)
   const name = names[oid]
-  if (name === undefined || !texts.includes(value!.tag)) return `${name ?? oid}=#${hex(value!.bytes)}`
-  return `${name}=${escaped(new TextDecoder('utf-8', { ignoreBOM: true }).decode(value!.content))}`
+  if (name === undefined || !texts.includes(value.tag)) return `${name ?? oid}=#${hex(value.bytes)}`
+  return `${name}=${escaped(new TextDecoder('utf-8', { ignoreBOM: true }).decode(value.content))}`
 }
 
 function escaped(text: string): string {

@@ -1,7 +1,7 @@
 /** Judges a chain of certificates whose signatures fit: each may do what it does there, and is valid now (TLS-24). */
 import type { X509Certificate } from 'node:crypto'
 import { type CertificateFields, certificateFields, isTrue } from '../../tls/certificate-fields.js'
-import { derValues, oidOf } from '../../tls/der.js'
+import { contentOf, derValues, oidOf } from '../../tls/der.js'
 import { permitsNames } from '../../tls/name-constraints.js'
 import { hasDemandedPolicy, policyIds } from '../../tls/policies.js'
 import { subjectName } from '../../tls/subject-name.js'
@@ -82,7 +82,7 @@ export function useProblem({ extensions }: CertificateFields, use: CertifiedUse)
   const netscape = extensions.get(netscapeType)
   const isFor =
     purposes === undefined ||
-    derValues(derValues(purposes.value)[0]!.content).some(({ content }) =>
+    derValues(contentOf(purposes.value)).some(({ content }) =>
       [uses[use].id, anyUse].includes(oidOf(content)),
     )
   if (!isFor || (netscape !== undefined && (firstBits(netscape.value) & uses[use].netscape) === 0))
@@ -114,7 +114,7 @@ export const mayRevoke = ({ extensions }: CertificateFields): boolean => allows(
 
 function basicConstraints({ extensions }: CertificateFields): Uint8Array {
   const found = extensions.get(ids.basicConstraints)
-  return found === undefined ? new Uint8Array() : derValues(found.value)[0]!.content
+  return found === undefined ? new Uint8Array() : contentOf(found.value)
 }
 
 /** Without the extension a key is for everything. */
@@ -124,6 +124,6 @@ function allows(extensions: CertificateFields['extensions'], bit: number): boole
 }
 
 /** Of a bit string: its first byte counts unused bits. */
-const firstBits = (value: Uint8Array): number => derValues(value)[0]!.content[1] ?? 0
+const firstBits = (value: Uint8Array): number => contentOf(value)[1] ?? 0
 
 const sameBytes = (one: Uint8Array, other: Uint8Array): boolean => Buffer.compare(one, other) === 0
