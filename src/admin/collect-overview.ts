@@ -98,9 +98,10 @@ async function serversOf(
   return [...member.members].map(([sid, line]) => {
     const { mode: reported, zxid = 0n } = known.get(sid) ?? {}
     const isSelf = sid === member.sid
+    const address = clientAddress(line)
     return {
       sid: String(sid),
-      address: line.client === undefined ? null : addressText(line),
+      address: address === undefined ? null : clientText(address),
       isObserver: line.role === 'observer',
       isSelf,
       mode: reported ?? (isSelf ? mode : known.has(sid) ? 'looking' : null),
@@ -113,9 +114,5 @@ async function serversOf(
 function clientAddress({ client, quorum }: Member) {
   if (client === undefined) return undefined
   const { host, port } = client
-  return { host: isEverywhere(host) ? quorum[0]!.host : host!, port }
-}
-
-function addressText(line: Member): string {
-  return clientText(clientAddress(line)!)
+  return { host: isEverywhere(host) ? quorum[0]!.host : host, port }
 }

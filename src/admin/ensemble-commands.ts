@@ -7,6 +7,7 @@ import type { MemberStatus } from '../server/ensemble/member-status.js'
 import type { Administered } from './administered.js'
 import type { AnyTimeCommand, Fields, ServedCommand } from './command.js'
 import { type Json, objectOf } from './format-json.js'
+import { addressText } from '../platform/connect-first.js'
 
 export const ensembleCommands: readonly (ServedCommand | AnyTimeCommand)[] = [
   { kind: 'served', names: ['leader', 'lead'], run: (_, { member }) => leader(member) },
@@ -125,6 +126,3 @@ function addresses(of: readonly MemberAddress[]): Json {
     reachable_or_one: all[0]!,
   })
 }
-
-const addressText = ({ host, port }: MemberAddress): string =>
-  `${host.includes(':') ? `[${host}]` : host}:${port}`

@@ -24,15 +24,15 @@ export class History {
   /** Call this every second. @param now milliseconds since 1970 */
   take(core: ServerCore | undefined, now: number): void {
     const before = this.last
-    this.last = core && countersOf(core)
+    const last = (this.last = core && countersOf(core))
     const collected = core?.context.slow.collect() ?? []
     this.slow = slowestOf([...this.slow.filter(({ at }) => now - at < slowFor), ...collected], mostSlow)
     const maxLatency = collected[0]?.ms ?? 0
     // Counters restart with each role, and when they are reset.
-    const isSame = before?.core === core && this.last !== undefined && before!.requests <= this.last.requests
-    const requests = isSame ? this.last!.requests - before!.requests : 0
-    const answered = isSame ? this.last!.answered - before!.answered : 0
-    const latency = isSame ? this.last!.latency - before!.latency : 0
+    const isSame = last !== undefined && before?.core === last.core && before.requests <= last.requests
+    const requests = isSame ? last.requests - before.requests : 0
+    const answered = isSame ? last.answered - before.answered : 0
+    const latency = isSame ? last.latency - before.latency : 0
     const meanLatency = answered > 0 ? latency / answered : 0
     this.samples.push({ at: now, requests, meanLatency, maxLatency })
     if (this.samples.length > longest) this.samples = this.samples.slice(-longest)

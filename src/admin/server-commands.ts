@@ -151,13 +151,12 @@ const sizes = ({ last, min, max }: Pick<Sizes, 'last' | 'min' | 'max'>): Json =>
   objectOf({ last_buffer_size: last, min_buffer_size: min, max_buffer_size: max })
 
 function connections(server: Inspection, isBrief: boolean): Fields {
-  const [plain, secure] = [false, true].map((isSecure) =>
+  const described = (isSecure: boolean) =>
     server
       .connections()
       .filter((connection) => connection.isSecure === isSecure)
-      .map((connection) => describe(connection, isBrief)),
-  )
-  return { connections: plain!, secure_connections: secure! }
+      .map((connection) => describe(connection, isBrief))
+  return { connections: described(false), secure_connections: described(true) }
 }
 
 function describe(connection: ConnectionView, isBrief: boolean): Json {

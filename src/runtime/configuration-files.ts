@@ -140,10 +140,11 @@ export class ConfigurationFolder implements ConfigurationFiles {
   /** A mounted `zoo.cfg` in a folder that can be written shows only when it is replaced. */
   private checkFolder(): void {
     const { zooCfg } = this
+    if (zooCfg === undefined) return
     try {
-      if (zooCfg !== undefined) accessSync(dirname(zooCfg), constants.W_OK)
+      accessSync(dirname(zooCfg), constants.W_OK)
     } catch (error) {
-      this.warn(zooCfg!, error)
+      this.warn(zooCfg, error)
     }
   }
 

@@ -19,7 +19,7 @@ export interface Place {
 }
 
 /** To Java each of them means all addresses, of either kind. */
-const everywhere: readonly (string | null)[] = [null, '0.0.0.0', '::', '0:0:0:0:0:0:0:0']
+const everywhere: readonly string[] = ['0.0.0.0', '::', '0:0:0:0:0:0:0:0']
 /** Errors for addresses that this machine doesn't have at the moment. */
 const notHere: readonly unknown[] = ['EADDRNOTAVAIL', 'EAFNOSUPPORT', 'EINVAL']
 
@@ -38,7 +38,8 @@ export async function listenOn(
     const addresses = await addressesOf(host, resolve)
     for (const address of addresses) {
       const server = make()
-      const at = port === 0 && servers.length > 0 ? portOf(servers[0]!) : port
+      const [first] = servers
+      const at = port === 0 && first !== undefined ? portOf(first) : port
       try {
         await listen(server, {
           port: at,
@@ -47,7 +48,7 @@ export async function listenOn(
         })
         servers.push(server)
       } catch (error) {
-        const isOptional = servers.length > 0
+        const isOptional = first !== undefined
         if (!isOptional || !(port === 0 || notHere.includes((error as NodeJS.ErrnoException).code)))
           throw error
       }
@@ -66,9 +67,9 @@ export function portOf(server: Server): number {
 
 /** Apache's address first. */
 async function addressesOf(host: string | null, resolve: Resolve): Promise<readonly (string | null)[]> {
-  if (everywhere.includes(host)) return [null]
-  if (isIP(host!.split('%')[0]!) !== 0) return [host]
-  const found = [...new Set(await resolve(host!))]
+  if (host === null || everywhere.includes(host)) return [null]
+  if (isIP(host.split('%')[0]!) !== 0) return [host]
+  const found = [...new Set(await resolve(host))]
   const first = found.find((address) => isIPv4(address)) ?? found[0]
   if (first === undefined) throw Object.assign(new Error(`${host} has no address`), { code: 'ENOTFOUND' })
   return [first, ...found.filter((address) => address !== first)]

@@ -52,7 +52,8 @@ export class LogStream {
     clearTimeout(this.timer)
     this.timer = undefined
     try {
-      while (this.waiting.length > 0) this.taken(this.attempt(this.waiting[0]!))
+      for (let first = this.waiting[0]; first !== undefined; first = this.waiting[0])
+        this.taken(first, this.attempt(first))
     } catch (error) {
       this.reason = (error as NodeJS.ErrnoException).code ?? String(error)
       this.timer = setTimeout(() => this.drain(), pause).unref()
@@ -64,8 +65,7 @@ export class LogStream {
     return true
   }
 
-  private taken(count: number): void {
-    const first = this.waiting[0]!
+  private taken(first: Buffer, count: number): void {
     this.size -= count
     if (count < first.length) this.waiting[0] = first.subarray(count)
     else this.waiting.shift()

@@ -3,12 +3,12 @@ import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { openAcl, type Request } from '../../spec/vocabulary/index.js'
-import { logRecoverWith } from '../../src/cli/log/recover-verb.js'
-import { logShowWith } from '../../src/cli/log/show-verb.js'
-import { logVerifyWith } from '../../src/cli/log/verify-verb.js'
-import { snapshotDiffWith } from '../../src/cli/snapshot/diff-verb.js'
-import { showWith } from '../../src/cli/snapshot/show-verb.js'
-import { verifyWith } from '../../src/cli/snapshot/verify-verb.js'
+import { logRecover } from '../../src/cli/log/recover-verb.js'
+import { logShow } from '../../src/cli/log/show-verb.js'
+import { logVerify } from '../../src/cli/log/verify-verb.js'
+import { snapshotDiff } from '../../src/cli/snapshot/diff-verb.js'
+import { snapshotShow } from '../../src/cli/snapshot/show-verb.js'
+import { snapshotVerify } from '../../src/cli/snapshot/verify-verb.js'
 import type { LongOutput } from '../../src/cli/terminal/long-output.js'
 import { connectClient } from '../../src/runtime/client-socket.js'
 import type { ServerConfig } from '../../src/server/config/config.js'
@@ -46,14 +46,14 @@ async function written(t: ExecutionContext, config: Partial<ServerConfig> = {}):
 test('snapshot show counts subtrees and names the largest znodes, whatever the compression', async (t) => {
   for (const snapshotCompression of ['checked', 'gz', 'snappy'] as const) {
     const dataDir = await written(t, { snapshotCompression })
-    const { lines } = await run(showWith, dataDir, '/a', '--json', '--largest', '1')
+    const { lines } = await run(snapshotShow, dataDir, '/a', '--json', '--largest', '1')
     const { subtrees, largest } = JSON.parse(lines[0]!) as Record<string, readonly { path: string }[]>
     t.is(subtrees![0]!.path, '/a')
     t.is(largest!.length, 1)
-    const znodes = (await run(showWith, dataDir, '/a', '--list', '--data', 'text')).lines
+    const znodes = (await run(snapshotShow, dataDir, '/a', '--list', '--data', 'text')).lines
     t.true(znodes.some((line) => /^\/a\/1 {2}100 bytes .*"x{100}"$/.test(line)))
     t.false(znodes.some((line) => line.startsWith('/zookeeper')))
-    t.is((await run(verifyWith, dataDir)).code, 0)
+    t.is((await run(snapshotVerify, dataDir)).code, 0)
   }
 })
 
@@ -61,12 +61,12 @@ test('snapshot diff names each change, or the subtrees that grew', async (t) => 
   const dataDir = await written(t)
   const files = filesOf('snapshot', dataDir)
   const [first, last] = [files[0]!, files.at(-1)!]
-  const { code, lines } = await run(snapshotDiffWith, first, last)
+  const { code, lines } = await run(snapshotDiff, first, last)
   t.is(code, 1)
   t.true(lines.includes('+ /a/1  100 bytes'))
-  t.true((await run(snapshotDiffWith, last, first)).lines.includes('- /a/1  100 bytes'))
-  t.deepEqual(await run(snapshotDiffWith, last, last), { code: 0, lines: ['the trees are the same'] })
-  const grown = await run(snapshotDiffWith, first, last, '--znodes', '3', '--json')
+  t.true((await run(snapshotDiff, last, first)).lines.includes('- /a/1  100 bytes'))
+  t.deepEqual(await run(snapshotDiff, last, last), { code: 0, lines: ['the trees are the same'] })
+  const grown = await run(snapshotDiff, first, last, '--znodes', '3', '--json')
   t.deepEqual(
     grown.lines.map((line) => (JSON.parse(line) as { path: string }).path),
     ['/', '/a'],
@@ -87,43 +87,43 @@ test('snapshot verify names the damaged file, and what is wrong with it', async 
     [() => Buffer.from('PK'.repeat(50)), /does not begin as a snapshot does|before its last checksum/],
   ] as const) {
     writeFileSync(damaged, change())
-    const { code, lines } = await run(verifyWith, whole, damaged)
+    const { code, lines } = await run(snapshotVerify, whole, damaged)
     t.is(code, 1)
     t.regex(lines[0]!, /whole, \d+ znodes at zxid 0x.*with the right digest/)
     t.regex(lines[1]!, expected)
-    await t.throwsAsync(run(showWith, damaged), { message: expected })
+    await t.throwsAsync(run(snapshotShow, damaged), { message: expected })
   }
 })
 
 test('log show prints a range, a session or a subtree', async (t) => {
   const dataDir = await written(t)
-  const { lines } = await run(logShowWith, dataDir)
+  const { lines } = await run(logShow, dataDir)
   t.is(lines.length, 14)
   t.regex(lines[1]!, /^0x2 {2}\d{4}-.* session 0x\w+ cxid 1 {2}create \/a, 3 bytes$/)
-  t.deepEqual((await run(logShowWith, dataDir, '--from', '0x3', '--to', '4')).lines, lines.slice(2, 4))
-  t.deepEqual((await run(logShowWith, dataDir, '--path', '/a/9')).lines, [lines[11]])
-  t.deepEqual((await run(logShowWith, dataDir, '--session', '0x77')).lines, [])
+  t.deepEqual((await run(logShow, dataDir, '--from', '0x3', '--to', '4')).lines, lines.slice(2, 4))
+  t.deepEqual((await run(logShow, dataDir, '--path', '/a/9')).lines, [lines[11]])
+  t.deepEqual((await run(logShow, dataDir, '--session', '0x77')).lines, [])
 })
 
 test('log recover leaves out a damaged record, and a server opens the rest', async (t) => {
   const dataDir = await written(t, { snapCount: 1000 })
   const log = join(dataDir, 'version-2', 'log.1')
-  t.is((await run(logVerifyWith, dataDir)).code, 0)
+  t.is((await run(logVerify, dataDir)).code, 0)
   const bytes = readFileSync(log)
   const broken = bytes.indexOf('/a/5')
   bytes[broken + 30]! ^= 1
   writeFileSync(log, bytes)
-  const { code, lines } = await run(logVerifyWith, log)
+  const { code, lines } = await run(logVerify, log)
   t.is(code, 1)
   t.regex(lines[0]!, /log\.1: bytes \d+ to \d+ are damaged: a record whose checksum is wrong/)
   await t.throwsAsync(start(dataDir), { message: /corrupt at byte/ })
-  const recovered = await run(logRecoverWith, log)
+  const recovered = await run(logRecover, log)
   t.is(recovered.code, 1)
   t.deepEqual(readFileSync(log), bytes)
   t.true(recovered.lines.includes('replaced by a transaction that does nothing: 0x8'))
-  await t.throwsAsync(run(logRecoverWith, log), { message: /log\.1\.recovered exists already/ })
+  await t.throwsAsync(run(logRecover, log), { message: /log\.1\.recovered exists already/ })
   copyFileSync(`${log}.recovered`, log)
-  t.is((await run(logVerifyWith, dataDir)).code, 0)
+  t.is((await run(logVerify, dataDir)).code, 0)
   const server = await start(dataDir)
   t.is(server.core.state.tree.get('/a')?.childCount, 9)
   t.is(server.core.state.tree.get('/a/5'), undefined)
@@ -132,8 +132,8 @@ test('log recover leaves out a damaged record, and a server opens the rest', asy
 
 test('a file or folder without such content is named', async (t) => {
   const empty = temporaryFolder(t)
-  await t.throwsAsync(run(showWith, join(empty, 'x')), { message: /x: there is no such file/ })
-  await t.throwsAsync(run(showWith, empty), { message: /no snapshot in this folder/ })
-  await t.throwsAsync(run(logShowWith, empty), { message: /no log in this folder/ })
+  await t.throwsAsync(run(snapshotShow, join(empty, 'x')), { message: /x: there is no such file/ })
+  await t.throwsAsync(run(snapshotShow, empty), { message: /no snapshot in this folder/ })
+  await t.throwsAsync(run(logShow, empty), { message: /no log in this folder/ })
   t.false(existsSync(join(empty, 'x')))
 })

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { ErrorCode, openAcl, type Request } from '../../spec/vocabulary/index.js'
 import { logParts } from '../../src/cli/log/log-files.js'
-import { snapshotDiffWith } from '../../src/cli/snapshot/diff-verb.js'
+import { snapshotDiff } from '../../src/cli/snapshot/diff-verb.js'
 import { verifySnapshot } from '../../src/cli/snapshot/verify-snapshot.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { connectClient } from '../../src/runtime/client-socket.js'
@@ -97,7 +97,7 @@ test('SERVICE-73: a restored tree replaces all, sessions end, and later writes s
   t.is(server.core.state.tree.digest?.mismatches, 0)
   const next = await server.backup.snapshot()
   const lines: string[] = []
-  await snapshotDiffWith(
+  await snapshotDiff(
     [file.replace('version-2', `version-2/replaced.${restored.zxid.toString(16)}`), next.file],
     {
       line: (line) => void lines.push(line),

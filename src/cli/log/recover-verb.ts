@@ -15,11 +15,10 @@ import { recoverFlags, recoverHelp } from './recover-help.js'
 /** Transactions in a row that may be replaced: more are not a damaged record, but another log. */
 const mostReplaced = 100_000n
 
-export function logRecover(args: readonly string[]): Promise<number> {
-  return logRecoverWith(args, standardOutput())
-}
-
-export async function logRecoverWith(args: readonly string[], output: LongOutput): Promise<number> {
+export async function logRecover(
+  args: readonly string[],
+  output: LongOutput = standardOutput(),
+): Promise<number> {
   const { positional, flags } = parseArguments(args, recoverFlags, 1, recoverHelp)
   const [file] = positional
   if (file === undefined) throw new UsageError('zoospec log recover needs a FILE', recoverHelp)

@@ -10,11 +10,10 @@ import { logShowFlags, logShowHelp } from './show-help.js'
 /** Transactions between two waits for the reader. */
 const stride = 1000
 
-export function logShow(args: readonly string[]): Promise<number> {
-  return logShowWith(args, standardOutput())
-}
-
-export async function logShowWith(args: readonly string[], output: LongOutput): Promise<number> {
+export async function logShow(
+  args: readonly string[],
+  output: LongOutput = standardOutput(),
+): Promise<number> {
   const { positional, flags } = parseArguments(args, logShowFlags, Infinity, logShowHelp)
   if (positional.length === 0) throw new UsageError('zoospec log show needs a FILE', logShowHelp)
   const data = dataForm(flags, logShowHelp)

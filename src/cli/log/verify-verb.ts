@@ -7,11 +7,10 @@ import { parseArguments, UsageError } from '../usage.js'
 import { logParts, logsAt } from './log-files.js'
 import { logVerifyFlags, logVerifyHelp } from './verify-help.js'
 
-export function logVerify(args: readonly string[]): Promise<number> {
-  return logVerifyWith(args, standardOutput())
-}
-
-export async function logVerifyWith(args: readonly string[], output: LongOutput): Promise<number> {
+export async function logVerify(
+  args: readonly string[],
+  output: LongOutput = standardOutput(),
+): Promise<number> {
   const { positional, flags } = parseArguments(args, logVerifyFlags, Infinity, logVerifyHelp)
   if (positional.length === 0) throw new UsageError('zoospec log verify needs a FILE', logVerifyHelp)
   let isDamaged = false

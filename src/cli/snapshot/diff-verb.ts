@@ -18,11 +18,10 @@ interface Comparison {
   readonly isJson: boolean
 }
 
-export function snapshotDiff(args: readonly string[]): Promise<number> {
-  return snapshotDiffWith(args, standardOutput())
-}
-
-export async function snapshotDiffWith(args: readonly string[], output: LongOutput): Promise<number> {
+export async function snapshotDiff(
+  args: readonly string[],
+  output: LongOutput = standardOutput(),
+): Promise<number> {
   const { positional, flags } = parseArguments(args, snapshotDiffFlags, 3, snapshotDiffHelp)
   const [a, b, below] = positional
   if (a === undefined || b === undefined)

@@ -14,11 +14,10 @@ import { SubtreeSizes } from './subtree-sizes.js'
 /** Subtrees that are listed for people. */
 const rows = 30
 
-export function snapshotShow(args: readonly string[]): Promise<number> {
-  return showWith(args, standardOutput())
-}
-
-export async function showWith(args: readonly string[], output: LongOutput): Promise<number> {
+export async function snapshotShow(
+  args: readonly string[],
+  output: LongOutput = standardOutput(),
+): Promise<number> {
   const { positional, flags } = parseArguments(args, showFlags, 2, showHelp)
   const [named, below] = positional
   if (named === undefined) throw new UsageError('zoospec snapshot show needs a FILE', showHelp)

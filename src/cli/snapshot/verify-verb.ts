@@ -8,11 +8,10 @@ import { snapshotsAt } from './snapshot-file.js'
 import { verifyFlags, verifyHelp } from './verify-help.js'
 import { type VerifiedSnapshot, verifySnapshot } from './verify-snapshot.js'
 
-export function snapshotVerify(args: readonly string[]): Promise<number> {
-  return verifyWith(args, standardOutput())
-}
-
-export async function verifyWith(args: readonly string[], output: LongOutput): Promise<number> {
+export async function snapshotVerify(
+  args: readonly string[],
+  output: LongOutput = standardOutput(),
+): Promise<number> {
   const { positional, flags } = parseArguments(args, verifyFlags, Infinity, verifyHelp)
   if (positional.length === 0) throw new UsageError('zoospec snapshot verify needs a FILE', verifyHelp)
   let isDamaged = false

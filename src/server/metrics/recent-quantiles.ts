@@ -17,7 +17,7 @@ interface Copy {
 }
 
 export class RecentQuantiles {
-  private readonly copies = new WeakMap<Summary, Copy[]>()
+  private readonly copies = new WeakMap<Summary, [Copy, ...Copy[]]>()
 
   /** @param now milliseconds of a monotonic clock */
   constructor(private readonly now: () => number) {}
@@ -26,13 +26,13 @@ export class RecentQuantiles {
   of(summary: Summary, shares: readonly number[]): readonly number[] {
     const { histogram } = summary
     const [oldest] = this.copiesOf(summary, histogram)
-    return shares.map((share) => histogram.quantile(share, oldest!.counts))
+    return shares.map((share) => histogram.quantile(share, oldest.counts))
   }
 
-  private copiesOf(summary: Summary, histogram: Histogram): readonly Copy[] {
+  private copiesOf(summary: Summary, histogram: Histogram): readonly [Copy, ...Copy[]] {
     const at = this.now()
     let copies = this.copies.get(summary)
-    if (copies?.[0]!.of !== histogram) {
+    if (copies?.[0].of !== histogram) {
       copies = [{ at, of: histogram, counts: undefined }]
       this.copies.set(summary, copies)
     } else if (at - copies.at(-1)!.at >= step) copies.push({ at, of: histogram, counts: histogram.copy() })
