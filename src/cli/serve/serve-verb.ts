@@ -43,35 +43,40 @@ export async function serve(args: readonly string[]): Promise<number> {
 }
 
 async function run(args: Arguments, logger: Logger, places: Map<string, string>): Promise<number> {
-  const { file, ...whole } = configuration(args)
-  const given = { ...args, positional: file === undefined ? [] : [file] }
-  const { config, warnings, ...read } = whole
-  for (const [key, place] of read.places) places.set(key, place)
+  const settings = configuration(args)
+  const { config, ensemble, file, warnings } = settings
+  for (const [key, place] of settings.places) places.set(key, place)
   for (const warning of warnings) logger.warn({}, warning)
-  if (read.ensemble !== undefined) {
-    const { ensemble } = read
-    const fallback = args.positional.length === 0 ? '1' : undefined
-    writeMyid(process.env, resolve(config.dataDir), ensemble, logger, fallback)
-    return runMember(given, { ...read, config, ensemble }, logger)
-  }
-  const traceFile = given.flags.get('trace')
+  const member = ensemble && { ensemble, sid: takeOwnLine(args, settings, ensemble, logger) }
+  const traceFile = args.flags.get('trace')
   const traceFailed = (message: string) => logger.error({}, message)
-  const trace = typeof traceFile === 'string' ? openTrace(traceFile, undefined, traceFailed) : undefined
+  const name = member && `server.${member.sid}`
+  const trace = typeof traceFile === 'string' ? openTrace(traceFile, name, traceFailed) : undefined
+  const common = { config, logger, ...(trace && { tracer: trace.tracer }) }
   const dataDir = resolve(config.dataDir)
-  logger.info({ data: dataDir, pid: process.pid }, 'server starts')
-  const server = await startAudited(config, logger, () =>
-    startServer({ config, dataDir, logger, ...(trace === undefined ? {} : { tracer: trace.tracer }) }),
-  )
+  if (member === undefined) logger.info({ data: dataDir, pid: process.pid }, 'server starts')
+  else if (trace !== undefined && config.localSessionsEnabled)
+    logger.warn(
+      {},
+      'localSessionsEnabled: the trace has this server’s part in the ensemble, but not its clients',
+    )
   try {
-    return await untilStopped(server, config, logger, given.positional[0])
+    const server = await startAudited<Stoppable>(config, logger, () =>
+      member === undefined
+        ? startServer({ ...common, dataDir })
+        : startMember({ ...common, ...member, configFile: file }),
+    )
+    return await untilStopped(server, config, logger, file)
   } finally {
     trace?.close()
   }
 }
 
+type Stoppable = OwnServer & { stop(): Promise<void>; readonly stopped: Promise<void> }
+
 /** Runs a server and its admin server until a signal or a failure stops them. @param file its `zoo.cfg`, if it has one */
 async function untilStopped(
-  server: OwnServer & { stop(): Promise<void>; readonly stopped: Promise<void> },
+  server: Stoppable,
   config: ServerConfig,
   logger: Logger,
   file: string | undefined,
@@ -103,41 +108,23 @@ async function adminOf(server: OwnServer, config: ServerConfig, logger: Logger, 
   return openAdmin(server, config, logger, file === undefined ? null : readText(file))
 }
 
-/** A member of an ensemble, until SIGTERM or SIGINT. */
-async function runMember(
+/** Finds a member's number, and takes the ports for clients from its line. @returns the number */
+function takeOwnLine(
   { positional, flags }: Arguments,
-  {
-    config,
-    ensemble,
-    membersFile,
-    places,
-  }: Omit<ReadConfig, 'warnings'> & { readonly ensemble: EnsembleConfig },
+  { config, membersFile, places }: ReadConfig,
+  ensemble: EnsembleConfig,
   logger: Logger,
-): Promise<number> {
-  const sid = readSid(resolve(config.dataDir), ensemble, membersFile)
+): bigint {
+  const dataDir = resolve(config.dataDir)
+  writeMyid(process.env, dataDir, ensemble, logger, positional.length === 0 ? '1' : undefined)
+  const sid = readSid(dataDir, ensemble, membersFile)
   const name = `server.${sid}`
   const about = { name, place: places.get(name) ?? membersFile, ...ensemble.members.get(sid)! }
   if (flags.has('client-port'))
     takeClientAddress(config, { ...about, client: undefined }, new Map([...places, ['clientPort', 'flag']]))
   else takeClientAddress(config, about, places)
   for (const warning of checkTls(config, places)) logger.warn({}, warning)
-  const traceFile = flags.get('trace')
-  const traceFailed = (message: string) => logger.error({}, message)
-  const trace = typeof traceFile === 'string' ? openTrace(traceFile, `server.${sid}`, traceFailed) : undefined
-  if (trace !== undefined && config.localSessionsEnabled)
-    logger.warn(
-      {},
-      'localSessionsEnabled: the trace has this server’s part in the ensemble, but not its clients',
-    )
-  try {
-    const tracer = trace?.tracer
-    const server = await startAudited(config, logger, () =>
-      startMember({ config, ensemble, sid, logger, tracer, configFile: positional[0] }),
-    )
-    return await untilStopped(server, config, logger, positional[0])
-  } finally {
-    trace?.close()
-  }
+  return sid
 }
 
 interface Settings extends ReadConfig {

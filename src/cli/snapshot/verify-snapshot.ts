@@ -1,6 +1,6 @@
 /** Checks a whole snapshot: checksums, parents, owners and the digest of the tree. */
 import { nodeCompression } from '../../runtime/node-compression.js'
-import { shortCrc32 } from '../../tree/digest/crc32.js'
+import { crc32Of } from '../../tree/digest/crc32.js'
 import { digestOf, Sum } from '../../tree/digest/sum.js'
 import { digestVersion, isDigested, znodeDigest } from '../../tree/digest/znode-digest.js'
 import { formatHex } from '../../tree/zxid.js'
@@ -17,8 +17,7 @@ export interface VerifiedSnapshot {
   readonly isDigestCompared: boolean
 }
 
-const crc32 =
-  nodeCompression.crc32 ?? ((bytes: Uint8Array, before: number) => shortCrc32(bytes, 0, bytes.length, before))
+const crc32 = crc32Of(nodeCompression)
 
 /** Throws InputError for a file that no server could read. */
 export async function verifySnapshot(file: string): Promise<VerifiedSnapshot> {

@@ -1,11 +1,11 @@
 /** Remembers the znodes of a snapshot in a few bytes each, to compare another snapshot with them. */
 import type { Acl } from '../../../spec/vocabulary/index.js'
 import { nodeCompression } from '../../runtime/node-compression.js'
-import { type Crc32, shortCrc32 } from '../../tree/digest/crc32.js'
+import { crc32Of } from '../../tree/digest/crc32.js'
 import { znodeDigest } from '../../tree/digest/znode-digest.js'
 import type { Znode } from '../../tree/znode.js'
 
-const crc32: Crc32 = nodeCompression.crc32 ?? ((bytes, before) => shortCrc32(bytes, 0, bytes.length, before))
+const crc32 = crc32Of(nodeCompression)
 
 /** The parts of a znode that tell what has changed. */
 export interface ZnodeMark {

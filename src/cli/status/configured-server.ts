@@ -1,6 +1,7 @@
 /** Where the server of a `zoo.cfg`, or of a container's variables, can be asked. */
 import { join, resolve } from 'node:path'
 import type { ConnectionOptions } from 'node:tls'
+import { addressText } from '../../platform/connect-first.js'
 import { silent } from '../../platform/logger.js'
 import { ConfigurationFolder } from '../../runtime/configuration-files.js'
 import { readSid } from '../../runtime/member.js'
@@ -87,9 +88,8 @@ function takeOwnLine({ config, ensemble, membersFile, places }: ReadConfig, file
 async function adminOf(config: ServerConfig): Promise<ConfiguredServer['admin']> {
   const { adminEnabled, adminAddress, adminPort, adminCommandUrl, adminForceHttps, quorumTls } = config
   if (!adminEnabled || adminPort === 0) return undefined
-  const host = reachable(adminAddress)
-  const name = host.includes(':') ? `[${host}]` : host
-  const origin = `${adminForceHttps ? 'https' : 'http'}://${name}:${adminPort === -1 ? 8080 : adminPort}`
+  const address = addressText({ host: reachable(adminAddress), port: adminPort === -1 ? 8080 : adminPort })
+  const origin = `${adminForceHttps ? 'https' : 'http'}://${address}`
   return {
     commands: `${origin}${adminCommandUrl}`,
     tls: adminForceHttps ? await ownCertificate(quorumTls) : {},

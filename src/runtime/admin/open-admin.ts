@@ -3,6 +3,7 @@ import type { AdminResponse } from '../../admin/admin-message.js'
 import { AdminServer } from '../../admin/admin-server.js'
 import { History } from '../../admin/history.js'
 import { collectOverview } from '../../admin/collect-overview.js'
+import { addressText } from '../../platform/connect-first.js'
 import type { Logger } from '../../platform/logger.js'
 import type { ServerConfig } from '../../server/config/config.js'
 import { kindOf, RepeatLimit } from '../../server/repeat-limit.js'
@@ -53,8 +54,8 @@ export async function openAdmin(
       history.take(server.core, Date.now())
       refusals.tick(performance.now())
     }, 1000).unref()
-    const name = host.includes(':') ? `[${host}]` : host
-    logger.info({ page: `${isSecure ? 'https' : 'http'}://${name}:${opened.port}/` }, 'admin server listens')
+    const address = addressText({ host, port: opened.port })
+    logger.info({ page: `${isSecure ? 'https' : 'http'}://${address}/` }, 'admin server listens')
     return {
       port: opened.port,
       close() {

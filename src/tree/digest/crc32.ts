@@ -3,6 +3,10 @@
 /** Continues a checksum over more bytes; it begins as 0. */
 export type Crc32 = (bytes: Uint8Array, checksum: number) => number
 
+/** The platform's function, or else that of this file. */
+export const crc32Of = ({ crc32 }: { readonly crc32?: Crc32 | undefined }): Crc32 =>
+  crc32 ?? ((bytes, before) => shortCrc32(bytes, 0, bytes.length, before))
+
 /** Eight tables of 256, for eight bytes at a time. */
 const tables = makeTables()
 
