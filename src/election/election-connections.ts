@@ -226,8 +226,9 @@ export class ElectionConnections {
       ended: () => {
         this.accepted.delete(link)
         this.unused.delete(link)
-        const peer = from === undefined ? undefined : this.peers.get(from)
-        if (peer?.link === link) this.reconnect(from!, peer)
+        if (from === undefined) return
+        const peer = this.peers.get(from)
+        if (peer?.link === link) this.reconnect(from, peer)
       },
     }
   }

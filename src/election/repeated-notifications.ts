@@ -1,17 +1,15 @@
 /** Drops notifications that repeat the last one (ELECTION-63): two servers that answer each other would never stop. */
-import type { Notification } from '../wire/peer/notification.js'
-
-type Said = Omit<Notification, 'version'>
+import type { SentNotification } from './election-steps.js'
 
 /** Milliseconds in which a notification is not repeated. */
 const shortest = 20
 
 export class Repeated {
   /** The last notification to each server, and when it was sent. */
-  private readonly last = new Map<bigint, { readonly notification: Said; readonly at: number }>()
+  private readonly last = new Map<bigint, { readonly notification: SentNotification; readonly at: number }>()
 
   /** Whether a notification repeats the last one; remembers it otherwise. @param now milliseconds of a monotonic clock */
-  is(to: bigint, notification: Said, now: number): boolean {
+  is(to: bigint, notification: SentNotification, now: number): boolean {
     const last = this.last.get(to)
     if (last !== undefined && now - last.at < shortest && isSame(last.notification, notification)) return true
     this.last.set(to, { notification, at: now })
@@ -19,7 +17,7 @@ export class Repeated {
   }
 }
 
-function isSame(one: Said, other: Said): boolean {
-  const keys = Object.keys(one) as (keyof Said)[]
+function isSame(one: SentNotification, other: SentNotification): boolean {
+  const keys = Object.keys(one) as (keyof SentNotification)[]
   return keys.every((key) => one[key] === other[key])
 }

@@ -11,7 +11,7 @@ import type { Access } from '../acl/access.js'
 import { clientInfoOf } from '../acl/schemes.js'
 import type { DataTree } from '../tree/data-tree.js'
 import type { Preparer } from '../tree/prepare.js'
-import { read, type ReadRequest } from '../tree/evaluate-read.js'
+import { type Asker, read, type ReadRequest } from '../tree/evaluate-read.js'
 import { reapable, type ReapOptions } from '../tree/reap.js'
 import type { WatchTable } from '../watcher/watchers-by-path.js'
 import type { ConnectionNumber } from './effects.js'
@@ -24,12 +24,6 @@ export type Authenticator = (
   auth: Bytes | null,
   known: readonly Id[],
 ) => readonly Id[] | undefined
-
-/** The sender of a request: its session, and the identities that its connection has proved. */
-export interface Asker {
-  readonly sessionId: bigint
-  readonly identities: readonly Id[]
-}
 
 /** Called for each watch that fires. `acl`: the znode's ACL, where the client needs permission to read it. */
 export type Deliver = (connection: ConnectionNumber, event: WatcherEvent, acl?: readonly Acl[]) => void

@@ -1,6 +1,6 @@
 /** The results of requests, as the pipeline passes them to clients. */
 import { ErrorCode, type Result } from '../../spec/vocabulary/index.js'
-import type { Applied } from '../tree/data-tree.js'
+import type { Answer } from '../tree/data-tree.js'
 
 /** A request's result. */
 export interface Outcome {
@@ -22,6 +22,6 @@ export const done = {
 }
 
 /** What the tree has answered to a read or a transaction. */
-export function outcomeOf(answer: Applied): Outcome {
+export function outcomeOf(answer: Answer): Outcome {
   return answer.op === 'error' ? { err: answer.err } : success(answer)
 }

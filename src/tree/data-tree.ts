@@ -25,8 +25,8 @@ export type { TreeOptions } from './znode-table.js'
 /** Called for each change, in the order in which watches fire, with the znode's ACL or its last one. */
 export type OnChange = (type: EventType, path: string, acl: readonly Acl[]) => void
 
-/** The result of a transaction as its client gets it, or its error. */
-export type Applied = Result | Failure
+/** The result of a read or a transaction as its client gets it, or an error's code. */
+export type Answer = Result | Failure
 type Failure = Extract<MultiResult, { readonly op: 'error' }>
 
 const noNode: Failure = { op: 'error', err: ErrorCode.NoNode }
@@ -56,14 +56,14 @@ export class DataTree extends ZnodeTable {
   }
 
   /** Applies a transaction that has been agreed on. */
-  apply({ header, txn, digest }: Transaction, onChange: OnChange): Applied {
+  apply({ header, txn, digest }: Transaction, onChange: OnChange): Answer {
     if (header.zxid > this.processed) this.processed = this.lastWriteZxid = header.zxid
     const applied = this.applyTxn(header, txn, onChange)
     this.digest?.applied(header.zxid, digest)
     return applied
   }
 
-  private applyTxn(header: TxnHeader, txn: Txn, onChange: OnChange): Applied {
+  private applyTxn(header: TxnHeader, txn: Txn, onChange: OnChange): Answer {
     switch (txn.op) {
       case 'multi':
         return { op: 'multi', results: this.applyMulti(header, txn.txns, onChange) }
@@ -211,7 +211,7 @@ export class DataTree extends ZnodeTable {
     return header.type === OpCode.reconfig ? { op: 'getData', data, stat } : { op: 'setData', stat } // RECONFIGURATION-62
   }
 
-  private setAcl(path: string, acl: readonly Acl[], version: number): Applied {
+  private setAcl(path: string, acl: readonly Acl[], version: number): Answer {
     const node = this.nodes.get(path)
     if (node === undefined) return noNode
     const before = node.acl

@@ -6,11 +6,10 @@ import {
   type MultiReadOp,
   type MultiResult,
   type Request,
-  type Result,
   type SessionId,
 } from '../../spec/vocabulary/index.js'
 import type { Access } from '../acl/access.js'
-import type { DataTree } from './data-tree.js'
+import type { Answer, DataTree } from './data-tree.js'
 import type { Znode } from './znode.js'
 
 /** The requests that the tree answers without a transaction. */
@@ -21,11 +20,8 @@ export type ReadRequest =
     >
   | { readonly op: 'getACL' | 'getAllChildrenNumber'; readonly path: string }
 
-/** A result, or an error's code. */
-export type Answer = Result | { readonly op: 'error'; readonly err: number }
-
-/** The sender of a read. */
-export interface Reader {
+/** The sender of a request: its session, and the identities that its connection has proved. */
+export interface Asker {
   readonly sessionId: SessionId
   readonly identities: readonly Id[]
 }
@@ -34,7 +30,7 @@ const noNode: Answer = { op: 'error', err: ErrorCode.NoNode }
 const noAuth: Answer = { op: 'error', err: ErrorCode.NoAuth }
 const badArguments: Answer = { op: 'error', err: ErrorCode.BadArguments }
 
-export function read(tree: DataTree, access: Access, request: ReadRequest, by: Reader): Answer {
+export function read(tree: DataTree, access: Access, request: ReadRequest, by: Asker): Answer {
   switch (request.op) {
     case 'exists':
       if (request.path.includes('\0')) return badArguments // TREE-70
@@ -80,7 +76,7 @@ function readable(
   tree: DataTree,
   access: Access,
   path: string,
-  by: Reader,
+  by: Asker,
   answer: (node: Znode) => Answer,
 ): Answer {
   return withNode(tree, path, (node) =>
@@ -89,7 +85,7 @@ function readable(
 }
 
 // TREE-72, TREE-75, ACL-51: READ or ADMIN; without ADMIN, digests are masked.
-function getAcl(tree: DataTree, access: Access, path: string, by: Reader): Answer {
+function getAcl(tree: DataTree, access: Access, path: string, by: Asker): Answer {
   return withNode(tree, path, (node) => {
     if (!access.permits(node.acl, Perms.READ | Perms.ADMIN, by.identities)) return noAuth
     const mayChange = access.permits(node.acl, Perms.ADMIN, by.identities)
@@ -105,6 +101,6 @@ function getEphemerals(tree: DataTree, prefix: string, session: SessionId): Answ
   return { op: 'getEphemerals', ephemerals }
 }
 
-function readPart(tree: DataTree, access: Access, op: MultiReadOp, by: Reader): MultiResult {
+function readPart(tree: DataTree, access: Access, op: MultiReadOp, by: Asker): MultiResult {
   return read(tree, access, op, by) as MultiResult
 }

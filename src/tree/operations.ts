@@ -19,7 +19,7 @@ import type { DataTree } from './data-tree.js'
 import { successor, type ExpectedZnode, type OutstandingChanges } from './outstanding.js'
 import { containerOwner, isValidTtl, kindOf, ownerOfTtl } from './ephemeral-owner.js'
 import { configPath, parentOf, pathProblem, specialPaths } from './paths.js'
-import { findBreach, limitPath, parseQuota, statPath, type QuotaBreach } from './quota.js'
+import { exceedsHardLimit, limitPath, parseQuota, statPath } from './quota.js'
 import { isEphemeralMode, isSequential, isTtlMode } from './create-modes.js'
 import type { MultiTxnPart, Txn } from './txn.js'
 
@@ -40,8 +40,6 @@ export interface PrepareOptions {
   readonly enforceQuota: boolean
   /** Bytes of paths that the transaction of a session's end may list; with more, it lists none. Less than 0: never any. */
   readonly closeSessionBytes?: number
-  /** Called for each exceeded quota, whether or not the write is rejected. */
-  readonly onBreach?: (breach: QuotaBreach) => void
 }
 
 /** A place in the order of writes. */
@@ -274,16 +272,8 @@ export class Operations {
     const limits = this.tree.get(limitPath(covering))
     const counts = this.tree.get(statPath(covering))
     if (limits === undefined || counts === undefined) return
-    const breach = findBreach(
-      covering,
-      parseQuota(limits.data),
-      parseQuota(counts.data),
-      countDiff,
-      bytesDiff,
-    )
-    if (breach === undefined) return
-    this.options.onBreach?.(breach)
-    if (breach.hard) refuse(ErrorCode.QuotaExceeded) // TREE-40, TREE-92
+    if (exceedsHardLimit(parseQuota(limits.data), parseQuota(counts.data), countDiff, bytesDiff))
+      refuse(ErrorCode.QuotaExceeded) // TREE-40, TREE-92
   }
 }
 

@@ -82,30 +82,18 @@ export class QuotaPaths {
   }
 }
 
-/** An exceeded quota: a hard limit rejects the write (if enforced), a soft one logs a warning. */
-export interface QuotaBreach {
-  readonly path: string
-  readonly what: 'count' | 'bytes'
-  readonly hard: boolean
-  readonly limit: number
-  readonly found: number
-}
-
-/** TREE-92: the first limit that a change of so many znodes and bytes exceeds: hard before soft, count before bytes. */
-export function findBreach(
-  path: string,
+/** TREE-92: whether a change of so many znodes and bytes exceeds a hard limit. Soft limits refuse nothing. */
+export function exceedsHardLimit(
   limits: QuotaNumbers,
   counts: QuotaNumbers,
   countDiff: number,
   bytesDiff: number,
-): QuotaBreach | undefined {
-  const check = (what: 'count' | 'bytes', soft: number, hard: number, current: number, diff: number) => {
-    const limit = hard > -1 ? hard : soft
-    if (diff === 0 || limit <= -1 || current + diff <= limit) return undefined
-    return { path, what, hard: hard > -1, limit, found: current + diff }
-  }
-  const count = check('count', limits.count, limits.countHardLimit, counts.count, countDiff)
-  if (count?.hard) return count
-  const bytes = check('bytes', limits.bytes, limits.byteHardLimit, counts.bytes, bytesDiff)
-  return bytes?.hard ? bytes : (count ?? bytes)
+): boolean {
+  return (
+    !fits(limits.countHardLimit, counts.count, countDiff) ||
+    !fits(limits.byteHardLimit, counts.bytes, bytesDiff)
+  )
 }
+
+const fits = (limit: number, current: number, diff: number): boolean =>
+  diff === 0 || limit <= -1 || current + diff <= limit

@@ -168,11 +168,4 @@ export class JuteReader {
     for (let i = 0; i < count; i++) elements.push(element(this))
     return elements
   }
-
-  /** The remaining bytes as a view. */
-  rest(): Buffer {
-    const rest = this.bytes.subarray(this.at, this.end)
-    this.at = this.end
-    return rest
-  }
 }

@@ -153,15 +153,6 @@ export class JuteWriter {
     return copy
   }
 
-  /** The content with its memory. The writer continues in new memory. */
-  release(): Buffer {
-    const released = this.bytes.subarray(0, this.position)
-    this.bytes = Buffer.allocUnsafeSlow(1024)
-    this.words = viewOf(this.bytes)
-    this.position = 0
-    return released
-  }
-
   clear(): void {
     this.position = 0
   }

@@ -6,6 +6,7 @@ import { epochOf, makeZxid } from '../../tree/zxid.js'
 import { reader } from './leader-message-bytes.js'
 import type { LearnerMessage, TouchedSession } from './quorum-message.js'
 import { packetBytes, PacketType, type QuorumPacket } from './quorum-packet.js'
+import type { JuteWriter } from '../jute-writer.js'
 
 /** RESTORATION-12: additional bytes, which Apache's servers ignore. */
 const dropsLogMark = Buffer.from('zoospec1')
@@ -52,11 +53,7 @@ function requestBytes(
   op: number,
   identities: Extract<LearnerMessage, { type: 'REQUEST' }>['identities'],
 ): Buffer {
-  const write = (data: {
-    long(value: bigint): void
-    int(value: number): void
-    raw(bytes: Uint8Array): void
-  }) => {
+  const write = (data: JuteWriter) => {
     data.long(sessionId)
     data.int(cxid)
     data.int(op)

@@ -240,8 +240,8 @@ export const treeMutants: readonly Mutant[] = [
   {
     id: 'hard-quota-is-soft',
     file: 'src/tree/operations.ts',
-    find: 'if (breach.hard)\n            refuse',
-    replace: 'if (false)\n            refuse',
+    find: 'if (exceedsHardLimit(',
+    replace: 'if (false && exceedsHardLimit(',
     rules: ['TREE-92'],
   },
   {
