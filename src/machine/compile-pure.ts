@@ -16,6 +16,8 @@ import {
   rulesOf,
   type Transition,
   transitionsOf,
+  entryActionsOf,
+  isEnd,
 } from './structure.js'
 
 /** The transition of the event, and the `always` transitions after it. */
@@ -94,13 +96,7 @@ export function compilePure<Machine extends AnyStateMachine>(
   const nodes = leavesOf(machine.root, (node) => refuseUncompiled(node, true))
   const leaves = new Map(nodes.map((node) => [pathOf(node), leafOf(machine, node)]))
   const first = descend(machine.root)
-  const entering = running(
-    machine,
-    lineage(first)
-      .reverse()
-      .flatMap((node) => node.entry),
-    first,
-  )
+  const entering = running(machine, entryActionsOf(first), first)
 
   function leafAt(value: string): Leaf {
     const leaf = leaves.get(value)
@@ -208,7 +204,7 @@ function leafOf(machine: AnyStateMachine, leaf: AnyStateNode): Leaf {
     on: new Map([...types].map((type) => [type, rows(transitionsOf(leaf, type))])),
     others: rows(transitionsOf(leaf, '*')),
     always: rows(lineage(leaf).flatMap((node) => node.always ?? [])),
-    isFinal: leaf.type === 'final' && leaf.parent === machine.root,
+    isFinal: isEnd(leaf),
   }
 }
 

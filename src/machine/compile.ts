@@ -16,6 +16,8 @@ import {
   rulesOf,
   type Transition,
   transitionsOf,
+  entryActionsOf,
+  isEnd,
 } from './structure.js'
 
 export { CompileError, rulesOf } from './structure.js'
@@ -94,14 +96,8 @@ export function compile<Machine extends AnyStateMachine>(
 
   const initialLeaf = descend(machine.root)
   const initial = numberOf(numbers, initialLeaf)
-  const entering = named(
-    machine,
-    lineage(initialLeaf)
-      .reverse()
-      .flatMap((node) => node.entry),
-    initialLeaf,
-  )
-  const finals = leaves.map((leaf) => leaf.type === 'final' && leaf.parent === machine.root)
+  const entering = named(machine, entryActionsOf(initialLeaf), initialLeaf)
+  const finals = leaves.map(isEnd)
   let observer: Observer<EventFrom<Machine>> | undefined
 
   function select(state: StateNumber, context: object, event: { readonly type: string }): Row | undefined {

@@ -4,10 +4,9 @@ export function isSameValue(a: unknown, b: unknown): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
   if (Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) return false
   if (Array.isArray(a) || a instanceof Uint8Array) {
-    const [one, other] = [a, b] as readonly ArrayLike<unknown>[]
-    return (
-      one!.length === other!.length && Array.from(one!).every((each, at) => isSameValue(each, other![at]))
-    )
+    const one: ArrayLike<unknown> = a
+    const other = b as ArrayLike<unknown>
+    return one.length === other.length && Array.from(one).every((each, at) => isSameValue(each, other[at]))
   }
   if (a instanceof Set)
     return a.size === (b as typeof a).size && [...a].every((each) => (b as typeof a).has(each))

@@ -38,6 +38,15 @@ export function descend(node: AnyStateNode): AnyStateNode {
   return at
 }
 
+/** The entry actions of a machine's start, from the root down to its first leaf state. */
+export const entryActionsOf = (first: AnyStateNode): readonly unknown[] =>
+  lineage(first)
+    .reverse()
+    .flatMap((node) => node.entry)
+
+/** Whether the machine ends in a state. */
+export const isEnd = ({ type, path }: AnyStateNode): boolean => type === 'final' && path.length === 1
+
 /** The states that have none inside, in order; `refuse` looks at every state on the way. */
 export function leavesOf(node: AnyStateNode, refuse: (node: AnyStateNode) => void): AnyStateNode[] {
   refuse(node)
@@ -95,7 +104,7 @@ export function effectOf(
   actions.unshift(...left.flatMap((node) => node.exit))
   actions.push(...entered.reverse().flatMap((node) => node.entry))
   // xstate leaves every state when the machine ends.
-  if (after.type === 'final' && after.parent === root) {
+  if (isEnd(after)) {
     actions.push(...lineage(after).flatMap((node) => node.exit))
   }
   return { after, actions }

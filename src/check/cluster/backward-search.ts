@@ -6,6 +6,7 @@
 import { type Aim, atStandstill, onItsWay } from '../engine/edge-log.js'
 import type { Fingerprint } from '../engine/explorer.js'
 import { noParent } from '../engine/visited.js'
+import { Pool } from '../values/int-tables.js'
 import type { ClusterPart } from './cluster-part.js'
 
 /** Ints for another process. */
@@ -52,19 +53,18 @@ export class BackwardSearch {
   *questions(): Generator<Ints> {
     const { elsewhere, options } = this.part
     const { records, length } = elsewhere
-    const lists = Array.from({ length: options.of }, () => new Int32Array(questionsInMessage * questionWidth))
-    const lengths = lists.map(() => 0)
+    const lists = Array.from({ length: options.of }, () => new Pool())
     for (let number = 0; number < length; number++) {
       const to = records.get(number, 2)
       const list = lists[to]!
-      list[lengths[to]!++] = records.get(number, 0)
-      list[lengths[to]!++] = records.get(number, 1)
-      list[lengths[to]!++] = number
-      if (lengths[to]! < list.length) continue
-      yield [to, list.slice()]
-      lengths[to] = 0
+      list.push(records.get(number, 0))
+      list.push(records.get(number, 1))
+      list.push(number)
+      if (list.length < questionsInMessage * questionWidth) continue
+      yield [to, list.words.slice(0, list.length)]
+      list.length = 0
     }
-    for (const [to, list] of lists.entries()) if (lengths[to]! > 0) yield [to, list.slice(0, lengths[to])]
+    for (const [to, { words, length }] of lists.entries()) if (length > 0) yield [to, words.slice(0, length)]
   }
 
   takeQuestions(words: Int32Array, process: number): void {

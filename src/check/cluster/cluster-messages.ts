@@ -52,6 +52,13 @@ export interface PartProgress {
   readonly bytes: number
 }
 
+/** The sender of a message, and the task that it belongs to. */
+interface FromPart {
+  readonly run: string
+  readonly step: number
+  readonly part: number
+}
+
 /** `run` names an attempt: after a failure all begin another one, and ignore messages of the earlier. */
 export type ClusterMessage =
   // From a process to the coordinator.
@@ -67,13 +74,7 @@ export type ClusterMessage =
       /** The depths of its checkpoints. */
       readonly saved: readonly number[]
     }
-  | {
-      readonly kind: 'result'
-      readonly run: string
-      readonly step: number
-      readonly part: number
-      readonly result: TaskResult
-    }
+  | (FromPart & { readonly kind: 'result'; readonly result: TaskResult })
   | {
       readonly kind: 'progress'
       readonly run: string
@@ -93,22 +94,10 @@ export type ClusterMessage =
   | { readonly kind: 'task'; readonly run: string; readonly step: number; readonly task: Task }
   | { readonly kind: 'over'; readonly run: string; readonly verdict: string; readonly code: number }
   // Between processes, within a task.
-  | {
-      readonly kind: 'states'
-      readonly run: string
-      readonly step: number
-      readonly part: number
-      readonly parcel: Parcel
-    }
-  | {
-      readonly kind: 'ints'
-      readonly run: string
-      readonly step: number
-      readonly part: number
-      readonly ints: Int32Array
-    }
+  | (FromPart & { readonly kind: 'states'; readonly parcel: Parcel })
+  | (FromPart & { readonly kind: 'ints'; readonly ints: Int32Array })
   /** Nothing more comes from this process in this step. */
-  | { readonly kind: 'end'; readonly run: string; readonly step: number; readonly part: number }
+  | (FromPart & { readonly kind: 'end' })
 
 /** A process by its number, from 0. */
 export type Receiver = number | 'coordinator'

@@ -3,7 +3,7 @@ import { counterexampleAlong } from '../engine/explain-findings.js'
 import type { Fingerprint } from '../engine/explorer.js'
 import { goalViolation, neverServed } from '../engine/goal-reachability.js'
 import { loopFrom } from '../engine/loop-from.js'
-import { type Path, pathThrough } from '../engine/path-to-state.js'
+import { type RebuiltPath, pathThrough } from '../engine/path-to-state.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { Space } from '../model/space.js'
 import { type Lost, shallowerOf } from './backward-search.js'
@@ -18,11 +18,11 @@ export class ClusterPaths {
   ) {}
 
   /** A shortest path to a state. */
-  async to(state: Fingerprint): Promise<Path> {
+  async to(state: Fingerprint): Promise<RebuiltPath> {
     const steps: Fingerprint[] = []
     for (let at: Fingerprint | null = state; at !== null;) {
       const results: readonly TaskResult[] = await this.ask({ do: 'trail', of: at })
-      const trail: Trail = results.find((result) => result.trail)!.trail!
+      const trail: Trail = results.flatMap((result) => result.trail ?? [])[0]!
       steps.push(...trail.steps)
       at = trail.next
     }
@@ -44,7 +44,7 @@ export class ClusterPaths {
     const { goal } = space.plain
     if (goal === undefined) return []
     await this.spreadMarks()
-    const lost = (await this.ask({ do: 'lost' })).map((result) => result.lost!)
+    const lost = (await this.ask({ do: 'lost' })).flatMap((result) => result.lost ?? [])
     const first = lost.map((each) => each.first).reduce(shallowerOf, null)
     const isDone = goal.isDone === undefined || lost.some((each) => each.isDone)
     if (first === null && isDone) return []

@@ -40,14 +40,11 @@ export class Coverage {
     for (const each of transitionsOf(made)) {
       const was = usual.get(placeOf(each))
       usual.delete(placeOf(each))
-      const number = this.count(machine.id, each)
-      if (was === undefined) this.counts[number]!.change = 'new'
-      else {
-        this.numbers.set(was.definition, number)
-        if (!isSame(was.does, each.does)) this.counts[number]!.change = 'changed'
-      }
-    }
-    for (const gone of usual.values()) this.counts[this.count(machine.id, gone)]!.change = 'gone'
+      const change = was === undefined ? 'new' : isSame(was.does, each.does) ? undefined : 'changed'
+const number = this.count(machine.id, each, change)
+if (was !== undefined) this.numbers.set(was.definition, number)
+}
+    for (const gone of usual.values()) this.count(machine.id, gone, 'gone')
     if (made !== machine) this.expectDifference()
   }
 
@@ -92,11 +89,12 @@ export class Coverage {
     return this.exercised === undefined ? { transitions } : { transitions, exercised: this.exercised }
   }
 
-  private count(machine: string, defined: DefinedTransition): number {
+  private count(machine: string, defined: DefinedTransition, change: TransitionCount['change']): number {
     const { definition, source, event, turn, guard, actions, rules } = defined
     const named = guard === undefined ? {} : { guard }
     this.numbers.set(definition, this.counts.length)
-    return this.counts.push({ machine, source, event, turn, ...named, actions, rules, taken: 0 }) - 1
+    const count = { machine, source, event, turn, ...named, actions, rules, taken: 0 }
+return this.counts.push(change === undefined ? count : { ...count, change }) - 1
   }
 }
 

@@ -1,5 +1,5 @@
 /** Moves waiting states from busy workers to idle ones. */
-import type { PoolWorker } from './pool-worker.js'
+import type { PoolWorker } from './worker.js'
 
 /** Less than this many states more than the mean are not worth the trip, nor is less than this part of the mean. */
 const leastSurplus = 500

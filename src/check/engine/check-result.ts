@@ -2,6 +2,7 @@
 import type { Covered } from '../coverage/coverage.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { SpaceSource } from '../model/space.js'
+import { statesLeft } from './states-left.js'
 import type { Verdict } from './verdict.js'
 
 /** What a run is asked for. */
@@ -11,13 +12,13 @@ export interface ExploreOptions {
   /** Threads (1). */
   readonly workers?: number
   /** Where other threads find the space that is explored in this one. */
-  readonly source?: SpaceSource
+  readonly source?: SpaceSource | undefined
   /** Distinct states that one worker finds before the others join; 0 unless it is said. */
   readonly aloneUntil?: number
   /** The depth limit: states at this depth are found, but not expanded. */
-  readonly maxDepth?: number
+  readonly maxDepth?: number | undefined
   /** Distinct states after which the run stops, about; none by default. */
-  readonly maxStates?: number
+  readonly maxStates?: number | undefined
   /** Different violations (rule and name) after which the run stops (1). */
   readonly maxViolations?: number
   /** Aborting it stops the run, which then returns its results so far. */
@@ -28,11 +29,11 @@ export interface ExploreOptions {
   /** A directory that is written after 5 seconds, then ever more seldom, every so many seconds (60) at last, and at the run's end. */
   readonly checkpoint?: { readonly directory: string; readonly every?: number }
   /** The directory of a checkpoint to continue from. */
-  readonly resume?: string
+  readonly resume?: string | undefined
   /** States that the table takes at first (1,000,000); it doubles by itself. */
   readonly room?: number
   /** Bytes that the process may take; by default most of the machine's. */
-  readonly memoryLimit?: number
+  readonly memoryLimit?: number | undefined
   /** Bits of each half of a fingerprint that count (32). For tests of collisions. */
   readonly fingerprintBits?: number
 }
@@ -53,6 +54,13 @@ export interface Progress {
   readonly left: number | null
   /** In a cluster: the part of their time that its processes wait, and the number of the one that waits least. */
   readonly cluster?: { readonly waiting: number; readonly slowest: number }
+}
+
+/** The part of a run's progress that its levels show. @param levels new states at each depth */
+export function progressOf(levels: readonly number[], distinct: number) {
+  const expanded = levels.slice(0, -1).reduce((sum, size) => sum + size, 0)
+  const depth = Math.max(0, levels.length - 1)
+  return { distinct, queue: Math.max(0, distinct - expanded), depth, left: statesLeft(levels) }
 }
 
 /** The outcome of a run. */

@@ -3,10 +3,10 @@
  * its bounds.
  */
 import type { Counterexample, ModelRequest, Violation } from '../model/counterexample.js'
-import type { AnyModel, Space } from '../model/space.js'
+import type { AnyModel, Space, Path } from '../model/space.js'
 import { confirmed } from '../replay/confirmed.js'
 import type { Explored } from './explain-findings.js'
-import { depthOf, type Path, pathTo } from './path-to-state.js'
+import { depthOf, pathTo } from './path-to-state.js'
 
 /** How often a state must repeat with larger variables. Bounds that limit such a variable must be smaller. */
 const repeats = 10
@@ -78,12 +78,13 @@ function growthUpTo(states: readonly unknown[], end: number): readonly (Grown & 
   let paths: string | null = null
   const times: (Grown & { readonly at: number })[] = []
   for (let at = end - 1; at >= 0; at--) {
-    const grown = grownBetween(states[at], states[later], '')
-    if (grown === null || grown.length === 0) continue
+    const grown = grownBetween(states[at], states[later], '') ?? []
+    const [first] = grown
+    if (first === undefined) continue
     const named = grown.map(({ path }) => path).join()
     if (paths !== null && named !== paths) continue
     paths = named
-    times.unshift({ ...grown[0]!, at: later })
+    times.unshift({ ...first, at: later })
     later = at
   }
   return times

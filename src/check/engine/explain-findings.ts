@@ -3,11 +3,11 @@ import type { Counterexample, ModelRequest, Violation } from '../model/counterex
 import type { Finding } from '../model/findings.js'
 import { firstPlace, goalViolation, unreachableStates, neverServed } from './goal-reachability.js'
 import { loopFrom } from './loop-from.js'
-import { type Path, pathTo } from './path-to-state.js'
-import type { PoolWorker } from './pool-worker.js'
+import { type RebuiltPath, pathTo } from './path-to-state.js'
 import { confirmed, notReplayed } from '../replay/confirmed.js'
 import type { Space } from '../model/space.js'
 import type { Visited } from './visited.js'
+import type { PoolWorker } from './worker.js'
 
 /** Where the paths are: the states that were visited, and how many bits of a fingerprint count. */
 export interface Explored {
@@ -60,7 +60,7 @@ function counterexampleTo(
 export function counterexampleAlong(
   space: Space,
   request: ModelRequest,
-  { start, end, codes }: Path,
+  { start, end, codes }: RebuiltPath,
   violationOf: (end: Int32Array) => Violation,
   goOn: typeof loopFrom = () => null,
 ): Counterexample {

@@ -1,8 +1,9 @@
 /** Runs an exploration in one thread and without files, for the browser. */
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
+import type { Finding } from '../model/findings.js'
 import type { Space } from '../model/space.js'
 import { explain, findUnreachableGoal } from './explain-findings.js'
-import { Explorer, type Report } from './explorer.js'
+import { Explorer } from './explorer.js'
 import { makeSharedCounters, total } from './shared-counters.js'
 import { type Verdict, verdictOf } from './verdict.js'
 import { Visited } from './visited.js'
@@ -51,14 +52,14 @@ export async function exploreAlone(
     const verdict = verdictOf(found === null ? [] : [found], isWhole, space.coverage())
     return { ...counts(), verdict, found }
   }
-  const endAt = ([finding]: Report['findings']) => end(explain(explored(), finding!), false)
+  const endAt = (finding: Finding) => end(explain(explored(), finding), false)
   let report = explorer.seed()
-  if (report.findings.length > 0) return endAt(report.findings)
+  if (report.findings[0] !== undefined) return endAt(report.findings[0])
   for (let waiting = explorer.advance(); waiting > 0; waiting = explorer.advance(), depth++) {
     do {
       report = explorer.explore(turn)
       onProgress(counts())
-      if (report.findings.length > 0) return endAt(report.findings)
+      if (report.findings[0] !== undefined) return endAt(report.findings[0])
       if (report.status === 'limit') return end(null, false)
       if (report.status === 'full') grow()
     } while (report.status !== 'done')

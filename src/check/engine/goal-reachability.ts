@@ -6,10 +6,10 @@ import { tellState } from '../model/findings.js'
 import type { Violation } from '../model/counterexample.js'
 import { type Aim, atStandstill, onItsWay } from './edge-log.js'
 import { depthOf } from './path-to-state.js'
-import type { PoolWorker } from './pool-worker.js'
 import { sharedMemory } from './shared-counters.js'
 import type { AnyModel } from '../model/space.js'
 import { noParent, type Visited } from './visited.js'
+import type { PoolWorker } from './worker.js'
 
 const aims: readonly Aim[] = ['goal', 'last try']
 

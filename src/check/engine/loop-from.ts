@@ -19,20 +19,16 @@ interface Reached {
 
 /** The loop that is found first, breadth first, by steps that are no faults; null where there is none nearby. */
 export function loopFrom(model: AnyModel, start: unknown): Loop | null {
-  const seen = new Map<string, Reached>()
-  const queue: Reached[] = [{ state: start, parent: null, action: undefined }]
-  seen.set(canonical(start), queue[0]!)
-  for (const from of queue) {
+  const first: Reached = { state: start, parent: null, action: undefined }
+  const seen = new Map([[canonical(start), first]])
+  for (const from of seen.values()) {
     for (const action of model.actions(from.state)) {
       if (model.goal?.isFault(action, from.state) ?? false) continue
       const state = model.next(from.state, action)
       const key = canonical(state)
       const known = seen.get(key)
-      if (known === undefined) {
-        const reached = { state, parent: from, action }
-        seen.set(key, reached)
-        queue.push(reached)
-      } else if (known !== from && isAncestor(known, from))
+      if (known === undefined) seen.set(key, { state, parent: from, action })
+      else if (known !== from && isAncestor(known, from))
         return { into: actionsTo(known, null), around: [...actionsTo(from, known), action] }
     }
     if (seen.size > most) return null

@@ -3,29 +3,22 @@
  * shortest path with the remaining steps.
  */
 import type { Violation } from '../model/counterexample.js'
-import { brokenIn, deadlock, keyOf, thrown } from '../model/findings.js'
+import { brokenIn, deadlock, keyOf, thrown, type BrokenPath } from '../model/findings.js'
 import { shortest } from './shortest-path.js'
 import type { Space } from '../model/space.js'
-
-/** A path and its violation. */
-export interface Broken {
-  readonly start: Int32Array
-  readonly codes: readonly number[]
-  readonly violation: Violation
-}
 
 /** The most states to expand, which takes about a second. */
 const patience = 500_000
 
 /** The shortest path found with a violation of the same rule and name; its values may differ. */
-export function minimize(space: Space, broken: Broken): Broken {
+export function minimize(space: Space, broken: BrokenPath): BrokenPath {
   const trial = new Trial(space, broken)
   const shorter = dropSteps(trial, broken)
   const path = shortest(space, shorter.start, shorter.codes, (codes) => trial.run(codes) !== null)
   return (path === null ? null : trial.run(path)) ?? shorter
 }
 
-function dropSteps(trial: Trial, broken: Broken): Broken {
+function dropSteps(trial: Trial, broken: BrokenPath): BrokenPath {
   let best = trial.run(broken.codes) ?? broken
   let size = Math.ceil(best.codes.length / 2)
   while (size >= 1) {
@@ -38,7 +31,7 @@ function dropSteps(trial: Trial, broken: Broken): Broken {
 }
 
 /** Tries to drop each group of this many steps, from the end. */
-function dropPieces(trial: Trial, broken: Broken, size: number): Broken {
+function dropPieces(trial: Trial, broken: BrokenPath, size: number): BrokenPath {
   let best = broken
   for (let from = best.codes.length - size; from > -size && !trial.tired(); from -= size) {
     const kept = best.codes.filter((_, at) => at < from || at >= from + size)
@@ -62,7 +55,7 @@ class Trial {
 
   constructor(
     private readonly space: Space,
-    private readonly broken: Broken,
+    private readonly broken: BrokenPath,
   ) {
     this.key = keyOf(broken.violation)
     this.row = new Int32Array(space.slots)
@@ -74,7 +67,7 @@ class Trial {
   }
 
   /** The allowed steps of a path, up to the first state with the same violation; null if there is none. */
-  run(codes: readonly number[]): Broken | null {
+  run(codes: readonly number[]): BrokenPath | null {
     const { start } = this.broken
     this.row.set(start)
     this.found = this.atStart

@@ -1,30 +1,27 @@
 /** Rebuilds the path to a state: the table has the parent of each state, and the space finds the steps again. */
 import { type Fingerprint, fingerprintOf } from './explorer.js'
-import type { Space } from '../model/space.js'
+import type { Space, Path } from '../model/space.js'
 import { noParent, type Visited } from './visited.js'
 
-/** A path from an initial state. */
-export interface Path {
-  /** The row of the initial state. */
-  readonly start: Int32Array
+/** A path that was found again by its fingerprints. */
+export interface RebuiltPath extends Path {
   /** The row of the last state; null if the path could not be followed. */
   readonly end: Int32Array | null
-  readonly codes: readonly number[]
 }
 
 /**
  * A shortest path to the state at a place. It ends early if no step leads to the next state: fingerprints collided, or
  * a step has different outcomes.
  */
-export function pathTo(space: Space, visited: Visited, place: number, narrow: number): Path {
+export function pathTo(space: Space, visited: Visited, place: number, narrow: number): RebuiltPath {
   const steps = chain(visited, place).map((at) => ({ low: visited.low(at), high: visited.high(at) }))
   return pathThrough(space, steps, narrow)
 }
 
 /** A path through states of which only the fingerprints are known, from an initial one on. */
-export function pathThrough(space: Space, steps: readonly Fingerprint[], narrow: number): Path {
+export function pathThrough(space: Space, steps: readonly Fingerprint[], narrow: number): RebuiltPath {
   const [first, ...others] = steps
-  const start = matchInitial(space, first!, narrow)
+  const start = first === undefined ? null : matchInitial(space, first, narrow)
   if (start === null) return { start: firstOf(space), end: null, codes: [] }
   const codes: number[] = []
   let row = start

@@ -8,7 +8,7 @@ const breadth = 50_000
 /** A state that was found: the one it was found from, and by which step. */
 interface Reached {
   readonly row: Int32Array
-  readonly from: number
+  readonly from: Reached | null
   readonly code: number
 }
 
@@ -24,13 +24,13 @@ export function shortest(
 ): readonly number[] | null {
   const allowed = new Set(codes)
   const visited = Visited.make(breadth, false)
-  const reached: Reached[] = [{ row: start, from: noParent, code: -1 }]
+  const reached: Reached[] = [{ row: start, from: null, code: -1 }]
   space.load(start, 0)
   visited.insert(space.low || 1, space.high || 1, noParent)
-  for (let at = 0; at < reached.length; at++) {
-    const path = pathTo(reached, at)
+  for (const from of reached) {
+    const path = pathTo(from)
     if (path.length + 1 >= codes.length) return null
-    const found = expand(space, reached, at, allowed, visited)
+    const found = expand(space, reached, from, allowed, visited)
       .map((code) => [...path, ...code])
       .find((suspect) => suspect.length < codes.length && breaks(suspect))
     if (found !== undefined) return found
@@ -42,13 +42,13 @@ export function shortest(
 function expand(
   space: Space,
   reached: Reached[],
-  from: number,
+  from: Reached,
   allowed: ReadonlySet<number>,
   visited: Visited,
 ): (readonly number[])[] {
   const suspects: (readonly number[])[] = []
   let successors = 0
-  space.load(reached[from]!.row, 0)
+  space.load(from.row, 0)
   try {
     space.expand(() => {
       successors++
@@ -65,8 +65,8 @@ function expand(
   return suspects
 }
 
-function pathTo(reached: readonly Reached[], at: number): number[] {
+function pathTo(end: Reached): number[] {
   const path: number[] = []
-  for (let step = reached[at]!; step.from !== noParent; step = reached[step.from]!) path.push(step.code)
+  for (let step = end; step.from !== null; step = step.from) path.push(step.code)
   return path.reverse()
 }

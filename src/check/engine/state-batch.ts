@@ -15,57 +15,56 @@ export interface StateBatch {
 
 /** Packs rows for one reader. */
 export class BatchPacker {
-  private readonly kinds: readonly Components[]
-  private readonly kindOf: readonly number[]
-  private readonly sent: readonly Column[]
-  private readonly counts: number[]
+  private readonly sent: ByKind<Sent>
 
-  constructor(private readonly space: Space) {
-    this.kinds = kindsOf(space)
-    this.kindOf = space.components.map((components) => this.kinds.indexOf(components))
-    this.sent = this.kinds.map(() => new Column(-1))
-    this.counts = this.kinds.map(() => 0)
+  constructor(space: Space) {
+    this.sent = byKind(space, (components) => ({ components, numbers: new Column(), count: 0, texts: [] }))
   }
 
   pack(rows: Int32Array): StateBatch {
-    const texts = this.kinds.map((): string[] => [])
-    const { slots } = this.space
+    const { kinds, slots } = this.sent
     const packed = new Int32Array(rows.length)
-    for (let at = 0; at < rows.length; at++)
-      packed[at] = this.number(this.kindOf[at % slots]!, rows[at]!, texts)
-    return { texts, rows: packed }
+    for (let at = 0; at < rows.length; at++) packed[at] = numberIn(slots[at % slots.length]!, rows[at]!)
+    return { texts: kinds.map(({ texts }) => texts.splice(0)), rows: packed }
   }
+}
 
-  private number(kind: number, id: number, texts: readonly string[][]): number {
-    const known = this.sent[kind]!.get(id)
-    if (known !== -1) return known
-    texts[kind]!.push(this.kinds[kind]!.text(id))
-    this.sent[kind]!.set(id, this.counts[kind]!)
-    return this.counts[kind]!++
-  }
+/** What a reader has of one kind of component, and the texts for its next batch. */
+interface Sent {
+  readonly components: Components
+  readonly numbers: Column
+  count: number
+  readonly texts: string[]
+}
+
+function numberIn(sent: Sent, id: number): number {
+  const known = sent.numbers.get(id)
+  if (known !== -1) return known
+  sent.texts.push(sent.components.text(id))
+  sent.numbers.set(id, sent.count)
+  return sent.count++
 }
 
 /** Reads the batches of one sender, in the order in which they were packed. */
 export class BatchUnpacker {
-  private readonly kinds: readonly Components[]
-  private readonly kindOf: readonly number[]
-  private readonly ids: readonly number[][]
+  private readonly received: ByKind<{ readonly components: Components; readonly ids: number[] }>
 
-  constructor(private readonly space: Space) {
-    this.kinds = kindsOf(space)
-    this.kindOf = space.components.map((components) => this.kinds.indexOf(components))
-    this.ids = this.kinds.map(() => [])
+  constructor(space: Space) {
+    this.received = byKind(space, (components) => ({ components, ids: [] }))
   }
 
   unpack({ texts, rows }: StateBatch): Int32Array {
-    texts.forEach((ofKind, kind) => {
-      for (const text of ofKind) this.ids[kind]!.push(this.kinds[kind]!.read(text))
-    })
-    const { slots } = this.space
-    return rows.map((number, at) => this.ids[this.kindOf[at % slots]!]![number]!)
+    const { kinds, slots } = this.received
+    for (const [kind, { components, ids }] of kinds.entries())
+      for (const text of texts[kind] ?? []) ids.push(components.read(text))
+    return rows.map((number, at) => slots[at % slots.length]!.ids[number]!)
   }
 }
 
-function kindsOf(space: Space): readonly Components[] {
-  return [...new Set(space.components)]
+/** A value for each kind of component, and the same values by slot. */
+type ByKind<Value> = Readonly<Record<'kinds' | 'slots', readonly Value[]>>
+
+function byKind<Value>({ components }: Space, make: (components: Components) => Value): ByKind<Value> {
+  const made = new Map([...new Set(components)].map((kind) => [kind, make(kind)]))
+  return { kinds: [...made.values()], slots: components.flatMap((kind) => made.get(kind) ?? []) }
 }

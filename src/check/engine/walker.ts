@@ -1,17 +1,10 @@
 /** Takes random walks in one thread, each until a violation or the maximum length. */
 import type { Violation } from '../model/counterexample.js'
-import { brokenIn, deadlock, thrown } from '../model/findings.js'
+import { brokenIn, deadlock, thrown, type BrokenPath } from '../model/findings.js'
 import { hashText } from '../values/fingerprint.js'
 import { Random } from '../../random/random.js'
 import type { Space } from '../model/space.js'
 import type { RareSteps } from './rare-steps.js'
-
-/** A walk with a violation. */
-export interface Walked {
-  readonly start: Int32Array
-  readonly codes: readonly number[]
-  readonly violation: Violation
-}
 
 /** How much a walk prefers some kinds of steps; it avoids a quarter of the kinds. */
 const swarmWeights = [0, 1, 1, 4] as const
@@ -35,8 +28,6 @@ export class Walker {
   constructor(
     private readonly space: Space,
     private readonly seed: number,
-    /** Whether each walk has its own preferences. */
-    private readonly swarm: boolean,
     /** Counts the steps, and prefers rare ones. */
     private readonly rare?: RareSteps,
   ) {
@@ -44,7 +35,7 @@ export class Walker {
   }
 
   /** The walk with a number, which decides its steps together with the seed; null if it found no violation. */
-  walk(number: number, depth: number): Walked | null {
+  walk(number: number, depth: number): BrokenPath | null {
     // Nothing is asked twice whether it was seen.
     this.space.hasFingerprints = false
     try {
@@ -54,7 +45,7 @@ export class Walker {
     }
   }
 
-  private walkOn(number: number, depth: number): Walked | null {
+  private walkOn(number: number, depth: number): BrokenPath | null {
     this.random = new Random(this.seed, number)
     this.salt = this.random.word()
     this.weights = []
@@ -133,8 +124,7 @@ export class Walker {
   }
 
   private weight(): number {
-    const preference = this.swarm ? this.preference(this.space.kind) : 1
-    return preference * (this.rare?.weight() ?? 1)
+    return this.preference(this.space.kind) * (this.rare?.weight() ?? 1)
   }
 
   /** By the kind's name, since its number depends on which walks this thread took before. */

@@ -7,6 +7,13 @@ import type { SharedCounters } from './shared-counters.js'
 import type { Space } from '../model/space.js'
 import { Visited } from './visited.js'
 
+/** A worker of a run, in this thread or another: the functions of {@link ExplorerWorker}, with results that come later. */
+export type PoolWorker = {
+  readonly [Name in keyof ExplorerWorker]: (
+    ...args: Parameters<ExplorerWorker[Name]>
+  ) => Promise<ReturnType<ExplorerWorker[Name]>>
+} & { end(): Promise<void> }
+
 /** The functions of a worker, in its own thread. */
 export class ExplorerWorker {
   private readonly explorer: Explorer

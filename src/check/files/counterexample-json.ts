@@ -1,6 +1,7 @@
 /** Reads and writes counterexamples as JSON, and validates each field. It also reads the first version of the format. */
 import type { Counterexample } from '../model/counterexample.js'
 import { didYouMean, InputError } from '../model/input-error.js'
+import { isFields } from '../values/canonical.js'
 import { currentActionName } from './renamed-actions.js'
 
 export const format = 'zoospec-counterexample/2'
@@ -30,7 +31,7 @@ export function readJson(text: string, file: string): Counterexample {
     throw new InputError(`${file}: ${field} must be ${expected}`)
   }
   const record = (field: string, found: unknown): Record<string, unknown> =>
-    isRecord(found) ? found : wrong(field, 'an object')
+    isFields(found) ? found : wrong(field, 'an object')
   const isText = (field: string, found: unknown) => {
     if (typeof found !== 'string') wrong(field, 'text')
   }
@@ -73,8 +74,4 @@ export function readJson(text: string, file: string): Counterexample {
     wrong('loop', 'the number of a step')
   const read = value as Counterexample
   return { ...read, steps: read.steps.map((step) => ({ ...step, action: currentActionName(step.action) })) }
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

@@ -1,12 +1,17 @@
 /** The violations in a state. */
 import { formatPart } from './changes.js'
 import type { Violation } from './counterexample.js'
-import type { AnyModel } from './space.js'
+import type { AnyModel, Path } from './space.js'
 
 /** A violation, and the fingerprint of its state. */
 export interface Finding {
   readonly low: number
   readonly high: number
+  readonly violation: Violation
+}
+
+/** A path and its violation. */
+export interface BrokenPath extends Path {
   readonly violation: Violation
 }
 

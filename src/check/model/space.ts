@@ -34,6 +34,12 @@ export interface SpaceSource {
 /** Makes a space from plain data; the same data makes the same space in every thread. */
 export type SpaceMaker = (argument: unknown) => Space | Promise<Space>
 
+/** A path: the row of an initial state, and the codes of its steps. */
+export interface Path {
+  readonly start: Int32Array
+  readonly codes: readonly number[]
+}
+
 /** Called when `next` holds a successor; it must leave `next` as it is, and not keep it. */
 export type Emit = () => void
 

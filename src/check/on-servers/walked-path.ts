@@ -5,8 +5,7 @@ import type { Server } from '../../../spec/ensemble/ensemble-server.js'
 import type { World, WorldAction } from '../../../spec/ensemble/ensemble-world.js'
 import type { Counterexample, PathStep } from '../model/counterexample.js'
 import type { NetworkAction, NetworkState } from '../model/network.js'
-import type { ModelWalk } from '../replay/model-walk.js'
-import { isRefusal } from '../replay/replayable.js'
+import { type ModelWalk, isRefusal } from '../replay/model-walk.js'
 
 /** Lane 1 has notifications, if elections go message by message. */
 export type EnsembleState = NetworkState<Server, Message, World>

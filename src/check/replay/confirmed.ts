@@ -6,8 +6,7 @@ import type { Counterexample, ModelRequest, Violation } from '../model/counterex
 import { keyOf, thrown } from '../model/findings.js'
 import type { AnyModel } from '../model/space.js'
 import { canonical } from '../values/canonical.js'
-import { counterexampleFrom, ModelWalk } from './model-walk.js'
-import { isRefusal } from './replayable.js'
+import { counterexampleFrom, ModelWalk, isRefusal } from './model-walk.js'
 
 /** The most states searched for a path to the goal. */
 const goalStates = 1000
@@ -29,7 +28,7 @@ export function confirmed(
 }
 
 function replayed(
-  walk: ModelWalk<unknown, unknown>,
+  walk: ModelWalk,
   actions: readonly unknown[],
   violation: Violation,
 ): { readonly taken: number; readonly found: Violation } {
@@ -49,7 +48,7 @@ function replayed(
 }
 
 /** The violation in the state that the replay reached. With symmetry, processes may have other names there. */
-function foundAt(walk: ModelWalk<unknown, unknown>, violation: Violation): Violation {
+function foundAt(walk: ModelWalk, violation: Violation): Violation {
   // What fails may not fail again; that it did is what is reported.
   if (violation.kind === 'error') return violation
   if (violation.kind === 'goal')

@@ -1,8 +1,8 @@
 /** Distinguishes a mistyped action from one that is no longer allowed. */
-import { nearest } from '../../text/nearest-name.js'
+import { didYouMean } from '../model/input-error.js'
 import type { NetworkAction } from '../model/network.js'
 import type { AnyModel } from '../model/space.js'
-import { canonical } from '../values/canonical.js'
+import { canonical, isFields } from '../values/canonical.js'
 
 /** The most states searched for the actions of a model without a vocabulary. */
 const enough = 20_000
@@ -62,7 +62,7 @@ function incomplete(action: unknown, alike: readonly unknown[]): string | null {
 
 /** Names of all fields, those of fields too: `action.server`. */
 function fieldsOf(value: unknown): readonly string[] {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return []
+  if (!isFields(value)) return []
   return Object.entries(value).flatMap(([name, inner]) => [
     name,
     ...fieldsOf(inner).map((each) => `${name}.${each}`),
@@ -98,6 +98,5 @@ function formOf(action: unknown): string {
 }
 
 function listed(names: readonly string[], wanted: string): string {
-  const meant = nearest(wanted, names)
-  return `${names.join(', ')}${meant === undefined ? '' : `; did you mean ${meant}?`}`
+  return names.join(', ') + didYouMean(wanted, names)
 }

@@ -6,12 +6,22 @@ import type { Model } from '../model/model.js'
 import type { ShownState } from '../model/shown.js'
 import type { AnyModel } from '../model/space.js'
 import { canonical } from '../values/canonical.js'
-import { isRefusal, type Refusal, type Replayable } from './replayable.js'
 import { pathWithNames } from './path-with-names.js'
 import { isSameState } from './same-step.js'
 
 /** The most states searched for a goal. */
 const goalStates = 200_000
+
+/** A refused action. */
+export interface Refusal {
+  readonly action: unknown
+  /** The reason. */
+  readonly refused: string
+  /** The actions allowed instead, with their descriptions. */
+  readonly allowed: readonly { readonly action: unknown; readonly text: string }[]
+}
+
+export const isRefusal = (taken: PathStep | Refusal): taken is Refusal => 'refused' in taken
 
 /** The steps taken, and the refusal of the next action, if any. */
 export interface Taken {
@@ -20,8 +30,7 @@ export interface Taken {
 }
 
 /** A walk, at a model's first state or at a given one. */
-export class ModelWalk<State, Action> implements Replayable {
-  readonly name: string
+export class ModelWalk<State = unknown, Action = unknown> {
   readonly processes: readonly string[]
   private at: State
 
@@ -29,7 +38,6 @@ export class ModelWalk<State, Action> implements Replayable {
     private readonly model: Model<State, Action>,
     from?: State,
   ) {
-    this.name = model.name
     this.processes = model.processes
     this.at = from ?? this.firstState()
   }
@@ -43,11 +51,13 @@ export class ModelWalk<State, Action> implements Replayable {
     return this.model as unknown as AnyModel
   }
 
+  /** Goes to the initial state that matches `shown`, or to the first one. @returns the state for the reader */
   start(shown?: ShownState): ShownState {
     this.at = this.firstState(shown)
     return this.model.show(this.at)
   }
 
+  /** Takes a step, or refuses it and stays. */
   step(action: unknown): PathStep | Refusal {
     const { model, at } = this
     const wanted = canonical(action)
@@ -56,12 +66,12 @@ export class ModelWalk<State, Action> implements Replayable {
     if (found === undefined) {
       const instead = allowed.map((each) => ({
         action: each,
-        text: this.tell(each, model.next(at, each)).text,
+        text: model.tell(at, each, model.next(at, each)).text,
       }))
       return { action, refused: 'no rule allows it here', allowed: instead }
     }
     const after = model.next(at, found)
-    const { text, rules, process, messages } = this.tell(found, after)
+    const { text, rules, process, messages } = model.tell(at, found, after)
     const changes = changesBeside(changesBetween(model.show(at), model.show(after)), messages, this.processes)
     this.at = after
     return {
@@ -90,6 +100,7 @@ export class ModelWalk<State, Action> implements Replayable {
     return brokenIn(this.plain, this.at)
   }
 
+  /** The violation in the current state; null if there is none. @param withGoal also searches a path to the goal */
   violation(withGoal: boolean): Violation | null {
     try {
       return this.broken()[0] ?? this.stuck() ?? (withGoal ? this.goalViolation() : null)
@@ -104,10 +115,6 @@ export class ModelWalk<State, Action> implements Replayable {
     const actions = model.actions(at)
     for (const action of actions) model.next(at, action)
     return actions.length === 0 && model.mayEnd?.(at) !== true ? deadlock(this.plain, at) : null
-  }
-
-  private tell(action: Action, after: State) {
-    return this.model.tell(this.at, action, after)
   }
 
   private firstState(shown?: ShownState): State {

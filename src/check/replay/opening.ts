@@ -1,6 +1,6 @@
 /** The first steps of a path, before the first request or fault, shown as one. */
 import { changesBeside, changesBetween } from '../model/changes.js'
-import type { Opening } from '../model/counterexample.js'
+import type { Opening, Counterexample } from '../model/counterexample.js'
 import type { AnyModel } from '../model/space.js'
 
 /** Fewer steps than this are shown one by one. */
@@ -27,4 +27,10 @@ export function openingOf(
     text: vocabulary.cameTo(after),
     changes: changesBeside(changesBetween(model.show(first), model.show(after)), [], processes),
   }
+}
+
+/** Without an opening, so that every step is shown. */
+export function withEveryStep({ opening, ...counterexample }: Counterexample): Counterexample {
+  void opening
+  return counterexample
 }

@@ -39,8 +39,9 @@ export function pathWithNames<State, Action>(
 
 /** How many fields differ. Several actions can lead to the same state; the nearest one is described. */
 function unlike(one: unknown, other: unknown): number {
-  const [a, b] = [one, other].map((each) => Object(each) as Readonly<Record<string, unknown>>)
+  const a: Readonly<Record<string, unknown>> = Object(one)
+  const b: typeof a = Object(other)
   return Object.keys({ ...a, ...b }).filter(
-    (name) => canonical(a![name] ?? null) !== canonical(b![name] ?? null),
+    (name) => canonical(a[name] ?? null) !== canonical(b[name] ?? null),
   ).length
 }

@@ -2,7 +2,7 @@
 import { oneLine } from '../model/step-lines.js'
 import type { Counterexample, PathStep, Violation } from '../model/counterexample.js'
 import type { ShownState } from '../model/shown.js'
-import { isRefusal, type Refusal, type Replayable } from './replayable.js'
+import { isRefusal, type Refusal, type ModelWalk } from './model-walk.js'
 import { isSameState, isSameStep } from './same-step.js'
 
 export interface Replay {
@@ -20,7 +20,7 @@ export interface Replay {
 }
 
 /** Takes the steps until a violation, a refusal, or the end of the path. */
-export function replay(counterexample: Counterexample, spec: Replayable): Replay {
+export function replay(counterexample: Counterexample, spec: ModelWalk): Replay {
   const start = spec.start(counterexample.start)
   const steps: PathStep[] = []
   let differs = isSameState(start, counterexample.start) ? null : 0

@@ -19,7 +19,7 @@ export class Channels<Message> implements Components {
   private readonly last: number[] = [mark]
   private readonly first: number[] = [mark]
   private readonly pushed = new PairTable()
-  private readonly tails = new Column(-1)
+  private readonly tails = new Column()
   private readonly marks: number[] = [0]
 
   constructor(private readonly messages: Interner<Message>) {

@@ -1,12 +1,10 @@
 /** A plain model as the engine explores it: one slot for each field of a state, or one for a state that is not an object. */
-import { canonical, kindOf } from '../values/canonical.js'
-import { Interner } from '../values/interner.js'
+import { canonical, kindOf, type Fields, isFields } from '../values/canonical.js'
+import { Interner, KindNumbers } from '../values/interner.js'
 import type { Covered } from '../coverage/coverage.js'
 import type { Model } from '../model/model.js'
 import { type AnyModel, type Components, type Emit, type Space } from '../model/space.js'
 import { PlainSpace } from './plain-space.js'
-
-type Fields = Readonly<Record<string, unknown>>
 
 /** How states are split into slots. */
 interface Layout {
@@ -24,11 +22,11 @@ class ModelSpace extends PlainSpace {
   readonly plain: AnyModel
   readonly components: readonly Components[]
   readonly reductions: readonly string[]
-  readonly kinds: string[] = []
+  private readonly kindNumbers = new KindNumbers()
+  readonly kinds = this.kindNumbers.names
   private readonly parts: readonly Interner<unknown>[]
   private readonly layout: Layout
   private readonly actions = new Interner<unknown>()
-  private readonly kindNumbers = new Map<string, number>()
   private beforeParts: readonly unknown[] = []
   private after: unknown
   private step: unknown
@@ -65,7 +63,7 @@ class ModelSpace extends PlainSpace {
       this.step = action
       this.after = plain.next(this.before, action)
       this.fault = plain.goal?.isFault(action, this.before) ?? false
-      this.kind = this.kindNumber(kindOf(action, 'step'))
+      this.kind = this.kindNumbers.of(kindOf(action, 'step'))
       this.follow()
       emit()
       this.next.set(this.current)
@@ -112,13 +110,6 @@ class ModelSpace extends PlainSpace {
       this.next[slot] = id
     }
   }
-
-  private kindNumber(name: string): number {
-    const known = this.kindNumbers.get(name)
-    if (known !== undefined) return known
-    this.kindNumbers.set(name, this.kinds.length)
-    return this.kinds.push(name) - 1
-  }
 }
 
 function layoutOf(states: readonly unknown[]): Layout {
@@ -155,8 +146,4 @@ const absent = { ' absent': true }
 
 function isAbsent(part: unknown): boolean {
   return isFields(part) && part[' absent'] === true
-}
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

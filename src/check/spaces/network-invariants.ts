@@ -40,12 +40,5 @@ function firstBroken<Subject>(invariant: Invariant<Subject>, subjects: readonly 
 }
 
 function pairsOf<Local>(locals: readonly Local[]) {
-  return locals.flatMap((second, b) =>
-    locals.slice(0, b).map((first, a): { a: number; b: number; first: Local; second: Local } => ({
-      a,
-      b,
-      first,
-      second,
-    })),
-  )
+  return locals.flatMap((second, b) => locals.slice(0, b).map((first, a) => ({ a, b, first, second })))
 }

@@ -118,14 +118,14 @@ export function networkModel<Local, Event, Message, World, Note, View>(
       network.events(process, local).map((event): Action => ({ kind: 'local', process, event })),
     )
     const world = [...worldSteps(state).values()].map(({ action }): Action => ({ kind: 'world', action }))
-    return [...own, ...arrivals(state), ...lossesIn(state), ...world].filter(
+    return [...own, ...arrivals(state).map(deliveryOf), ...lossesIn(state), ...world].filter(
       (action) => perform(state, action) !== null,
     )
   }
 
   /** What may arrive: a process that waits for its disk takes nothing. */
   function arrivals(state: State) {
-    return deliveries<State>(state).filter(({ from, to, lane }) => {
+    return channelsIn(state).filter(({ from, to, lane }) => {
       if (network.isBusy?.(to, state.locals[to]!, lane)) return false
       return lane !== network.mail?.lane || network.reaches(state.world, from, to)
     })
@@ -160,17 +160,18 @@ export function networkModel<Local, Event, Message, World, Note, View>(
     rule: network.refusalRule ?? '',
     name: 'every message that arrives is handled by a rule',
     broken(state) {
-      const refused = arrivals(state).find((action) => perform(state, action) === null)
+      const refused = arrivals(state).find((channel) => perform(state, deliveryOf(channel)) === null)
       if (refused === undefined) return null
-      const { from, to, lane } = refused
-      const message = state.channels[lane]![from]![to]![0]!
+      const { from, to, content } = refused
+      const [message = null] = content
       const what = message === null ? 'the end of the connection' : network.tellMessage(message)
       const [sender, receiver] = [network.processes[from], network.processes[to]]
       return `${receiver} has no rule for ${what} from ${sender} (${formatPart(network.show(to, state.locals[to]!))})`
     },
   }
 
-  const { goal, stages, replaced = [] } = network
+  const { goal, stages, cameTo, replaced = [] } = network
+  const { lacks, isDone } = goal ?? {}
   return {
     name: network.name,
     processes: network.processes,
@@ -195,12 +196,8 @@ export function networkModel<Local, Event, Message, World, Note, View>(
               goal.ofAll?.from(state) === false
                 ? 'over'
                 : (goal.excuse?.(state.world, viewsOf(state)) ?? null),
-            ...(goal.lacks === undefined
-              ? {}
-              : { lacks: (state: State) => goal.lacks!(state.world, viewsOf(state)) }),
-            ...(goal.isDone === undefined
-              ? {}
-              : { isDone: (state: State) => goal.isDone!(state.world, viewsOf(state)) }),
+            ...(lacks && { lacks: (state: State) => lacks(state.world, viewsOf(state)) }),
+            ...(isDone && { isDone: (state: State) => isDone(state.world, viewsOf(state)) }),
             isFault: (action: Action, state: State) =>
               action.kind === 'lose' || (action.kind === 'world' && isFault(state, action.action)),
           },
@@ -215,10 +212,8 @@ export function networkModel<Local, Event, Message, World, Note, View>(
       : {
           vocabulary: {
             stages: { ...stages, deliver: 'opening' as const, lose: 'story' as const },
-            nameOf: (action: Action) => nameOfAction(action),
-            ...(network.cameTo === undefined
-              ? {}
-              : { cameTo: ({ locals, world }: State) => network.cameTo!(locals, world) }),
+            nameOf: nameOfAction,
+            ...(cameTo && { cameTo: ({ locals, world }: State) => cameTo(locals, world) }),
           },
         }),
   }
@@ -248,17 +243,19 @@ const endsLater = (content: readonly unknown[]): boolean => content.includes(nul
 
 /** The loss of what waits before the end of each connection. */
 const lossesIn = (state: NetworkState<unknown, unknown, unknown>) =>
-  deliveries(state)
-    .filter(({ lane, from, to }) => lane === 0 && endsLater(state.channels[0]![from]![to]!))
+  channelsIn(state)
+    .filter(({ lane, content }) => lane === 0 && endsLater(content))
     .map(({ from, to }) => ({ kind: 'lose' as const, from, to }))
 
-/** The delivery of each channel's oldest message. */
-function deliveries<State extends NetworkState<unknown, unknown, unknown>>(state: State) {
-  return state.channels.flatMap((lane, number) =>
-    lane.flatMap((receivers, from) =>
-      receivers.flatMap((content, to) =>
-        content.length === 0 ? [] : [{ kind: 'deliver' as const, from, to, lane: number }],
-      ),
+/** The delivery of a channel's oldest message. */
+const deliveryOf = ({ from, to, lane }: Record<'from' | 'to' | 'lane', number>) =>
+  ({ kind: 'deliver', from, to, lane }) as const
+
+/** The channels that are not empty. */
+function channelsIn<Message>({ channels }: NetworkState<unknown, Message, unknown>) {
+  return channels.flatMap((senders, lane) =>
+    senders.flatMap((receivers, from) =>
+      receivers.flatMap((content, to) => (content.length === 0 ? [] : [{ from, to, lane, content }])),
     ),
   )
 }
@@ -271,13 +268,11 @@ function formatNetwork<Local, Event, Message, World, Note, View>(
   const shown: Record<string, ShownPart> = {}
   locals.forEach((local, process) => (shown[processes[process]!] = network.show(process, local)))
   Object.assign(shown, network.showWorld(world))
-  for (const { lane, from, to } of deliveries({ locals, world, channels })) {
+  for (const { from, to, content } of channelsIn({ locals, world, channels })) {
     const name = channelName(processes[from]!, processes[to]!)
-    const content = channels[lane]![from]![to]!.map((message) =>
-      message === null ? 'end' : network.tellMessage(message),
-    )
+    const texts = content.map((message) => (message === null ? 'end' : network.tellMessage(message)))
     // A reader doesn't mind which lane it is.
-    shown[name] = [...((shown[name] as readonly string[] | undefined) ?? []), ...content]
+    shown[name] = [...((shown[name] as readonly string[] | undefined) ?? []), ...texts]
   }
   return shown
 }

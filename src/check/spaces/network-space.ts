@@ -58,7 +58,7 @@ export class NetworkSpace extends NetworkRow {
     this.plain = this.describing(network)
     this.verdicts = new NetworkVerdicts(tables)
     this.regions = new Regions(tables, this.symmetry)
-    this.kinds = tables.kinds
+    this.kinds = tables.kinds.names
     this.components = Array.from({ length: this.slots }, (_, slot) =>
       slot < n ? tables.locals : slot < this.worldSlot ? tables.channels : tables.worlds,
     )
@@ -189,7 +189,7 @@ export class NetworkSpace extends NetworkRow {
   private loss(slot: number, content: number, emit: Emit): void {
     this.stepClass = 0
     this.stepNumber = this.slots + slot
-    this.kind = this.tables.kindNumber('loss')
+    this.kind = this.tables.kinds.of('loss')
     this.fault = true
     this.put(slot, this.tables.channels.fromFirstMark(content))
     this.send(emit)

@@ -29,16 +29,16 @@ export class NetworkTables extends NetworkValues {
   /** The cached steps of the world. */
   readonly world: CachedWorldSteps
 
-  private readonly ownStepsAt = new Column(-1)
+  private readonly ownStepsAt = new Column()
   private readonly steps = new PairTable()
   private readonly arrivals = new PairTable()
-  private readonly arrivalKinds = new Column(-1)
+  private readonly arrivalKinds = new Column()
   private readonly learnt = new PairTable()
-  private readonly connected = new Column(-1)
-  private readonly busy = new Column(-1)
+  private readonly connected = new Column()
+  private readonly busy = new Column()
   private readonly queued = new PairTable()
-  private readonly reachable = new Column(-1)
-  private readonly silent = new Column(-1)
+  private readonly reachable = new Column()
+  private readonly silent = new Column()
 
   constructor(network: AnyNetwork) {
     super(network)
@@ -59,10 +59,6 @@ export class NetworkTables extends NetworkValues {
     return steps.length === 1
       ? this.transitions[steps[0]!]!
       : steps.flatMap((step) => this.transitions[step]!)
-  }
-
-  key(process: number, local: number): number {
-    return local * this.n + process
   }
 
   /** The index in `ownSteps` of the events that a process can take by itself. */
@@ -113,7 +109,7 @@ export class NetworkTables extends NetworkValues {
     const known = this.arrivalKinds.get(arrival)
     if (known !== -1) return known
     const name = token === mark ? 'closed' : kindOf(this.messages.value(token - 1), 'message')
-    const kind = this.kindNumber(`arrival of ${name}`)
+    const kind = this.kinds.of(`arrival of ${name}`)
     this.arrivalKinds.set(arrival, kind)
     return kind
   }
@@ -173,7 +169,7 @@ export class NetworkTables extends NetworkValues {
     for (const event of this.network.events(key % this.n, this.localOf(key))) {
       const number = this.events.intern(event)
       const step = this.step(key, number)
-      if (step !== refusal) allowed.push(number, step, this.kindNumber(kindOf(event, 'event')))
+      if (step !== refusal) allowed.push(number, step, this.kinds.of(kindOf(event, 'event')))
     }
     const at = this.ownSteps.length
     this.ownSteps.push(allowed.length / 3)

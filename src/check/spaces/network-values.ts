@@ -1,7 +1,7 @@
 /** Numbers a network's values: states, messages, events, and what the world sees of all processes. */
 import type { Network } from '../model/network.js'
 import { Column, TupleTable } from '../values/int-tables.js'
-import { Interner } from '../values/interner.js'
+import { Interner, KindNumbers } from '../values/interner.js'
 import { Channels } from './channels.js'
 
 /** A network of any types. */
@@ -18,12 +18,11 @@ export class NetworkValues {
   readonly notes = new Interner<unknown>()
   readonly views = new Interner<unknown>()
   readonly worldActions = new Interner<unknown>()
-  readonly kinds: string[] = []
+  readonly kinds = new KindNumbers()
   /** What the world sees of all processes, then the world, numbered. */
   readonly overviews: TupleTable
   private readonly overview: Int32Array
-  private readonly kindNumbers = new Map<string, number>()
-  private readonly viewOf = new Column(-1)
+  private readonly viewOf = new Column()
 
   constructor(readonly network: AnyNetwork) {
     this.n = network.processes.length
@@ -56,13 +55,6 @@ export class NetworkValues {
 
   worldIn(overview: number): unknown {
     return this.worlds.value(this.overviews.at(overview, this.n))
-  }
-
-  kindNumber(name: string): number {
-    const known = this.kindNumbers.get(name)
-    if (known !== undefined) return known
-    this.kindNumbers.set(name, this.kinds.length)
-    return this.kinds.push(name) - 1
   }
 
   protected localOf(key: number): unknown {

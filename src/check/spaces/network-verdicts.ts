@@ -8,14 +8,14 @@ const broken = 1
 
 /** The verdicts of one network's invariants. */
 export class NetworkVerdicts {
-  private readonly worlds = new Column(-1)
-  private readonly each = new Column(-1)
+  private readonly worlds = new Column()
+  private readonly each = new Column()
   private readonly pairs = new PairTable()
   private readonly known = new PairTable()
   private readonly asksEach: boolean
   private readonly asksPairs: boolean
   private readonly asksKnown: boolean
-  private readonly views = new Column(-1)
+  private readonly views = new Column()
   private readonly asksViews: boolean
   private readonly asksAll: boolean
 

@@ -9,8 +9,8 @@ import type { NetworkValues } from './network-values.js'
 
 export class Regions {
   /** What the world and each process add to the number of their region. */
-  private readonly ofWorlds = new Column(-1)
-  private readonly ofProcesses = new Column(-1)
+  private readonly ofWorlds = new Column()
+  private readonly ofProcesses = new Column()
 
   constructor(
     private readonly tables: NetworkValues,

@@ -84,7 +84,7 @@ interface Memory {
 }
 
 const emptyMemory = (n: number): Memory => ({
-  read: new Column(-1),
+  read: new Column(),
   questions: new TupleTable(n + 1),
   answers: [],
 })

@@ -31,7 +31,7 @@ export class Renamings {
 
 /** The numbers of values by each renaming. */
 export class RenamedValues {
-  private readonly numbers = new Column(-1)
+  private readonly numbers = new Column()
 
   constructor(
     private readonly renamings: Renamings,

@@ -32,7 +32,7 @@ export class CachedWorldSteps {
   /** Flags ({@link goalFlag}, {@link endFlag}, {@link overFlag}, {@link lastTryFlag}, {@link doneFlag}, {@link enduresFlag}), count, then numbers in `steps`. */
   readonly entries = new Pool()
   readonly steps: NumberedWorldStep[] = []
-  private readonly entryAt = new Column(-1)
+  private readonly entryAt = new Column()
   private readonly stepNumbers = new Map<string, number>()
   private readonly parts: readonly RememberedPart[]
 
@@ -78,7 +78,7 @@ export class CachedWorldSteps {
     const { tables } = this
     const numbered = {
       code: tables.worldActions.intern(step.action),
-      kind: tables.kindNumber(deedOf(step.action, step.isFault ? 'fault' : 'world')),
+      kind: tables.kinds.of(deedOf(step.action, step.isFault ? 'fault' : 'world')),
       fault: step.isFault,
       repair: step.isRepair ?? false,
       world: tables.worlds.intern(step.world),

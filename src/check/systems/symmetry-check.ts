@@ -10,6 +10,7 @@ import type { View, World } from '../../../spec/ensemble/ensemble-world.js'
 import { isSameValue } from '../../machine/same-value.js'
 import { MachineFailure } from '../coverage/pure-steps.js'
 import type { Network, Step } from '../model/network.js'
+import { type Fields, isFields } from '../values/canonical.js'
 
 type NamedEvent = { readonly type: string; readonly from?: Sid; readonly to?: Sid; readonly leader?: Sid }
 /** `to[p]` is the new index of server p. */
@@ -140,7 +141,4 @@ function haveSameFields(fields: Fields, others: Fields, to: Renaming): boolean {
   )
 }
 
-type Fields = Readonly<Record<string, unknown>>
-const isFields = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 const isSid = (value: number, to: Renaming): boolean => value >= 1 && value <= to.length

@@ -1,7 +1,6 @@
 /** Makes walks that take every kind of step found, and continue at random. */
 import { Random } from '../../random/random.js'
-import type { Space } from '../model/space.js'
-import type { Path } from './step-kinds.js'
+import type { Space, Path } from '../model/space.js'
 
 export interface WalkOptions {
   readonly seed: number

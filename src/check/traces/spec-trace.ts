@@ -1,8 +1,7 @@
 /** A walk of the spec as data: each event, and the state after it. */
-import type { AnyModel, Space } from '../model/space.js'
+import type { AnyModel, Space, Path } from '../model/space.js'
 import type { TracedEvent } from '../model/model.js'
-import { kindOf } from '../values/canonical.js'
-import type { Path } from './step-kinds.js'
+import { kindOf, isFields } from '../values/canonical.js'
 
 export interface TracedState {
   /** Null before the first step. */
@@ -39,8 +38,7 @@ export function tracePath(
 
 function viewOf(plain: AnyModel, state: unknown): Readonly<Record<string, unknown>> {
   if (plain.view !== undefined) return plain.view(state)
-  const isFields = typeof state === 'object' && state !== null && !Array.isArray(state)
-  return isFields ? (state as Readonly<Record<string, unknown>>) : { state }
+  return isFields(state) ? state : { state }
 }
 
 /** The name of an action, if the model has no traced event for it. */

@@ -1,12 +1,6 @@
 /** Finds every kind of step of a space (a step with its rules), and the shortest path to each, breadth first. */
 import { noParent, Visited } from '../engine/visited.js'
-import type { Space } from '../model/space.js'
-
-/** A path: an initial state, and the codes of its steps. */
-export interface Path {
-  readonly start: Int32Array
-  readonly codes: readonly number[]
-}
+import type { Space, Path } from '../model/space.js'
 
 export interface StepKinds {
   /** Every kind found, in the order of the first step. */
@@ -20,7 +14,8 @@ export interface StepKinds {
 /** A state that was found, and the step that it was first reached by. */
 interface Reached {
   readonly row: Int32Array
-  readonly from: number
+  /** Null for an initial state. */
+  readonly from: Reached | null
   readonly code: number
   readonly turn: string
 }
@@ -34,7 +29,7 @@ export function findStepKinds(space: Space, states: number): StepKinds {
 
 class KindSearch {
   /** The first step of each kind: its state and its code. */
-  readonly firsts = new Map<string, { readonly from: number; readonly code: number }>()
+  readonly firsts = new Map<string, { readonly from: Reached; readonly code: number }>()
   isWhole = true
   private readonly reached: Reached[] = []
   private readonly visited: Visited
@@ -50,13 +45,13 @@ class KindSearch {
 
   run(): void {
     const { space, reached } = this
-    space.initial(() => this.reach(noParent, -1, ''))
-    for (let at = 0; at < reached.length; at++) {
-      space.load(reached[at]!.row, 0)
+    space.initial(() => this.reach(null, -1, ''))
+    for (const from of reached) {
+      space.load(from.row, 0)
       space.expand(() => {
         const turn = this.turn()
-        if (!this.firsts.has(turn)) this.firsts.set(turn, { from: at, code: space.code() })
-        this.reach(at, space.code(), turn)
+        if (!this.firsts.has(turn)) this.firsts.set(turn, { from, code: space.code() })
+        this.reach(from, space.code(), turn)
       })
     }
   }
@@ -69,18 +64,17 @@ class KindSearch {
       if (covered.has(turn)) continue
       covered.add(turn)
       const codes = [code]
-      let at = from
-      for (let state = this.reached[at]!; state.from !== noParent; state = this.reached[at]!) {
+      let state = from
+      for (; state.from !== null; state = state.from) {
         covered.add(state.turn)
         codes.push(state.code)
-        at = state.from
       }
-      ways.push({ start: this.reached[at]!.row, codes: codes.reverse() })
+      ways.push({ start: state.row, codes: codes.reverse() })
     }
     return ways
   }
 
-  private reach(from: number, code: number, turn: string): void {
+  private reach(from: Reached | null, code: number, turn: string): void {
     const { space, reached, visited } = this
     if (reached.length >= this.states) {
       this.isWhole = false

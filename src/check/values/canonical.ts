@@ -1,5 +1,11 @@
 /** Plain data as text: JSON with sorted keys. Two values are equal if their texts are. */
 
+export type Fields = Readonly<Record<string, unknown>>
+
+/** Whether a value is an object, and not a list. */
+export const isFields = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
 /**
  * The canonical text of plain data. Keys whose value is undefined count as absent.
  * Throws a TypeError for what is not plain data (functions, Maps, NaN, ...), naming it.
@@ -25,7 +31,7 @@ function ofObject(value: object): string {
   if (Array.isArray(value)) return ofArray(value)
   const prototype: unknown = Object.getPrototypeOf(value)
   if (prototype !== Object.prototype && prototype !== null) throw notPlain(value)
-  const fields = value as Readonly<Record<string, unknown>>
+  const fields = value as Fields
   let text = '{'
   for (const key of sortedKeys(fields)) {
     const field = fields[key]

@@ -1,19 +1,16 @@
 /** Tables of ints in typed arrays, without strings or allocation, for look-ups in every step. */
 import { widened } from './fingerprint.js'
 
-/** Numbers by their index; what was never set reads as `empty`. */
+/** Numbers by their index; what was never set reads as -1. */
 export class Column {
-  private words: Int32Array
-  constructor(private readonly empty: number) {
-    this.words = new Int32Array(64).fill(empty)
-  }
+  private words = new Int32Array(64).fill(-1)
 
   get(index: number): number {
-    return index < this.words.length ? this.words[index]! : this.empty
+    return index < this.words.length ? this.words[index]! : -1
   }
 
   set(index: number, value: number): void {
-    while (index >= this.words.length) this.words = widened(this.words, this.empty)
+    while (index >= this.words.length) this.words = widened(this.words, -1)
     this.words[index] = value
   }
 }

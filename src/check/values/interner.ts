@@ -39,3 +39,16 @@ export class Interner<Value> {
     return this.intern(JSON.parse(text) as Value)
   }
 }
+
+/** Numbers the kinds of steps by their names, in the order in which they are first seen. */
+export class KindNumbers {
+  readonly names: string[] = []
+  private readonly numbers = new Map<string, number>()
+
+  of(name: string): number {
+    const known = this.numbers.get(name)
+    if (known !== undefined) return known
+    this.numbers.set(name, this.names.length)
+    return this.names.push(name) - 1
+  }
+}

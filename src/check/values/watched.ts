@@ -1,14 +1,13 @@
 /** Finds out what a function reads of its arguments. */
-
-type Fields = Readonly<Record<string, unknown>>
+import { type Fields, isFields } from './canonical.js'
 
 /** The same value, which reports each field that is read, or `null` once all of it may have been. */
 export function watched(value: unknown, onRead: (field: string | null) => void): unknown {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+  if (!isFields(value)) {
     onRead(null)
     return value
   }
-  return new Proxy(value as Fields, {
+  return new Proxy(value, {
     get(fields, field: string) {
       onRead(field)
       return fields[field]

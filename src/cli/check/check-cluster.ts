@@ -17,20 +17,21 @@ const others = ['walk', 'workers', 'raise-bounds', 'rungs', 'resume', 'report']
 /** Loaded on demand: other explorations need no Redis client. */
 const cluster = (): Promise<typeof ClusterModule> => import('../../runtime/cluster/check-in-cluster.js')
 
-/** The only plan. Throws a {@link UsageError} if the flags don't go together. */
+/** The only plan, its only request, and this process's part. Throws a {@link UsageError} if the flags don't go together. */
 export function clusterPlan(
   plans: readonly CheckPlan[],
   part: Part | undefined,
   flags: Flags,
   help: string,
-): CheckPlan {
-  const other = others.find((name) => flags.has(name))
-  if (other !== undefined) throw new UsageError(`--${other} can't be combined with --cluster`, help)
+): { readonly plan: CheckPlan; readonly request: ModelRequest; readonly part: Part } {
+  const apart = others.find((name) => flags.has(name))
+  if (apart !== undefined) throw new UsageError(`--${apart} can't be combined with --cluster`, help)
   if (part === undefined || !flags.has('shard'))
     throw new UsageError('--cluster needs --shard I/N: this process, and how many there are', help)
-  const requests = plans.flatMap((plan) => plan.requests)
-  if (requests.length === 1) return plans[0]!
-  const names = requests.map(({ model }) => model)
+  const asked = plans.flatMap((plan) => plan.requests.map((request) => ({ plan, request, part })))
+  const [only, other] = asked
+  if (only !== undefined && other === undefined) return only
+  const names = asked.map(({ request }) => request.model)
   throw new UsageError(`--cluster explores one model; expected --model with one of ${names.join(', ')}`, help)
 }
 
@@ -99,11 +100,5 @@ function tellOn(output: Output, text: string): void {
 }
 
 function limitsOf({ depth, states, checkpoint, memoryLimit, maxViolations }: CheckPlan['options']) {
-  return {
-    maxViolations,
-    ...(depth === undefined ? {} : { maxDepth: depth }),
-    ...(states === undefined ? {} : { maxStates: states }),
-    ...(checkpoint === undefined ? {} : { checkpoint }),
-    ...(memoryLimit === undefined ? {} : { memoryLimit }),
-  }
+  return { maxViolations, maxDepth: depth, maxStates: states, checkpoint, memoryLimit }
 }

@@ -46,9 +46,9 @@ export async function checkWith(
   const part = partOf(flags, help)
   const cluster = flags.get('cluster')
   if (typeof cluster === 'string') {
-    const plan = clusterPlan(plans, part, flags, help)
-    if (part!.shard.number > 1) return helpCluster(plan.requests[0]!, plan, cluster, part!, output, signal)
-    return (await checkPlan(clusterEngine(on, cluster, part!, output), plan, output, signal)).code
+    const { plan, request, part: own } = clusterPlan(plans, part, flags, help)
+    if (own.shard.number > 1) return helpCluster(request, plan, cluster, own, output, signal)
+    return (await checkPlan(clusterEngine(on, cluster, own, output), plan, output, signal)).code
   }
   if (part !== undefined)
     return checkPart(plans, part, flags, output, (plan) => checkPlan(on, plan, output, signal))
@@ -110,17 +110,14 @@ async function checkOne(
       plain === undefined || options.walk || checkpoint !== undefined
         ? undefined
         : await on.runCheck(plain, own, onProgress, signal)
-    if (first !== undefined && violationsIn(first).length > 0) {
+    const before = first && { withoutFaults: { verdict: first.verdict, distinct: first.distinct } }
+    if (plain !== undefined && first !== undefined && violationsIn(first).length > 0) {
       line.clear()
-      const kept = await showResult(
-        on,
-        plain!,
-        first,
-        { withoutFaults: { verdict: first.verdict, distinct: first.distinct } },
-        plan,
-        output,
-      )
-      return { request: plain!, result: first, kept }
+      return {
+        request: plain,
+        result: first,
+        kept: await showResult(on, plain, first, { ...before }, plan, output),
+      }
     }
     const result = await on.runCheck(request, own, onProgress, signal)
     const whole =
@@ -140,7 +137,7 @@ async function checkOne(
       ...(notRun.length === 0 ? {} : { notRun }),
       ...(untested.length === 0 ? {} : { untested }),
       ...(model?.assumes === undefined ? {} : { assumes: model.assumes }),
-      ...(first === undefined ? {} : { withoutFaults: { verdict: first.verdict, distinct: first.distinct } }),
+      ...before,
     }
     line.clear()
     const kept = [...(await showResult(on, request, result, beside, plan, output))]
@@ -159,9 +156,9 @@ async function checkOne(
 
 /** The same check without faults, so that a plain mistake gets a plain counterexample; undefined if there are none. */
 function withoutFaults(request: ModelRequest, { bounds }: ModelOption): ModelRequest | undefined {
-  const faults = Object.keys(bounds).filter((name) => bounds[name]!.fault === true && request.bounds[name])
+  const faults = Object.entries(bounds).filter(([name, { fault }]) => fault && request.bounds[name])
   if (faults.length === 0) return undefined
-  const none = faults.map((name) => [name, typeof bounds[name]!.default === 'boolean' ? false : 0])
+  const none = faults.map(([name, bound]) => [name, typeof bound.default === 'boolean' ? false : 0])
   return { ...request, bounds: { ...request.bounds, ...Object.fromEntries(none) } }
 }
 

@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Counterexample } from '../../check/model/counterexample.js'
+import { withEveryStep } from '../../check/replay/opening.js'
 import { formatCounterexample } from '../../check/report/format-counterexample.js'
 import { sequenceOf } from '../../diagram/sequence/sequence.js'
 import { formatSequence } from '../../diagram/sequence/sequence-text.js'
@@ -53,12 +54,6 @@ export function printViolations({ counterexamples, kept, lost }: SavedViolations
   for (const scenario of kept)
     output.write(`saved: npx zoospec replay ${scenario}\n       npx zoospec explore ${scenario}\n`)
   if (lost !== undefined) output.aside.write(`${lost}\n`)
-}
-
-/** Without an opening, so that every step is shown. */
-export function withEveryStep({ opening, ...counterexample }: Counterexample): Counterexample {
-  void opening
-  return counterexample
 }
 
 function write(counterexample: Counterexample, output: Output): void {

@@ -1,12 +1,12 @@
 /** `zoospec mutate`: mutation testing of the invariants. */
 import type { AnyStateMachine } from 'xstate'
+import { didYouMean } from '../../check/model/input-error.js'
 import { survivors as committed, type Survivor } from '../../check/mutate/survivors.js'
 import { engine, type Engine } from '../../runtime/check/engine.js'
 import { mutantsOf } from '../../check/mutate/mutants.js'
 import { type MutationReport, runMutants } from '../../check/mutate/run-mutants.js'
 import { formatMutation, formatRow } from '../../check/mutate/mutation-table.js'
 import { specMachines } from '../../check/variants/spec-machines.js'
-import { nearest } from '../../text/nearest-name.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
 import { mutateFlags, mutateHelp } from './mutate-help.js'
 import { terminal, type Output } from '../terminal/output.js'
@@ -70,9 +70,9 @@ export async function mutateWith(
     },
     signal,
   )
-  if (record !== undefined) {
+  if (part !== undefined && record !== undefined) {
     record.found(findingsOf(report))
-    output.aside.write(`part ${formatShard(part!.shard)}: wrote ${record.end()}\n`)
+    output.aside.write(`part ${formatShard(part.shard)}: wrote ${record.end()}\n`)
   }
   if (flags.has('json')) {
     const rows = report.rows.map(({ mutant, verdict, survivor }) => {
@@ -116,9 +116,8 @@ function chosenMachines(
   const ids = machines.map(({ id }) => id)
   if (typeof named !== 'string') return usual.filter((id) => ids.includes(id))
   if (ids.includes(named)) return [named]
-  const meant = nearest(named, ids)
   throw new UsageError(
-    `there is no machine ${named}; there are ${ids.join(', ')}${meant === undefined ? '' : `; did you mean ${meant}?`}`,
+    `there is no machine ${named}; there are ${ids.join(', ')}${didYouMean(named, ids)}`,
     mutateHelp,
   )
 }

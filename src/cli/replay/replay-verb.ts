@@ -1,5 +1,6 @@
 /** `zoospec replay`: repeats a counterexample's steps on the spec or on servers, and reports whether the violation is still there. */
 import { writeFileSync } from 'node:fs'
+import { withEveryStep } from '../../check/replay/opening.js'
 import { engine, type Engine } from '../../runtime/check/engine.js'
 import type { Counterexample } from '../../check/model/counterexample.js'
 import { placeOfStep, readCounterexampleFile } from '../../runtime/check/counterexample-files.js'
@@ -15,7 +16,6 @@ import { formatReplay } from '../../check/report/format-replay.js'
 import { terminal, type Output } from '../terminal/output.js'
 import { replayFlags, replayHelp } from './replay-help.js'
 import { replayOnServers } from './replay-on-servers.js'
-import { withEveryStep } from '../check/write-violations.js'
 import { type Arguments, parseArguments, UsageError } from '../usage.js'
 
 type Flags = Arguments['flags']

@@ -51,9 +51,10 @@ interface Try {
 function triesOf(id: string, changed: readonly string[]): readonly Try[] {
   const far = farBounds(id)
   const showing = systems.filter(({ machines }) => machines.some((machine) => changed.includes(machine)))
-  const alone = showing.filter(({ name }) => name === far?.system)
   return [
-    ...alone.map((system) => ({ system, bounds: far!.bounds, maxStates: Infinity })),
+    ...showing.flatMap((system) =>
+      system.name === far?.system ? [{ system, bounds: far.bounds, maxStates: Infinity }] : [],
+    ),
     ...showing.flatMap((system) =>
       (usualBounds[system.name] ?? [{}]).map((bounds) => ({ system, bounds, maxStates: most })),
     ),

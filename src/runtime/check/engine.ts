@@ -7,7 +7,6 @@ import { checkMutant } from './check-mutant.js'
 import { boundedWalks, type BoundedWalkOptions } from './bounded-walks.js'
 import type { CheckMutant } from '../../check/mutate/run-mutants.js'
 import type { ModelOption } from '../../check/model/model-options.js'
-import type { Replayable } from '../../check/replay/replayable.js'
 import { ModelWalk } from '../../check/replay/model-walk.js'
 import type { CheckResult, Progress } from '../../check/engine/check-result.js'
 import type { Space } from '../../check/model/space.js'
@@ -32,17 +31,17 @@ export interface CheckOptions {
   /** Worker threads. */
   readonly workers: number
   /** Where to keep a checkpoint. */
-  readonly checkpoint?: string
+  readonly checkpoint?: string | undefined
   /** Whether to go on from the checkpoint. */
   readonly resume: boolean
   /** How many different violations to collect before stopping. */
   readonly maxViolations: number
   /** The longest path; absent: no limit. */
-  readonly depth?: number
+  readonly depth?: number | undefined
   /** The most distinct states, or in walks the most steps; absent: no limit. */
-  readonly states?: number
+  readonly states?: number | undefined
   /** The most bytes that the process may take; absent: most of the machine's. */
-  readonly memoryLimit?: number
+  readonly memoryLimit?: number | undefined
 }
 
 export interface Engine {
@@ -59,7 +58,7 @@ export interface Engine {
   /** Random walks at each bounds of a list, as the search of larger bounds takes them. */
   walkEach(requests: readonly ModelRequest[], options: BoundedWalkOptions): AsyncIterable<ThreadWalks>
   /** The model of a request, to be replayed. */
-  replayable(request: ModelRequest): Promise<Replayable>
+  replayable(request: ModelRequest): Promise<ModelWalk>
   /** The machines that `mutate` uses by default. */
   readonly mutated: readonly string[]
   /** Checks the spec with a mutant in place, at the bounds for mutants. */
@@ -106,15 +105,15 @@ async function explore(
     request,
     workers,
     aloneUntil,
-    ...(workers > 1 ? { source } : {}),
+    source: workers > 1 ? source : undefined,
     maxViolations,
     signal,
     progress,
-    ...(depth === undefined ? {} : { maxDepth: depth }),
-    ...(states === undefined ? {} : { maxStates: states }),
-    ...(memoryLimit === undefined ? {} : { memoryLimit }),
+    maxDepth: depth,
+    maxStates: states,
+    memoryLimit,
     ...(checkpoint === undefined ? {} : { checkpoint: { directory: checkpoint } }),
-    ...(resume && checkpoint !== undefined ? { resume: checkpoint } : {}),
+    resume: resume ? checkpoint : undefined,
   })
 }
 
@@ -131,7 +130,7 @@ async function walks(
   const result = await walk(workers > 1 ? sourceOf(request) : space, {
     request,
     seed,
-    ...(shard === undefined ? {} : { shard }),
+    shard,
     ...(isCounted ? { earlier: earlier?.[request.model] ?? {} } : {}),
     walks: Math.ceil(states / depth),
     depth,

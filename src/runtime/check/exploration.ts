@@ -1,23 +1,23 @@
 /** One run: explores level after level, grows the table between them, and collects the result. */
-import { statesLeft } from '../../check/engine/states-left.js'
 import { balanceWorkers } from '../../check/engine/balance-workers.js'
 import { type Covered, coveredByAll } from '../../check/coverage/coverage.js'
+import type { PoolWorker } from '../../check/engine/worker.js'
 import type { Counterexample } from '../../check/model/counterexample.js'
 import { writeCheckpoint } from './checkpoint-files.js'
 import type { Identity, Saved } from '../../check/engine/checkpoint-format.js'
-import type { PoolWorker } from '../../check/engine/pool-worker.js'
-import type { ExplorerOptions, Report } from '../../check/engine/explorer.js'
+import { type ExplorerOptions, type Report, narrowing } from '../../check/engine/explorer.js'
 import { explain, type Explored, findUnreachableGoal } from '../../check/engine/explain-findings.js'
 import { type Finding, isOutOfMemory, keyOf } from '../../check/model/findings.js'
 import type { LateWorkers } from './late-workers.js'
 import { endlessGrowth } from '../../check/engine/endless-growth.js'
 import { isModelFile } from './counterexample-files.js'
 import { watchThreads } from './stuck-threads.js'
-import { memoryLimitOfMachine, memoryTaken } from './memory.js'
+import { memoryLimitOfMachine, memoryTaken, rateMeter } from './memory.js'
 import {
   type ExploreOptions,
   type CheckResult,
   collisionProbability,
+  progressOf,
 } from '../../check/engine/check-result.js'
 import {
   type Counter,
@@ -36,11 +36,6 @@ const interrupted = 'interrupted'
 /** Milliseconds until the first checkpoint. */
 const firstCheckpoint = 5000
 
-/** The settings of a run. */
-export interface Settings extends ExplorerOptions {
-  readonly narrow: number
-}
-
 /** A run in progress. */
 export class Exploration {
   private started = performance.now()
@@ -55,7 +50,7 @@ export class Exploration {
   private readonly bounds: string[] = []
   private stopped: string | null = null
   private coveredBefore: Covered = { transitions: [] }
-  private reported = { at: performance.now(), generated: 0 }
+  private readonly rate = rateMeter()
   /** The most memory that the process used. */
   private mostMemory = 0
 
@@ -66,7 +61,7 @@ export class Exploration {
     private readonly others: LateWorkers,
     private visited: Visited,
     private readonly shared: SharedCounters,
-    private readonly settings: Settings,
+    private readonly settings: ExplorerOptions,
     private readonly options: ExploreOptions,
     private readonly identity: Identity,
   ) {}
@@ -254,7 +249,7 @@ export class Exploration {
       if (needed > limit) throw new RangeError('allocation failed')
       const { visited, moved } = this.visited.grow()
       this.visited = visited
-      await Promise.all(this.workers.map((worker) => worker.regrow(visited, moved)))
+      await Promise.all(this.workers.map((worker) => worker.regrow(visited.buffer, moved)))
       this.lookAtMemory()
       this.lookForGrowth()
       return true
@@ -280,18 +275,12 @@ export class Exploration {
   }
 
   private tellProgress(): void {
-    const [generated, now] = [this.count(0), performance.now()]
-    const ratePerSecond = ((generated - this.reported.generated) / (now - this.reported.at)) * 1000
-    this.reported = { at: now, generated }
-    const expanded = this.levels.slice(0, -1).reduce((sum, size) => sum + size, 0)
+    const [generated, distinct] = [this.count(0), this.count(1)]
     this.options.progress?.({
+      ...progressOf(this.levels, distinct),
       generated,
-      distinct: this.count(1),
-      queue: this.count(1) - expanded,
-      depth: this.depth(),
-      ratePerSecond,
+      ratePerSecond: this.rate(generated),
       memoryBytes: memoryTaken(),
-      left: statesLeft(this.levels),
     })
   }
 
@@ -344,7 +333,7 @@ export class Exploration {
 
   private explored(): Explored {
     const { space, visited, settings, options } = this
-    return { space, visited, narrow: settings.narrow, request: options.request }
+    return { space, visited, narrow: narrowing(settings.fingerprintBits), request: options.request }
   }
 }
 

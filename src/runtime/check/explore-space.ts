@@ -3,12 +3,12 @@ import { readCheckpoint } from './checkpoint-files.js'
 import type { Identity } from '../../check/engine/checkpoint-format.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { localWorker, threadWorker } from './worker-pool.js'
-import { narrowing } from '../../check/engine/explorer.js'
+import type { ExplorerOptions } from '../../check/engine/explorer.js'
 import { LateWorkers } from './late-workers.js'
 import { makeSpace } from './make-space.js'
 import { thisThread } from './memory.js'
 import type { ExploreOptions, CheckResult } from '../../check/engine/check-result.js'
-import { Exploration, type Settings } from './exploration.js'
+import { Exploration } from './exploration.js'
 import { makeSharedCounters } from '../../check/engine/shared-counters.js'
 import type { Space, SpaceSource } from '../../check/model/space.js'
 import { digestsOf } from './source-digest.js'
@@ -53,7 +53,12 @@ export function requestOf(model: string): ModelRequest {
 }
 
 /** The identity of a space: name, slots and initial states. */
-function identityOf(space: Space, settings: Settings, request: ModelRequest, isKept: boolean): Identity {
+function identityOf(
+  space: Space,
+  settings: ExplorerOptions,
+  request: ModelRequest,
+  isKept: boolean,
+): Identity {
   const starts: string[] = []
   try {
     space.initial(() => starts.push(`${(space.high >>> 0).toString(16)}-${(space.low >>> 0).toString(16)}`))
@@ -70,11 +75,9 @@ function identityOf(space: Space, settings: Settings, request: ModelRequest, isK
   }
 }
 
-function settingsOf(options: ExploreOptions): Settings {
-  const fingerprintBits = options.fingerprintBits ?? 32
+function settingsOf(options: ExploreOptions): ExplorerOptions {
   return {
-    fingerprintBits,
-    narrow: narrowing(fingerprintBits),
+    fingerprintBits: options.fingerprintBits ?? 32,
     maxStates: options.maxStates ?? Infinity,
     maxViolations: options.maxViolations ?? 1,
   }

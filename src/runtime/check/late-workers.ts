@@ -1,6 +1,6 @@
 /** Starts the other threads only after a while: a short run ends before they are ready. */
-import type { PoolWorker } from '../../check/engine/pool-worker.js'
 import type { Visited } from '../../check/engine/visited.js'
+import type { PoolWorker } from '../../check/engine/worker.js'
 
 interface Started {
   readonly worker: PoolWorker
@@ -34,7 +34,7 @@ export class LateWorkers {
     }
     const ready = this.ready.splice(0)
     for (const { worker, table: given } of ready)
-      if (given !== table) await worker.regrow(table, new Int32Array(0))
+      if (given !== table) await worker.regrow(table.buffer, new Int32Array(0))
     return ready.map(({ worker }) => worker)
   }
 

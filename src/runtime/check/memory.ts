@@ -32,3 +32,14 @@ export function memoryLimitOfMachine(): number {
   const total = totalmem()
   return machineShare * (constrained > 0 && constrained < total ? constrained : total)
 }
+
+/** @returns a function from a count to its growth per second since the last call */
+export function rateMeter(): (count: number) => number {
+  let before = { at: performance.now(), count: 0 }
+  return (count) => {
+    const at = performance.now()
+    const rate = ((count - before.count) / (at - before.at)) * 1000
+    before = { at, count }
+    return rate
+  }
+}

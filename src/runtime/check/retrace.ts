@@ -1,14 +1,10 @@
 /** Replays a counterexample to find the steps before the first request or fault, and every state. */
-import type { Counterexample, ModelRequest } from '../../check/model/counterexample.js'
-import { openingOf } from '../../check/replay/opening.js'
+import type { Counterexample } from '../../check/model/counterexample.js'
+import type { ModelWalk } from '../../check/replay/model-walk.js'
+import { openingOf, withEveryStep } from '../../check/replay/opening.js'
 import { replay } from '../../check/replay/replay-counterexample.js'
-import type { Replayable } from '../../check/replay/replayable.js'
 import { tracePath, type TracedState } from '../../check/traces/spec-trace.js'
-
-/** The engine, or a test's. */
-interface Walker {
-  replayable(request: ModelRequest): Promise<Replayable>
-}
+import type { Engine } from './engine.js'
 
 export interface Retraced {
   readonly counterexample: Counterexample
@@ -17,7 +13,7 @@ export interface Retraced {
 }
 
 /** Adds the opening to a counterexample. It ends before the first step of a variant that differs from the spec. */
-export async function retrace(on: Walker, recorded: Counterexample): Promise<Retraced> {
+export async function retrace(on: Pick<Engine, 'replayable'>, recorded: Counterexample): Promise<Retraced> {
   const { request, steps } = recorded
   const walk = await on.replayable(request)
   walk.start(recorded.start)
@@ -25,15 +21,14 @@ export async function retrace(on: Walker, recorded: Counterexample): Promise<Ret
   const { variant, ...bare } = request
   const until = variant === undefined ? undefined : firstOther(recorded, await on.replayable(bare))
   const opening = openingOf(walk.plain, walk.state, actions, until)
-  const { opening: before, ...counterexample } = recorded
-  void before
+  const counterexample = withEveryStep(recorded)
   return {
     counterexample: opening === null ? counterexample : { ...counterexample, opening },
     trace: tracePath(walk.plain, walk.state, actions),
   }
 }
 
-function firstOther(recorded: Counterexample, spec: Replayable): number {
+function firstOther(recorded: Counterexample, spec: ModelWalk): number {
   const { differs, diverged, steps } = replay(recorded, spec)
   return Math.max(1, Math.min(differs ?? Infinity, diverged?.at ?? Infinity, steps.length + 1))
 }

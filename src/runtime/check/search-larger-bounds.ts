@@ -98,7 +98,8 @@ export async function findViolation(
   const search = searchAbove(run, ranked)
   for await (const above of exploreLargerBounds(on, request, search, deadline, options, signal)) {
     const { violations, exhausted, inSpec } = above.result
-    if (violations.length > 0) return { ...reached, broken: violations[0]! }
+    const [broken] = violations
+    if (broken !== undefined) return { ...reached, broken }
     if (inSpec === undefined) (exhausted ? explored : begun).push(above.request.bounds)
   }
   return { ...reached, broken: null }

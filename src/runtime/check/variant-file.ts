@@ -2,6 +2,7 @@
 import { StateMachine, type AnyStateMachine } from 'xstate'
 import { type Change, type Variant, VariantError } from '../../../spec/variants/variant.js'
 import { judgedModels } from '../../../spec/variants/own-invariants.js'
+import { isFields } from '../../check/values/canonical.js'
 import { rules } from '../../rules/read-rules.js'
 import { didYouMean, InputError } from '../../check/model/input-error.js'
 import { importFile } from './source-file.js'
@@ -48,7 +49,7 @@ function readVariant(value: unknown, path: string): Variant {
   const wrong = (field: string, expected: string, found: unknown): never => {
     throw new InputError(`${path}: ${field} must be ${expected}, found ${describe(found)}`)
   }
-  if (!isRecord(value)) return wrong('variant', 'an object made by defineVariant', value)
+  if (!isFields(value)) return wrong('variant', 'an object made by defineVariant', value)
   const known = [
     'id',
     'title',
@@ -87,15 +88,15 @@ function readVariant(value: unknown, path: string): Variant {
   invariants.forEach((invariant: unknown, at) => checkInvariant(invariant, `invariants[${at}]`, wrong))
   if (!Array.isArray(goals)) return wrong('goals', 'a list of goals', goals)
   goals.forEach((goal: unknown, at) => checkGoal(goal, `goals[${at}]`, wrong))
-  if (!isRecord(bounds)) return wrong('bounds', 'an object, such as { servers: 3 }', bounds)
+  if (!isFields(bounds)) return wrong('bounds', 'an object, such as { servers: 3 }', bounds)
   for (const [name, bound] of Object.entries(bounds))
     if (!['number', 'boolean', 'string'].includes(typeof bound))
       return wrong(`bounds.${name}`, 'a number, a boolean or a string', bound)
-  if (!isRecord(machines)) return wrong('machines', 'an object of changes by machine id', machines)
+  if (!isFields(machines)) return wrong('machines', 'an object of changes by machine id', machines)
   for (const [name, change] of Object.entries(machines))
     if (typeof change !== 'function')
       return wrong(`machines.${name}`, 'a function from machine to machine, such as patch({ … })', change)
-  if (!isRecord(quorums)) return wrong('quorums', 'an object with epoch, write or mayLead', quorums)
+  if (!isFields(quorums)) return wrong('quorums', 'an object with epoch, write or mayLead', quorums)
   for (const [name, rule] of Object.entries(quorums)) {
     if (!quorumRules.includes(name))
       throw new InputError(
@@ -112,7 +113,7 @@ const quorumRules = ['epoch', 'write', 'mayLead']
 type Wrong = (field: string, expected: string, found: unknown) => never
 
 function checkInvariant(invariant: unknown, at: string, wrong: Wrong): void {
-  if (!isRecord(invariant)) return wrong(at, 'an object with model, rule, name and broken', invariant)
+  if (!isFields(invariant)) return wrong(at, 'an object with model, rule, name and broken', invariant)
   checkName(invariant, at, wrong)
   if (typeof invariant['broken'] !== 'function')
     wrong(
@@ -123,7 +124,7 @@ function checkInvariant(invariant: unknown, at: string, wrong: Wrong): void {
 }
 
 function checkGoal(goal: unknown, at: string, wrong: Wrong): void {
-  if (!isRecord(goal)) return wrong(at, 'an object with model, rule, name and holds', goal)
+  if (!isFields(goal)) return wrong(at, 'an object with model, rule, name and holds', goal)
   checkName(goal, at, wrong)
   const { holds, from, repairs } = goal
   if (typeof holds !== 'function') wrong(`${at}.holds`, 'a function that returns true for goal states', holds)
@@ -169,11 +170,7 @@ function tryChange(id: string, change: Change, machines: readonly AnyStateMachin
 
 // A file may import another copy of xstate, whose machines have another class.
 function isMachine(value: unknown): value is AnyStateMachine {
-  return value instanceof StateMachine || (isRecord(value) && 'root' in value && 'implementations' in value)
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
+  return value instanceof StateMachine || (isFields(value) && 'root' in value && 'implementations' in value)
 }
 
 function describe(value: unknown): string {

@@ -1,5 +1,6 @@
 /** Takes random walks through a space, and shortens what they find: the run behind `zoospec check --walk`. */
 import type { Counterexample, ModelRequest } from '../../check/model/counterexample.js'
+import { rateMeter } from './memory.js'
 import { startThread } from './worker-pool.js'
 import { keyOf } from '../../check/model/findings.js'
 import { makeSpace } from './make-space.js'
@@ -34,9 +35,7 @@ export interface WalkOptions {
   /** The number of the first walk (0): to go on, or to take one again. */
   readonly first?: number
   /** Takes only a part of the walks (all). */
-  readonly shard?: Shard
-  /** Whether each walk prefers some kinds of steps and avoids others (true). */
-  readonly swarm?: boolean
+  readonly shard?: Shard | undefined
   /** Counts the steps, and prefers those that earlier walks took seldom; `{}` counts alone. */
   readonly earlier?: WalkedSteps
   /** Whether to stop as soon as a variant has made a difference (false). */
@@ -44,9 +43,8 @@ export interface WalkOptions {
   /** Different violations (rule and name) after which the walks stop (1). */
   readonly maxViolations?: number
   readonly signal?: AbortSignal
+  /** Called once a second. */
   readonly progress?: (progress: WalkProgress) => void
-  /** Seconds between two calls of `progress` (1). */
-  readonly progressEvery?: number
 }
 
 /** How far the walks are. */
@@ -118,8 +116,12 @@ export async function walk(given: Space | SpaceSource, options: WalkOptions): Pr
   const stop = () => stopAll(shared)
   if (signal?.aborted) stop()
   signal?.addEventListener('abort', stop)
-  const timer =
-    progress && setInterval(teller(shared, progress, started), (options.progressEvery ?? 1) * 1000)
+  const rate = rateMeter()
+  const tellProgress = () => {
+    const generated = total(shared, 0)
+    progress?.({ walks: total(shared, 1), generated, ratePerSecond: rate(generated) })
+  }
+  const timer = progress && setInterval(tellProgress, 1000)
   const plain = { ...others, seed, maxViolations }
   try {
     const threads = await Promise.all(shares(given, plain, workers, shared))
@@ -150,15 +152,14 @@ function shares(
 ): Promise<ThreadWalks>[] {
   const { shard = { number: 1, of: 1 } } = options
   const first = (options.first ?? 0) + shard.number - 1
-  const source = 'module' in given ? given : null
-  if (workers > 1 && source === null) throw new Error('several workers need the source of the space')
-  const start = { task: 'walk', options, stride: workers * shard.of, shared } as const
+  const start = { options, stride: workers * shard.of, shared }
   if (workers === 1) {
-    const space = source === null ? Promise.resolve(given as Space) : makeSpace(source)
+    const space = 'module' in given ? makeSpace(given) : Promise.resolve(given)
     return [space.then((space) => takeWalks(space, { ...start, first, thread: 0 }))]
   }
+  if (!('module' in given)) throw new Error('several workers need the source of the space')
   return Array.from({ length: workers }, (_, thread) =>
-    walkInThread({ ...start, source: source!, first: first + thread * shard.of, thread }),
+    walkInThread({ ...start, task: 'walk', source: given, first: first + thread * shard.of, thread }),
   )
 }
 
@@ -172,11 +173,14 @@ function walkInThread(start: WalkStart): Promise<ThreadWalks> {
 }
 
 /** Takes a thread's share of the walks, here. */
-export async function takeWalks(space: Space, start: Omit<WalkStart, 'source'>): Promise<ThreadWalks> {
+export async function takeWalks(
+  space: Space,
+  start: Omit<WalkStart, 'task' | 'source'>,
+): Promise<ThreadWalks> {
   const { options, shared, stride, thread } = start
   const { walks, first = 0, maxViolations = 1 } = options
   const rare = options.earlier && new RareSteps(space, options.earlier)
-  const walker = new Walker(space, options.seed, options.swarm ?? true, rare)
+  const walker = new Walker(space, options.seed, rare)
   const met = new Map<string, MetByWalk>()
   let turnEnds = performance.now() + turn
   for (let number = start.first; number < first + walks && shared.stop[0] === 0; number += stride) {
@@ -216,18 +220,4 @@ function walkOnce(
   const actions = codes.map((code) => space.action(code))
   const short = confirmed(space.plain, request, space.decode(start), actions, violation)
   met.set(keyOf(violation), { walk: number, walked: walked.codes.length, counterexample: short })
-}
-
-function teller(shared: SharedCounters, progress: (progress: WalkProgress) => void, started: number) {
-  let [at, before] = [started, 0]
-  return (): void => {
-    const [now, generated] = [performance.now(), total(shared, 0)]
-    progress({
-      walks: total(shared, 1),
-      generated,
-      ratePerSecond: ((generated - before) / (now - at)) * 1000,
-    })
-    at = now
-    before = generated
-  }
 }

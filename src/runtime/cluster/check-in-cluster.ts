@@ -25,8 +25,8 @@ export interface ClusterOptions extends Pick<
   readonly url: string
   readonly shard: Shard
   /** The most bytes that this process may take; most of the machine's by default. */
-  readonly memoryLimit?: number
-  readonly checkpoint?: string
+  readonly memoryLimit?: number | undefined
+  readonly checkpoint?: string | undefined
   /** Tells people what the run waits for. */
   tell(text: string): void
   /** Called about once a second with this process's own progress. */
@@ -50,8 +50,7 @@ export async function checkInCluster(request: ModelRequest, options: ClusterOpti
   /** Part 1 has the last word, so it isn't interrupted as the others are. */
   const leaving = new AbortController()
   const process = new ClusterProcess(mail, {
-    ...{ number, of, identity, maxViolations, memoryLimit },
-    ...(checkpoint === undefined ? {} : { checkpoint }),
+    ...{ number, of, identity, maxViolations, memoryLimit, checkpoint },
     signal: number === 0 || signal === undefined ? leaving.signal : signal,
     makeSpace: () => spaceOf(request),
     onProgress: (progress) => options.tellOwn?.(progress),

@@ -63,7 +63,7 @@ export class ClusterProcess {
       for (;;)
         try {
           while (this.begun === null) await this.woken()
-          await this.attempt()
+          await this.attempt(this.begun)
         } catch (error) {
           if (!(error instanceof Interrupted)) throw error
           this.isCutOff = false
@@ -124,8 +124,7 @@ export class ClusterProcess {
     this.mail.send('coordinator', { kind: 'hello', part: number, call, process: this.id, ...standing })
   }
 
-  private async attempt(): Promise<void> {
-    const { processes, from } = this.begun!
+  private async attempt({ processes, from }: Of<'begin'>): Promise<void> {
     this.begun = null
     if (processes[this.options.number] !== this.id)
       throw new InputError(

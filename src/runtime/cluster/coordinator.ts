@@ -21,8 +21,8 @@ export interface CoordinatorOptions {
   /** A space to describe violations with. */
   readonly space: Space
   readonly maxViolations: number
-  readonly maxDepth?: number
-  readonly maxStates?: number
+  readonly maxDepth?: number | undefined
+  readonly maxStates?: number | undefined
   /** Whether the processes write checkpoints. */
   readonly saves: boolean
   readonly signal?: AbortSignal
@@ -223,15 +223,16 @@ export class Coordinator {
 
   private async sums(): Promise<Pick<CheckResult, 'covered' | 'cluster'>> {
     const results = await this.ask({ do: 'sum up' })
-    const sum = (of: (effort: NonNullable<TaskResult['effort']>) => number) =>
-      results.reduce((total, { effort }) => total + of(effort!), 0)
+    const efforts = results.flatMap(({ effort }) => effort ?? [])
+    const sum = (name: 'travelled' | 'bytes' | 'waiting') =>
+      efforts.reduce((all, each) => all + each[name], 0)
     return {
-      covered: coveredByAll(results.map(({ covered }) => covered!)),
+      covered: coveredByAll(results.flatMap(({ covered }) => covered ?? [])),
       cluster: {
         processes: results.length,
-        travelled: sum(({ travelled }) => travelled),
-        bytes: sum(({ bytes }) => bytes),
-        waiting: sum(({ waiting }) => waiting) / results.length,
+        travelled: sum('travelled'),
+        bytes: sum('bytes'),
+        waiting: sum('waiting') / results.length,
       },
     }
   }

@@ -27,7 +27,7 @@ export interface ProcessOptions {
   /** The most bytes that it may take. */
   readonly memoryLimit: number
   /** The folder of its checkpoints, if it writes any. */
-  readonly checkpoint?: string
+  readonly checkpoint?: string | undefined
   makeSpace(): Promise<Space>
   /** Aborting it ends the process; the others wait for one that takes its place. */
   readonly signal?: AbortSignal

@@ -15,11 +15,11 @@ export class ProcedureNetworkSpace extends NetworkSpace {
     ...(this.symmetry === null ? [] : ['symmetry']),
     'prompt steps',
   ]
-  private readonly ownPromptSteps = new Column(-1)
+  private readonly ownPromptSteps = new Column()
   private readonly promptTokens = new PairTable()
 
   protected override describing(network: AnyNetwork): AnyModel {
-    return withPromptSteps(network) as unknown as AnyModel
+    return withPromptSteps(network)
   }
 
   protected override send(emit: Emit): void {

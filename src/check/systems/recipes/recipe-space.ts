@@ -46,7 +46,7 @@ class RecipeSpace extends PlainSpace {
     this.n = n
     this.values = new RecipeValues(n, parts)
     this.steps = new RecipeSteps(parts, this.values, plain)
-    this.kinds = this.steps.kinds
+    this.kinds = this.steps.kinds.names
     this.reductions = plain.unreduced === undefined ? [] : ['symmetry']
     const { clients, service, recorded: counts } = this.values
     this.components = [...Array.from({ length: n }, () => clients), service, counts]

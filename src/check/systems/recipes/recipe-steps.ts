@@ -8,7 +8,7 @@ import type { Covered, Taken } from '../../coverage/coverage.js'
 import type { AnyModel } from '../../model/space.js'
 import { kindOf } from '../../values/canonical.js'
 import { PairTable } from '../../values/int-tables.js'
-import { Interner } from '../../values/interner.js'
+import { Interner, KindNumbers } from '../../values/interner.js'
 import type { Broken } from '../statements.js'
 import type { Client, RecipeParts, RecipeState } from './recipe-system.js'
 import type { RecipeValues } from './recipe-values.js'
@@ -40,7 +40,7 @@ const anyone: Client = { value: '', context: null, isOver: false, lag: 0, read: 
 const nobody = -1
 
 export class RecipeSteps {
-  readonly kinds: string[] = []
+  readonly kinds = new KindNumbers()
   readonly actions = new Interner<RecipeStep>()
   private readonly known = new PairTable()
   private readonly steps: (readonly PartStep[])[] = []
@@ -96,7 +96,7 @@ export class RecipeSteps {
     return {
       step: actions.value(code),
       code,
-      kind: this.kindNumber(kindOf(step, 'step')),
+      kind: this.kinds.of(kindOf(step, 'step')),
       isFault: plain.goal?.isFault(step, alone) ?? false,
       uses: 0,
     }
@@ -118,11 +118,6 @@ export class RecipeSteps {
       broken,
       taken: this.taken.value(this.taken.intern(taken)),
     }
-  }
-
-  private kindNumber(name: string): number {
-    const known = this.kinds.indexOf(name)
-    return known === -1 ? this.kinds.push(name) - 1 : known
   }
 }
 

@@ -27,7 +27,7 @@ export const tooMany = -2
 
 /** The values of one part, with the service's numbers in them. */
 export class Part<Value> extends Interner<Value> {
-  private readonly sets = new Column(-1)
+  private readonly sets = new Column()
   private readonly renamed = new PairTable()
 
   /** The service's numbers in a value, a bit each; {@link tooMany} if one is larger than {@link mostNumbers}. */
@@ -63,10 +63,10 @@ export class RecipeValues {
   readonly service = new Part<Service>()
   readonly recorded = new Part<Recorded>()
   private readonly counted = new PairTable()
-  private readonly behind = new Column(-1)
-  private readonly lags = new Column(-1)
-  private readonly bounded = new Column(-1)
-  private readonly recent = new Column(-1)
+  private readonly behind = new Column()
+  private readonly lags = new Column()
+  private readonly bounded = new Column()
+  private readonly recent = new Column()
   private readonly texts: string[] = []
   private readonly ownTexts: string[] = []
   private readonly places: TupleTable
