@@ -1,6 +1,6 @@
 /** The recipe or the procedure that `zoospec explore` was given: the server on this machine has it as a module. */
 import { spaceOfModel } from '../../check/systems/recipes/recipe-space.js'
-import { procedureBounds, procedureSpace } from '../../check/systems/lists/procedure-space.js'
+import { procedures, procedureSpace } from '../../check/systems/lists/procedure-space.js'
 import { ownBoundOptions, ownRecipeModel } from '../../check/systems/recipes/own-recipe.js'
 import { addSystem, systemNamed } from '../../check/systems/systems-table.js'
 import { isFile } from './shipped-variants.js'
@@ -20,7 +20,7 @@ export async function loadRecipe(name: string | null): Promise<void> {
       name: file,
       about: 'a procedure of your own',
       machines: [],
-      bounds: procedureBounds,
+      bounds: procedures.bounds,
       make: (bounds) => procedureSpace(file, procedure, bounds),
     })
   if (recipe === undefined) return

@@ -1,23 +1,19 @@
 /** Checks bounds that somebody gives for a model of their own. */
 import { didYouMean } from './input-error.js'
-import type { BoundOption } from './model-options.js'
+import { type BoundOptions, type BoundValues, withDefaults } from './model-options.js'
 
 /** All bounds, with their defaults. @param refuse throws the error @param what the model: `a recipe` */
-export function givenBounds<Name extends string>(
-  options: Readonly<Record<Name, BoundOption>>,
+export function givenBounds<Options extends BoundOptions>(
+  options: Options,
   given: Readonly<Record<string, unknown>>,
   what: string,
   refuse: (mistake: string) => never,
-): Record<Name, number | boolean> {
-  const names = Object.keys(options) as Name[]
-  const bounds = Object.fromEntries(names.map((name) => [name, options[name].default])) as Record<
-    Name,
-    number | boolean
-  >
+): BoundValues<Options> {
   for (const [bound, value] of Object.entries(given)) {
-    const name = names.find((each) => each === bound)
-    if (name === undefined) return refuse(`${what} has no bound ${bound}${didYouMean(bound, names)}`)
-    const { default: usual, min = 0 } = options[name]
+    const option = Object.hasOwn(options, bound) ? options[bound] : undefined
+    if (option === undefined)
+      return refuse(`${what} has no bound ${bound}${didYouMean(bound, Object.keys(options))}`)
+    const { default: usual, min = 0 } = option
     const isRight =
       typeof usual === 'boolean'
         ? typeof value === 'boolean'
@@ -26,7 +22,6 @@ export function givenBounds<Name extends string>(
       refuse(
         `the bound ${bound} is ${typeof usual === 'boolean' ? 'true or false' : `a number from ${min}`}, not ${String(value)}`,
       )
-    bounds[name] = value as number | boolean
   }
-  return bounds
+  return withDefaults(options, given as Partial<BoundValues<Options>>)
 }

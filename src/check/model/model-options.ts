@@ -19,6 +19,21 @@ export interface BoundOption {
   readonly brings?: readonly string[]
 }
 
+export type BoundOptions = Readonly<Record<string, BoundOption>>
+
+/** A value for each bound: a number, or true or false. */
+export type BoundValues<Options extends BoundOptions = BoundOptions> = {
+  readonly [Name in keyof Options]: Widened<Options[Name]['default']>
+}
+type Widened<Value> = Value extends boolean ? boolean : number
+
+/** The reduction of models whose clients are interchangeable. */
+export const clientSymmetry = {
+  default: true,
+  reduces: true,
+  about: 'count states that differ only in the names of clients as one',
+} satisfies BoundOption
+
 export interface ModelOption {
   readonly name: string
   readonly about: string
@@ -26,7 +41,7 @@ export interface ModelOption {
   readonly machines: readonly string[]
   /** Machines that it runs too, and that other models check by default. */
   readonly alsoRuns?: readonly string[]
-  readonly bounds: Readonly<Record<string, BoundOption>>
+  readonly bounds: BoundOptions
   /** Whether a variant uses this model only if it is named: smaller models run the same machines. */
   readonly onlyByName?: true
   /** What the model takes for granted, for readers of a verdict. */
@@ -131,14 +146,19 @@ export function elsewhere(
 export const checksStatesOf = ({ name, checksAlso = [name] }: ModelOption, states: string): boolean =>
   checksAlso.includes(states)
 
-/** The default of each bound. */
-export const defaultsOf = ({
-  bounds,
-}: Pick<ModelOption, 'bounds'>): Readonly<Record<string, number | boolean>> =>
-  Object.fromEntries(Object.entries(bounds).map(([name, bound]) => [name, bound.default]))
+/** The given bounds, and the default of each other one. */
+export function withDefaults<Options extends BoundOptions>(
+  options: Options,
+  given: Partial<BoundValues<Options>> = {},
+): BoundValues<Options> {
+  const defaults = Object.entries(options).map(([name, bound]) => [name, bound.default])
+  return { ...Object.fromEntries(defaults), ...given }
+}
+
+export const defaultsOf = ({ bounds }: Pick<ModelOption, 'bounds'>): BoundValues => withDefaults(bounds)
 
 /** The bounds of some models, by name. The first model with a bound decides. */
-export function boundsOf(models: readonly ModelOption[]): Readonly<Record<string, BoundOption>> {
+export function boundsOf(models: readonly ModelOption[]): BoundOptions {
   const all: Record<string, BoundOption> = {}
   for (const { bounds } of models)
     for (const [name, bound] of Object.entries(bounds)) if (!Object.hasOwn(all, name)) all[name] = bound

@@ -9,16 +9,15 @@ import { Perms, type Acl, type Id } from '../../../spec/vocabulary/index.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
 import type { PureMachine } from '../../machine/compile-pure.js'
+import { type BoundOptions, type BoundValues, clientSymmetry, withDefaults } from '../model/model-options.js'
 import type { Model, TracedEvent } from '../model/model.js'
 import { canonical } from '../values/canonical.js'
 import { brokenOf, comparison, rulesOf, statement, type Broken, type Statement } from './statements.js'
 
-export interface AclBounds {
-  readonly connections: number
-  /** Count states that differ only in the names of connections as one. */
-  readonly symmetry: boolean
-}
-export const defaultAclBounds: AclBounds = { connections: 2, symmetry: true }
+export const aclBounds = {
+  connections: { default: 2, min: 1, about: 'connections' },
+  symmetry: clientSymmetry,
+} satisfies BoundOptions
 
 export interface AclState {
   readonly skipAcl: boolean
@@ -81,8 +80,11 @@ const resolved = statement('ACL-44', 'a list that is given names no scheme auth,
 const statements: readonly Statement[] = [alike, deserved, growing, listed, resolved]
 
 /** The model within bounds, with the spec's machine or a variant's. */
-export function acl(bounds: Partial<AclBounds> = {}, variant?: Variant): Model<AclState, AclAction> {
-  const { connections, symmetry } = { ...defaultAclBounds, ...bounds }
+export function acl(
+  bounds: Partial<BoundValues<typeof aclBounds>> = {},
+  variant?: Variant,
+): Model<AclState, AclAction> {
+  const { connections, symmetry } = withDefaults(aclBounds, bounds)
   const coverage = new Coverage()
   const machine: PureMachine<AclContext, AclEvent> = coveredMachine(aclMachine, variant, coverage)
   const places = Array.from({ length: connections }, (_, at) => at)

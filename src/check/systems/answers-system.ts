@@ -13,33 +13,24 @@ import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
 import type { Network } from '../model/network.js'
 import { type Budgeted, withinBudget } from './budget.js'
-import { type Cost, costOf, excuseWithoutElections } from './ensemble-bounds.js'
+import { type Cost, costOf, excuseWithoutElections, budgetOf } from './ensemble-bounds.js'
 import { ensembleStages } from './ensemble-stages.js'
 import { machinesOf } from './ensemble-system.js'
 import { atRest } from './reconfiguration/at-rest.js'
 import { variedQuorums } from './varied-quorums.js'
 
-export interface AnswersBounds {
-  readonly servers: number
-  readonly observers: number
-  readonly clients: number
-  /** Writes, reads and syncs of all clients together. */
-  readonly requests: number
-  /** Elections after the start. */
-  readonly epochs: number
-  readonly crashes: number
-  readonly partitions: number
-}
-
-export const defaultAnswersBounds: AnswersBounds = {
+/** `systems-table.ts` describes each. */
+export const defaultAnswersBounds = {
   servers: 2,
   observers: 0,
   clients: 2,
   requests: 2,
+  /** Elections after the start. */
   epochs: 0,
   crashes: 1,
   partitions: 0,
 }
+export type AnswersBounds = Readonly<typeof defaultAnswersBounds>
 
 type Known = Budgeted<AnswersWorld, Cost | 'requests'>
 type Notes = Seen | ToClients
@@ -47,7 +38,7 @@ export type AnswersNetwork = Network<AnsweringServer, AnsweringEvent, Packet, Kn
 
 export function answers(given: Partial<AnswersBounds> = {}, variant?: Variant): AnswersNetwork {
   const bounds = { ...defaultAnswersBounds, ...given }
-  const { servers, observers, clients, requests, epochs: elections, crashes, partitions } = bounds
+  const { servers, observers, clients, requests } = bounds
   const coverage = new Coverage()
   const machines = {
     ...machinesOf(variant, coverage),
@@ -59,10 +50,7 @@ export function answers(given: Partial<AnswersBounds> = {}, variant?: Variant): 
     const leader = participants.find((sid) => mayLead(ensemble.ensemble, sid)) ?? 1
     return atRest(ensemble, leader, participants)
   })
-  const budget = {
-    ...{ elections, requests, crashes, partitions, transactions: 0, forwarded: 0 },
-    ...{ handovers: 0, silences: 0, snapshots: 0, diskErrors: 0 },
-  }
+  const budget = { ...budgetOf(bounds, bounds.epochs), requests }
   return {
     ...network,
     ...withinBudget<AnsweringServer, AnswersWorld, View, Notes, AnswersStep, Cost | 'requests'>(

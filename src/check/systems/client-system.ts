@@ -12,21 +12,20 @@ import type { Variant } from '../../../spec/variants/variant.js'
 import type { PureMachine } from '../../machine/compile-pure.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
+import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'
 import type { Model } from '../model/model.js'
 
-export interface ClientBounds {
-  /** How many requests the application makes. */
-  readonly requests: number
-}
-export const defaultClientBounds: ClientBounds = { requests: 3 }
+export const clientBounds = {
+  requests: { default: 3, about: 'requests of the application' },
+} satisfies BoundOptions
 
 const progress: readonly ClientStep['kind'][] = ['attempt', 'serve', 'answer', 'report']
 
 export function client(
-  bounds: Partial<ClientBounds> = {},
+  bounds: Partial<BoundValues<typeof clientBounds>> = {},
   variant?: Variant,
 ): Model<ClientWorld, ClientStep> {
-  const { requests } = { ...defaultClientBounds, ...bounds }
+  const { requests } = withDefaults(clientBounds, bounds)
   const coverage = new Coverage()
   const machine: PureMachine<ClientContext, ClientEvents> = coveredMachine(clientMachine, variant, coverage)
 

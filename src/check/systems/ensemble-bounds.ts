@@ -23,6 +23,18 @@ export interface Counts {
   readonly errors: number
 }
 
+/** Nothing happens. Bounds are printed in this order. */
+export const noCounts: Counts = {
+  transactions: 0,
+  forwarded: 0,
+  crashes: 0,
+  handovers: 0,
+  partitions: 0,
+  silences: 0,
+  snapshots: 0,
+  errors: 0,
+}
+
 export interface Bounds
   extends Omit<EnsembleSetup, 'anyTie' | 'counterLimit' | 'quorums' | 'holdsBack'>, Counts {
   /** Elections, each of which begins an epoch. */
@@ -35,14 +47,9 @@ export const defaultBounds: Bounds = {
   servers: 3,
   observers: 0,
   epochs: 2,
+  ...noCounts,
   transactions: 1,
-  forwarded: 0,
   crashes: 1,
-  handovers: 0,
-  partitions: 0,
-  silences: 0,
-  snapshots: 0,
-  errors: 0,
   history: 0,
   snap: false,
   symmetry: true,
@@ -55,14 +62,9 @@ export const defaultComposedBounds: ComposedBounds = {
   servers: 2,
   observers: 0,
   rounds: 3,
+  ...noCounts,
   transactions: 2,
-  forwarded: 0,
   crashes: 1,
-  handovers: 0,
-  partitions: 0,
-  silences: 0,
-  snapshots: 0,
-  errors: 0,
   history: 0,
   snap: false,
   capacity: 1,
@@ -84,40 +86,34 @@ export type BudgetedWorld = Budgeted<World, Cost>
 export type BudgetedStep = WorldStep & { readonly world: BudgetedWorld }
 
 /** The budget of some bounds. Elections that go message by message are free. */
-export function budgetOf(
-  { transactions, forwarded, crashes, handovers, partitions, silences, snapshots, errors }: Counts,
-  elections: number,
-): Budget<Cost> {
+export function budgetOf(counts: Partial<Counts>, elections: number): Budget<Cost> {
+  const { transactions, forwarded, crashes, handovers, partitions, silences, snapshots, errors } = {
+    ...noCounts,
+    ...counts,
+  }
   const faults = { crashes, partitions, silences, diskErrors: errors }
   return { elections, transactions, forwarded, handovers, snapshots, ...faults }
 }
 
-/** The cost of a step; null if it is free. */
+/** The cost of each step; null if it is free. That of a request depends on its server. */
+const costs: Readonly<Record<Exclude<WorldAction['do'], 'request'>, Cost | null>> = {
+  elect: 'elections',
+  crash: 'crashes',
+  'hand over': 'handovers',
+  snapshot: 'snapshots',
+  'disk error': 'diskErrors',
+  cut: 'partitions',
+  silence: 'silences',
+  join: null,
+  'give up': null,
+  start: null,
+  heal: null,
+  hear: null,
+}
+
 export function costOf({ action }: { readonly action: WorldAction }, views: readonly View[]): Cost | null {
-  switch (action.do) {
-    case 'elect':
-      return 'elections'
-    case 'request':
-      return views[action.server - 1]!.life === 'leading' ? 'transactions' : 'forwarded'
-    case 'crash':
-      return 'crashes'
-    case 'hand over':
-      return 'handovers'
-    case 'snapshot':
-      return 'snapshots'
-    case 'disk error':
-      return 'diskErrors'
-    case 'cut':
-      return 'partitions'
-    case 'silence':
-      return 'silences'
-    case 'join':
-    case 'give up':
-    case 'start':
-    case 'heal':
-    case 'hear':
-      return null
-  }
+  if (action.do !== 'request') return costs[action.do]
+  return views[action.server - 1]!.life === 'leading' ? 'transactions' : 'forwarded'
 }
 
 /** Why the goal may be unreachable: without elections left, a lost leader has no successor. */

@@ -23,10 +23,7 @@ function orders(values: readonly number[]): readonly (readonly number[])[] {
 }
 
 type Rename = (sid: Sid) => Sid
-const renaming =
-  (to: readonly number[]): Rename =>
-  (sid) =>
-    sid === 0 ? 0 : to[sid - 1]! + 1
+export const renamedSid = (sid: Sid, to: readonly number[]): Sid => (sid === 0 ? 0 : to[sid - 1]! + 1)
 const ascending = (a: number, b: number): number => a - b
 
 /**
@@ -48,7 +45,7 @@ function mayName(value: unknown, servers: number): boolean {
 }
 
 function permuteServer(server: Server, to: readonly number[]): Server {
-  const rename = renaming(to)
+  const rename: Rename = (sid) => renamedSid(sid, to)
   const sid = rename(server.peer.sid)
   const ended = endedOf(server).map(rename).sort(ascending)
   const named = ended.length === 0 ? server : { ...server, ended }
@@ -73,7 +70,7 @@ function permuteLeader(leader: LeaderContext, rename: Rename): LeaderContext {
 }
 
 function permuteWorld<Known extends World>(world: Known, to: readonly number[]): Known {
-  const rename = renaming(to)
+  const rename: Rename = (sid) => renamedSid(sid, to)
   const cut = world.cut
     .map(([a, b]) => [rename(a), rename(b)].sort(ascending) as unknown as readonly [Sid, Sid])
     .sort((x, y) => x[0] - y[0] || x[1] - y[1])

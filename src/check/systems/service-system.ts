@@ -3,6 +3,7 @@
  * for silent clients, whose sessions then expire. A step that violates a rule records it in the state, which then has no
  * successors.
  */
+import { type BoundOptions, type BoundValues, clientSymmetry, withDefaults } from '../model/model-options.js'
 import {
   isOpen,
   formatAction,
@@ -41,16 +42,11 @@ import { rulesOf } from './statements.js'
 export type { ServiceAction } from './service/service-actions.js'
 export type { ServiceState } from './service/plain-state.js'
 
-export interface ServiceBounds {
-  /** Clients, with one session each. */
-  readonly sessions: number
-  /** Requests of all clients together. */
-  readonly requests: number
-  /** Whether states that differ only in the names of clients count as one. */
-  readonly symmetry: boolean
-}
-
-export const defaultServiceBounds: ServiceBounds = { sessions: 2, requests: 2, symmetry: true }
+export const serviceBounds = {
+  sessions: { default: 2, min: 1, about: 'client sessions' },
+  requests: { default: 2, about: 'requests from all sessions together' },
+  symmetry: clientSymmetry,
+} satisfies BoundOptions
 
 type Spec = (before: Service, event: ServiceEvent) => Service | null
 
@@ -71,10 +67,10 @@ const nodeOf = (path: string, owner: PlainNode['owner']): PlainNode => ({
 
 /** The model within bounds, with the spec's machine or a variant's. */
 export function service(
-  bounds: Partial<ServiceBounds> = {},
+  bounds: Partial<BoundValues<typeof serviceBounds>> = {},
   variant?: Variant,
 ): Model<ServiceState, ServiceAction> {
-  const { sessions, requests, symmetry } = { ...defaultServiceBounds, ...bounds }
+  const { sessions, requests, symmetry } = withDefaults(serviceBounds, bounds)
   const coverage = new Coverage()
   const spec: Spec = coveredSteady(serviceMachineWith(variant, coverage), variant, coverage)
   const settle = (state: ServiceState): ServiceState =>

@@ -14,6 +14,7 @@ import { varied, type Variant } from '../../../spec/variants/variant.js'
 import type { PureMachine, PureState } from '../../machine/compile-pure.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
+import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'
 import type { Model } from '../model/model.js'
 import {
   asked,
@@ -31,12 +32,10 @@ import { brokenOf, comparison, statement, type Broken, type Statement } from './
 
 export type { SessionAction } from './session/session-steps.js'
 
-export interface SessionBounds {
-  readonly sessions: number
-  /** Connections of all clients together. */
-  readonly connections: number
-}
-export const defaultSessionBounds: SessionBounds = { sessions: 2, connections: 2 }
+export const sessionBounds = {
+  sessions: { default: 2, min: 1, about: 'client sessions' },
+  connections: { default: 2, min: 1, about: 'open connections' },
+} satisfies BoundOptions
 
 /** A session's machine. Times are relative to now. */
 export interface PlainSession {
@@ -68,10 +67,10 @@ type Machine = PureMachine<SessionContext, SessionEvents>
 
 /** The model within bounds, with the spec's machine or a variant's. */
 export function session(
-  bounds: Partial<SessionBounds> = {},
+  bounds: Partial<BoundValues<typeof sessionBounds>> = {},
   variant?: Variant,
 ): Model<SessionState, SessionAction> {
-  const { sessions, connections } = { ...defaultSessionBounds, ...bounds }
+  const { sessions, connections } = withDefaults(sessionBounds, bounds)
   const made = varied(sessionMachine, variant)
   const coverage = new Coverage()
   const machine: Machine = coveredMachine(sessionMachine, variant, coverage)

@@ -1,134 +1,83 @@
 /** The models of single subsystems, with their machines and bounds. */
+import type { ModelStates } from '../../../spec/variants/own-invariants.js'
 import type { Variant } from '../../../spec/variants/variant.js'
-import type { BoundOption } from '../model/model-options.js'
+import type { BoundValues, ModelOption } from '../model/model-options.js'
 import type { AnyModel } from '../model/space.js'
 import type { Model } from '../model/model.js'
-import { acl, defaultAclBounds } from './acl-system.js'
-import { client, defaultClientBounds } from './client-system.js'
+import { acl, aclBounds } from './acl-system.js'
+import { client, clientBounds } from './client-system.js'
 import { modelWithChecks } from './variant-checks.js'
 import { decode } from './service/decode-service.js'
 import { viewOf } from './service/plain-state.js'
 import { recipeSystems } from './recipes/recipe-systems.js'
-import { defaultServiceBounds, service } from './service-system.js'
-import { defaultSessionBounds, session, sessionsSeen } from './session-system.js'
-import { defaultTreeBounds, tree, treeSeen } from './tree-system.js'
-import { defaultWatcherBounds, watcher, watchesSeen } from './watcher-system.js'
-import { defaultWireBounds, wire } from './wire-system.js'
+import { serviceBounds, service } from './service-system.js'
+import { sessionBounds, session, sessionsSeen } from './session-system.js'
+import { treeBounds, tree, treeSeen } from './tree-system.js'
+import { watcherBounds, watcher, watchesSeen } from './watcher-system.js'
+import { wireBounds, wire } from './wire-system.js'
 
-/** Given bounds, by name. */
-export type GivenBounds = Readonly<Record<string, number | boolean>>
-
-export interface Subsystem {
-  readonly name: string
-  readonly about: string
-  /** The ids of its machines, which variants can change. */
-  readonly machines: readonly string[]
-  readonly alsoRuns?: readonly string[]
-  readonly bounds: Readonly<Record<string, BoundOption>>
-  /** Whether a variant uses it only if it is named: another model runs its machine. */
-  readonly onlyByName?: true
+export interface Subsystem extends ModelOption {
   /** The model, with default bounds where none are given. */
-  make(bounds: GivenBounds, variant?: Variant): AnyModel
+  make(bounds: BoundValues, variant?: Variant): AnyModel
 }
 
-const any = <State, Action>(model: Model<State, Action>): AnyModel => model as unknown as AnyModel
-
-const symmetry: BoundOption = {
-  default: true,
-  reduces: true,
-  about: 'count states that differ only in the names of clients as one',
+/** Makes a model with a variant's invariants and goals. @param seen what these see of a state */
+function withChecks<Name extends keyof ModelStates, State extends object, Action>(
+  name: Name,
+  model: (bounds: BoundValues, variant?: Variant) => Model<State, Action>,
+  seen: (state: State) => ModelStates[Name],
+): Pick<Subsystem, 'name' | 'make'> {
+  return { name, make: (bounds, variant) => modelWithChecks(model(bounds, variant), variant, name, seen) }
 }
 
 export const subsystems: readonly Subsystem[] = [
   {
-    name: 'service',
+    ...withChecks('service', service, (state) => [decode(viewOf(state))]),
     about: 'one abstract ZooKeeper with several sessions',
     machines: ['service', 'tree'],
     alsoRuns: ['acl', 'session', 'watcher'],
-    bounds: {
-      sessions: { default: defaultServiceBounds.sessions, min: 1, about: 'client sessions' },
-      requests: { default: defaultServiceBounds.requests, about: 'requests from all sessions together' },
-      symmetry,
-    },
-    make: (bounds, variant) =>
-      any(modelWithChecks(service(bounds, variant), variant, 'service', (state) => [decode(viewOf(state))])),
+    bounds: serviceBounds,
   },
   {
-    name: 'session',
+    ...withChecks('session', session, sessionsSeen),
     about: 'sessions on a server',
     machines: ['session'],
-    bounds: {
-      sessions: { default: defaultSessionBounds.sessions, min: 1, about: 'client sessions' },
-      connections: { default: defaultSessionBounds.connections, min: 1, about: 'open connections' },
-    },
-    make: (bounds, variant) =>
-      any(modelWithChecks(session(bounds, variant), variant, 'session', sessionsSeen)),
+    bounds: sessionBounds,
   },
   {
-    name: 'watcher',
+    ...withChecks('watcher', watcher, watchesSeen),
     about: 'watches and notifications; the machine is compared with the plain model',
     machines: ['watcher'],
-    bounds: {
-      connections: { default: defaultWatcherBounds.connections, min: 1, about: 'connections' },
-      paths: {
-        default: defaultWatcherBounds.paths,
-        min: 1,
-        max: 4,
-        about: 'paths, each the child of the one before',
-      },
-      watches: { default: defaultWatcherBounds.watches, about: 'watches set at the same time' },
-      symmetry,
-    },
-    make: (bounds, variant) =>
-      any(modelWithChecks(watcher(bounds, variant), variant, 'watcher', watchesSeen)),
+    bounds: watcherBounds,
   },
   {
-    name: 'tree',
+    ...withChecks('tree', tree, treeSeen),
     about: 'requests on a small tree; the machine is compared with the plain model',
     machines: ['tree'],
-    bounds: { requests: { default: defaultTreeBounds.requests, about: 'write requests' } },
-    make: (bounds, variant) => any(modelWithChecks(tree(bounds, variant), variant, 'tree', treeSeen)),
+    bounds: treeBounds,
   },
   {
-    name: 'acl',
+    ...withChecks('acl', acl, ({ identities, acl }) => [identities, acl]),
     about: 'identities, ACLs and permissions',
     machines: ['acl'],
-    bounds: {
-      connections: { default: defaultAclBounds.connections, min: 1, about: 'connections' },
-      symmetry,
-    },
-    make: (bounds, variant) =>
-      any(modelWithChecks(acl(bounds, variant), variant, 'acl', ({ identities, acl }) => [identities, acl])),
+    bounds: aclBounds,
   },
   {
-    name: 'client',
+    ...withChecks('client', client, (world) => [world]),
     about:
       'a client library: requests over lost connections and ended sessions, with servers that are behind',
     machines: ['client'],
-    bounds: { requests: { default: defaultClientBounds.requests, about: 'requests of the application' } },
-    make: (bounds, variant) =>
-      any(modelWithChecks(client(bounds, variant), variant, 'client', (world) => [world])),
+    bounds: clientBounds,
   },
   {
-    name: 'wire',
+    ...withChecks('wire', wire, (state) => [state.value, state]),
     about: 'one connection: handshake, requests, close',
     machines: ['wire'],
-    bounds: {
-      outstanding: {
-        default: defaultWireBounds.outstanding,
-        min: 1,
-        about: 'requests waiting for a reply',
-      },
-    },
-    make: (bounds, variant) =>
-      any(modelWithChecks(wire(bounds, variant), variant, 'wire', (state) => [state.value, state])),
+    bounds: wireBounds,
   },
-  ...recipeSystems.map(({ name, about, machine, bounds, make }) => ({
-    name,
-    about,
+  ...recipeSystems.map(({ machine, ...system }) => ({
+    ...system,
     machines: [machine],
-    ...(name === machine ? {} : { onlyByName: true as const }),
-    bounds,
-    make: (given: GivenBounds, variant?: Variant) => any(make(given, variant)),
+    ...(system.name === machine ? {} : { onlyByName: true as const }),
   })),
 ]

@@ -11,6 +11,7 @@ import { isSameValue } from '../../machine/same-value.js'
 import { MachineFailure } from '../coverage/pure-steps.js'
 import type { Network, Step } from '../model/network.js'
 import { type Fields, isFields } from '../values/canonical.js'
+import { renamedSid } from './ensemble-symmetry.js'
 
 type NamedEvent = { readonly type: string; readonly from?: Sid; readonly to?: Sid; readonly leader?: Sid }
 /** `to[p]` is the new index of server p. */
@@ -28,6 +29,7 @@ export function withSymmetryCheck<
 >(network: Made, copy: Network<Server, Event, Packet, Known, Seen, View>): Made {
   const { symmetry, processes } = network
   if (symmetry === undefined) return network
+  const { local } = symmetry
   const renamings = symmetry
     .permutations()
     .filter((to) => movedBy(to) === 2 || (movedBy(to) > 0 && processes.length <= fewServers))
@@ -39,7 +41,7 @@ export function withSymmetryCheck<
     isSame: (to: Renaming, renamed: Server) => boolean,
   ): void {
     for (const to of renamings) {
-      const renamed = symmetry!.local(server, to)
+      const renamed = local(server, to)
       // A state with `renamedBy` equals no other, so symmetry doesn't apply to it.
       if ('renamedBy' in renamed || isSame(to, renamed)) continue
       throw new MachineFailure(
@@ -70,7 +72,6 @@ export function withSymmetryCheck<
 }
 
 const movedBy = (to: Renaming): number => to.filter((after, before) => after !== before).length
-const renamedSid = (sid: Sid, to: Renaming): Sid => (sid === 0 ? 0 : to[sid - 1]! + 1)
 
 function renamedEvent<Event extends NamedEvent>(event: Event, to: Renaming): Event {
   const names = (['from', 'to', 'leader'] as const).flatMap((field) => {

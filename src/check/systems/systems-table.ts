@@ -5,7 +5,7 @@ import { majority } from '../../../spec/quorum/quorum.js'
 import { serverOf } from '../../../spec/election/vote.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { ModelRequest } from '../model/counterexample.js'
-import type { ModelOption } from '../model/model-options.js'
+import type { ModelOption, BoundOptions, BoundValues } from '../model/model-options.js'
 import { networkSpace } from '../spaces/network-space.js'
 import type { AnyNetwork } from '../spaces/network-values.js'
 import type { Space } from '../model/space.js'
@@ -28,24 +28,18 @@ import {
   restoration,
   type RestorationBounds,
 } from './restoration/restoration-system.js'
-import { subsystems, type GivenBounds, type Subsystem } from './subsystems.js'
+import { subsystems, type Subsystem } from './subsystems.js'
 
 /** A model with its options, and the function that makes its space. */
 export interface System extends ModelOption {
   make(bounds: ModelRequest['bounds'], variant: Variant | undefined): Space
 }
 
-const about: Readonly<
-  Record<
-    | keyof AnswersBounds
-    | keyof Bounds
-    | keyof BroadcastBounds
-    | keyof ComposedBounds
-    | keyof ReconfigurationBounds
-    | keyof RestorationBounds,
-    string
-  >
-> = {
+type EnsembleBounds =
+  AnswersBounds | Bounds | BroadcastBounds | ComposedBounds | ReconfigurationBounds | RestorationBounds
+type NamesIn<Each> = Each extends unknown ? keyof Each : never
+
+const about: Readonly<Record<NamesIn<EnsembleBounds>, string>> = {
   servers: 'servers that vote',
   observers: 'servers that do not vote',
   epochs: 'successful elections',
@@ -103,10 +97,7 @@ const ofChangingMembers = ['RECONFIG', 'COMMITANDACTIVATE', 'INFORMANDACTIVATE']
 const mostServers = 7
 
 /** The options of bounds, from their defaults. */
-function boundsFrom(
-  defaults:
-    AnswersBounds | Bounds | BroadcastBounds | ComposedBounds | ReconfigurationBounds | RestorationBounds,
-): System['bounds'] {
+function boundsFrom(defaults: EnsembleBounds): BoundOptions {
   return Object.fromEntries(
     Object.entries(defaults).map(([name, value]: [string, number | boolean]) => [
       name,
@@ -212,31 +203,30 @@ const composedSystem: System = {
     ),
 }
 
+const electionBounds = {
+  servers: { default: 3, min: 1, max: mostServers, about: about.servers },
+  observers: { default: 0, max: mostServers, about: about.observers },
+  rounds: { default: 1, min: 1, about: about.rounds },
+  crashes: { default: 0, about: about.crashes, fault: true, brings: ['CRASH', 'START'] },
+  lapses: {
+    default: 0,
+    about: 'times that a server loses its connection to a working leader',
+    fault: true,
+    brings: ['LOOK'],
+  },
+  epochs: { default: 0, about: 'established leaders', brings: ['ESTABLISHED'] },
+  capacity: { default: 1, min: 1, about: about.capacity },
+  repeats: { default: false, about: 'repeat the last notification to a restarted server' },
+  unequal: { default: false, about: 'the latest epoch and the latest zxid are on different servers' },
+} satisfies BoundOptions
+
 const electionAlone: System = {
   name: 'election',
   about: 'leader election alone, message by message',
   machines: ['election'],
-  bounds: {
-    servers: { default: 3, min: 1, max: mostServers, about: about.servers },
-    observers: { default: 0, max: mostServers, about: about.observers },
-    rounds: { default: 1, min: 1, about: about.rounds },
-    crashes: { default: 0, about: about.crashes, fault: true, brings: ['CRASH', 'START'] },
-    lapses: {
-      default: 0,
-      about: 'times that a server loses its connection to a working leader',
-      fault: true,
-      brings: ['LOOK'],
-    },
-    epochs: { default: 0, about: 'established leaders', brings: ['ESTABLISHED'] },
-    capacity: { default: 1, min: 1, about: about.capacity },
-    repeats: { default: false, about: 'repeat the last notification to a restarted server' },
-    unequal: {
-      default: false,
-      about: 'the latest epoch and the latest zxid are on different servers',
-    },
-  },
+  bounds: electionBounds,
   make(bounds, variant) {
-    const { servers, observers, repeats, unequal, ...others } = bounds as unknown as ElectionBoundsGiven
+    const { servers, observers, repeats, unequal, ...others } = bounds as BoundValues<typeof electionBounds>
     const all = Array.from({ length: servers + observers }, (_, at) => at + 1)
     const voters = all.slice(0, servers)
     const system =
@@ -251,18 +241,6 @@ const electionAlone: System = {
   },
 }
 
-interface ElectionBoundsGiven {
-  readonly servers: number
-  readonly observers: number
-  readonly rounds: number
-  readonly crashes: number
-  readonly lapses: number
-  readonly epochs: number
-  readonly capacity: number
-  readonly repeats: boolean
-  readonly unequal: boolean
-}
-
 /** The histories of the first two servers for the bound `unequal`. */
 const unequalHistories = [
   { zxid: 1, peerEpoch: 2 },
@@ -272,7 +250,7 @@ const unequalHistories = [
 /** A subsystem alone, as a plain model. */
 const alone = ({ make, ...option }: Subsystem): System => ({
   ...option,
-  make: (bounds, variant) => spaceOfModel(make(bounds as GivenBounds, variant)),
+  make: (bounds, variant) => spaceOfModel(make(bounds as BoundValues, variant)),
 })
 
 const all: System[] = [

@@ -20,14 +20,13 @@ import type { Variant } from '../../../spec/variants/variant.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
 import type { PureMachine } from '../../machine/compile-pure.js'
+import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'
 import type { Model, TracedEvent } from '../model/model.js'
 import { brokenOf, comparison, statement, type Broken, type Statement } from './statements.js'
 
-export interface TreeBounds {
-  /** The number of write requests. */
-  readonly requests: number
-}
-export const defaultTreeBounds: TreeBounds = { requests: 6 }
+export const treeBounds = {
+  requests: { default: 6, about: 'write requests' },
+} satisfies BoundOptions
 
 export interface TreeNode {
   readonly path: string
@@ -112,8 +111,11 @@ const statements: readonly Statement[] = [
 ]
 
 /** The model within bounds, with the spec's machine or a variant's. */
-export function tree(bounds: Partial<TreeBounds> = {}, variant?: Variant): Model<TreeState, TreeAction> {
-  const { requests } = { ...defaultTreeBounds, ...bounds }
+export function tree(
+  bounds: Partial<BoundValues<typeof treeBounds>> = {},
+  variant?: Variant,
+): Model<TreeState, TreeAction> {
+  const { requests } = withDefaults(treeBounds, bounds)
   const coverage = new Coverage()
   const machine: PureMachine<TreeContext, TreeEvent> = coveredMachine(treeMachine, variant, coverage)
 

@@ -18,15 +18,15 @@ export function variedQuorums(
   { servers, symmetry = false }: Made,
   coverage: Coverage,
 ): { readonly quorums?: QuorumRules } {
-  const rules = variant?.quorums
-  if (rules === undefined) return {}
+  if (variant?.quorums === undefined) return {}
+  const { id, quorums: rules } = variant
   const voters = Array.from({ length: servers }, (_, at) => at + 1)
   const systems = quorumsBy(rules, voters)
   coverage.expectDifference()
   if (canonical(systems) !== canonical(quorumsBy({}, voters))) coverage.differ([])
   if (symmetry && !Object.values(systems).every(isAlike))
     throw new InputError(
-      `the quorums of ${variant!.id} depend on the names of servers; check it with --no-symmetry, or symmetry: false among its bounds`,
+      `the quorums of ${id} depend on the names of servers; check it with --no-symmetry, or symmetry: false among its bounds`,
     )
   return { quorums: rules }
 }

@@ -19,6 +19,7 @@ import {
 } from '../../../spec/watcher/watch-tables.js'
 import type { Effect, EffectOf } from '../../../spec/watcher/watch-transitions.js'
 import type { Fired } from '../../../spec/watcher/watcher-model.js'
+import { type BoundOptions, type BoundValues, clientSymmetry, withDefaults } from '../model/model-options.js'
 import { canonical } from '../values/canonical.js'
 import { Coverage } from '../coverage/coverage.js'
 import type { Model } from '../model/model.js'
@@ -40,16 +41,13 @@ import type { WatcherAction, WatcherStep } from './watcher/watcher-steps.js'
 export type { WatcherAction } from './watcher/watcher-steps.js'
 export type { PlainWatch } from './watcher/plain-watch.js'
 
-export interface WatcherBounds {
-  readonly connections: number
-  /** Paths, each below the one before. */
-  readonly paths: number
-  /** The most watches at the same time. One in both tables counts twice. */
-  readonly watches: number
-  /** Count states that differ only in the names of connections as one. */
-  readonly symmetry: boolean
-}
-export const defaultWatcherBounds: WatcherBounds = { connections: 2, paths: 2, watches: 3, symmetry: true }
+export const watcherBounds = {
+  connections: { default: 2, min: 1, about: 'connections' },
+  paths: { default: 2, min: 1, max: 4, about: 'paths, each the child of the one before' },
+  // One in both tables counts twice.
+  watches: { default: 3, about: 'watches set at the same time' },
+  symmetry: clientSymmetry,
+} satisfies BoundOptions
 
 /** Watches by connection, then by path. With symmetry, connections are sorted. */
 export interface WatcherState {
@@ -78,10 +76,10 @@ const statements: readonly Statement[] = [
 
 /** The model within bounds, with the spec's machine or a variant's. */
 export function watcher(
-  bounds: Partial<WatcherBounds> = {},
+  bounds: Partial<BoundValues<typeof watcherBounds>> = {},
   variant?: Variant,
 ): Model<WatcherState, WatcherAction> {
-  const size = { ...defaultWatcherBounds, ...bounds }
+  const size = withDefaults(watcherBounds, bounds)
   const places = Array.from({ length: size.paths }, (_, at) => at)
   const coverage = new Coverage()
   const effectOf = effectsOf(varied(watcherMachine, variant), coverage)

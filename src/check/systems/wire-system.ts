@@ -5,15 +5,14 @@ import { wireMachine, type WireContext, type WireEvents } from '../../../spec/wi
 import type { PureMachine } from '../../machine/compile-pure.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
+import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'
 import type { Model } from '../model/model.js'
 import { specBeside } from './ignored-events.js'
 import { brokenOf, comparison, statement, type Broken, type Statement } from './statements.js'
 
-export interface WireBounds {
-  /** The most requests without a reply. */
-  readonly outstanding: number
-}
-export const defaultWireBounds: WireBounds = { outstanding: 5 }
+export const wireBounds = {
+  outstanding: { default: 5, min: 1, about: 'requests waiting for a reply' },
+} satisfies BoundOptions
 
 export interface WireState {
   readonly value: string
@@ -98,8 +97,11 @@ const progress: readonly WireEvents['type'][] = [
 ]
 
 /** The model within bounds, with the spec's machine or a variant's. */
-export function wire(bounds: Partial<WireBounds> = {}, variant?: Variant): Model<WireState, WireEvents> {
-  const { outstanding: most } = { ...defaultWireBounds, ...bounds }
+export function wire(
+  bounds: Partial<BoundValues<typeof wireBounds>> = {},
+  variant?: Variant,
+): Model<WireState, WireEvents> {
+  const { outstanding: most } = withDefaults(wireBounds, bounds)
   const coverage = new Coverage()
   const machine: PureMachine<WireContext, WireEvents> = coveredMachine(wireMachine, variant, coverage)
   const spec = specBeside(wireMachine, variant)

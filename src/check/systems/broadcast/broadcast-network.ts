@@ -8,7 +8,7 @@ import { formatTxns } from '../../../../spec/ensemble/format-ensemble.js'
 import type { View, WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
 import { inParts } from '../../../../spec/notation/in-parts.js'
 import type { Step } from '../../model/network.js'
-import type { BudgetedStep, BudgetedWorld, Counts } from '../ensemble-bounds.js'
+import { type BudgetedStep, type BudgetedWorld, type Counts, noCounts } from '../ensemble-bounds.js'
 import { broadcastStages } from '../ensemble-stages.js'
 import { ensembleOf } from '../ensemble-system.js'
 import { firstServer, firstWorld } from './first-servers.js'
@@ -33,14 +33,8 @@ export const defaultBroadcastBounds: BroadcastBounds = {
   committed: 1,
   uncommitted: 1,
   saved: true,
+  ...noCounts,
   transactions: 1,
-  forwarded: 0,
-  crashes: 0,
-  handovers: 0,
-  partitions: 0,
-  silences: 0,
-  snapshots: 0,
-  errors: 0,
   snap: false,
   symmetry: true,
 }

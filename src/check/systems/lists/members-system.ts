@@ -11,6 +11,7 @@ import type {
   OperatedWorld,
 } from '../../../../spec/reconfiguration/operator-steps.js'
 import { allOf, type Procedure } from '../../../../spec/reconfiguration/procedure.js'
+import { type BoundOptions, type BoundValues, withDefaults } from '../../model/model-options.js'
 import type { Network, Step } from '../../model/network.js'
 import { type Budgeted, withinBudget } from '../budget.js'
 import { costOf } from '../ensemble-bounds.js'
@@ -18,22 +19,24 @@ import { cameTo, ensembleStages } from '../ensemble-stages.js'
 import { machinesOf } from '../ensemble-system.js'
 import { atRest, type BeginEvent, fromRest } from '../reconfiguration/at-rest.js'
 
-export interface MembersBounds {
-  /** Writes of clients. */
-  readonly writes: number
-  readonly crashes: number
-  /** Elections after the start; absent: no limit. Message by message they could begin again and again. */
-  readonly elections?: number
-}
+export const membersBounds = {
+  writes: { default: 1, about: 'writes of clients' },
+  crashes: { default: 0, about: 'crashes; a crashed server may restart', fault: true },
+  messages: { default: false, about: 'explore message by message: the same verdicts with many more states' },
+} satisfies BoundOptions
 
-export const defaultMembersBounds: MembersBounds = { writes: 1, crashes: 0 }
+/** Message by message, elections can fail and begin again for ever. Otherwise they have no limit. */
+const mostElections = 4
 
 type Cost = 'transactions' | 'crashes' | 'elections' | 'others'
 type Known = Budgeted<OperatedWorld, Cost>
 export type MembersNetwork = Network<Server, OperatedEvent | BeginEvent, Packet, Known, Seen, OwnView>
 
-export function members(procedure: Procedure, given: Partial<MembersBounds> = {}): MembersNetwork {
-  const { writes, crashes, elections } = { ...defaultMembersBounds, ...given }
+export function members(
+  procedure: Procedure,
+  given: Partial<BoundValues<typeof membersBounds>> = {},
+): MembersNetwork {
+  const { writes, crashes, messages } = withDefaults(membersBounds, given)
   const network = operatedNetwork(machinesOf(), procedure)
   const all = network.initial()
   const first = procedure.members
@@ -48,13 +51,13 @@ export function members(procedure: Procedure, given: Partial<MembersBounds> = {}
     // Who led first decides nothing.
     return { leader, locals, world: { ...all.world, ...world, established: [{ epoch: 1, leader: 0 }] } }
   })
-  const budget = { transactions: writes, crashes, elections: elections ?? 0, others: 0 }
+  const budget = { transactions: writes, crashes, elections: messages ? mostElections : 0, others: 0 }
   const bounded = withinBudget<Server, OperatedWorld, OwnView, Seen, OperatedStep, Cost>(
     network,
     budget,
     (step, views) => {
       const cost = costIn(step, views)
-      return cost === 'elections' && elections === undefined ? null : cost
+      return cost === 'elections' && !messages ? null : cost
     },
   )
 
@@ -70,13 +73,10 @@ export function members(procedure: Procedure, given: Partial<MembersBounds> = {}
   return {
     ...network,
     ...bounded,
-    ...fromRest({ ...network, ...bounded, tell }, starts, ({ left }, start) => ({
-      ...starts[start]!.world,
-      left,
-    })),
+    ...fromRest({ ...network, ...bounded, tell }, starts),
     goal: {
       ...network.goal,
-      excuse: ({ left }: Known) => (elections !== undefined && left.elections === 0 ? 'over' : null),
+      excuse: ({ left }: Known) => (messages && left.elections === 0 ? 'over' : null),
     },
     stages: { ...ensembleStages, begin: 'opening', operate: 'story' },
     cameTo,

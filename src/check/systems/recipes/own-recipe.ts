@@ -6,12 +6,12 @@ import type { RecipeWorld } from '../../../../spec/recipes/recipe-world.js'
 import type { Data } from '../../../../spec/recipes/request.js'
 import { givenBounds } from '../../model/given-bounds.js'
 import { didYouMean, InputError } from '../../model/input-error.js'
-import type { BoundOption } from '../../model/model-options.js'
+import type { BoundOptions } from '../../model/model-options.js'
 import type { Model } from '../../model/model.js'
 import { recipeBoundOptions } from './recipe-systems.js'
 import { misplacedRequest } from './misplaced-requests.js'
 import { mistakeIn } from './request-mistakes.js'
-import { type RecipeBounds, recipeModel } from './recipe-system.js'
+import { recipeModel } from './recipe-system.js'
 
 /** What `export const recipe` has. */
 export interface OwnRecipe {
@@ -29,10 +29,10 @@ export interface OwnRecipe {
 }
 
 /** The bounds of every recipe of one's own. */
-export const ownBoundOptions: Readonly<Record<keyof RecipeBounds, BoundOption>> = {
+export const ownBoundOptions = {
   ...recipeBoundOptions({ calls: 2, ends: 1, losses: 1 }),
   faults: { default: true, about: 'sessions end and answers get lost', fault: true },
-}
+} satisfies BoundOptions
 
 const fields = ['name', 'machine', 'calls', 'znodes', 'always', 'reachable']
 
@@ -70,7 +70,7 @@ export function ownRecipeModel(
     invariants: Object.entries(always).map(([what, holds]) => statement(name, what, holds)),
     ...goals.map(([what, holds]) => ({ goal: { rule: name, name: what, holds } }))[0],
   }
-  return recipeModel(recipe, bounds as never) as unknown as Model<unknown, unknown>
+  return recipeModel(recipe, bounds)
 }
 
 /** A request that depends on the context is checked when it is asked. */

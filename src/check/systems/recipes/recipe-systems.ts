@@ -9,7 +9,13 @@ import { semaphoreRecipe } from '../../../../spec/recipes/semaphore/semaphore-re
 import { lockRecipe, onlyOneHolder, sharedLockRecipe } from '../../../../spec/recipes/lock/lock-recipe.js'
 import { membershipRecipe } from '../../../../spec/recipes/membership/membership-recipe.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
-import type { BoundOption } from '../../model/model-options.js'
+import {
+  type BoundOption,
+  type BoundOptions,
+  type BoundValues,
+  clientSymmetry,
+  withDefaults,
+} from '../../model/model-options.js'
 import type { Model } from '../../model/model.js'
 import type { RecipeStep } from '../../../../spec/recipes/recipe-world.js'
 import { modelWithChecks } from '../variant-checks.js'
@@ -20,25 +26,13 @@ export interface RecipeSystem {
   readonly about: string
   /** The id of its machine. */
   readonly machine: string
-  readonly bounds: Readonly<Record<string, BoundOption>>
-  make(bounds: Readonly<Record<string, number | boolean>>, variant?: Variant): Model<RecipeState, RecipeStep>
-}
-
-const defaults: RecipeBounds = {
-  clients: 2,
-  lag: 1,
-  calls: 0,
-  ends: 0,
-  losses: 0,
-  abandoned: 0,
-  symmetry: true,
+  readonly bounds: BoundOptions
+  make(bounds: BoundValues, variant?: Variant): Model<RecipeState, RecipeStep>
 }
 
 /** The bounds of every recipe. */
-export const recipeBoundOptions = (
-  own: Partial<RecipeBounds> = {},
-): Readonly<Record<Exclude<keyof RecipeBounds, 'faults'>, BoundOption>> => {
-  const { clients, lag, calls, ends, losses, abandoned, symmetry } = { ...defaults, ...own }
+export function recipeBoundOptions(own: Partial<RecipeBounds> = {}) {
+  const { clients = 2, lag = 1, calls = 0, ends = 0, losses = 0, abandoned = 0 } = own
   return {
     clients: { default: clients, min: 1, about: 'clients of the recipe' },
     lag: { default: lag, about: 'writes that a server may be behind' },
@@ -61,12 +55,8 @@ export const recipeBoundOptions = (
       fault: true,
       brings: ['ENDED'],
     },
-    symmetry: {
-      default: symmetry,
-      reduces: true,
-      about: 'count states that differ only in the names of clients as one',
-    },
-  }
+    symmetry: clientSymmetry,
+  } satisfies BoundOptions
 }
 
 /** What a model has only with a bound of its own. */
@@ -91,21 +81,18 @@ function system<Context>(
   extra?: Extra<Context>,
 ): RecipeSystem {
   const name = recipe.name as RecipeName
-  const all = { ...defaults, ...own }
+  const options = recipeBoundOptions(own)
   return {
     name,
     about,
     machine: recipe.machine.id,
-    bounds: {
-      ...recipeBoundOptions(own),
-      ...(extra === undefined ? {} : { [extra.bound]: optionOf(extra) }),
-    },
+    bounds: extra === undefined ? options : { ...options, [extra.bound]: optionOf(extra) },
     make(bounds, variant) {
       const hasExtra = extra !== undefined && bounds[extra.bound] === true
       const also = hasExtra && extra.invariant !== undefined ? [extra.invariant] : []
       const calls = Object.entries(recipe.calls).filter(([call]) => hasExtra || call !== extra?.call)
       const made = { ...recipe, calls: Object.fromEntries(calls) }
-      const model = recipeModel(made, { ...all, ...bounds }, variant, also)
+      const model = recipeModel(made, withDefaults(options, bounds), variant, also)
       return modelWithChecks(model, variant, name, (state) => [state as never])
     },
   }

@@ -14,9 +14,10 @@ type Ensemble = Pick<
   'initial' | 'step' | 'events' | 'arrival' | 'learn' | 'isBusy'
 >
 
-export interface AtRest {
+export interface AtRest<Known = World> {
+  readonly leader: Sid
   readonly locals: readonly Server[]
-  readonly world: World
+  readonly world: Known
 }
 
 /** @param electors the servers that elect the leader; the others find it later */
@@ -51,7 +52,7 @@ export function atRest(network: Ensemble, leader: Sid, electors: readonly Sid[])
     for (const sid of sids) take(sid - 1, { type: 'ELECTED', leader })
     untilRest()
   }
-  return { locals, world }
+  return { leader, locals, world }
 }
 
 const hasBegun = ({ established }: World): boolean => established.length > 0
@@ -77,10 +78,10 @@ interface Continued<Own, Known, WorldStep, Note> {
   readonly worldSteps: InParts<Known, OwnView, WorldStep>
 }
 
-/** The same network, which begins with one of several ensembles at rest. @param inRest the world of each */
+/** The same network, which begins with one of several ensembles at rest, and keeps its budget. */
 export function fromRest<
   Own extends { readonly type: string },
-  Known extends World,
+  Known extends World & { readonly left: unknown },
   WorldStep extends {
     readonly action: unknown
     readonly events: readonly object[]
@@ -89,15 +90,14 @@ export function fromRest<
   Note = Seen,
 >(
   network: Continued<Own, Known, WorldStep, Note>,
-  starts: readonly { readonly leader: Sid; readonly locals: readonly Server[] }[],
-  inRest: (world: Known, start: number) => Known,
+  starts: readonly AtRest<Omit<NoInfer<Known>, 'left'>>[],
 ): Continued<Own | BeginEvent, Known, OrBegin<WorldStep>, Note> {
   const isBegin = (event: Own | BeginEvent): event is BeginEvent => event.type === 'BEGIN'
-  const begins = (world: Known): readonly OrBegin<WorldStep>[] =>
-    starts.map(({ leader, locals }, start) => {
+  const begins = ({ left }: Known): readonly OrBegin<WorldStep>[] =>
+    starts.map(({ leader, locals, world }) => {
       const first = {
         action: { do: 'begin', leader },
-        world: inRest(world, start),
+        world: { ...world, left },
         events: locals.map((server, process) => ({ process, event: { type: 'BEGIN', server } })),
         crashed: [],
         cut: [],

@@ -11,47 +11,33 @@ import type { Variant } from '../../../../spec/variants/variant.js'
 import { Coverage } from '../../coverage/coverage.js'
 import type { Network } from '../../model/network.js'
 import { type Budgeted, withinBudget } from '../budget.js'
-import { type Cost, costOf, type Counts, excuseWithoutElections } from '../ensemble-bounds.js'
+import { type Cost, costOf, excuseWithoutElections, budgetOf } from '../ensemble-bounds.js'
 import { cameTo, ensembleStages } from '../ensemble-stages.js'
 import { permutationsOf, renamingBy } from '../ensemble-symmetry.js'
 import { machinesOf } from '../ensemble-system.js'
 import { atRest, type BeginEvent, fromRest } from './at-rest.js'
 
-export interface ReconfigurationBounds extends Pick<
-  Counts,
-  'transactions' | 'forwarded' | 'crashes' | 'partitions' | 'silences'
-> {
+/** `systems-table.ts` describes each. */
+export const defaultReconfigurationBounds = {
   /** Members at first, all of them voters. */
-  readonly servers: number
-  readonly joining: number
-  readonly leaving: number
-  /** Servers join in one change and leave in the next, not all in one. */
-  readonly apart: boolean
-  /** In the last list, one server has more weight than all others together. */
-  readonly weighted: boolean
-  /** Elections after the start. */
-  readonly epochs: number
-  /** Each packet arrives in a step of its own. Otherwise servers take most packets at once, as in `prompt-steps.ts`. */
-  readonly messages: boolean
-  /** States that differ only in the names of servers that are members at the same times are one. */
-  readonly symmetry: boolean
-}
-
-export const defaultReconfigurationBounds: ReconfigurationBounds = {
   servers: 2,
   joining: 1,
   leaving: 1,
   apart: false,
   weighted: false,
+  /** Elections after the start. */
   epochs: 1,
   transactions: 0,
   forwarded: 0,
   crashes: 1,
   partitions: 0,
   silences: 0,
+  /** Without it, servers take most packets at once, as in `prompt-steps.ts`. */
   messages: true,
+  /** Only servers that are members at the same times exchange their names. */
   symmetry: true,
 }
+export type ReconfigurationBounds = Readonly<typeof defaultReconfigurationBounds>
 
 type ChangeCost = Cost | 'reconfigurations' | 'competing'
 type Known = Budgeted<World, ChangeCost>
@@ -68,14 +54,10 @@ export function reconfiguration(
   const setup = { servers: servers + joining, members, snap: false, anyTie: true }
   const network = changingNetwork(machinesOf(variant, coverage), setup)
   const voters = members[0].participants
-  const starts = voters.map((leader) => ({ leader, ...atRest(network, leader, voters) }))
+  const starts = voters.map((leader) => atRest(network, leader, voters))
   const reconfigurations = members.length - 1
-  const { transactions, forwarded, crashes, partitions, silences } = bounds
-  const budget = {
-    ...{ elections: bounds.epochs, transactions, forwarded, crashes, partitions, silences, reconfigurations },
-    // The spec's leader refuses a competing request, so it adds no states.
-    ...{ competing: 1, handovers: 0, snapshots: 0, diskErrors: 0 },
-  }
+  // The spec's leader refuses a competing request, so it adds no states.
+  const budget = { ...budgetOf(bounds, bounds.epochs), reconfigurations, competing: 1 }
   const bounded = withinBudget<Server, World, OwnView, Seen, ChangingStep, ChangeCost>(
     network,
     budget,
@@ -85,7 +67,7 @@ export function reconfiguration(
   return {
     ...network,
     ...bounded,
-    ...fromRest({ ...network, ...bounded }, starts, ({ left }, start) => ({ ...starts[start]!.world, left })),
+    ...fromRest({ ...network, ...bounded }, starts),
     coverage,
     ...(bounds.symmetry ? { symmetry: renamingBy<Known>(renamingsOf(members, setup.servers)) } : {}),
     goal: { ...network.goal, excuse: excuseWithoutElections },

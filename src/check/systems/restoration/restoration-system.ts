@@ -17,29 +17,18 @@ import { Coverage } from '../../coverage/coverage.js'
 import { coveredMachine } from '../../coverage/covered-steps.js'
 import type { Network } from '../../model/network.js'
 import { type Budgeted, withinBudget } from '../budget.js'
-import { type Cost, costOf, type Counts, excuseWithoutElections } from '../ensemble-bounds.js'
+import { type Cost, costOf, excuseWithoutElections, budgetOf } from '../ensemble-bounds.js'
 import { cameTo, ensembleStages } from '../ensemble-stages.js'
-import { permutationsOf, renamingBy } from '../ensemble-symmetry.js'
+import { renamedSid, symmetryOf } from '../ensemble-symmetry.js'
 import { machinesOf } from '../ensemble-system.js'
 import { atRest, type BeginEvent, fromRest } from '../reconfiguration/at-rest.js'
 import { variedQuorums } from '../varied-quorums.js'
 
-export interface RestorationBounds extends Pick<
-  Counts,
-  'transactions' | 'forwarded' | 'crashes' | 'partitions' | 'silences'
-> {
-  readonly servers: number
-  readonly observers: number
-  /** Elections after the start. */
-  readonly epochs: number
-  /** The backup is of a later epoch than the ensemble's. */
-  readonly later: boolean
-  readonly symmetry: boolean
-}
-
-export const defaultRestorationBounds: RestorationBounds = {
+/** `systems-table.ts` describes each. */
+export const defaultRestorationBounds = {
   servers: 3,
   observers: 0,
+  /** Elections after the start. */
   epochs: 2,
   transactions: 1,
   forwarded: 0,
@@ -49,6 +38,7 @@ export const defaultRestorationBounds: RestorationBounds = {
   later: false,
   symmetry: true,
 }
+export type RestorationBounds = Readonly<typeof defaultRestorationBounds>
 
 type Known = Budgeted<RestoringWorld, Cost>
 type Notes = Seen | OfServer
@@ -74,43 +64,28 @@ export function restoration(given: Partial<RestorationBounds> = {}, variant?: Va
   const plain = ensembleNetwork(machines, { ...setup, history: 0 })
   const starts = voters
     .filter((leader) => mayLead(plain.ensemble, leader))
-    .map((leader) => ({ leader, ...atRest(plain, leader, voters) }))
-  const { epochs: elections, transactions, forwarded, crashes, partitions, silences } = bounds
-  const budget = {
-    elections,
-    transactions,
-    forwarded,
-    crashes,
-    partitions,
-    handovers: 0,
-    silences,
-    snapshots: 0,
-    diskErrors: 0,
-  }
+    .map((leader) => atRest(plain, leader, voters))
+    .map((start) => ({ ...start, world: { ...start.world, restoration: null } }))
   const bounded = withinBudget<Server, RestoringWorld, OwnView, Notes, RestoringStep, Cost>(
     network,
-    budget,
+    budgetOf(bounds, bounds.epochs),
     ({ action }, views) => (action.do === 'restore' ? null : costOf({ action }, views)),
   )
 
   return {
     ...network,
     ...bounded,
-    ...fromRest({ ...network, ...bounded }, starts, ({ left }, start) => ({
-      ...starts[start]!.world,
-      restoration: null,
-      left,
-    })),
+    ...fromRest({ ...network, ...bounded }, starts),
     coverage,
-    ...(bounds.symmetry ? { symmetry: symmetryOf(servers, observers) } : {}),
+    ...(bounds.symmetry ? { symmetry: symmetryWithRestoration(bounds) } : {}),
     goal: { ...network.goal, excuse: excuseWithoutElections },
     stages: { ...ensembleStages, begin: 'opening', restore: 'story' },
     cameTo,
   }
 }
 
-function symmetryOf(servers: number, observers: number) {
-  const renaming = renamingBy<Known>(permutationsOf(servers, servers + observers))
+function symmetryWithRestoration(bounds: RestorationBounds) {
+  const renaming = symmetryOf<Known>(bounds)
   return {
     ...renaming,
     world(world: Known, to: readonly number[]): Known {
@@ -118,7 +93,7 @@ function symmetryOf(servers: number, observers: number) {
       const renamed = renaming.world(world, to)
       return restoration === null
         ? renamed
-        : { ...renamed, restoration: { ...restoration, server: to[restoration.server - 1]! + 1 } }
+        : { ...renamed, restoration: { ...restoration, server: renamedSid(restoration.server, to) } }
     },
   }
 }
