@@ -124,7 +124,7 @@ export function acl(
       broken.push(...judged(state, action, decision, done))
       return { ...(symmetry ? sorted(done) : done), broken }
     },
-    invariants: statements.map((each) => brokenOf<AclState>(each)),
+    invariants: statements.map(brokenOf),
     mayEnd: ({ broken }) => broken.length > 0,
     ...(symmetry
       ? {

@@ -15,17 +15,11 @@ import {
 } from './service/service-actions.js'
 import { serviceMachineWith } from './service/changed-parts.js'
 import { container, node } from './service/client-requests.js'
-import { brokenGuarantees, statements } from './service/guarantees.js'
+import { brokenGuarantees, statements, allWatched, inOrder } from './service/guarantees.js'
 import { decode } from './service/decode-service.js'
 import { encode, watchedBy, type Known } from './service/encode-service.js'
 import { kept, sessionOf, viewOf } from './service/plain-state.js'
-import type {
-  BrokenRule,
-  PlainConnection,
-  PlainNode,
-  ServiceState,
-  ServiceView,
-} from './service/plain-state.js'
+import type { PlainConnection, PlainNode, ServiceState, ServiceView } from './service/plain-state.js'
 import { canonicalPlaces, rename } from './service/service-symmetry.js'
 import { formatService, messagesOf } from './service/format-service.js'
 import { followWatches, type Taken } from './service/client-watches.js'
@@ -37,10 +31,7 @@ import type { Variant } from '../../../spec/variants/variant.js'
 import type { Watches } from '../../../spec/watcher/watcher-model.js'
 import type { Model } from '../model/model.js'
 import { canonical } from '../values/canonical.js'
-import { rulesOf } from './statements.js'
-
-export type { ServiceAction } from './service/service-actions.js'
-export type { ServiceState } from './service/plain-state.js'
+import { rulesOf, type Broken, brokenOf } from './statements.js'
 
 export const serviceBounds = {
   sessions: { default: 2, min: 1, about: 'client sessions' },
@@ -122,12 +113,7 @@ export function service(
           }),
         }
       : {}),
-    invariants: statements.map(({ rule, name }) => ({
-      rule,
-      name,
-      broken: (state: ServiceState) =>
-        state.broken.find((each) => each.rule === rule && each.name === name)?.found ?? null,
-    })),
+    invariants: statements.map(brokenOf),
     mayEnd: (state) =>
       state.broken.length > 0 ||
       viewOf(state).clients.every(
@@ -202,7 +188,7 @@ function tryAction(
   }))
   const taken: Taken[] = []
   const rules = new Set<string>()
-  const broken: BrokenRule[] = []
+  const broken: Broken[] = []
   for (const event of eventsOf(state, action)) {
     if (event.type === 'request' && !isOpen(before, event.connection) && taken.length > 0) break
     const after = spec(before, event)
@@ -224,40 +210,38 @@ function tryAction(
 }
 
 /** What a client knows after a step; adds what it finds broken. */
-function advance(known: Known, taken: Taken, client: number, broken: BrokenRule[]): Known {
-  const { before, event, after } = taken
+function advance(known: Known, taken: Taken, client: number, broken: Broken[]): Known {
+  const { before, after } = taken
   const id = sessionOf(client)
   const isOwn = (connection: number) =>
     (after.connections.get(connection) ?? before.connections.get(connection))?.session === id
   const followed = followWatches(known.watches, taken, isOwn)
   broken.push(...followed.complaints)
   const started = known.started || after.sessions.has(id)
-  return { started, served: servedBy(known.served, event, taken, isOwn, broken), watches: followed.watches }
+  return { started, served: servedBy(known.served, taken, isOwn, broken), watches: followed.watches }
 }
 
 /** The last request of a client that was served; an earlier one that takes a zxid after it is out of order. */
 function servedBy(
   served: number,
-  event: ServiceEvent,
-  { before, after }: Taken,
+  { before, event, after }: Taken,
   isOwn: (connection: number) => boolean,
-  broken: BrokenRule[],
+  broken: Broken[],
 ): number {
   if (event.type !== 'serve' || !isOwn(event.connection)) return served
   const { xid, request } = before.connections.get(event.connection)!.waiting[0]!
   if (request.op === 'setWatches') return served
   if (xid < served && after.zxid !== before.zxid)
     broken.push({
-      rule: 'SERVICE-23',
-      name: 'the writes of a session take effect in the order in which they were sent',
+      ...inOrder,
       found: `connection ${event.connection}'s request came before one that has taken effect already`,
     })
   return Math.max(served, xid)
 }
 
 /** Where the service's watches are not what its clients wait for: all that they do, once setWatches is answered. */
-function unwatched(service: Service<Watches>, known: readonly Known[]): readonly BrokenRule[] {
-  const broken: BrokenRule[] = []
+function unwatched(service: Service<Watches>, known: readonly Known[]): readonly Broken[] {
+  const broken: Broken[] = []
   for (const { id, life, session, waiting } of service.connections.values()) {
     if (life !== 'open') continue
     const isNew = waiting.some(({ request }) => request.op === 'setWatches')
@@ -266,8 +250,7 @@ function unwatched(service: Service<Watches>, known: readonly Known[]): readonly
     const watched = watchedBy(service.watches.data, id)
     if (watched.join() !== expected.join())
       broken.push({
-        rule: 'SERVICE-47',
-        name: 'the service watches what its clients wait for',
+        ...allWatched,
         found: `connection ${id} watches ${expected.join(' ') || 'nothing'}, and the service watches ${watched.join(' ') || 'nothing'} for it`,
       })
   }

@@ -28,9 +28,7 @@ import {
   type SessionStep,
 } from './session/session-steps.js'
 import { specBeside } from './ignored-events.js'
-import { brokenOf, comparison, statement, type Broken, type Statement } from './statements.js'
-
-export type { SessionAction } from './session/session-steps.js'
+import { brokenOf, comparison, type Broken, type Statement, violationsOf } from './statements.js'
 
 export const sessionBounds = {
   sessions: { default: 2, min: 1, about: 'client sessions' },
@@ -57,8 +55,8 @@ export interface SessionState {
 
 const agree = comparison('SESSION-10', 'agree')
 const statements: readonly Statement[] = [
-  ...sessionInvariants.map(({ rule, name }) => statement(rule, name)),
-  ...sessionStepInvariants.map(({ rule, name }) => statement(rule, name)),
+  ...sessionInvariants,
+  ...sessionStepInvariants,
   // Last: a rule that is broken says more than that something differs.
   agree,
 ]
@@ -151,7 +149,7 @@ export function session(
       const hears = action.kind === 'touch' || (action.kind === 'renew' && action.isRight && !isOver(known))
       return judged(state, action, taken ?? unchanged, expected, hears)
     },
-    invariants: statements.map((each) => brokenOf<SessionState>(each)),
+    invariants: statements.map(brokenOf),
     mayEnd: ({ machines, broken }) =>
       broken.length > 0 || machines.every((each) => each !== null && each.value === 'ended'),
     goal: {
@@ -199,7 +197,7 @@ function judged(
 ): SessionState {
   const at = action.session
   const { timeOut, expiresAt, connection } = context
-  const isEnding = value === 'ended' || value === 'closing'
+  const isEnding = isOver({ value })
   // When one that is about to end would have been overdue plays no part any more.
   const overdueIn = isEnding ? 0 : overdueAt(expiresAt, state.phase)
   const after: SessionState = {
@@ -215,11 +213,9 @@ function judged(
   const broken: Broken[] = []
   const [found, wanted] = [formatStep({ value, context }), expected && formatStep(expected)]
   if (wanted !== null && found !== wanted) broken.push({ ...agree, found: `${found}; by the spec ${wanted}` })
-  for (const { rule, name, broken: findingOf } of sessionInvariants)
-    if (findingOf(...seen) !== null) broken.push({ rule, name, found: formatAction(action) })
-  for (const { rule, name, broken: findingOf } of sessionStepInvariants)
-    if (findingOf(before, seen[0], now, cause, heardBefore) !== null)
-      broken.push({ rule, name, found: formatAction(action) })
+  const text = () => formatAction(action)
+  broken.push(...violationsOf(sessionInvariants, text, ...seen))
+  broken.push(...violationsOf(sessionStepInvariants, text, before, seen[0], now, cause, heardBefore))
   return { ...after, broken }
 }
 
@@ -251,7 +247,7 @@ function passed(state: SessionState): SessionState {
 }
 
 /** Whether a session's end is decided. When it would have been overdue plays no part any more. */
-const isOver = ({ value }: PlainSession): boolean => value === 'ended' || value === 'closing'
+const isOver = ({ value }: Pick<PlainSession, 'value'>): boolean => value === 'ended' || value === 'closing'
 
 function machineContext({ machines, phase }: SessionState, at: number): SessionContext {
   const { timeOut, overdueIn, connection } = machines[at]!

@@ -1,4 +1,5 @@
 /** Checks of single steps, for models that record the violation in the state. */
+import type { Invariant as SpecInvariant } from '../../../spec/notation/invariant.js'
 import { comparing } from '../model/comparison.js'
 import type { Invariant } from '../model/model.js'
 
@@ -23,13 +24,20 @@ export const statement = (rule: string, name: string): Statement => ({ rule, nam
 export const comparison = (rule: string, what: string): Statement => statement(rule, comparing + what)
 
 /** A condition as an invariant of states that record violations. */
-export function brokenOf<State extends { readonly broken: readonly Broken[] }>({
-  rule,
-  name,
-}: Statement): Invariant<State> {
+export function brokenOf({ rule, name }: Statement): Invariant<{ readonly broken: readonly Broken[] }> {
   return {
     rule,
     name,
     broken: (state) => state.broken.find((each) => each.rule === rule && each.name === name)?.found ?? null,
   }
+}
+
+/** The invariants of the spec that are violated. @param found describes the violation */
+export function violationsOf<Seen extends readonly unknown[]>(
+  invariants: readonly SpecInvariant<Seen>[],
+  found: () => string,
+  ...seen: Seen
+): Broken[] {
+  const violated = invariants.filter(({ broken }) => broken(...seen) !== null)
+  return violated.map(({ rule, name }) => ({ rule, name, found: found() }))
 }

@@ -2,6 +2,7 @@
  * The model `tree`: the plain model evaluates each request, and the machine must decide the same. The invariants of spec/tree
  * hold too. Zxids and times are dropped after each step.
  */
+import { containerOwner } from '../../../spec/tree/owners.js'
 import {
   CreateMode,
   errorName,
@@ -22,7 +23,7 @@ import { coveredMachine } from '../coverage/covered-steps.js'
 import type { PureMachine } from '../../machine/compile-pure.js'
 import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'
 import type { Model, TracedEvent } from '../model/model.js'
-import { brokenOf, comparison, statement, type Broken, type Statement } from './statements.js'
+import { brokenOf, comparison, statement, type Broken, type Statement, violationsOf } from './statements.js'
 
 export const treeBounds = {
   requests: { default: 6, about: 'write requests' },
@@ -97,18 +98,13 @@ const reads: readonly Request[] = [
 const letters: readonly Request[] = [...writes, ...reads]
 
 const session = 7n
-const containerOwner = -(1n << 63n)
 const by = { sessionId: session, identities: [{ scheme: 'ip', id: '127.0.0.1' }] }
 const at = { zxid: 1n, now: 0 }
 const bare = emptyTree()
 
 const sameDecision = comparison('TREE-30', 'decide the same, by the same rule')
-const statements: readonly Statement[] = [
-  sameDecision,
-  ...treeInvariants.map(({ rule, name }) => statement(rule, name)),
-  ...treeStepInvariants.map(({ rule, name }) => statement(rule, name)),
-  statement('SERVICE-59', 'nothing of a session that is over is left'),
-]
+const nothingLeft = statement('SERVICE-59', 'nothing of a session that is over is left')
+const statements: readonly Statement[] = [sameDecision, ...treeInvariants, ...treeStepInvariants, nothingLeft]
 
 /** The model within bounds, with the spec's machine or a variant's. */
 export function tree(
@@ -124,7 +120,7 @@ export function tree(
     if (action.kind === 'close') {
       const after = closeSession(before, session, at, defaultSettings)
       const left = [...after.tree].find(([, { ephemeralOwner }]) => ephemeralOwner === session)
-      const found = left === undefined ? [] : [{ ...statements.at(-1)!, found: left[0] }]
+      const found = left === undefined ? [] : [{ ...nothingLeft, found: left[0] }]
       return { after, broken: found }
     }
     const request = requestOf(action)
@@ -159,7 +155,7 @@ export function tree(
       const left = isRead || action.kind === 'close' ? state.left : state.left - 1
       return { nodes: encode(after.tree), left, broken: [...broken, ...judged(before, after, action)] }
     },
-    invariants: statements.map((each) => brokenOf<TreeState>(each)),
+    invariants: statements.map(brokenOf),
     mayEnd: ({ left, broken }) => left === 0 || broken.length > 0,
     tell(before, action) {
       const { err, rule } = evaluated(decode(before), action).after
@@ -183,13 +179,11 @@ export function tree(
 export const treeSeen = (state: TreeState): [Tree, Settings] => [decode(state), defaultSettings]
 
 function judged(before: Tree, after: Evaluation, action: TreeAction): readonly Broken[] {
-  const broken: Broken[] = []
-  for (const { rule, name, broken: findingOf } of treeInvariants)
-    if (findingOf(after.tree, defaultSettings) !== null)
-      broken.push({ rule, name, found: formatAction(action) })
-  for (const { rule, name, broken: findingOf } of treeStepInvariants)
-    if (findingOf(before, after, at) !== null) broken.push({ rule, name, found: formatAction(action) })
-  return broken
+  const found = () => formatAction(action)
+  return [
+    ...violationsOf(treeInvariants, found, after.tree, defaultSettings),
+    ...violationsOf(treeStepInvariants, found, before, after, at),
+  ]
 }
 
 /** An action with its request in full. */

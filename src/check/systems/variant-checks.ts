@@ -4,7 +4,7 @@ import type { ModelStates, OwnInvariant } from '../../../spec/variants/own-invar
 import type { Variant } from '../../../spec/variants/variant.js'
 import { isComparison } from '../model/comparison.js'
 import { didYouMean, InputError } from '../model/input-error.js'
-import type { Invariant, Model } from '../model/model.js'
+import type { Invariant, Model, Unreduced } from '../model/model.js'
 import type { Network } from '../model/network.js'
 import type { Broken, Statement } from './statements.js'
 
@@ -221,13 +221,13 @@ export function modelWithChecks<Name extends keyof ModelStates, State extends ob
     const found = `${rule} is changed: ${difference.found}. If that is meant, add replaces: ['${rule}'] to the variant`
     return { ...difference, found }
   }
-  const unreducedWithChecks = () => {
-    const whole = unreduced!()
-    return { ...whole, model: modelWithChecks(whole.model, variant, name, of) }
-  }
+  const withChecks = (whole: Unreduced<State, Action>) => ({
+    ...whole,
+    model: modelWithChecks(whole.model, variant, name, of),
+  })
   return {
     ...rest,
-    ...(unreduced === undefined ? {} : { unreduced: unreducedWithChecks }),
+    ...(unreduced === undefined ? {} : { unreduced: () => withChecks(unreduced()) }),
     ...(forReaders === undefined
       ? {}
       : { forReaders: () => modelWithChecks(forReaders(), variant, name, of) }),

@@ -2,7 +2,6 @@
  * The model `watcher`: the watches of several connections on several paths. The machine decides each event, which is compared
  * with the spec. The invariants of spec/watcher hold too.
  */
-import type { Invariant } from '../../../spec/notation/invariant.js'
 import { varied, type Variant } from '../../../spec/variants/variant.js'
 import {
   firingInvariants,
@@ -16,16 +15,17 @@ import {
   noWatches,
   type Watches,
   withModes,
+  noModes,
 } from '../../../spec/watcher/watch-tables.js'
 import type { Effect, EffectOf } from '../../../spec/watcher/watch-transitions.js'
 import type { Fired } from '../../../spec/watcher/watcher-model.js'
 import { type BoundOptions, type BoundValues, clientSymmetry, withDefaults } from '../model/model-options.js'
-import { canonical } from '../values/canonical.js'
+import { canonical, byKey } from '../values/canonical.js'
 import { Coverage } from '../coverage/coverage.js'
 import type { Model } from '../model/model.js'
-import { brokenOf, comparison, rulesOf, statement, type Broken, type Statement } from './statements.js'
+import { brokenOf, comparison, rulesOf, type Broken, type Statement, violationsOf } from './statements.js'
 import { awaitedAfter, isAway, missedBy, setAgain } from './watcher/away-client.js'
-import { nothing, type PlainWatch } from './watcher/plain-watch.js'
+import type { PlainWatch } from './watcher/plain-watch.js'
 import { effectsOf } from './watcher/watch-effects.js'
 import {
   changes,
@@ -37,9 +37,6 @@ import {
   tracedEvent,
 } from './watcher/watcher-steps.js'
 import type { WatcherAction, WatcherStep } from './watcher/watcher-steps.js'
-
-export type { WatcherAction } from './watcher/watcher-steps.js'
-export type { PlainWatch } from './watcher/plain-watch.js'
 
 export const watcherBounds = {
   connections: { default: 2, min: 1, about: 'connections' },
@@ -69,9 +66,9 @@ const sameTold = comparison('WATCHER-35', 'tell the same')
 const statements: readonly Statement[] = [
   sameWatches,
   sameTold,
-  ...watcherInvariants.map(({ rule, name }) => statement(rule, name)),
-  ...firingInvariants.map(({ rule, name }) => statement(rule, name)),
-  ...returnInvariants.map(({ rule, name }) => statement(rule, name)),
+  ...watcherInvariants,
+  ...firingInvariants,
+  ...returnInvariants,
 ]
 
 /** The model within bounds, with the spec's machine or a variant's. */
@@ -83,7 +80,7 @@ export function watcher(
   const places = Array.from({ length: size.paths }, (_, at) => at)
   const coverage = new Coverage()
   const effectOf = effectsOf(varied(watcherMachine, variant), coverage)
-  const fresh = places.map(() => nothing)
+  const fresh = places.map(() => noModes)
 
   /** The outcome of an action, before connections are sorted. */
   function outcomeOf(state: WatcherState, action: WatcherAction): Outcome {
@@ -145,7 +142,7 @@ export function watcher(
         broken: [...outcome.different, ...judged(state, action, outcome)],
       }
     },
-    invariants: statements.map((each) => brokenOf<WatcherState>(each)),
+    invariants: statements.map(brokenOf),
     mayEnd: ({ broken }) => broken.length > 0,
     tell(before, action) {
       const { told, rules } = outcomeOf(before, action)
@@ -217,26 +214,25 @@ function judged(
   action: WatcherAction,
   { tables, watches, told }: Outcome,
 ): readonly Broken[] {
-  const found = formatAction(action)
+  const found = () => formatAction(action)
   const alive = new Set(watches.flatMap((own, connection) => (isAway(own) ? [] : [connection])))
   if (action.kind === 'lost') alive.delete(action.connection)
-  const broken = violations(found, watcherInvariants, tables, alive)
+  const broken = violationsOf(watcherInvariants, found, tables, alive)
   if (action.kind === 'change') {
     const change = { type: action.type, path: paths[action.path]! }
-    return [...broken, ...violations(found, firingInvariants, tablesOf(state.watches), change, tables, told)]
+    return [
+      ...broken,
+      ...violationsOf(firingInvariants, found, tablesOf(state.watches), change, tables, told),
+    ]
   }
   if (action.kind !== 'back') return broken
   const missed = missedBy(state.watches[action.connection]!)
   const untold = missed.map(({ type, path }) => `${path}: ${type}`).join(', ')
-  return [...broken, ...violations(`${found}, and is not told of ${untold}`, returnInvariants, missed, told)]
+  return [
+    ...broken,
+    ...violationsOf(returnInvariants, () => `${found()}, and is not told of ${untold}`, missed, told),
+  ]
 }
-
-const violations = <Seen extends readonly unknown[]>(
-  found: string,
-  invariants: readonly Invariant<Seen>[],
-  ...seen: Seen
-): readonly Broken[] =>
-  invariants.flatMap(({ rule, name, broken }) => (broken(...seen) === null ? [] : [{ rule, name, found }]))
 
 /** Watches that are set, or will be when their clients are back. */
 function countOf(watches: readonly (readonly PlainWatch[])[]): number {
@@ -268,6 +264,6 @@ const tablesOf = (watches: readonly (readonly Modes[])[]): Watches =>
 
 /** Connections in the order of what they watch: their names play no part. */
 function sorted(watches: readonly (readonly PlainWatch[])[]): readonly (readonly PlainWatch[])[] {
-  const keys = new Map(watches.map((own) => [own, canonical(own)]))
-  return [...watches].sort((a, b) => (keys.get(a)! < keys.get(b)! ? -1 : 1))
+  const keyed = watches.map((own) => ({ own, key: canonical(own) }))
+  return keyed.sort(byKey).map(({ own }) => own)
 }

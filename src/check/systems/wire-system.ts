@@ -8,7 +8,7 @@ import { coveredMachine } from '../coverage/covered-steps.js'
 import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'
 import type { Model } from '../model/model.js'
 import { specBeside } from './ignored-events.js'
-import { brokenOf, comparison, statement, type Broken, type Statement } from './statements.js'
+import { brokenOf, comparison, statement, type Broken, type Statement, violationsOf } from './statements.js'
 
 export const wireBounds = {
   outstanding: { default: 5, min: 1, about: 'requests waiting for a reply' },
@@ -82,7 +82,7 @@ const unanswered: Readonly<Record<string, Statement>> = {
 }
 const statements: readonly Statement[] = [
   ...Object.values(unanswered),
-  ...wireInvariants.map(({ rule, name }) => statement(rule, name)),
+  ...wireInvariants,
   early,
   once,
   counted,
@@ -145,7 +145,7 @@ export function wire(
         broken: said === undefined ? broken : [...broken, { ...said, found: `it is ${value}` }],
       }
     },
-    invariants: statements.map((each) => brokenOf<WireState>(each)),
+    invariants: statements.map(brokenOf),
     mayEnd: ({ value, broken }) => value === 'closed' || broken.length > 0,
     goal: {
       rule: 'WIRE-71',
@@ -172,10 +172,12 @@ const isLeaving = (state: WireState, event: WireEvents): boolean =>
   state.isLeaving || (event.type === 'REQUEST' && event.frame === 'close')
 
 function judged(before: WireState, actions: readonly string[], after: WireState): readonly Broken[] {
-  const broken: Broken[] = []
-  for (const { rule, name, broken: findingOf } of wireInvariants)
-    if (findingOf(after.value, after) !== null)
-      broken.push({ rule, name, found: `${after.value} with ${after.outstanding}` })
+  const broken = violationsOf(
+    wireInvariants,
+    () => `${after.value} with ${after.outstanding}`,
+    after.value,
+    after,
+  )
   const sent = actions.filter((name) => sends.has(name))
   const isAnswer = sent.every((name) => answers.has(name))
   if (sent.length > 0 && !before.answered && !isAnswer)

@@ -65,6 +65,10 @@ function ofArray(items: readonly unknown[]): string {
   return `${text}]`
 }
 
+/** Orders by a text, in the same way in every locale. */
+export const byKey = (a: { readonly key: string }, b: { readonly key: string }): number =>
+  a.key < b.key ? -1 : Number(a.key > b.key)
+
 export function notPlain(value: unknown): TypeError {
   const found = typeof value === 'object' && value !== null ? value.constructor.name : String(value)
   return new TypeError(`a state, message or action holds ${found}, which is not plain data`)

@@ -37,22 +37,25 @@ export function withPromptSteps(network: AnyNetwork): Model<State, Action> {
   const nextPrompt = (state: State): Action | undefined =>
     plain.actions(state).find((action) => isPrompt(state, action))
 
-  /** The steps that one leads to, itself first. */
+  /** The steps that one leads to, itself first, and the state after them. */
   function stepsFrom(state: State, action: Action) {
-    const steps = [{ before: state, action, after: plain.next(state, action) }]
-    for (;;) {
-      const before = steps.at(-1)!.after
-      const next = nextPrompt(before)
-      if (next === undefined) return steps
-      steps.push({ before, action: next, after: plain.next(before, next) })
+    const steps = []
+    let at = state
+    for (let next: Action | undefined = action; next !== undefined; next = nextPrompt(at)) {
+      const before = at
+      at = plain.next(before, next)
+      steps.push({ before, action: next, after: at })
     }
+    return { steps, end: at }
   }
 
   return {
     ...plain,
-    next: (state, action) => stepsFrom(state, action).at(-1)!.after,
+    next: (state, action) => stepsFrom(state, action).end,
     tell(state, action) {
-      const told = stepsFrom(state, action).map((step) => plain.tell(step.before, step.action, step.after))
+      const told = stepsFrom(state, action).steps.map((step) =>
+        plain.tell(step.before, step.action, step.after),
+      )
       return { ...told[0]!, messages: withoutPrompt(told.flatMap(({ messages = [] }) => messages)) }
     },
   }

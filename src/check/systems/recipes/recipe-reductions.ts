@@ -1,7 +1,7 @@
 /** Fewer states for models of recipes: those that differ only in names and numbers are one. */
 import type { RecipeClient, RecipeWorld } from '../../../../spec/recipes/recipe-world.js'
 import { numberText, type Znodes, zero } from '../../../../spec/recipes/znodes.js'
-import { canonical } from '../../values/canonical.js'
+import { canonical, byKey } from '../../values/canonical.js'
 
 /** The world with servers that are at most so many writes behind. */
 export function within<World extends RecipeWorld>(world: World, lag: number): World {
@@ -51,15 +51,10 @@ export const withClientsAt = (znodes: readonly Znodes[], place: readonly number[
 /** Clients are interchangeable: they are put in an order that depends only on their states and znodes. */
 export function ordered<World extends RecipeWorld>(world: World): World {
   const { clients, znodes } = world
-  const texts = clients.map((client, at) => textOfClient(client) + ownTextOf(znodes, at))
   const order = clients
-    .map((_, at) => at)
-    .sort((a, b) => (texts[a]! < texts[b]! ? -1 : Number(texts[a]! > texts[b]!)))
-  if (order.every((from, at) => from === at)) return world
-  const place = order.map((_, at) => order.indexOf(at))
-  return {
-    ...world,
-    clients: order.map((at) => clients[at]!),
-    znodes: withClientsAt(znodes, place),
-  }
+    .map((client, at) => ({ client, at, key: textOfClient(client) + ownTextOf(znodes, at) }))
+    .sort(byKey)
+  if (order.every(({ at }, to) => at === to)) return world
+  const place = clients.map((_, from) => order.findIndex(({ at }) => at === from))
+  return { ...world, clients: order.map(({ client }) => client), znodes: withClientsAt(znodes, place) }
 }

@@ -189,7 +189,7 @@ export function recipeModel<Context>(
   const parts: RecipeParts = {
     lag,
     symmetry,
-    recorded: [...invariants, unanswered].map((each) => brokenOf<RecipeState>(each)),
+    recorded: [...invariants, unanswered].map(brokenOf),
     stepsOf,
     stepsOfService: ({ znodes }) => (znodes[0]!.some(isAbandoned) ? [{ kind: 'expire abandoned' }] : []),
     counted: (before, step) => (allows(before, step) ? counted(recipe, before, step) : null),

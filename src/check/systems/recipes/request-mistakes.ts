@@ -22,18 +22,19 @@ export function mistakeIn(request: unknown): string | null {
     return request.map(mistakeIn).find((mistake) => mistake !== null) ?? null
   }
   const known = Object.keys(shapes)
-  const name = known.find((each) => has(request, each))
-  if (name === undefined) {
+  const shape = Object.entries(shapes).find(([name]) => has(request, name))
+  if (shape === undefined) {
     const [first = ''] =
       typeof request === 'object' && request !== null ? Object.keys(request) : [String(request)]
     const all = [...known, "'change'"].join(', ')
     return `${JSON.stringify(request)} is no request; there are ${all}${didYouMean(first, [...known, 'change'])}`
   }
+  const [name, fields] = shape
   const { [name]: path, ...rest } = request as Readonly<Record<string, unknown>>
   if (typeof path !== 'string' || !path.startsWith('/'))
     return `the path of ${name} is ${JSON.stringify(path)}; a path begins with a slash`
-  const wrong = Object.keys(rest).find((field) => !shapes[name]!.includes(field))
-  return wrong === undefined ? null : `${name} has no ${wrong}${didYouMean(wrong, shapes[name]!)}`
+  const wrong = Object.keys(rest).find((field) => !fields.includes(field))
+  return wrong === undefined ? null : `${name} has no ${wrong}${didYouMean(wrong, fields)}`
 }
 
 const has = (value: unknown, field: string): boolean =>

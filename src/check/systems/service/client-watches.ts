@@ -2,6 +2,7 @@
 import type { ServiceEvent, ServiceOutput } from '../../../../spec/service/service-events.js'
 import type { Service } from '../../../../spec/service/service-state.js'
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
+import { type Broken, statement } from '../statements.js'
 
 /** A watch that a client has set and that, as far as it knows, has not fired. */
 export interface ClientWatch {
@@ -19,22 +20,21 @@ export interface Taken {
   readonly after: Service
 }
 
-/** A wrong notification. */
-export interface Complaint {
-  readonly rule: string
-  readonly name: string
-  readonly found: string
-}
+const onlyWatched = statement('SERVICE-47', 'a client is told only of what it watches')
+const missedIsTold = statement('SERVICE-43', 'what was missed is told before the reply to setWatches')
+const toldFirst = statement('SERVICE-40', 'a change is told before it is shown')
+/** What {@link followWatches} checks. */
+export const notificationStatements = [toldFirst, missedIsTold, onlyWatched]
 
 /** The watches of a client after a step, and its wrong notifications. @param isOwn whether a connection is the client's */
 export function followWatches(
   watches: readonly ClientWatch[],
   { before, event, after }: Taken,
   isOwn: (connection: number) => boolean,
-): { readonly watches: readonly ClientWatch[]; readonly complaints: readonly Complaint[] } {
+): { readonly watches: readonly ClientWatch[]; readonly complaints: readonly Broken[] } {
   if (watches.length === 0 && !after.outputs.some(({ connection }) => isOwn(connection)))
     return { watches, complaints: [] }
-  const complaints: Complaint[] = []
+  const complaints: Broken[] = []
   let now: readonly ClientWatch[] = watches.map((watch) =>
     watch.missed || before.tree.get(watch.path)?.mzxid === after.tree.get(watch.path)?.mzxid
       ? watch
@@ -46,8 +46,7 @@ export function followWatches(
       const { path } = output.notification.event
       if (!now.some((watch) => watch.path === path))
         complaints.push({
-          rule: 'SERVICE-47',
-          name: 'a client is told only of what it watches',
+          ...onlyWatched,
           found: `connection ${output.connection} was told of ${path}, which it does not watch`,
         })
       now = now.filter((watch) => watch.path !== path)
@@ -66,15 +65,14 @@ function hearReply(
   event: ServiceEvent,
   after: Service,
   { connection, reply }: Extract<ServiceOutput, { type: 'reply' }>,
-): { watches: readonly ClientWatch[]; complaints: readonly Complaint[] } {
+): { watches: readonly ClientWatch[]; complaints: readonly Broken[] } {
   const request = event.type === 'serve' ? before.connections.get(connection)?.waiting[0]?.request : undefined
   if (request?.op === 'setWatches') {
     const untold = watches.filter(({ kind, missed, path }) =>
       kind === 'data' ? missed : after.tree.has(path),
     )
     const complaints = untold.map(({ path }) => ({
-      rule: 'SERVICE-43',
-      name: 'what was missed is told before the reply to setWatches',
+      ...missedIsTold,
       found: `connection ${connection} was not told that ${path} has changed`,
     }))
     return { watches: watches.map((watch) => ({ ...watch, missed: false })), complaints }
@@ -84,8 +82,7 @@ function hearReply(
   const complaints = watches
     .filter((watch) => watch.path === path && watch.missed)
     .map(() => ({
-      rule: 'SERVICE-40',
-      name: 'a change is told before it is shown',
+      ...toldFirst,
       found: `connection ${connection} was shown ${path} as changed before it was told`,
     }))
   const others = watches.filter((watch) => watch.path !== path)

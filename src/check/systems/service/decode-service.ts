@@ -74,7 +74,8 @@ export function decode(state: ServiceView, hushed?: number): Service<Watches> {
   }
 }
 
-function requestOf(letter: number, { seen, watches }: PlainClient): Asked {
+/** A client's request; its `setWatches` has what it watches now. */
+export function requestOf(letter: number, { seen, watches }: PlainClient): Asked {
   if (letter !== setWatches) return clientRequests[letter]!.request
   const paths = (kind: ClientWatch['kind']) =>
     watches.filter((watch) => watch.kind === kind).map(({ path }) => path)

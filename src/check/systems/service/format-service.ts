@@ -2,9 +2,9 @@
 import type { ServiceOutput } from '../../../../spec/service/service-events.js'
 import { ErrorCode, EventType } from '../../../../spec/vocabulary/index.js'
 import type { ToldMessage } from '../../model/model.js'
-import { clientRequests, setWatches } from './client-requests.js'
 import type { PlainClient, ServiceView } from './plain-state.js'
 import type { Taken } from './client-watches.js'
+import { formatLetter } from './service-actions.js'
 
 const errors = new Map(Object.entries(ErrorCode).map(([name, code]) => [code as number, name]))
 const events = new Map(Object.entries(EventType).map(([name, code]) => [code as number, name]))
@@ -75,10 +75,7 @@ export function formatService(state: ServiceView): Readonly<Record<string, strin
 function formatClient({ session, connections, watches }: PlainClient): string {
   const said: string[] = [session === 'none' ? 'no session yet' : `session ${session}`]
   for (const { isOpen, waiting, watched } of connections) {
-    const asked = waiting.map(({ letter, isLate }) => {
-      const text = letter === setWatches ? 'setWatches' : clientRequests[letter]!.text
-      return isLate ? `${text} (late)` : text
-    })
+    const asked = waiting.map(({ letter, isLate }) => `${formatLetter(letter)}${isLate ? ' (late)' : ''}`)
     said.push(
       `connection ${isOpen ? 'open' : 'gone'}${asked.length === 0 ? '' : `, asks ${asked.join(', ')}`}`,
     )

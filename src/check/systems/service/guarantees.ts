@@ -7,8 +7,9 @@ import type { Service } from '../../../../spec/service/service-state.js'
 import { treeInvariants } from '../../../../spec/tree/tree-invariants.js'
 import { ErrorCode, type Reply } from '../../../../spec/vocabulary/index.js'
 import type { Watches } from '../../../../spec/watcher/watcher-model.js'
-import type { BrokenRule } from './plain-state.js'
-import type { Taken } from './client-watches.js'
+import type { Invariant } from '../../model/model.js'
+import { type Broken, type Statement, statement, violationsOf } from '../statements.js'
+import { type Taken, notificationStatements } from './client-watches.js'
 
 /** The names of the spec's invariants, which have only rules there. */
 const specNames: Readonly<Record<string, string>> = {
@@ -23,17 +24,10 @@ const specNames: Readonly<Record<string, string>> = {
   'SERVICE-59': 'what belongs to a session exists only while it does',
 }
 
-interface Guarantee {
-  readonly rule: string
-  readonly name: string
-  /** A description of the violation. */
-  broken(taken: Taken): string | null
-}
-
 const replyOf = ({ after }: Taken): Reply | undefined =>
   after.outputs.find((output) => output.type === 'reply')?.reply
 
-const stepGuarantees: readonly Guarantee[] = [
+const stepGuarantees: readonly Invariant<Taken>[] = [
   {
     rule: 'SERVICE-11',
     name: 'a request that arrives is served in its turn',
@@ -164,32 +158,33 @@ const stepGuarantees: readonly Guarantee[] = [
   },
 ]
 
-/** Violations that clients and the model find in other ways. */
-const others: readonly { readonly rule: string; readonly name: string }[] = [
-  { rule: 'SERVICE-23', name: 'the writes of a session take effect in the order in which they were sent' },
-  { rule: 'SERVICE-40', name: 'a change is told before it is shown' },
-  { rule: 'SERVICE-43', name: 'what was missed is told before the reply to setWatches' },
-  { rule: 'SERVICE-47', name: 'a client is told only of what it watches' },
-  { rule: 'SERVICE-47', name: 'the service watches what its clients wait for' },
-]
+/** What the model checks across several steps. */
+export const inOrder = statement(
+  'SERVICE-23',
+  'the writes of a session take effect in the order in which they were sent',
+)
+export const allWatched = statement('SERVICE-47', 'the service watches what its clients wait for')
 
 /** Every condition for a step. */
-export const statements: readonly { readonly rule: string; readonly name: string }[] = [
-  ...Object.entries(specNames).map(([rule, name]) => ({ rule, name })),
-  ...treeInvariants.map(({ rule, name }) => ({ rule, name })),
-  ...stepGuarantees.map(({ rule, name }) => ({ rule, name })),
-  ...others,
+export const statements: readonly Statement[] = [
+  ...Object.entries(specNames).map(([rule, name]) => statement(rule, name)),
+  ...treeInvariants,
+  ...stepGuarantees,
+  inOrder,
+  ...notificationStatements,
+  allWatched,
 ]
 
 /** The violations that show in a single step. */
-export function brokenGuarantees(taken: Taken): readonly BrokenRule[] {
+export function brokenGuarantees(taken: Taken): readonly Broken[] {
   const { before, event, after } = taken
-  const broken: BrokenRule[] = []
+  const broken: Broken[] = []
   const byRule = [...invariants(after), ...stepInvariants(before, event, after)]
   for (const { rule, found } of byRule) broken.push({ rule, name: specNames[rule]!, found })
-  for (const { rule, name, broken: findingOf } of after.tree === before.tree ? [] : treeInvariants)
-    if (findingOf(after.tree, after.settings) !== null)
-      broken.push({ rule, name, found: [...after.tree.keys()].join(' ') })
+  if (after.tree !== before.tree)
+    broken.push(
+      ...violationsOf(treeInvariants, () => [...after.tree.keys()].join(' '), after.tree, after.settings),
+    )
   for (const guarantee of stepGuarantees) {
     const found = guarantee.broken(taken)
     if (found !== null) broken.push({ rule: guarantee.rule, name: guarantee.name, found })

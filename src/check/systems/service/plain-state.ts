@@ -6,6 +6,7 @@ import { emptyTree } from '../../../../spec/tree/tree-model.js'
 import type { Settings } from '../../../../spec/tree/tree-types.js'
 import { passwordOf } from '../../../../spec/session/password.js'
 import type { Bytes, SessionId } from '../../../../spec/vocabulary/index.js'
+import type { Broken } from '../statements.js'
 import type { ClientWatch } from './client-watches.js'
 
 /** A znode except `/`, `/zookeeper` and the nodes below the latter. */
@@ -46,13 +47,6 @@ export interface PlainClient {
   readonly watches: readonly ClientWatch[]
 }
 
-/** A rule that the last step violated. */
-export interface BrokenRule {
-  readonly rule: string
-  readonly name: string
-  readonly found: string
-}
-
 /** The state as the model reads it. */
 export interface ServiceView {
   readonly nodes: readonly PlainNode[]
@@ -60,7 +54,7 @@ export interface ServiceView {
   readonly clients: readonly PlainClient[]
   /** The remaining requests of all clients together. */
   readonly left: number
-  readonly broken: readonly BrokenRule[]
+  readonly broken: readonly Broken[]
 }
 
 /** The stored state. Its parts are JSON texts, which can be compared fast. */
@@ -69,7 +63,7 @@ export interface ServiceState {
   readonly zxid: number
   readonly clients: readonly string[]
   readonly left: number
-  readonly broken: readonly BrokenRule[]
+  readonly broken: readonly Broken[]
 }
 
 /** Caches parsed texts. */

@@ -4,6 +4,7 @@ import type { Service } from '../../../../spec/service/service-state.js'
 import { Xid } from '../../../../spec/vocabulary/index.js'
 import { container, clientRequests, setWatches } from './client-requests.js'
 import type { TracedEvent } from '../../model/model.js'
+import { requestOf } from './decode-service.js'
 import {
   address,
   connectionOf,
@@ -106,12 +107,12 @@ export function eventsOf(state: ServiceView, action: ServiceAction): readonly Se
 }
 
 function connecting(
-  { connections, watches, seen }: PlainClient,
+  known: PlainClient,
   { client, as }: Extract<ServiceAction, { kind: 'connect' }>,
 ): readonly ServiceEvent[] {
   const id = sessionOf(client)
   const passwd = passwdOf(id)
-  const connection = connectionOf(client, connections.length)
+  const connection = connectionOf(client, known.connections.length)
   const connect: ServiceEvent = {
     type: 'connect',
     connection,
@@ -126,16 +127,8 @@ function connecting(
     grant: { sessionId: id, passwd },
     now,
   }
-  if (as !== 'renew' || watches.length === 0) return [connect]
-  const paths = (kind: 'data' | 'exist') =>
-    watches.filter((watch) => watch.kind === kind).map(({ path }) => path)
-  const request = {
-    op: 'setWatches' as const,
-    relativeZxid: BigInt(seen),
-    dataWatches: paths('data'),
-    existWatches: paths('exist'),
-    childWatches: [],
-  }
+  if (as !== 'renew' || known.watches.length === 0) return [connect]
+  const request = requestOf(setWatches, known)
   return [connect, { type: 'request', connection, xid: Xid.setWatches, request, now }]
 }
 
@@ -161,7 +154,7 @@ export function formatAction(state: ServiceView, action: ServiceAction): string 
     case 'connect':
       return `${who} connects, ${action.as === 'new' ? 'for a new session' : action.as === 'renew' ? 'to go on with its session' : 'with a wrong password'}`
     case 'request':
-      return `${who} asks: ${clientRequests[action.letter]!.text}`
+      return `${who} asks: ${formatLetter(action.letter)}`
     case 'serve': {
       const { connections } = state.clients[action.client]!
       const { waiting, isOpen: isThere } = connections[action.connection]!

@@ -1,17 +1,15 @@
 /** Clients are interchangeable, so states that differ only in their names are one: the one with sorted clients. */
+import { byKey } from '../../values/canonical.js'
 import { nodesOf, type ServiceState } from './plain-state.js'
 
 /** The old places of the clients, in their new order. */
 export function canonicalPlaces(state: ServiceState): readonly number[] {
   const nodes = nodesOf(state)
-  const { clients } = state
-  const keys = clients.map((client, at) => {
+  const keyed = state.clients.map((client, at) => {
     const owned = nodes.filter(({ owner }) => owner === at + 1).map(({ path }) => path)
-    return owned.length === 0 ? client : `${client} ${owned.join(' ')}`
+    return { at, key: owned.length === 0 ? client : `${client} ${owned.join(' ')}` }
   })
-  return clients
-    .map((_, at) => at)
-    .sort((a, b) => (keys[a]! < keys[b]! ? -1 : keys[a]! > keys[b]! ? 1 : a - b))
+  return keyed.sort(byKey).map(({ at }) => at)
 }
 
 /** The state with reordered clients. */

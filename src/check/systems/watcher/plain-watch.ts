@@ -1,6 +1,6 @@
 /** A connection's watches on one path, as plain data. */
 import type { Change } from '../../../../spec/tree/tree-types.js'
-import { type Modes, noModes } from '../../../../spec/watcher/watch-tables.js'
+import type { Modes } from '../../../../spec/watcher/watch-tables.js'
 
 export interface PlainWatch extends Modes {
   /** For a client without a connection: its watches here. */
@@ -16,5 +16,3 @@ export interface Awaited {
   /** The watch survived its connection, so the client doesn't set it again. */
   readonly isKept: boolean
 }
-
-export const nothing: PlainWatch = noModes
