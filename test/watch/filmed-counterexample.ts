@@ -1,7 +1,6 @@
 /** The film of a counterexample's file, on the variant that it names. */
 import { readScenario } from '../../src/check/files/counterexample-scenario.js'
-import { operationVariants } from '../../src/check/variants/operation-variants.js'
-import { shippedVariants } from '../../src/check/variants/shipped-variants.js'
+import { shippedVariants, operationVariants } from '../../src/check/variants/shipped-variants.js'
 import { counterexampleStory } from '../../src/watch/opened/counterexample-story.js'
 
 export function filmed(text: string, file: string) {

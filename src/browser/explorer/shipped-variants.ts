@@ -1,7 +1,6 @@
 /** The variants that the spec is shipped with, by id: those that counterexamples name. */
 import type { Variant } from '../../../spec/variants/variant.js'
-import { operationVariants } from '../../check/variants/operation-variants.js'
-import { shippedVariants } from '../../check/variants/shipped-variants.js'
+import { shippedVariants, operationVariants } from '../../check/variants/shipped-variants.js'
 
 /** By id; one of somebody's own by its file's name. */
 export const variants: Map<string, Variant> = new Map(

@@ -1,5 +1,5 @@
 /** Why a process can't take part in a run, in the words of its command line. */
-import type { Identity } from '../engine/checkpoint-format.js'
+import { type Identity, changedFiles } from '../engine/checkpoint-format.js'
 import type { ModelRequest } from '../model/counterexample.js'
 
 /** What a process has started with. */
@@ -16,8 +16,7 @@ export function whyOtherStart(found: Start, expected: Start): string | undefined
   const differences = names
     .filter((name) => has[name] !== wants[name])
     .map((name) => `${name} is ${has[name] ?? 'missing'}, there ${wants[name] ?? 'missing'}`)
-  const [one, other] = [found.identity.files, expected.identity.files]
-  const files = Object.keys({ ...one, ...other }).filter((path) => one[path] !== other[path])
+  const files = changedFiles(found.identity.files, expected.identity.files)
   if (files.length > 0) differences.push(`the contents of ${files.join(', ')} differ`)
   return differences.length === 0 ? undefined : differences.join('; ')
 }

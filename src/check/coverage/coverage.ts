@@ -1,7 +1,7 @@
 /** Counts how often a run took each transition, and whether a variant's changes made a difference. */
 import type { AnyStateMachine } from 'xstate'
 import type { Transition } from '../../machine/structure.js'
-import { type DefinedTransition, transitionsOf } from './transitions-of.js'
+import { type DefinedTransition, transitionsOf, doTheSame, placeOf } from './transitions-of.js'
 
 /** A transition, and how a run took it. */
 export interface TransitionCount extends Omit<DefinedTransition, 'definition' | 'does' | 'guard'> {
@@ -40,7 +40,7 @@ export class Coverage {
     for (const each of transitionsOf(made)) {
       const was = usual.get(placeOf(each))
       usual.delete(placeOf(each))
-      const change = was === undefined ? 'new' : isSame(was.does, each.does) ? undefined : 'changed'
+      const change = was === undefined ? 'new' : doTheSame(was, each) ? undefined : 'changed'
 const number = this.count(machine.id, each, change)
 if (was !== undefined) this.numbers.set(was.definition, number)
 }
@@ -115,8 +115,3 @@ export function coveredByAll(parts: readonly Covered[]): Covered {
   return known.length === 0 ? { transitions } : { transitions, exercised: known.includes(true) }
 }
 
-const placeOf = ({ source, event, turn }: Pick<DefinedTransition, 'source' | 'event' | 'turn'>): string =>
-  `${source} ${event} ${turn}`
-
-const isSame = (a: readonly unknown[], b: readonly unknown[]): boolean =>
-  a.length === b.length && a.every((each, at) => each === b[at])

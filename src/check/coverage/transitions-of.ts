@@ -42,6 +42,13 @@ export function transitionsOf(machine: AnyStateMachine): readonly DefinedTransit
   return ofState(machine.root)
 }
 
+/** Identifies a transition in two versions of a machine. */
+export const placeOf = ({ source, event, turn }: Pick<DefinedTransition, 'source' | 'event' | 'turn'>): string =>
+  `${source} ${event} ${turn}`
+
+export const doTheSame = ({ does: a }: DefinedTransition, { does: b }: DefinedTransition): boolean =>
+  a.length === b.length && a.every((each, at) => each === b[at])
+
 function nameOf(named: unknown): string {
   return typeof named === 'string' ? named : (named as Reference).type
 }

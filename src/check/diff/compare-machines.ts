@@ -115,22 +115,14 @@ function statesOf(machine: AnyStateMachine | undefined): ReadonlyMap<string, Fou
 }
 
 function stateFields(before: ChartState, after: ChartState): FieldChange[] {
-  return changes(
-    {
-      kind: before.kind,
-      initial: before.initial,
-      entry: list(before.entry),
-      exit: list(before.exit),
-      rules: list(before.rules),
-    },
-    {
-      kind: after.kind,
-      initial: after.initial,
-      entry: list(after.entry),
-      exit: list(after.exit),
-      rules: list(after.rules),
-    },
-  )
+  const of = ({ kind, initial, entry, exit, rules }: ChartState) => ({
+    kind,
+    initial,
+    entry: list(entry),
+    exit: list(exit),
+    rules: list(rules),
+  })
+  return changes(of(before), of(after))
 }
 
 /** A transition's place in its list, and its identity. */

@@ -48,6 +48,10 @@ export function formatDiff(
   return lines.join('\n')
 }
 
+/** A function's source, with a mark before its first line. */
+const block = (mark: string, text: string): string[] =>
+  linesOf(text).map((line, at) => `      ${at === 0 ? mark : ' '} ${line}`)
+
 /** The quorums of both versions. */
 function quorumLines(before: Variant | undefined, after: Variant | undefined, { paint }: Look): string[] {
   const usual = { epoch: 'a majority', write: 'a majority', mayLead: 'any server' }
@@ -57,8 +61,6 @@ function quorumLines(before: Variant | undefined, after: Variant | undefined, { 
       return rule === undefined ? usual[name] : sourceOf(rule)
     }) as [string, string]
     if (sameSource(was, is)) return []
-    const block = (mark: string, text: string) =>
-      linesOf(text).map((line, at) => `      ${at === 0 ? mark : ' '} ${line}`)
     return [paint.old(`  ~ ${name}`), ...block('-', was).map(paint.bad), ...block('+', is).map(paint.good)]
   })
 }
@@ -127,8 +129,6 @@ function fieldLine({ field, before, after }: FieldChange, paint: Paint): string 
 }
 
 function functionLines({ kind, name, before, after, uses }: ReplacedFunction, { paint }: Look): string[] {
-  const block = (mark: string, text: string) =>
-    linesOf(text).map((line, at) => `      ${at === 0 ? mark : ' '} ${line}`)
   const where = uses.map(({ at, rules }, turn) => {
     const named = rules.length === 0 ? at : `${at} (${rules.join(', ')})`
     return `      ${(turn === 0 ? 'used by' : '').padEnd(8)} ${paint.faint(named)}`

@@ -115,40 +115,22 @@ function parse(text: string, path: string): unknown {
 
 /** Throws when a checkpoint is of another run, saying what differs. */
 export function requireSameRun(directory: string, found: Identity, expected: Identity): void {
-  const why = whyOtherRun(found, expected)
-  if (why === undefined) return
-  const isVersion = found.files[spec] !== expected.files[spec]
-  const next = isVersion ? 'Go on with that version' : 'Put back what was there'
-  const isContent = sameBut(found, expected) === undefined
-  throw new CheckpointError(
-    isContent
-      ? `the checkpoint in ${directory} ${why}: what was visited may be wrong now. ${next}, or ${beginAnew}`
-      : `the checkpoint in ${directory} ${why}`,
-  )
-}
-
-/** How the identity of a run or checkpoint differs from this run's; undefined if it doesn't. */
-export function whyOtherRun(found: Identity, expected: Identity): string | undefined {
-  const other = sameBut(found, expected)
-  if (other !== undefined) return other
-  const changed = Object.keys({ ...found.files, ...expected.files }).filter(
-    (path) => found.files[path] !== expected.files[path],
-  )
-  if (changed.length === 0) return undefined
-  return changed.includes(spec)
-    ? 'was begun with another version of zoospec'
-    : `is of other contents of ${changed.join(', ')}`
-}
-
-/** The first difference apart from the contents of files. */
-function sameBut({ files, ...found }: Identity, { files: now, ...expected }: Identity): string | undefined {
-  void [files, now]
-  for (const name of Object.keys(expected) as (keyof typeof expected)[]) {
+  const other = (why: string) => new CheckpointError(`the checkpoint in ${directory} ${why}`)
+  for (const name of Object.keys(expected) as (keyof Identity)[]) {
     const [has, wants] = [canonical(found[name]), canonical(expected[name])]
-    if (has !== wants) return `has ${name} ${has}; this run has ${wants}`
+    if (name !== 'files' && has !== wants) throw other(`has ${name} ${has}; this run has ${wants}`)
   }
-  return undefined
+  const changed = changedFiles(found.files, expected.files)
+  if (changed.length === 0) return
+  const [why, next] = changed.includes(spec)
+    ? ['was begun with another version of zoospec', 'Go on with that version']
+    : [`is of other contents of ${changed.join(', ')}`, 'Put back what was there']
+  throw other(`${why}: what was visited may be wrong now. ${next}, or ${beginAnew}`)
 }
+
+/** The files whose contents differ, or that one side lacks. */
+export const changedFiles = (one: Digests, other: Digests): readonly string[] =>
+  Object.keys({ ...one, ...other }).filter((path) => one[path] !== other[path])
 
 /** A batch's texts, a piece a kind: a line each, after the number of their kind. */
 export function batchLines({ texts }: StateBatch): readonly string[] {

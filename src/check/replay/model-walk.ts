@@ -48,7 +48,7 @@ export class ModelWalk<State = unknown, Action = unknown> {
   }
 
   get plain(): AnyModel {
-    return this.model as unknown as AnyModel
+    return this.model
   }
 
   /** Goes to the initial state that matches `shown`, or to the first one. @returns the state for the reader */
@@ -175,7 +175,7 @@ export function counterexampleFrom<State, Action>(
   const named = pathWithNames(model, first, actions)
   if (named !== null) {
     const own = { ...request, bounds: { ...request.bounds, ...named.bounds } }
-    const again = brokenIn(named.model as unknown as AnyModel, named.end)
+    const again = brokenIn(named.model, named.end)
     const found = again.find(({ rule, name }) => rule === violation.rule && name === violation.name)
     return counterexampleFrom(named.model, own, named.first, named.actions, found ?? violation)
   }

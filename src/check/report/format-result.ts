@@ -66,42 +66,34 @@ export function formatResult(
   // Walks don't know which states they saw before.
   const counted = distinct === 0 ? '' : `, ${amount(distinct)} distinct, depth ${depth}`
   const rate = seconds > 0 ? Math.round(generated / seconds) : generated
-  const rows = [
+  const rows: readonly (readonly [name: string, value: string | false | undefined])[] = [
     ['states', `${amount(generated)} generated${counted}`],
     ['time', `${duration(seconds)}, ${amount(rate)} states a second, ${bytes(memoryBytes)}`],
     ['explored', formatCoverage(result)],
-    ...(withoutFaults === undefined ? [] : [['faults', formatWithoutFaults(withoutFaults)] as const]),
-    ...(result.cluster === undefined ? [] : [['cluster', formatEffort(result.cluster)] as const]),
-    ...(assumes === undefined ? [] : [['assumed', assumes] as const]),
+    ['faults', withoutFaults && formatWithoutFaults(withoutFaults)],
+    ['cluster', result.cluster && formatEffort(result.cluster)],
+    ['assumed', assumes],
     ...(beyond === undefined ? [] : formatBeyond(beyond, request.bounds)),
     ...(ahead === undefined ? [] : formatAhead(ahead, request.bounds)),
-    ...(result.covered.exercised === undefined ? [] : [['variant', formatExercised(result)] as const]),
-    ...(exercise === undefined
-      ? []
-      : [['try', formatDifference({ exercise, tried }, request.bounds)] as const]),
+    ['variant', result.covered.exercised !== undefined && formatExercised(result)],
+    ['try', exercise !== undefined && formatDifference({ exercise, tried }, request.bounds)],
     ...(formatCovered(result.covered) ?? []).map(
       (line, at) => [at === 0 ? 'transitions' : '', line] as const,
     ),
-    ...(halfQuorums === undefined ? [] : [['quorums', formatHalfQuorums(halfQuorums)] as const]),
-    ...(inSpec.length === 0 ? [] : [['spec', formatInSpec(inSpec)] as const]),
-    ...(replaced.length === 0
-      ? []
-      : [['skipped', `${replaced.join(', ')}: replaced by the variant`] as const]),
-    ...(result.verdict === 'found nothing'
-      ? [['skipped', 'goals: random walks can not check them'] as const]
-      : []),
-    ...(elsewhere === undefined ? [] : [['elsewhere', formatElsewhere(elsewhere)] as const]),
-    ...(notRun.length === 0 ? [] : [['not run', formatNotRun(notRun)] as const]),
-    ...(untested.length === 0
-      ? []
-      : [['not run', `${untested.join(', ')}: the events of the change never occur there`] as const]),
+    ['quorums', halfQuorums && formatHalfQuorums(halfQuorums)],
+    ['spec', inSpec.length > 0 && formatInSpec(inSpec)],
+    ['skipped', replaced.length > 0 && `${replaced.join(', ')}: replaced by the variant`],
+    ['skipped', result.verdict === 'found nothing' && 'goals: random walks can not check them'],
+    ['elsewhere', elsewhere && formatElsewhere(elsewhere)],
+    ['not run', notRun.length > 0 && formatNotRun(notRun)],
+    ['not run', untested.length > 0 && `${untested.join(', ')}: the events of the change never occur there`],
     ['reductions', reductions.length === 0 ? 'none' : reductions.join('; ')],
     ['collisions', `${formatProbability(collision)} (probability that two states were counted as one)`],
-  ] as const
+  ]
   const lines = [
     `${dye(`${result.verdict}:`)} ${paint.strong(formatRequest(request))}`,
     ...rows.flatMap(([name, value]) =>
-      wrapWords(value, width - 15).map(
+      (typeof value === 'string' ? wrapWords(value, width - 15) : []).map(
         (line, at) => `  ${paint.faint((at === 0 ? name : '').padEnd(11))}  ${line}`,
       ),
     ),

@@ -112,17 +112,7 @@ function worldCommand(action: PlayedWorldAction): string {
     case 'cut':
     case 'heal':
       return `${action.do} ${action.between.join(' ')}`
-    case 'request':
-    case 'snapshot':
-    case 'give up':
-    case 'hand over':
-    case 'crash':
-    case 'start':
-    case 'disk error':
-    case 'silence':
-    case 'hear':
-    case 'take over':
-    case 'restore':
+    default:
       return `${action.do} ${action.server}`
   }
 }

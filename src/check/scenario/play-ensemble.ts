@@ -50,7 +50,7 @@ export function playEnsemble(scenario: Scenario, file: string, variant?: Variant
     })
     return [...steps, ...play.endQuiet()]
   })
-  return { processes: play.processes, blocks, model: play.running as unknown as AnyModel }
+  return { processes: play.processes, blocks, model: play.running }
 }
 
 /** The steps of each block, with their changes and messages. Throws an {@link InputError}. */
@@ -188,15 +188,13 @@ class Play {
     const { running: model, state: before } = this
     this.state = model.next(before, action)
     const { text, rules, process, messages = [] } = model.tell(before, action, this.state)
-    const changes = changesBetween(before, this.state).map(({ what, news }) => ({
-      what,
-      after: news,
-    }))
+    const changed = changesBetween(before, this.state)
+    const changes = changed.map(({ what, news }) => ({ what, after: news }))
     const step = { action, text, rules, ...(process === undefined ? {} : { process }), messages, changes }
-    const broken = brokenIn(model as unknown as AnyModel, this.state)
+    const broken = brokenIn(model, this.state)
     const lines = [
       `${text} [${rules.join(' ')}]`,
-      ...changesBetween(before, this.state).map(changeLine),
+      ...changed.map(changeLine),
       ...messages.flatMap(({ from, to, text, as }) =>
         as === 'taken' || as === 'ended'
           ? []

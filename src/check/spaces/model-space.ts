@@ -15,7 +15,7 @@ interface Layout {
 
 /** The space of a plain model. */
 export function modelSpace<State, Action>(model: Model<State, Action>): Space {
-  return new ModelSpace(model as unknown as AnyModel)
+  return new ModelSpace(model)
 }
 
 class ModelSpace extends PlainSpace {

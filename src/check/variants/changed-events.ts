@@ -3,7 +3,7 @@ import type { AnyStateMachine } from 'xstate'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
 import { varied, type Variant } from '../../../spec/variants/variant.js'
-import { transitionsOf } from '../coverage/transitions-of.js'
+import { transitionsOf, doTheSame, placeOf } from '../coverage/transitions-of.js'
 import type { ModelOption } from '../model/model-options.js'
 
 /** Whether a model never brings about any event whose handling the variant changes. */
@@ -28,14 +28,7 @@ function eventsApart(one: AnyStateMachine, other: AnyStateMachine): readonly str
   if (one === other) return []
   const [before, after] = [transitionsOf(one), transitionsOf(other)]
   const isIn = (list: typeof before, each: (typeof before)[number]): boolean =>
-    list.some(
-      ({ source, event, turn, does }) =>
-        source === each.source &&
-        event === each.event &&
-        turn === each.turn &&
-        does.length === each.does.length &&
-        does.every((part, at) => part === each.does[at]),
-    )
+    list.some((other) => placeOf(other) === placeOf(each) && doTheSame(other, each))
   return [...before.filter((each) => !isIn(after, each)), ...after.filter((each) => !isIn(before, each))].map(
     ({ event }) => event,
   )

@@ -32,19 +32,14 @@ export interface CheckPlan {
 export async function planChecks(
   flags: Flags,
   models: readonly ModelOption[],
-  loadVariant: (path: string) => Promise<Variant>,
 ): Promise<readonly CheckPlan[]> {
   const plans: CheckPlan[] = []
   for (const file of variantFiles(flags, checkHelpFor(models)))
-    plans.push(await planCheck(new Map(flags).set('variant', file), models, loadVariant))
-  return plans.length > 0 ? plans : [await planCheck(flags, models, loadVariant)]
+    plans.push(await planCheck(new Map(flags).set('variant', file), models))
+  return plans.length > 0 ? plans : [await planCheck(flags, models)]
 }
 
-async function planCheck(
-  flags: Flags,
-  models: readonly ModelOption[],
-  loadVariant: (path: string) => Promise<Variant>,
-): Promise<CheckPlan> {
+async function planCheck(flags: Flags, models: readonly ModelOption[]): Promise<CheckPlan> {
   const help = checkHelpFor(models)
   checkWritableFolder(flags, 'out', help)
   checkWritableFolder(flags, 'checkpoint', help)
@@ -56,7 +51,7 @@ async function planCheck(
     const value = text(name)
     return value === undefined ? undefined : readWhole(value, `--${name}`, help, { least })
   }
-  const variant = await givenVariant(flags, loadVariant)
+  const variant = await givenVariant(flags)
   const asked = modelRequests(flags, models, variant, help)
   const requests = variant === undefined ? smallestFirst(asked) : asked
 

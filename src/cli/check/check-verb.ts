@@ -18,7 +18,6 @@ import {
 } from '../../check/model/model-options.js'
 import { type CheckResult, type Progress, violationsIn } from '../../check/engine/check-result.js'
 import { exitCodeOf, type Verdict, verdictOf, worstOf } from '../../check/engine/verdict.js'
-import { loadVariant } from '../../runtime/check/variant-file.js'
 import { checkLargerBounds, largerBoundsOf } from './check-larger-bounds.js'
 import { checkFlags, checkHelpFor } from './check-help.js'
 import { type Checked, type CheckedPlan, checkPart } from './check-part.js'
@@ -42,7 +41,7 @@ export async function checkWith(
 ): Promise<number> {
   const help = checkHelpFor(on.models)
   const { flags } = parseArguments(args, checkFlags(on.models), 0, help)
-  const plans = await planChecks(flags, on.models, loadVariant)
+  const plans = await planChecks(flags, on.models)
   const part = partOf(flags, help)
   const cluster = flags.get('cluster')
   if (typeof cluster === 'string') {

@@ -17,6 +17,7 @@ import { procedures } from '../../check/systems/lists/procedure-space.js'
 import { neverTests } from '../../check/variants/changed-events.js'
 import { faultsFor } from '../../check/variants/changed-timeouts.js'
 import { isModelFile } from '../../runtime/check/counterexample-files.js'
+import { loadVariant } from '../../runtime/check/variant-file.js'
 import { type Flags, UsageError } from '../usage.js'
 import { readWhole } from '../arguments/whole-number.js'
 
@@ -72,10 +73,7 @@ function smallRequests(
 }
 
 /** The variant of `--variant`. Throws errors about its file. */
-export async function givenVariant(
-  flags: Flags,
-  loadVariant: (path: string) => Promise<Variant>,
-): Promise<Variant | undefined> {
+export async function givenVariant(flags: Flags): Promise<Variant | undefined> {
   const file = flags.get('variant')
   return typeof file === 'string' ? loadVariant(file) : undefined
 }

@@ -5,7 +5,6 @@ import { join } from 'node:path'
 import { finished } from 'node:stream/promises'
 import { isModelFile } from '../../runtime/check/counterexample-files.js'
 import { spaceOf } from '../../runtime/check/requested-space.js'
-import { loadVariant } from '../../runtime/check/variant-file.js'
 import { systems } from '../../check/systems/systems-table.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { InputError } from '../../check/model/input-error.js'
@@ -62,7 +61,7 @@ export async function traces(args: readonly string[], output: Output = terminal(
 /** The model to walk, without symmetry: a server keeps its name from step to step. */
 async function requestOf(flags: Flags): Promise<ModelRequest> {
   if (!flags.has('model')) throw new UsageError('--model NAME is missing', tracesHelp)
-  const [request] = modelRequests(flags, systems, await givenVariant(flags, loadVariant), tracesHelp)
+  const [request] = modelRequests(flags, systems, await givenVariant(flags), tracesHelp)
   if (request === undefined || isModelFile(request.model)) return request!
   const hasSymmetry = Object.hasOwn(request.bounds, 'symmetry')
   return hasSymmetry ? { ...request, bounds: { ...request.bounds, symmetry: false } } : request

@@ -55,10 +55,16 @@ export function requestFrom(request: ModelRequest, folder: string): ModelRequest
     const found = relative(resolve(folder), resolve(path)).split(sep).join('/')
     return found.startsWith('.') ? found : `./${found}`
   }
+  return withPaths(request, near)
+}
+
+/** The request with another path for each file that it names. */
+function withPaths(request: ModelRequest, pathOf: (path: string) => string): ModelRequest {
+  const { model, variant } = request
   return {
     ...request,
-    model: isModelFile(request.model) ? near(request.model) : request.model,
-    ...(request.variant === undefined ? {} : { variant: near(request.variant) }),
+    model: isModelFile(model) ? pathOf(model) : model,
+    ...(variant === undefined ? {} : { variant: pathOf(variant) }),
   }
 }
 
@@ -89,12 +95,7 @@ export function locateRequest(request: ModelRequest, folders: readonly string[])
     isAbsolute(path)
       ? path
       : (folders.map((folder) => join(folder, path)).find((found) => existsSync(resolve(found))) ?? path)
-  const { model, variant } = request
-  return {
-    ...request,
-    model: isModelFile(model) ? located(model) : model,
-    ...(variant === undefined ? {} : { variant: located(variant) }),
-  }
+  return withPaths(request, located)
 }
 
 /** Whether a model is named by a file, rather than by its name. */

@@ -102,8 +102,11 @@ export class Coordinator {
 
   /** Tells the other processes that the run is over. */
   end(verdict: string, code: number): void {
-    for (let to = 0; to < this.options.of; to++)
-      this.mail.send(to, { kind: 'over', run: this.run, verdict, code })
+    this.sendAll({ kind: 'over', run: this.run, verdict, code })
+  }
+
+  private sendAll(message: ClusterMessage): void {
+    for (let to = 0; to < this.options.of; to++) this.mail.send(to, message)
   }
 
   private take(message: ClusterMessage): void {
@@ -140,7 +143,7 @@ export class Coordinator {
     this.run = ''
     this.call = randomUUID()
     this.members.clear()
-    for (let to = 0; to < of; to++) this.mail.send(to, { kind: 'join', call: this.call })
+    this.sendAll({ kind: 'join', call: this.call })
     while (this.members.size < of) {
       if (this.options.signal?.aborted) throw new GivenUp()
       await this.woken(1000)
@@ -155,7 +158,7 @@ export class Coordinator {
     this.run = randomUUID()
     this.step = 0
     const processes = members.map(({ process }) => process)
-    for (let to = 0; to < of; to++) this.mail.send(to, { kind: 'begin', run: this.run, processes, from })
+    this.sendAll({ kind: 'begin', run: this.run, processes, from })
     return this.explore()
   }
 
@@ -207,7 +210,7 @@ export class Coordinator {
     const { of, signal } = this.options
     const { run, step } = this
     this.results.clear()
-    for (let to = 0; to < of; to++) this.mail.send(to, { kind: 'task', run, step, task })
+    this.sendAll({ kind: 'task', run, step, task })
     let interruptedAt = Infinity
     while (this.results.size < of) {
       await this.woken(1000)

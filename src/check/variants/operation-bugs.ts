@@ -1,0 +1,10 @@
+/** Known bugs of changes of the members, and of restored backups, as variants. */
+export { variant as newerMembersKept } from '../../../spec/variants/newer-members-kept.js'
+export { variant as oldLogBesideRestored } from '../../../spec/variants/old-log-beside-restored.js'
+export { variant as oldQuorumOnly } from '../../../spec/variants/old-quorum-only.js'
+export { variant as pendingMembersActivated } from '../../../spec/variants/pending-members-activated.js'
+export { variant as pravega66 } from '../../../spec/variants/pravega-66.js'
+export { variant as resultByLeader } from '../../../spec/variants/result-by-leader.js'
+export { variant as twoChangesPending } from '../../../spec/variants/two-changes-pending.js'
+export { variant as zookeeper2172 } from '../../../spec/variants/zookeeper-2172.js'
+export { variant as zookeeper3829 } from '../../../spec/variants/zookeeper-3829.js'
