@@ -32,6 +32,8 @@ export type RecipeStep =
   | { readonly kind: 'write'; readonly client: number }
   | { readonly kind: 'change'; readonly client: number; readonly fate: 'done' | 'answer lost' | 'lost' }
   | { readonly kind: 'read' | 'notify'; readonly client: number; readonly lag: number }
+  /** The client loses its connection while it waits for a change, and connects again. */
+  | { readonly kind: 'reconnect'; readonly client: number }
   /** The session ends, and the client learns of it. */
   | { readonly kind: 'expire' | 'learn'; readonly client: number }
   /** The client abandons its session for a new one; for `restart`, its whole process starts anew. */
@@ -60,6 +62,7 @@ export function stepsOfClient<Context>(
   { clients, znodes }: RecipeWorld<Context>,
   client: number,
   asked: Request | null,
+  hasPersistentWatch = false,
 ): readonly RecipeStep[] {
   const { isOver, lag, read } = clients[client]!
   // A server answers nothing in a session that has ended.
@@ -72,6 +75,7 @@ export function stepsOfClient<Context>(
       ...lags
         .filter((behind) => answerTo(znodes[behind]!, read!.request, client).short !== read!.answer)
         .map((behind) => ({ kind: 'notify', client, lag: behind }) as const),
+      ...(hasPersistentWatch ? [{ kind: 'reconnect', client } as const] : []),
       expire,
     ]
   if (isRead(asked))
@@ -130,16 +134,14 @@ export function serve<Context>(
       )
       return { world: of({ isOver: true }, after(world, left)), answer: null }
     }
+    case 'reconnect':
+      return { world: of({ read: watchedFromNow(world, at) }), answer: { type: 'RECONNECTED' } }
     case 'learn':
-    case 'abandon': {
-      // The next session's watches report no earlier change (CLIENT-42).
-      const { read } = world.clients[at]!
-      const missed = read && { ...read, answer: answerTo(now, read.request, at).short }
+    case 'abandon':
       return {
-        world: of({ isOver: false, read: missed }, inNextSession(world, at)),
+        world: of({ isOver: false, read: watchedFromNow(world, at) }, inNextSession(world, at)),
         answer: { type: 'ENDED' },
       }
-    }
     case 'restart':
       // The new process has seen nothing yet, and doesn't know the id of the last one.
       return {
@@ -175,6 +177,15 @@ export function serve<Context>(
       return { world: of({ lag: 0 }, changed), answer: { type: 'DONE' } }
     }
   }
+}
+
+/** CLIENT-42: a watch that is set again, on a new connection or in a new session, reports no earlier change. */
+function watchedFromNow(
+  { clients, znodes: [now = []] }: RecipeWorld,
+  at: number,
+): RecipeClient<unknown>['read'] {
+  const { read } = clients[at]!
+  return read && { ...read, answer: answerTo(now, read.request, at).short }
 }
 
 /** A read's answer, and a short text that differs when the answer does. */

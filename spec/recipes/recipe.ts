@@ -27,6 +27,8 @@ export interface Recipe<Context = unknown> {
   readonly calls: Readonly<Record<string, string>>
   /** Znodes that exist at first, with their data. */
   readonly znodes?: Readonly<Record<string, Data>>
+  /** Whether clients wait with a persistent watch, which misses changes while the connection is lost (WATCHER-64). */
+  readonly hasPersistentWatch?: boolean
   /** What the application writes through the recipe while the machine is in a state; null for nothing. */
   readonly writes?: {
     readonly in: string

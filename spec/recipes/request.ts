@@ -53,6 +53,8 @@ export type Answer =
   | { readonly type: 'CHILDREN'; readonly children: readonly string[] }
   /** What the client has read last has changed. */
   | { readonly type: 'CHANGED' }
+  /** The client has lost its connection, and has a new one. A persistent watch doesn't report what it has missed. */
+  | { readonly type: 'RECONNECTED' }
   /** The session has ended, and the client is in a new one. */
   | { readonly type: 'ENDED' }
 

@@ -72,6 +72,7 @@ export const valueMachine = setup({
           meta: asks('change'),
           on: {
             CHANGED: { target: 'reading', meta: { rule: 'VALUE-11' } },
+            RECONNECTED: { target: 'reading', meta: { rule: 'VALUE-13' } },
             ENDED: { target: 'reading', meta: { rule: 'VALUE-13' } },
           },
         },

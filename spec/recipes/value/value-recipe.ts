@@ -13,6 +13,7 @@ export const valueRecipe: Recipe<ValueContext> = {
   machine: valueMachine,
   calls: { SET: 'sets the value', REPLACE: 'replaces the znode', WATCH: 'watches the value' },
   znodes: { '/config': 'first' },
+  hasPersistentWatch: true,
   invariants: [
     {
       rule: 'VALUE-20',

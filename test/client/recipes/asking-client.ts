@@ -95,7 +95,7 @@ export class AskingClient {
       readonly znode?: SeenZnode | null
     }
     if (type === 'REFUSED') return new ZooKeeperError(code!, 'test')
-    if (type === 'LOST') return unknown()
+    if (type === 'LOST' || type === 'RECONNECTED') return unknown()
     if (children !== undefined)
       return { children: children.map((path) => this.pathOf(path).slice(path.lastIndexOf('/') + 1)) }
     if (znode === undefined) return { stat: { czxid: BigInt(number) } }

@@ -57,7 +57,7 @@ export async function besideSpec<Context>(
         )
         return [
           ...(mayCall ? taken.map((call) => ({ kind: 'call', client: at, call }) as const) : []),
-          ...stepsOfClient(world, at, requests(client)),
+          ...stepsOfClient(world, at, requests(client), recipe.hasPersistentWatch),
         ]
       })
       if (all.length === 0) break

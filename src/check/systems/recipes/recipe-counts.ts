@@ -5,7 +5,7 @@ import type { RecipeStep, RecipeWorld } from '../../../../spec/recipes/recipe-wo
 export interface Counts extends Pick<RecipeWorld, 'called'> {
   /** How many sessions clients may still abandon. */
   readonly abandoned: number
-  /** How many sessions may still end, and how many writes or answers may be lost; absent for any number. */
+  /** How many sessions may still end, and how many writes, answers or connections may be lost; absent for any number. */
   readonly ends?: number
   readonly losses?: number
 }
@@ -31,4 +31,5 @@ export function counted<Counted extends Counts>(
 }
 
 const abandons = ({ kind }: RecipeStep): boolean => kind === 'abandon' || kind === 'restart'
-const loses = (step: RecipeStep): boolean => step.kind === 'change' && step.fate !== 'done'
+const loses = (step: RecipeStep): boolean =>
+  step.kind === 'reconnect' || (step.kind === 'change' && step.fate !== 'done')

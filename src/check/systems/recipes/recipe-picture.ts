@@ -161,6 +161,8 @@ function exchangeOf({ before, step, asked }: Taken): Exchange | null {
     case 'abandon':
     case 'restart':
       return { client, request: said('a new session'), answer: said('done') }
+    case 'reconnect':
+      return { client, request: said('a new connection'), answer: said('done') }
     case 'learn':
     case 'notify':
       return only(said(answerText(answer!)))

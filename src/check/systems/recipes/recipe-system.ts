@@ -28,7 +28,7 @@ export interface RecipeBounds {
   readonly clients: number
   /** How many writes a server may be behind. */
   readonly lag: number
-  /** How often each application begins something, how many sessions end, and how many writes or answers are lost; 0 for any number. */
+  /** How often each application begins something, how many sessions end, and how many writes, answers or connections are lost; 0 for any number. */
   readonly calls: number
   readonly ends: number
   readonly losses: number
@@ -135,7 +135,9 @@ export function recipeModel<Context>(
       ...(writes?.in === value && writes.changes(context) !== null
         ? [{ kind: 'write', client: at } as const]
         : []),
-      ...stepsOfClient(state, at, requests(client)).filter((step) => !('lag' in step) || step.lag <= lag),
+      ...stepsOfClient(state, at, requests(client), recipe.hasPersistentWatch).filter(
+        (step) => !('lag' in step) || step.lag <= lag,
+      ),
       ...(abandoned > 0 && !client.isOver
         ? (['abandon', 'restart'] as const).map((kind) => ({ kind, client: at }))
         : []),
@@ -164,7 +166,9 @@ export function recipeModel<Context>(
     if (answer === null) return { after: served, rules: [] }
     const taken = machine.step(client.value, client.context, answer)
     if (taken === null) {
-      const broken = answer.type === 'ENDED' ? [] : [unhandled(client.value, answer)]
+      // These answer no request, so a machine may ignore them.
+      const broken =
+        answer.type === 'ENDED' || answer.type === 'RECONNECTED' ? [] : [unhandled(client.value, answer)]
       return { after: { ...served, broken }, rules: [] }
     }
     const { value, context, transition } = taken
@@ -245,7 +249,7 @@ export function recipeModel<Context>(
             isFault: (step) =>
               step.kind === 'call'
                 ? !goal.calls?.includes(step.call)
-                : ['expire', 'abandon', 'restart', 'write'].includes(step.kind) ||
+                : ['expire', 'reconnect', 'abandon', 'restart', 'write'].includes(step.kind) ||
                   (step.kind === 'change' && step.fate !== 'done'),
           },
         }),

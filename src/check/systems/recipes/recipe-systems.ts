@@ -45,9 +45,9 @@ export function recipeBoundOptions(own: Partial<RecipeBounds> = {}) {
     },
     losses: {
       default: losses,
-      about: 'writes whose answer is lost; 0 for any number',
+      about: 'lost answers and connections; 0 for any number',
       zeroIsAny: true,
-      brings: ['LOST'],
+      brings: ['LOST', 'RECONNECTED'],
     },
     abandoned: {
       default: abandoned,

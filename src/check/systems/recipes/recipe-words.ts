@@ -41,6 +41,8 @@ export function stepText(
       return `${name} ${calls[step.call]}`
     case 'write':
       return `${name} ${writes!.words}`
+    case 'reconnect':
+      return `${name} loses its connection, and connects again`
     case 'expire':
       return `${name} loses its session, and doesn't know it yet`
     case 'learn':

@@ -222,7 +222,7 @@ export const valueWords: PosterWords = {
   normal: {
     'idle → watching': 'it wants to know the value',
     'watching.reading → watching.waiting': 'it has the value',
-    'watching.waiting → watching.reading': 'the value has changed',
+    'watching.waiting → watching.reading': 'it has changed, or may have',
   },
   other: {
     'idle → setting': 'it writes, whatever is there',
