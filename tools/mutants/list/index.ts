@@ -5,6 +5,7 @@ import type { Mutant } from '../mutant.js'
 import { aclMutants } from './acl.js'
 import { electionMutants } from './election.js'
 import { localSessionMutants } from './local-sessions.js'
+import { lostOrderMutants } from './lost-order.js'
 import { serviceMutants } from './service.js'
 import { simulatedMutants } from './simulated.js'
 import { sessionMutants } from './session.js'
@@ -38,6 +39,7 @@ export const mutants: readonly Mutant[] = [
   ...storageMutants,
   ...electionMutants,
   ...zabMutants,
+  ...lostOrderMutants,
   ...simulatedMutants,
   ...bugMutants,
 ]

@@ -1,0 +1,112 @@
+/** Mistakes at which a server's own assertions stop it. `test/server/broken-servers.test.ts` shows each one at its assertion. */
+import type { Mutant } from '../mutant.js'
+
+const tests = ['dist/test/simulate/ensembles.test.js']
+
+export const lostOrderMutants: readonly Mutant[] = [
+  {
+    id: 'standalone-write-stays-proposed',
+    file: 'src/server/replication/local-replication.ts',
+    find: 'this.proposals.splice(0, done)',
+    replace: 'this.proposals.slice(0, done)',
+    rules: ['SERVICE-41'],
+  },
+  {
+    id: 'standalone-write-does-not-count',
+    file: 'src/server/replication/local-replication.ts',
+    find: 'this.proposer.write(pending, ++this.proposed)',
+    replace: 'this.proposer.write(pending, this.proposed + 1n)',
+    rules: ['SERVICE-20'],
+  },
+  {
+    id: 'leader-numbers-from-its-tree',
+    file: 'src/server/replication/leader-replication.ts',
+    find: 'const transaction = make(zxid);',
+    replace: 'const transaction = make(this.parts.state.tree.lastProcessedZxid + 1n);',
+    rules: ['BROADCAST-51'],
+    tests,
+  },
+  {
+    id: 'proposal-does-not-count',
+    file: 'src/broadcast/proposals.ts',
+    find: 'this.lastProposed = transaction.header.zxid;',
+    replace: '',
+    rules: ['BROADCAST-51'],
+    tests,
+  },
+  {
+    id: 'committed-proposal-stays-outstanding',
+    file: 'src/broadcast/proposals.ts',
+    find: 'return this.outstanding.shift();',
+    replace: 'return this.outstanding.peek();',
+    rules: ['BROADCAST-54'],
+    tests,
+  },
+  {
+    id: 'proposal-in-the-committed-log',
+    file: 'src/broadcast/commits.ts',
+    find: 'this.proposals.add(transaction);',
+    replace: 'this.proposals.add(transaction);\n        this.options.committedLog.add(transaction);',
+    rules: ['BROADCAST-54'],
+    tests,
+  },
+  {
+    id: 'leader-logs-again-at-the-commit',
+    file: 'src/broadcast/commits.ts',
+    find: "this.want({ type: 'COMMIT', transaction });",
+    replace:
+      "this.want({ type: 'APPEND', transaction });\n        this.want({ type: 'COMMIT', transaction });",
+    rules: ['SERVICE-20'],
+    tests,
+  },
+  {
+    id: 'leader-writes-its-epoch-as-accepted',
+    file: 'src/server/ensemble/leader-service.ts',
+    find: 'epochs.writeCurrent(effect.epoch)',
+    replace: 'epochs.writeAccepted(effect.epoch)',
+    rules: ['BROADCAST-30'],
+    tests,
+  },
+  {
+    id: 'learner-writes-an-offered-epoch-as-current',
+    file: 'src/server/ensemble/learner-service.ts',
+    find: 'data.epochs.writeAccepted(effect.epoch)',
+    replace: 'data.epochs.writeCurrent(effect.epoch)',
+    rules: ['BROADCAST-24', 'BROADCAST-79'],
+    tests,
+  },
+  {
+    id: 'earlier-epoch-taken-for-a-new-one',
+    file: 'src/broadcast/learner-role.ts',
+    find: 'epoch > this.options.acceptedEpoch',
+    replace: 'epoch !== this.options.acceptedEpoch',
+    rules: ['BROADCAST-26', 'BROADCAST-79'],
+    tests: ['dist/test/broadcast/*.test.js'],
+  },
+  {
+    id: 'follower-logs-its-oldest-proposal',
+    file: 'src/broadcast/learner-role.ts',
+    find: 'this.kept.keep(transaction);\n        this.log(transaction);',
+    replace: 'this.kept.keep(transaction);\n        this.log(this.kept.oldest);',
+    rules: ['BROADCAST-52'],
+    tests,
+  },
+  {
+    id: 'diff-applied-before-it-is-logged-too',
+    file: 'src/broadcast/learner-role.ts',
+    find: "of this.kept.list(this.kept.committed))\n            this.effects.push({ type: 'APPEND', transaction }",
+    replace:
+      "of this.kept.list(this.kept.committed))\n            this.effects.push({ type: 'APPEND', transaction }, { type: 'COMMIT', transaction }",
+    rules: ['BROADCAST-44', 'SERVICE-41'],
+    tests,
+  },
+  {
+    id: 'learner-does-not-wait-for-its-snapshot',
+    file: 'src/server/ensemble/learner-service.ts',
+    find: "return this.durably(data.installSnapshot(), { type: 'SNAPSHOT_WRITTEN' });",
+    replace:
+      "this.durably(data.installSnapshot(), { type: 'SNAPSHOT_WRITTEN' });\n                return this.tell({ type: 'SNAPSHOT_WRITTEN' });",
+    rules: ['BROADCAST-45'],
+    tests,
+  },
+]
