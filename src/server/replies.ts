@@ -130,7 +130,7 @@ export class Replies {
     if (connection.isOver) return
     const out = context.outlet.of(connection)
     const before = out.position
-    writeReply(out, reply)
+    writeReply(out, reply, pending.type)
     context.trace?.reply(connection, reply)
     this.measure(pending, out.position - before)
     this.answered(connection, out, before, pending.type, pending.xid, reply.zxid, pending.arrived)

@@ -15,11 +15,12 @@ import type { JuteWriter } from './jute-writer.js'
 import { readAcls, readStat, readStrings, writeAcls, writeStat, writeStrings } from './records.js'
 import { writeMultiHeader } from './requests.js'
 
-/** Writes a whole frame: length, header, and the record if there is one. */
-export function writeReply(writer: JuteWriter, reply: Reply): void {
+/** Writes a whole frame: length, header, and the record if there is one. @param type the request's opcode */
+export function writeReply(writer: JuteWriter, reply: Reply, type?: number): void {
   const frame = writer.beginFrame()
   writeReplyHeader(writer, reply.xid, reply.zxid, reply.err)
   if (reply.result !== undefined) writeResult(writer, reply.result)
+  else if (type === OpCode.sasl) writer.buffer(null) // AUTHENTICATION-40
   writer.endFrame(frame)
 }
 

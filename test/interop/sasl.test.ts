@@ -90,6 +90,11 @@ else {
     t.is(await byJava(port, file), 'ann')
   })
 
+  test('AUTHENTICATION-40: zkCli reports a wrong password', async (t) => {
+    const file = jaasFile(t, { ...users, Client: `${digestModule} username="ann" password="wrong"` })
+    t.regex(await byJava(await startOwn(t, file, [provider]), file), /state:AuthFailed/)
+  })
+
   if (!isKdcInstalled)
     test.skip('Kerberos: skipped, because krb5-kdc or krb5-user is not installed', () => {})
   else
