@@ -14,6 +14,7 @@ import { wholeNumber } from '../arguments/whole-number.js'
 /** Flags that `--real` excludes. */
 const caseFlags = [
   'only',
+  'level',
   'walks',
   'seed',
   'tick-time',

@@ -59,6 +59,7 @@ test('a scenario that can not be played is rejected, with the possible ones', as
   await refused(/need --real N/, ...scenario)
   await refused(/scenario of 3 servers; expected --real 3/, '--real', '5', ...scenario)
   await refused(/has no scenario for 6 servers; expected --real 3 or 4 or 5/, '--real', '6')
+  await refused(/--level can't be combined with --real/, '--real', '3', '--level', 'election')
   await refused(/--only can't be combined with --real/, '--real', '3', '--only', 'TRUNC')
 })
 
