@@ -2,8 +2,11 @@
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.auth.login.Configuration;
 import org.apache.zookeeper.AsyncCallback;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.WatchedEvent;
@@ -36,8 +39,22 @@ public class JavaClient {
         else tell("\"event\":" + text(event.getType().name()) + ",\"path\":" + text(event.getPath()));
     }
 
+    static void configure(Map<String, String> asked) {
+        if (asked.containsKey("ZOOSPEC_SASL")) Configuration.setConfiguration(new Configuration() {
+            public AppConfigurationEntry[] getAppConfigurationEntry(String name) {
+                return new AppConfigurationEntry[] {new AppConfigurationEntry("org.apache.zookeeper.server.auth.DigestLoginModule",
+                    AppConfigurationEntry.LoginModuleControlFlag.REQUIRED, Map.of("username", "ann", "password", "secret"))};
+            }
+        });
+        if (!asked.containsKey("ZOOSPEC_TLS_CA")) return;
+        System.setProperty("zookeeper.client.secure", "true");
+        System.setProperty("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
+        System.setProperty("zookeeper.ssl.trustStore.location", asked.get("ZOOSPEC_TLS_CA"));
+    }
+
     public static void main(String[] args) throws Exception {
-        ZooKeeper client = new ZooKeeper(args[0], 4000, JavaClient::notify);
+        configure(System.getenv());
+        ZooKeeper client = new ZooKeeper(args[0], 4000, JavaClient::notify, System.getenv("ZOOSPEC_READ_ONLY") != null);
         client.addAuthInfo("digest", "ann:secret".getBytes());
         BufferedReader calls = new BufferedReader(new InputStreamReader(System.in));
         for (String line; (line = calls.readLine()) != null; ) {

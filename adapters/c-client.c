@@ -57,7 +57,7 @@ int main(int count, char **arguments) {
     char line[4096], op[32], path[1024], data[1024], number[32], flag[8];
     setvbuf(stdout, NULL, _IOLBF, 1 << 21);
     zoo_set_debug_level(ZOO_LOG_LEVEL_ERROR);
-    zhandle_t *client = zookeeper_init(arguments[1], watch, 4000, NULL, NULL, 0);
+    zhandle_t *client = zookeeper_init(arguments[1], watch, 4000, NULL, NULL, getenv("ZOOSPEC_READ_ONLY") ? ZOO_READONLY : 0);
     zoo_add_auth(client, "digest", "ann:secret", 10, NULL, NULL);
     while (fgets(line, sizeof line, stdin) != NULL) {
         void *id = (void *)atol(field(line, "id", number));

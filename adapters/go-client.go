@@ -35,14 +35,16 @@ func tell(told line) {
 	fmt.Println(string(text))
 }
 
-func await(watch <-chan zk.Event) {
-	if event := <-watch; event.Type > 0 { // not the end of a watch
+// The library calls it before it returns a later answer. Goroutines that read the watches' channels would lose that order.
+func notify(event zk.Event) {
+	if state, known := states[event.State]; known && event.Type == zk.EventSession {
+		tell(line{"state": state})
+	} else if event.Type > 0 {
 		tell(line{"event": strings.TrimPrefix(event.Type.String(), "Event"), "path": event.Path})
 	}
 }
 
 func perform(client *zk.Conn, c call) (result interface{}, err error) {
-	var watch <-chan zk.Event
 	switch path, data := c.Path, []byte(c.Data); {
 	case c.Op == "create":
 		return client.Create(path, data, map[bool]int32{true: zk.FlagEphemeral}[c.Ephemeral], zk.WorldACL(zk.PermAll))
@@ -51,24 +53,21 @@ func perform(client *zk.Conn, c call) (result interface{}, err error) {
 	case c.Op == "setData":
 		_, err = client.Set(path, data, -1)
 	case c.Op == "exists" && c.Watch:
-		result, _, watch, err = client.ExistsW(path)
+		result, _, _, err = client.ExistsW(path)
 	case c.Op == "exists":
 		result, _, err = client.Exists(path)
 	case c.Op == "getData" && c.Watch:
-		result, _, watch, err = client.GetW(path)
+		result, _, _, err = client.GetW(path)
 	case c.Op == "getData":
 		result, _, err = client.Get(path)
 	case c.Op == "getChildren" && c.Watch:
-		result, _, watch, err = client.ChildrenW(path)
+		result, _, _, err = client.ChildrenW(path)
 	case c.Op == "getChildren":
 		result, _, err = client.Children(path)
 	case c.Op == "close":
 		client.Close()
 	default:
 		err = fmt.Errorf("unsupported")
-	}
-	if watch != nil {
-		go await(watch)
 	}
 	if found, isData := result.([]byte); isData {
 		result = string(found)
@@ -77,14 +76,7 @@ func perform(client *zk.Conn, c call) (result interface{}, err error) {
 }
 
 func main() {
-	client, events, _ := zk.Connect(strings.Split(os.Args[1], ","), 4*time.Second)
-	go func() {
-		for event := range events {
-			if state, known := states[event.State]; known && event.Type == zk.EventSession {
-				tell(line{"state": state})
-			}
-		}
-	}()
+	client, _, _ := zk.Connect(strings.Split(os.Args[1], ","), 4*time.Second, zk.WithEventCallback(notify))
 	client.AddAuth("digest", []byte("ann:secret"))
 	// A call blocks, and goroutines would lose the order of the calls.
 	for c, calls := (call{}), json.NewDecoder(os.Stdin); calls.Decode(&c) == nil; c = (call{}) {

@@ -1,6 +1,8 @@
 """Drives kazoo for `zoospec conform client`: python3 kazoo-client.py HOST:PORT[,HOST:PORT...]"""
 import json
+import os
 import sys
+import time
 from kazoo.client import KazooClient
 from kazoo.protocol.states import EventType, KeeperState
 
@@ -26,11 +28,17 @@ def tell(**line):
 
 
 def watcher(call):
-    if call['watch']:
-        return lambda event: tell(event=events[event.type], path=event.path)
+    def fired(event):
+        time.sleep(0.001)
+        tell(event=events[event.type], path=event.path)
+    return fired if call['watch'] else None
 
 
-client = KazooClient(sys.argv[1], timeout=4, auth_data=[('digest', 'ann:secret')])
+sasl = {'mechanism': 'DIGEST-MD5', 'username': 'ann', 'password': 'secret', 'principal': 'zk-sasl-md5'}
+client = KazooClient(
+    sys.argv[1], timeout=4, auth_data=[('digest', 'ann:secret')],
+    read_only='ZOOSPEC_READ_ONLY' in os.environ, sasl_options=sasl if 'ZOOSPEC_SASL' in os.environ else None,
+    use_ssl='ZOOSPEC_TLS_CA' in os.environ, ca=os.environ.get('ZOOSPEC_TLS_CA'))
 client.add_listener(lambda _: tell(state=states[client.client_state]))
 client.start(timeout=60)
 

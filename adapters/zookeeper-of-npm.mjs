@@ -14,9 +14,11 @@ const client = new ZooKeeper({
 })
 client.on('connect', () => tell({ state: 'SyncConnected' }))
 client.on('connecting', () => tell({ state: 'Disconnected' }))
-client.on('close', (_, code) =>
-  tell({ state: code === ZooKeeper.ZOO_EXPIRED_SESSION_STATE ? 'Expired' : 'Closed' }),
-)
+const endings = {
+  [ZooKeeper.ZOO_EXPIRED_SESSION_STATE]: 'Expired',
+  [ZooKeeper.ZOO_AUTH_FAILED_STATE]: 'AuthFailed',
+}
+client.on('close', (_, code) => tell({ state: endings[code] ?? 'Closed' }))
 const events = {
   created: 'NodeCreated',
   deleted: 'NodeDeleted',

@@ -15,16 +15,23 @@ wait $command; code=$?
 while kill -0 $command 2>/dev/null; do wait $command; code=$?; done
 exit $code`
 
-/** The command's standard input is empty unless `hasInput`. */
+interface GroupOptions {
+  readonly folder?: string
+  /** Without it, the command's standard input is empty. */
+  readonly hasInput?: boolean
+  /** They are added to the environment. */
+  readonly variables?: Readonly<Record<string, string>>
+}
+
 export function startGroup(
   command: string,
-  { folder, hasInput = false }: { readonly folder?: string; readonly hasInput?: boolean } = {},
+  { folder, hasInput = false, variables }: GroupOptions = {},
 ): ChildProcessByStdio<Writable | null, Readable, Readable> {
   return spawn('sh', ['-c', script], {
     cwd: folder,
     detached: true,
     stdio: [hasInput ? 'pipe' : 'ignore', 'pipe', 'pipe', 'pipe'],
-    env: { ...process.env, COMMAND: command },
+    env: { ...process.env, ...variables, COMMAND: command },
   }) as ChildProcessByStdio<Writable | null, Readable, Readable>
 }
 

@@ -113,7 +113,7 @@ export class SocketHost implements Runtime {
     const socket =
       this.tls === undefined
         ? createConnection({ host, port, noDelay: true }, connected)
-        : connectByTls({ ...this.tls, host, port }, connected).setNoDelay(true)
+        : connectByTls({ ...this.tls, host, port }, connected).setNoDelay(true) // CLIENT-75, CLIENT-76
     return socket.unref()
   }
 }

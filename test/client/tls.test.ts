@@ -24,7 +24,7 @@ function makeCertificate(): { readonly key: Buffer; readonly cert: Buffer } {
   }
 }
 
-test('a client with the server’s certificate connects by TLS; without it, it says what is wrong', async (t) => {
+test('CLIENT-75: a client with the server’s certificate connects by TLS; without it, it says what is wrong', async (t) => {
   const { key, cert } = makeCertificate()
   await using server = await startServer()
   await using relay = await Relay.to(server.port, createServer({ key, cert }))

@@ -7,7 +7,7 @@ import type { Library } from './libraries.js'
 /** @param folder as for `Library.prepare` */
 export async function judgeLibrary(library: Library, folder: string): Promise<ClientReport> {
   let [report, remarks] = ['', '']
-  await conformClientWith(['--launch', library.command(folder), '--json'], {
+  await conformClientWith(['--launch', library.command(folder), '--at-once', '8', '--json'], {
     write: (text) => void (report += text),
     aside: { write: (text: string) => void (remarks += text) },
     look: { width: 100, paint: noPaint },

@@ -13,7 +13,8 @@ export interface Library {
   readonly broken: readonly string[]
 }
 
-const jars = ['zookeeper', 'zookeeper-jute', 'slf4j-api']
+// TLS needs two parts of Netty that Debian's jar doesn't name.
+const jars = ['zookeeper', 'zookeeper-jute', 'slf4j-api', 'netty-codec', 'netty-resolver']
   .map((name) => `/usr/share/java/${name}.jar`)
   .join(':')
 
@@ -52,7 +53,8 @@ export const libraries: readonly Library[] = [
         ),
       ),
     version: () => versionOf('libzookeeper-java'),
-    command: (folder) => `java -cp ${jars}:${folder} JavaClient {servers}`,
+    command: (folder) =>
+      `java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp ${jars}:${folder} JavaClient {servers}`,
     broken: ['CLIENT-15'],
   },
   {
@@ -74,7 +76,16 @@ export const libraries: readonly Library[] = [
     prepare: () => missing('kazoo', () => {}),
     version: () => versionOf('python3-kazoo'),
     command: () => `${python} {adapters}/kazoo-client.py {servers}`,
-    broken: ['CLIENT-15', 'CLIENT-35', 'CLIENT-37'],
+    broken: [
+      'CLIENT-13',
+      'CLIENT-15',
+      'CLIENT-35',
+      'CLIENT-37',
+      'CLIENT-43',
+      'CLIENT-70',
+      'CLIENT-73',
+      'CLIENT-76',
+    ],
   },
   {
     name: 'go-zookeeper',
@@ -88,10 +99,19 @@ export const libraries: readonly Library[] = [
       ),
     version: () => versionOf('golang-github-samuel-go-zookeeper-dev'),
     command: (folder) => `${folder}/go-client {servers}`,
-    broken: ['CLIENT-11', 'CLIENT-15', 'CLIENT-35'],
+    broken: ['CLIENT-11', 'CLIENT-13', 'CLIENT-15', 'CLIENT-18', 'CLIENT-35'],
   },
   ofNpm('node-zookeeper-client', 'node-zookeeper-client.mjs {servers}', [
-    ...['CLIENT-11', 'CLIENT-15', 'CLIENT-21', 'CLIENT-34', 'CLIENT-35', 'CLIENT-41', 'CLIENT-50'],
+    ...[
+      'CLIENT-11',
+      'CLIENT-15',
+      'CLIENT-18',
+      'CLIENT-21',
+      'CLIENT-34',
+      'CLIENT-35',
+      'CLIENT-41',
+      'CLIENT-50',
+    ],
     ...['CLIENT-66', 'CLIENT-80', 'WATCHER-60'],
   ]),
   ofNpm('zookeeper', 'zookeeper-of-npm.mjs {servers} 3>&1 >&2', [

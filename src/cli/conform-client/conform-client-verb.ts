@@ -2,6 +2,7 @@
 import { fileURLToPath } from 'node:url'
 import { AdapterFault } from '../../conform/client/adapter.js'
 import { allClientCases } from '../../conform/client/cases/index.js'
+import { runClientPrograms } from '../../conform/client/random/run-programs.js'
 import { runClientSuite } from '../../conform/client/run-client-suite.js'
 import { wholeNumber } from '../arguments/whole-number.js'
 import { waiversOf } from '../conform/waivers-argument.js'
@@ -32,11 +33,21 @@ export async function conformClientWith(args: readonly string[], output: Output)
   const only = flags.get('only')
   const cases = allClientCases.filter(({ name }) => typeof only !== 'string' || name.includes(only))
   if (cases.length === 0) throw new UsageError(`no case has "${String(only)}" in its name`, conformClientHelp)
-  const whole = (name: string, usual: number) =>
-    wholeNumber(flags, name, conformClientHelp, { usual, most: 999 })
+  const whole = (name: string, usual: number, most = 999) =>
+    wholeNumber(flags, name, conformClientHelp, { usual, most })
+  const random = {
+    seed: whole('seed', Math.floor(Math.random() * 1e6), 1e9),
+    milliseconds: 60_000 * whole('minutes', 0),
+  }
+  if (flags.has('seed') && random.milliseconds === 0)
+    throw new UsageError('--seed is for random programs: add --minutes M', conformClientHelp)
   const waivers = waiversOf(flags, conformClientHelp)
   let done = 0
-  const count = (): string => `${done} of ${cases.length} cases played`
+  let programs = 0
+  const count = (): string =>
+    programs === 0
+      ? `${done} of ${cases.length} cases played`
+      : `${programs} random programs of seed ${random.seed} played`
   const ended = (): void => {
     done++
     progress(output, count())
@@ -44,7 +55,15 @@ export async function conformClientWith(args: readonly string[], output: Output)
   const options = { command, patience: 1000 * whole('patience', 15), atOnce: whole('at-once', 4), ended }
   const began = performance.now()
   try {
-    const results = await withProgressLines(output, count, () => runClientSuite(cases, options))
+    const results = await withProgressLines(output, count, async () => {
+      const ofCases = await runClientSuite(cases, options)
+      if (random.milliseconds === 0) return ofCases
+      const played = (all: number): void => {
+        programs = all
+        progress(output, count())
+      }
+      return [...ofCases, await runClientPrograms(options, { ...random, waivers, ended: played })]
+    })
     progress(output, '')
     const seconds = (performance.now() - began) / 1000
     return printReport(

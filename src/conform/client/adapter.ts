@@ -2,6 +2,7 @@
 import { createInterface } from 'node:readline'
 import { formatError } from '../traces/format-event.js'
 import { signalGroup, startGroup } from '../../runtime/process-group.js'
+import { clipped } from './transcript.js'
 
 /** What the application asks of the client. */
 export type Call =
@@ -29,6 +30,11 @@ export type Told = (
   readonly at: number
 }
 
+/** Variables of the environment, by which a case asks for a client that is set up differently. */
+export type Settings = Readonly<
+  Partial<Record<'ZOOSPEC_READ_ONLY' | 'ZOOSPEC_SASL' | 'ZOOSPEC_TLS_CA', string>>
+>
+
 /** The adapter breaks its format, or can't start: the client can't be judged. */
 export class AdapterFault extends Error {
   override readonly name = 'AdapterFault'
@@ -38,6 +44,8 @@ export class AdapterFault extends Error {
 const keptOutput = 4000
 
 export class Adapter {
+  /** A call's id is its place here, from 1. `at` is by `performance.now()`. */
+  readonly calls: { readonly call: Call; readonly at: number }[] = []
   readonly told: Told[] = []
   /** How the program ended; undefined while it runs. */
   ending: string | undefined
@@ -45,7 +53,6 @@ export class Adapter {
   private readonly child: ReturnType<typeof startGroup>
   private printed = ''
   private lines = 0
-  private calls = 0
 
   /**
    * @param command with `{servers}` in place of the addresses
@@ -54,9 +61,10 @@ export class Adapter {
   constructor(
     command: string,
     servers: readonly string[],
+    variables: Settings,
     private readonly note: (line: string) => void,
   ) {
-    this.child = startGroup(command.replaceAll('{servers}', servers.join(',')), { hasInput: true })
+    this.child = startGroup(command.replaceAll('{servers}', servers.join(',')), { hasInput: true, variables })
     const { stdin, stdout, stderr } = this.child
     stdin!.on('error', () => {}) // it has ended
     stderr.on(
@@ -77,9 +85,9 @@ export class Adapter {
 
   /** Sends a call. @returns its id, which the answer has */
   call(call: Call): number {
-    const id = ++this.calls
+    const id = this.calls.push({ call, at: performance.now() })
     const line = JSON.stringify({ id, ...call })
-    this.note(`app calls ${line}`)
+    this.note(`app calls ${clipped(line)}`)
     this.child.stdin!.write(`${line}\n`)
     return id
   }
@@ -89,23 +97,21 @@ export class Adapter {
     return undefined
   }
 
-  kill(): void {
-    signalGroup(this.child, 'SIGKILL')
+  signal(signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): void {
+    signalGroup(this.child, signal)
   }
 
   private read(line: string): void {
     this.lines++
-    this.note(`app gets ${line.length > longestLine ? `${line.slice(0, longestLine)}…` : line}`)
-    const told = toldBy(line, this.calls)
+    this.note(`app gets ${clipped(line)}`)
+    const told = toldBy(line, this.calls.length)
     if (typeof told !== 'string') return void this.told.push({ ...told, at: performance.now() })
     this.fault ??= new AdapterFault(
-      `line ${this.lines} of the adapter's output ${told}: ${line.slice(0, longestLine)}\n` +
+      `line ${this.lines} of the adapter's output ${told}: ${clipped(line)}\n` +
         'Expected {"id":1,"result":…}, {"id":1,"error":-101}, {"event":"NodeCreated","path":"/a"} or {"state":"SyncConnected"}; everything else belongs on standard error',
     )
   }
 }
-
-const longestLine = 200
 
 type Content<T> = T extends unknown ? Omit<T, 'at'> : never
 

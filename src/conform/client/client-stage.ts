@@ -1,16 +1,22 @@
 /** One case's servers, the doors before them, and the client under test with its application. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type ConnectRequest, type ConnectResponse, ErrorCode } from '../../../spec/vocabulary/index.js'
+import {
+  type ConnectRequest,
+  type ConnectResponse,
+  ErrorCode,
+  type Request,
+} from '../../../spec/vocabulary/index.js'
 import { connectClient } from '../../runtime/client-socket.js'
 import { type Client as OtherClient, connect } from '../../runtime/connect.js'
-import { type EmbeddedServer, startServer } from '../../runtime/embedded-server.js'
+import type { EmbeddedServer } from '../../runtime/embedded-server.js'
 import { freePort } from '../../runtime/free-ports.js'
 import { waitUntil } from '../peer/wait-until.js'
 import type { ProxiedMessage } from '../proxy/proxied-message.js'
 import { DeviationError } from '../suite/deviation.js'
 import { SkippedCase } from '../suite/played-cases.js'
 import type { Choice } from '../suite/result.js'
-import { Adapter, type Answer, type Call, errorOf } from './adapter.js'
+import { Adapter, type Answer, type Call, errorOf, type Settings } from './adapter.js'
+import { CaseServers } from './case-servers.js'
 import { type DoorConnection, type DoorLog, FrontDoor, type Seen } from './front-door.js'
 
 export interface ClientStageOptions {
@@ -20,14 +26,14 @@ export interface ClientStageOptions {
   readonly patience: number
 }
 
-/** The session timeout that the servers grant, in milliseconds. */
-export const sessionTimeout = 4000
-
 export class ClientStage {
   readonly lines: string[] = []
   readonly choices: Choice[] = []
+  readonly servers = new CaseServers()
+  /** For the adapter that is started next. */
+  settings: Settings = {}
   private readonly log: DoorLog = { connections: [], seen: [], lines: this.lines }
-  private readonly servers: EmbeddedServer[] = []
+  private readonly standalones: EmbeddedServer[] = []
   private readonly doors: FrontDoor[] = []
   private readonly others: OtherClient[] = []
   private running: Adapter | undefined
@@ -35,25 +41,39 @@ export class ClientStage {
   constructor(readonly options: ClientStageOptions) {}
 
   /** Starts a server, and a door before it. @param isOpen whether the door accepts connections at once */
-  async door(isOpen = true, server?: EmbeddedServer): Promise<FrontDoor> {
+  async door(isOpen = true, server?: FrontDoor['server']): Promise<FrontDoor> {
     const behind = server ?? (await this.server())
     const name = this.doors.length === 0 ? '' : `server ${this.doors.length + 1}`
-    const door = new FrontDoor(name, await freePort(), behind.port, this.log)
+    const door = new FrontDoor(name, await freePort(), behind, this.log)
     this.doors.push(door)
     if (isOpen) await door.open()
     return door
   }
 
-  async server(): Promise<EmbeddedServer> {
-    const config = { minSessionTimeout: sessionTimeout, maxSessionTimeout: sessionTimeout, maxClientCnxns: 0 }
-    const server = await startServer({ config })
-    this.servers.push(server)
+  /** @param keys of zoo.cfg */
+  async server(keys?: Readonly<Record<string, string>>): Promise<EmbeddedServer> {
+    const server = await this.servers.standalone(keys)
+    this.standalones.push(server)
     return server
+  }
+
+  get first(): EmbeddedServer {
+    return this.standalones[0]!
+  }
+
+  /** The first server crashes, and starts again with its data. */
+  async restart(): Promise<void> {
+    await this.first.kill()
+    await this.first.start()
   }
 
   /** Starts the client, and waits until it has created `/a`. */
   async start(...doors: readonly FrontDoor[]): Promise<void> {
     this.launch(...doors)
+    await this.createFirst()
+  }
+
+  async createFirst(): Promise<void> {
     const create = { op: 'create', path: '/a', data: 'one', ephemeral: false } as const
     // It fails where the first server refuses connections, and the client lets waiting requests fail (CLIENT-81).
     await this.eventually(create, 'CLIENT-66')
@@ -65,6 +85,7 @@ export class ClientStage {
     this.running = new Adapter(
       this.options.command,
       doors.map(({ address }) => address),
+      this.settings,
       note,
     )
   }
@@ -75,7 +96,7 @@ export class ClientStage {
 
   /** A healthy client of the first server. */
   async other(): Promise<OtherClient> {
-    const other = await connect(this.servers[0]!.address)
+    const other = await connect(this.first.address)
     this.others.push(other)
     return other
   }
@@ -98,6 +119,12 @@ export class ClientStage {
     const is = (each: Seen): each is Seen & { readonly message: Extract<ProxiedMessage, { type: T }> } =>
       each.message.type === type && (connection === undefined || each.connection === connection)
     return this.log.seen.filter(is)
+  }
+
+  requests(...ops: readonly Request['op'][]): readonly Request[] {
+    return this.seen('request').flatMap(({ message: { request } }) =>
+      request && ops.includes(request.op) ? [request] : [],
+    )
   }
 
   get handshakes(): readonly ConnectRequest[] {
@@ -138,21 +165,26 @@ export class ClientStage {
     return this.deviates(rule, `${call.op} fails with ${errorOf(answer)}`, ['it succeeds'])
   }
 
-  /** The result of a call that is repeated while it fails with ConnectionLoss, as applications do. @param passing other such errors */
-  async eventually(
+  /** The result of a call that must succeed when the client has connected again. */
+  async eventually(call: Call, rule: string, passing?: readonly unknown[]): Promise<unknown> {
+    const answer = await this.lastingAnswer(call, rule, passing)
+    if (answer.type === 'result') return answer.result
+    return this.deviates(rule, `${call.op} fails with ${errorOf(answer)}`, ['it succeeds'])
+  }
+
+  /** Repeats a call while it fails with ConnectionLoss, as applications do. @param passing all such errors */
+  async lastingAnswer(
     call: Call,
     rule: string,
     passing: readonly unknown[] = [ErrorCode.ConnectionLoss],
-  ): Promise<unknown> {
+  ): Promise<Answer> {
     let answer: Answer | undefined
     const look = async (): Promise<Answer | undefined> => {
       if (answer !== undefined) await this.pause(100)
       answer = await this.ask(call, rule)
       return answer.type === 'error' && passing.includes(answer.error) ? undefined : answer
     }
-    const last = await this.until(rule, `${call.op} is answered after the client has connected again`, look)
-    if (last.type === 'result') return last.result
-    return this.deviates(rule, `${call.op} fails with ${errorOf(last)}`, ['it succeeds'])
+    return this.until(rule, `${call.op} is answered after the client has connected again`, look)
   }
 
   /** How often the application was told of a state. */
@@ -179,7 +211,7 @@ export class ClientStage {
     if (fault !== undefined) throw fault
     if (ending !== undefined)
       this.deviates('CLIENT-35', `the client's process ends with ${ending}${output && `: ${output}`}`, [what])
-    return this.deviates(rule, `nothing happens within ${within / 1000} s`, [what])
+    return this.deviates(rule, `waited ${within / 1000} s in vain until ${what}`, [what])
   }
 
   /** Whether `look` returns a value within some milliseconds, where a rule doesn't demand it. */
@@ -196,16 +228,18 @@ export class ClientStage {
     this.choices.push({ rule, text })
   }
 
-  /** Ends the client's session at the server, as if it had expired. */
-  async expireSession(): Promise<void> {
+  /** Moves the client's session to a connection of the suite. The server closes the client's (SESSION-44). */
+  takeSession(): ReturnType<typeof connectClient> {
     const { sessionId, passwd } = this.welcomes.at(-1)!
-    const thief = await connectClient({
-      port: this.servers[0]!.port,
-      sessionId,
-      passwd,
-      timeOut: sessionTimeout,
-    })
-    await thief.close()
+    return connectClient({ port: this.first.port, sessionId, passwd })
+  }
+
+  /** Ends the client's session at the server, as if it had expired. The client can't take it back meanwhile. */
+  async expireSession(): Promise<void> {
+    const open = this.doors.filter(({ isOpen }) => isOpen)
+    for (const door of open) door.close()
+    await (await this.takeSession()).close()
+    for (const door of open) await door.open()
     this.lines.push(`  the session ends`)
   }
 
@@ -214,9 +248,9 @@ export class ClientStage {
   }
 
   async clear(): Promise<void> {
-    this.running?.kill()
+    this.running?.signal('SIGKILL')
     for (const door of this.doors) door.close()
     await Promise.all(this.others.map((other) => other.close()))
-    await Promise.all(this.servers.map((server) => server.stop()))
+    await this.servers.stop()
   }
 }

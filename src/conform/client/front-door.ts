@@ -5,12 +5,15 @@
 import { once } from 'node:events'
 import { createConnection, createServer, type Server, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { type SecureContext, TLSSocket } from 'node:tls'
+import { firstByte } from '../../runtime/tls/first-byte.js'
 import { FrameSplitter } from '../../wire/index.js'
+import { clipped } from './transcript.js'
 import { ConnectionReader } from '../proxy/connection-reader.js'
 import { formatMessage } from '../proxy/format-message.js'
 import type { ProxiedMessage, Side } from '../proxy/proxied-message.js'
 
-/** `hold`: it waits for {@link DoorConnection.drip}, with everything behind it. `cut`: the connection ends instead. Bytes replace it. */
+/** `hold`: it waits for {@link DoorConnection.release} or {@link DoorConnection.drip}, with everything behind it. `cut`: the connection ends instead. Bytes replace it. */
 export type Fate = 'pass' | 'drop' | 'hold' | 'cut' | Buffer
 
 /** Gets a message and its frame. Undefined: it passes. */
@@ -35,28 +38,38 @@ export interface DoorLog {
   readonly lines: string[]
 }
 
+/** The session timeout that clients are told, in milliseconds. */
+export const sessionTimeout = 4000
+
 const longest = 0x3fff_ffff
 const host = '127.0.0.1'
 
 export class FrontDoor {
   /** What happens to each frame; all pass by default. */
   decide: Decide = () => undefined
+  /** With one, the door ends TLS for the server, and closes connections in plain text. */
+  certificate: SecureContext | undefined
+  gotPlainText = false
   private listener: Server | undefined
 
   /**
    * @param name what the transcript calls it; empty for the first one
    * @param port where clients connect to
-   * @param server the port of the server behind it
+   * @param server the one that the next connections reach
    */
   constructor(
     private readonly name: string,
     readonly port: number,
-    private readonly server: number,
+    public server: { readonly port: number },
     private readonly log: DoorLog,
   ) {}
 
   get address(): string {
     return `${host}:${this.port}`
+  }
+
+  get isOpen(): boolean {
+    return this.listener !== undefined
   }
 
   /** Decides about the next message of a type; all others pass. */
@@ -77,11 +90,10 @@ export class FrontDoor {
 
   /** Accepts connections from now on. */
   async open(): Promise<void> {
-    this.listener = createServer({ noDelay: true }, (client) => {
-      const behind = createConnection({ host, port: this.server, noDelay: true })
-      const connection = new DoorConnection(client, behind, this, this.log)
-      this.log.connections.push(connection)
-      if (this.name !== '') connection.note(`reaches ${this.name}`)
+    // Clients can end their side after a four-letter word, and still read its answer.
+    this.listener = createServer({ noDelay: true, allowHalfOpen: true }, (client) => {
+      if (this.certificate === undefined) this.connect(client)
+      else void this.connectByTls(client, this.certificate)
     })
     await once(this.listener.listen(this.port, host), 'listening')
   }
@@ -101,12 +113,32 @@ export class FrontDoor {
     this.refuse()
     this.cut()
   }
+
+  private connect(client: Socket): void {
+    const behind = createConnection({ host, port: this.server.port, noDelay: true })
+    const connection = new DoorConnection(client, behind, this, this.log)
+    this.log.connections.push(connection)
+    if (this.name !== '') connection.note(`reaches ${this.name}`)
+  }
+
+  private async connectByTls(client: Socket, secureContext: SecureContext): Promise<void> {
+    const first = await firstByte(
+      client.on('error', () => {}),
+      60_000,
+    )
+    if (first === 'tls') return this.connect(new TLSSocket(client, { isServer: true, secureContext }))
+    this.gotPlainText ||= first === 'plain'
+    client.destroy()
+  }
 }
 
 export class DoorConnection {
   private readonly waiting: Record<Side, Buffer[]> = { client: [], server: [] }
   private readonly sockets: Record<Side, Socket>
   private message: ProxiedMessage | undefined
+  private isGreeted = false
+  private isText = false
+  private closer: 'the client' | 'the server' | undefined
   private readonly reader = new ConnectionReader((message) => (this.message = message))
   /** From 1, over all doors of the case. */
   readonly number: number
@@ -126,7 +158,7 @@ export class DoorConnection {
     this.carry('server', client)
     client.on('close', () => {
       this.endedAt = performance.now()
-      this.note('closed')
+      this.note(`closed by ${this.closer ?? 'the client'}`)
     })
   }
 
@@ -139,6 +171,11 @@ export class DoorConnection {
   inject(bytes: Buffer, what: string): void {
     this.note(`< ${what}`)
     this.sockets.client.write(bytes)
+  }
+
+  /** Lets the answers pass that wait, all in one piece. */
+  release(): void {
+    if (this.isHolding) this.send('server', Buffer.concat(this.waiting.server.splice(0)))
   }
 
   /** Lets the answers pass that wait, in pieces: the length byte by byte, and the rest in about thirty. Later ones wait behind them. */
@@ -157,6 +194,7 @@ export class DoorConnection {
   }
 
   cut(): void {
+    this.closer ??= 'the server'
     this.sockets.client.destroy()
     this.sockets.server.destroy()
   }
@@ -164,14 +202,14 @@ export class DoorConnection {
   private carry(from: Side, to: Socket): void {
     const source = this.sockets[from]
     const splitter = new FrameSplitter(longest)
-    let isText = false
     source.on('data', (bytes: Buffer) => {
       // A four-letter word, whose answer is text too.
-      isText ||=
-        from === 'client' &&
-        source.bytesRead === bytes.length &&
-        /^[a-z]{4}/.test(bytes.toString('latin1', 0, 4))
-      if (isText) return void to.write(bytes)
+      const word = from === 'client' && source.bytesRead === bytes.length && bytes.toString('latin1', 0, 4)
+      if (word && /^[a-z]{4}/.test(word)) {
+        this.isText = true
+        this.note(`> ${word}`)
+      }
+      if (this.isText) return void to.write(bytes)
       try {
         splitter.push(bytes)
         while (splitter.next())
@@ -181,10 +219,19 @@ export class DoorConnection {
       }
     })
     source.on('error', () => {}) // the other side only needs to know that it has ended
+    source.on('end', () => {
+      this.closer ??= `the ${from}`
+      if (this.isText) to.end()
+      else source.end()
+    })
     source.on('close', () => to.destroySoon())
   }
 
   private frame(from: Side, bytes: Buffer): void {
+    // The first frame of a server is its welcome. The server's own timeout is long, so that only cases end sessions.
+    if (from === 'server' && !this.isGreeted && bytes.readInt32BE(8) > 0)
+      bytes.writeInt32BE(sessionTimeout, 8)
+    this.isGreeted ||= from === 'server'
     this.reader.read(from, bytes)
     const { message } = this
     if (message === undefined) return
@@ -199,7 +246,7 @@ export class DoorConnection {
       at: performance.now(),
     })
     const remark = fate === 'pass' ? '' : ` (${Buffer.isBuffer(fate) ? 'replaced' : remarks[fate]})`
-    this.note(`${formatMessage(message)}${remark}`)
+    this.note(`${clipped(formatMessage(message))}${remark}`)
     if (fate === 'cut') return this.cut()
     if (fate === 'drop') return
     if (fate === 'hold' || this.waiting[from].length > 0) this.waiting[from].push(bytes)
@@ -212,11 +259,8 @@ export class DoorConnection {
 
   /** Adds a line to the transcript. */
   note(text: string): void {
-    this.log.lines.push(
-      `${this.number} ${text.length > longestLine ? `${text.slice(0, longestLine)}…` : text}`,
-    )
+    this.log.lines.push(`${this.number} ${text}`)
   }
 }
 
 const remarks = { drop: 'lost', hold: 'delayed', cut: 'lost, and the connection ends' }
-const longestLine = 200

@@ -1,9 +1,11 @@
 /** Runs client cases, several at once, each with a client and servers of its own. */
+import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { resultOf, type RunOptions, runPlayedCases } from '../suite/played-cases.js'
 import type { Result } from '../suite/result.js'
 import { AdapterFault } from './adapter.js'
 import type { ClientCase } from './client-case.js'
 import { ClientStage, type ClientStageOptions } from './client-stage.js'
+import { clipped, shortened } from './transcript.js'
 
 export interface ClientSuiteOptions extends ClientStageOptions, RunOptions {}
 
@@ -35,23 +37,31 @@ async function rehearse(options: ClientStageOptions): Promise<void> {
   }
 }
 
-async function playClientCase(each: ClientCase, options: ClientStageOptions): Promise<Result> {
-  const stage = new ClientStage(options)
-  const play = async (): Promise<void> => {
-    try {
-      await each.play(stage)
-    } finally {
-      await stage.clear()
-    }
+/** Nanoseconds. A client takes a suite that stands still for longer for a silent server. */
+const longestStandstill = 1e9
+
+/** A case that fails while the suite stood still is played again, twice at most. */
+export async function playClientCase(each: ClientCase, options: ClientStageOptions): Promise<Result> {
+  for (let tries = 1; ; tries++) {
+    const delays = monitorEventLoopDelay({ resolution: 50 })
+    delays.enable()
+    const result = await playOnce(each, options).finally(() => delays.disable())
+    if (result.outcome !== 'broken' || delays.max < longestStandstill || tries === 3) return result
   }
-  const result = await resultOf(each, play, { transcript: stage.lines, choices: stage.choices })
-  return { ...result, transcript: shortened(result.transcript) }
 }
 
-/** Lines that are kept at the start and at the end of a transcript: some clients connect thousands of times. */
-const kept = 30
-
-function shortened(lines: readonly string[]): readonly string[] {
-  if (lines.length <= 2 * kept + 1) return lines
-  return [...lines.slice(0, kept), `  … ${lines.length - 2 * kept} more lines`, ...lines.slice(-kept)]
+async function playOnce(each: ClientCase, options: ClientStageOptions): Promise<Result> {
+  const stage = new ClientStage(options)
+  try {
+    const result = await resultOf(each, () => each.play(stage), { transcript: [], choices: stage.choices })
+    if (result.outcome === 'skipped') return result
+    const printed =
+      result.outcome === 'broken' ? stage.adapter.output.split('\n').filter(Boolean).slice(-3) : []
+    return {
+      ...result,
+      transcript: [...shortened(stage.lines), ...printed.map((line) => `stderr: ${clipped(line)}`)],
+    }
+  } finally {
+    await stage.clear()
+  }
 }

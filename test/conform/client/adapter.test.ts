@@ -28,7 +28,7 @@ test('a line that is no answer is shown, with its number', async (t) => {
 test('an adapter that never answers is reported with its call', async (t) => {
   const { code, text } = await conformClient('cat >/dev/null; {servers}', '--patience', '1')
   t.is(code, 2)
-  t.regex(text, /fails: nothing happens within 1 s\n {2}app calls \{"id":1,/)
+  t.regex(text, /fails: waited 1 s in vain until call 1 is answered\n {2}app calls \{"id":1,/)
 })
 
 test('a command without {servers}, or a text that no case has, is an error', async (t) => {

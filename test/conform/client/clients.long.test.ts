@@ -7,15 +7,21 @@ import { libraries } from '../../../tools/clients/libraries.js'
 const folder = new ScratchFolder('adapters')
 test.after.always(() => folder.remove())
 
+const javaChooses = ['CLIENT-80', 'CLIENT-81', 'CLIENT-83', 'CLIENT-84']
+
 for (const library of libraries) {
   const { name, broken } = library
   test.serial(`${name} breaks ${broken.join(', ') || 'no rule'}`, async (t) => {
     t.timeout(300_000)
     const why = await library.prepare(folder.path)
     if (why !== undefined) return t.pass(`skipped: ${why}`)
-    const { results } = await judgeLibrary(library, folder.path)
-    const failed = results.filter(({ outcome }) => outcome !== 'kept')
+    const { results, choices } = await judgeLibrary(library, folder.path)
+    const failed = results.filter(({ outcome }) => outcome === 'broken')
     const rules = new Set(failed.map(({ rule }) => rule!))
+    if (name === 'zoospec/client')
+      t.deepEqual([results.filter(({ outcome }) => outcome !== 'kept'), choices], [[], []])
+    if (name.includes('Java'))
+      t.deepEqual([...new Set(choices.map(({ rule }) => rule))].toSorted(), javaChooses)
     t.deepEqual([...rules].toSorted(), broken, failed.map((each) => each.name).join('\n'))
   })
 }

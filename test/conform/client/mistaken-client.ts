@@ -3,9 +3,11 @@ import { ErrorCode, type Reply, type Request, Xid } from '../../../spec/vocabula
 import { KeepAlive } from '../../../src/client/keep-alive.js'
 import { LateTimer } from '../../../src/client/late-timer.js'
 import { RequestQueue } from '../../../src/client/request-queue.js'
+import { ServerLogin } from '../../../src/client/server-login.js'
 import { SessionConnection } from '../../../src/client/session-connection.js'
 import { SessionHandshake } from '../../../src/client/session-handshake.js'
 import { WatchedPaths } from '../../../src/client/watched-paths.js'
+import { WritableSearch } from '../../../src/client/writable-search.js'
 import { SocketHost } from '../../../src/runtime/socket-host.js'
 import { FrameSplitter } from '../../../src/wire/index.js'
 
@@ -47,6 +49,13 @@ function hideDisconnection(): void {
   const { log } = console
   console.log = (line: string) => (line.includes('Disconnected') ? undefined : log(line))
 }
+
+/** Changes the options for TLS, from the second connection on. */
+const laterTls = (changed: (tls: object) => object | undefined) => () =>
+  change(SocketHost, 'open', function (open) {
+    open()
+    this['tls'] &&= changed(this['tls'])
+  })
 
 const mistakes: Readonly<Record<string, () => void>> = {
   'always tries the same server': () =>
@@ -171,6 +180,65 @@ const mistakes: Readonly<Record<string, () => void>> = {
       if ((length as number) > 500_000) throw new Error('too long')
       return checked(length)
     }),
+  'gives up its session with its connection': () =>
+    change(SessionConnection, 'lost', function (lost, why) {
+      ;(this['handshake'] as SessionHandshake).forget()
+      lost(why)
+    }),
+  'gives up its session after a pause': () =>
+    change(SessionConnection, 'checkConnection', function (check, standstill, isAgain) {
+      if (!((standstill as number) > 1000)) return check(standstill, isAgain)
+      ;(this['handshake'] as SessionHandshake).forget()
+      return method(this, 'giveUp').call(this)
+    }),
+  'forgets what it has seen with its session': () =>
+    change(SessionConnection, 'forgetSession', function (forgetSession) {
+      forgetSession()
+      this['lastZxid'] = 0n
+    }),
+  'reports events later': () =>
+    change(WatchedPaths, 'notify', (notify, event) => setTimeout(notify, 200, event)),
+  'reports a write as done on a read-only server': () =>
+    change(SessionConnection, 'ask', function (ask, asked) {
+      const { request, done } = asked as { request: Request; done(reply: object): void }
+      if (request.op.startsWith('create')) done({ err: 0, result: { op: 'create2', path: '/b', stat: {} } })
+      else ask(asked)
+    }),
+  'stays on a read-only server': omit(WritableSearch, 'start'),
+  'keeps the session of a read-only server': () =>
+    change(SessionConnection, 'takeReadOnly', function (takeReadOnly) {
+      ;(this['handshake'] as SessionHandshake).take()
+      takeReadOnly()
+    }),
+  'continues without an identity that was refused': () =>
+    change(SessionConnection, 'refused', function () {
+      this['options'] = { ...(this['options'] as object), identities: [] }
+      this['login'] = new ServerLogin(undefined, this as never)
+    }),
+  'sends requests while it authenticates': () =>
+    change(ServerLogin, 'begin', function (begin, server) {
+      begin(server)
+      this['isPending'] = false
+    }),
+  'reports lost writes as done': () =>
+    change(SessionConnection, 'ask', (ask, asked) => {
+      const { done } = asked as { done(reply: unknown): void }
+      const success = { err: 0, result: { op: 'setData', stat: {} } }
+      ask({ ...(asked as object), done: (reply: unknown) => done(reply instanceof Error ? success : reply) })
+    }),
+  'falls back to plain text': laterTls(() => undefined),
+  'accepts any certificate': laterTls((tls) => ({ ...tls, rejectUnauthorized: false })),
+  'accepts any name': laterTls((tls) => ({ ...tls, checkServerIdentity: () => undefined })),
+  'answers reads from its memory': () => {
+    const known = new Map<string, unknown>()
+    change(SessionConnection, 'ask', (ask, asked) => {
+      const { request, done } = asked as { request: Request; done(reply: unknown): void }
+      const key = /^(get|exists)/.test(request.op) ? JSON.stringify(request) : undefined
+      if (key === undefined) ask(asked)
+      else if (known.has(key)) done(known.get(key))
+      else ask({ ...(asked as object), done: (reply: unknown) => done(known.set(key, reply).get(key)) })
+    })
+  },
 }
 
 mistakes[process.argv[2]!]!()

@@ -76,9 +76,14 @@ export const ofClients: readonly Reason[] = [
     because: 'it concerns single requests and their bytes, and the machine only has their order',
   },
   {
-    rules: ['CLIENT-80', 'CLIENT-81', 'CLIENT-82'],
+    rules: ['CLIENT-80', 'CLIENT-81', 'CLIENT-82', 'CLIENT-83', 'CLIENT-84'],
     forms: ['machine', 'code'],
     because: 'it leaves a library a choice that zoospec/client does not make',
+  },
+  {
+    rules: ['CLIENT-75', 'CLIENT-76'],
+    forms: ['machine'],
+    because: 'for the machine, a refused certificate is an attempt that fails',
   },
   {
     rules: ['CLIENT-24'],

@@ -1,7 +1,8 @@
 /** Cases of answers that a client can't expect: unknown numbers, wrong bytes, halves, and very long ones. */
 import { JuteWriter, writeNotification, writeReply } from '../../../wire/index.js'
 import { clientCases } from '../client-case.js'
-import { type ClientStage, sessionTimeout } from '../client-stage.js'
+import type { ClientStage } from '../client-stage.js'
+import { sessionTimeout } from '../front-door.js'
 
 const read = { op: 'getData', path: '/a', watch: false } as const
 
@@ -66,6 +67,7 @@ export const answerCases = clientCases('answer-cases.ts', {
     await stage.start(door)
     const { latest } = stage
     door.next('reply', ({ reply }, frame) => {
+      latest.note(`the client gets xid ${reply.xid + 1000} instead:`)
       const other = Buffer.from(frame)
       other.writeInt32BE(reply.xid + 1000, 4)
       return other

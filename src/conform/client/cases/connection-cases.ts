@@ -3,7 +3,7 @@ import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { formatHex } from '../../../tree/zxid.js'
 import { JuteWriter, writeConnectRequest } from '../../../wire/index.js'
 import { clientCases } from '../client-case.js'
-import { sessionTimeout } from '../client-stage.js'
+import { sessionTimeout } from '../front-door.js'
 
 const read = { op: 'getData', path: '/a', watch: false } as const
 
@@ -24,8 +24,9 @@ export const connectionCases = clientCases('connection-cases.ts', {
     const door = await stage.door()
     door.next('connect', () => 'drop')
     stage.launch(door)
-    await stage.nextHandshake('CLIENT-66', 0)
-    await stage.nextHandshake('CLIENT-11', 1, 2 * sessionTimeout)
+    // Without a welcome it has only the timeout that it asks for, which some libraries don't let the adapter choose.
+    const { timeOut } = await stage.nextHandshake('CLIENT-66', 0)
+    await stage.nextHandshake('CLIENT-11', 1, Math.max(timeOut, sessionTimeout) + sessionTimeout)
     await stage.expect({ op: 'exists', path: '/a', watch: false }, 'CLIENT-66')
   },
 
@@ -77,7 +78,8 @@ export const connectionCases = clientCases('connection-cases.ts', {
   ) => {
     const door = await stage.door()
     await stage.start(door)
-    door.next('connect', ({ request }) => {
+    door.next('connect', ({ request }, _, connection) => {
+      connection.note('the server is asked for a new session instead:')
       const writer = new JuteWriter()
       writeConnectRequest(writer, { ...request, sessionId: 0n, passwd: new Uint8Array(16) })
       return writer.take()

@@ -2,7 +2,9 @@
 import type { ClientCase } from '../client-case.js'
 import { answerCases } from './answer-cases.js'
 import { connectionCases } from './connection-cases.js'
+import { readOnlyCases } from './read-only-cases.js'
 import { requestCases } from './request-cases.js'
+import { securityCases } from './security-cases.js'
 import { sessionCases } from './session-cases.js'
 import { watchCases } from './watch-cases.js'
 
@@ -12,4 +14,6 @@ export const allClientCases: readonly ClientCase[] = [
   ...requestCases,
   ...watchCases,
   ...answerCases,
+  ...readOnlyCases,
+  ...securityCases,
 ]

@@ -1,8 +1,10 @@
 /** Cases of sessions: how a client continues one on another connection, and what it reports when one ends. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { formatHex } from '../../../tree/zxid.js'
+import { SkippedCase } from '../../suite/played-cases.js'
 import { clientCases } from '../client-case.js'
-import { type ClientStage, sessionTimeout } from '../client-stage.js'
+import type { ClientStage } from '../client-stage.js'
+import { sessionTimeout } from '../front-door.js'
 
 const read = { op: 'getData', path: '/a', watch: false } as const
 
@@ -12,14 +14,21 @@ const newestZxid = (stage: ClientStage): bigint =>
     .seen('reply')
     .reduce((newest, { message: { reply } }) => (reply.zxid > newest ? reply.zxid : newest), 0n)
 
-/** The handshake on the second connection; the rule is violated if it goes back in time. */
-async function secondHandshake(stage: ClientStage, seen: bigint) {
-  const request = await stage.nextHandshake('CLIENT-66', 1)
+/** The handshake after a number of others; the rule is violated if it goes back in time. */
+async function laterHandshake(stage: ClientStage, seen: bigint, after = 1) {
+  const request = await stage.nextHandshake('CLIENT-66', after)
   if (request.lastZxidSeen < seen)
     stage.deviates('CLIENT-13', `the handshake has lastZxidSeen ${formatHex(request.lastZxidSeen)}`, [
       `${formatHex(seen)}, which the client has seen`,
     ])
   return request
+}
+
+/** The client works, and has had one session only. */
+async function expectSameSession(stage: ClientStage): Promise<void> {
+  await stage.eventually(read, 'CLIENT-66')
+  if (new Set(stage.welcomes.map(({ sessionId }) => sessionId)).size > 1)
+    stage.deviates('CLIENT-16', 'the client has opened another session', ['the session that still exists'])
 }
 
 export const sessionCases = clientCases('session-cases.ts', {
@@ -29,7 +38,7 @@ export const sessionCases = clientCases('session-cases.ts', {
     const { sessionId, passwd } = stage.welcomes[0]!
     const seen = newestZxid(stage)
     door.cut()
-    const request = await secondHandshake(stage, seen)
+    const request = await laterHandshake(stage, seen)
     if (request.sessionId !== sessionId)
       stage.deviates('CLIENT-13', `the client asks for session ${formatHex(request.sessionId)}`, [
         `session ${formatHex(sessionId)}, which it has`,
@@ -44,8 +53,7 @@ export const sessionCases = clientCases('session-cases.ts', {
     await stage.start(door)
     const seen = newestZxid(stage)
     await stage.expireSession()
-    door.cut()
-    await secondHandshake(stage, seen)
+    await laterHandshake(stage, seen)
     const isTold = () => stage.toldStates('Expired') > 0 || undefined
     await stage.until('CLIENT-17', 'the application is told that the session has expired', isTold)
     const hasNext = () => stage.welcomes.length > 1 || undefined
@@ -60,6 +68,23 @@ export const sessionCases = clientCases('session-cases.ts', {
       stage.deviates('CLIENT-80', `a call after the end of the session gets ${found}`, ['SessionExpired'])
     }
     stage.chooses('CLIENT-80', 'the application opens the next session')
+  },
+
+  'CLIENT-13: the handshake for the next session does not go back': async (stage) => {
+    await stage.start(await stage.door())
+    const seen = newestZxid(stage)
+    await stage.expireSession()
+    await stage.until('CLIENT-66', 'the client connects again', () => stage.seen('connected')[1])
+    if (!(await stage.soon(() => stage.handshakes.length > 2 || undefined, sessionTimeout)))
+      throw new SkippedCase('the client opens no further session (CLIENT-80)')
+    await laterHandshake(stage, seen, 2)
+  },
+
+  'CLIENT-13, SESSION-44: a client takes back a session that has moved': async (stage) => {
+    await stage.start(await stage.door())
+    const thief = await stage.takeSession()
+    thief.destroy()
+    await expectSameSession(stage)
   },
 
   'CLIENT-20: a client without work keeps its session by pings': async (stage) => {
@@ -97,5 +122,17 @@ export const sessionCases = clientCases('session-cases.ts', {
         `two thirds of the timeout of ${sessionTimeout / 1000} s`,
       ])
     await stage.eventually(read, 'CLIENT-66')
+  },
+
+  'CLIENT-26: a client whose process was paused continues its session': async (stage) => {
+    await stage.start(await stage.door())
+    const { latest } = stage
+    stage.lines.push('  the process is paused')
+    stage.adapter.signal('SIGSTOP')
+    await stage.pause(0.8 * sessionTimeout)
+    stage.adapter.signal('SIGCONT')
+    await stage.pause(300)
+    await expectSameSession(stage)
+    if (latest.endedAt !== undefined) stage.chooses('CLIENT-84', 'a pause of the process ends the connection')
   },
 })

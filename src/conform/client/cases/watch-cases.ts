@@ -1,6 +1,6 @@
 /** Cases of watches over several connections, and of the identities that come before them. */
-import type { Request } from '../../../../spec/vocabulary/index.js'
 import type { Client } from '../../../runtime/connect.js'
+import { defaultMaxBuffer } from '../../../wire/index.js'
 import type { Call } from '../adapter.js'
 import { SkippedCase } from '../../suite/played-cases.js'
 import { clientCases } from '../client-case.js'
@@ -50,6 +50,12 @@ async function expectEvent(
   stage.chooses('CLIENT-82', 'watches end with the connection')
 }
 
+/** The change happens when the client has connected again. @param rule the one that it violates if it doesn't connect */
+async function expectWatchToWork(stage: ClientStage, rule = 'CLIENT-66'): Promise<void> {
+  await stage.eventually({ op: 'exists', path: '/', watch: false }, rule)
+  await expectEvent(stage, dataWatch, async () => dataWatch.change(await stage.other()))
+}
+
 /** The change happens while the client has no connection. */
 const missed = (watched: Watched) => async (stage: ClientStage) => {
   const door = await stage.door()
@@ -69,11 +75,24 @@ export const watchCases = clientCases('watch-cases.ts', {
   'CLIENT-41, WATCHER-60: a watch still works on the next connection': async (stage) => {
     const door = await stage.door()
     await stage.start(door)
-    const other = await stage.other()
     await stage.expect(dataWatch.call, 'CLIENT-66')
     door.cut()
-    await stage.eventually({ op: 'exists', path: '/', watch: false }, 'CLIENT-66')
-    await expectEvent(stage, dataWatch, () => dataWatch.change(other))
+    await expectWatchToWork(stage)
+  },
+
+  'CLIENT-41, WATCHER-60: a watch still works on another server': async (stage) => {
+    const server = await stage.server()
+    await stage.start(await stage.door(true, server), await stage.door(true, server))
+    await stage.expect(dataWatch.call, 'CLIENT-66')
+    stage.latest.door.close()
+    await expectWatchToWork(stage, 'CLIENT-10')
+  },
+
+  'CLIENT-41, WATCHER-60: a watch still works after a restart of the server': async (stage) => {
+    await stage.start(await stage.door())
+    await stage.expect(dataWatch.call, 'CLIENT-66')
+    await stage.restart()
+    await expectWatchToWork(stage)
   },
 
   'CLIENT-42, WATCHER-61: new data that the client has missed is reported': missed(dataWatch),
@@ -87,9 +106,52 @@ export const watchCases = clientCases('watch-cases.ts', {
     const paths = Array.from({ length: 1200 }, (_, at) => `/${String(at).padStart(1000, 'n')}`)
     const calls = paths.map((path) => stage.adapter.call({ op: 'exists', path, watch: true }))
     for (const call of calls) await stage.answer(call)
+    let isTooLong = false
+    door.decide = (_, frame) => {
+      isTooLong ||= frame.length - 4 > defaultMaxBuffer
+      return undefined
+    }
+    const before = stage.welcomes.length
     door.cut()
-    // A server closes the connection at a request that is longer than its jute.maxbuffer, 1 MB by default.
-    await stage.eventually({ op: 'exists', path: '/', watch: false }, 'WATCHER-60')
+    await stage.until('CLIENT-66', 'the client connects again', () => stage.welcomes[before])
+    // Two answers: some clients set their watches behind the requests that have waited.
+    for (let answers = 0; answers < 2 && !isTooLong; answers++) {
+      const id = stage.adapter.call({ op: 'exists', path: '/', watch: false })
+      await stage.until('CLIENT-66', 'the call is answered', () => isTooLong || stage.adapter.answerTo(id))
+    }
+    if (isTooLong)
+      stage.deviates('WATCHER-60', 'the client sends a request that is longer than jute.maxbuffer', [
+        'several shorter ones: a server closes the connection at this one',
+      ])
+  },
+
+  'CLIENT-43: events are reported in their order, and before a later answer': async (stage) => {
+    const door = await stage.door()
+    await stage.start(door)
+    // So many that threads which race are seen to do so.
+    const paths = Array.from({ length: 500 }, (_, at) => `/n${at}`)
+    const calls = paths.map((path) => stage.adapter.call({ op: 'exists', path, watch: true }))
+    for (const call of calls) await stage.answer(call)
+    const { latest } = stage
+    const before = stage.seen('reply').length
+    door.next('notification', () => 'hold')
+    await (await stage.other()).multi(paths.map((create) => ({ create })))
+    const id = stage.adapter.call({ op: 'getData', path: '/a', watch: false })
+    const isRead = () =>
+      stage
+        .seen('reply')
+        .slice(before)
+        .find(({ message: { reply } }) => reply.result?.op === 'getData')
+    await stage.until('CLIENT-66', 'the client sends the request', isRead)
+    latest.release()
+    await stage.answer(id)
+    const { told } = stage.adapter
+    const answered = told.findIndex((each) => each.type === 'answer' && each.id === id)
+    const early = told.slice(0, answered).flatMap((each) => (each.type === 'event' ? [each.path] : []))
+    if (early.some((path, at) => path !== paths[at]))
+      stage.deviates('CLIENT-43', 'the events come in another order', ['the order in which they arrive'])
+    if (early.length < paths.length)
+      stage.deviates('CLIENT-43', 'the answer overtakes events', ['all events first'])
   },
 
   'CLIENT-41: each connection begins with the client’s identities': async (stage) => {
@@ -98,13 +160,10 @@ export const watchCases = clientCases('watch-cases.ts', {
     await stage.expect(dataWatch.call, 'CLIENT-66')
     door.cut()
     await stage.eventually({ op: 'exists', path: '/', watch: false }, 'CLIENT-66')
-    const isProved = ({ message }: { readonly message: { readonly request?: Request } }) =>
-      message.request?.op === 'auth'
-    if (!stage.seen('request').some(isProved))
-      throw new SkippedCase('the adapter gives the client no identity')
+    if (stage.requests('auth').length === 0) throw new SkippedCase('the adapter gives the client no identity')
     for (const connection of stage.connections) {
       const [first] = stage.seen('request', connection)
-      if (first === undefined || isProved(first)) continue
+      if (first === undefined || first.message.request?.op === 'auth') continue
       const name = first.message.request?.op ?? `operation ${first.message.opcode}`
       stage.deviates('CLIENT-41', `connection ${connection.number} begins with ${name}`, ['auth'])
     }

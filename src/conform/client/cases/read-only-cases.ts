@@ -1,0 +1,96 @@
+/** Cases of a server without a quorum, for clients that accept one. */
+import { ErrorCode } from '../../../../spec/vocabulary/index.js'
+import { formatHex } from '../../../tree/zxid.js'
+import { SkippedCase } from '../../suite/played-cases.js'
+import { errorOf } from '../adapter.js'
+import { clientCases } from '../client-case.js'
+import type { ClientStage } from '../client-stage.js'
+import { type FrontDoor, sessionTimeout } from '../front-door.js'
+
+const read = { op: 'exists', path: '/', watch: false } as const
+const write = { op: 'create', path: '/b', data: '', ephemeral: false } as const
+const passing = [ErrorCode.ConnectionLoss, ErrorCode.NotReadOnly]
+
+type Doors = [FrontDoor, FrontDoor, ...FrontDoor[]]
+
+/** Starts a client with several doors to one server. @returns the door that it has chosen, and then the others */
+async function launch(stage: ClientStage, server: FrontDoor['server'], count: 2 | 3): Promise<Doors> {
+  const doors: FrontDoor[] = []
+  while (doors.length < count) doors.push(await stage.door(true, server))
+  stage.settings = { ZOOSPEC_READ_ONLY: 'true' }
+  stage.launch(...doors)
+  const { readOnly } = await stage.nextHandshake('CLIENT-66', 0)
+  if (readOnly !== true) throw new SkippedCase('the adapter does not accept read-only servers')
+  const isChosen = (door: FrontDoor) => Number(door === stage.connections[0]?.door)
+  return doors.toSorted((one, other) => isChosen(other) - isChosen(one)) as Doors
+}
+
+async function startOnReadOnly(stage: ClientStage): Promise<Doors> {
+  const doors = await launch(stage, await stage.servers.readOnly(await stage.server()), 3)
+  await stage.eventually(read, 'CLIENT-72')
+  return doors
+}
+
+const handshakeAt = (stage: ClientStage, door: FrontDoor, after = 0) =>
+  stage
+    .seen('connect')
+    .slice(after)
+    .find(({ connection }) => connection.door === door)?.message.request
+
+export const readOnlyCases = clientCases('read-only-cases.ts', {
+  'CLIENT-72: on a read-only server reads are answered, and writes wait or fail': async (stage) => {
+    await startOnReadOnly(stage)
+    const call = stage.adapter.call(write)
+    await stage.expect(read, 'CLIENT-72')
+    const answer = stage.adapter.answerTo(call)
+    if (answer === undefined && stage.requests('create', 'create2').length === 0) return
+    const outcome = answer ?? (await stage.answer(call, 'CLIENT-83'))
+    if (outcome.type === 'result' || outcome.error !== ErrorCode.NotReadOnly) {
+      const found = outcome.type === 'result' ? 'succeeds' : `fails with ${errorOf(outcome)}`
+      stage.deviates('CLIENT-72', `the write ${found}`, ['it waits', 'NotReadOnly'])
+    }
+    stage.chooses('CLIENT-83', 'writes fail on a read-only server')
+  },
+
+  'CLIENT-73: a client moves from a read-only server to one with a quorum': async (stage) => {
+    const [, second, third = second] = await startOnReadOnly(stage)
+    // Not the server that it asks first: some clients ask no other.
+    await stage.soon(() => stage.connections.length > 1 || undefined, sessionTimeout)
+    const writable = stage.connections[1]?.door === second ? third : second
+    writable.server = stage.first
+    await stage.until('CLIENT-73', 'the client moves to the other server', () => handshakeAt(stage, writable))
+    await stage.eventually(write, 'CLIENT-73', passing)
+  },
+
+  'CLIENT-70: a server with a quorum is not asked for the session of a read-only one': async (stage) => {
+    const doors = await startOnReadOnly(stage)
+    const before = stage.handshakes.length
+    for (const door of doors) {
+      door.server = stage.first
+      door.cut()
+    }
+    if ((await stage.nextHandshake('CLIENT-66', before)).sessionId !== 0n)
+      stage.deviates('CLIENT-70', "the client asks for the read-only server's session", ['a new session'])
+    await stage.eventually(write, 'CLIENT-70', passing)
+  },
+
+  'CLIENT-70, CLIENT-71: a session continues after a time with only a read-only server': async (stage) => {
+    const [writable, readOnly] = await launch(stage, await stage.server(), 2)
+    await stage.createFirst()
+    const own = stage.welcomes.at(-1)?.sessionId
+    readOnly.server = await stage.servers.readOnly(stage.first)
+    writable.close()
+    await stage.until('CLIENT-10', 'the client tries the other server', () => handshakeAt(stage, readOnly))
+    const isServed = () => stage.welcomes.some((each) => each.readOnly) || undefined
+    if (!(await stage.soon(isServed, sessionTimeout)))
+      stage.chooses('CLIENT-83', 'a client with a session waits for a server with a quorum')
+    const before = stage.handshakes.length
+    await writable.open()
+    const returned = () => handshakeAt(stage, writable, before)
+    await stage.until('CLIENT-10', 'the client tries the server with a quorum again', returned)
+    await stage.eventually(write, 'CLIENT-70', passing)
+    const last = stage.welcomes.at(-1)?.sessionId ?? 0n
+    if (last !== own)
+      stage.deviates('CLIENT-70', `the client has given up its session for ${formatHex(last)}`, ['its own'])
+  },
+})

@@ -1,0 +1,60 @@
+/** Random programs find mistakes that take several steps, and accept a correct client. */
+import test from 'ava'
+import { playProgram } from '../../../src/conform/client/random/play-program.js'
+import { type Fault, faults, type Step } from '../../../src/conform/client/random/program.js'
+import { runClientPrograms } from '../../../src/conform/client/random/run-programs.js'
+import { playClientCase } from '../../../src/conform/client/run-client-suite.js'
+import { launches } from '../peer/run-verb.js'
+
+const correct = `'${process.execPath}' adapters/zoospec-client.mjs {servers}`
+const mistaken = (mistake: string) =>
+  `${launches('test/conform/client/mistaken-client.js')} '${mistake}' {servers}`
+
+const fault = (fault: Fault): Step => ({ type: 'fault', fault })
+const write: Step = { type: 'write', op: 'setData', path: '/a' }
+const read: Step = { type: 'read', op: 'getData', path: '/a', watch: false }
+const watch: Step = { ...read, watch: true }
+const wait: Step = { type: 'wait' }
+const cut = fault('the connection ends')
+
+const play = (command: string, steps: readonly Step[]) =>
+  playClientCase(
+    { name: 'a program', rules: [], file: '', play: (stage) => playProgram(stage, steps) },
+    { command, patience: 10_000 },
+  )
+
+test('zoospec/client passes a program with every fault', async (t) => {
+  const other: Step = { type: 'other', op: 'create', path: '/a/c' }
+  const steps = faults.flatMap((each) => [watch, fault(each), write, other, read, wait])
+  const { deviation, transcript } = await play(correct, steps)
+  t.is(deviation, undefined, transcript.join('\n'))
+})
+
+const found: readonly (readonly [mistake: string, rule: string, steps: readonly Step[]])[] = [
+  ['repeats writes', 'CLIENT-33', [fault('the next answer is lost, and the connection ends'), write, wait]],
+  ['sends every other request later', 'CLIENT-62', [write, write, write]],
+  ['answers reads from its memory', 'CLIENT-63', [read, wait, write, wait, read]],
+  ['forgets what it has seen', 'CLIENT-13', [cut]],
+  ['forgets its session', 'CLIENT-16', [cut]],
+  ['hides the end of a session', 'CLIENT-17', [fault('the session expires')]],
+  ['loses its watches without a word', 'CLIENT-41', [watch, wait, cut]],
+  [
+    'reports lost writes as done',
+    'CLIENT-33',
+    [fault('the next request is lost, and the connection ends'), write, wait],
+  ],
+]
+
+for (const [mistake, rule, steps] of found)
+  test.serial(`${rule}: a program finds a client that ${mistake}`, async (t) => {
+    const { deviation, transcript } = await play(mistaken(mistake), steps)
+    t.is(deviation?.rule, rule, transcript.join('\n'))
+  })
+
+test.serial('a random program that fails is shortened to the fault that matters', async (t) => {
+  t.timeout(300_000)
+  const options = { command: mistaken('forgets its session'), patience: 10_000, atOnce: 1 }
+  const { case: each, deviation } = await runClientPrograms(options, { seed: 1, milliseconds: 120_000 })
+  t.is(each.name, 'a random program of seed 1, 1 step')
+  t.is(deviation?.rule, 'CLIENT-16')
+})
