@@ -65,11 +65,17 @@ const ofKind = (kind: Checked, effect: string) => ({
   states: { ...checked(kind, 'effect'), effect: grant(effect) },
 })
 
+const keepRequest = assign<TreeContext, TreeEvent, undefined, TreeEvent, never>({
+  asked: ({ event }) => event.asked,
+})
+
 export const treeMachine = setup({
   types: { context: {} as TreeContext, events: {} as TreeEvent },
   guards,
   actions: {
-    look: assign({ asked: ({ event }) => event.asked }),
+    keepRequest,
+    /** Its earlier name, for variants (see `varied`). */
+    look: keepRequest,
     refuse: assign({
       outcome: (_, { err, rule }: { err: ErrorName; rule: string }) => ({ err: ErrorCode[err], rule }),
     }),
@@ -83,18 +89,18 @@ export const treeMachine = setup({
     asked: {
       on: {
         REQUEST: [
-          { guard: 'isCreate', target: 'create', actions: 'look' },
-          { guard: 'isDelete', target: 'delete', actions: 'look' },
-          { guard: 'isReaping', target: 'reap', actions: 'look' },
-          { guard: 'isDeleteContainer', target: 'deleteContainer', actions: 'look' },
-          { guard: 'isSetData', target: 'setData', actions: 'look' },
-          { guard: 'isSetAcl', target: 'setACL', actions: 'look' },
-          { guard: 'isCheck', target: 'check', actions: 'look' },
-          { guard: 'isExists', target: 'exists', actions: 'look' },
-          { guard: 'isGetEphemerals', target: 'getEphemerals', actions: 'look' },
-          { guard: 'isMultiRead', target: 'multiRead', actions: 'look' },
-          { guard: 'isMulti', target: 'multi', actions: 'look' },
-          { target: 'read', actions: 'look' },
+          { guard: 'isCreate', target: 'create', actions: 'keepRequest' },
+          { guard: 'isDelete', target: 'delete', actions: 'keepRequest' },
+          { guard: 'isReaping', target: 'reap', actions: 'keepRequest' },
+          { guard: 'isDeleteContainer', target: 'deleteContainer', actions: 'keepRequest' },
+          { guard: 'isSetData', target: 'setData', actions: 'keepRequest' },
+          { guard: 'isSetAcl', target: 'setACL', actions: 'keepRequest' },
+          { guard: 'isCheck', target: 'check', actions: 'keepRequest' },
+          { guard: 'isExists', target: 'exists', actions: 'keepRequest' },
+          { guard: 'isGetEphemerals', target: 'getEphemerals', actions: 'keepRequest' },
+          { guard: 'isMultiRead', target: 'multiRead', actions: 'keepRequest' },
+          { guard: 'isMulti', target: 'multi', actions: 'keepRequest' },
+          { target: 'read', actions: 'keepRequest' },
         ],
       },
     },

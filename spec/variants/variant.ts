@@ -102,5 +102,19 @@ export function varied<Machine extends AnyStateMachine>(
 ): Machine {
   const change = variant?.machines[machine.id]
   // A change keeps the types of context, events and input.
-  return change === undefined ? machine : (change(machine) as Machine)
+  return change === undefined ? machine : (withEarlierNames(machine, change(machine)) as Machine)
+}
+
+/** Today's names of actions, by machine and earlier name. */
+const renamedActions: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  tree: { look: 'keepRequest' },
+}
+
+/** A variant that replaces an action by its earlier name replaces today's. */
+function withEarlierNames(spec: AnyStateMachine, changed: AnyStateMachine): AnyStateMachine {
+  const { actions } = changed.implementations
+  const replaced = Object.entries(renamedActions[spec.id] ?? {})
+    .filter(([earlier]) => earlier in actions && actions[earlier] !== spec.implementations.actions[earlier])
+    .map(([earlier, today]) => [today, actions[earlier]] as const)
+  return replaced.length === 0 ? changed : changed.provide({ actions: Object.fromEntries(replaced) })
 }

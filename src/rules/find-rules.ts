@@ -17,7 +17,7 @@ export function findRules({ rules, rows }: SpecIndex, asked: string): Found {
   const rule = rules.find(({ id }) => id === word.toUpperCase())
   if (rule !== undefined) return { rows: [], rules: [rule] }
   const about = rows.filter((row) => isAbout(row, word))
-  // A number is an error's: rules speak of it by its name.
+  // A number is an error's: rules mention it by its name.
   const name = about.length > 0 && /^-?\d+$/.test(word) ? (about[0]!.cells['name'] ?? word) : word
   const ids = about.flatMap(
     ({ cells }) =>

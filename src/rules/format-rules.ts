@@ -25,7 +25,7 @@ export function formatFound({ rows, rules }: Found, look: Look): string {
     const more = rules.length - listed
     parts.push(
       [
-        paint.strong(`${rules.length} rules speak of it`),
+        paint.strong(`${rules.length} rules mention it`),
         ...rules.slice(0, listed).map((rule) => formatFirstWords(rule, look)),
         ...(more > 0 ? [paint.faint(`  and ${more} more (--json has them all)`)] : []),
       ].join('\n'),

@@ -35,16 +35,16 @@ async function work(servers: string, name: string): Promise<void> {
     const keep: Worker['keep'] = async (held, during) => {
       const from = microseconds()
       let to = held.isHeld ? from : undefined
-      const look = (): void => {
+      const poll = (): void => {
         const now = microseconds()
         if (held.isHeld) to = now
       }
-      const timer = setInterval(look, 1)
+      const timer = setInterval(poll, 1)
       try {
         await during?.()
       } finally {
         clearInterval(timer)
-        look()
+        poll()
         if (to !== undefined) note({ type: 'held', from, to })
         await held.release()
       }

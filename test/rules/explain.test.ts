@@ -61,10 +61,10 @@ test('an error is found by its name, as Java has it, and by its number', (t) => 
   }
 })
 
-test('an operation and a message are found by their rows, and by the rules that speak of them', (t) => {
+test('an operation and a message are found by their rows, and by the rules that mention them', (t) => {
   const { text } = explain('createTTL')
   t.regex(text, /^Operations {2}.*\n {2}type {12}21\n/)
-  t.regex(text, /\n\d+ rules speak of it\n {2}TREE-32 /)
+  t.regex(text, /\n\d+ rules mention it\n {2}TREE-32 /)
   t.true(idsOf('UPTODATE').includes('BROADCAST-39'))
   t.true(idsOf('PROPOSAL').includes('BROADCAST-51'))
   t.false(idsOf('PROPOSAL').includes('ELECTION-23'), 'a proposal of the election is no PROPOSAL')

@@ -34,16 +34,16 @@ export function pathFrom(checkout, file) {
 
 /** Calls a lint rule back for each import of a file: the node to report, and the file that is imported. */
 export function visitImports(context, visit) {
-  const look = ({ source }) => {
+  const checkImport = ({ source }) => {
     if (typeof source?.value !== 'string') return
     const imported = importedFile(context.filename, source.value)
     if (imported !== undefined) visit(source, imported)
   }
   return {
-    ImportDeclaration: look,
-    ExportNamedDeclaration: look,
-    ExportAllDeclaration: look,
-    ImportExpression: look,
-    TSImportType: look,
+    ImportDeclaration: checkImport,
+    ExportNamedDeclaration: checkImport,
+    ExportAllDeclaration: checkImport,
+    ImportExpression: checkImport,
+    TSImportType: checkImport,
   }
 }

@@ -47,7 +47,7 @@ interface Grown {
 }
 
 /** How many points of the path are tried as the end of the growth. */
-const looks = 20
+const points = 20
 
 export interface Growth {
   readonly violation: Violation
@@ -57,8 +57,8 @@ export interface Growth {
 
 /** What grows along a path; null where nothing does. */
 export function growthAlong(model: AnyModel, states: readonly unknown[]): Growth | null {
-  for (let look = looks; look > 0; look--) {
-    const end = Math.floor(((states.length - 1) * look) / looks)
+  for (let point = points; point > 0; point--) {
+    const end = Math.floor(((states.length - 1) * point) / points)
     const times = growthUpTo(states, end)
     if (times.length < repeats) continue
     const shown = times.slice(0, repeats)

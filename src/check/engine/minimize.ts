@@ -88,7 +88,7 @@ class Trial {
     this.wanted = code
     this.taken = false
     try {
-      space.expand(this.look)
+      space.expand(this.onSuccessor)
     } catch (error) {
       this.found = this.ifSame([thrown(error)])
       return false
@@ -100,7 +100,7 @@ class Trial {
     return false
   }
 
-  private readonly look = (): void => {
+  private readonly onSuccessor = (): void => {
     const { space } = this
     this.successors++
     if (this.taken || space.code() !== this.wanted) return

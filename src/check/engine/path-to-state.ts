@@ -71,14 +71,14 @@ interface Found {
 function matchStep(space: Space, row: Int32Array, state: Fingerprint, narrow: number): Found | null {
   let found: Found | null = null
   space.load(row, 0)
-  const look = () => {
+  const onSuccessor = () => {
     if (found === null && matches(space, state, narrow))
       found = { row: space.next.slice(), code: space.code() }
   }
   // Once is enough, but for a variant whose guard rolls dice: that is what is being reported then.
   for (let tries = 0; found === null && tries < mostTries; tries++) {
     try {
-      space.expand(look)
+      space.expand(onSuccessor)
     } catch (error) {
       if (found === null && tries === mostTries - 1) throw error
     }

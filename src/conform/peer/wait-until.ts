@@ -1,16 +1,16 @@
 /** Waits until a condition holds. */
 import { setTimeout as sleep } from 'node:timers/promises'
 
-/** Calls `look` until it returns a value. Returns undefined after `within` milliseconds. @param pause between two calls */
+/** Calls `poll` until it returns a value. Returns undefined after `within` milliseconds. @param pause between two calls */
 export async function waitUntil<T>(
-  look: () => T | undefined | Promise<T | undefined>,
+  poll: () => T | undefined | Promise<T | undefined>,
   within: number,
   pause = 5,
 ): Promise<T | undefined> {
   const end = performance.now() + within
   for (let isOver = false; ; await sleep(pause)) {
-    const found = await look()
-    // Looks once more after the time limit: this process may have been too busy to read what has arrived.
+    const found = await poll()
+    // Polls once more after the time limit: this process may have been too busy to read what has arrived.
     if (found !== undefined || isOver) return found
     isOver = performance.now() > end
   }

@@ -172,7 +172,7 @@ export class CasesOnTarget {
       servers: addresses.length,
       control: (action, which) => servers.apply(action, which?.map(numberOf) ?? servers.all),
       areServing: () => servers.areServing,
-      look: (path) => suiteRoot.statOf(path),
+      statOf: (path) => suiteRoot.statOf(path),
       survey: (path, server) =>
         suiteRoot.readSubtree(path, server === undefined ? undefined : servers.clientOn(numberOf(server))),
       root,

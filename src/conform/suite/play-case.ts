@@ -194,7 +194,7 @@ export class CasePlay {
     const isOver = async (): Promise<boolean> =>
       ephemeral === undefined
         ? from.leastSilence > latest
-        : (await this.options.look(ephemeral)) === undefined
+        : (await this.options.statOf(ephemeral)) === undefined
     while (!(await isOver())) {
       if (from.leastSilence > latest + this.options.patience)
         throw await lateExpiry(from, ephemeral && unplaced(ephemeral, this.options.root), this.options)
@@ -209,14 +209,14 @@ export class CasePlay {
         [`${timeOut} ms or more`],
         'sessions expire before their timeout',
       )
-    const parent = ephemeral === undefined ? undefined : await this.options.look(parentOf(ephemeral)!)
+    const parent = ephemeral === undefined ? undefined : await this.options.statOf(parentOf(ephemeral)!)
     this.spec.expire(sessionId, parent?.pzxid)
   }
 
   private async reap(path: string): Promise<void> {
     this.spec.begin()
     await untilReaped(path, this.options)
-    this.spec.reap(path, (await this.options.look(parentOf(path)!))!.pzxid)
+    this.spec.reap(path, (await this.options.statOf(parentOf(path)!))!.pzxid)
   }
 
   private async request(commands: readonly Ask[]): Promise<void> {

@@ -7,7 +7,7 @@ import { creation } from './suite-root.js'
 
 export interface ReapingOptions {
   /** A znode's Stat as another client sees it; undefined if it doesn't exist. */
-  readonly look: (path: string) => Promise<Stat | undefined>
+  readonly statOf: (path: string) => Promise<Stat | undefined>
   /** How often the target looks for znodes to delete, in milliseconds. */
   readonly checkInterval: number
   /** Time limit for answers, in milliseconds. */
@@ -17,11 +17,11 @@ export interface ReapingOptions {
 /** SERVICE-60: waits until a znode is gone that may be reaped. */
 export async function untilReaped(
   path: string,
-  { look, checkInterval, patience }: ReapingOptions,
+  { statOf, checkInterval, patience }: ReapingOptions,
 ): Promise<void> {
   const latest = 2 * checkInterval + patience
   const began = performance.now()
-  while ((await look(path)) !== undefined) {
+  while ((await statOf(path)) !== undefined) {
     if (performance.now() - began > latest)
       throw new DeviationError('SERVICE-60', `${path} may be reaped, and still exists after ${latest} ms`)
     await sleep(20)
@@ -29,13 +29,13 @@ export async function untilReaped(
 }
 
 /** The number of the target's checks during which a container is filled and emptied. */
-const looks = 10
+const checks = 10
 
 /** SERVICE-61: fills a container and empties it, again and again. It may be reaped while it is empty, and never with its child. */
 export async function refill(path: string, from: CaseClient, checkInterval: number): Promise<void> {
   const container = { data: Buffer.alloc(0), acl: openAcl, flags: CreateMode.container }
   const child = `${path}/child`
-  const until = performance.now() + looks * checkInterval
+  const until = performance.now() + checks * checkInterval
   while (performance.now() < until && !from.client.isClosed) {
     const filled = await from.requestAside(creation(child))
     if (filled?.err === ErrorCode.NoNode)

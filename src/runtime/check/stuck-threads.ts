@@ -23,7 +23,7 @@ export function watchThreads(
   onStuck: (found: Counterexample) => void,
 ): () => void {
   const since = Array.from(places, () => ({ place: idle, count: 0, at: 0, wait: patience }))
-  const look = (): void => {
+  const poll = (): void => {
     const now = performance.now()
     for (const [at, thread] of since.entries()) {
       const [place, count] = [places[at]!, counts[at]!]
@@ -38,7 +38,7 @@ export function watchThreads(
       thread.wait *= 4
     }
   }
-  const timer = setInterval(look, 1000)
+  const timer = setInterval(poll, 1000)
   return () => clearInterval(timer)
 }
 

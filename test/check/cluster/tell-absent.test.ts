@@ -4,7 +4,7 @@ import test from 'ava'
 import { tellAbsent } from '../../../src/runtime/cluster/tell-absent.js'
 
 test('absent processes and an absent server are named once each', async (t) => {
-  const looks = [
+  const polls = [
     ['part 2', 'part 3'],
     ['part 2', 'part 3'],
     ['part 3'],
@@ -13,7 +13,7 @@ test('absent processes and an absent server are named once each', async (t) => {
   ]
   const told: string[] = []
   const end = tellAbsent(
-    { absent: () => Promise.resolve(looks.length > 1 ? looks.shift()! : looks[0]!) },
+    { absent: () => Promise.resolve(polls.length > 1 ? polls.shift()! : polls[0]!) },
     3,
     (text) => told.push(text),
     5,

@@ -103,8 +103,8 @@ test('TLS-41: a connection beyond the limit of handshakes is closed at once', as
   t.false(await isServed(server.securePort, ann))
   silent.destroy()
   let isOver = false
-  const look = async (): Promise<void> => void (isOver ||= await isServed(server.securePort, ann))
-  t.true(await until(() => (void look(), isOver)))
+  const poll = async (): Promise<void> => void (isOver ||= await isServed(server.securePort, ann))
+  t.true(await until(() => (void poll(), isOver)))
 })
 
 test('a server in a program can have a port for TLS only, and keeps it', async (t) => {

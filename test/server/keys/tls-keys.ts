@@ -144,8 +144,8 @@ export const tlsKeys: Effects = {
     t.is((await ask(port, ann)).subject, 'server')
     copyFileSync(ann, keyStore)
     let subject = ''
-    const look = async (): Promise<void> => void ({ subject } = await ask(port, ann))
-    t.true(await until(() => (void look(), subject === 'ann')))
+    const poll = async (): Promise<void> => void ({ subject } = await ask(port, ann))
+    t.true(await until(() => (void poll(), subject === 'ann')))
   },
   async 'netty.server.outstandingHandshake.limit'(t) {
     const port = await portOf(t, 'netty.server.outstandingHandshake.limit=1')
