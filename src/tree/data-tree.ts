@@ -55,7 +55,7 @@ export class DataTree extends ZnodeTable {
     this.processed = zxid
   }
 
-  /** Applies a transaction that has been agreed on. */
+  /** FILES-24: applies a transaction that has been agreed on. */
   apply({ header, txn, digest }: Transaction, onChange: OnChange): Answer {
     if (header.zxid > this.processed) this.processed = this.lastWriteZxid = header.zxid
     const applied = this.applyTxn(header, txn, onChange)

@@ -232,7 +232,7 @@ test('TREE-23, TREE-43: containers and TTL nodes are kept apart until they are d
   t.is(tree.containers.size + tree.ttlNodes.size + tree.ephemerals.size, 0)
 })
 
-test('TREE-41: a snapshot with a child that its parent has not counted yet: replay makes up for it', (t) => {
+test('TREE-41, FILES-24: a snapshot with a child that its parent has not counted yet: replay makes up for it', (t) => {
   const expected = new DataTree(options)
   const log = run(expected, [
     { op: 'create', path: '/a', data: null, acl, flags: 0 },

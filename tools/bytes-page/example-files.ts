@@ -67,18 +67,18 @@ const examples: readonly Example[] = [
     fields: ['int type: error', 'int err: NoNode'],
   },
   {
-    says: 'a multi checks the version of /app, and changes its data',
+    says: 'a multi checks that /app has version 0, and changes its data',
     type: OpCode.multi,
     txn: {
       op: 'multi',
       txns: [
-        { op: 'check', path: '/app', version: 0 },
+        { op: 'check', path: '/app', version: 1 },
         { op: 'setData', path: '/app', data: text('v2'), version: 1 },
       ],
     },
     fields: [
       ...(['int type: multi', 'int txns: two parts'] as const),
-      ...(['int type: check', 'int length', 'ustring path', 'int version'] as const),
+      ...(['int type: check', 'int length', 'ustring path', 'int version: the checked one plus 1'] as const),
       ...([
         'int type: setData',
         'int length',
@@ -86,6 +86,24 @@ const examples: readonly Example[] = [
         'buffer data',
         'int version: after it',
       ] as const),
+    ],
+  },
+  {
+    says: 'a multi fails at its second part, so its first part must not be applied',
+    type: OpCode.multi,
+    txn: {
+      op: 'multi',
+      txns: [
+        { op: 'delete', path: '/app' },
+        { op: 'error', err: ErrorCode.NoNode },
+        { op: 'error', err: ErrorCode.RuntimeInconsistency },
+      ],
+    },
+    fields: [
+      ...(['int type: multi', 'int txns: three parts'] as const),
+      ...(['int type: delete', 'int length', 'ustring path'] as const),
+      ...(['int type: error', 'int length', 'int err: NoNode'] as const),
+      ...(['int type: error', 'int length', 'int err: RuntimeInconsistency'] as const),
     ],
   },
 ]
@@ -131,7 +149,7 @@ function snapshotOf(tree: DataTree): readonly Part[] {
   const fields: readonly FieldName[] = [
     ...(['text magic', 'int version', 'long database: ignored'] as const),
     ...(['int sessions: one', 'long id', 'int timeOut'] as const),
-    ...(['int acls: two', 'long number', ...acl, 'long number', ...acl] as const),
+    ...(['int acls: two', 'long number: unused here, FILES-43', ...acl, 'long number', ...acl] as const),
     ...[': the root', '', '', '', ''].flatMap(znode),
     'ustring path: the end of the znodes',
     ...seal,

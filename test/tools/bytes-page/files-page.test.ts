@@ -3,6 +3,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
+import { openAcl, type Request } from '../../../spec/vocabulary/index.js'
+import { connectClient } from '../../../src/runtime/client-socket.js'
 import { connect } from '../../../src/runtime/connect.js'
 import { ask } from '../../../src/runtime/four-letter-words.js'
 import { startServer } from '../../../src/runtime/server.js'
@@ -24,10 +26,15 @@ test('FILES-20 to FILES-45: each byte has a name', (t) => {
   t.throws(() => readFields(bytes, fields.slice(0, -1)), { message: '1 bytes have no name' })
 })
 
-/** A folder with the page's files. */
-function dataFolder(t: ExecutionContext): string {
+function emptyFolder(t: ExecutionContext): string {
   const folder = mkdtempSync(join(tmpdir(), 'zoospec-files-'))
   t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+  return folder
+}
+
+/** A folder with the page's files. */
+function dataFolder(t: ExecutionContext): string {
+  const folder = emptyFolder(t)
   mkdirSync(join(folder, 'version-2'))
   const write = (name: string, parts: readonly Part[]): void =>
     writeFileSync(join(folder, 'version-2', name), Buffer.concat(parts.map(({ bytes }) => bytes)))
@@ -43,11 +50,48 @@ async function judge(t: ExecutionContext, port: number): Promise<void> {
   t.is(/zk_digest_mismatches_count\s+(\d+)/.exec(await ask(port, 'mntr'))?.[1], '0')
 }
 
-test('FILES-11, FILES-46, FILES-50: zoospec starts with the files of the page', async (t) => {
+test('FILES-11, FILES-24, FILES-46, FILES-50: zoospec starts with the files of the page', async (t) => {
   const config = { ...defaultConfig(), fourLetterWords: ['mntr'] }
   const server = await startServer({ dataDir: dataFolder(t), port: 0, config })
   t.teardown(() => server.stop())
   await judge(t, server.port)
+})
+
+/** Sends the requests of the page to a new server, and compares its log with the page's. */
+async function compareLog(t: ExecutionContext, port: number, folder: string): Promise<void> {
+  const client = await connectClient({ port, timeOut: 10_000 })
+  const [path, version] = ['/app', -1]
+  const missing = { op: 'delete', path: '/missing', version } as const
+  const requests: readonly Request[] = [
+    { op: 'create', path, data: Buffer.from('v1'), acl: openAcl, flags: 0 },
+    missing,
+    {
+      op: 'multi',
+      ops: [
+        { op: 'check', path, version: 0 },
+        { op: 'setData', path, data: Buffer.from('v2'), version },
+      ],
+    },
+    { op: 'multi', ops: [{ op: 'delete', path, version }, missing, missing] },
+  ]
+  for (const request of requests) await client.request(request)
+  client.destroy()
+  const log = readFileSync(join(folder, 'version-2', 'log.1'))
+  const [header, ...records] = files.log
+  let at = header!.bytes.length
+  for (const { says, bytes } of records) {
+    // From the type to the digest: checksum, session, time and digest differ in each run.
+    const body = (record: Buffer): string => record.toString('hex', 40, bytes.length - 13)
+    t.is(body(log.subarray(at)), body(bytes), says)
+    at += 13 + log.readInt32BE(at + 8) // FILES-23: a digest can be missing
+  }
+}
+
+test('FILES-21, FILES-22: zoospec logs the transactions of the page', async (t) => {
+  const dataDir = emptyFolder(t)
+  const server = await startServer({ dataDir, port: 0 })
+  t.teardown(() => server.stop())
+  await compareLog(t, server.port, dataDir)
 })
 
 const run = isApacheInstalled ? test : test.skip
@@ -55,4 +99,11 @@ run('FILES-11 to FILES-50: Apache ZooKeeper starts with the files of the page', 
   const apache = await startApache(dataFolder(t), ['4lw.commands.whitelist=*'])
   t.teardown(() => apache.stop())
   await judge(t, apache.port)
+})
+
+run('FILES-21, FILES-22: Apache ZooKeeper logs the transactions of the page', async (t) => {
+  const dataDir = emptyFolder(t)
+  const apache = await startApache(dataDir)
+  t.teardown(() => apache.stop())
+  await compareLog(t, apache.port, dataDir)
 })
