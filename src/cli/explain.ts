@@ -17,7 +17,8 @@ export const explainHelp = formatHelp(
   NodeExists, -110   an error
   createTTL          an operation
   UPTODATE           a message between servers, or an event of a machine
-  ZOOKEEPER-4643     a known bug
+  parentCVersion     a field of a request, a transaction or a packet
+  ZOOKEEPER-4643     a known bug, also by its number alone
   "ephemeral quota"  other words: the rules that contain all of them, or else the rarest
 Exit code 0: found; 1: nothing found.`,
   flags,

@@ -16,7 +16,7 @@ export function findRules({ rules, rows }: SpecIndex, asked: string): Found {
   const word = asked.trim().replace(/^KeeperException\./, '')
   const rule = rules.find(({ id }) => id === word.toUpperCase())
   if (rule !== undefined) return { rows: [], rules: [rule] }
-  const about = rows.filter((row) => isAbout(row, word))
+  const about = rowsAbout(rows, word)
   // A number is an error's: rules mention it by its name.
   const name = about.length > 0 && /^-?\d+$/.test(word) ? (about[0]!.cells['name'] ?? word) : word
   const ids = about.flatMap(
@@ -47,13 +47,46 @@ export function suggestionFor({ rules, rows }: SpecIndex, asked: string): string
   return nearest(asked, [...rules.map(({ id }) => id), ...names.filter((name) => /^[A-Za-z]\w+$/.test(name))])
 }
 
+/** A field that more rows have, such as `path`, is only listed by its rules. */
+const mostRowsOfField = 8
+
+/** Rows about the word alone come first. */
+function rowsAbout(rows: readonly IndexedRow[], word: string): readonly IndexedRow[] {
+  const wanted = word.toLowerCase()
+  const withField = rows.filter((row) => fieldsOf(row).includes(wanted))
+  return [
+    ...new Set([
+      ...rows.filter((row) => isAbout(row, wanted)),
+      ...rows.filter((row) => subjectsOf(row).some((cell) => isListedIn(cell, wanted))),
+      ...(withField.length > mostRowsOfField ? [] : withField),
+    ]),
+  ]
+}
+
 /** A table's first columns name its subject. */
-function isAbout({ cells }: IndexedRow, word: string): boolean {
-  const names = Object.values(cells)
+const subjectsOf = ({ cells }: IndexedRow): readonly string[] =>
+  Object.values(cells)
     .slice(0, 2)
     .map((cell) => bare(cell).toLowerCase())
+
+function isAbout(row: IndexedRow, word: string): boolean {
+  const names = subjectsOf(row)
+  const reports: readonly string[] = row.cells['issue']?.toLowerCase().match(/zookeeper-\d+/g) ?? []
   // A bug is known by its number too: 4643 is ZOOKEEPER-4643.
-  return names.includes(word.toLowerCase()) || (/^\d{3,}$/.test(word) && names[0]!.endsWith(`-${word}`))
+  const hasNumber = (name: string): boolean => /^\d{3,}$/.test(word) && name.endsWith(`-${word}`)
+  return [...names, ...reports].includes(word) || [names[0]!, ...reports].some(hasNumber)
+}
+
+/** One row can be about several names: `DIFF, TRUNC, SNAP`. */
+const isListedIn = (cell: string, word: string): boolean =>
+  /^\w+(, \w+)+$/.test(cell) && cell.split(', ').includes(word)
+
+/** Fields of records are written with their types: `long clientId`. */
+function fieldsOf({ cells }: IndexedRow): readonly string[] {
+  const fields = Object.values(cells)
+    .join(' ')
+    .matchAll(/`(?:int|long|boolean|buffer|ustring|vector<\w+>) (\w+)`/g)
+  return [...fields].map(([, name = '']) => name.toLowerCase())
 }
 
 const bare = (cell: string): string => cell.replaceAll(/[`*]|\[(?=[^\]]*\]\()|\]\([^)]*\)/g, '')

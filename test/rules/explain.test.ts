@@ -75,6 +75,31 @@ test('a known bug is found by the number of its report', (t) => {
     t.regex(explain(asked).text, /currentEpoch is written before the writes of DIFF[^]*BROADCAST-46/)
 })
 
+test('a bug that only the findings name is found by its number', (t) => {
+  for (const asked of ['ZOOKEEPER-5094', '5094'])
+    t.regex(explain(asked).text, /docs\/findings\.md:\d+\n {2}rule +BROADCAST-64\n/)
+})
+
+test('a field of a transaction or a packet is found with its rows and rules', (t) => {
+  const fields = {
+    parentCVersion: ['FILES-21', /name +create, create2\n/],
+    clientId: ['FILES-20', /`long clientId`\n +content +the session/],
+    cxid: ['BROADCAST-94', /type +REQUEST\n/],
+    configVersion: ['BROADCAST-94', /type +FOLLOWERINFO, OBSERVERINFO\n/],
+    protocolVersion: ['BROADCAST-93', /type +LEADERINFO\n/],
+    identities: ['BROADCAST-90', /`vector<Id> identities`\n/],
+    peerEpoch: ['ELECTION-12', /field +peerEpoch\n/],
+  } as const
+  for (const [field, [rule, row]] of Object.entries(fields)) {
+    t.true(idsOf(field).includes(rule), field)
+    t.regex(explain(field).text, row)
+  }
+})
+
+test('a packet is found with its number and its data, also in a row of several', (t) => {
+  t.regex(explain('TRUNC').text, /packet +TRUNC\n +sender +leader\n +type +14\n[^]*type +DIFF, TRUNC, SNAP\n/)
+})
+
 test('other words: the rules that have all of them', (t) => {
   t.deepEqual(idsOf('ephemeral closeSession'), ['SESSION-33', 'FILES-21'])
 })

@@ -52,13 +52,15 @@ export function indexSpec(
   }
 }
 
-/** The table of known bugs, whose names have the numbers of their reports. */
+/** The known bugs, whose names have the numbers of their reports, and the findings that were reported to Apache. */
 function knownBugs(files: readonly SourceFile[]): readonly { path: string; rows: readonly TableRow[] }[] {
   return files
-    .filter(({ path }) => path === 'docs/known-bugs.md')
+    .filter(({ path }) => path === 'docs/known-bugs.md' || path === 'docs/findings.md')
     .map(({ path, text }) => ({
       path,
-      rows: readSpecPage(text).rows.filter(({ cells }) => 'variant' in cells),
+      rows: readSpecPage(text).rows.filter(
+        ({ cells }) => 'variant' in cells || /ZOOKEEPER-\d/.test(cells['issue'] ?? ''),
+      ),
     }))
 }
 
