@@ -13,11 +13,18 @@ export interface Member {
   readonly host?: string
 }
 
+/** Client, quorum and election port. */
+export const portsPerMember = 3
+
 /** Members 1, 2, ... on free ports. */
 export async function freeMembers(size: number): Promise<readonly Member[]> {
-  const ports = await freePorts(3 * size)
-  return Array.from({ length: size }, (_, at) => {
-    const [client, quorum, election] = ports.slice(3 * at)
+  return membersOn(await freePorts(portsPerMember * size))
+}
+
+/** Members 1, 2, ... on the given ports, in their order. */
+export function membersOn(ports: readonly number[]): readonly Member[] {
+  return Array.from({ length: ports.length / portsPerMember }, (_, at) => {
+    const [client, quorum, election] = ports.slice(portsPerMember * at)
     return { sid: at + 1, client: client!, quorum: quorum!, election: election! }
   })
 }

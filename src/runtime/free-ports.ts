@@ -57,7 +57,7 @@ function hold(port: number): Promise<boolean> {
   })
 }
 
-function isFree(port: number): Promise<boolean> {
+export function isFree(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const server = createServer()
     server.once('error', () => resolve(false))

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { offeredKeys } from '../../src/server/config/keys.js'
 import { service } from '../../spec/service/standard-service.js'
+import { casesOfLevel, type PeerLevel, peerLevels } from '../../src/conform/peer/cases/index.js'
 import { validateTrace } from '../../src/conform/traces/validate-trace.js'
 import { processInfo } from '../../src/runtime/process-info.js'
 import { modes } from '../../src/server/ensemble/member-inspection.js'
@@ -37,6 +38,16 @@ test('The page has every mode that srvr tells, and every key of envi', (t) => {
 test('The page says what to test a server with, before it answers clients and after', (t) => {
   for (const command of ['npx zoospec traces --model', 'npx zoospec conform HOST:PORT', 'npx zoospec trace check'])
     t.true(page.includes(`| \`${command}`), command)
+})
+
+test('Each step of a member has cases of its own', (t) => {
+  const steps = [...page.matchAll(/\| `--level (\w+) --only (\S+)` \|$/gm)]
+  t.deepEqual([...new Set(steps.map(([, level]) => level))], [...peerLevels])
+  for (const [flags, level, only] of steps)
+    t.true(
+      casesOfLevel(level as PeerLevel).some(({ name }) => name.includes(only!)),
+      flags,
+    )
 })
 
 test('The page names keys that the server offers, with their defaults', (t) => {

@@ -30,10 +30,15 @@ export const conformPeerFlags = {
   },
   only: { value: 'TEXT', about: 'play only cases with this text in their name, for example BROADCAST-61' },
   walks: { value: 'N', about: 'after the cases, play N generated schedules (default 0)' },
+  walk: { value: 'N', about: 'play only schedule N of --seed, and no cases' },
   seed: { value: 'N', about: 'the seed of the generated schedules (default: random; 1 with --shard)' },
   'tick-time': { value: 'MS', about: 'tickTime of the servers in milliseconds (default 200)' },
   patience: { value: 'S', about: 'seconds to wait for a message (default 10)' },
   'at-once': { value: 'N', about: 'concurrent cases, each with its own server (default 4)' },
+  ports: {
+    value: 'FROM-TO',
+    about: 'the ports of all members, 15 for each concurrent case (default: free ones from 12000 on)',
+  },
   ...realFlags,
   ...partFlags,
   after: {

@@ -1,6 +1,7 @@
 /** `zoospec conform peer`: reports which rules a server violates as a member of an ensemble. */
 import { allPeerCases, casesOfLevel, peerLevels } from '../../conform/peer/cases/index.js'
 import type { PeerCase } from '../../conform/peer/peer-case.js'
+import { PortRange, portsPerCase } from '../../conform/peer/port-range.js'
 import { runPeerSuite } from '../../conform/peer/run-peer-suite.js'
 import { runSchedules } from '../../conform/peer/schedules/run-schedules.js'
 import { UnusableTarget } from '../../conform/suite/suite-root.js'
@@ -45,20 +46,24 @@ async function playScripted(command: string, flags: Flags, output: Output): Prom
   const whole = (name: string, usual: number, most = 9999) =>
     wholeNumber(flags, name, conformPeerHelp, { usual, most })
   const part = partOf(flags, conformPeerHelp)
-  const cases = ownOf(part?.shard, casesOf(flags))
+  const walk = chosenWalk(flags)
+  const cases = walk === undefined ? ownOf(part?.shard, casesOf(flags)) : []
   const waivers = waiversOf(flags, conformPeerHelp)
   const tickTime = whole('tick-time', 200, 60_000)
   const options = {
     command,
     tickTime,
     patience: 1000 * whole('patience', 10),
-    atOnce: whole('at-once', 4, 100),
+    ...portsOf(flags),
   }
-  const schedules = whole('walks', 0)
+  const schedules = walk === undefined ? whole('walks', 0) : 1
   const earlier = earlierSchedules(flags)
   const first = part === undefined ? 1 + Math.floor(Math.random() * 1e6) : 1
   const seed = whole('seed', earlier?.next ?? first, 1e9)
-  const groups = part === undefined ? [{ seed, schedules }] : ownOf(part.shard, groupsOf(seed, schedules))
+  const groups =
+    part === undefined
+      ? [{ seed, schedules, skipped: (walk ?? 1) - 1 }]
+      : ownOf(part.shard, groupsOf(seed, schedules))
   const planned = cases.length + groups.reduce((sum, { schedules }) => sum + schedules, 0)
   const record = part && recordOf(part, flags, { seed: String(seed) }, planned)
   let done = 0
@@ -84,6 +89,30 @@ async function playScripted(command: string, flags: Flags, output: Output): Prom
     flags,
     output,
   )
+}
+
+/** The number of the only schedule to play. */
+function chosenWalk(flags: Flags): number | undefined {
+  if (!flags.has('walk')) return undefined
+  const other = ['walks', 'level', 'only', 'shard', 'report', 'after'].find((name) => flags.has(name))
+  if (other !== undefined) throw new UsageError(`--${other} can't be combined with --walk`, conformPeerHelp)
+  if (!flags.has('seed')) throw new UsageError('--walk needs the --seed of its schedule', conformPeerHelp)
+  return wholeNumber(flags, 'walk', conformPeerHelp, { usual: 1, most: 9999 })
+}
+
+/** The chosen ports, and the number of concurrent cases, which they limit. */
+function portsOf(flags: Flags): { readonly ports?: PortRange; readonly atOnce: number } {
+  const atOnce = wholeNumber(flags, 'at-once', conformPeerHelp, { usual: 4, most: 100 })
+  const given = flags.get('ports')
+  if (given === undefined) return { atOnce }
+  const [, first = 0, last = 0] = /^(\d+)-(\d+)$/.exec(String(given))?.map(Number) ?? []
+  const ports = new PortRange(first, last)
+  if (first < 1 || last > 65_535 || ports.cases < 1)
+    throw new UsageError(
+      `--ports is "${String(given)}"; expected a range of at least ${portsPerCase} ports, such as 21000-21059`,
+      conformPeerHelp,
+    )
+  return { ports, atOnce: Math.min(atOnce, ports.cases) }
 }
 
 function casesOf(flags: Flags): readonly PeerCase[] {

@@ -13,9 +13,12 @@ import { wholeNumber } from '../arguments/whole-number.js'
 
 /** Flags that `--real` excludes. */
 const caseFlags = [
+  'level',
   'only',
   'level',
   'walks',
+  'walk',
+  'ports',
   'seed',
   'tick-time',
   'patience',

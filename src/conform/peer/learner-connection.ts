@@ -27,6 +27,7 @@ export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMe
   readonly unanswered = new Set<'SYNC' | 'REVALIDATE'>()
   /** Sessions that the server has heard from, as its answers to PINGs say. */
   readonly touched = new Set<SessionId>()
+  answeredPings = 0
   protected readonly read = readLearnerMessage
   protected readonly bytesOf = leaderPacket
 
@@ -100,6 +101,7 @@ export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMe
 
   protected handlesInternally(message: LearnerMessage): boolean {
     if (message.type === 'PING') {
+      this.answeredPings++
       for (const { sessionId } of message.touched) this.touched.add(sessionId)
       return true
     }

@@ -1,16 +1,15 @@
 /** One connection of a scripted member to a quorum port: sends packets, and queues the received ones. */
 import type { Link, LinkListener } from '../../platform/peer-network.js'
 import type { QuorumMessage } from '../../wire/peer/quorum-message.js'
-import { type QuorumPacket, QuorumPacketStream } from '../../wire/peer/quorum-packet.js'
+import { packetBytes, type QuorumPacket, QuorumPacketStream } from '../../wire/peer/quorum-packet.js'
 import { DeviationError } from '../suite/deviation.js'
 import { nameOfMessage } from '../../check/on-servers/spec-packets.js'
+import { garbledBytes, StallWatch } from './garbled-bytes.js'
 import type { Transcript } from './transcript.js'
 import { holdsWithin, waitUntil } from './wait-until.js'
 
 /** Bytes that a packet may have. */
 export const longestData = 1 << 24
-/** Milliseconds between the parts of a packet. */
-const longestPause = 1000
 
 export interface ConnectionOptions {
   /** The member that the suite plays. */
@@ -20,6 +19,8 @@ export interface ConnectionOptions {
   readonly patience: number
   /** Milliseconds. */
   readonly tickTime: number
+  /** The server has sent bytes that are no message. */
+  readonly garbled: (fault: DeviationError) => void
 }
 
 type OfType<Message, Type> = Extract<Message, { readonly type: Type }>
@@ -34,9 +35,7 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
   protected isStreaming = false
   /** How many of {@link messages} the case has read. */
   private readCount = 0
-  private fault = ''
-  /** When bytes came last, by `performance.now()`. */
-  private heardAt = 0
+  private readonly stall = new StallWatch(() => this.refuse(this.packets.takeRest()))
   private readonly packets = new QuorumPacketStream(longestData)
 
   constructor(
@@ -47,7 +46,10 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
   readonly listener: LinkListener = {
     received: (bytes) => this.received(bytes),
     drained: () => {},
-    ended: () => (this.isEnded = true),
+    ended: () => {
+      this.isEnded = true
+      this.stall.update(false)
+    },
   }
 
   protected abstract readonly read: (packet: QuorumPacket) => Heard
@@ -112,16 +114,12 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
 
   /** The oldest unread message, null at the connection's end, undefined if nothing comes in time. */
   private nextWithin(within: number): Promise<Heard | null | undefined> {
-    return waitUntil<Heard | null>(() => {
-      if (this.unread === undefined && this.isStuck) this.noteStuck()
-      return this.unread ?? (this.isEnded ? null : undefined)
-    }, within)
+    return waitUntil<Heard | null>(() => this.unread ?? (this.isEnded ? null : undefined), within)
   }
 
   private nameOf(found: Heard | null | undefined): string {
     if (found === undefined) return 'no message arrives'
-    if (found !== null) return nameOfMessage(found)
-    return this.fault === '' ? 'the connection is closed' : this.fault
+    return found === null ? 'the connection is closed' : nameOfMessage(found)
   }
 
   /** Received bytes that are no packets; undefined if there are none. */
@@ -129,33 +127,26 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
     return bytes
   }
 
-  /** A packet has begun, and its rest doesn't come: its length or its fields are wrong. */
-  private get isStuck(): boolean {
-    return !this.isStreaming && this.packets.incomplete > 0 && performance.now() - this.heardAt > longestPause
-  }
-
-  private noteStuck(): void {
-    const bytes = this.packets.takeRest()
-    const start = bytes.toString('hex', 0, 32).replaceAll(/..(?=.)/g, '$& ')
-    this.fault = `${bytes.length} bytes that are no whole packet: ${start}${bytes.length > 32 ? ' …' : ''}`
+  private refuse(bytes: Buffer, error?: unknown): void {
+    this.options.garbled(garbledBytes('quorum', bytes, error))
     this.isEnded = true
     this.link.close()
   }
 
   private received(bytes: Buffer): void {
-    this.heardAt = performance.now()
+    let packet: QuorumPacket | undefined
     try {
       if (this.isStreaming) this.stream(bytes)
       else this.packets.push(bytes)
-      for (;;) {
-        const packet = this.isStreaming ? undefined : this.packets.next()
-        if (packet === undefined) return
+      while (!this.isStreaming && (packet = this.packets.next()) !== undefined) {
         this.take(this.read(packet))
+        packet = undefined
         if (this.isStreaming) this.stream(this.packets.takeRest())
       }
+      this.stall.update(!this.isStreaming && this.packets.incomplete > 0)
     } catch (error) {
-      this.fault = `invalid packet: ${error instanceof Error ? error.message : String(error)}`
-      this.link.close()
+      if (packet !== undefined) this.refuse(encoded(packet), error)
+      else this.refuse(this.isStreaming ? bytes : this.packets.takeRest(), error)
     }
   }
 
@@ -172,3 +163,6 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
     this.messages.push(message)
   }
 }
+
+const encoded = ({ type, zxid, data, identities }: QuorumPacket): Buffer =>
+  packetBytes(type, zxid, data === null ? undefined : (writer) => writer.raw(data), identities)

@@ -5,9 +5,14 @@
 import { ignoreEvents } from '../../platform/connect-first.js'
 import type { Link, LinkListener, PeerAddress, PeerNetwork, PeerPort } from '../../platform/peer-network.js'
 import { ElectionStream } from '../../wire/peer/election-stream.js'
-import { type InitialMessage, initialMessageBytes } from '../../wire/peer/initial-message.js'
+import {
+  type InitialMessage,
+  initialMessageBytes,
+  readInitialMessage,
+} from '../../wire/peer/initial-message.js'
 import { type Notification, notificationBytes, readNotification } from '../../wire/peer/notification.js'
 import { DeviationError } from '../suite/deviation.js'
+import { garbledBytes, StallWatch } from './garbled-bytes.js'
 import type { ConnectionOptions } from './packet-connection.js'
 import { describeVote } from './transcript.js'
 import { holdsWithin, waitUntil } from './wait-until.js'
@@ -36,8 +41,6 @@ export class ScriptedVoter {
   private marked = 0
   /** The member's name in the transcript. */
   private lastLine = ''
-  /** What the server has sent that is no message. */
-  fault = ''
   private link: Link | undefined
   private port: PeerPort | undefined
   private isClosed = false
@@ -126,7 +129,7 @@ export class ScriptedVoter {
     if (found !== undefined) return found
     const last = this.newVotes.at(-1)
     const told = `the server sends ${this.sid} ${last === undefined ? 'no vote' : `this vote last: ${describeVote(last)}`}`
-    throw new DeviationError(rule, this.fault === '' ? told : `${told}; ${this.fault}`, [wanted])
+    throw new DeviationError(rule, told, [wanted])
   }
 
   /** Connects to the server, as the one of greater sid does. */
@@ -145,9 +148,17 @@ export class ScriptedVoter {
   }
 
   private listenerOf(link: Link, isAccepted: boolean): LinkListener {
-    const { sid, server, transcript } = this.options
+    const { sid, server, transcript, garbled } = this.options
+    /** The bytes after the last valid message. */
+    let unread = Buffer.alloc(0)
+    const refuse = (error?: unknown): void => {
+      garbled(garbledBytes('election', unread, error))
+      link.close()
+    }
+    const stall = new StallWatch(refuse)
     const stream = new ElectionStream(isAccepted, {
       initial: (message) => {
+        unread = unread.subarray(readInitialMessage(unread)!.length)
         this.initials.push(message)
         if (server.sid > sid) {
           this.link?.close()
@@ -159,6 +170,7 @@ export class ScriptedVoter {
       },
       message: (bytes) => {
         const notification = readNotification(bytes)
+        unread = unread.subarray(4 + bytes.length)
         const text = describeVote(notification)
         // A server that is looking repeats its notifications.
         if (text !== this.lastLine) transcript.received(sid, text)
@@ -168,15 +180,17 @@ export class ScriptedVoter {
     })
     return {
       received: (bytes) => {
+        unread = Buffer.concat([unread, bytes])
         try {
           stream.push(bytes)
+          stall.update(unread.length > 0)
         } catch (error) {
-          this.fault = `invalid message: ${error instanceof Error ? error.message : String(error)}`
-          link.close()
+          refuse(error)
         }
       },
       drained: () => {},
       ended: () => {
+        stall.update(false)
         this.closedConnections++
         if (this.link === link) this.link = undefined
       },

@@ -5,6 +5,7 @@ import type { Notification } from '../../wire/peer/notification.js'
 import type { LearnerConnection } from './learner-connection.js'
 import type { Stage } from './stage.js'
 import { nameOfWrite } from './transactions.js'
+import { differences } from './wrong-vote.js'
 
 /** The names of writes that a client sees, in order. Its session is one more transaction of the leader's. */
 export async function visibleWrites(stage: Stage): Promise<readonly string[]> {
@@ -45,7 +46,8 @@ export async function expectVisible(
 export async function expectVote(stage: Stage, rule: string, epoch: number, zxid: bigint): Promise<void> {
   const wanted = `LOOKING, with epoch ${epoch} and ${formatHex(zxid)}`
   const vote = await ownVote(stage, rule, wanted)
-  if (vote.peerEpoch !== BigInt(epoch) || vote.zxid !== zxid) stage.deviates(rule, vote, [wanted])
+  const wrong = differences(vote, { ...vote, peerEpoch: BigInt(epoch), zxid })
+  if (wrong !== '') stage.deviates(rule, `in its vote, ${wrong}`, [wanted])
 }
 
 /** The server's vote for itself. @param wanted describes it in reports */

@@ -2,19 +2,21 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client, Hello } from '../../client/recording-client.js'
 import { connectClient, openClient } from '../../runtime/client-socket.js'
-import { freeMembers, memberLine } from '../../runtime/ensemble-processes.js'
+import { memberLine, membersOn, portsPerMember } from '../../runtime/ensemble-processes.js'
+import { freePorts } from '../../runtime/free-ports.js'
 import { ScratchFolder } from '../../runtime/scratch-folder.js'
 import { ServerProcess } from '../../runtime/server-process.js'
 import { SocketPeerNetwork } from '../../runtime/socket-peer-network.js'
 import type { Notification } from '../../wire/peer/notification.js'
 import { DeviationError } from '../suite/deviation.js'
 import { UnusableTarget } from '../suite/suite-root.js'
+import type { PortRange } from './port-range.js'
 import { longestSession } from './longest-session.js'
 import { ScriptedMember } from './scripted-member.js'
-import { checkFirstVote } from './first-vote.js'
 import type { Ports } from './scripted-voter.js'
 import { describeVote, Transcript } from './transcript.js'
 import { holdsWithin, waitUntil } from './wait-until.js'
+import { checkFirstVote } from './wrong-vote.js'
 
 export interface StageOptions {
   /** The shell command that starts the server under test (see `ServerProcess`). */
@@ -23,6 +25,8 @@ export interface StageOptions {
   readonly tickTime: number
   /** Time limit for answers, in milliseconds. */
   readonly patience: number
+  /** The ports of all members; by default any free ones. */
+  readonly ports?: PortRange | undefined
 }
 
 const host = '127.0.0.1'
@@ -47,6 +51,8 @@ export class Stage {
   readonly electionPort: number
   private readonly clients: Client[] = []
   private hasVoted = false
+  /** The first bytes of the server that were no message. */
+  private garbled: DeviationError | undefined
 
   private constructor(
     options: StageOptions,
@@ -54,13 +60,15 @@ export class Stage {
     private readonly server: ServerProcess,
     own: Ports,
     others: readonly Ports[],
+    private readonly releasePorts: () => void,
   ) {
     const { tickTime, patience } = options
     this.tickTime = tickTime
     this.patience = patience
     this.sid = own.sid
     this.electionPort = own.election.port
-    const shared = { network: new SocketPeerNetwork(), server: own, transcript: this.transcript }
+    const garbled = (fault: DeviationError): void => void (this.garbled ??= fault)
+    const shared = { network: new SocketPeerNetwork(), server: own, transcript: this.transcript, garbled }
     this.others = others.map((ports) => new ScriptedMember({ ...ports, ...shared, tickTime, patience }))
   }
 
@@ -69,7 +77,9 @@ export class Stage {
    * @param isTimed whether the case waits for {@link initLimit} or {@link syncLimit}
    */
   static async set(servers: number, options: StageOptions, isTimed = true): Promise<Stage> {
-    const members = await freeMembers(servers)
+    const { ports: range } = options
+    const ports = await (range?.take(portsPerMember * servers) ?? freePorts(portsPerMember * servers))
+    const members = membersOn(ports)
     const portsOf = ({ sid, quorum, election }: (typeof members)[0]): Ports => ({
       sid,
       quorum: { host, port: quorum },
@@ -95,7 +105,7 @@ export class Stage {
       sid,
     })
     const others = members.filter((each) => each !== own).map(portsOf)
-    const stage = new Stage(options, folder, server, portsOf(own), others)
+    const stage = new Stage(options, folder, server, portsOf(own), others, () => range?.release(ports))
     await Promise.all(stage.others.map((other) => other.listen()))
     return stage
   }
@@ -121,10 +131,12 @@ export class Stage {
     this.transcript.note(`server ${this.sid} starts`)
     this.mark()
     this.server.start()
-    const votes = () =>
-      this.others.some(({ voter }) => voter.newVotes.length > 0 || voter.fault !== '') || !this.isRunning
-    if ((await holdsWithin(votes, longestStart)) && this.isRunning) {
-      if (!this.hasVoted) checkFirstVote(this.sid, this.others)
+    const votes = () => this.others.flatMap(({ voter }) => voter.newVotes)
+    await holdsWithin(() => votes().length > 0 || this.garbled !== undefined || !this.isRunning, longestStart)
+    if (this.garbled !== undefined) throw this.garbled
+    const [vote] = votes()
+    if (vote !== undefined && this.isRunning) {
+      if (!this.hasVoted) checkFirstVote(this.sid, vote)
       this.hasVoted = true
       return
     }
@@ -144,11 +156,16 @@ export class Stage {
     try {
       await this.start()
       await play()
+      if (this.garbled !== undefined) throw this.garbled
+    } catch (error) {
+      // The suite has closed the connection of such bytes, and other deviations follow from that.
+      throw this.garbled ?? error
     } finally {
       for (const client of this.clients) client.destroy()
       await this.server.kill()
       await Promise.all(this.others.map((other) => other.close()))
       this.folder.remove()
+      this.releasePorts()
     }
   }
 

@@ -22,18 +22,48 @@ test.serial('a server that does not store the accepted epoch violates BROADCAST-
 const garbled = (mistake: string): string =>
   `${launches('test/conform/peer/garbled-server.js')} ${mistake} {config}`
 
-test.serial('a wrong field in the first vote is the one cause of all failures', async (t) => {
-  const { code, text } = await conformPeer(garbled('vote'), '--level', 'election', '--at-once', '1')
-  t.is(code, 1, text)
-  t.regex(text, /in the first vote of a new server, peerEpoch is 0x1, not 0x0, and round is 0x0, not 0x1/)
-  t.regex(text, /not conformant\. 0 cases passed, 1 failed, 29 not reached/)
-})
+/** The mistake, the level that is played, and what the report has found. */
+const garblings = [
+  [
+    'round-for-epoch',
+    'election',
+    /the first vote of a new server, peerEpoch is 0x1, not 0x0, and round is 0x0, not 0x1/,
+  ],
+  ['zxid-without-epoch', 'election', /in a proposal, zxid is 0x5, not 0x100000005/],
+  ['zxid-without-epoch', 'follower', /in the vote of a former follower, zxid is 0x2, not 0x300000002/],
+  ['long-vote', 'election', /\d+ bytes that are no message: 00 0\w \w\w 00 00 00 00 00 /],
+  ['short-info', 'follower', /found {4}44 bytes that are no packet: 00 00 00 0b /],
+  ['short-ack', 'follower', /found {4}16 bytes that are no packet: 00 00 00 03 /],
+  ['epoch-without-data', 'follower', /found {4}20 bytes that are no packet: 00 00 00 12 [^]*ACKEPOCH/],
+] as const
 
-test.serial('a packet that never ends is shown, and not waited for', async (t) => {
-  const { code, text } = await conformPeer(garbled('packet'), '--only', 'BROADCAST-20, BROADCAST-94')
-  t.is(code, 1, text)
-  t.regex(text, /found {4}44 bytes that are no whole packet: 00 00 00 0b /)
-})
+for (const [mistake, level, found] of garblings)
+  test.serial(`wrong bytes are the one cause of all failures: ${mistake}, level ${level}`, async (t) => {
+    // Shorter than the patience, which the suite must not wait for.
+    t.timeout(50_000)
+    const { code, text } = await conformPeer(garbled(mistake), '--level', level, '--at-once', '1')
+    t.is(code, 1, text)
+    t.regex(text, found)
+    t.regex(text, /not conformant\. [01] cases? passed, 1 failed, \d\d not reached/)
+  })
+
+/** The mistake, a text that picks its case, the violated rule, and what the report has found. */
+const omissions = [
+  ['sync', 'ANSWERS-20', 'ANSWERS-20', "the client is answered without the leader's SYNC"],
+  ['revalidate', 'SESSION-53', 'SESSION-53', "the client is answered without the leader's REVALIDATE"],
+  ['ping', 'answers PINGs', 'BROADCAST-59', '0 PINGs are answered'],
+  ['identities', 'has the identities', 'BROADCAST-90', 'identities of the REQUEST: none'],
+] as const
+
+for (const [mistake, only, rule, found] of omissions)
+  test.serial(`a follower that leaves its leader out violates ${rule}: ${mistake}`, async (t) => {
+    const wayward = `${launches('test/conform/peer/wayward-server.js')} ${mistake} {config}`
+    const patience = mistake === 'ping' ? ['--patience', '5'] : []
+    const { code, text } = await conformPeer(wayward, '--only', only, ...patience)
+    t.is(code, 1, text)
+    t.true(text.includes(`found    ${found}\n`), text)
+    t.true(text.includes(`rule     ${rule}:`), text)
+  })
 
 test.serial('a server that does not connect back to a smaller sid violates ELECTION-70', async (t) => {
   const aloof = `${launches('test/conform/peer/aloof-server.js')} {config}`
@@ -52,7 +82,7 @@ test.serial('a server that writes its epoch before the log violates BROADCAST-47
 
 test.serial('a generated schedule finds it too, and is shortened', async (t) => {
   t.timeout(300_000)
-  const flags = ['--only', 'ELECTION-20', '--walks', '1', '--seed', '2', '--at-once', '1']
+  const flags = ['--walk', '1', '--seed', '2']
   const { code, text } = await conformPeer(forgetful, ...flags)
   t.is(code, 1, text)
   t.regex(text, /^MUST schedule 1 of seed 2$/m)

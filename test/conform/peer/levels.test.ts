@@ -19,3 +19,12 @@ test('another level, or a text that a level lacks, is an error that names them',
     message: /no case of level election has "TRUNC"/,
   })
 })
+
+test('too few --ports, and --walk without its seed or with cases, are errors', async (t) => {
+  const refuses = (message: RegExp, ...flags: readonly string[]) =>
+    t.throwsAsync(conformPeerWith(['--launch', 'true', ...flags], undefined as never), { message })
+  for (const range of ['21000-21013', '21000', '65530-65560', '0-20'])
+    await refuses(/expected a range of at least 15 ports/, '--ports', range)
+  await refuses(/--walk needs the --seed/, '--walk', '2')
+  await refuses(/--level can't be combined with --walk/, '--walk', '2', '--seed', '1', '--level', 'leader')
+})

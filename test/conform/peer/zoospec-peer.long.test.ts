@@ -1,5 +1,10 @@
 /** `conform peer` on zoospec's own server. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import test from 'ava'
+import { runSchedules } from '../../../src/conform/peer/schedules/run-schedules.js'
+import { firstOfFreePorts } from '../../../src/runtime/free-ports.js'
+import { ScratchFolder } from '../../../src/runtime/scratch-folder.js'
 import { conformPeer, launches, zoospec } from './run-verb.js'
 
 // All of them are played by the command without --only; these are a third, so that the tests stay short.
@@ -23,6 +28,33 @@ test.serial('zoospec passes generated schedules', async (t) => {
   const { code, text } = await conformPeer(zoospec, ...flags)
   t.is(code, 0, text)
   t.regex(text, /: conformant\. 3 cases passed, 0 failed, 0 skipped/)
+})
+
+test.serial('a schedule is the same alone as after the earlier ones of its seed', async (t) => {
+  t.timeout(300_000)
+  const options = { command: zoospec, tickTime: 200, patience: 60_000, atOnce: 2, seed: 7 }
+  const [first, second] = await runSchedules({ ...options, schedules: 2 })
+  const [alone] = await runSchedules({ ...options, schedules: 1, skipped: 1 })
+  t.notDeepEqual(first!.steps, second!.steps)
+  t.deepEqual([alone!.case.name, alone!.steps], ['schedule 2 of seed 7', second!.steps])
+})
+
+test.serial('all members get ports of the chosen range, case after case', async (t) => {
+  t.timeout(300_000)
+  const folder = new ScratchFolder('ports')
+  t.teardown(() => folder.remove())
+  const copies = join(folder.path, 'configurations')
+  const first = await firstOfFreePorts(15, 10_000 + 15 * (process.pid % 100))
+  const flags = ['--only', 'ELECTION-13', '--ports', `${first}-${first + 14}`]
+  const { code, text } = await conformPeer(`cat {config} >> ${copies}; ${zoospec}`, ...flags)
+  t.is(code, 0, text)
+  const lines = readFileSync(copies, 'utf8').match(/^(clientPort|server\.[15])=.*/gm)
+  const ofCase = [
+    `clientPort=${first + 6}`,
+    `server.1=127.0.0.1:${first + 1}:${first + 2}`,
+    `server.5=127.0.0.1:${first + 13}:${first + 14}`,
+  ]
+  t.deepEqual(lines?.toSorted(), [...ofCase, ...ofCase].toSorted())
 })
 
 for (const habit of ['closes', 'waits'])

@@ -2,11 +2,26 @@
 import { formatHex, makeZxid } from '../../../tree/zxid.js'
 import { joinLeader, dropLeader } from '../electing.js'
 import { peerCases } from '../peer-case.js'
-import { expectVote } from '../served.js'
-import { acceptEpoch, followLeader, joinEpoch } from '../synchronizing.js'
+import { expectVote, ownVote } from '../served.js'
+import { acceptEpoch, followLeader, joinEpoch, logProposals } from '../synchronizing.js'
 import { writes } from '../transactions.js'
+import { checkVote } from '../wrong-vote.js'
 
 export const discoveryCases = peerCases('discovery-cases.ts', {
+  // First, because other cases read the server's history from its votes.
+  'ELECTION-12, BROADCAST-15: a former follower votes with its epoch and its last zxid': async (stage) => {
+    const learner = await followLeader(stage, 3)
+    await logProposals(learner, writes(3, 1, 2))
+    learner.commit(...writes(3, 1, 2))
+    dropLeader(stage, learner)
+    const vote = await ownVote(stage, 'ELECTION-24', 'LOOKING')
+    checkVote('ELECTION-12', 'the vote of a former follower', vote, {
+      ...vote,
+      peerEpoch: 3n,
+      zxid: makeZxid(3, 2),
+    })
+  },
+
   'BROADCAST-20, BROADCAST-94: a learner sends its sid and its accepted epoch': async (stage) => {
     const learner = await joinLeader(stage)
     const info = await learner.next('BROADCAST-20', 'FOLLOWERINFO')

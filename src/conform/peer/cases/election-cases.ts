@@ -6,6 +6,7 @@ import { peerCases } from '../peer-case.js'
 import type { ScriptedMember } from '../scripted-member.js'
 import type { Vote } from '../scripted-voter.js'
 import type { Stage } from '../stage.js'
+import { checkVote } from '../wrong-vote.js'
 
 /** A server's first proposal. */
 const looking = (leader: number, peerEpoch: number, zxid: bigint, round: bigint): Vote => ({
@@ -22,8 +23,10 @@ const isSame = (vote: Vote, { leader, zxid, peerEpoch, round }: Vote): boolean =
 /** Expects a vote in the notifications to all other servers. */
 async function expectVoteToAll(stage: Stage, rule: string, wanted: Vote): Promise<void> {
   const words = `LOOKING, for server ${wanted.leader} in round ${wanted.round}, to each of the others`
+  const isProposal = ({ state, leader, round }: Vote): boolean =>
+    state === 'LOOKING' && leader === wanted.leader && round === wanted.round
   for (const { voter } of stage.others)
-    await voter.expectVote(rule, words, (found) => found.state === 'LOOKING' && isSame(found, wanted))
+    checkVote('ELECTION-11', 'a proposal', await voter.expectVote(rule, words, isProposal), wanted)
 }
 
 /** A member votes for itself, and the server adopts the vote. */

@@ -6,6 +6,7 @@ import { expectServed, expectVisible, expectVote } from '../served.js'
 import { syncLimit } from '../stage.js'
 import { followLeader, logProposals } from '../synchronizing.js'
 import { write, writes } from '../transactions.js'
+import { holdsWithin } from '../wait-until.js'
 
 export const followerCases = peerCases('follower-cases.ts', {
   'BROADCAST-52: a proposal is on disk when it is acknowledged': async (stage) => {
@@ -81,6 +82,13 @@ export const followerCases = peerCases('follower-cases.ts', {
       stage.deviates('BROADCAST-50', `REQUEST of operation ${op} for ${formatHex(sessionId)}`, [
         'REQUEST of operation 1, for the session of the client',
       ])
+  },
+
+  'BROADCAST-59: a follower answers PINGs': async (stage) => {
+    const learner = await followLeader(stage, 1)
+    await holdsWithin(() => learner.answeredPings >= 3 || learner.isEnded, stage.patience)
+    if (learner.answeredPings < 3)
+      stage.deviates('BROADCAST-59', `${learner.answeredPings} PINGs are answered`, ['a PING for each PING'])
   },
 
   'BROADCAST-60: a follower leaves a leader that is silent': async (stage) => {

@@ -1,11 +1,13 @@
 /** Cases of a follower's clients: what it asks its leader, and may not answer alone. */
 import type { Client } from '../../../client/recording-client.js'
+import type { LeaderMessage } from '../../../wire/peer/quorum-message.js'
+import { succeeds } from '../../suite/with-limit.js'
 import type { LearnerConnection } from '../learner-connection.js'
 import { peerCases } from '../peer-case.js'
 import { expectServed } from '../served.js'
 import type { Stage } from '../stage.js'
 import { followLeader } from '../synchronizing.js'
-import { waitUntil } from '../wait-until.js'
+import { holdsWithin, waitUntil } from '../wait-until.js'
 
 /** Milliseconds in which a server that doesn't wait for its leader would have answered. */
 const moment = 300
@@ -16,19 +18,23 @@ async function serveClient(stage: Stage): Promise<{ learner: LearnerConnection; 
   return { learner, client: stage.latestClient }
 }
 
-/** The client's answer comes after the leader's, and not before. */
+/** The server asks its leader, and answers the client after the leader's answer. */
 async function expectToWait(
   stage: Stage,
   rule: string,
+  learner: LearnerConnection,
   answer: Promise<unknown>,
-  tellServer: () => void,
+  ofLeader: Extract<LeaderMessage, { type: 'SYNC' | 'REVALIDATE' }>,
 ): Promise<void> {
+  const { type } = ofLeader
   let isAnswered = false
-  void answer.then(() => (isAnswered = true))
-  await stage.pause(moment)
-  if (isAnswered) stage.deviates(rule, 'the client is answered before the leader has answered', ['it waits'])
-  tellServer()
-  if ((await waitUntil(() => isAnswered || undefined, stage.patience)) === undefined)
+  void succeeds(answer).then((isFulfilled) => (isAnswered = isFulfilled))
+  await holdsWithin(() => isAnswered || learner.unread !== undefined || learner.isEnded, stage.patience)
+  if (!isAnswered) await learner.next(rule, type)
+  if (await holdsWithin(() => isAnswered, moment))
+    stage.deviates(rule, `the client is answered without the leader's ${type}`, ['it waits for the leader'])
+  learner.send(ofLeader)
+  if (!(await holdsWithin(() => isAnswered, stage.patience)))
     stage.deviates(rule, 'the client is not answered, though the leader has answered', ['an answer'])
 }
 
@@ -37,8 +43,7 @@ export const followerClientCases = peerCases('follower-client-cases.ts', {
     const { learner, client } = await serveClient(stage)
     learner.unanswered.add('SYNC')
     const answer = client.request({ op: 'sync', path: '/' })
-    await learner.next('BROADCAST-59', 'SYNC')
-    await expectToWait(stage, 'ANSWERS-20', answer, () => learner.send({ type: 'SYNC' }))
+    await expectToWait(stage, 'ANSWERS-20', learner, answer, { type: 'SYNC' })
   },
 
   'SESSION-53: the leader decides whether a returning client’s session is alive': async (stage) => {
@@ -47,10 +52,11 @@ export const followerClientCases = peerCases('follower-client-cases.ts', {
     const { sessionId, passwd, timeOut } = client.response!
     client.destroy()
     const returned = stage.returningClient({ sessionId, passwd, timeOut })
-    await learner.next('SESSION-53', 'REVALIDATE')
-    await expectToWait(stage, 'SESSION-53', returned, () =>
-      learner.send({ type: 'REVALIDATE', sessionId, isValid: true }),
-    )
+    await expectToWait(stage, 'SESSION-53', learner, returned, {
+      type: 'REVALIDATE',
+      sessionId,
+      isValid: true,
+    })
   },
 
   'BROADCAST-90, BROADCAST-94: a forwarded write has the identities of its client': async (stage) => {

@@ -14,6 +14,8 @@ export interface ScheduleOptions extends StageOptions, RunOptions {
   readonly seed: number
   /** How many are played. */
   readonly schedules: number
+  /** How many of the seed's schedules are left out before them. */
+  readonly skipped?: number
 }
 
 interface Played {
@@ -30,6 +32,9 @@ export async function runSchedules(options: ScheduleOptions): Promise<readonly R
   const results: Result[] = []
   /** Only the first schedule for a rule is shortened. */
   const shown = new Set<string>()
+  const { skipped = 0 } = options
+  // Each schedule depends on those before it.
+  for (let left = skipped; left > 0; left--) await schedules.next()
   const places = Array.from({ length: options.schedules }, (_, at) => at)
   await severalAtOnce(places, options.atOnce, async (at) => {
     const began = performance.now()
@@ -40,7 +45,7 @@ export async function runSchedules(options: ScheduleOptions): Promise<readonly R
       shown.add(rule)
       played = await shorten(schedule, played, options)
     }
-    const name = `schedule ${at + 1} of seed ${options.seed}`
+    const name = `schedule ${skipped + at + 1} of seed ${options.seed}`
     const heading = headingOf({ name, rules: [], file: 'src/conform/peer/schedules' })
     const result = { case: heading, ...played.result, seconds: (performance.now() - began) / 1000 }
     results[at] = result

@@ -1,0 +1,32 @@
+/** Names the wrong fields of a vote. Most cases depend on correct votes, so such a deviation ends the run. */
+import { formatHex } from '../../tree/zxid.js'
+import { DeviationError } from '../suite/deviation.js'
+import type { Vote } from './scripted-voter.js'
+import { describeVote } from './transcript.js'
+
+const fields = ['state', 'leader', 'peerEpoch', 'zxid', 'round'] as const
+
+const shown = (value: string | bigint): string => (typeof value === 'string' ? value : formatHex(value))
+
+/** For example `zxid is 0x0, not 0x100000002`. */
+export function differences(found: Vote, wanted: Vote): string {
+  return wrongFields(found, wanted)
+    .map((field) => `${field} is ${shown(found[field])}, not ${shown(wanted[field])}`)
+    .join(', and ')
+}
+
+/** @param which names the vote in reports @throws DeviationError with a cause that ends the run */
+export function checkVote(rule: string, which: string, found: Vote, wanted: Vote): void {
+  const wrong = wrongFields(found, wanted)
+  if (wrong.length === 0) return
+  const cause = `wrong in ${which}: ${wrong.join(', ')}`
+  throw new DeviationError(rule, `in ${which}, ${differences(found, wanted)}`, [describeVote(wanted)], cause)
+}
+
+/** The first vote of a new server is always the same. */
+export function checkFirstVote(sid: number, found: Vote): void {
+  const wanted = { state: 'LOOKING', leader: BigInt(sid), zxid: 0n, peerEpoch: 0n, round: 1n } as const
+  checkVote('ELECTION-73', 'the first vote of a new server', found, wanted)
+}
+
+const wrongFields = (found: Vote, wanted: Vote) => fields.filter((field) => found[field] !== wanted[field])
