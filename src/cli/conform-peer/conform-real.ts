@@ -15,7 +15,6 @@ import { wholeNumber } from '../arguments/whole-number.js'
 const caseFlags = [
   'level',
   'only',
-  'level',
   'walks',
   'walk',
   'ports',

@@ -20,6 +20,8 @@
  * - `expire a` waits until the session of `a` has expired; `expire a: auth digest ann:secret` does so while `a` sends only that request.
  * - `reap /x` waits until the target has deleted `/x` by itself. `a: refill /x` repeatedly creates and deletes a child of the container `/x`
  *   while the target looks for empty containers; the Stat of `/x` is undefined afterwards.
+ * - `a: race b /x` sets the data of `/x` many times without waiting. After each reply, `b` must find that write by `sync` and `exists`. The
+ *   data and the Stat of `/x` are undefined afterwards.
  * - `destructive: why` below the heading marks a case that may stop a target or damage its data.
  */
 import { CommandError, parseCommand } from '../../scenario/scenario-command.js'
@@ -108,6 +110,8 @@ function command(line: string, fail: (why: string) => never): CaseCommand {
   }
   const [, path] = /^reap (\/\S+)$/.exec(line) ?? []
   if (path !== undefined) return { type: 'reaping', path }
+  const [, writer, reader, raced] = /^(\w+): race (\w+) (\/\S+)$/.exec(line) ?? []
+  if (writer !== undefined) return { type: 'racing', client: writer, reader: reader!, path: raced! }
   const [, filling, container] = /^(\w+): refill (\/\S+)$/.exec(line) ?? []
   if (filling !== undefined && container !== undefined)
     return { type: 'refilling', client: filling, path: container }

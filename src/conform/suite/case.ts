@@ -15,6 +15,8 @@ export type CaseCommand =
   | { readonly type: 'reaping'; readonly path: string }
   /** Fills and empties a container while the target looks for empty ones. */
   | { readonly type: 'refilling'; readonly client: string; readonly path: string }
+  /** One client changes a znode many times, and another reads it after a `sync`. */
+  | { readonly type: 'racing'; readonly client: string; readonly reader: string; readonly path: string }
   | ToServer
 
 /** Stops or starts a server by its number in the case, from 1; without a number, all servers. */

@@ -38,6 +38,8 @@ function featuresOfCommand(command: CaseCommand): readonly Feature[] {
     case 'expire':
     case 'reaping':
       return ['exists']
+    case 'racing':
+      return ['setData', 'sync', 'exists']
     case 'refilling':
       return ['containers', 'create', 'delete']
     default:

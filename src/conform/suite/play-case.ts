@@ -17,6 +17,7 @@ import { type ReapingOptions, refill, untilReaped } from './reaping.js'
 import type { ServerAction } from './server-control.js'
 import type { ParallelSpec } from './parallel-spec.js'
 import type { Subtree } from './read-subtree.js'
+import { raceSync } from './sync-race.js'
 
 export interface Played {
   readonly deviation: Deviation | undefined
@@ -125,6 +126,9 @@ export class CasePlay {
           this.options.checkInterval,
         )
         break
+      case 'racing':
+        await this.race(first)
+        break
       case 'request':
         await this.request(commands as readonly Ask[])
         break
@@ -211,6 +215,16 @@ export class CasePlay {
       )
     const parent = ephemeral === undefined ? undefined : await this.options.statOf(parentOf(ephemeral)!)
     this.spec.expire(sessionId, parent?.pzxid)
+  }
+
+  private async race({ client, reader, path }: Extract<CaseCommand, { type: 'racing' }>): Promise<void> {
+    for (const each of [client, reader])
+      if (this.clients.latest(each) === undefined) await this.clients.connect({ ...newSession, client: each })
+    await raceSync(
+      placed(path, this.options.root),
+      this.clients.latest(client)!,
+      this.clients.latest(reader)!,
+    )
   }
 
   private async reap(path: string): Promise<void> {

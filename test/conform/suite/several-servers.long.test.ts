@@ -10,6 +10,7 @@ import { startServer } from '../../../src/runtime/embedded-server.js'
 import { freePorts } from '../../../src/runtime/free-ports.js'
 import { LocalEnsemble } from '../../../src/runtime/local-ensemble.js'
 import { connectWhenReady } from '../../../src/conform/suite/suite-sessions.js'
+import { launches } from '../peer/run-verb.js'
 import { type Alter, startAlteringProxy } from './altering-proxy.js'
 import { runConform } from './run-conform.js'
 
@@ -61,6 +62,15 @@ test('a sync that returns too early is reported', async (t) => {
   const { code, text } = await besides(older, sync)
   t.is(code, 1)
   t.regex(text, /sync returns zxid 0x\w+, but an earlier write has/)
+})
+
+test.serial('an ensemble whose followers answer a sync without the leader violates SERVICE-33', async (t) => {
+  t.timeout(120_000)
+  const wayward = `${launches('test/conform/peer/wayward-server.js')} sync {config}`
+  const flags = ['--servers', '3', '--only', 'more are on their way', '--patience', '60']
+  const { code, text } = await runConform('--launch', wayward, ...flags)
+  t.is(code, 1, text)
+  t.regex(text, /: a read after a sync misses an acknowledged write \(SERVICE-33\)/)
 })
 
 test('a missing notification of another server’s write is reported', async (t) => {
