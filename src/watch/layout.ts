@@ -166,6 +166,13 @@ export function isBlocked({ from, to }: Flight, picture: Reachable): boolean {
   return isCutOff(picture, a!, b!)
 }
 
+/** Seconds for which a message is shown at a link that it can't cross. */
+const patience = 3
+
+/** Whether a message has waited at its link for so long that it is hidden. */
+export const isStuck = (flight: Flight, picture: Reachable, time: number): boolean =>
+  isBlocked(flight, picture) && flight.isHeld !== true && time - flight.sentAt > patience
+
 /** A message's position. Opposite directions use different sides, like cars. */
 export function positionOf(flight: Flight, layout: Layout, time: number, blocked = false): Point {
   const [from, to] = [pointOf(flight.from, layout), pointOf(flight.to, layout)]

@@ -5,6 +5,7 @@
 import { type Caption, captionsOf, readingTime } from './captions.js'
 import type { Scene, Story } from './chapters/chapter.js'
 import type { FilmMaker } from './film-maker.js'
+import { isStuck } from './layout.js'
 import type { Film, Flight, Frame, Place } from './picture.js'
 
 /** Seconds of the film that pass in a second, at most: slow enough to see what happens. */
@@ -124,10 +125,10 @@ export class Player {
     const since = this.isOpening ? this.time : this.film.frames[Math.max(0, from - 1)]!.at
     const isDown = (to: Place): boolean =>
       this.frame.picture.servers.some(({ role }, at) => role === 'down' && to === `server ${at}`)
-    const seen = this.film.flights.filter(
-      ({ sentAt, endsAt = Infinity, to, content }) =>
-        content !== undefined && !isDown(to) && sentAt <= this.time && endsAt > since + 1e-6,
-    )
+    const seen = this.film.flights
+      .filter(({ sentAt, endsAt = Infinity }) => sentAt <= this.time && endsAt > since + 1e-6)
+      .filter((flight) => flight.content !== undefined && !isDown(flight.to))
+      .filter((flight) => !isStuck(flight, this.frame.picture, since))
     return [...new Map(seen.map((flight) => [flight.content!.meaning, flight])).values()]
   }
 

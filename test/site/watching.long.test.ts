@@ -47,6 +47,14 @@ readerTest('the arrow keys go through the steps, and the address has the moment'
   t.is(await step(page), third)
 })
 
+readerTest('the arrow keys work when a chapter is chosen again', async (t, reader) => {
+  const { page } = reader
+  await watch(reader, 'chapter=write&at=3')
+  await page.getByRole('button', { name: '2 A write' }).click()
+  await page.keyboard.press('ArrowRight')
+  t.regex(await step(page), /^A client asks server 1/)
+})
+
 readerTest(
   'a server is crashed, and the others elect a leader, whoever opens the address',
   async (t, reader) => {

@@ -1,6 +1,7 @@
 /** A player tells a story scene by scene, until a person takes over. */
 import test from 'ava'
 import { chapters } from '../../src/watch/chapters/index.js'
+import type { Flight } from '../../src/watch/picture.js'
 import { Player } from '../../src/watch/player.js'
 
 const playerOf = (id: string) => new Player(chapters.find((each) => each.id === id)!.tell())
@@ -54,6 +55,15 @@ test('an election’s result is told when there is a leader, and not before', (t
       'Servers 1 and 2 elect server 2. Epoch 2 begins, and clients can write.',
     ],
   )
+})
+
+test('a vote that has long been stuck at a link is not explained beside the film', (t) => {
+  const player = playerOf('leader-fails')
+  player.seek(player.scenes[2]!.from)
+  const labels = (flights: readonly Flight[]) => flights.map(({ label }) => label)
+  t.true(labels(player.flights()).includes('vote 5'))
+  t.false(labels(player.messages).includes('vote 5'))
+  t.true(labels(player.messages).includes('vote 3'))
 })
 
 test('a user’s commands continue the film, and others can repeat them', (t) => {

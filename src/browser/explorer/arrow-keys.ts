@@ -1,13 +1,16 @@
 /** The arrow keys move along a path, except in fields. */
-import { useEffect } from 'preact/hooks'
+import { useEffect, useRef } from 'preact/hooks'
 
 export function useArrowKeys(by: (steps: number) => void): void {
+  // The listener stays, while the page may show another path or film.
+  const move = useRef(by)
+  move.current = by
   useEffect(() => {
     const follow = ({ key, target, altKey, ctrlKey, metaKey }: KeyboardEvent) => {
       if (altKey || ctrlKey || metaKey) return
       if (target instanceof HTMLInputElement || target instanceof HTMLSelectElement) return
-      if (key === 'ArrowRight') by(1)
-      if (key === 'ArrowLeft') by(-1)
+      if (key === 'ArrowRight') move.current(1)
+      if (key === 'ArrowLeft') move.current(-1)
     }
     addEventListener('keydown', follow)
     return () => removeEventListener('keydown', follow)

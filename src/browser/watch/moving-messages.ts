@@ -1,12 +1,9 @@
 /** Moves each message for each screen refresh, without rendering the page again. */
-import { isBlocked, type Layout, positionOf, progressOf, waitsAt } from '../../watch/layout.js'
+import { isBlocked, isStuck, type Layout, positionOf, progressOf, waitsAt } from '../../watch/layout.js'
 import type { Flight, Picture } from '../../watch/picture.js'
 
 /** Users who prefer reduced motion see each message half way. */
 const isStill = matchMedia('(prefers-reduced-motion: reduce)')
-
-/** Seconds for which a message is shown at a link that it can't cross. */
-const patience = 3
 
 export function moveMessages(
   stage: Element | null,
@@ -26,9 +23,7 @@ export function moveMessages(
       progressOf(flight, time) >= waitsAt &&
       !blocked &&
       picture.servers.some(({ role }, at) => role === 'down' && flight.to === `server ${at}`)
-    // One that can't arrive is shown until that is seen.
-    const isStuck = blocked && flight.isHeld !== true && time - flight.sentAt > patience
-    drawn.style.display = isKept || isStuck ? 'none' : ''
+    drawn.style.display = isKept || isStuck(flight, picture, time) ? 'none' : ''
   }
 }
 
