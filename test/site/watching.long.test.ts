@@ -123,6 +123,14 @@ readerTest('on a phone, the buttons of a server are on the screen', async (t, re
   t.true(chosen.y > 0 && chosen.y + chosen.height < box.y)
 })
 
+readerTest('on a phone, a long message stays within the picture', async (t, reader) => {
+  const { page } = reader
+  await page.setViewportSize({ width: 390, height: 664 })
+  await watch(reader, 'chapter=two-holders&at=999')
+  const message = await page.getByRole('button', { name: 'Message the session has ended' }).boundingBox()
+  t.true(message!.x >= (await page.locator('.stage').boundingBox())!.x)
+})
+
 readerTest('a leader that is cut off goes on looking, and the page goes on, too', async (t, reader) => {
   const { page } = reader
   await watch(reader, 'chapter=write')

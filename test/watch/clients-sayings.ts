@@ -30,7 +30,10 @@ export const clientsSayings: readonly Saying[] = [
         ? znode(picture, '/report')!.data === name
         : znode(picture, '/report')!.data === znode(before, '/report')!.data,
   ],
-  [/^Client (\d) learns that its session has ended/, ({ client }, name) => client(name!).says === ''],
+  [
+    /^Client (\d) learns that its session has ended\. It opens a new one/,
+    ({ client }, name) => client(name!).says === '' && client(name!).sessionLeft === 1,
+  ],
   [
     /^Client (\w) connects to server (\d)/,
     ({ client }, name, server) => client(name!).server === Number(server) - 1,

@@ -13,12 +13,13 @@ interface DetailsProps {
 
 export function Details({ picture, selected, doable, act }: DetailsProps) {
   if (selected === null && doable.length === 0) return null
+  const hasServers = doable.some(({ to }) => to.some((place) => place.startsWith('server')))
   if (selected === null)
     return (
       <p class="about">
-        Intervene, while it plays or not: choose a server or a client, and what happens to it.{' '}
-        {doable.some(({ to }) => to.length === 2) && 'Click on a link to cut it. '}Click on a message to see
-        what is in it.
+        Intervene, while it plays or not: choose {hasServers && 'a server or '}a client, and what happens to
+        it. {doable.some(({ to }) => to.length === 2) && 'Click on a link to cut it. '}Click on a message to
+        see what is in it.
       </p>
     )
   const [kind, at] = selected.split(' ')

@@ -29,6 +29,7 @@ export function MessageView({
     <g
       class={`message ${kind}${isLost === true ? ' is-lost' : ''}${isHeld === true ? ' is-held' : ''}${isSelected ? ' is-selected' : ''}`}
       data-flight={id}
+      data-width={width}
     >
       <g aria-hidden="true">
         <rect x={-width / 2} y="-10" width={width} height="20" rx={kind === 'vote' ? 10 : 4} />

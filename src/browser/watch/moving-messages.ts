@@ -17,7 +17,10 @@ export function moveMessages(
     if (!drawn) continue
     const blocked = isBlocked(flight, picture)
     const { x, y } = positionOf(flight, layout, isStill.matches ? halfWay(flight) : time, blocked)
-    drawn.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`)
+    // A long label stays within the picture.
+    const half = Number(drawn.dataset['width']) / 2 + 1
+    const within = Math.max(half, Math.min(x, layout.width - half))
+    drawn.setAttribute('transform', `translate(${within.toFixed(1)} ${y.toFixed(1)})`)
     // A stopped server doesn't receive it, so it is hidden until the server starts.
     const isKept =
       progressOf(flight, time) >= waitsAt &&

@@ -112,5 +112,7 @@ function verdictOf(
 ): Omit<Scene, 'from'> {
   const title = kind === 'deadlock' ? 'No step is possible' : capital(whatGoesWrong(rule, name))
   const meaning = whatItMeans(rule, picture)
-  return { title, text: meaning ?? sentence(found), outcome: `This breaks ${rule}: ${name}.` }
+  // Some invariants report only their own name, which the outcome has.
+  const text = found.includes(name) ? 'The rules forbid the state after this step.' : sentence(found)
+  return { title, text: meaning ?? text, outcome: `This breaks ${rule}: ${name}.` }
 }

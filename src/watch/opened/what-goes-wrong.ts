@@ -11,7 +11,7 @@ const consequences: Readonly<Record<string, string>> = {
   'CLIENT-62': 'writes take effect in the wrong order',
   'CLIENT-64': 'a client mixes two sessions up',
   'COUNTER-20': 'an addition counts twice',
-  'LOCK-41': 'two clients hold the same lock',
+  'LOCK-41': 'two clients can hold the same lock',
   'LOCK-44': 'nobody can get the lock any more',
   'LOCK-45': 'a client waits for its own lock',
   'MEMBERSHIP-30': 'a member isn’t listed',

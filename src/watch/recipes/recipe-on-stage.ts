@@ -64,6 +64,7 @@ export function outcomeOf(before: RecipePicture, after: RecipePicture): string {
   )
   const client = after.clients[changed]
   if (client?.isOver === true) return ' The service deletes its znode.'
+  if (before.clients[changed]?.isOver === true) return ' It opens a new one.'
   if (client?.state === 'holding') return ' Its number is the lowest there, so it holds the lock.'
   if (after.exchange?.request?.text.startsWith('check ') !== true) return ''
   return after.exchange.answer?.text === 'refused'
