@@ -105,7 +105,7 @@ export function search(): void {
   const show = async () => {
     const some = findRows(await load(), input.value)
     found.replaceChildren(...some.map(linkTo))
-    if (some.length === 0 && input.value.trim() !== '') found.textContent = 'No rule contains these words.'
+    if (some.length === 0 && input.value.trim() !== '') found.textContent = 'No page contains these words.'
     found.hidden = input.value.trim() === ''
   }
   input.addEventListener('focus', () => void load())

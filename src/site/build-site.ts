@@ -30,9 +30,6 @@ export interface SiteSources {
   readonly address: string | undefined
 }
 
-/** The page with the table of errors, which the validator of traces needs. */
-const judgedBy = 'spec/wire/README.md'
-
 /** Files of the site by name. Throws an Error for a broken link. */
 export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<string, string> {
   const links: SiteLinks = { files: new Set(), has: (path) => sources.has(path) }
@@ -69,7 +66,8 @@ export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<s
       .flat()
       .map(({ path }) => path),
   )
-  for (const path of new Set([...links.files, ...named, judgedBy]))
+  // The validator of traces reads the table of errors from the source of a page.
+  for (const path of new Set([...links.files, ...named, ...sitePages.map(({ source }) => source)]))
     site.set(isPicture(path) ? path : `source/${path}.txt`, sources.read(path))
   // A guide keeps its own address.
   for (const name of movedPages.filter((each) => !sources.has(`docs/${each}.md`)))
@@ -137,7 +135,13 @@ const played = new Map([
   ...chapters.map(({ id, title }): [string, string] => [title, `index.html#chapter=${id}`]),
   ...programPages.map(({ name, title }): [string, string] => [title, `${name}.html`]),
 ])
-const playedAt = (title: string): string | undefined => played.get(title)
+
+/** `Catching up, scene 4` opens the chapter at that scene. */
+function playedAt(text: string): string | undefined {
+  const [, title = text, scene] = /^(.*), scene (\d+)$/.exec(text) ?? []
+  const address = played.get(title)
+  return address === undefined || scene === undefined ? address : `${address}&amp;scene=${scene}`
+}
 
 /** A description of each subsystem: from the table in `spec/README.md`, or else from its page's title. */
 const abstracts = ({ read }: SiteSources): ReadonlyMap<string, string> =>

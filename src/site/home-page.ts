@@ -57,7 +57,7 @@ ${doors.map(([who, address]) => `<a href="${address}">${who}</a>`).join('\n')}
 <ul>
 <li><a href="how-servers-agree.html">How servers agree</a>: elections and writes, on one page.</li>
 <li><a href="lost-writes.html">How ZooKeeper lost data</a>: its worst bugs, each as a film.</li>
-${programPages.map(({ name, title, about }) => `<li><a href="${name}.html">${title}</a>: ${escape(about)}</li>`).join('\n')}
+${programPages.map(({ name, title, about }) => `<li><a href="${name}.html">${title}</a>${title.endsWith('?') ? '' : ':'} ${escape(about)}</li>`).join('\n')}
 ${orders
   .map(
     ([who, guide, pages]) =>

@@ -47,7 +47,7 @@ ${['pages.js', ...scripts].map((script) => `<script type="module" src="${script}
 <nav aria-label="Site">
 ${navigation(name)}
 </nav>
-<form class="search" role="search"><input type="search" aria-label="Search rules, errors, operations, messages" placeholder="Search rules" autocomplete="off"><div class="found" role="listbox" hidden></div></form>
+<form class="search" role="search"><input type="search" aria-label="Search terms, guides, rules, errors, operations, messages" placeholder="Search" autocomplete="off"><div class="found" role="listbox" hidden></div></form>
 </header>
 <div class="${aside === undefined ? 'page' : 'page beside'}">
 <main id="main" tabindex="-1">

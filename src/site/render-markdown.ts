@@ -2,6 +2,7 @@
 import { Marked, type Tokens } from 'marked'
 import { escape } from '../diagram/svg.js'
 import { readSpecPage } from '../rules/spec-page.js'
+import { plainText } from './plain-text.js'
 
 export interface Rendering {
   /** The notes below a rule's text. */
@@ -18,6 +19,9 @@ export interface Rendering {
 
 /** What only readers of the files need to know: how to get to these pages. */
 const notHere = /<!-- repository -->[^]*?<!-- \/repository -->/g
+
+/** A sentence, which a narrow column would break after each word. */
+const isLong = ({ text }: Tokens.TableCell): boolean => plainText(text).length > 60
 
 /** Throws an Error for a broken link. */
 export function renderMarkdown(markdown: string, rendering: Rendering): string {
@@ -47,10 +51,14 @@ export function renderMarkdown(markdown: string, rendering: Rendering): string {
       },
       image: ({ href, text }) => rendering.image(href, text),
       table(table) {
-        const cells = (row: readonly Tokens.TableCell[], tag: string) =>
-          row.map(({ tokens }) => `<${tag}>${this.parser.parseInline(tokens)}</${tag}>`).join('')
-        const body = table.rows.map((row) => `<tr${anchorOf(row)}>${cells(row, 'td')}</tr>`).join('\n')
-        return `<div class="table" tabindex="0"><table><thead><tr>${cells(table.header, 'th')}</tr></thead><tbody>${body}</tbody></table></div>\n`
+        const isProse = table.header.length > 2 && table.rows.flat().some(isLong)
+        const labels = table.header.map(({ text }) => ` data-column="${escape(plainText(text))}"`)
+        const inner = ({ tokens }: Tokens.TableCell) => this.parser.parseInline(tokens)
+        const cell = (each: Tokens.TableCell, column: number) =>
+          `<td${isProse ? labels[column]! : ''}${isProse && isLong(each) ? ' class="long"' : ''}>${inner(each)}</td>`
+        const head = table.header.map((each) => `<th>${inner(each)}</th>`).join('')
+        const body = table.rows.map((row) => `<tr${anchorOf(row)}>${row.map(cell).join('')}</tr>`).join('\n')
+        return `<div class="table${isProse ? ' prose' : ''}" tabindex="0"><table><thead><tr>${head}</tr></thead><tbody>${body}</tbody></table></div>\n`
       },
       code: ({ text }) => `<pre tabindex="0"><code>${escape(text)}</code></pre>\n`,
     },

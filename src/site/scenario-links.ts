@@ -14,11 +14,14 @@ export function scenarioSource(file: string): string | undefined {
   return name === undefined ? undefined : `source.html#spec/${subsystem}/scenarios/${name}`
 }
 
+/** The address of a scenario's film. */
+export const scenarioFilm = (path: string): string => `index.html#file=${openedName(path)}`
+
 /** Two links, or nothing for other files. */
 export function scenarioLinks(path: string): string {
   if (!isPlayed(path)) return ''
   const file = openedName(path)
-  return `<a class="plays" href="index.html#file=${file}">film</a> <a class="plays" href="source.html#${path}" data-flow="${file}">flow</a>`
+  return `<a class="plays" href="${scenarioFilm(path)}">film</a> <a class="plays" href="source.html#${path}" data-flow="${file}">flow</a>`
 }
 
 interface Sources {

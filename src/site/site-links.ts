@@ -1,5 +1,6 @@
 /** Maps the links of a page to the site: to another page, to a file's source, or to an external address. */
 import { posix } from 'node:path'
+import { scenarioFilm } from './scenario-links.js'
 import { sitePages } from './site-pages.js'
 
 const pageOf = new Map(sitePages.map(({ source, name }) => [source, name]))
@@ -31,6 +32,7 @@ export function siteLink(href: string, from: string, links: SiteLinks): string |
     const name = posix.basename(file)
     return anchor === undefined ? `index.html#file=${name}` : `explorer.html#file=${name}&${anchor}`
   }
+  if (anchor === 'film') return scenarioFilm(file)
   links.files.add(file)
   return isPicture(file) ? file : sourceLink(file)
 }

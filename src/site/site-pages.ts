@@ -36,16 +36,23 @@ const subsystems = [
 /** Folders in `spec/recipes`. Several models can share one. */
 const recipes = [...new Set(recipeSystems.map(({ machine }) => machine))]
 
-const guides: readonly (readonly [name: string, title: string])[] = [
+/** A guide has a page name of its own where a page of rules has its name. */
+const guides: readonly (readonly [name: string, title: string, page?: string])[] = [
   ['how-servers-agree', 'How servers agree'],
   ['if-you-know-raft', 'If you know Raft'],
   ['if-you-run-zookeeper', 'If you run ZooKeeper'],
   ['exploring', 'Use these pages'],
   ['running', 'Run a server'],
+  ['configuration', 'Configure a server'],
+  ['admin', 'The admin server'],
+  ['backup', 'Back up and restore'],
   ['metrics', 'Monitor servers'],
   ['authenticating-clients', 'Authenticate clients'],
+  ['tls-for-clients', 'TLS for clients'],
   ['changing-members', 'Change members'],
   ['securing-an-ensemble', 'Secure an ensemble'],
+  ['client', 'Use the client', 'using-the-client'],
+  ['recipes', 'Use recipes', 'using-recipes'],
   ['writing-a-client', 'Write a client'],
   ['writing-a-server', 'Write a server'],
   ['changing-the-protocol', 'Change the protocol'],
@@ -54,12 +61,15 @@ const guides: readonly (readonly [name: string, title: string])[] = [
   ['testing-a-client', 'Test a client'],
   ['spec-traces', 'Test a subsystem'],
   ['simulation', 'Simulate'],
+  ['several-machines', 'Use several machines'],
 ]
 
 const findings: readonly (readonly [name: string, title: string])[] = [
   ['lost-writes', 'How ZooKeeper lost data'],
   ['known-bugs', 'Known bugs'],
   ['findings', 'Findings'],
+  ['clients', 'Client libraries'],
+  ['tla', 'Apache’s TLA+'],
 ]
 
 export const sitePages: readonly SitePage[] = [
@@ -79,9 +89,10 @@ export const sitePages: readonly SitePage[] = [
     subsystem: name,
   })),
   { name: 'bytes.html', title: 'bytes', source: 'spec/wire/bytes.md', group: 'rules' },
+  { name: 'file-bytes.html', title: 'bytes of files', source: 'spec/files/bytes.md', group: 'rules' },
   { name: 'variants.html', title: 'variants', source: 'spec/variants/README.md', group: 'rules' },
-  ...guides.map(([name, title]): SitePage => ({
-    name: `${name}.html`,
+  ...guides.map(([name, title, page = name]): SitePage => ({
+    name: `${page}.html`,
     title,
     source: `docs/${name}.md`,
     group: 'guides',

@@ -193,6 +193,11 @@ export class Player {
     if (this.isOwn) this.goOn()
   }
 
+  /** Just after the end of the previous scene. */
+  startOf(scene: number): number {
+    return scene === 0 ? 0 : this.scenes[scene]!.from + 0.001
+  }
+
   toScene(number: number): void {
     if (number >= this.scenes.length) return
     this.time = this.startOf(number)
@@ -295,11 +300,6 @@ export class Player {
       text: this.isOpening ? this.scenes[this.scene]!.text : toldNow.text,
       until: Math.min(frames[toldNow.to + 1]?.at ?? Infinity, stop),
     }
-  }
-
-  /** Just after the end of the previous scene. */
-  private startOf(scene: number): number {
-    return scene === 0 ? 0 : this.scenes[scene]!.from + 0.001
   }
 
   private sceneEnd(scene: number): number {

@@ -30,6 +30,11 @@ test('each link leads to a page, and to what it names there', (t) => {
   t.deepEqual(dead, [])
 })
 
+test('a link to a guide leads to a page, and not to its Markdown', (t) => {
+  const links = [...pages.values()].flatMap((html) => html.match(/source\.html#docs\/[\w-]+\.md/g) ?? [])
+  t.deepEqual([...new Set(links)], [])
+})
+
 test('each thing that the search finds has its place', (t) => {
   const found = JSON.parse(readFileSync(`${site}search.json`, 'utf8')) as { to: string; name: string }[]
   const dead = found.filter(({ to }) => !isThere(...(to.split('#') as [string, string])))

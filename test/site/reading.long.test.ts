@@ -16,14 +16,14 @@ readerTest('every page opens without an error, and fits a screen and a phone', a
     t.deepEqual(complaints(), [], name)
     t.not(await page.locator('h1').first().innerText(), '', name)
     // What is drawn with letters can't be read where it is cut.
-    if (drawn.includes(name)) t.is(await page.evaluate<number>(cutDrawings), 0, name)
+    if (drawn.includes(name)) t.is(await page.evaluate<number>(cut('pre')), 0, name)
     await page.setViewportSize({ width: 390, height: 844 })
     t.is(await page.evaluate<number>(pixelsTooWide), 0, name)
   }
 })
 
-const cutDrawings =
-  '[...document.querySelectorAll("pre")].filter((each) => each.scrollWidth > each.clientWidth).length'
+const cut = (selector: string): string =>
+  `[...document.querySelectorAll("${selector}")].filter((each) => each.scrollWidth > each.clientWidth).length`
 const pixelsTooWide = 'document.documentElement.scrollWidth - document.documentElement.clientWidth'
 
 readerTest(
@@ -54,6 +54,35 @@ readerTest('on a phone, every link of a menu can be touched', async (t, { go, pa
       await link.click({ trial: true, timeout: 5000 })
     t.true((await page.locator('nav details[open] a').count()) > 1)
   }
+})
+
+readerTest('on a phone, a table of sentences has whole lines, and names its columns', async (t, reader) => {
+  const { go, page } = reader
+  await page.setViewportSize({ width: 390, height: 844 })
+  await go('if-you-know-raft.html')
+  const cell = page.getByRole('cell', { name: /^Raft: Before the election/ })
+  t.true((await cell.boundingBox())!.width > 300)
+})
+
+readerTest('a wide screen shows all columns of the widest tables', async (t, { go, page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 })
+  for (const name of ['known-bugs', 'findings', 'configuration', 'clients']) {
+    await go(`${name}.html`)
+    t.is(await page.evaluate<number>(cut('.table')), 0, name)
+  }
+})
+
+readerTest('a row of the comparison with Raft leads to its scene or film', async (t, reader) => {
+  const { go, page, complaints } = reader
+  for (const [row, title] of [
+    ['The follower has entries that the leader lacks', 'TRUNC: the write is removed'],
+    ['Can two servers think that they lead?', 'Disloyal'],
+  ] as const) {
+    await go('if-you-know-raft.html')
+    await page.getByRole('row', { name: row }).getByRole('link').last().click()
+    t.is(await page.locator('.told h2').innerText(), title)
+  }
+  t.deepEqual(complaints(), [])
 })
 
 readerTest('a rule is found by a word of its text, and opened', async (t, { go, page }) => {

@@ -23,7 +23,7 @@ export function writeWatched({ source, player }: Watched): string {
   return `#${fields.toString()}`
 }
 
-/** Ignores invalid fields. Throws an Error for a file that can't be opened. */
+/** Links of the guides have `&scene=2` instead of a moment. Ignores invalid fields. Throws an Error for a file that can't be opened. */
 export async function readWatched(hash: string): Promise<Watched> {
   const fields = new URLSearchParams(hash.replace(/^#/, ''))
   const file = fields.get('file')
@@ -37,7 +37,8 @@ export async function readWatched(hash: string): Promise<Watched> {
 
 function playerAt(story: Story, again: () => Story, fields: URLSearchParams): Player {
   const player = new Player(story)
-  const at = Number(fields.get('at') ?? 0)
+  const scene = Number(fields.get('scene')) - 1
+  const at = Number(fields.get('at') ?? (scene in story.scenes ? player.startOf(scene) : 0))
   const until = at >= 0 && at < 3600 ? at : 0
   const did = (fields.get('did') ?? '').split(';').flatMap((text): Intervention[] => {
     const [, moment, command = ''] = /^([\d.]+):(.+)$/.exec(text) ?? []
