@@ -1,6 +1,6 @@
 /** The captions of a film: one for each passage, so that equal steps are told once, and the time that each takes to read. */
 import { tellBeginning, tellPassage } from './ensemble/tell-passage.js'
-import type { Frame } from './picture.js'
+import type { Frame, Picture } from './picture.js'
 
 /** Whether a scene tells a whole election in one caption, or each step in its own; by default each passage has one. */
 export type Detail = 'brief' | 'steps'
@@ -76,7 +76,7 @@ export function captionsOf(frames: readonly Frame[], sections: readonly Section[
     from += told.length
     const before = frames[first - 1]?.picture ?? told[0]!.picture
     const caption = {
-      text: tellPassage(id, told, before),
+      text: withInherited(tellPassage(id, told, before), before, told.at(-1)!.picture),
       rules: [...new Set(told.flatMap(({ rules }) => rules))],
       from: first,
       to: from - 1,
@@ -86,6 +86,14 @@ export function captionsOf(frames: readonly Frame[], sections: readonly Section[
       ? caption
       : { ...caption, beginning: { ...caption, text: beginning.text, to: first + beginning.steps - 1 } }
   })
+}
+
+/** An epoch's beginning commits what earlier leaders left in the new leader's log. */
+function withInherited(text: string, before: Picture, after: Picture): string {
+  const writes = after.committed.filter((write) => !before.committed.includes(write))
+  return writes.length === 0 || !/Epoch \d+ begins/.test(text)
+    ? text
+    : `${text} This commits ${writes.length === 1 ? 'write' : 'writes'} ${writes.join(' and ')}.`
 }
 
 function passageOf({ passage }: Frame, detail: Detail | undefined): string | undefined {

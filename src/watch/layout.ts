@@ -122,7 +122,7 @@ const mean = (values: readonly number[]): number =>
 export function besideServer(server: number, layout: Layout): Point {
   const { servers, clients, width, radius, isNarrow } = layout
   const { x, y } = servers[server]!
-  if (isNarrow) return { x: Math.max(48, Math.min(x, width - 48)), y: y - radius - above - 12 }
+  if (isNarrow) return { x: Math.max(64, Math.min(x, width - 64)), y: y - radius - above - 12 }
   const row = clients[0]!.y
   const half = clientWidth / 2 + 4
   if (y > row * 0.6) return { x: Math.max(half, Math.min(x, width - half)), y: row }

@@ -95,6 +95,13 @@ readerTest('an address shows a message that its sender holds back', async (t, re
   t.true(await held.isVisible())
 })
 
+readerTest('a lost write is named on the stage, and keeps its column in the table', async (t, reader) => {
+  const { page } = reader
+  await watch(reader, 'chapter=lost-write&at=999')
+  t.is(await page.locator('.stage .table .title').textContent(), 'committed; lost: 2')
+  t.deepEqual(await page.locator('.logs tr:last-child td').allInnerTexts(), ['✓', '✓ but lost'])
+})
+
 readerTest('a link is cut while the film plays', async (t, reader) => {
   const { page } = reader
   await watch(reader, 'chapter=write&at=1&plays=yes')

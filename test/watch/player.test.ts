@@ -52,7 +52,7 @@ test('an election’s result is told when there is a leader, and not before', (t
     [...told].filter((text) => text !== ''),
     [
       'The servers elect a leader. Clients can’t write until it has a quorum.',
-      'Servers 1 and 2 elect server 2. Epoch 2 begins, and clients can write.',
+      'Servers 1 and 2 elect server 2. Epoch 2 begins, and clients can write. This commits write 2.',
     ],
   )
 })

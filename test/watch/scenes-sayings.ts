@@ -68,7 +68,7 @@ export const scenesSayings: readonly Saying[] = [
     ({ picture }, a, b) => whoHas(picture, picture.committed.at(-1)!) === `${a},${b}`,
   ],
   [
-    /^So its disk claims to have all data of epoch (\d), and lacks write (\d)/,
+    /^So its disk claims to have all data of the leader of epoch (\d), and lacks write (\d)/,
     ({ picture: { servers } }, epoch, write) =>
       servers.some((server) => server.epoch === Number(epoch) && !onDisk(server, write!)),
   ],

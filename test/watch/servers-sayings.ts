@@ -94,7 +94,7 @@ export const serversSayings: readonly Saying[] = [
     ({ server }, name, epoch) => server(name!).epoch === Number(epoch) && !server(name!).isServing,
   ],
   [
-    /^Server (\d) writes epoch (\d) to disk, which still lacks write (\d)/,
+    /^Server (\d) notes on disk that it has the data of epoch (\d)’s leader\. But its disk still lacks write (\d)/,
     ({ server }, name, epoch, write) =>
       server(name!).epoch === Number(epoch) && !onDisk(server(name!), write!),
   ],

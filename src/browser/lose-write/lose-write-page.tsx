@@ -33,7 +33,7 @@ export function LoseWritePage({ first }: { readonly first: string | null }) {
         which a write is committed, and most disks don’t have it? Then one more failure loses it.
       </p>
       <fieldset class="old-bugs">
-        <legend>Switch on an old bug</legend>
+        <legend>Switch on a bug of a real release</legend>
         {oldBugs.map((bug) => (
           <label key={bug.title}>
             <input

@@ -1,11 +1,16 @@
 /** All servers' logs side by side: their epochs, and where each write is. */
+import { lostWrites } from '../../watch/lost-writes.js'
 import type { LogEntry, Picture, ServerPicture } from '../../watch/picture.js'
 
 /** The writes that fit. The newest are shown. */
 const most = 7
 
 export function LogsTable({ picture: { servers, committed } }: { readonly picture: Picture }) {
-  const writes = columnsOf(servers)
+  const lost = lostWrites({ servers, committed })
+  const writes: readonly Pick<LogEntry, 'write' | 'epoch'>[] = [
+    ...columnsOf(servers),
+    ...lost.map((write) => ({ write })),
+  ]
   const hasMembers = servers.some(({ members }) => members !== undefined)
   if (servers.every(({ promised = 0 }) => promised === 0)) return null
   return (
@@ -47,7 +52,7 @@ export function LogsTable({ picture: { servers, committed } }: { readonly pictur
             committed
           </th>
           {writes.map(({ write }) => (
-            <td key={write}>{committed.includes(write) ? '✓' : ''}</td>
+            <td key={write}>{lost.includes(write) ? '✓ but lost' : committed.includes(write) ? '✓' : ''}</td>
           ))}
         </tr>
       </tbody>

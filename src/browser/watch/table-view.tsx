@@ -1,6 +1,7 @@
 /** The table in the middle: the writes that are committed, or the tree that clients share. */
 import type { Layout } from '../../watch/layout.js'
-import type { Picture, ServerPicture, Znode } from '../../watch/picture.js'
+import { lostWrites } from '../../watch/lost-writes.js'
+import type { Picture, Znode } from '../../watch/picture.js'
 
 interface TableProps {
   readonly picture: Picture
@@ -19,7 +20,7 @@ export function TableView({ picture: { tree, facts, committed, servers }, layout
       ) : tree !== undefined ? (
         <Tree tree={tree} />
       ) : (
-        <Committed writes={committed} servers={servers} />
+        <Committed writes={committed} lost={lostWrites({ committed, servers })} />
       )}
     </g>
   )
@@ -27,18 +28,18 @@ export function TableView({ picture: { tree, facts, committed, servers }, layout
 
 interface CommittedProps {
   readonly writes: readonly string[]
-  readonly servers: readonly ServerPicture[]
+  readonly lost: readonly string[]
 }
 
 /** A write that no server has any more is crossed out. */
-function Committed({ writes, servers }: CommittedProps) {
+function Committed({ writes, lost }: CommittedProps) {
   const shown = writes.slice(-6)
-  const isLost = (write: string): boolean =>
-    servers.every(({ log }) => !log.some((entry) => entry.write === write))
+  const isLost = (write: string): boolean => lost.includes(write)
+  const title = lost.length === 0 ? 'committed' : `committed; lost: ${lost.join(', ')}`
   return (
     <>
       <text class="title" y="-14">
-        {writes.length === 0 ? 'no commits yet' : shown.some(isLost) ? 'committed, and lost' : 'committed'}
+        {writes.length === 0 ? 'no commits yet' : title}
       </text>
       {shown.map((write, at) => (
         <g
@@ -50,9 +51,7 @@ function Committed({ writes, servers }: CommittedProps) {
           <text x={block / 2} y={block / 2} dy="0.35em">
             {write}
           </text>
-          {isLost(write) && (
-            <path d={`M-3 -3l${block + 6} ${block + 6}m0 ${-block - 6}l${-block - 6} ${block + 6}`} />
-          )}
+          {isLost(write) && <path d={`M${block + 3} -3l${-block - 6} ${block + 6}`} />}
         </g>
       ))}
     </>

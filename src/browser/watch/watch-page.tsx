@@ -102,6 +102,7 @@ export function WatchPage({ player, keep, restart, following }: WatchProps) {
   const scene = player.scenes[player.scene]!
   const next = player.isOwn ? undefined : player.scenes[player.scene + 1]
   const { recipe } = frame.picture
+  const hasWrites = frame.picture.servers.some(({ log }) => log.length > 0)
   const isOver = !player.isPlaying && player.isAtEnd
   const goOn = (): void => {
     if (next === undefined) return following?.open()
@@ -180,21 +181,28 @@ export function WatchPage({ player, keep, restart, following }: WatchProps) {
         ) : (
           <NextSteps doable={doable} act={act} />
         )}
+        {hasWrites && <WritesLegend />}
         <MessageMeanings messages={player.messages} />
         <SingleSteps steps={player.steps} />
         <LogsTable picture={frame.picture} />
-        {frame.picture.servers.some(({ log }) => log.length > 0) && <Legend />}
+        {hasWrites && <EpochsLegend />}
       </div>
     </div>
   )
 }
 
-/** Explains the marks below a server. */
-const Legend = () => (
+/** Explains the boxes below a server. */
+const WritesLegend = () => (
   <p class="legend">
-    An epoch is the time of one leader, and has a number. Below a server are the epoch of its data (<b>e2</b>;{' '}
-    <b>e2→3</b> while it has only promised epoch 3) and its writes: <span class="in-memory">1</span> in
-    memory, <span class="on-disk">1</span> on disk, <span class="on-disk is-applied">1</span> applied, so that
-    clients can read it.
+    A server’s write is <span class="in-memory">1</span> in memory, <span class="on-disk">1</span> on disk, or{' '}
+    <span class="on-disk is-applied">1</span> readable: it is committed, and this server serves clients.
+  </p>
+)
+
+const EpochsLegend = () => (
+  <p class="legend">
+    An epoch is the time of one leader. <b>e2</b>: the server has the data of epoch 2’s leader. <b>e2→3</b>:
+    it has also promised to follow no leader before epoch 3. Green dots are heartbeats. A yellow ring marks
+    the server that took the last step.
   </p>
 )

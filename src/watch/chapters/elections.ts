@@ -9,7 +9,7 @@ export const firstElection: Chapter = {
     stoppedEnsemble(3)
       .scene(
         'Two of three servers start',
-        'ZooKeeper runs on several servers, and one of them leads. They elect the server with the latest data; between equals, the largest number wins.',
+        'ZooKeeper runs on several servers, and one of them leads. They elect the server with the latest data: the most recent leader’s data counts first, then the last write. Between equals, the largest server number wins.',
         'start 1',
         'start 2',
         until(({ servers }) => servers.some(({ role }) => role === 'leading')),
@@ -18,6 +18,9 @@ export const firstElection: Chapter = {
       .scene(
         'The leader opens an epoch',
         'Each leader begins an epoch: its time in office, with a number of its own. A quorum, which is more than half of the servers, must first promise to follow no older leader. So two servers may think that they lead, but only one can commit writes.',
+      )
+      .outcome(
+        'Both disks now have the epoch twice: first as the promise, then as a note that they have this leader’s data. Votes compare that note.',
       )
       .scene('The third server joins', 'A better candidate doesn’t replace a leader that works.', 'start 3'),
 }
@@ -29,7 +32,7 @@ export const leaderFails: Chapter = {
     servingEnsemble(5, true)
       .scene(
         'The leader falls silent',
-        'A leader and its followers send each other heartbeats. Who hears none for too long gives up, and a quorum of the others elects a new leader.',
+        'The leader, server 5, will lose its network. The green dots are heartbeats. Followers that hear none for too long give up, and a quorum of them elects a new leader.',
         'silence 5',
       )
       .brief()

@@ -18,7 +18,7 @@ export const lostWrite: Chapter = {
       .outcome('The client was told that write 2 is done. Servers 2 and 3 have it on disk.')
       .scene(
         'The bug',
-        'The leader will crash, and each new leader begins a new epoch. Who follows it notes the epoch on disk, as a sign that it has all data. With this bug, it writes the sign first, and then the data.',
+        'The leader will crash. A follower of the next one writes the new epoch to disk twice: first as a promise, then as a note that it has the leader’s data. With this bug, it writes that note before the data.',
         'crash 3',
         'start 1',
         until(({ servers }) => servers[0]!.epoch === 2),
@@ -26,11 +26,11 @@ export const lostWrite: Chapter = {
         cutShort,
       )
       .outcome(
-        'Server 1 has crashed in between. So its disk claims to have all data of epoch 2, and lacks write 2.',
+        'Server 1 has crashed in between. So its disk claims to have all data of the leader of epoch 2, and lacks write 2.',
       )
       .scene(
         'The wrong server wins',
-        'In an election, a later epoch makes a better vote than more writes.',
+        'In an election, a later epoch in that note beats more writes. This rule is safe only if the note is true.',
         'crash 2',
         'start 3',
         'start 1',
@@ -38,6 +38,6 @@ export const lostWrite: Chapter = {
       .outcome('Server 1 leads without write 2, so server 3 had to remove it.')
       .scene('The write is gone', 'Will server 2 bring write 2 back when it starts?', 'start 2')
       .outcome(
-        'No: server 2 had to remove write 2, too. The client was told that write 2 is done, and no server has it. The right order is: first the data, then the epoch. zoospec’s checker finds this path by itself.',
+        'No: server 2 had to remove write 2, too. The client was told that write 2 is done, and no server has it. The right order is: first the data, then the note. This bug is fixed, but 3.9.5 has others: see “How ZooKeeper lost data” below.',
       ),
 }

@@ -24,7 +24,9 @@ export const noAnswer: Chapter = {
       )
       .outcome('The others have write 2 on disk, but the leader has crashed before it could answer.')
       .scene('Was write 2 done?', 'The client has no answer. The other servers will elect a new leader.')
-      .outcome('Yes: the new leader has write 2 in its log, and keeps it.')
+      .outcome(
+        'Yes: the new leader has write 2 in its log. A new leader commits its whole log, as soon as a quorum has it on disk with the new epoch.',
+      )
       .scene(
         'The leader crashes a little earlier',
         'Another client will ask the new leader for write 3.',
@@ -38,6 +40,6 @@ export const noAnswer: Chapter = {
       .outcome('This time, only the leader has the write on disk.')
       .scene('Was write 3 done?', 'Again, the client has no answer.', settle, 'start 2')
       .outcome(
-        'No: write 3 is gone. So no answer means: it can be either. Send a sync, then read, and only then write again. Without the sync, a server may answer with old data. Another client may have written meanwhile, so let the write expect the version that you read: see the chapter “Versions”.',
+        'No: write 3 is gone. An unanswered write can end either way. To find out, reconnect and send a sync, which makes your server catch up with its leader. Then read, and look for a mark that only you write. A cut-off leader can still show old data, so let a second try expect the version that you read (chapter “Versions”).',
       ),
 }

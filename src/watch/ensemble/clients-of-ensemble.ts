@@ -40,7 +40,12 @@ export function clientsOf(asked: readonly Asked[]): readonly ClientPicture[] {
   return [...last.values()].map(({ write, server, mood }) => ({
     name: 'client',
     server,
-    says: { waiting: `write ${write}`, done: `write ${write} is done`, failed: 'no answer', idle: '' }[mood],
+    says: {
+      waiting: `write ${write}`,
+      done: `write ${write} is done`,
+      failed: `no answer to ${write}`,
+      idle: '',
+    }[mood],
     mood,
     watches: [],
     sessionLeft: null,

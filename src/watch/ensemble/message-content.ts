@@ -54,7 +54,7 @@ const meanings: Readonly<Record<string, string>> = {
   LEADERINFO: 'I lead this new epoch. Promise on your disk to follow no older leader.',
   ACKEPOCH: 'I have promised it. This is the last write that I have.',
   DIFF: 'You lack only the writes that follow.',
-  TRUNC: 'Remove every write after this one from your log: I lack it, or send it again.',
+  TRUNC: 'Cut your log back to the write that I name. I will send you all that follows it.',
   SNAP: 'Take a copy of all my data.',
   NEWLEADER: 'This was all. Write it to disk, and acknowledge it.',
   UPTODATE: 'A quorum has the same data. You can serve clients.',

@@ -235,7 +235,7 @@ function written(sid: number, before: Server, after: Server): Partial<Narrated> 
     : tell(
         'false claim',
         sid,
-        `Server ${sid} writes epoch ${currentEpoch} to disk, which still lacks write ${missing}.`,
+        `Server ${sid} notes on disk that it has the data of epoch ${currentEpoch}’s leader. But its disk still lacks write ${missing}.`,
       )
 }
 

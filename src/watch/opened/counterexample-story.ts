@@ -46,7 +46,7 @@ export function counterexampleStory(counterexample: Counterexample, variant?: Va
           : `Each is allowed${variant === undefined ? '' : ' by the rules with this bug'}. Together, they break a promise.`,
         hasBeginning ? 'First, the servers elect a leader, as usual.' : '',
         isAnyTieWon(counterexample)
-          ? 'Between servers with equal data, any can win here, not only the one with the largest number.'
+          ? 'The search ignores server numbers, so between equal data any can win here. That is not the bug.'
           : '',
       ]
         .filter(Boolean)
