@@ -1,9 +1,8 @@
 /** The ensemble of ensemble-network.ts with clients, who get answers to their writes, reads and syncs. */
 import { ensembleNetwork, type EnsembleSetup, type Seen } from '../ensemble/ensemble-network.js'
 import type { Server } from '../ensemble/ensemble-server.js'
-import { type View, viewOf, type World } from '../ensemble/ensemble-world.js'
+import { type PossibleSteps, type View, viewOf, type World } from '../ensemble/ensemble-world.js'
 import { ofTheirServers } from '../ensemble/server-invariants.js'
-import { type Part, inParts } from '../notation/in-parts.js'
 import { serverName } from '../quorum/server-name.js'
 import {
   type AnsweringEvent,
@@ -51,7 +50,15 @@ export function answersNetwork(
     stepServer: (server, event) => network.step(process, server, event),
     connections: (server) => network.connections(process, server),
   }))
-  const others = network.worldSteps.parts as unknown as readonly Part<AnswersWorld, View, AnswersStep>[]
+  const others = network.worldSteps as unknown as readonly PossibleSteps<AnswersWorld, View, AnswersStep>[]
+
+  const possibleSteps: readonly PossibleSteps<AnswersWorld, View, AnswersStep>[] = [
+    ...others,
+    ...all.map(
+      (sid) => (world: AnswersWorld, views: readonly View[]) =>
+        requests(world, viewOf(views, sid), ensemble, sid),
+    ),
+  ]
 
   return {
     ...network,
@@ -76,12 +83,7 @@ export function answersNetwork(
     connections: (process: number, { server }: AnsweringServer) => network.connections(process, server),
     view: (process: number, { server }: AnsweringServer): View => network.view(process, server),
 
-    worldSteps: inParts<AnswersWorld, View, AnswersStep>([
-      ...others,
-      ...all.map((sid): Part<AnswersWorld, View, AnswersStep> => ({
-        steps: (world, views) => requests(world, viewOf(views, sid), ensemble, sid),
-      })),
-    ]),
+    worldSteps: possibleSteps,
 
     learn: (world: AnswersWorld, process: number, said: Seen | ToClients): AnswersWorld =>
       said.type === 'answered' || said.type === 'gone'

@@ -24,8 +24,7 @@ import { type EnsembleSetup, ensembleNetwork } from './ensemble-network.js'
 import { ofViews } from './ensemble-invariants.js'
 import { type Machines, stepServer } from './ensemble-server.js'
 import { formatPacket } from './format-ensemble.js'
-import type { View, World, WorldStep } from './ensemble-world.js'
-import { inParts } from '../notation/in-parts.js'
+import type { PossibleSteps, View, World } from './ensemble-world.js'
 import { serverName } from '../quorum/server-name.js'
 import { showWorld } from './show-ensemble.js'
 import { worldSteps } from './world-steps.js'
@@ -98,7 +97,7 @@ export function composedNetwork(machines: Machines, stepElection: StepElection, 
     }),
     reaches: broadcast.reaches,
     isSilent: broadcast.isSilent,
-    worldSteps: inParts<World, ComposedView, WorldStep>(worldSteps(ensemble)),
+    worldSteps: worldSteps(ensemble) as readonly PossibleSteps<World, ComposedView>[],
     learn: broadcast.learn,
     invariants: { ...composedInvariants(voters), views: ofViews(ensemble) },
 

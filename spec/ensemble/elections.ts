@@ -2,8 +2,15 @@
 import { isQuorum, mayLead } from '../broadcast/ensemble-quorums.js'
 import type { Ensemble } from '../broadcast/broadcast-types.js'
 import type { Sid } from '../broadcast/zxid.js'
-import type { Part } from '../notation/in-parts.js'
-import { none, reaches, type View, viewOf, type World, type WorldStep } from './ensemble-world.js'
+import {
+  type PossibleSteps,
+  none,
+  reaches,
+  type View,
+  viewOf,
+  type World,
+  type WorldStep,
+} from './ensemble-world.js'
 import { serverName } from '../quorum/server-name.js'
 import { subsets } from '../notation/subsets.js'
 
@@ -15,12 +22,12 @@ export interface WorldRules {
 }
 
 /** Every possible result of an election in a state. */
-export function electionSteps(rules: WorldRules): readonly Part<World, View, WorldStep>[] {
+export function electionSteps(rules: WorldRules): readonly PossibleSteps[] {
   const { participants, observers } = rules.ensemble
   const all = [...participants, ...observers]
   return [
-    { steps: (world, views) => elections(world, views, rules) },
-    { steps: (world, views) => all.flatMap((sid) => joins(world, views, rules.ensemble, sid)) },
+    (world, views) => elections(world, views, rules),
+    (world, views) => all.flatMap((sid) => joins(world, views, rules.ensemble, sid)),
   ]
 }
 

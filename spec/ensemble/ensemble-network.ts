@@ -19,7 +19,6 @@ import {
 } from './ensemble-server.js'
 import { formatPacket } from './format-ensemble.js'
 import { livenessOf } from './liveness.js'
-import { inParts } from '../notation/in-parts.js'
 import {
   ignore,
   isSilent,
@@ -179,7 +178,7 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
 
     reaches: (world: World, from: number, to: number): boolean => reaches(world, from + 1, to + 1),
     isSilent: (world: World, from: number, to: number): boolean => isSilent(world, from + 1, to + 1),
-    worldSteps: inParts([...electionSteps(rules), ...worldSteps(ensemble)]),
+    worldSteps: [...electionSteps(rules), ...worldSteps(ensemble)],
 
     learn(world: World, _process: number, seen: Seen): World {
       if (seen.type === 'ignored') return ignore(world, seen.request)

@@ -5,7 +5,6 @@
 import type { Ensemble, Note, Txn, Voters } from '../broadcast/broadcast-types.js'
 import { isSame } from '../broadcast/store.js'
 import { epochOf, formatZxid, type Sid, type Zxid } from '../broadcast/zxid.js'
-import type { Part } from '../notation/in-parts.js'
 import type { Event, Life } from './ensemble-server.js'
 
 export interface Asked {
@@ -33,7 +32,7 @@ export interface World {
   readonly broken: { readonly rule: string; readonly found: string } | null
 }
 
-/** The part of a server's state that the world sees. */
+/** What the world can see of a server: elections, clients and failures depend on nothing else of it. */
 export interface View {
   readonly life: Life
   /** Its leader; itself if it leads. */
@@ -99,12 +98,17 @@ export type WorldAction =
     }
   | { readonly do: 'cut' | 'heal'; readonly between: readonly [Sid, Sid] }
 
-/** A part for each server, which reads only this server's view. */
+/** The possible steps of one kind, such as the crashes of server 1. The views are by sid, from 1 on. */
+export type PossibleSteps<Known = World, Seen = View, Step = WorldStep> = (
+  world: Known,
+  views: readonly Seen[],
+) => readonly Step[]
+
+/** The same kind of steps for each server. */
 export const byServer = (
   sids: readonly Sid[],
   steps: (world: World, view: View, sid: Sid) => readonly WorldStep[],
-): readonly Part<World, View, WorldStep>[] =>
-  sids.map((sid) => ({ steps: (world, views) => steps(world, viewOf(views, sid), sid) }))
+): readonly PossibleSteps[] => sids.map((sid) => (world, views) => steps(world, viewOf(views, sid), sid))
 
 /** The part of the world that a step leaves unchanged. */
 export const none = { events: [], crashed: [], cut: [], isFault: false } as const

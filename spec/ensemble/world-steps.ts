@@ -3,8 +3,8 @@ import { isQuorum } from '../broadcast/ensemble-quorums.js'
 import { areEnoughFor, isChanging } from '../broadcast/members.js'
 import type { Ensemble } from '../broadcast/broadcast-types.js'
 import type { Sid } from '../broadcast/zxid.js'
-import type { Part } from '../notation/in-parts.js'
 import {
+  type PossibleSteps,
   ask,
   byServer,
   counts,
@@ -22,18 +22,18 @@ import {
 import { serverName } from '../quorum/server-name.js'
 import type { Event } from './server-state.js'
 
-/** All possible steps in a state; the views are by sid, from 1 on. */
-export function worldSteps(ensemble: Ensemble): readonly Part<World, View, WorldStep>[] {
+/** All that can happen, kind by kind. */
+export function worldSteps(ensemble: Ensemble): readonly PossibleSteps[] {
   const all = [...ensemble.participants, ...ensemble.observers]
   const byEach = (steps: (world: World, view: View, name: string, sid: Sid) => readonly WorldStep[]) =>
     byServer(all, (world, view, sid) => steps(world, view, serverName(sid, ensemble), sid))
   return [
     ...byEach(requests),
-    { steps: (world, views) => all.flatMap((sid) => givingUp(world, views, ensemble, sid)) },
+    (world, views) => all.flatMap((sid) => givingUp(world, views, ensemble, sid)),
     ...byEach(handsOver),
     ...byEach(starts),
     ...byEach(faults),
-    { steps: (world) => links(world, all, ensemble) },
+    (world) => links(world, all, ensemble),
     ...byEach((world, view, name, sid) => silences(world, view, name, sid, all)),
   ]
 }

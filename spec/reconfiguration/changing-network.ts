@@ -3,10 +3,9 @@ import type { Configuration, Ensemble, Members } from '../broadcast/broadcast-ty
 import type { Sid } from '../broadcast/zxid.js'
 import { ensembleNetwork, type EnsembleSetup, type Seen } from '../ensemble/ensemble-network.js'
 import { type Event, type Machines, newServer, type Server } from '../ensemble/ensemble-server.js'
-import { none, type World } from '../ensemble/ensemble-world.js'
+import { type PossibleSteps, none, type World } from '../ensemble/ensemble-world.js'
 import { formatMembers } from '../ensemble/format-ensemble.js'
 import { worldSteps } from '../ensemble/world-steps.js'
-import { inParts } from '../notation/in-parts.js'
 import { changingInvariants, wentBack } from './changing-invariants.js'
 import { canGoOn } from './changing-liveness.js'
 import { type ChangingStep, electionsByOwnLists, type OwnView } from './own-elections.js'
@@ -23,6 +22,13 @@ export function changingNetwork(machines: Machines, { members, ...setup }: Chang
   const all = Array.from({ length: setup.servers }, (_, at): Sid => at + 1)
   const first: Configuration = { version: 0, ...members[0] }
   const ensemble: Ensemble = { ...network.ensemble, ...first, pending: null }
+
+  const possibleSteps: readonly PossibleSteps<World, OwnView, ChangingStep>[] = [
+    ...electionsByOwnLists(all, setup.anyTie),
+    ...worldSteps(network.ensemble),
+    (world, views) => reconfigurations(world, views, members),
+    (world, views) => competingRequests(world, views, members, setup.servers),
+  ]
 
   return {
     ...network,
@@ -48,12 +54,7 @@ export function changingNetwork(machines: Machines, { members, ...setup }: Chang
       ...earlierVoters(server),
     }),
 
-    worldSteps: inParts<World, OwnView, ChangingStep>([
-      ...electionsByOwnLists(all, setup.anyTie),
-      ...worldSteps(network.ensemble),
-      { steps: (world, views) => reconfigurations(world, views, members) },
-      { steps: (world, views) => competingRequests(world, views, members, setup.servers) },
-    ]),
+    worldSteps: possibleSteps,
 
     // RECONFIGURATION-81: those of every ensemble hold too.
     invariants: {

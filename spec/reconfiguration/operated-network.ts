@@ -5,9 +5,8 @@ import { withMembers } from '../broadcast/members.js'
 import { emptyDisk } from '../broadcast/store.js'
 import { ensembleNetwork, type Seen } from '../ensemble/ensemble-network.js'
 import { type Machines, newServer, type Server } from '../ensemble/ensemble-server.js'
-import { counts, newWorld, sidsWhere, viewOf } from '../ensemble/ensemble-world.js'
+import { type PossibleSteps, counts, newWorld, sidsWhere, viewOf } from '../ensemble/ensemble-world.js'
 import { worldSteps } from '../ensemble/world-steps.js'
-import { inParts, type Part } from '../notation/in-parts.js'
 import { comesBack, lostBy, noWriteIsLost, oneEnsembleServes } from './operated-invariants.js'
 import { type OperatedEvent, type OperatedStep, type OperatedWorld, operatorSteps } from './operator-steps.js'
 import { electionsByOwnLists, type OwnView } from './own-elections.js'
@@ -30,7 +29,15 @@ export function operatedNetwork(machines: Machines, procedure: Procedure) {
   const others = [
     ...electionsByOwnLists(all, setup.anyTie),
     ...worldSteps(network.ensemble),
-  ] as unknown as readonly Part<OperatedWorld, OwnView, OperatedStep>[]
+  ] as unknown as readonly PossibleSteps<OperatedWorld, OwnView, OperatedStep>[]
+
+  const possibleSteps: readonly PossibleSteps<OperatedWorld, OwnView, OperatedStep>[] = [
+    operatorSteps(procedure),
+    ...others.map(
+      (steps) => (world: OperatedWorld, views: readonly OwnView[]) =>
+        steps(world, views).filter((step) => isPossible(step, world, views)),
+    ),
+  ]
 
   return {
     ...network,
@@ -62,13 +69,7 @@ export function operatedNetwork(machines: Machines, procedure: Procedure) {
       knows: server.peer.ensemble,
     }),
 
-    worldSteps: inParts<OperatedWorld, OwnView, OperatedStep>([
-      operatorSteps(procedure),
-      ...others.map(({ steps }) => ({
-        steps: (world: OperatedWorld, views: readonly OwnView[]) =>
-          steps(world, views).filter((step) => isPossible(step, world, views)),
-      })),
-    ]),
+    worldSteps: possibleSteps,
 
     learn(world: OperatedWorld, process: number, seen: Seen): OperatedWorld {
       if (seen.type === 'broken' || seen.type === 'ignored') return world

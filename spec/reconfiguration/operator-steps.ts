@@ -3,8 +3,7 @@ import type { Members } from '../broadcast/broadcast-types.js'
 import type { OwnView } from './own-elections.js'
 import type { Sid } from '../broadcast/zxid.js'
 import type { Event } from '../ensemble/ensemble-server.js'
-import { none, viewOf, type World, type WorldStep } from '../ensemble/ensemble-world.js'
-import type { Part } from '../notation/in-parts.js'
+import { type PossibleSteps, none, viewOf, type World, type WorldStep } from '../ensemble/ensemble-world.js'
 import type { OperatorStep, Procedure } from './procedure.js'
 
 /** The ensemble, and how far the operator is. */
@@ -27,12 +26,12 @@ export type OperatedStep = Omit<WorldStep, 'action' | 'world' | 'events'> & {
   readonly events: readonly { readonly process: number; readonly event: OperatedEvent }[]
 }
 
-export const operatorSteps = ({ steps }: Procedure): Part<OperatedWorld, OwnView, OperatedStep> => ({
-  steps(world, views) {
+export const operatorSteps =
+  ({ steps }: Procedure): PossibleSteps<OperatedWorld, OwnView, OperatedStep> =>
+  (world, views) => {
     const next = steps[world.done]
     return next === undefined || !isPossible(next, views) ? [] : [take(next, world, views)]
-  },
-})
+  }
 
 function isPossible(step: OperatorStep, all: readonly OwnView[]): boolean {
   if (step.do !== 'wait') return true

@@ -9,6 +9,7 @@ import type { Sid } from '../broadcast/zxid.js'
 import { election, isBetter } from '../ensemble/elections.js'
 import { formatGroups } from '../ensemble/format-ensemble.js'
 import {
+  type PossibleSteps,
   counts,
   none,
   reaches,
@@ -19,7 +20,6 @@ import {
   type WorldAction,
   type WorldStep,
 } from '../ensemble/ensemble-world.js'
-import type { Part } from '../notation/in-parts.js'
 import { subsets } from '../notation/subsets.js'
 
 /** The part of a server's state that the world sees, with the members as this server knows them. */
@@ -35,12 +35,12 @@ export type ChangingStep = Omit<WorldStep, 'action'> & {
     | { readonly do: 'take over'; readonly server: Sid }
 }
 
-export type ChangingPart = Part<World, OwnView, ChangingStep>
+export type ChangingPart = PossibleSteps<World, OwnView, ChangingStep>
 
 export const electionsByOwnLists = (all: readonly Sid[], anyTie: boolean): readonly ChangingPart[] => [
-  { steps: (world, views) => elections(world, views, all, anyTie) },
-  { steps: (world, views) => all.flatMap((sid) => joins(world, views, sid)) },
-  { steps: (world, views) => all.flatMap((sid) => takesOver(world, views, sid)) },
+  (world, views) => elections(world, views, all, anyTie),
+  (world, views) => all.flatMap((sid) => joins(world, views, sid)),
+  (world, views) => all.flatMap((sid) => takesOver(world, views, sid)),
 ]
 
 /** A group of looking servers settles on its best one if each of them counts a quorum in the group. */

@@ -3,7 +3,7 @@ import { lastCounter, makeZxid } from '../broadcast/zxid.js'
 import { isServing } from '../ensemble/ensemble-invariants.js'
 import { ensembleNetwork, type EnsembleSetup, type Seen } from '../ensemble/ensemble-network.js'
 import type { Machines, Server } from '../ensemble/ensemble-server.js'
-import { type Part, inParts } from '../notation/in-parts.js'
+import type { PossibleSteps } from '../ensemble/ensemble-world.js'
 import type { OwnView } from '../reconfiguration/own-elections.js'
 import { ofRestorations, ofServers } from './restoration-invariants.js'
 import { endEpoch, replaceData } from './restored-server.js'
@@ -32,7 +32,7 @@ export function restoringNetwork(
 ) {
   const { restoration } = machines
   const network = ensembleNetwork(machines, { ...setup, history: 0 })
-  const others = network.worldSteps.parts as unknown as readonly Part<
+  const others = network.worldSteps as unknown as readonly PossibleSteps<
     RestoringWorld,
     OwnView,
     RestoringStep
@@ -48,6 +48,11 @@ export function restoringNetwork(
     const zxid = makeZxid(left.local.peer.disk.currentEpoch, lastCounter)
     return { ...left, local: replaceData(left.local, { zxid, request: event.request }) }
   }
+
+  const possibleSteps: readonly PossibleSteps<RestoringWorld, OwnView, RestoringStep>[] = [
+    ...others,
+    (world, views) => restorations(restoration, world, views, backupEpoch),
+  ]
 
   return {
     ...network,
@@ -98,10 +103,7 @@ export function restoringNetwork(
       knows: server.peer.ensemble,
     }),
 
-    worldSteps: inParts<RestoringWorld, OwnView, RestoringStep>([
-      ...others,
-      { steps: (world, views) => restorations(restoration, world, views, backupEpoch) },
-    ]),
+    worldSteps: possibleSteps,
 
     learn(world: RestoringWorld, process: number, seen: Seen | OfServer): RestoringWorld {
       return isOfServer(seen)

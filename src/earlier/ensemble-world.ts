@@ -1,11 +1,14 @@
 /** `zoospec/spec/ensemble/{ensemble-world,world}`, whose steps declared the fields that they read. */
 import * as today from '../../spec/ensemble/ensemble-world.js'
 import type { Sid } from '../../spec/broadcast/zxid.js'
-import type { Part } from '../../spec/notation/in-parts.js'
+import type { Part } from '../check/model/in-parts.js'
 
 export * from '../../spec/ensemble/ensemble-world.js'
 
 type WorldPart = Part<today.World, today.View, today.WorldStep>
+
+export const byServer = (...args: Parameters<typeof today.byServer>): readonly WorldPart[] =>
+  today.byServer(...args).map((steps) => ({ steps }))
 
 export const byAll = <Field extends keyof today.View>(
   _fields: readonly Field[],
@@ -16,4 +19,4 @@ export const byEach = <Field extends keyof today.View>(
   sids: readonly Sid[],
   _fields: readonly Field[],
   steps: (world: today.World, view: Pick<today.View, Field>, sid: Sid) => readonly today.WorldStep[],
-): readonly WorldPart[] => today.byServer(sids, steps)
+): readonly WorldPart[] => byServer(sids, steps)

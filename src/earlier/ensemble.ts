@@ -5,6 +5,7 @@ import { ofViews } from '../../spec/ensemble/ensemble-invariants.js'
 import type { Server } from '../../spec/ensemble/ensemble-server.js'
 import {
   newWorld as worldAfter,
+  type PossibleSteps,
   type View,
   type World,
   type WorldStep,
@@ -12,7 +13,7 @@ import {
 import { formatPacket, formatTxns } from '../../spec/ensemble/format-ensemble.js'
 import * as shown from '../../spec/ensemble/show-ensemble.js'
 import { worldSteps as worldParts } from '../../spec/ensemble/world-steps.js'
-import { inParts, type Part } from '../../spec/notation/in-parts.js'
+import { inParts, type Part } from '../check/model/in-parts.js'
 import type { Invariant } from '../check/model/model.js'
 import { composedWithin } from '../check/systems/composed-system.js'
 import { type Budgeted, type Budget as BudgetOf, withinBudget } from '../check/systems/budget.js'
@@ -74,9 +75,9 @@ export const spend = <Known extends Counted>(world: Known, what: Cost): Known =>
 type Parts = readonly Part<World, View, WorldStep>[]
 
 /** The steps that some parts allow in a world; used-up events are excluded if it counts them. */
-function stepsOf(parts: Parts, world: World, views: readonly View[]): readonly WorldStep[] {
-  const network = { initial: () => ({ locals: [], world }), worldSteps: inParts(parts), learn: () => world }
-  if (!('left' in world)) return network.worldSteps(world, views)
+function stepsOf(list: readonly PossibleSteps[], world: World, views: readonly View[]): readonly WorldStep[] {
+  const network = { initial: () => ({ locals: [], world }), worldSteps: list, learn: () => world }
+  if (!('left' in world)) return inParts(list)(world, views)
   const { left } = world as Counted
   return withinBudget(network, left, costOf).worldSteps(world as Counted, views)
 }
@@ -86,7 +87,9 @@ export function electionSteps(world: World, views: readonly View[], rules: World
 export function electionSteps(
   ...args: [WorldRules] | [World, readonly View[], WorldRules]
 ): Parts | readonly WorldStep[] {
-  return args.length === 1 ? electionParts(args[0]) : stepsOf(electionParts(args[2]), args[0], args[1])
+  return args.length === 1
+    ? electionParts(args[0]).map((steps) => ({ steps }))
+    : stepsOf(electionParts(args[2]), args[0], args[1])
 }
 
 export function worldSteps(ensemble: Ensemble): Parts
@@ -94,7 +97,9 @@ export function worldSteps(world: World, views: readonly View[], ensemble: Ensem
 export function worldSteps(
   ...args: [Ensemble] | [World, readonly View[], Ensemble]
 ): Parts | readonly WorldStep[] {
-  return args.length === 1 ? worldParts(args[0]) : stepsOf(worldParts(args[2]), args[0], args[1])
+  return args.length === 1
+    ? worldParts(args[0]).map((steps) => ({ steps }))
+    : stepsOf(worldParts(args[2]), args[0], args[1])
 }
 
 // Text

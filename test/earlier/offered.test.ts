@@ -2,6 +2,7 @@
 import test from 'ava'
 import type { AnyStateMachine } from 'xstate'
 import { abstractService, standardParts } from 'zoospec/spec/service/standard'
+import { ensembleNetwork } from 'zoospec/spec/ensemble/ensemble-network'
 import * as ensemble from 'zoospec/spec/ensemble/network'
 import { electionNetwork } from 'zoospec/spec/election/network'
 import { fixup } from 'zoospec/spec/acl/model'
@@ -64,6 +65,13 @@ test('an ensemble counts what may happen, and its steps are asked for with a wor
   t.deepEqual(ensemble.electionSteps(spent, views, rules), [])
   t.is(ensemble.electionSteps(rules).length, 2)
   t.regex(ensemble.showServer(locals[0]!), /looking/)
+})
+
+test('the steps of an ensemble without bounds are one function', (t) => {
+  const network = ensembleNetwork(machinesOf(), { ...ensemble.defaultBounds, anyTie: true })
+  const { locals, world } = network.initial()
+  const views = locals.map((local, process) => network.view(process, local))
+  t.true(network.worldSteps(world, views).some(({ action }) => action.do === 'elect'))
 })
 
 test('an election counts rounds, and says when they are used up', (t) => {

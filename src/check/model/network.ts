@@ -3,7 +3,7 @@
  * decides what may fail. A step depends only on the process and the event, so each pair is computed once, however many states
  * contain it. All values are plain data, as in `model.ts`.
  */
-import type { Part } from '../../../spec/notation/in-parts.js'
+import type { Part } from './in-parts.js'
 import type { Coverage } from '../coverage/coverage.js'
 import type { Excuse, Invariant, Stage, Told } from './model.js'
 import type { ShownPart, ShownState } from './shown.js'

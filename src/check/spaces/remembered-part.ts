@@ -2,7 +2,7 @@
  * Remembers the steps of one part of the world's steps by the fields of the processes' views that it reads. It finds these
  * fields by itself: when another one is read, it begins anew.
  */
-import type { Part } from '../../../spec/notation/in-parts.js'
+import type { Part } from '../model/in-parts.js'
 import type { WorldStep } from '../model/network.js'
 import { Column, TupleTable } from '../values/int-tables.js'
 import { readOf, watched } from '../values/watched.js'

@@ -1,5 +1,4 @@
 /** The spec's election with bounds: rounds, crashes, lapses and epochs. */
-import { inParts } from '../../../spec/notation/in-parts.js'
 import type { ElectionWorld } from '../../../spec/election/election-world.js'
 import {
   electionNetwork,
@@ -9,6 +8,7 @@ import {
   type ElectionWorldStep,
 } from '../../../spec/election/election-network.js'
 import type { StepElection } from '../../../spec/election/step-election.js'
+import type { Steps } from '../model/in-parts.js'
 import { type Budgeted, withinBudget } from './budget.js'
 
 /** The bounds, which make the number of states finite. */
@@ -40,14 +40,10 @@ export function boundedElection(bounds: ElectionBounds, step?: StepElection) {
   /** A server in its last round doesn't look again. */
   const mayBegin = ({ action }: ElectionWorldStep, views: readonly ElectionView[]): boolean =>
     (action.type !== 'look' && action.type !== 'lapse') || views[action.process]!.round < rounds
-  const withinRounds = {
-    ...network,
-    worldSteps: inParts<ElectionWorld, ElectionView, ElectionWorldStep>([
-      {
-        steps: (world, views) => network.worldSteps(world, views).filter((each) => mayBegin(each, views)),
-      },
-    ]),
-  }
+  const worldSteps: readonly Steps<ElectionWorld, ElectionView, ElectionWorldStep>[] = [
+    (world, views) => network.worldSteps(world, views).filter((each) => mayBegin(each, views)),
+  ]
+  const withinRounds = { ...network, worldSteps }
   return {
     ...network,
     ...withinBudget(withinRounds, { crashes, lapses, epochs }, ({ action }) => costs[action.type] ?? null),

@@ -2,7 +2,7 @@
  * Bounds a network: each kind of step that has a budget is possible until it is used up. The spec's networks have no such end.
  */
 
-import { inParts, type InParts, type Part } from '../../../spec/notation/in-parts.js'
+import { inParts, type Steps } from '../model/in-parts.js'
 
 /** How often each kind of step may happen. */
 export type Budget<Kind extends string> = Readonly<Record<Kind, number>>
@@ -13,7 +13,7 @@ export type Budgeted<World, Kind extends string> = World & { readonly left: Budg
 /** The functions of a network that read the world. */
 interface Unbounded<Local, World, View, Note, Step extends { readonly world: World }> {
   initial(): { readonly locals: readonly Local[]; readonly world: World }
-  readonly worldSteps: InParts<World, View, Step>
+  readonly worldSteps: readonly Steps<World, View, Step>[]
   learn(world: World, process: number, note: Note): World
 }
 
@@ -47,10 +47,11 @@ export function withinBudget<
       return { locals, world: { ...world, left: budget } }
     },
     worldSteps: inParts(
-      network.worldSteps.parts.map((part): Part<Known, View, KnownStep> => ({
-        steps: (world, views) =>
-          part.steps(world, views).flatMap((step) => affordable(step, world, views) ?? []),
-      })),
+      network.worldSteps.map(
+        (steps): Steps<Known, View, KnownStep> =>
+          (world, views) =>
+            steps(world, views).flatMap((step) => affordable(step, world, views) ?? []),
+      ),
     ),
     learn: (world: Known, process: number, note: Note): Known =>
       withLeft(network.learn(world, process, note), world),

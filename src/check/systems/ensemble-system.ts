@@ -6,7 +6,7 @@ import { serverMachine } from '../../../spec/ensemble/server-machine.js'
 import { type EnsembleSetup, ensembleNetwork, type Seen } from '../../../spec/ensemble/ensemble-network.js'
 import type { Event, Machines, Server } from '../../../spec/ensemble/ensemble-server.js'
 import type { View, World } from '../../../spec/ensemble/ensemble-world.js'
-import type { InParts } from '../../../spec/notation/in-parts.js'
+import { inParts, type InParts } from '../model/in-parts.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
@@ -75,7 +75,8 @@ export function ensembleOf(machines: Machines, bounds: Partial<Bounds & CounterL
 
 /** The spec as it is, or a variant of it, without bounds: for scenarios, which choose the steps. */
 export function unboundedEnsemble(setup: EnsembleSetup, variant?: Variant): UnboundedEnsemble {
-  return ensembleNetwork(machinesOf(variant), setup)
+  const network = ensembleNetwork(machinesOf(variant), setup)
+  return { ...network, worldSteps: inParts(network.worldSteps) }
 }
 
 /** The machines of a server, compiled. */

@@ -6,7 +6,7 @@ import type { EnsembleSetup, Seen } from '../../../../spec/ensemble/ensemble-net
 import type { Event, Machines, Server } from '../../../../spec/ensemble/ensemble-server.js'
 import { formatTxns } from '../../../../spec/ensemble/format-ensemble.js'
 import type { View, WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
-import { inParts } from '../../../../spec/notation/in-parts.js'
+import { inParts } from '../../model/in-parts.js'
 import type { Step } from '../../model/network.js'
 import { type BudgetedStep, type BudgetedWorld, type Counts, noCounts } from '../ensemble-bounds.js'
 import { broadcastStages } from '../ensemble-stages.js'
@@ -71,17 +71,13 @@ export function broadcastNetwork(
 
     // First the disks, then the election, then all that may happen to an ensemble without another election.
     worldSteps: inParts<BudgetedWorld, View, BroadcastStep>([
-      {
-        steps: (world) =>
-          isFound(world) ? [] : choices.map((each) => begin(world, all, each, requestsOf(diskBounds))),
-      },
-      ...ensemble.worldSteps.parts.map(({ steps }) => ({
-        steps(world: BudgetedWorld, views: readonly View[]) {
-          if (!isFound(world)) return []
-          const may = steps(world, views)
-          return world.left.elections === 0 ? may : may.filter(({ action }) => action.do === 'elect')
-        },
-      })),
+      (world) =>
+        isFound(world) ? [] : choices.map((each) => begin(world, all, each, requestsOf(diskBounds))),
+      ...ensemble.worldSteps.parts.map(({ steps }) => (world: BudgetedWorld, views: readonly View[]) => {
+        if (!isFound(world)) return []
+        const may = steps(world, views)
+        return world.left.elections === 0 ? may : may.filter(({ action }) => action.do === 'elect')
+      }),
     ]),
 
     tell(process: number, before: Server, event: BroadcastEvent, step: Step<Server, Packet, Seen>) {

@@ -5,7 +5,7 @@ import type { Seen } from '../../../../spec/ensemble/ensemble-network.js'
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'
 import type { World } from '../../../../spec/ensemble/ensemble-world.js'
 import type { OwnView } from '../../../../spec/reconfiguration/own-elections.js'
-import { type InParts, inParts } from '../../../../spec/notation/in-parts.js'
+import { type InParts, inParts } from '../../model/in-parts.js'
 import type { Told } from '../../model/model.js'
 import type { Network, Step } from '../../model/network.js'
 
@@ -117,10 +117,12 @@ export function fromRest<
         ? { text: `server ${process + 1} serves`, rules: step.rules, process }
         : network.tell(process, before, event, step),
     worldSteps: inParts<Known, OwnView, OrBegin<WorldStep>>([
-      { steps: (world) => (hasBegun(world) ? [] : begins(world)) },
-      ...network.worldSteps.parts.map(({ steps }) => ({
-        steps: (world: Known, views: readonly OwnView[]) => (hasBegun(world) ? steps(world, views) : []),
-      })),
+      (world) => (hasBegun(world) ? [] : begins(world)),
+      ...network.worldSteps.parts.map(
+        ({ steps }) =>
+          (world: Known, views: readonly OwnView[]) =>
+            hasBegun(world) ? steps(world, views) : [],
+      ),
     ]),
   }
 }
