@@ -21,7 +21,7 @@ import { type Cost, costOf } from '../check/systems/ensemble-bounds.js'
 import { symmetryOf } from '../check/systems/ensemble-symmetry.js'
 import { ensembleOf } from '../check/systems/ensemble-system.js'
 
-export type { WorldRules } from '../../spec/ensemble/elections.js'
+export { isBetter, type WorldRules } from '../../spec/ensemble/elections.js'
 export * from '../../spec/ensemble/composed-network.js'
 export * from '../../spec/ensemble/ensemble-invariants.js'
 export * from './ensemble-world.js'

@@ -5,6 +5,9 @@ import { abstractService, standardParts } from 'zoospec/spec/service/standard'
 import { ensembleNetwork } from 'zoospec/spec/ensemble/ensemble-network'
 import * as ensemble from 'zoospec/spec/ensemble/network'
 import { electionNetwork } from 'zoospec/spec/election/network'
+import { isBetter } from 'zoospec/spec/ensemble/elections'
+import { changingNetwork } from 'zoospec/spec/reconfiguration/changing-network'
+import { byFields, electionsByOwnLists } from 'zoospec/spec/reconfiguration/own-elections'
 import { fixup } from 'zoospec/spec/acl/model'
 import { treeInvariants } from 'zoospec/spec/tree/invariants'
 import { emptyTree } from 'zoospec/spec/tree/model'
@@ -72,6 +75,18 @@ test('the steps of an ensemble without bounds are one function', (t) => {
   const { locals, world } = network.initial()
   const views = locals.map((local, process) => network.view(process, local))
   t.true(network.worldSteps(world, views).some(({ action }) => action.do === 'elect'))
+})
+
+test('the steps of changing members are one function, made of parts', (t) => {
+  const members = [{ participants: [1, 2, 3], observers: [] }] as const
+  const network = changingNetwork(machinesOf(), { ...ensemble.defaultBounds, anyTie: true, members })
+  const { locals, world } = network.initial()
+  const views = locals.map((local, process) => network.view(process, local))
+  const [elections] = electionsByOwnLists([1, 2, 3], true)
+  const own = byFields(['life'], () => elections!.steps(world, views)).steps(world, views)
+  t.true(own.length > 0)
+  t.deepEqual(network.worldSteps(world, views).slice(0, own.length), own)
+  t.true(isBetter({ epoch: 2, zxid: 0 }, 1, { epoch: 1, zxid: 5 }, 2, false))
 })
 
 test('an election counts rounds, and says when they are used up', (t) => {
