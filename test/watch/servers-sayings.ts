@@ -91,7 +91,13 @@ export const serversSayings: readonly Saying[] = [
   ],
   [
     /^Server (\d) writes epoch (\d) to disk, as a sign that it has all of its leader's data/,
-    ({ server }, name, epoch) => server(name!).epoch === Number(epoch) && !server(name!).isServing,
+    ({ server, picture }, name, epoch) => {
+      const follower = server(name!)
+      // The leader may have proposed more in its own epoch meanwhile.
+      const history = leaderOf(picture, follower).log.filter((entry) => entry.epoch! < Number(epoch))
+      const hasHistory = history.every(({ write }) => onDisk(follower, write))
+      return follower.epoch === Number(epoch) && !follower.isServing && hasHistory
+    },
   ],
   [
     /^Server (\d) notes on disk that it has the data of epoch (\d)’s leader\. But its disk still lacks write (\d)/,

@@ -130,7 +130,7 @@ function asLearner(step: ServerStep, before: Server, after: Server): Partial<Nar
             `Server ${sid} learns of epoch ${epoch}, and writes a promise to disk before it answers.`,
           )
     case 'WRITE':
-      return written(sid, before, after)
+      return written(step, before, after)
     case 'DIFF':
       return synchronizedByDiff(step, before)
     case 'TRUNC':
@@ -206,7 +206,7 @@ function truncated({ sid, event, sender, behind }: ServerStep, { peer: { disk } 
 }
 
 /** What a learner has written to its disk, except single writes. */
-function written(sid: number, before: Server, after: Server): Partial<Narrated> {
+function written({ sid, all }: ServerStep, before: Server, after: Server): Partial<Narrated> {
   const { acceptedEpoch, currentEpoch } = after.peer.disk
   if (acceptedEpoch > before.peer.disk.acceptedEpoch)
     return tell(
@@ -225,7 +225,7 @@ function written(sid: number, before: Server, after: Server): Partial<Narrated> 
     )
   }
   // The epoch claims that its data is on the disk. A server that writes it too early makes a false claim.
-  const missing = missingOnDisk(after).join(', ')
+  const missing = missingOnDisk(after, all).join(', ')
   return missing === ''
     ? tell(
         'same data',
@@ -252,12 +252,15 @@ function cutBetween(before: Server, after: Server): readonly number[] {
 const hasMore = ({ peer: { disk: before } }: Server, { peer: { disk } }: Server): boolean =>
   disk.log !== before.log || disk.snapshot !== before.snapshot
 
-/** The leader's writes that a server has received, but not on disk. */
-function missingOnDisk(server: Server): readonly number[] {
+/** The leader's writes that a server lacks on disk: it has only received them, or the leader hasn't sent them. */
+function missingOnDisk(server: Server, all: ServerStep['all']): readonly number[] {
   const { peer } = server
   const durable = onDisk(server)
   const committed = 'notLogged' in peer ? peer.notLogged.slice(0, peer.committed) : []
-  return [...peer.database.txns, ...committed]
-    .map(({ request }) => request)
-    .filter((request) => !durable.includes(request))
+  const received = [...peer.database.txns, ...committed].map(({ request }) => request)
+  const leader = server.life === 'following' ? all[server.peer.leader - 1]?.server : undefined
+  const history = (leader === undefined ? [] : logOf(leader))
+    .filter(({ epoch = 0 }) => epoch < peer.disk.currentEpoch)
+    .map(({ write }) => Number(write))
+  return [...new Set([...received, ...history])].filter((request) => !durable.includes(request))
 }

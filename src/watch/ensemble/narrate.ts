@@ -23,6 +23,7 @@ export function narrate(
     before: partsOf(before.locals[process]!),
     after: partsOf(after.locals[process]!),
     event: eventOf(before, action),
+    all: after.locals.map(partsOf),
     sender: action.kind === 'deliver' ? partsOf(before.locals[action.from]!) : {},
     behind: action.kind === 'deliver' ? before.channels[action.lane]![action.from]![action.to]!.slice(1) : [],
     committed: (after.world.committed ?? []).slice((before.world.committed ?? []).length),

@@ -28,6 +28,8 @@ export interface ServerStep {
   readonly committed: readonly { readonly request: number }[]
   /** The sender of the message that it takes. */
   readonly sender: Parts
+  /** All servers after the step. */
+  readonly all: readonly Parts[]
   /** Messages behind that one, from the same sender, oldest first. */
   readonly behind: readonly unknown[]
   /** How many servers vote. */
