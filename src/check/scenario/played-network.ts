@@ -7,6 +7,7 @@ import { restoringNetwork } from '../../../spec/restoration/restoring-network.js
 import type { Variant } from '../../../spec/variants/variant.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
+import { inParts } from '../model/in-parts.js'
 import type { Model } from '../model/model.js'
 import { networkModel } from '../spaces/network-model.js'
 import { machinesOf, unboundedEnsemble } from '../systems/ensemble-system.js'
@@ -24,12 +25,15 @@ export function playedNetwork(
   { members, backup, ...setup }: PlayedSetup,
   variant: Variant | undefined,
 ): Model<EnsembleState, EnsembleAction> {
-  const made = (network: unknown) =>
-    networkModel(network as ReturnType<typeof unboundedEnsemble>) as Model<EnsembleState, EnsembleAction>
+  const made = (network: { readonly worldSteps: readonly unknown[] }) =>
+    modelOf({ ...network, worldSteps: inParts(network.worldSteps as readonly never[]) })
   const [first, ...later] = members
   if (first !== undefined)
     return made(changingNetwork(machinesOf(variant), { ...setup, members: [first, ...later] }))
-  if (backup === undefined) return made(unboundedEnsemble(setup, variant))
+  if (backup === undefined) return modelOf(unboundedEnsemble(setup, variant))
   const restoration = coveredMachine(restorationMachine, variant, new Coverage())
   return made(restoringNetwork({ ...machinesOf(variant), restoration }, { ...setup, backupEpoch: backup }))
 }
+
+const modelOf = (network: { readonly worldSteps: (...args: never[]) => unknown }) =>
+  networkModel(network as ReturnType<typeof unboundedEnsemble>) as Model<EnsembleState, EnsembleAction>
