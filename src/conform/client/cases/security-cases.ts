@@ -24,6 +24,10 @@ async function expectRefusal(stage: ClientStage): Promise<void> {
   if (!(await stage.soon(() => isRefused() && true, stage.options.patience)))
     throw new SkippedCase('the client does not prove its identity again (CLIENT-41)')
   const isTold = await stage.soon(() => stage.toldStates('AuthFailed') > 0 || undefined, 2000)
+  await stage.until('CLIENT-18', 'the connection ends', () => isRefused()?.connection.endedAt)
+  // The first call can reach the client before it notices the end of the connection.
+  await stage.ask(read, 'CLIENT-18')
+  await stage.pause(300)
   const answer = await stage.lastingAnswer(read, 'CLIENT-18')
   if (answer.type === 'result')
     return stage.deviates('CLIENT-18', 'the client continues without its identity', ['AuthFailed'])
