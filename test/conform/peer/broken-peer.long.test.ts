@@ -104,7 +104,7 @@ test.serial('a schedule reports that the process ended, and the last packet', as
 
 test.serial('no more schedules begin if the server does not start', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'zoospec-peer-starts-'))
-  t.teardown(() => rmSync(folder, { recursive: true }))
+  t.teardown(() => rmSync(folder, { recursive: true, maxRetries: 5 })) // a last server may still start
   const starts = join(folder, 'starts')
   // The first one never votes.
   const command = `echo start >> ${starts}; mkdir ${folder}/first 2>/dev/null && exec sleep 60; ${zoospec}`
