@@ -76,16 +76,12 @@ async function run(
   return { code: code ?? 1, failed: progress.hasBroken ? [] : progress.failed }
 }
 
-// Long tests often wait for other programs, so more of them run at the same time, and those that only compute yield to them.
-const first = await run(
-  [...(long ? ['--concurrency', '6'] : []), ...(night ? ['--timeout', '20m'] : []), ...chosen, ...given],
-  !selected,
-)
+const first = await run([...(night ? ['--timeout', '20m'] : []), ...chosen, ...given], !selected)
 let { code } = first
 
 // Real servers have real timeouts, which the load of other tests can exceed. So failed files run again alone.
 const again = selected ? [] : failedFiles(first.failed, (path) => existsSync(join(root, path)))
-if (again.length > 0 && again.length <= 5) {
+if (again.length > 0 && again.length <= 12) {
   process.stdout.write(`\nOnce more, one at a time:\n${again.map((file) => `  ${file}\n`).join('')}`)
   ;({ code } = await run(['--concurrency', '1', ...again]))
 }
