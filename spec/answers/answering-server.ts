@@ -24,7 +24,9 @@ export interface AnsweringServer {
 }
 
 export type AnsweringEvent =
-  Event | ({ readonly type: 'ASK' } & Asked) | { readonly type: 'ANSWER'; readonly client: number }
+  | Event
+  | ({ readonly type: 'ASK' } & Asked)
+  | { readonly type: 'ANSWER'; readonly client: number }
 
 /** What the world learns: a client gets an answer, or all clients of a server lose their connections. */
 export type ToClients = ({ readonly type: 'answered' } & Answer) | { readonly type: 'gone' }

@@ -18,12 +18,7 @@ export const proposedBy = ({ zxid, members }: Txn): Configuration | undefined =>
   members === undefined ? undefined : { version: zxid, ...members }
 
 /** The members that are active; undefined if they can't change. */
-export const activeOf = ({
-  version,
-  participants,
-  observers,
-  groups,
-}: Ensemble): Configuration | undefined =>
+export const activeOf = ({ version, participants, observers, groups }: Ensemble): Configuration | undefined =>
   version === undefined
     ? undefined
     : { version, participants, observers, ...(groups === undefined ? {} : { groups }) }

@@ -35,7 +35,8 @@ export interface ElectionSetup {
 
 /** What a step reports to the world. */
 export type ElectionNote =
-  { readonly type: 'sends'; readonly sends: readonly Send[] } | ({ readonly type: 'broken' } & BrokenByStep)
+  | { readonly type: 'sends'; readonly sends: readonly Send[] }
+  | ({ readonly type: 'broken' } & BrokenByStep)
 
 /** The part of a server's state that the world sees. */
 export interface ElectionView {

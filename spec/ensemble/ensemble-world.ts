@@ -93,7 +93,14 @@ export type WorldAction =
   | { readonly do: 'request'; readonly server: Sid }
   | {
       readonly do:
-        'snapshot' | 'give up' | 'hand over' | 'crash' | 'start' | 'disk error' | 'silence' | 'hear'
+        | 'snapshot'
+        | 'give up'
+        | 'hand over'
+        | 'crash'
+        | 'start'
+        | 'disk error'
+        | 'silence'
+        | 'hear'
       readonly server: Sid
     }
   | { readonly do: 'cut' | 'heal'; readonly between: readonly [Sid, Sid] }

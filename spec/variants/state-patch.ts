@@ -5,7 +5,8 @@ import type { Asks } from '../recipes/request.js'
 
 /** A guard or an action, by name or with parameters. */
 export type Named<Name extends string = string> =
-  Name | { readonly type: Name; readonly params?: Readonly<Record<string, unknown>> }
+  | Name
+  | { readonly type: Name; readonly params?: Readonly<Record<string, unknown>> }
 
 /** A transition as a definition has it. */
 export interface NewTransition<Guard extends string = string, Action extends string = string> {
@@ -122,7 +123,9 @@ type NodeAddition<Transitions> = Omit<StateAddition, 'states' | 'on'> & {
 }
 
 type Added<Machine extends AnyStateMachine, On extends string, Brought extends string> =
-  OneAdded<Machine, On, Brought> | readonly OneAdded<Machine, On, Brought>[] | string
+  | OneAdded<Machine, On, Brought>
+  | readonly OneAdded<Machine, On, Brought>[]
+  | string
 
 type OneAdded<Machine extends AnyStateMachine, On extends string, Brought extends string> = NewTransition<
   NamesFor<Machine, 'guards', On> | Brought,

@@ -21,7 +21,13 @@ export type WireEvents =
   | {
       readonly type: 'HANDSHAKE'
       readonly session:
-        'unreadable' | 'not served' | 'client ahead' | 'new' | 'to be asked for' | 'renewed' | 'refused'
+        | 'unreadable'
+        | 'not served'
+        | 'client ahead'
+        | 'new'
+        | 'to be asked for'
+        | 'renewed'
+        | 'refused'
     }
   /** The new session's transaction has taken effect. */
   | { readonly type: 'ESTABLISHED' }

@@ -71,7 +71,8 @@ export class Client {
   private readonly pending: Pending[] = []
   private waiters: Waiter[] = []
   private greeting:
-    { resolve: (response: ConnectResponse) => void; reject: (error: Error) => void } | undefined
+    | { resolve: (response: ConnectResponse) => void; reject: (error: Error) => void }
+    | undefined
   private settleClosed!: () => void
   private nextXid = 1
   private isOver = false

@@ -9,7 +9,16 @@ export interface Span {
   readonly style: Style
 }
 export type Style =
-  'title' | 'event' | 'guard' | 'action' | 'rule' | 'note' | 'phrase' | 'strong' | 'meaning' | 'heading'
+  | 'title'
+  | 'event'
+  | 'guard'
+  | 'action'
+  | 'rule'
+  | 'note'
+  | 'phrase'
+  | 'strong'
+  | 'meaning'
+  | 'heading'
 
 /** One line of a label. */
 export type Line = readonly Span[]

@@ -73,20 +73,17 @@ export class WatchRequests {
     for (const path of dataWatches) {
       const node = this.tree.get(path)
       if (node === undefined) notify(EventType.NodeDeleted, path)
-      else if (node.mzxid > relativeZxid)
-        notify(EventType.NodeDataChanged, path) // WATCHER-61
+      else if (node.mzxid > relativeZxid) notify(EventType.NodeDataChanged, path) // WATCHER-61
       else this.watches.add('data', path, connection)
     }
     for (const path of existWatches) {
-      if (this.tree.get(path) !== undefined)
-        notify(EventType.NodeCreated, path) // WATCHER-62
+      if (this.tree.get(path) !== undefined) notify(EventType.NodeCreated, path) // WATCHER-62
       else this.watches.add('data', path, connection)
     }
     for (const path of childWatches) {
       const node = this.tree.get(path)
       if (node === undefined) notify(EventType.NodeDeleted, path)
-      else if (node.pzxid > relativeZxid)
-        notify(EventType.NodeChildrenChanged, path) // WATCHER-63
+      else if (node.pzxid > relativeZxid) notify(EventType.NodeChildrenChanged, path) // WATCHER-63
       else this.watches.add('child', path, connection)
     }
     for (const path of persistentWatches) this.addToBoth(path, connection, Mode.persistent) // WATCHER-64

@@ -48,7 +48,8 @@ export interface Disk {
 
 /** The result of a claim: this server has the folder, or another running one does. */
 export type Claim =
-  { readonly kind: 'held'; unlock(): void } | { readonly kind: 'taken'; readonly by: string }
+  | { readonly kind: 'held'; unlock(): void }
+  | { readonly kind: 'taken'; readonly by: string }
 
 /** The path of a file in a folder. */
 export function inFolder(folder: string, name: string): string {

@@ -216,8 +216,7 @@ export class WatchTable {
   fire(type: EventType, path: string): ReadonlySet<Watcher> | undefined {
     const { data, child } = this.tables
     let hit: Set<Watcher> | undefined
-    if (type === EventType.NodeChildrenChanged)
-      hit = child.trigger(path, false, hit) // WATCHER-33
+    if (type === EventType.NodeChildrenChanged) hit = child.trigger(path, false, hit) // WATCHER-33
     else hit = data.trigger(path, true, hit)
     if (type === EventType.NodeDeleted) hit = child.trigger(path, true, hit) // WATCHER-32
     return hit

@@ -8,7 +8,8 @@ interface Elector {
   readonly heard: readonly number[]
 }
 type Event =
-  { readonly type: 'begin' } | { readonly type: 'hear'; readonly from: number; readonly vote: number }
+  | { readonly type: 'begin' }
+  | { readonly type: 'hear'; readonly from: number; readonly vote: number }
 
 /** Each server votes for itself, tells the others, and changes to any higher vote that it hears. */
 export function smallElection(servers: number): Network<Elector, Event, number, null, never, null> {

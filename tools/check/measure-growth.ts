@@ -2,10 +2,10 @@
  * `npm run growth`: measures how many states each model has, and by what factor they grow when a bound is raised, for
  * `state-growth.ts`. Runs of more than 20 s, or `--seconds N`, count with the states found until then. `-- MODEL ...` measures only these models.
  */
+import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { format, resolveConfig } from 'prettier'
 import { boundsAbove } from '../../src/check/larger-bounds/raise-bounds.js'
 import { measuredGrowth, measuredStates } from '../../src/check/larger-bounds/measured-growth.js'
 import { systems } from '../../src/check/systems/systems-table.js'
@@ -51,4 +51,5 @@ export const measuredStates: Readonly<Record<string, number>> = ${JSON.stringify
 /** How many times as many states a model has when a bound is raised from its default. */
 export const measuredGrowth: Readonly<Record<string, Readonly<Record<string, number>>>> = ${JSON.stringify(growth)}
 `
-writeFileSync(path, await format(text, { ...(await resolveConfig(path)), filepath: path }))
+writeFileSync(path, text)
+execFileSync('npx', ['oxfmt', path])

@@ -32,12 +32,10 @@ export function pathFrom(checkout, file) {
   return relative(checkout, file).split(sep).join('/')
 }
 
-/** Calls a lint rule back for each import of a file: the node to report, and the file that is imported. */
-export function visitImports(context, visit) {
+/** Calls a lint rule back with the specifier of each import of a file. */
+export function visitSpecifiers(visit) {
   const checkImport = ({ source }) => {
-    if (typeof source?.value !== 'string') return
-    const imported = importedFile(context.filename, source.value)
-    if (imported !== undefined) visit(source, imported)
+    if (typeof source?.value === 'string') visit(source)
   }
   return {
     ImportDeclaration: checkImport,
@@ -46,4 +44,12 @@ export function visitImports(context, visit) {
     ImportExpression: checkImport,
     TSImportType: checkImport,
   }
+}
+
+/** Calls a lint rule back for each import of a file of the checkout: the node to report, and the file that is imported. */
+export function visitImports(context, visit) {
+  return visitSpecifiers((source) => {
+    const imported = importedFile(context.filename, source.value)
+    if (imported !== undefined) visit(source, imported)
+  })
 }

@@ -24,7 +24,8 @@ export function networkModel<Local, Event, Message, World, Note, View>(
   type Action = NetworkAction<Event>
 
   let latest:
-    { readonly state: State; readonly steps: ReadonlyMap<string, WorldStep<Event, World>> } | undefined
+    | { readonly state: State; readonly steps: ReadonlyMap<string, WorldStep<Event, World>> }
+    | undefined
 
   /** The steps of the world by name, cached, since they are needed several times for each state. */
   function worldSteps(state: State): ReadonlyMap<string, WorldStep<Event, World>> {

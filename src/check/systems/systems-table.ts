@@ -36,7 +36,12 @@ export interface System extends ModelOption {
 }
 
 type EnsembleBounds =
-  AnswersBounds | Bounds | BroadcastBounds | ComposedBounds | ReconfigurationBounds | RestorationBounds
+  | AnswersBounds
+  | Bounds
+  | BroadcastBounds
+  | ComposedBounds
+  | ReconfigurationBounds
+  | RestorationBounds
 type NamesIn<Each> = Each extends unknown ? keyof Each : never
 
 const about: Readonly<Record<NamesIn<EnsembleBounds>, string>> = {

@@ -142,8 +142,7 @@ async function queueUp(
     if (ahead === undefined) {
       const token = znode.created ?? (await client.exists(path, { signal }))?.czxid
       if (token !== undefined) return { path, token } // LOCK-12
-    } else if (waits)
-      await whenGone(client, childOf(folder, ahead), signal) // LOCK-13
+    } else if (waits) await whenGone(client, childOf(folder, ahead), signal) // LOCK-13
     else {
       void znode.remove(path).catch(() => {}) // LOCK-32
       return null

@@ -18,7 +18,8 @@ interface Mark {
 
 /** A write that took effect: its results, with the mark's as the last, or its zxid if the answer was lost. */
 export type Written =
-  { readonly results: readonly (CreatedTogether | Stat | null)[] } | { readonly zxid: bigint }
+  | { readonly results: readonly (CreatedTogether | Stat | null)[] }
+  | { readonly zxid: bigint }
 
 /** A call that may depend on a lock (LOCK-23). */
 interface FencedCall extends Call {

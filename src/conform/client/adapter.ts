@@ -14,7 +14,8 @@ export type Call =
 
 /** The error is ZooKeeper's code, or text where the client has no code for it. */
 export type Answer =
-  { readonly type: 'result'; readonly result: unknown } | { readonly type: 'error'; readonly error: unknown }
+  | { readonly type: 'result'; readonly result: unknown }
+  | { readonly type: 'error'; readonly error: unknown }
 
 /** The name of an error, for reports. */
 export const errorOf = ({ error }: Extract<Answer, { readonly type: 'error' }>): string =>

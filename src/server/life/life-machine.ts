@@ -10,7 +10,11 @@ export interface LifeContext {
 }
 
 export type LifeEvent =
-  { type: 'RECOVER' } | { type: 'RECOVERED' } | { type: 'STOP' } | { type: 'DURABLE' } | { type: 'FAIL' }
+  | { type: 'RECOVER' }
+  | { type: 'RECOVERED' }
+  | { type: 'STOP' }
+  | { type: 'DURABLE' }
+  | { type: 'FAIL' }
 
 export const lifeMachine = setup({
   types: { context: {} as LifeContext, events: {} as LifeEvent },

@@ -12,7 +12,8 @@ export interface End {
   readonly tries: number
 }
 export type BitEvent =
-  { readonly type: 'send' } | { readonly type: 'data' | 'ack'; readonly bit: 0 | 1; readonly number: number }
+  | { readonly type: 'send' }
+  | { readonly type: 'data' | 'ack'; readonly bit: 0 | 1; readonly number: number }
 export interface BitMessage {
   readonly type: 'data' | 'ack'
   readonly bit: 0 | 1

@@ -1,10 +1,7 @@
-/** The lint rules for layers and circular imports report each forbidden import, and no others. Those that need types are switched on. */
+/** The lint rules report each forbidden import and statement, and no others. */
+import { basename, dirname, join } from 'node:path'
 import test from 'ava'
-import { ESLint } from 'eslint'
-import tseslint from 'typescript-eslint'
-import { checkout, reports } from './reports.js'
-
-const plain = new ESLint({ cwd: checkout, overrideConfig: [tseslint.configs.disableTypeChecked] as object[] })
+import { reports } from './reports.js'
 
 const use = (from: string) => `import { it } from '${from}'\nexport const uses = it\n`
 
@@ -64,9 +61,9 @@ const forbidden: readonly (readonly [file: string, text: string, why: RegExp])[]
   ['src/server/core.ts', 'export const home = process.env\n', /touches the outside/],
   ['src/session/tracker.ts', 'export const now = () => Date.now()\n', /clock is an input/],
   ['src/session/tracker.ts', "export const it = () => import('node:net')\n", /hide what a layer depends on/],
-  ['src/session/tracker.ts', 'export default 1\n', /No default exports/],
-  ['spec/tree/tree-model.ts', 'export default 1\n', /No default exports/],
-  ['src/runtime/server.ts', 'export default 1\n', /No default exports/],
+  ['src/session/tracker.ts', 'export default 1\n', /no-default-export/],
+  ['spec/tree/tree-model.ts', 'export default 1\n', /no-default-export/],
+  ['src/runtime/server.ts', 'export default 1\n', /no-default-export/],
   [
     'spec/broadcast/new.ts',
     use('../ensemble/ensemble-world.js'),
@@ -81,32 +78,25 @@ const forbidden: readonly (readonly [file: string, text: string, why: RegExp])[]
     `export type It = import('../report/format-result.js').It\n`,
     /src\/check\/engine stands before src\/check\/report/,
   ],
-  ['src/attic/new.ts', 'export const it = 1\n', /src\/attic\/new.ts is in no layer/],
+  ['src/attic/new.ts', 'export const it = 1\n', /src\/attic\/\d+-new.ts is in no layer/],
+  ['spec/tree/new.ts', use('./back.js'), /circle: (spec\/tree\/\d+-new.ts) -> spec\/tree\/back.ts -> \1/],
   [
-    'spec/tree/paths.ts',
-    use('./tree-model.js'),
-    /circle: spec\/tree\/paths.ts -> spec\/tree\/tree-model.ts -> .*paths.ts/,
+    'spec/acl/new.ts',
+    `import type { it } from './back.js'\nexport type Uses = it\n`,
+    /circle: spec\/acl\/\d+-new.ts -> /,
   ],
+  ['src/tree/new.ts', 'Promise.resolve()\n', /no-floating-promises/],
+  ['test/new.ts', '[1].forEach(async () => {})\n', /no-misused-promises/],
+  ['tools/check/new.ts', 'export const it = await 1\n', /await-thenable/],
   [
-    'spec/tree/tree-types.ts',
-    `import type { it } from './tree-model.js'\nexport type Uses = it\n`,
-    /circle: spec\/tree\/tree-types.ts -> /,
+    'spec/tree/new.ts',
+    'export function it(of: 1 | 2) {\n  switch (of) {\n    case 1:\n  }\n}\n',
+    /switch-exhaustiveness-check/,
   ],
-  ['src/text/colors.ts', use('./colors.js'), /circle: src\/text\/colors.ts -> src\/text\/colors.ts/],
   ['src/runtime/server.ts', 'export const it = (of: Socket) => of.resetAndDestroy()\n', /use resetSocket/],
   ['src/tree/tree.ts', 'export const it = (value: any) => value\n', /no-explicit-any/],
   ['src/tree/tree.ts', `import { it } from './it.js'\nexport type Uses = it\n`, /consistent-type-imports/],
 ]
-
-forbidden.forEach(([file, text, why], at) => {
-  test(`reported in ${file} (${at + 1}): ${text.split('\n')[0]}`, async (t) => {
-    const found = await reports(plain, file, text)
-    t.true(
-      found.some((message) => why.test(message)),
-      found.join('\n'),
-    )
-  })
-})
 
 const allowed: readonly (readonly [file: string, text: string])[] = [
   ['spec/tree/tree-machine.ts', use('xstate')],
@@ -126,19 +116,24 @@ const allowed: readonly (readonly [file: string, text: string])[] = [
   ['tools/check/check-larger-bounds.ts', use('../runtime/check/explore-space.js')],
 ]
 
-allowed.forEach(([file, text]) => {
-  test(`allowed in ${file}: ${text.split('\n')[0]}`, async (t) => {
-    t.deepEqual(await reports(plain, file, text), [])
-  })
-})
+/** Each case has a file of its own, so that one run of the linter judges all. */
+const cases = [...forbidden, ...allowed].map(([file, text, why], at) => ({
+  path: join(dirname(file), `${at + 1}-${basename(file)}`),
+  text,
+  why,
+}))
+const files = new Map<string, string>()
+for (const { path, text } of cases) {
+  files.set(path, text)
+  const imported = /'(\.[^']*)\.js'/.exec(text)?.[1]
+  if (imported === undefined || join(dirname(path), imported).startsWith('..')) continue
+  const target = imported === './back' ? use(`./${basename(path, '.ts')}.js`) : 'export const it = 1\n'
+  files.set(join(dirname(path), `${imported}.ts`), target)
+}
+const errorsOf = reports(files)
 
-test('a promise that nobody waits for, and a case that a switch forgets, are errors', async (t) => {
-  const typed = new ESLint({ cwd: checkout })
-  const { rules, languageOptions } = (await typed.calculateConfigForFile('src/index.ts')) as {
-    readonly rules: Readonly<Record<string, readonly [severity: number]>>
-    readonly languageOptions: { readonly parserOptions: object }
-  }
-  t.like(languageOptions.parserOptions, { projectService: true })
-  for (const name of ['no-floating-promises', 'no-misused-promises', 'switch-exhaustiveness-check'])
-    t.is(rules[`@typescript-eslint/${name}`]?.[0], 2, name)
-})
+for (const { path, text, why } of cases)
+  test(`${why === undefined ? 'allowed' : 'reported'} in ${path}: ${text.split('\n')[0]}`, (t) => {
+    if (why === undefined) t.deepEqual(errorsOf(path), [])
+    else t.regex(errorsOf(path).join('\n'), why)
+  })

@@ -1,12 +1,36 @@
-/** eslint's reports for a text, as if it were a file of this checkout. */
-import { join } from 'node:path'
-import type { ESLint } from 'eslint'
+/** The linter's errors for some files, in a checkout that has nothing else. */
+import { spawnSync } from 'node:child_process'
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join, resolve } from 'node:path'
 
-export const checkout = join(import.meta.dirname, '..', '..', '..', '..')
+interface Diagnostic {
+  readonly filename: string
+  readonly severity: string
+  readonly code: string
+  readonly message: string
+  readonly help?: string
+}
 
-export async function reports(eslint: ESLint, filePath: string, text: string): Promise<string[]> {
-  const [result] = await eslint.lintText(text, { filePath: join(checkout, filePath) })
-  return (result?.messages ?? [])
-    .filter(({ severity }) => severity === 2)
-    .map(({ ruleId, message }) => `${ruleId ?? 'parse'}: ${message}`)
+/** @returns the errors of each file, by its path */
+export function reports(files: ReadonlyMap<string, string>): (path: string) => string[] {
+  const checkout = mkdtempSync(join(tmpdir(), 'zoospec-lint-'))
+  try {
+    for (const path of ['.oxlintrc.json', 'tsconfig.json', 'package.json', 'tools/lint'])
+      cpSync(path, join(checkout, path), { recursive: true })
+    symlinkSync(resolve('node_modules'), join(checkout, 'node_modules'))
+    for (const [path, text] of files) {
+      mkdirSync(dirname(join(checkout, path)), { recursive: true })
+      writeFileSync(join(checkout, path), text)
+    }
+    const command = [resolve('node_modules/oxlint/bin/oxlint'), '--format', 'json']
+    const { stdout } = spawnSync(process.execPath, command, { cwd: checkout, encoding: 'utf8' })
+    const { diagnostics } = JSON.parse(stdout) as { diagnostics: readonly Diagnostic[] }
+    return (path) =>
+      diagnostics
+        .filter(({ filename, severity }) => filename === path && severity === 'error')
+        .map(({ code, message, help = '' }) => `${code}: ${message} ${help}`)
+  } finally {
+    rmSync(checkout, { recursive: true, force: true })
+  }
 }

@@ -83,8 +83,7 @@ export class SpecOrder {
         now: header.time,
       })
     else if (txn.op === 'createSession') this.open(header.clientId, txn.timeOut, header.time)
-    else if (header.clientId === 0n && txn.op === 'error')
-      this.pass(header.zxid) // nothing was left to reap
+    else if (header.clientId === 0n && txn.op === 'error') this.pass(header.zxid) // nothing was left to reap
     else if (isRefused(txn)) {
       this.options.ordered(header.clientId, header.cxid, refusalOf(txn))
       this.pass(header.zxid)
