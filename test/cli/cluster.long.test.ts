@@ -95,24 +95,27 @@ onRedis('a process with other bounds is refused (Debian: redis-server)', async (
   t.regex(other.errors(), /part 2 can't take part in the run of part 1: crashes is 2, there 1/)
 })
 
-onRedis('part 1 can be interrupted while another part is stopped (Debian: redis-server)', async (t) => {
-  t.timeout(120_000)
-  const port = await freePort()
-  const redis = await startRedis(port)
-  t.teardown(() => redis.kill())
-  const [first, second] = [1, 2].map((part) =>
-    check('--json', ...endless, '--cluster', `redis://127.0.0.1:${port}`, '--shard', `${part}/2`),
-  ) as [Run, Run]
-  t.teardown(() => second.process.kill('SIGKILL'))
-  // They explore a level.
-  while (!first.errors().includes('distinct')) await sleep(100)
-  second.process.kill('SIGSTOP')
-  while (!first.errors().includes('waiting for part 2 of 2')) await sleep(100)
-  first.process.kill('SIGINT')
-  const { code, text } = await first.ended
-  t.is(code, 3)
-  t.like(JSON.parse(text), { verdict: 'unfinished', stopped: 'interrupted' })
-})
+onRedisAtNight(
+  'part 1 can be interrupted while another part is stopped (Debian: redis-server)',
+  async (t) => {
+    t.timeout(120_000)
+    const port = await freePort()
+    const redis = await startRedis(port)
+    t.teardown(() => redis.kill())
+    const [first, second] = [1, 2].map((part) =>
+      check('--json', ...endless, '--cluster', `redis://127.0.0.1:${port}`, '--shard', `${part}/2`),
+    ) as [Run, Run]
+    t.teardown(() => second.process.kill('SIGKILL'))
+    // They explore a level.
+    while (!first.errors().includes('distinct')) await sleep(100)
+    second.process.kill('SIGSTOP')
+    while (!first.errors().includes('waiting for part 2 of 2')) await sleep(100)
+    first.process.kill('SIGINT')
+    const { code, text } = await first.ended
+    t.is(code, 3)
+    t.like(JSON.parse(text), { verdict: 'unfinished', stopped: 'interrupted' })
+  },
+)
 
 onRedis("a part 1 that loses its Redis server's memory ends (Debian: redis-server)", async (t) => {
   t.timeout(120_000)
@@ -124,21 +127,24 @@ onRedis("a part 1 that loses its Redis server's memory ends (Debian: redis-serve
   t.regex(first.errors(), /Raise its maxmemory/)
 })
 
-onRedis('a checkpoint of other bounds is refused with the way out (Debian: redis-server)', async (t) => {
-  t.timeout(120_000)
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-cluster-'))
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
-  const port = await freePort()
-  const redis = await startRedis(port)
-  t.teardown(() => redis.kill())
-  const start = (...flags: readonly string[]) =>
-    check(...flags, '--cluster', `redis://127.0.0.1:${port}`, '--shard', '1/1', '--checkpoint', folder)
-  const first = start(...endless)
-  while (!existsSync(join(folder, 'ensemble/part-1'))) await sleep(100)
-  await sleep(1000)
-  first.process.kill('SIGINT')
-  t.is((await first.ended).code, 3)
-  const second = start()
-  t.is((await second.ended).code, 2)
-  t.regex(second.errors(), /ensemble\/part-1\/. has request .*\nTo begin anew, choose another folder/)
-})
+onRedisAtNight(
+  'a checkpoint of other bounds is refused with the way out (Debian: redis-server)',
+  async (t) => {
+    t.timeout(120_000)
+    const folder = mkdtempSync(join(tmpdir(), 'zoospec-cluster-'))
+    t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+    const port = await freePort()
+    const redis = await startRedis(port)
+    t.teardown(() => redis.kill())
+    const start = (...flags: readonly string[]) =>
+      check(...flags, '--cluster', `redis://127.0.0.1:${port}`, '--shard', '1/1', '--checkpoint', folder)
+    const first = start(...endless)
+    while (!existsSync(join(folder, 'ensemble/part-1'))) await sleep(100)
+    await sleep(1000)
+    first.process.kill('SIGINT')
+    t.is((await first.ended).code, 3)
+    const second = start()
+    t.is((await second.ended).code, 2)
+    t.regex(second.errors(), /ensemble\/part-1\/. has request .*\nTo begin anew, choose another folder/)
+  },
+)

@@ -75,7 +75,7 @@ for (const out of [undefined, 'gone.test.ts']) {
       const options = '--noEmit --strict --module nodenext --target es2023 --skipLibCheck --types node'.split(
         ' ',
       )
-      const compiled = run(path, resolve('node_modules/typescript/bin/tsc'), ...options, test)
+      const compiled = run(path, resolve('node_modules/typescript-7/bin/tsc'), ...options, test)
       t.is(compiled.status, 0, compiled.stdout)
       return
     }

@@ -25,7 +25,7 @@ test("they and the tutorial's files compile with TypeScript's default options in
   mkdirSync(join(folder, 'node_modules'))
   symlinkSync(resolve('.'), join(folder, 'node_modules/zoospec'))
   const tsc = (...args: readonly string[]) =>
-    spawnSync(process.execPath, [resolve('node_modules/typescript/bin/tsc'), ...args], {
+    spawnSync(process.execPath, [resolve('node_modules/typescript-7/bin/tsc'), ...args], {
       cwd: folder,
       encoding: 'utf8',
     })
@@ -34,7 +34,7 @@ test("they and the tutorial's files compile with TypeScript's default options in
 })
 
 const rows = readFileSync('docs/check.md', 'utf8').matchAll(/\]\(examples\/(.*)\.ts\) \| .* \| (?:(holds)|violates ([A-Z]+-\d+))/g)
-for (const [, name = '', holds, rule] of sampleOf([...rows], 3))
+for (const [, name = '', holds, rule] of sampleOf([...rows], 8))
   test.serial(`${name}: ${holds ?? `violates ${rule}`}`, async (t) => {
     t.timeout(300_000)
     const output = kept()

@@ -25,7 +25,7 @@ export { address }
 `,
   )
   const flags = '--noEmit --strict --module nodenext --moduleResolution nodenext --target es2023 --lib es2023,ESNext.Disposable --types node'
-  t.is(project.run(resolve('node_modules/typescript/bin/tsc'), ...flags.split(' '), 'typed.ts'), 'passed')
+  t.is(project.run(resolve('node_modules/typescript-7/bin/tsc'), ...flags.split(' '), 'typed.ts'), 'passed')
 })
 
 test('docs/testing-a-server.md: its example passes', (t) => {

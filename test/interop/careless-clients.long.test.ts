@@ -1,5 +1,5 @@
 /**
- * Clients that are used carelessly leave nothing behind, and Apache's servers at work. `CARELESS_SECONDS=n` takes another time than a minute,
+ * Clients that are used carelessly leave nothing behind, and Apache's servers at work. `CARELESS_SECONDS=n` takes another time,
  * `CARELESS_SEED=n` the seed of an earlier run.
  */
 import { once } from 'node:events'
@@ -10,6 +10,7 @@ import { startServer } from '../../src/runtime/embedded-server.js'
 import { isApacheInstalled } from './apache.js'
 import { CarelessProcesses } from './careless-processes.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
+import { isNight, runs } from '../support/runs.js'
 
 const run = isApacheInstalled ? test : test.skip
 
@@ -92,10 +93,10 @@ test('CLIENT-26: a process that is busy for most of its session’s time keeps i
   t.deepEqual(states, ['connected', 'closed'])
 })
 
-const seconds = Number(process.env['CARELESS_SECONDS'] ?? 60)
+const seconds = Number(process.env['CARELESS_SECONDS'] ?? runs(60))
 const seed = Number(process.env['CARELESS_SEED'] ?? Date.now() % 1_000_000)
 
-for (const kind of ['zoospec', 'apache'] as const) {
+for (const kind of isNight ? (['zoospec', 'apache'] as const) : (['zoospec'] as const)) {
   const runFor = kind === 'zoospec' ? test : run
   runFor(
     `CLIENT-50, LOCK-42, ${kind}: careless processes leave nothing behind, whatever fails`,

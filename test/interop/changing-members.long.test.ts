@@ -4,6 +4,7 @@ import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'
 import { JudgedWriters } from './judged-writers.js'
 import type { Kind } from './mixed-ensemble.js'
+import { isNight } from '../support/runs.js'
 
 interface Running {
   readonly ensemble: ChangingEnsemble
@@ -153,9 +154,11 @@ const ensembles: Readonly<Record<string, readonly Kind[]>> = {
   'servers of both, zoospec’s first': ['zoospec', 'apache', 'zoospec', 'apache', 'zoospec', 'apache'],
 }
 
-for (const [whose, kinds] of Object.entries(ensembles))
-  for (const [name, procedure] of Object.entries(procedures)) {
+for (const [turn, [whose, kinds]] of Object.entries(ensembles).entries())
+  for (const [at, [name, procedure]] of Object.entries(procedures).entries()) {
     if (procedure.needsBoth && new Set(kinds).size === 1) continue
+    // Each procedure has its turn on one ensemble with our servers; at night on all.
+    if (!isNight && turn !== 1 + (at % 3)) continue
     const title = `RECONFIGURATION-80, 81: ${name}, ${whose}`
     if (kinds.includes('apache') && !isApacheInstalled)
       test.skip(`${title} (Debian: zookeeper, not installed)`, () => {})

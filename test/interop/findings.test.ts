@@ -5,6 +5,7 @@ import { type Played, playScenario } from '../../src/conform/real/play-scenario.
 import { readCounterexampleFile } from '../../src/runtime/check/counterexample-files.js'
 import { spaceOf } from '../../src/runtime/check/requested-space.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
+import { isNight } from '../support/runs.js'
 
 const apache = apacheCommand()
 const own = `exec "${process.execPath}" "${process.cwd()}/dist/src/cli/main.js" serve {config}`
@@ -34,7 +35,8 @@ async function play(name: string, launch: string): Promise<Played> {
   return playScenario(scenario, plain, { launch })
 }
 
-for (const { name, title, broken } of findings) {
+// These depend on timing, and need a quiet machine.
+for (const { name, title, broken } of isNight ? findings : []) {
   if (isApacheInstalled)
     test.serial(title, async (t) => {
       t.timeout(patience)

@@ -2,6 +2,7 @@
 import test from 'ava'
 import { conformPeer } from '../conform/peer/run-verb.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
+import { sampleOf } from '../support/runs.js'
 
 const apache = apacheCommand()
 const waivers = 'docs/waivers/apache-3.8.0-peers.txt'
@@ -24,7 +25,7 @@ const known = {
   'SERVICE-62': ['SERVICE-62', 'SERVICE-62'],
 }
 
-for (const [only, rules] of Object.entries(known)) {
+for (const [only, rules] of sampleOf(Object.entries(known))) {
   const name = `cases of ${only} find what Apache ZooKeeper is known to do otherwise`
   if (!isApacheInstalled) test.skip(`${name} (Debian: zookeeper, not installed)`, () => {})
   else

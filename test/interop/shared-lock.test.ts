@@ -4,6 +4,7 @@ import test from 'ava'
 import { connect } from '../../src/runtime/connect.js'
 import { startServer } from '../../src/runtime/embedded-server.js'
 import { curatorCommand, python, run } from './stock.js'
+import { isNight } from '../support/runs.js'
 
 const turns = 20
 
@@ -24,7 +25,7 @@ const others: Readonly<Record<string, readonly (Program | undefined)[]>> = {
   'both Curator and kazoo': [curator, kazoo && ((...args) => kazoo(...args, '-lock-'))],
 }
 
-for (const [name, programs] of Object.entries(others))
+for (const [name, programs] of Object.entries(others).slice(isNight ? 0 : -1))
   if (programs.includes(undefined))
     test.skip(`a lock shared with ${name}: skipped, because it is not installed`, () => {})
   else

@@ -7,6 +7,7 @@ import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
 import { curatorCommand, python, run, zkCli } from './stock.js'
+import { isNight } from '../support/runs.js'
 
 // The password is "test".
 const settings = [
@@ -21,7 +22,7 @@ async function threeServers(kind: Kind): Promise<MixedEnsemble> {
   return ensemble
 }
 
-for (const kind of ['apache', 'zoospec'] as const) {
+for (const kind of isNight ? (['apache', 'zoospec'] as const) : (['zoospec'] as const)) {
   const ifPython = isApacheInstalled && python !== undefined ? test.serial : test.skip
   ifPython(`kazoo’s tests of reconfig pass on servers of ${kind}`, async (t) => {
     t.timeout(120_000)

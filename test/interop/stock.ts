@@ -11,6 +11,9 @@ import { validateTrace } from '../../src/conform/traces/validate-trace.js'
 import { lineTracer } from '../../src/trace/trace-codec.js'
 import { explain } from '../../src/conform/traces/format-rejection.js'
 
+/** Options that halve the time of a Java program that runs briefly. */
+const briefJava = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'] as const
+
 /** A program's result. */
 export interface Outcome {
   readonly code: number | null
@@ -25,7 +28,7 @@ export function run(
   input: readonly (string | number)[] = [],
 ): Promise<Outcome> {
   return new Promise((resolve, reject) => {
-    const child = spawn(command, args, { stdio: ['pipe', 'pipe', 'pipe'] })
+    const child = spawn(command, args, { env: { ...process.env, JVMFLAGS: briefJava.join(' ') } })
     let output = ''
     child.stdout.on('data', (bytes: Buffer) => (output += bytes.toString()))
     child.stderr.on('data', (bytes: Buffer) => (output += bytes.toString()))
@@ -78,7 +81,7 @@ export const python = ['/usr/bin/python3'].find(
 /** The command that runs a Java source file with Curator, if that is installed. */
 export const curatorCommand =
   existsSync('/usr/share/java/curator-recipes.jar') && existsSync('/usr/bin/javac')
-    ? (['/usr/bin/java', '-cp', '/usr/share/java/*'] as const)
+    ? (['/usr/bin/java', ...briefJava, '-cp', '/usr/share/java/*'] as const)
     : undefined
 
 /** Apache's Java command line, if it is installed. */

@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs'
 import { sitePages } from '../../src/site/site-pages.js'
 import { readerTests } from './reader.js'
+import { sampleOf } from '../support/runs.js'
 
 const readerTest = readerTests()
 const pages = readdirSync('dist/site').filter((name) => name.endsWith('.html'))
@@ -10,7 +11,7 @@ readerTest('every page opens without an error, and fits a screen and a phone', a
   const { go, complaints, page } = reader
   t.true(pages.length > 25, `${pages.length} pages`)
   const drawn = sitePages.filter(({ group }) => group === 'rules').map(({ name }) => name)
-  for (const name of pages) {
+  for (const name of sampleOf(pages, 4)) {
     await page.setViewportSize({ width: 1280, height: 860 })
     await go(name === 'source.html' ? 'source.html#spec/election/vote.ts:3' : name)
     t.deepEqual(complaints(), [], name)
@@ -29,7 +30,7 @@ const pixelsTooWide = 'document.documentElement.scrollWidth - document.documentE
 readerTest(
   'pages can be used with a keyboard, a screen reader and weak eyes',
   async (t, { go, barriers, page }) => {
-    for (const colorScheme of ['light', 'dark'] as const) {
+    for (const colorScheme of sampleOf(['dark', 'light'] as const)) {
       await page.emulateMedia({ colorScheme })
       for (const name of [
         'index.html',

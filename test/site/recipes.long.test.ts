@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core'
 import { recipeSystems } from '../../src/check/systems/recipes/recipe-systems.js'
 import { variantModules } from '../../src/runtime/site/variant-modules.js'
 import { readerTests } from './reader.js'
+import { sampleOf } from '../support/runs.js'
 
 const readerTest = readerTests(variantModules('test/site/markup-variant.ts'))
 
@@ -13,7 +14,7 @@ const service = (page: Page) => page.getByRole('region', { name: 'The service' }
 const overflow = (page: Page): Promise<number> =>
   page.evaluate('document.documentElement.scrollWidth - innerWidth')
 
-for (const { name } of recipeSystems)
+for (const { name } of sampleOf(recipeSystems, 4))
   readerTest(`${name}: clients stand side by side, on a phone too`, async (t, reader) => {
     const { go, page, barriers, complaints } = reader
     for (const width of [1440, 390]) {

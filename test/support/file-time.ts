@@ -10,6 +10,9 @@ import test, { registerCompletionHandler } from 'ava'
 // Reading source maps takes a third of a file's start. A file that is named, or runs again after a failure, has them.
 if (process.env['ZOOSPEC_TEST_WITHOUT_MAPS'] !== undefined) process.setSourceMapsEnabled(false)
 
+// So `ps` and `top` show which file is busy.
+process.title = relative('dist/test', fileURLToPath(test.meta.file))
+
 const patience = 30_000
 registerCompletionHandler(() => {
   // Node loops forever at its end if it can't close a socket (src/runtime/reset-socket.ts), and ava would wait for it.

@@ -2,6 +2,7 @@
  * `npm test`, `npm run test:long` and `npm run test:night`: ava with one line of progress instead of a line for each test.
  * Failures are printed like ava prints them. At the end it lists the slowest files: for quick tests only if they use too much
  * processor time. `--times` lists all files, each of which then has a process of its own.
+ * `--computing` runs only the files that reach no socket and no other process, and `--communicating` only the others.
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -17,7 +18,8 @@ process.chdir(root)
 const night = process.argv[2] === '--night'
 const long = night || process.argv[2] === '--long'
 const wantsTimes = process.argv.includes('--times')
-const given = process.argv.slice(long ? 3 : 2).filter((argument) => argument !== '--times')
+const own = ['--times', '--computing', '--communicating']
+const given = process.argv.slice(long ? 3 : 2).filter((argument) => !own.includes(argument))
 const selected = given.some((argument) => !argument.startsWith('-'))
 
 /** Exhaustive tests wait for the night. Slow ones, and those with Apache's server or stock clients, are long. */
@@ -31,6 +33,9 @@ function chosenTests(): readonly string[] {
   const files = readdirSync('dist/test', { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.test.js'))
     .map((file) => join('dist/test', file))
+    .filter(
+      (file) => !process.argv.includes(onlyComputes(file, sourceOf) ? '--communicating' : '--computing'),
+    )
   return long || wantsTimes
     ? files.filter((file) => night || setOf(file) === (long ? 'long' : 'quick'))
     : shareProcesses(
@@ -63,6 +68,8 @@ async function run(
       ...(long || selected ? {} : { NODE_EXTRA_CA_CERTS: undefined }),
       ...(night ? { NIGHT: '1' } : {}),
       ...(isOfAll ? { ZOOSPEC_TEST_WITHOUT_MAPS: '1' } : {}),
+      // From Node 22 on, each module is compiled once for all processes.
+      NODE_COMPILE_CACHE: join(folder, 'compiled'),
       ZOOSPEC_TEST_TIMES: times,
       ZOOSPEC_TEST_COMPUTING: computing.join(),
     },

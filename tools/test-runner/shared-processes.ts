@@ -69,6 +69,7 @@ export function shareProcesses(
   sourceOf: (file: string) => string,
 ): readonly string[] {
   const shared = files.filter((file) => canShare(file, sourceOf)).sort()
+  if (shared.length === 0) return files // Another run may be using the folder.
   rmSync(folder, { recursive: true, force: true })
   mkdirSync(folder, { recursive: true })
   const modules = evenParts(shared, filesPerProcess).map((part, at) => {

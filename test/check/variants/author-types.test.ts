@@ -49,7 +49,7 @@ test("the compiler marks what is wrong in a variant's file, and nothing in one t
   const options = '--noEmit --strict --module nodenext --target es2023 --skipLibCheck --pretty false'.split(
     ' ',
   )
-  const compiler = resolve('node_modules/typescript/bin/tsc')
+  const compiler = resolve('node_modules/typescript-7/bin/tsc')
   const { stdout } = spawnSync(process.execPath, [compiler, ...options, ...Object.keys(files)], {
     cwd: path,
     encoding: 'utf8',

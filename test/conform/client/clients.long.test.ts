@@ -3,13 +3,15 @@ import test from 'ava'
 import { ScratchFolder } from '../../../src/runtime/scratch-folder.js'
 import { judgeLibrary } from '../../../tools/clients/judge-library.js'
 import { libraries } from '../../../tools/clients/libraries.js'
+import { isNight } from '../../support/runs.js'
 
 const folder = new ScratchFolder('adapters')
 test.after.always(() => folder.remove())
 
 const javaChooses = ['CLIENT-80', 'CLIENT-81', 'CLIENT-83', 'CLIENT-84']
 
-for (const library of libraries) {
+// Other libraries don't change with this project, so most of them wait for the night.
+for (const library of libraries.filter(({ name }) => isNight || /zoospec|kazoo/.test(name))) {
   const { name, broken } = library
   test.serial(`${name} breaks ${broken.join(', ') || 'no rule'}`, async (t) => {
     t.timeout(300_000)

@@ -7,6 +7,7 @@ import test from 'ava'
 import { runSchedules } from '../../../src/conform/peer/schedules/run-schedules.js'
 import { UnusableTarget } from '../../../src/conform/suite/suite-root.js'
 import { conformPeer, launches, zoospec } from './run-verb.js'
+import { sampleOf } from '../../support/runs.js'
 
 const forgetful = `${launches('test/conform/peer/forgetful-server.js')} {config}`
 
@@ -37,7 +38,7 @@ const garblings = [
   ['epoch-without-data', 'follower', /found {4}20 bytes that are no packet: 00 00 00 12 [^]*ACKEPOCH/],
 ] as const
 
-for (const [mistake, level, found] of garblings)
+for (const [mistake, level, found] of sampleOf(garblings, 3))
   test.serial(`wrong bytes are the one cause of all failures: ${mistake}, level ${level}`, async (t) => {
     // Shorter than the patience, which the suite must not wait for.
     t.timeout(50_000)
@@ -55,7 +56,7 @@ const omissions = [
   ['identities', 'has the identities', 'BROADCAST-90', 'identities of the REQUEST: none'],
 ] as const
 
-for (const [mistake, only, rule, found] of omissions)
+for (const [mistake, only, rule, found] of sampleOf(omissions, 3))
   test.serial(`a follower that leaves its leader out violates ${rule}: ${mistake}`, async (t) => {
     const wayward = `${launches('test/conform/peer/wayward-server.js')} ${mistake} {config}`
     const patience = mistake === 'ping' ? ['--patience', '5'] : []

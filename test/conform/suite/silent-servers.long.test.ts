@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url'
 import test from 'ava'
 import { type Faults, mistakes, startFaultyServer } from '../../support/faulty-server.js'
 import { runConform } from './run-conform.js'
+import { sampleOf } from '../../support/runs.js'
 
 const servers: Readonly<Record<string, readonly [Faults, RegExp]>> = {
   'answers only the handshake': [
@@ -40,7 +41,7 @@ test.serial(
   },
 )
 
-for (const [what, [faults, cause]] of Object.entries(servers))
+for (const [what, [faults, cause]] of sampleOf(Object.entries(servers), 4))
   test.serial(`a server that ${what} gets a report`, async (t) => {
     const server = await startFaultyServer(faults)
     t.teardown(() => server.stop())

@@ -13,7 +13,7 @@ import { isNight } from '../../support/runs.js'
 process.chdir(root)
 const page = readFileSync(table, 'utf8')
 /** Searches with more distinct states than this are left to `npm run test:night` and `npm run bugs`; their counterexamples are replayed. */
-const most = isNight ? 60_000 : 12_000
+const most = isNight ? 60_000 : 4_000
 
 for (const id of knownBugs()) {
   const recorded = recordedOf(page, id)
