@@ -43,8 +43,8 @@ test('ACL-47: the server decides about any text as the spec does, and quickly ab
       { numRuns: 5000 },
     ),
   )
-  const from = performance.now()
+  const from = process.cpuUsage()
   for (const id of [`CN=${' '.repeat(500_000)}"`, 'CN=a,'.repeat(100_000), `CN=#${'0'.repeat(500_001)}`])
     t.false(isDistinguishedName(id))
-  t.true(performance.now() - from < 2000)
+  t.true(process.cpuUsage(from).user < 2_000_000)
 })

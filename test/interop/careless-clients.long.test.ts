@@ -85,13 +85,17 @@ const busy = `
   })
 `
 
-test('CLIENT-26: a process that is busy for most of its session’s time keeps its connection', async (t) => {
-  await using server = await startServer()
-  const module = new URL('../../src/runtime/connect.js', import.meta.url).href
-  const worker = new Worker(busy, { eval: true, workerData: { module, address: server.address } })
-  const [states] = (await once(worker, 'message')) as [unknown]
-  t.deepEqual(states, ['connected', 'closed'])
-})
+// Before the others, which would keep its server busy.
+test.serial(
+  'CLIENT-26: a process that is busy for most of its session’s time keeps its connection',
+  async (t) => {
+    await using server = await startServer()
+    const module = new URL('../../src/runtime/connect.js', import.meta.url).href
+    const worker = new Worker(busy, { eval: true, workerData: { module, address: server.address } })
+    const [states] = (await once(worker, 'message')) as [unknown]
+    t.deepEqual(states, ['connected', 'closed'])
+  },
+)
 
 const seconds = Number(process.env['CARELESS_SECONDS'] ?? runs(60))
 const seed = Number(process.env['CARELESS_SEED'] ?? Date.now() % 1_000_000)

@@ -72,5 +72,5 @@ test('a page plays its scenarios: as a film, and as a message flow', async (t, {
 test('a link to a drawing shows the drawing', async (t, { page, go }) => {
   await go('known-bugs.html')
   await page.locator('a[href$=".svg"]').first().click()
-  t.true(await drawing(page).locator('.actor').first().isVisible())
+  await t.notThrowsAsync(drawing(page).locator('.actor').first().waitFor())
 })

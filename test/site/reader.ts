@@ -5,7 +5,9 @@ import test, { type ExecutionContext } from 'ava'
 import { type Browser, chromium, type Page } from 'playwright-core'
 import { type ServedSite, serveSite } from '../../src/runtime/site/serve-site.js'
 
-const places = [process.env['CHROMIUM'] ?? '', '/usr/bin/chromium', '/usr/bin/google-chrome']
+// The shell needs half the time of the whole browser.
+const installed = ['chromium-headless-shell', 'chromium', 'google-chrome'].map((name) => `/usr/bin/${name}`)
+const places = [process.env['CHROMIUM'] ?? '', ...installed]
 const executablePath = places.find((path) => path !== '' && existsSync(path))
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')

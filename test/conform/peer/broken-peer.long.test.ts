@@ -7,7 +7,7 @@ import test from 'ava'
 import { runSchedules } from '../../../src/conform/peer/schedules/run-schedules.js'
 import { UnusableTarget } from '../../../src/conform/suite/suite-root.js'
 import { conformPeer, launches, zoospec } from './run-verb.js'
-import { sampleOf } from '../../support/runs.js'
+import { isNight, sampleOf } from '../../support/runs.js'
 
 const forgetful = `${launches('test/conform/peer/forgetful-server.js')} {config}`
 
@@ -81,14 +81,15 @@ test.serial('a server that writes its epoch before the log violates BROADCAST-47
   t.regex(text, /^MUST BROADCAST-47: after a crash during NEWLEADER no epoch is on disk without its writes$/m)
 })
 
-test.serial('a generated schedule finds it too, and is shortened', async (t) => {
-  t.timeout(300_000)
-  const flags = ['--walk', '1', '--seed', '2']
-  const { code, text } = await conformPeer(forgetful, ...flags)
-  t.is(code, 1, text)
-  t.regex(text, /^MUST schedule 1 of seed 2$/m)
-  t.regex(text, /FOLLOWERINFO accepted \d/)
-})
+if (isNight)
+  test.serial('a generated schedule finds it too, and is shortened', async (t) => {
+    t.timeout(300_000)
+    const flags = ['--walk', '1', '--seed', '2']
+    const { code, text } = await conformPeer(forgetful, ...flags)
+    t.is(code, 1, text)
+    t.regex(text, /^MUST schedule 1 of seed 2$/m)
+    t.regex(text, /FOLLOWERINFO accepted \d/)
+  })
 
 test.serial('a schedule reports that the process ended, and the last packet', async (t) => {
   t.timeout(300_000)

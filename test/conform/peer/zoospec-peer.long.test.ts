@@ -6,6 +6,7 @@ import { runSchedules } from '../../../src/conform/peer/schedules/run-schedules.
 import { firstOfFreePorts } from '../../../src/runtime/free-ports.js'
 import { ScratchFolder } from '../../../src/runtime/scratch-folder.js'
 import { conformPeer, launches, zoospec } from './run-verb.js'
+import { sampleOf } from '../../support/runs.js'
 
 // All of them are played by the command without --only; these are a third, so that the tests stay short.
 test.serial('zoospec passes the cases of synchronization', async (t) => {
@@ -57,7 +58,7 @@ test.serial('all members get ports of the chosen range, case after case', async 
   t.deepEqual(lines?.toSorted(), [...ofCase, ...ofCase].toSorted())
 })
 
-for (const habit of ['closes', 'waits'])
+for (const habit of sampleOf(['closes', 'waits']))
   test.serial(`BROADCAST-65: a looking server whose port is open passes: ${habit}`, async (t) => {
     t.timeout(300_000)
     const command = `${launches('test/conform/peer/open-port-server.js')} ${habit} {config}`
