@@ -67,6 +67,7 @@ export function outsideOf(config: ServerConfig, logger: Logger = silent, now?: (
       unifies: config.clientPortUnification,
     }),
     random: Math.random,
+    pathSeed: (Math.random() * 2 ** 32) | 0,
     hash: nodeHash,
     compression: nodeCompression,
     process: processInfo,

@@ -53,7 +53,7 @@ export class DataDirectory {
     const { disk, clock, compression } = outside
     const { snapshotCompression: method, serializeLastProcessedZxid: withZxid } = config
     this.folders = foldersOf(config.dataDir, config.dataLogDir)
-    this.treeOptions = treeOptions(config, compression, logger)
+    this.treeOptions = { ...treeOptions(config, compression, logger), seed: outside.pathSeed }
     this.place = { disk, clock, compression, method, withZxid, folder: this.folders.snapshots }
     this.log = this.newLog()
   }

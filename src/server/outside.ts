@@ -66,6 +66,8 @@ export interface Outside {
   readonly listener: Listener
   /** From 0 to 1, 1 excluded. */
   readonly random: () => number
+  /** For the hashes of paths, so that clients can't choose paths that collide. */
+  readonly pathSeed?: number
   readonly hash: Hash
   readonly compression: Compression
   readonly process: ProcessInfo

@@ -3,7 +3,7 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { JuteWriter } from '../wire/index.js'
 import { JuteReader, MarshallingError, readTransaction, writeTransaction } from '../wire/index.js'
 import type { Transaction } from '../tree/txn.js'
-import { adler32 } from './adler32.js'
+import { adler32Of } from './adler32.js'
 
 /** `ZKLG`. */
 const magic = 0x5a4b_4c47
@@ -16,6 +16,8 @@ const txnHeaderSize = 32
 /** Bytes of a record whose transaction is only a header. */
 export const smallestRecord = frameSize + txnHeaderSize
 export const endMark = 0x42
+/** In place of checksum and length, until they are known. */
+const unknownFrame = new Uint8Array(12)
 
 /** FILES-30: a log's header. */
 export function logHeader(): Buffer {
@@ -32,16 +34,15 @@ export function isLogHeader(bytes: Buffer): boolean {
 /** FILES-31: encodes a record. @returns the size of its transaction in bytes */
 export function writeRecord(writer: JuteWriter, transaction: Transaction): number {
   const start = writer.position
-  writer.long(0n)
-  writer.int(0)
+  writer.raw(unknownFrame)
   writeTransaction(writer, transaction)
   const end = writer.position
   writer.byte(endMark)
-  const bytes = writer.view()
+  const { memory } = writer
   // The checksum is 32 bits in a field of 64.
-  bytes.writeUInt32BE(adler32(bytes, start + 12, end), start + 4)
+  memory.setUint32(start + 4, adler32Of(memory, start + 12, end))
   const size = end - start - 12
-  bytes.writeInt32BE(size, start + 8)
+  memory.setInt32(start + 8, size)
   return size
 }
 
@@ -74,7 +75,8 @@ export function recordAt(bytes: Buffer, at: number, after: Zxid = -1n): RecordAt
   if (left < length + frameSize) return { kind: 'bad', problem: cutRecord(length, left), cut: length }
   const start = at + 12
   const end = start + length
-  if (bytes.readUInt32BE(at) !== 0 || bytes.readUInt32BE(at + 4) !== adler32(bytes, start, end))
+  const { memory } = reader.reset(bytes, start, end)
+  if (memory.getUint32(at) !== 0 || memory.getUint32(at + 4) !== adler32Of(memory, start, end))
     return { kind: 'bad', problem: 'a record whose checksum is wrong' }
   if (bytes[end] !== endMark) return { kind: 'bad', problem: 'a record without its end mark' }
   try {

@@ -6,17 +6,18 @@ import { type Acl, openAcl, type SessionId, unknownAcl } from '../../spec/vocabu
 import type { DataTree } from '../tree/data-tree.js'
 import { digestVersion } from '../tree/digest/znode-digest.js'
 import type { FrozenTree } from '../tree/frozen-tree.js'
-import { Znode } from '../tree/znode.js'
+import { Field, storedStatSize, type StoredZnode, type Znode } from '../tree/znode.js'
 import { type JuteReader, JuteWriter, writeAcls } from '../wire/index.js'
+import { writeDataOf, writePathOf } from '../wire/znode-bytes.js'
 import { adler32 } from './adler32.js'
 
 /** `ZKSN`. */
 const magic = 0x5a4b_534e
 const version = 2
 /** The number of the ACL that allows everybody everything. */
-export const openNumber = -1n
+export const openNumber = -1
 /** The number of an ACL that this snapshot doesn't have. */
-const unknownNumber = 1n
+const unknownNumber = 1
 /** Bytes before the sessions. */
 export const headerSize = 16
 /** Bytes of a checksum and the path that follows it. */
@@ -80,13 +81,12 @@ export function* writeContent(
     const numbers = numberAcls(frozen)
     writer.int(numbers.size)
     for (const [acl, number] of numbers) {
-      writer.long(number)
+      writer.longFromNumber(number)
       writeAcls(writer, acl)
     }
     yield writer.take()
     let count = 0
-    for (const [path, node] of frozen.entries()) {
-      writer.string(path)
+    for (let node = frozen.next(); node !== undefined; node = frozen.next()) {
       writeNode(writer, node, node.acl === openAcl ? openNumber : (numbers.get(node.acl) ?? unknownNumber))
       if (++count % stride === 0) yield writer.take()
     }
@@ -98,25 +98,18 @@ export function* writeContent(
 }
 
 /** FILES-43: the unknown list has a number too: Apache can't load a snapshot where a number has none. */
-function numberAcls(tree: FrozenTree): Map<readonly Acl[], bigint> {
+function numberAcls(tree: FrozenTree): Map<readonly Acl[], number> {
   const numbers = new Map([[unknownAcl, unknownNumber]])
-  for (const acl of tree.aclLists) numbers.set(acl, BigInt(numbers.size + 1))
+  for (const acl of tree.aclLists) numbers.set(acl, numbers.size + 1)
   return numbers
 }
 
 /** FILES-41 */
-function writeNode(writer: JuteWriter, node: Znode, acl: bigint): void {
-  writer.compactBuffer(node.stored)
-  writer.long(acl)
-  writer.long(node.czxid)
-  writer.long(node.mzxid)
-  writer.longFromNumber(node.ctime)
-  writer.longFromNumber(node.mtime)
-  writer.int(node.version)
-  writer.int(node.creations)
-  writer.int(node.aversion)
-  writer.long(node.ephemeralOwner)
-  writer.long(node.pzxid)
+function writeNode(writer: JuteWriter, node: Znode, acl: number): void {
+  writePathOf(writer, node)
+  writeDataOf(writer, node)
+  writer.longFromNumber(acl)
+  writer.copy(node.chunk.words, node.at + Field.czxid, storedStatSize)
 }
 
 /** Whether bytes begin as a snapshot does. */
@@ -135,23 +128,20 @@ export function sealOf(seal: Buffer): bigint | undefined {
   return isSeal ? seal.readBigInt64BE(0) : undefined
 }
 
-/** Reads a znode after its path. */
-export function readNode(reader: JuteReader, acls: ReadonlyMap<bigint, readonly Acl[]>): Znode {
-  const data = reader.compactBuffer()
-  const acl = acls.get(reader.long()) ?? unknownAcl // ACL-25
-  const node = new Znode(data, acl, reader.long(), 0, 0n)
-  node.mzxid = same(reader.long(), node.czxid)
-  node.ctime = reader.time()
-  node.mtime = reader.time()
-  node.version = reader.int()
-  node.creations = reader.int()
-  node.aversion = reader.int()
-  node.ephemeralOwner = same(reader.long(), 0n)
-  node.pzxid = same(reader.long(), node.mzxid)
-  return node
-}
-
-/** One object for two equal numbers of 64 bits: most znodes have few different ones. */
-function same(value: bigint, known: bigint): bigint {
-  return value === known ? known : value
+/** Reads a znode's stored Stat. */
+export function readNode(reader: JuteReader, data: Buffer | null, acl: readonly Acl[]): StoredZnode {
+  return {
+    data,
+    dataLength: data?.length ?? 0,
+    acl,
+    czxid: reader.long(),
+    mzxid: reader.long(),
+    ctime: reader.time(),
+    mtime: reader.time(),
+    version: reader.int(),
+    creations: reader.int(),
+    aversion: reader.int(),
+    ephemeralOwner: reader.long(),
+    pzxid: reader.long(),
+  }
 }

@@ -3,14 +3,15 @@
  * its end shows when it is read.
  */
 import { type Acl, openAcl, unknownAcl, type Zxid } from '../../spec/vocabulary/index.js'
+import { viewOf } from '../collections/copy-bytes.js'
 import { DataTree, type TreeOptions } from '../tree/data-tree.js'
-import type { Znode } from '../tree/znode.js'
+import { isLong, storedStatSize, type StoredZnode } from '../tree/znode.js'
 import { JuteReader, JuteWriter, MarshallingError, readAcls } from '../wire/index.js'
 import { openNumber, readNode, type SessionEntry, writeContent } from './snapshot-format.js'
 
 const signature = 'BenWasHere'
-/** Bytes of a znode after its data. */
-const fieldsSize = 68
+/** Bytes of a znode after its data: the number of its ACL, and its Stat. */
+const fieldsSize = 8 + storedStatSize
 const windowSize = 1 << 17
 /** The longest path, scheme or id, in bytes, that is waited for. */
 const longestString = 1 << 24
@@ -21,6 +22,15 @@ export function* writeSnapshotStream(tree: DataTree, sessions: readonly SessionE
   yield* writeContent(writer, tree, sessions)
   writer.string(signature)
   yield writer.take()
+}
+
+/** A tree copies short data, and keeps long data. */
+const toKeep = (data: Buffer): Uint8Array => (isLong(data.length) ? ownCopy(data) : data)
+
+function ownCopy(data: Buffer): Buffer {
+  const copy = Buffer.allocUnsafeSlow(data.length)
+  copy.set(data)
+  return copy
 }
 
 /** Receives the stream in pieces. Its tree must not be used before it is complete. */
@@ -47,11 +57,10 @@ export class SnapshotIntake {
     options: TreeOptions,
     private readonly longestData: number,
     private readonly from: 'leader' | 'file' = 'leader',
-    /** Instead of the tree, which stays empty then: for files that are only looked through. */
-    private readonly visit?: (path: string, node: Znode) => void,
+    /** Instead of the tree, which stays empty then: for files that are only looked through. Data is valid during the call. */
+    private readonly visit?: (path: string, node: StoredZnode) => void,
   ) {
-    this.tree = new DataTree(options)
-    this.tree.clear()
+    this.tree = new DataTree(options, 'nothing')
     this.reading = this.read()
   }
 
@@ -97,11 +106,11 @@ export class SnapshotIntake {
     if (found !== signature) throw this.error(`the signature "${signature}"`, JSON.stringify(found), start)
   }
 
-  private *readAclLists(): Generator<void, Map<bigint, readonly Acl[]>> {
-    const lists = new Map<bigint, readonly Acl[]>([[openNumber, openAcl]])
+  private *readAclLists(): Generator<void, Map<number, readonly Acl[]>> {
+    const lists = new Map<number, readonly Acl[]>([[openNumber, openAcl]])
     for (let left = yield* this.count('ACLs'); left > 0; left--) {
       const at = yield* this.take(8)
-      const number = this.bytes.readBigInt64BE(at)
+      const number = this.reader.reset(this.bytes, at, at + 8).time()
       lists.set(number, yield* this.readAclList())
     }
     return lists
@@ -128,8 +137,9 @@ export class SnapshotIntake {
   }
 
   /** Reads the complete znodes. @returns whether the last one was among them */
-  private readNodes(acls: ReadonlyMap<bigint, readonly Acl[]>): boolean {
+  private readNodes(acls: ReadonlyMap<number, readonly Acl[]>): boolean {
     const { bytes, reader, tree } = this
+    const words = viewOf(bytes)
     // Reports an invalid znode before all of it has arrived.
     for (;;) {
       const { at } = this
@@ -143,10 +153,12 @@ export class SnapshotIntake {
       if (this.from === 'leader') this.checkPlace(path, this.offset)
       const end = this.endOf(pathEnd, 'data', this.longestData) + fieldsSize
       if (end > bytes.length) return false
-      const node = readNode(reader.reset(bytes, pathEnd, end), acls)
+      const dataEnd = end - fieldsSize
+      const data = words.getInt32(pathEnd) < 0 ? null : bytes.subarray(pathEnd + 4, dataEnd)
+      const acl = acls.get(reader.reset(bytes, dataEnd, end).time()) ?? unknownAcl // ACL-25
       if (path === '') this.hasRoot = true
-      if (this.visit === undefined) tree.restore(path, node)
-      else this.visit(path, node)
+      if (this.visit !== undefined) this.visit(path, readNode(reader, data, acl))
+      else tree.restore(path, data && toKeep(data), acl, words, end - storedStatSize)
       this.at = end
     }
   }

@@ -12,12 +12,10 @@ import {
   type Result,
   type Zxid,
 } from '../../spec/vocabulary/index.js'
-import { compact } from './compact-bytes.js'
 import { containerOwner, ownerOfTtl } from './ephemeral-owner.js'
 import { configPath, nameOf, parentOf } from './paths.js'
 import type { FrozenTree } from './frozen-tree.js'
 import type { MultiTxnPart, Transaction, Txn, TxnHeader } from './txn.js'
-import { Znode } from './znode.js'
 import { ZnodeTable } from './znode-table.js'
 
 export type { TreeOptions } from './znode-table.js'
@@ -60,6 +58,7 @@ export class DataTree extends ZnodeTable {
     if (header.zxid > this.processed) this.processed = this.lastWriteZxid = header.zxid
     const applied = this.applyTxn(header, txn, onChange)
     this.digest?.applied(header.zxid, digest)
+    this.nodes.heap.compact()
     return applied
   }
 
@@ -136,7 +135,7 @@ export class DataTree extends ZnodeTable {
     }
     const there = this.nodes.get(path)
     if (there !== undefined) {
-      if (there.isChildOf(parent)) {
+      if (this.nodes.isChild(there, parent) || path === '/') {
         this.learnAcl(path, txn.acl, header.zxid)
         return { op: 'error', err: ErrorCode.NodeExists }
       }
@@ -145,20 +144,16 @@ export class DataTree extends ZnodeTable {
       this.remove(path, there)
     }
 
-    const node = new Znode(
-      txn.data && compact(txn.data),
-      this.acls.use(txn.acl),
-      header.zxid,
-      header.time,
-      owner,
-    )
-    this.insert(path, node)
-    parent.addChild(node)
+    const node = this.nodes.add(path, txn.data, txn.acl)
+    node.czxid = node.mzxid = node.pzxid = header.zxid
+    node.ctime = node.mtime = header.time
+    if (owner !== 0n) node.ephemeralOwner = owner
+    this.insert(path, node, parent)
     // As Apache does, before a counting znode gets its counts.
     const result: MultiResult =
       txn.op === 'create'
         ? { op: 'create', path }
-        : { op: header.type === OpCode.multi ? 'create2' : txn.op, path, stat: node.stat() } // TREE-82
+        : { op: header.type === OpCode.multi ? 'create2' : txn.op, path, stat: this.stat(node) } // TREE-82
     this.quotas.created(parentPath, name, path, node)
     onChange(EventType.NodeCreated, path, node.acl) // TREE-41, WATCHER-30
     onChange(EventType.NodeChildrenChanged, parentPath === '' ? '/' : parentPath, parent.acl)
@@ -168,7 +163,7 @@ export class DataTree extends ZnodeTable {
   /** ACL-25: the log creates a znode again that a fuzzy snapshot has without its ACL. */
   private learnAcl(path: string, acl: readonly Acl[], zxid: Zxid): void {
     const node = this.nodes.get(path)
-    if (node?.czxid === zxid && this.listless.delete(path)) node.acl = this.acls.use(acl) // no snapshot is under way
+    if (node?.czxid === zxid && this.listless.delete(path)) this.nodes.setAcl(node, acl) // no snapshot is under way
   }
 
   private delete(header: TxnHeader, path: string, onChange: OnChange): MultiResult {
@@ -205,7 +200,7 @@ export class DataTree extends ZnodeTable {
     node.mzxid = header.zxid
     node.version = version
     this.changed(path, node)
-    const stat = node.stat()
+    const stat = this.stat(node)
     this.quotas.changed(path, 0, more)
     onChange(EventType.NodeDataChanged, path, node.acl) // TREE-59, WATCHER-31, RECONFIGURATION-63
     return header.type === OpCode.reconfig ? { op: 'getData', data, stat } : { op: 'setData', stat } // RECONFIGURATION-62
@@ -214,14 +209,12 @@ export class DataTree extends ZnodeTable {
   private setAcl(path: string, acl: readonly Acl[], version: number): Answer {
     const node = this.nodes.get(path)
     if (node === undefined) return noNode
-    const before = node.acl
     this.changing(path, node)
-    node.acl = this.acls.use(acl)
-    this.acls.release(before)
+    this.nodes.setAcl(node, acl)
     this.listless.delete(path)
     node.aversion = version // TREE-65
     this.changed(path, node)
-    return { op: 'setACL', stat: node.stat() }
+    return { op: 'setACL', stat: this.stat(node) }
   }
 
   // TREE-85, SERVICE-59; in no order that matters (SERVICE-45)

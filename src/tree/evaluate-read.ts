@@ -34,23 +34,23 @@ export function read(tree: DataTree, access: Access, request: ReadRequest, by: A
   switch (request.op) {
     case 'exists':
       if (request.path.includes('\0')) return badArguments // TREE-70
-      return withNode(tree, request.path, (node) => ({ op: 'exists', stat: node.stat() }))
+      return withNode(tree, request.path, (node) => ({ op: 'exists', stat: tree.stat(node) }))
     case 'getData': // TREE-73
       return readable(tree, access, request.path, by, (node) => ({
         op: 'getData',
         data: node.data,
-        stat: node.stat(),
+        stat: tree.stat(node),
       }))
     case 'getChildren': // TREE-74
       return readable(tree, access, request.path, by, (node) => ({
         op: 'getChildren',
-        children: node.childNames,
+        children: tree.childNames(node),
       }))
     case 'getChildren2':
       return readable(tree, access, request.path, by, (node) => ({
         op: 'getChildren2',
-        children: node.childNames,
-        stat: node.stat(),
+        children: tree.childNames(node),
+        stat: tree.stat(node),
       }))
     case 'getACL':
       return getAcl(tree, access, request.path, by)
@@ -89,7 +89,7 @@ function getAcl(tree: DataTree, access: Access, path: string, by: Asker): Answer
   return withNode(tree, path, (node) => {
     if (!access.permits(node.acl, Perms.READ | Perms.ADMIN, by.identities)) return noAuth
     const mayChange = access.permits(node.acl, Perms.ADMIN, by.identities)
-    return { op: 'getACL', acl: mayChange ? node.acl : access.masked(node.acl), stat: node.stat() }
+    return { op: 'getACL', acl: mayChange ? node.acl : access.masked(node.acl), stat: tree.stat(node) }
   })
 }
 

@@ -47,14 +47,13 @@ export class NodeLifecycle {
     }
   }
 
-  ownedBy(session: SessionId): ReadonlySet<string> {
-    return this.owned.get(session) ?? noPaths
+  /** TREE-23: the owner that a Stat shows: a session's id, or 0 also for containers and TTL nodes. */
+  shownOwner({ ephemeralOwner }: Znode): bigint {
+    return kindOf(ephemeralOwner, this.extendedTypes) === 'ephemeral' ? ephemeralOwner : 0n
   }
 
-  clear(): void {
-    this.owned.clear()
-    this.containers.clear()
-    this.ttlNodes.clear()
+  ownedBy(session: SessionId): ReadonlySet<string> {
+    return this.owned.get(session) ?? noPaths
   }
 
   private own(path: string, node: Znode): void {
@@ -62,7 +61,6 @@ export class NodeLifecycle {
     let paths = this.owned.get(owner)
     if (paths === undefined) this.owned.set(owner, (paths = new Set()))
     paths.add(path)
-    node.shownOwner = owner // TREE-23
   }
 
   private disown(path: string, { ephemeralOwner }: Znode): void {

@@ -107,11 +107,12 @@ export class Operations {
     grown.creations = parentCVersion
     grown.pzxid = place.zxid
     this.outstanding.record(grown)
-    this.outstanding.record({
+    const born = {
       path,
       zxid: place.zxid,
       exists: true,
-      data: op.data,
+      dataLength: 0,
+      content: 0,
       acl,
       version: 0,
       creations: 0,
@@ -124,8 +125,10 @@ export class Operations {
       ctime: place.now,
       mtime: place.now,
       digest: 0,
-    })
+    }
     const { data } = op
+    this.outstanding.setData(born, data)
+    this.outstanding.record(born)
     if (op.op === 'createContainer') return { op: op.op, path, data, acl, parentCVersion }
     if (op.op === 'createTTL') return { op: op.op, path, data, acl, parentCVersion, ttl }
     return { op: op.op, path, data, acl, ephemeral, parentCVersion }
@@ -176,11 +179,11 @@ export class Operations {
     if (pathProblem(op.path) !== undefined) refuse(ErrorCode.BadArguments) // TREE-55
     const node = this.existing(op.path) // TREE-56
     this.permit(node.acl, Perms.WRITE, by) // TREE-57, ACL-50
-    this.checkQuota(op.path, 0, lengthOf(op.data) - lengthOf(node.data))
+    this.checkQuota(op.path, 0, lengthOf(op.data) - node.dataLength)
     const version = nextVersion(node.version, op.version) // TREE-58
     const next = successor(node, place.zxid)
     next.version = version
-    next.data = op.data
+    this.outstanding.setData(next, op.data)
     next.mzxid = place.zxid
     next.mtime = place.now
     this.outstanding.record(next)
@@ -196,7 +199,7 @@ export class Operations {
     const err = propose()
     if (err !== ErrorCode.Ok) refuse(err)
     const next = successor(node, place.zxid)
-    next.data = data
+    this.outstanding.setData(next, data)
     this.outstanding.record(next)
     return { op: 'setData', path: configPath, data, version: -1 } // RECONFIGURATION-61
   }

@@ -2,15 +2,17 @@
 import type { Acl, Bytes, SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import type { DataTree } from './data-tree.js'
 import { Sum } from './digest/sum.js'
-import type { Foreseen, TxnDigest } from './digest/tree-digest.js'
-import { type DigestedZnode, digestVersion, isDigested, znodeDigest } from './digest/znode-digest.js'
+import type { TxnDigest } from './digest/tree-digest.js'
+import { contentOf, digestVersion, digestWith, isDigested } from './digest/znode-digest.js'
 
 /** A znode after all proposed transactions; `exists` is false for a deleted one. */
 export interface ExpectedZnode {
   readonly path: string
   zxid: Zxid
   exists: boolean
-  data: Bytes | null
+  dataLength: number
+  /** The checksum of path and data. */
+  content: number
   acl: readonly Acl[]
   version: number
   creations: number
@@ -44,7 +46,8 @@ function copyOf(
     path,
     zxid,
     exists,
-    data: node.data,
+    dataLength: node.dataLength,
+    content: node.content,
     acl: node.acl,
     version: node.version,
     creations: node.creations,
@@ -60,30 +63,14 @@ function copyOf(
   }
 }
 
-/** Whether two znodes of one path have the same digest, without computing it. */
-function isSame(one: DigestedZnode, other: DigestedZnode): boolean {
-  return (
-    one.data === other.data &&
-    one.version === other.version &&
-    one.creations === other.creations &&
-    one.aversion === other.aversion &&
-    one.ctime === other.ctime &&
-    one.mtime === other.mtime &&
-    one.czxid === other.czxid &&
-    one.mzxid === other.mzxid &&
-    one.pzxid === other.pzxid &&
-    one.ephemeralOwner === other.ephemeralOwner
-  )
-}
-
 /** The state to restore if a multi fails. */
 export type Mark = number
 
 /** The changes under way, newest per path. */
-export class OutstandingChanges implements Foreseen {
+export class OutstandingChanges {
   private readonly latest = new Map<string, ExpectedZnode>()
   /** In the order in which they will be applied; `head` is the first that still waits. */
-  private queue: ExpectedZnode[] = []
+  private queue: (ExpectedZnode | undefined)[] = []
   private head = 0
   /** The earlier version of each change since the mark. */
   private undo: (ExpectedZnode | undefined)[] | undefined
@@ -91,12 +78,7 @@ export class OutstandingChanges implements Foreseen {
   private readonly digests = new Sum()
   private readonly digestsAtMark = new Sum()
 
-  /** The next change of the transaction that is being applied. */
-  private applying = 0
-
-  constructor(private readonly tree: DataTree) {
-    if (tree.digest !== undefined) tree.digest.foreseen = this
-  }
+  constructor(private readonly tree: DataTree) {}
 
   /** How many changes wait. */
   get size(): number {
@@ -122,6 +104,13 @@ export class OutstandingChanges implements Foreseen {
     if (digest === undefined) return undefined
     const { high, low } = this.size === 0 ? digest.sum : this.digests
     return { version: digestVersion, high, low }
+  }
+
+  /** Gives a znode other data, before its change is recorded. */
+  setData(next: ExpectedZnode, data: Bytes | null): void {
+    const { digest } = this.tree
+    next.dataLength = data?.length ?? 0
+    if (digest !== undefined) next.content = contentOf(digest.crc32, next.path, data)
   }
 
   /** Records a change of a znode. */
@@ -163,7 +152,7 @@ export class OutstandingChanges implements Foreseen {
       const change = this.queue[this.head] as ExpectedZnode
       if (change.zxid > zxid) break
       if (this.latest.get(change.path) === change) this.latest.delete(change.path)
-      this.head++
+      this.queue[this.head++] = undefined // or it would live long enough to reach the old generation
     }
     if (this.head === this.queue.length) {
       this.queue = []
@@ -172,7 +161,6 @@ export class OutstandingChanges implements Foreseen {
       this.queue = this.queue.slice(this.head)
       this.head = 0
     }
-    this.applying = this.head
   }
 
   /** The ephemeral znodes of a session, after all proposed transactions. */
@@ -186,20 +174,12 @@ export class OutstandingChanges implements Foreseen {
     return [...paths]
   }
 
-  digestOf(path: string, node: DigestedZnode): number | undefined {
-    let change = this.queue[this.applying]
-    while (change?.exists === false) change = this.queue[++this.applying]
-    if (change?.path !== path || !isSame(change, node)) return undefined
-    this.applying++
-    return change.digest
-  }
-
   private addDigest(next: ExpectedZnode): void {
-    const { crc32, sum } = this.tree.digest!
+    const { sum } = this.tree.digest!
     if (this.size === 0) this.digests.copy(sum)
     if (!isDigested(next.path)) return
     this.digests.subtract(next.digest)
-    next.digest = next.exists ? znodeDigest(crc32, next.path, next) : 0
+    next.digest = next.exists ? digestWith(next.content, next) : 0
     this.digests.add(next.digest)
   }
 }

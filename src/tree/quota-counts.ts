@@ -10,13 +10,14 @@ import {
   statPath,
 } from './quota.js'
 import { nameOf, parentOf } from './paths.js'
-import { walkBelow, type Znode } from './znode.js'
+import type { ZnodeRecords } from './records/znode-records.js'
+import type { Znode } from './znode.js'
 
 export class QuotaCounts {
   private readonly limited = new QuotaPaths()
 
   constructor(
-    private readonly nodes: ReadonlyMap<string, Znode>,
+    private readonly nodes: ZnodeRecords,
     private readonly write: (path: string, node: Znode, counts: Uint8Array) => void,
   ) {}
 
@@ -48,25 +49,23 @@ export class QuotaCounts {
 
   /** Finds the quotas of a tree that a snapshot has filled. */
   restored(): void {
-    walkBelow(this.nodes.get('/zookeeper/quota'), ({ path }) => {
-      const parent = parentOf(path) ?? ''
-      if (nameOf(path) !== limitName) return
-      this.limited.add(quotaOwner(parent))
-      this.recount(quotaOwner(parent))
-    })
+    for (const { path } of this.nodes.subtree('/zookeeper/quota')) {
+      if (nameOf(path) !== limitName) continue
+      const owner = quotaOwner(parentOf(path) ?? '')
+      this.limited.add(owner)
+      this.recount(owner)
+    }
   }
 
   /** TREE-94: counts the znodes at and below a path again. */
   private recount(path: string): void {
     const holder = this.nodes.get(statPath(path))
     if (holder === undefined) return
-    const top = this.nodes.get(path)
-    let count = top === undefined ? 0 : 1
-    let bytes = top?.dataLength ?? 0
-    walkBelow(top, (node) => {
+    let [count, bytes] = [0, 0]
+    for (const node of this.nodes.subtree(path)) {
       count++
       bytes += node.dataLength
-    })
+    }
     this.write(statPath(path), holder, formatCounts(count, bytes, null))
   }
 

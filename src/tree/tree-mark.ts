@@ -15,7 +15,7 @@ export interface TreeMark {
 export function markOf(tree: DataTree): TreeMark {
   const root = tree.get('')
   const children = new Map<string, Zxid>()
-  root?.eachChild(({ path, czxid }) => void children.set(path, czxid))
+  if (root !== undefined) tree.eachChild(root, ({ path, czxid }) => void children.set(path, czxid))
   return { zxid: tree.lastProcessedZxid, creations: root?.creations ?? 0, children }
 }
 

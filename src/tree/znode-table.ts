@@ -4,16 +4,19 @@ import {
   type Bytes,
   openAcl,
   type SessionId,
+  type Stat,
   unknownAcl,
   type Zxid,
 } from '../../spec/vocabulary/index.js'
-import { AclTable } from './acl-table.js'
+import { copyBytes } from '../collections/copy-bytes.js'
 import { type DigestCheck, TreeDigest } from './digest/tree-digest.js'
 import { FrozenTree } from './frozen-tree.js'
 import { NodeLifecycle } from './node-lifecycle.js'
 import { configPath, parentOf } from './paths.js'
 import { QuotaCounts } from './quota-counts.js'
-import { walkBelow, Znode } from './znode.js'
+import { childNames } from './records/child-names.js'
+import { ZnodeRecords } from './records/znode-records.js'
+import { Field, storedStatSize, type Znode } from './znode.js'
 
 /** The settings of a tree. */
 export interface TreeOptions {
@@ -21,19 +24,17 @@ export interface TreeOptions {
   readonly extendedTypes: boolean
   /** `digest.enabled`: without it, the tree has no digest. */
   readonly digests?: DigestCheck | undefined
+  /** For the hashes of paths. Nothing but speed depends on it. */
+  readonly seed?: number | undefined
 }
 
 const readOnlyAcl: readonly Acl[] = [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }]
 
+const noData = new Uint8Array(0)
+
 export class ZnodeTable {
-  /** The root is also stored as `''`, the parent of `/a`. */
-  protected readonly nodes = new Map<string, Znode>()
-  protected readonly acls = new AclTable()
-  protected readonly quotas = new QuotaCounts(this.nodes, (path, node, counts) => {
-    this.changing(path, node)
-    this.replaceData(node, counts)
-    this.changed(path, node)
-  })
+  protected readonly nodes: ZnodeRecords
+  protected readonly quotas: QuotaCounts
   protected readonly listless = new Set<string>()
   readonly digest: TreeDigest | undefined
   private readonly kinds: NodeLifecycle
@@ -41,36 +42,61 @@ export class ZnodeTable {
   private readonly frozen: FrozenTree[] = []
   private bytes = 0
   /** The parent of the znode that was restored last. */
-  private readonly restoring: { path: string; node: Znode | undefined } = { path: '/', node: undefined }
-
-  constructor(readonly options: TreeOptions = { extendedTypes: false }) {
-    this.kinds = new NodeLifecycle(options.extendedTypes)
-    this.digest = options.digests === undefined ? undefined : new TreeDigest(options.digests)
-    const empty = () => new Znode(new Uint8Array(0), openAcl, 0n, 0, 0n)
-    const root = empty() // TREE-15
-    this.insert('', root)
-    this.nodes.set('/', root)
-    for (const path of ['/zookeeper', '/zookeeper/quota']) {
-      const node = empty()
-      this.insert(path, node)
-      this.nodes.get(parentOf(path) ?? '')?.addChild(node)
-    }
-    this.insertConfig()
+  private restoring: { readonly path: string; readonly node: Znode | undefined } = {
+    path: '/',
+    node: undefined,
   }
 
-  /** A znode; the root under `/` and under `''`. */
+  /** @param content `nothing` for a tree that a snapshot will fill */
+  constructor(
+    readonly options: TreeOptions = { extendedTypes: false },
+    content: 'first znodes' | 'nothing' = 'first znodes',
+  ) {
+    this.nodes = new ZnodeRecords(options.seed ?? 0x5bd1_e995)
+    this.quotas = new QuotaCounts(this.nodes, (path, node, counts) => {
+      this.changing(path, node)
+      this.replaceData(node, counts)
+      this.changed(path, node)
+    })
+    this.kinds = new NodeLifecycle(options.extendedTypes)
+    this.digest = options.digests === undefined ? undefined : new TreeDigest(options.digests)
+    if (content === 'nothing') return
+    // TREE-15
+    for (const path of ['', '/zookeeper', '/zookeeper/quota']) this.insertOwn(path, openAcl, 0)
+    this.insertOwn(configPath, readOnlyAcl, -1)
+  }
+
+  /** A znode, until the next transaction; the root under `/` and under `''`. */
   get(path: string): Znode | undefined {
     return this.nodes.get(path)
   }
 
-  /** How many znodes there are, the root counted once. */
+  /** How many znodes there are. */
   get size(): number {
-    return this.nodes.size - 1
+    return this.nodes.size
   }
 
-  /** Every znode by its path, the root as `''`, parents before their children as long as nothing is restored. */
+  /** Every znode by its path, the root as `''`, parents before their children. */
   *entries(): IterableIterator<[string, Znode]> {
-    for (const entry of this.nodes) if (entry[0] !== '/') yield entry
+    for (const node of this.nodes.subtree('')) yield [node.path, node]
+  }
+
+  /** In the order of their creation. */
+  childNames(node: Znode): string[] {
+    return childNames(this.nodes, node)
+  }
+
+  eachChild(node: Znode, visit: (child: Znode) => void): void {
+    this.nodes.eachChild(node, visit)
+  }
+
+  /** TREE-23: the owner in a znode's Stat. */
+  shownOwner(node: Znode): bigint {
+    return node.hasOwner ? this.kinds.shownOwner(node) : 0n
+  }
+
+  stat(node: Znode): Stat {
+    return node.stat(this.shownOwner(node))
   }
 
   /** Bytes of paths and data. As in Apache, the root counts under both of its names, the empty one and `/`. */
@@ -108,7 +134,7 @@ export class ZnodeTable {
 
   /** Every ACL that a znode has, each once, but the open one and the unknown one. */
   get aclLists(): Iterable<readonly Acl[]> {
-    return this.acls.all
+    return this.nodes.acls.all
   }
 
   /** The path with a quota that a path falls under. */
@@ -118,17 +144,15 @@ export class ZnodeTable {
 
   /** How many znodes are below a path; for the root, all but the root. */
   countBelow(path: string): number {
-    if (path === '/') return this.nodes.size - 2
+    if (path === '/') return this.size - 1
     // As `/`, the root counts itself, as in Apache.
-    if (path === '') return this.nodes.size - 1
-    let count = 0
-    walkBelow(this.nodes.get(path), () => count++)
-    return count
+    if (path === '') return this.size
+    return this.nodes.countBelow(path)
   }
 
   /** To be called before a znode changes or goes. */
   protected changing(path: string, node: Znode): void {
-    for (const frozen of this.frozen) frozen.keep(path, node)
+    for (const frozen of this.frozen) frozen.keep(node)
     this.digest?.remove(path, node)
   }
 
@@ -139,7 +163,7 @@ export class ZnodeTable {
 
   /** The tree as it is now, for as long as it takes to write it; then it must be {@link release}d. */
   protected freezeAt(zxid: Zxid): FrozenTree {
-    const frozen = new FrozenTree(this.nodes, zxid, this.acls.all, this.digest?.value)
+    const frozen = new FrozenTree(this.nodes, zxid, this.digest?.value)
     this.frozen.push(frozen)
     return frozen
   }
@@ -148,19 +172,18 @@ export class ZnodeTable {
     this.frozen.splice(this.frozen.indexOf(frozen), 1)
   }
 
-  protected insert(path: string, node: Znode): void {
-    node.path = path
-    this.nodes.set(path, node)
+  /** Completes a znode whose record was added, once it has its Stat. */
+  protected insert(path: string, node: Znode, parent: Znode | undefined): void {
+    if (parent !== undefined) this.nodes.adopt(parent, node)
+    this.digest?.readContent(node)
     this.changed(path, node)
     this.bytes += path.length + node.dataLength
-    this.kinds.created(path, node)
+    if (node.hasOwner) this.kinds.created(path, node)
   }
 
   protected remove(path: string, node: Znode): void {
     this.changing(path, node)
-    node.leaveParent()
-    this.nodes.delete(path)
-    this.acls.release(node.acl)
+    this.nodes.delete(path, node)
     this.listless.delete(path)
     this.bytes -= path.length + node.dataLength
     this.kinds.deleted(path, node)
@@ -170,62 +193,53 @@ export class ZnodeTable {
   /** @returns how many bytes the znode has more than before */
   protected replaceData(node: Znode, data: Bytes | null): number {
     const before = node.dataLength
-    node.data = data
+    this.nodes.setData(node, data)
+    this.digest?.readContent(node)
     const more = node.dataLength - before
     this.bytes += more
     return more
   }
 
-  private insertConfig(): void {
-    const config = new Znode(new Uint8Array(0), this.acls.use(readOnlyAcl), 0n, 0, 0n)
-    config.aversion = -1
-    this.insert(configPath, config)
-    this.nodes.get('/zookeeper')?.addChild(config)
-  }
-
-  /** Clears the tree, before a snapshot is loaded. */
-  clear(): void {
-    this.nodes.clear()
-    this.acls.clear()
-    this.listless.clear()
-    this.kinds.clear()
-    this.digest?.clear()
-    this.bytes = 0
-    Object.assign(this.restoring, { path: '/', node: undefined })
+  /** Adds a znode that no transaction creates. */
+  private insertOwn(path: string, acl: readonly Acl[], aversion: number): void {
+    const parent = path === '' ? undefined : this.nodes.get(parentOf(path) ?? '')
+    const node = this.nodes.add(path, noData, acl)
+    node.aversion = aversion
+    this.insert(path, node, parent)
   }
 
   /**
-   * Adds a znode of a snapshot. Parents come before their children, and the root, as `''`, first. @throws Error if the
-   * parent is missing
+   * Adds a znode of a snapshot, whose stored Stat is at an offset of `words`. Parents come before their children, and the root, as
+   * `''`, first. @throws Error if the parent is missing
    */
-  restore(path: string, node: Znode): void {
-    node.acl = this.acls.use(node.acl)
-    if (node.acl === unknownAcl) this.listless.add(path)
-    this.nodes.get(path)?.leaveParent() // a damaged file may name it twice
-    this.insert(path, node)
-    if (path === '') {
-      this.nodes.set('/', node)
-      return
+  restore(path: string, data: Bytes | null, acl: readonly Acl[], words: DataView, statAt: number): void {
+    const earlier = this.nodes.get(path) // a damaged file may name it twice
+    if (earlier !== undefined) {
+      this.remove(path, earlier)
+      this.restoring = { path: '/', node: undefined }
     }
-    if (!this.hasRestoredParent(path)) throw new Error(`a snapshot's znode ${path} comes before its parent`)
-    this.restoring.node!.addChild(node)
+    if (path !== '' && !this.hasRestoredParent(path))
+      throw new Error(`a snapshot's znode ${path} comes before its parent`)
+    const node = this.nodes.add(path, data, acl)
+    copyBytes(words, statAt, storedStatSize, node.chunk.words, node.at + Field.czxid)
+    if (node.acl === unknownAcl) this.listless.add(path)
+    this.insert(path, node, path === '' ? undefined : this.restoring.node)
   }
 
   /** Whether the parent of a snapshot's znode exists. */
   hasRestoredParent(path: string): boolean {
     const slash = path.lastIndexOf('/')
-    const { restoring } = this
     // Most siblings follow each other.
-    if (slash !== restoring.path.length || !path.startsWith(restoring.path)) {
-      restoring.path = path.slice(0, slash)
-      restoring.node = this.nodes.get(restoring.path)
+    if (slash !== this.restoring.path.length || !path.startsWith(this.restoring.path)) {
+      const parent = path.slice(0, slash)
+      this.restoring = { path: parent, node: this.nodes.get(parent) }
     }
-    return restoring.node !== undefined
+    return this.restoring.node !== undefined
   }
 
   /** Called after the last znode of a snapshot: finds the quotas, and adds znodes that older servers lack. */
   restored(): void {
     this.quotas.restored()
-    if (!this.nodes.has(configPath)) this.insertConfig()
+    if (this.nodes.get(configPath) === undefined) this.insertOwn(configPath, readOnlyAcl, -1)
   }
 }

@@ -4,7 +4,6 @@
  */
 export * from './marshalling-error.js'
 export * from './jute-reader.js'
-export type { CompactBytes } from '../tree/compact-bytes.js'
 export * from './jute-writer.js'
 export * from './frames.js'
 export * from './records.js'

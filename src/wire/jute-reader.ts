@@ -2,7 +2,8 @@
  * Reads jute, ZooKeeper's big-endian serialization. It checks every length against the bytes that exist (WIRE-10, WIRE-11,
  * WIRE-12).
  */
-import { type CompactBytes, longestShort } from '../tree/compact-bytes.js'
+import { viewOf } from '../collections/copy-bytes.js'
+import { isLong } from '../tree/znode.js'
 import { MarshallingError } from './marshalling-error.js'
 
 /** A cursor over bytes. One may be reused for frame after frame with {@link JuteReader.reset}. */
@@ -73,8 +74,12 @@ export class JuteReader {
 
   long(): bigint {
     const at = this.need(8, 'a long')
-    this.words ??= new DataView(this.bytes.buffer, this.bytes.byteOffset, this.bytes.length)
-    return this.words.getBigInt64(at)
+    return this.memory.getBigInt64(at)
+  }
+
+  /** All bytes of the buffer that is read. */
+  get memory(): DataView {
+    return (this.words ??= viewOf(this.bytes))
   }
 
   /** A long that counts milliseconds: exact up to 2^53. */
@@ -133,24 +138,21 @@ export class JuteReader {
     return value ?? ''
   }
 
-  /** The bytes of a buffer as a znode keeps them; null when its length is -1. */
-  compactBuffer(): CompactBytes | null {
-    const { at } = this
-    const length = this.int()
-    if (length < 0 || length > Math.min(longestShort, this.end - this.at)) {
-      this.at = at
-      return this.buffer()
-    }
-    this.at += length
-    return this.bytes.toString('latin1', at + 4, this.at)
-  }
-
   /** A copy of a buffer's bytes, which the caller may keep; null when its length is -1. */
   buffer(): Buffer | null {
+    return this.copyOfBuffer(false)
+  }
+
+  /** The same for a znode's data. Short data is only on its way into the tree, so it shares its memory, which is far quicker. */
+  data(): Buffer | null {
+    return this.copyOfBuffer(true)
+  }
+
+  private copyOfBuffer(mayShare: boolean): Buffer | null {
     const length = this.length('a buffer', this.end - this.at - 4)
     if (length < 0) return null
     const at = this.need(length, 'a buffer')
-    const copy = Buffer.allocUnsafeSlow(length)
+    const copy = mayShare && !isLong(length) ? Buffer.allocUnsafe(length) : Buffer.allocUnsafeSlow(length)
     this.bytes.copy(copy, 0, at, at + length)
     return copy
   }

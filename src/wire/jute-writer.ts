@@ -1,5 +1,5 @@
 /** Writes jute records into one growing buffer (WIRE-10). */
-import type { CompactBytes } from '../tree/compact-bytes.js'
+import { copyBytes, viewOf } from '../collections/copy-bytes.js'
 
 /** A buffer with a position. `take` or `view` returns its content, and `clear` starts over in the same memory. */
 export class JuteWriter {
@@ -106,12 +106,10 @@ export class JuteWriter {
     this.bytes.set(value, at + 4)
   }
 
-  /** The same of bytes that may be kept as a string. */
-  compactBuffer(value: CompactBytes | null): void {
-    if (typeof value !== 'string') return this.buffer(value)
-    const at = this.reserve(4 + value.length)
-    this.words.setInt32(at, value.length)
-    this.bytes.write(value, at + 4, value.length, 'latin1')
+  /** A part of other bytes, without a length before it. */
+  copy(from: DataView, start: number, length: number): void {
+    const at = this.reserve(length)
+    copyBytes(from, start, length, this.words, at)
   }
 
   /** Bytes without a length before them. */
@@ -140,6 +138,11 @@ export class JuteWriter {
     this.words.setInt32(start, this.position - start - 4)
   }
 
+  /** The whole memory, with the content at its beginning. The next write may replace it. */
+  get memory(): DataView {
+    return this.words
+  }
+
   /** The content as a view, which the next write or `clear` may change. */
   view(): Buffer {
     return this.bytes.subarray(0, this.position)
@@ -153,13 +156,19 @@ export class JuteWriter {
     return copy
   }
 
+  /** The same for bytes that are soon dropped: short ones share their memory, which is far quicker. */
+  takeShared(): Buffer {
+    const { bytes, position } = this
+    const copy = Buffer.allocUnsafe(position)
+    if (position > 32) bytes.copy(copy, 0, 0, position)
+    else for (let at = 0; at < position; at++) copy[at] = bytes[at]!
+    this.position = 0
+    return copy
+  }
+
   clear(): void {
     this.position = 0
   }
-}
-
-function viewOf(bytes: Buffer): DataView {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 }
 
 /** Characters up to which a string counts as short. */

@@ -130,7 +130,7 @@ function readMultiOp(op: MultiOp['op'], reader: JuteReader): MultiOp {
       return {
         op,
         path: reader.path(),
-        data: reader.buffer(),
+        data: reader.data(),
         acl: readAskedAcls(reader),
         flags: reader.int(),
       }
@@ -138,7 +138,7 @@ function readMultiOp(op: MultiOp['op'], reader: JuteReader): MultiOp {
       return {
         op,
         path: reader.path(),
-        data: reader.buffer(),
+        data: reader.data(),
         acl: readAskedAcls(reader),
         flags: reader.int(),
         ttl: reader.long(),
@@ -147,7 +147,7 @@ function readMultiOp(op: MultiOp['op'], reader: JuteReader): MultiOp {
     case 'check':
       return { op, path: reader.path(), version: reader.int() }
     case 'setData':
-      return { op, path: reader.path(), data: reader.buffer(), version: reader.int() }
+      return { op, path: reader.path(), data: reader.data(), version: reader.int() }
   }
 }
 

@@ -116,7 +116,7 @@ function readTxn(type: number, reader: JuteReader): Txn {
 
 function readMultiPart(reader: JuteReader): MultiTxnPart {
   const type = reader.int()
-  return readPart(type, new JuteReader(reader.buffer() ?? Buffer.alloc(0)))
+  return readPart(type, new JuteReader(reader.data() ?? Buffer.alloc(0)))
 }
 
 function readPart(type: number, reader: JuteReader): MultiTxnPart {
@@ -126,7 +126,7 @@ function readPart(type: number, reader: JuteReader): MultiTxnPart {
       return {
         op: type === OpCode.create ? 'create' : 'create2',
         path: reader.string(),
-        data: reader.buffer(),
+        data: reader.data(),
         acl: readAcls(reader) ?? [],
         ephemeral: reader.bool(),
         // Servers before 3.4 write none.
@@ -136,7 +136,7 @@ function readPart(type: number, reader: JuteReader): MultiTxnPart {
       return {
         op: 'createContainer',
         path: reader.string(),
-        data: reader.buffer(),
+        data: reader.data(),
         acl: readAcls(reader) ?? [],
         parentCVersion: reader.int(),
       }
@@ -144,7 +144,7 @@ function readPart(type: number, reader: JuteReader): MultiTxnPart {
       return {
         op: 'createTTL',
         path: reader.string(),
-        data: reader.buffer(),
+        data: reader.data(),
         acl: readAcls(reader) ?? [],
         parentCVersion: reader.int(),
         ttl: reader.long(),
@@ -156,7 +156,7 @@ function readPart(type: number, reader: JuteReader): MultiTxnPart {
     // A reconfiguration is a write of the configuration's znode.
     case OpCode.setData:
     case OpCode.reconfig:
-      return { op: 'setData', path: reader.string(), data: reader.buffer(), version: reader.int() }
+      return { op: 'setData', path: reader.string(), data: reader.data(), version: reader.int() }
     case OpCode.check:
       return { op: 'check', path: reader.string(), version: reader.int() }
     case OpCode.error:

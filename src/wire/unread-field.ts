@@ -26,6 +26,7 @@ class MarkingReader extends JuteReader {
   override bool = (): boolean => this.mark(() => super.bool())
   override string = (): string => this.mark(() => super.string())
   override nullableString = (): string | null => this.mark(() => super.nullableString())
+  override data = (): Buffer | null => this.mark(() => super.data())
   override buffer = (): Buffer | null => this.mark(() => super.buffer())
 
   /** As far as it can be read, with {@link unread} in it. */

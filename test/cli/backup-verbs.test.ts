@@ -43,6 +43,9 @@ test.serial('a backup goes from a running server to a new folder, and back to th
     /a\.bak: 5 znodes at zxid 0x\d+\nrestored 5 znodes .*\nrestored 5 znodes; the server starts/,
   )
   const restored = await start(copy)
-  t.deepEqual(restored.core.state.tree.get('/')!.childNames.sort(), ['kept', 'zookeeper'])
+  t.deepEqual(restored.core.state.tree.childNames(restored.core.state.tree.get('/')!).sort(), [
+    'kept',
+    'zookeeper',
+  ])
   await restored.stop()
 })

@@ -104,8 +104,8 @@ function sameTrees(spec: Tree, tree: DataTree, rules: Settings): void {
   assert.deepEqual([...tree.entries()].map(([path]) => path || '/').sort(), [...spec.keys()].sort())
   for (const path of spec.keys()) {
     const node = tree.get(path)!
-    assert.deepEqual(node.stat(), statOf(spec, path, rules), path)
-    assert.deepEqual(node.childNames.sort(), childrenOf(spec, path), path)
+    assert.deepEqual(tree.stat(node), statOf(spec, path, rules), path)
+    assert.deepEqual(tree.childNames(node).sort(), childrenOf(spec, path), path)
     assert.deepEqual(
       { data: bytesOf(node.data), acl: node.acl },
       (({ data, acl }) => ({ data: bytesOf(data), acl }))(nodeAt(spec, path)!),

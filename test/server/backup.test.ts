@@ -92,7 +92,11 @@ test('SERVICE-73: a restored tree replaces all, sessions end, and later writes s
   // SERVICE-73: nothing of the earlier history is read again, and it is kept.
   t.true(readdirSync(join(dataDir, 'version-2')).includes(`replaced.${restored.zxid.toString(16)}`))
   server = await start(dataDir)
-  t.deepEqual(server.core.state.tree.get('/')!.childNames.sort(), ['after', 'kept', 'zookeeper'])
+  t.deepEqual(server.core.state.tree.childNames(server.core.state.tree.get('/')!).sort(), [
+    'after',
+    'kept',
+    'zookeeper',
+  ])
   t.is(server.core.state.tree.get('/kept')?.data?.toString(), '/kept')
   t.is(server.core.state.tree.digest?.mismatches, 0)
   const next = await server.backup.snapshot()

@@ -61,10 +61,10 @@ function fullTree(): DataTree {
 function contents(tree: DataTree): unknown {
   const nodes = [...tree.entries()].map(([path, node]) => [
     path,
-    { ...node.stat(), creations: node.creations, owner: node.ephemeralOwner },
+    { ...tree.stat(node), creations: node.creations, owner: node.ephemeralOwner },
     node.data === null ? null : Buffer.from(node.data).toString('hex'),
     node.acl,
-    node.childNames.sort(),
+    tree.childNames(node).sort(),
   ])
   return {
     nodes: nodes.sort(([one], [other]) => (String(one) < String(other) ? -1 : 1)),
@@ -193,7 +193,7 @@ test('BROADCAST-95: streams of older servers are read: null lists, an ACL withou
   t.deepEqual(into.sessions, [])
   t.is(into.tree.get('/strange')?.acl, unknownAcl)
   t.deepEqual(into.tree.get('/numbered')?.acl, [{ perms: 31, id: { scheme: 'ip', id: '' } }])
-  t.deepEqual(into.tree.get('/zookeeper')?.childNames, ['config'])
+  t.deepEqual(into.tree.childNames(into.tree.get('/zookeeper')!), ['config'])
 })
 
 const refused: readonly (readonly [string, Buffer, number, RegExp])[] = [

@@ -48,7 +48,7 @@ test('SERVICE-59: an ephemeral whose session does not exist is removed at load, 
   const line = lines.find(({ message }) => message.startsWith('deleted ephemeral znodes'))
   t.deepEqual(line?.fields, { session: '0x10000000000dead0', paths: ['/p/stale'] })
   // As Apache leaves its parent.
-  const parent = server.core.state.tree.get('/p')!.stat()
+  const parent = server.core.state.tree.stat(server.core.state.tree.get('/p')!)
   t.is(parent.pzxid, 4n)
   t.is(parent.cversion, 2)
   // The name is free again, and a new znode with it survives the next start's replay.

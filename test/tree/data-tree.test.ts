@@ -62,10 +62,10 @@ function contents(tree: DataTree): unknown {
     nodes: new Map(
       [...tree.entries()].map(([at, node]) => [
         at,
-        { ...node.stat(), creations: node.creations, data: node.data },
+        { ...tree.stat(node), creations: node.creations, data: node.data },
       ]),
     ),
-    children: new Map([...tree.entries()].map(([at, node]) => [at, new Set(node.childNames)])),
+    children: new Map([...tree.entries()].map(([at, node]) => [at, new Set(tree.childNames(node))])),
     ephemerals: new Map([...tree.ephemerals].map(([session, paths]) => [session, new Set(paths)])),
   }
 }
@@ -168,7 +168,7 @@ test('a log applied over a tree that has a part of it gives the same tree', (t) 
         t.is(found.version, node.version)
         t.is(found.creations, node.creations, at)
         // Children have no guaranteed order, and a recreated one may be elsewhere.
-        t.deepEqual(found.childNames.sort(), node.childNames.sort())
+        t.deepEqual(tree.childNames(found).sort(), expected.childNames(node).sort())
       }
       const owned = ({ ephemerals }: DataTree) =>
         [...ephemerals].map(([session, paths]) => `${session}: ${[...paths].sort().join()}`).sort()
@@ -218,7 +218,7 @@ test('TREE-23, TREE-43: containers and TTL nodes are kept apart until they are d
   t.deepEqual([...tree.ttlNodes], ['/t'])
   t.deepEqual([...tree.ephemeralsOf(7n)], ['/e'])
   t.deepEqual(
-    ['/c', '/t', '/e'].map((at) => tree.get(at)!.stat().ephemeralOwner),
+    ['/c', '/t', '/e'].map((at) => tree.stat(tree.get(at)!).ephemeralOwner),
     [0n, 0n, 7n],
   )
   for (const [i, at] of ['/c', '/t', '/e'].entries())

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import test from 'ava'
 import fc from 'fast-check'
-import { expanded, longestShort } from '../../src/tree/compact-bytes.js'
 import { OpCode, type Reply } from '../../spec/vocabulary/index.js'
 import {
   JuteReader,
@@ -160,29 +159,4 @@ test('a time is read as it was written, and buffers are copies of their own', (t
   one.fill(0x78)
   t.is(one.toString(), 'xxx')
   t.is(two.toString(), 'two')
-})
-
-test('a znode keeps the bytes that a snapshot has for its data, short or long', (t) => {
-  const every = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte))
-  const values = [
-    null,
-    Buffer.alloc(0),
-    every,
-    Buffer.alloc(longestShort, 0xfe),
-    Buffer.alloc(longestShort + 1, 0xfe),
-  ]
-  const writer = new JuteWriter()
-  for (const value of values) writer.buffer(value)
-  const bytes = writer.take()
-  const reader = new JuteReader(bytes)
-  const stored = values.map(() => reader.compactBuffer())
-  t.deepEqual(
-    stored.map((each) => (each === null ? null : expanded(each))),
-    values,
-  )
-  for (const each of stored) writer.compactBuffer(each)
-  t.deepEqual(writer.take(), bytes)
-  const cut = new JuteReader(bytes, 0, 20)
-  for (let before = 0; before < 2; before++) cut.compactBuffer()
-  t.throws(() => cut.compactBuffer(), { message: /the length of a buffer/ })
 })

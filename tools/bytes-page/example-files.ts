@@ -3,7 +3,7 @@ import { type Acl, ErrorCode, OpCode } from '../../spec/vocabulary/index.js'
 import { logHeader, writeRecord } from '../../src/storage/log-format.js'
 import { writeSnapshot } from '../../src/storage/snapshot-format.js'
 import { DataTree } from '../../src/tree/data-tree.js'
-import { shortCrc32 } from '../../src/tree/digest/crc32.js'
+import { crc32Of } from '../../src/tree/digest/crc32.js'
 import { digestVersion } from '../../src/tree/digest/znode-digest.js'
 import { halvesOf } from '../../src/tree/digest/sum.js'
 import type { Transaction, Txn } from '../../src/tree/txn.js'
@@ -125,7 +125,7 @@ const seal: readonly FieldName[] = ['long checksum: of all before it', 'ustring 
 
 /** The parts of both files, in their order. */
 export function exampleFiles(): { readonly log: readonly Part[]; readonly snapshot: readonly Part[] } {
-  const crc32 = (bytes: Uint8Array, before: number): number => shortCrc32(bytes, 0, bytes.length, before)
+  const crc32 = crc32Of({})
   const tree = new DataTree({ extendedTypes: false, digests: { crc32, mismatches: 0, mismatch() {} } })
   const log: Part[] = [
     { says: 'header', bytes: logHeader(), fields: ['text magic', 'int version', 'long database: ignored'] },

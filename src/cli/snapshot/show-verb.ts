@@ -1,7 +1,7 @@
 /** `zoospec snapshot show`: sizes of a snapshot, or all of its znodes. */
 import { amount, numbered } from '../../text/format-numbers.js'
 import { formatHex } from '../../tree/zxid.js'
-import type { Znode } from '../../tree/znode.js'
+import type { StoredZnode } from '../../tree/znode.js'
 import { dataForm, isWithin, pathOf } from '../arguments/stored-values.js'
 import { wholeNumber } from '../arguments/whole-number.js'
 import { type LongOutput, standardOutput } from '../terminal/long-output.js'
@@ -30,7 +30,7 @@ export async function snapshotShow(
   const file = snapshotsAt(named).at(-1)!
   const sizes = new SubtreeSizes(top, depth, largest)
   const format = isJson ? znodeJson : znodeLine
-  const visit = (path: string, node: Znode) => {
+  const visit = (path: string, node: StoredZnode) => {
     if (!isWithin(path, top)) return
     if (isList) output.line(format(path, node, data))
     else sizes.add(path, node)

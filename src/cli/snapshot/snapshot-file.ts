@@ -11,7 +11,7 @@ import { uncompressedByContent } from '../../storage/snapshot-compression.js'
 import type { SessionEntry } from '../../storage/snapshot-format.js'
 import { SnapshotIntake } from '../../storage/snapshot-stream.js'
 import type { Trailer } from '../../storage/snapshot-trailer.js'
-import type { Znode } from '../../tree/znode.js'
+import type { StoredZnode } from '../../tree/znode.js'
 import { dataFilesAt } from '../arguments/data-files.js'
 
 const disk = new FileDisk()
@@ -39,7 +39,7 @@ export function snapshotsAt(path: string): readonly string[] {
  */
 export async function scanSnapshot(
   path: string,
-  visit: (path: string, node: Znode) => void,
+  visit: (path: string, node: StoredZnode) => void,
   pause: () => Promise<void> = async () => {},
 ): Promise<ScannedSnapshot> {
   const intake = new SnapshotIntake(0n, { extendedTypes: false }, Infinity, 'file', visit)

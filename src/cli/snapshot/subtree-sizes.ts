@@ -1,5 +1,5 @@
 /** Counts znodes and bytes of data by subtree, and finds the largest znodes. */
-import type { Znode } from '../../tree/znode.js'
+import type { StoredZnode } from '../../tree/znode.js'
 
 export interface Size {
   znodes: number
@@ -18,7 +18,7 @@ export class SubtreeSizes {
     private readonly keep = 0,
   ) {}
 
-  add(path: string, { dataLength }: Znode): void {
+  add(path: string, { dataLength }: StoredZnode): void {
     for (let end = this.top.length, depth = 0; ; depth++) {
       this.count(path.slice(0, end), dataLength)
       if (end === path.length || depth === this.depth) break

@@ -5,7 +5,7 @@ import { digestOf, Sum } from '../../tree/digest/sum.js'
 import { digestVersion, isDigested, znodeDigest } from '../../tree/digest/znode-digest.js'
 import { formatHex } from '../../tree/zxid.js'
 import { parentOf } from '../../tree/paths.js'
-import type { Znode } from '../../tree/znode.js'
+import type { StoredZnode } from '../../tree/znode.js'
 import { scanSnapshot, type ScannedSnapshot } from './snapshot-file.js'
 
 export interface VerifiedSnapshot {
@@ -24,7 +24,7 @@ export async function verifySnapshot(file: string): Promise<VerifiedSnapshot> {
   const paths = new Set<string>()
   const problems: string[] = []
   const sum = new Sum()
-  const visit = (path: string, node: Znode) => {
+  const visit = (path: string, node: StoredZnode) => {
     if (paths.has(path)) problems.push(`two znodes have the path ${path}`)
     paths.add(path)
     if (path !== '' && !paths.has(parentOf(path)!)) problems.push(`${path} comes before its parent`)

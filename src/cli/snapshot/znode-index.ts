@@ -3,7 +3,7 @@ import type { Acl } from '../../../spec/vocabulary/index.js'
 import { nodeCompression } from '../../runtime/node-compression.js'
 import { crc32Of } from '../../tree/digest/crc32.js'
 import { znodeDigest } from '../../tree/digest/znode-digest.js'
-import type { Znode } from '../../tree/znode.js'
+import type { StoredZnode } from '../../tree/znode.js'
 
 const crc32 = crc32Of(nodeCompression)
 
@@ -21,7 +21,7 @@ export interface ZnodeMark {
 const noData = Buffer.alloc(0)
 
 /** Marks znodes. Lists that are one object are read once. */
-export function znodeMarker(): (path: string, node: Znode) => ZnodeMark {
+export function znodeMarker(): (path: string, node: StoredZnode) => ZnodeMark {
   const acls = new Map<readonly Acl[], number>()
   return (path, node) => {
     let acl = acls.get(node.acl)

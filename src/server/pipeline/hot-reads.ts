@@ -5,6 +5,7 @@
 import { ErrorCode, OpCode, Perms, type Id } from '../../../spec/vocabulary/index.js'
 import type { Znode } from '../../tree/znode.js'
 import type { JuteReader, JuteWriter } from '../../wire/index.js'
+import { writeDataOf, writeStatOf } from '../../wire/znode-bytes.js'
 import type { ConnectionNumber } from '../effects.js'
 import type { Database } from '../database.js'
 
@@ -32,8 +33,8 @@ export function answerHot(
   out.long(state.lastZxid)
   out.int(err)
   if (node !== undefined && err === ErrorCode.Ok) {
-    if (type === OpCode.getData) out.compactBuffer(node.stored)
-    writeNodeStat(out, node)
+    if (type === OpCode.getData) writeDataOf(out, node)
+    writeStatOf(out, node, state.tree.shownOwner(node))
   }
   out.endFrame(frame)
   if (!watch) return path
@@ -54,18 +55,4 @@ function errorOf(
   if (node === undefined) return ErrorCode.NoNode
   const isPermitted = type === OpCode.exists || state.access.permits(node.acl, Perms.READ, identities)
   return isPermitted ? ErrorCode.Ok : ErrorCode.NoAuth
-}
-
-function writeNodeStat(out: JuteWriter, node: Znode): void {
-  out.long(node.czxid)
-  out.long(node.mzxid)
-  out.longFromNumber(node.ctime)
-  out.longFromNumber(node.mtime)
-  out.int(node.version)
-  out.int(node.cversion)
-  out.int(node.aversion)
-  out.long(node.shownOwner)
-  out.int(node.dataLength)
-  out.int(node.childCount)
-  out.long(node.pzxid)
 }

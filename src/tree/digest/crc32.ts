@@ -1,11 +1,12 @@
 /** CRC-32 as zlib has it, for short inputs: a call into zlib takes longer than these few steps. */
+import { viewOf } from '../../collections/copy-bytes.js'
 
 /** Continues a checksum over more bytes; it begins as 0. */
 export type Crc32 = (bytes: Uint8Array, checksum: number) => number
 
 /** The platform's function, or else that of this file. */
 export const crc32Of = ({ crc32 }: { readonly crc32?: Crc32 | undefined }): Crc32 =>
-  crc32 ?? ((bytes, before) => shortCrc32(bytes, 0, bytes.length, before))
+  crc32 ?? ((bytes, before) => shortCrc32(viewOf(bytes), 0, bytes.length, before) >>> 0)
 
 /** Eight tables of 256, for eight bytes at a time. */
 const tables = makeTables()
@@ -24,22 +25,23 @@ function makeTables(): Int32Array {
   return made
 }
 
-/** Continues a checksum over a part of the bytes. */
-export function shortCrc32(bytes: Uint8Array, start: number, end: number, checksum: number): number {
+/** Continues a checksum over a part of the bytes. @returns a signed number */
+export function shortCrc32(words: DataView, start: number, end: number, checksum: number): number {
   let crc = ~checksum
   let at = start
   for (; at + 8 <= end; at += 8) {
-    crc ^= bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)
+    const first = crc ^ words.getInt32(at, true)
+    const second = words.getInt32(at + 4, true)
     crc =
-      tables[0x700 + (crc & 255)]! ^
-      tables[0x600 + ((crc >>> 8) & 255)]! ^
-      tables[0x500 + ((crc >>> 16) & 255)]! ^
-      tables[0x400 + (crc >>> 24)]! ^
-      tables[0x300 + bytes[at + 4]!]! ^
-      tables[0x200 + bytes[at + 5]!]! ^
-      tables[0x100 + bytes[at + 6]!]! ^
-      tables[bytes[at + 7]!]!
+      tables[0x700 + (first & 255)]! ^
+      tables[0x600 + ((first >>> 8) & 255)]! ^
+      tables[0x500 + ((first >>> 16) & 255)]! ^
+      tables[0x400 + (first >>> 24)]! ^
+      tables[0x300 + (second & 255)]! ^
+      tables[0x200 + ((second >>> 8) & 255)]! ^
+      tables[0x100 + ((second >>> 16) & 255)]! ^
+      tables[second >>> 24]!
   }
-  for (; at < end; at++) crc = (crc >>> 8) ^ tables[(crc ^ bytes[at]!) & 255]!
-  return ~crc >>> 0
+  for (; at < end; at++) crc = (crc >>> 8) ^ tables[(crc ^ words.getUint8(at)) & 255]!
+  return ~crc
 }

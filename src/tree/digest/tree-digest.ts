@@ -4,7 +4,7 @@
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Crc32 } from './crc32.js'
-import { type DigestedZnode, digestVersion, isDigested, znodeDigest } from './znode-digest.js'
+import { contentOfRecord, digestOfRecord, digestVersion, isDigested } from './znode-digest.js'
 import type { Znode } from '../znode.js'
 import { digestOf, type Halves, halvesOf, Sum } from './sum.js'
 
@@ -28,12 +28,6 @@ export interface DigestCheck {
   mismatch(zxid: Zxid): void
 }
 
-/** Digests of znodes that proposed writes will change. */
-export interface Foreseen {
-  /** That of the next one, if it has become exactly what was expected. */
-  digestOf(path: string, node: DigestedZnode): number | undefined
-}
-
 /** Every 128th digest is kept, and so many of them. */
 const interval = 128n
 const historySize = 1024
@@ -44,8 +38,6 @@ export class TreeDigest {
   /** The digest that a snapshot has for a later transaction: until then the tree is a mixture. */
   private awaited: ZxidDigest | undefined
   readonly sum = new Sum()
-  /** The digests that were computed when the writes were proposed, where this server did that. */
-  foreseen: Foreseen | undefined
   /** The next zxid whose digest may be kept. */
   private nextKept = 0n
 
@@ -64,22 +56,19 @@ export class TreeDigest {
     return this.check.mismatches
   }
 
-  add(at: string, node: Znode): void {
-    if (!isDigested(at)) return
-    const path = at === '/' ? '' : at
-    node.digest = this.foreseen?.digestOf(path, node) ?? znodeDigest(this.check.crc32, path, node)
+  /** A znode has new data. */
+  readContent(node: Znode): void {
+    node.content = contentOfRecord(this.check.crc32, node)
+  }
+
+  add(path: string, node: Znode): void {
+    if (!isDigested(path)) return
+    node.digest = digestOfRecord(node)
     this.sum.add(node.digest)
   }
 
   remove(path: string, node: Znode): void {
     if (isDigested(path)) this.sum.subtract(node.digest)
-  }
-
-  clear(): void {
-    this.sum.clear()
-    this.history.length = 0
-    this.nextKept = 0n
-    this.awaited = undefined
   }
 
   /** The tree is as of a snapshot at a zxid, which has a digest of its own. */

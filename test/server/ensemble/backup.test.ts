@@ -27,7 +27,9 @@ function leaderOf(ensemble: OwnEnsemble): number {
 /** The names below the root, on each server once it serves. */
 async function names(ensemble: OwnEnsemble): Promise<string[][]> {
   await until('all serve', () => servers.every((server) => ensemble.server(server).core !== undefined))
-  return servers.map((server) => ensemble.server(server).tree.get('/')!.childNames.sort())
+  return servers.map((server) =>
+    ensemble.server(server).tree.childNames(ensemble.server(server).tree.get('/')!).sort(),
+  )
 }
 
 test('SERVICE-76, RESTORATION-10: all servers have the restored tree, and keep later writes', async (t) => {

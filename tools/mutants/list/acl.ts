@@ -117,9 +117,9 @@ export const aclMutants: readonly Mutant[] = [
   },
   {
     id: 'unknown-list-is-open',
-    file: 'src/storage/snapshot-format.ts',
-    find: 'acls.get(reader.long()) ?? unknownAcl',
-    replace: 'acls.get(reader.long()) ?? openAcl',
+    file: 'src/storage/snapshot-stream.ts',
+    find: '.time()) ?? unknownAcl',
+    replace: '.time()) ?? openAcl',
     rules: ['ACL-25'],
   },
   {

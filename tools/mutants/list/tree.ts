@@ -43,8 +43,8 @@ export const treeMutants: readonly Mutant[] = [
   {
     id: 'orphan-not-taken-in',
     file: 'src/tree/data-tree.ts',
-    find: 'if (there.isChildOf(parent))',
-    replace: 'if (this.nodes.has(path))',
+    find: 'this.nodes.isChild(there, parent)',
+    replace: 'true',
     rules: ['SERVICE-59'],
     tests: ['dist/test/tree/data-tree.test.js'],
     unseen:
@@ -197,8 +197,8 @@ export const treeMutants: readonly Mutant[] = [
   {
     id: 'mtime-kept-on-set',
     file: 'src/tree/data-tree.ts',
-    find: 'node.mtime = header.time;',
-    replace: '',
+    find: 'this.replaceData(node, data);\n        node.mtime = header.time;',
+    replace: 'this.replaceData(node, data);',
     rules: ['TREE-59'],
   },
   {
