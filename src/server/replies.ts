@@ -4,6 +4,7 @@ import {
   OpCode,
   Perms,
   type Reply,
+  type Result,
   type SessionId,
   type Zxid,
 } from '../../spec/vocabulary/index.js'
@@ -75,12 +76,7 @@ export class Replies {
     const asker = { sessionId: connection.sessionId, identities: pending.identities }
     const { err, result } =
       pending.malformed ?? state.read(pending.request!, asker, connection.id, this.deliver)
-    this.reply(pending, {
-      xid: pending.xid,
-      zxid: state.lastZxid,
-      err,
-      ...(result === undefined ? {} : { result }),
-    })
+    this.reply(pending, replyOf(pending.xid, state.lastZxid, err, result))
   }
 
   private answerWrite(pending: Pending, outcome: Outcome): void {
@@ -90,7 +86,7 @@ export class Replies {
     // SESSION-97: the leader doesn't know the session, so its error is less precise.
     const err = outcome.err === ErrorCode.SessionExpired ? (pending.localErr ?? outcome.err) : outcome.err
     const { zxid } = pending.transaction!.header
-    this.reply(pending, { xid: pending.xid, zxid, err, ...(result === undefined ? {} : { result }) })
+    this.reply(pending, replyOf(pending.xid, zxid, err, result))
   }
 
   /** SERVICE-42, WATCHER-40, WATCHER-41: the watches on a change fire before the next change. */
@@ -141,17 +137,16 @@ export class Replies {
     const { transaction, request, arrived } = pending
     const { metrics, slow } = this.context
     const took = this.context.now() - arrived
-    if (took >= slow.least) this.keepSlow(pending, took)
+    const path = request !== undefined && 'path' in request ? request.path : null
+    if (slow.wants(took, pending.type, path)) this.keepSlow(pending, path, took)
     if (transaction !== undefined) metrics.updates.add(took)
     else {
       metrics.reads.add(took)
-      if (request !== undefined && 'path' in request)
-        this.reads.read(request.path, bytes, this.context.inputs)
+      if (path !== null) this.reads.read(path, bytes, this.context.inputs)
     }
   }
 
-  private keepSlow({ type, request, sessionId: session, connection }: Pending, ms: number): void {
-    const path = request !== undefined && 'path' in request ? request.path : null
+  private keepSlow({ type, sessionId: session, connection }: Pending, path: string | null, ms: number): void {
     this.context.slow.add({ ms, at: this.context.now(), type, path, session, peer: connection.peer })
   }
 
@@ -173,6 +168,10 @@ export class Replies {
     connection.stats.answered(type, xid, zxid, arrived, now)
     this.context.sent(connection)
   }
+}
+
+function replyOf(xid: number, zxid: Zxid, err: number, result: Result | undefined): Reply {
+  return result === undefined ? { xid, zxid, err } : { xid, zxid, err, result }
 }
 
 /** Whether a write failed because its session has moved; a multi has that error in its parts. */

@@ -30,8 +30,14 @@ const most = 10
 
 export class SlowRequests {
   private kept: SlowRequest[] = []
-  /** Faster requests need not be added. */
-  least = 1
+  private least = 1
+
+  /** Whether a request belongs to the slowest. Nearly every request under load is asked about, so this makes no object. */
+  wants(ms: number, type: number, path: string | null): boolean {
+    if (ms < this.least) return false
+    for (const kept of this.kept) if (kept.ms >= ms && kept.type === type && kept.path === path) return false
+    return true
+  }
 
   add(request: SlowRequest): void {
     this.kept = slowestOf([...this.kept, request], most)

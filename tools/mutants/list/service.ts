@@ -28,15 +28,15 @@ export const serviceMutants: readonly Mutant[] = [
   {
     id: 'read-carries-its-own-zxid',
     file: 'src/server/replies.ts',
-    find: 'xid: pending.xid,\n            zxid: state.lastZxid,',
-    replace: 'xid: pending.xid,\n            zxid: 0n,',
+    find: 'replyOf(pending.xid, state.lastZxid,',
+    replace: 'replyOf(pending.xid, 0n,',
     rules: ['SERVICE-30'],
   },
   {
     id: 'write-carries-the-previous-zxid',
     file: 'src/server/replies.ts',
-    find: 'this.reply(pending, { xid: pending.xid, zxid, err,',
-    replace: 'this.reply(pending, { xid: pending.xid, zxid: zxid - 1n, err,',
+    find: 'replyOf(pending.xid, zxid, err,',
+    replace: 'replyOf(pending.xid, zxid - 1n, err,',
     rules: ['SERVICE-30', 'WIRE-33'],
   },
   {
@@ -112,8 +112,8 @@ export const serviceMutants: readonly Mutant[] = [
   {
     id: 'create2-shows-the-parent',
     file: 'src/tree/data-tree.ts',
-    find: 'path, stat: node.stat() }',
-    replace: 'path, stat: parent.stat() }',
+    find: 'path, stat: this.stat(node) }',
+    replace: 'path, stat: this.stat(parent) }',
     rules: ['TREE-41'],
   },
   {
