@@ -18,8 +18,6 @@ export class Proposals {
   private logged: Zxid = 0n
   /** RECONFIGURATION-21: what was proposed during the last change of the quorums needs the earlier ones too. */
   private earlier: { readonly quorums: Quorums; readonly upTo: Zxid } | undefined
-  /** Used anew for each count. */
-  private readonly counted = new Set<bigint>()
 
   constructor(
     private readonly sid: bigint,
@@ -82,8 +80,7 @@ export class Proposals {
   }
 
   private isOnQuorum(zxid: Zxid, followers: readonly LearnerHandler[]): boolean {
-    const { counted } = this
-    counted.clear()
+    const counted = new Set<bigint>()
     if (this.logged >= zxid) counted.add(this.sid)
     for (const follower of followers) if (follower.acknowledged >= zxid) counted.add(follower.sid)
     return this.quorums.isQuorum(counted, zxid) && this.isEarlierQuorum(counted, zxid)

@@ -2,9 +2,13 @@
 import { connect, createServer, isIP, type LookupFunction, type Socket } from 'node:net'
 import { reasonOf } from '../platform/connect-first.js'
 import type { Link, LinkListener, PeerAddress, PeerNetwork, PeerPort } from '../platform/peer-network.js'
+import { JuteWriter } from '../wire/jute-writer.js'
 import { listenOn, type Resolve, systemResolve } from './listening.js'
 
 const options = { noDelay: true, keepAlive: true, allowHalfOpen: false }
+
+/** Bytes up to which a message is copied. A socket takes far longer for many short buffers than for one. */
+const short = 4096
 
 /** A socket as a connection between servers. */
 class SocketLink implements Link {
@@ -12,26 +16,27 @@ class SocketLink implements Link {
   /** Called when all sent bytes have left. Node's event `drain` is only for streams that were full. */
   drained = (): void => {}
   private isCorked = false
+  private readonly gathered = new JuteWriter()
 
   constructor(private readonly socket: Socket) {
     this.peer = `${socket.remoteAddress ?? 'unknown'}:${socket.remotePort ?? 0}`
   }
 
   get unsent(): number {
-    return this.socket.writableLength
+    return this.socket.writableLength + this.gathered.position
   }
 
   /** All messages of one input leave in one write. */
   send(bytes: Uint8Array): void {
     if (this.socket.destroyed) return
-    if (this.isCorked) {
-      this.socket.write(bytes)
-      return
+    if (!this.isCorked) {
+      this.isCorked = true
+      this.socket.cork()
+      process.nextTick(this.uncork)
     }
-    this.isCorked = true
-    this.socket.cork()
-    process.nextTick(this.uncork)
-    this.socket.write(bytes, this.written)
+    if (bytes.length > short || this.gathered.position > 16 * short) this.writeGathered()
+    if (bytes.length > short) this.socket.write(bytes, this.written)
+    else this.gathered.raw(bytes)
   }
 
   pause(): void {
@@ -43,6 +48,7 @@ class SocketLink implements Link {
   }
 
   end(): void {
+    this.writeGathered()
     this.socket.end()
   }
 
@@ -50,7 +56,12 @@ class SocketLink implements Link {
     this.socket.destroy()
   }
 
+  private writeGathered(): void {
+    if (this.gathered.position > 0) this.socket.write(this.gathered.take(), this.written)
+  }
+
   private readonly uncork = (): void => {
+    this.writeGathered()
     this.isCorked = false
     this.socket.uncork()
   }

@@ -3,6 +3,7 @@
  * when it is read.
  */
 import type { Id, Zxid } from '../../../spec/vocabulary/index.js'
+import { viewOf } from '../../collections/copy-bytes.js'
 import { JuteReader } from '../jute-reader.js'
 import { JuteWriter } from '../jute-writer.js'
 import { MarshallingError } from '../marshalling-error.js'
@@ -45,6 +46,10 @@ const mostIdentities = 1024
 /** Bytes of type, zxid and the data's length. */
 const headSize = 16
 
+const noBytes = Buffer.alloc(0)
+const noWords = viewOf(noBytes)
+const noIdentities: readonly Id[] = []
+
 const writer = new JuteWriter()
 
 /** A packet's bytes. `write` appends its data; none is written where it is left out. */
@@ -66,12 +71,16 @@ export function packetBytes(
   // Apache omits an empty list.
   writer.int(identities.length === 0 ? -1 : identities.length)
   for (const id of identities) writeId(writer, id)
-  return writer.take()
+  return writer.takeShared()
 }
 
 /** Splits a stream into packets. */
 export class QuorumPacketStream {
-  private pieces: Buffer[] = []
+  /** The bytes that are being read, from `at` on, and those that have come since. */
+  private bytes: Buffer = noBytes
+  private words = noWords
+  private at = 0
+  private later: Buffer[] = []
   private size = 0
   /** Bytes that there must be before another look is worth while. */
   private needed = headSize
@@ -82,7 +91,7 @@ export class QuorumPacketStream {
   /** Adds bytes, which the caller must not change afterwards. */
   push(bytes: Buffer): void {
     if (bytes.length === 0) return
-    this.pieces.push(bytes)
+    this.later.push(bytes)
     this.size += bytes.length
   }
 
@@ -92,23 +101,24 @@ export class QuorumPacketStream {
    */
   next(): QuorumPacket | undefined {
     if (this.size < this.needed) return undefined
-    const bytes = this.whole()
-    const length = bytes.readInt32BE(12)
+    this.join()
+    const { bytes, words, at, size } = this
+    const length = words.getInt32(at + 12)
     if (length < -1 || length > this.limit)
       throw new MarshallingError(12, `data of -1 to ${this.limit} bytes`, String(length))
     const end = headSize + Math.max(length, 0)
-    if (bytes.length < end + 4) return this.wait(end + 4)
-    const count = bytes.readInt32BE(end)
+    if (size < end + 4) return this.wait(end + 4)
+    const count = words.getInt32(at + end)
     if (count > mostIdentities)
       throw new MarshallingError(end, `at most ${mostIdentities} identities`, String(count))
-    const identitiesEnd = this.endOfIdentities(bytes, end + 4, count)
-    if (bytes.length < identitiesEnd) return this.wait(identitiesEnd)
-    const identities = readIdentities(bytes, end + 4, count)
-    this.rest(bytes.subarray(identitiesEnd))
+    const identitiesEnd = this.endOfIdentities(end + 4, count)
+    if (size < identitiesEnd) return this.wait(identitiesEnd)
+    const identities = count > 0 ? readIdentities(bytes, at + end + 4, count) : noIdentities
+    this.skip(identitiesEnd)
     return {
-      type: bytes.readInt32BE(0),
-      zxid: bytes.readBigInt64BE(4),
-      data: length < 0 ? null : bytes.subarray(headSize, end),
+      type: words.getInt32(at),
+      zxid: words.getBigInt64(at + 4),
+      data: length < 0 ? null : bytes.subarray(at + headSize, at + end),
       identities,
     }
   }
@@ -120,18 +130,19 @@ export class QuorumPacketStream {
 
   /** The bytes after the last packet, where a snapshot's stream begins. */
   takeRest(): Buffer {
-    const bytes = this.whole()
-    this.rest(Buffer.alloc(0))
-    return bytes
+    this.join()
+    const rest = this.bytes.subarray(this.at)
+    this.skip(rest.length)
+    return rest
   }
 
   /** The end of the identities, or the number of bytes needed to find it. */
-  private endOfIdentities(bytes: Buffer, start: number, count: number): number {
+  private endOfIdentities(start: number, count: number): number {
     let at = start
     // A scheme and an id, each with its length.
     for (let left = 2 * count; left > 0; left--) {
-      if (bytes.length < at + 4) return at + 4
-      const length = bytes.readInt32BE(at)
+      if (this.size < at + 4) return at + 4
+      const length = this.words.getInt32(this.at + at)
       const most = this.limit - (at + 4 - start)
       // An id may be null; a scheme may not.
       const least = left % 2 === 0 ? 0 : -1
@@ -142,7 +153,7 @@ export class QuorumPacketStream {
           String(length),
         )
       at += 4 + Math.max(length, 0)
-      if (bytes.length < at) return at
+      if (this.size < at) return at
     }
     return at
   }
@@ -152,19 +163,30 @@ export class QuorumPacketStream {
     return undefined
   }
 
-  private whole(): Buffer {
-    if (this.pieces.length !== 1) this.pieces = [Buffer.concat(this.pieces)]
-    return this.pieces[0]!
+  private join(): void {
+    const { later } = this
+    if (later.length === 0) return
+    const isOne = this.bytes === noBytes && later.length === 1
+    this.bytes = isOne ? later[0]! : Buffer.concat([this.bytes.subarray(this.at), ...later])
+    this.words = viewOf(this.bytes)
+    this.at = 0
+    this.later = []
   }
 
-  private rest(bytes: Buffer): void {
-    this.pieces = bytes.length === 0 ? [] : [bytes]
-    this.size = bytes.length
+  private skip(count: number): void {
+    this.at += count
+    this.size -= count
     this.needed = headSize
+    if (this.size > 0) return
+    this.bytes = noBytes
+    this.words = noWords
+    this.at = 0
   }
 }
 
 function readIdentities(bytes: Buffer, start: number, count: number): Id[] {
   const reader = new JuteReader(bytes, start)
-  return Array.from({ length: Math.max(count, 0) }, () => readId(reader))
+  const identities: Id[] = []
+  while (identities.length < count) identities.push(readId(reader))
+  return identities
 }

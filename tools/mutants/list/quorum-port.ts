@@ -23,7 +23,7 @@ export const quorumPortMutants: readonly Mutant[] = [
   {
     id: 'identities-read-before-they-are-whole',
     file: 'src/wire/peer/quorum-packet.ts',
-    find: 'if (bytes.length < identitiesEnd)\n            return this.wait(identitiesEnd);',
+    find: 'if (size < identitiesEnd)\n            return this.wait(identitiesEnd);',
     replace: '',
     rules: ['BROADCAST-90'],
     tests,
@@ -31,15 +31,15 @@ export const quorumPortMutants: readonly Mutant[] = [
   {
     id: 'next-packet-waits-as-long-as-the-last',
     file: 'src/wire/peer/quorum-packet.ts',
-    find: 'this.size = bytes.length;\n        this.needed = headSize;',
-    replace: 'this.size = bytes.length;',
+    find: 'this.size -= count;\n        this.needed = headSize;',
+    replace: 'this.size -= count;',
     rules: ['BROADCAST-90'],
     tests,
   },
   {
     id: 'rest-taken-and-kept',
     file: 'src/wire/peer/quorum-packet.ts',
-    find: 'this.rest(Buffer.alloc(0));',
+    find: 'this.skip(rest.length);',
     replace: '',
     rules: ['BROADCAST-95'],
     tests,
