@@ -2,7 +2,9 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { draw, diagramName, formats, type Format } from '../diagram/draw.js'
+import { drawChanged } from '../diagram/kept-drawings.js'
 import { machines } from '../diagram/machines.js'
+import { findRoot } from '../rules/read-rules.js'
 import { checkWritableFolder } from './arguments/output-files.js'
 import { type Flag, formatHelp, parseArguments, UsageError } from './usage.js'
 
@@ -39,9 +41,12 @@ export async function diagrams(args: readonly string[]): Promise<number> {
     )
   }
   await mkdir(out, { recursive: true })
+  const kept = join(findRoot(), 'docs/diagrams')
   let count = 0
   for (const machine of chosen) {
-    for (const { name, text } of await draw(machine, format)) {
+    for (const { name, text } of await (format === 'svg'
+      ? drawChanged(machine, kept)
+      : draw(machine, format))) {
       await writeFile(join(out, name), text)
       count++
     }

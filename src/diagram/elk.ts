@@ -4,5 +4,6 @@ import type { ELK } from 'elkjs/lib/elk-api.js'
 
 export type { ElkExtendedEdge, ElkNode } from 'elkjs/lib/elk-api.js'
 
-/** ELK, run in this thread. */
-export const Elk = createRequire(import.meta.url)('elkjs/lib/elk.bundled.js') as new () => ELK
+/** ELK, run in this thread. It takes a second to load, so that waits for the first layout. */
+export const newElk = (): ELK =>
+  new (createRequire(import.meta.url)('elkjs/lib/elk.bundled.js') as new () => ELK)()

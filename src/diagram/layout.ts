@@ -2,7 +2,7 @@
  * Lays out a view's states, arrows and labels on a page. It tries ELK's layered layout downwards and sideways, and keeps the
  * better one. `svg.ts` draws the result.
  */
-import { Elk, type ElkExtendedEdge, type ElkNode } from './elk.js'
+import { newElk, type ElkExtendedEdge, type ElkNode } from './elk.js'
 import type { ChartState, ChartTransition } from './chart.js'
 import { sizeOf, type Widths } from './label.js'
 import { type Level, reference } from './level.js'
@@ -139,7 +139,7 @@ async function placeOnce(view: View, layout: Layout): Promise<Drawing> {
   if (view.focus.path === '') frame.children?.push(...outside)
   else root.children.push(...outside)
   root.edges = view.links.map((link, at) => edgeOf(link, at, view, layout))
-  const result = await new Elk().layout(root)
+  const result = await newElk().layout(root)
 
   const visit = (node: ElkNode): void => {
     const what = shown.get(node.id)

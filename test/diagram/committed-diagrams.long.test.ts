@@ -5,7 +5,7 @@ import test from 'ava'
 import { draw, picturesOfMachine } from '../../src/diagram/draw.js'
 import { page } from '../../src/diagram/layout.js'
 import { machines } from '../../src/diagram/machines.js'
-import { committedFiles, posterFiles } from '../../tools/generate/committed-diagrams.js'
+import { committedFiles } from '../../tools/generate/committed-diagrams.js'
 import { isNight, sampleOf } from '../support/runs.js'
 
 const docs = join(import.meta.dirname, '..', '..', '..', 'docs')
@@ -43,9 +43,9 @@ test('the committed diagrams are fresh: `npm run diagrams` renews them', async (
   const names = readdirSync(join(docs, 'diagrams'))
   const read = (path: string) =>
     existsSync(join(docs, path)) ? readFileSync(join(docs, path), 'utf8') : undefined
-  const files = isNight ? await committedFiles(read) : await posterFiles(read, new Set(names))
+  const files = await committedFiles(read)
   for (const each of drawn)
     for (const { name, text } of await draw(each, 'svg')) files.set(`diagrams/${name}`, text)
   for (const [path, text] of files) t.true(read(path) === text, `docs/${path} is stale`)
-  if (isNight) for (const name of names) t.true(files.has(`diagrams/${name}`), `${name} is of no machine`)
+  for (const name of names) t.true(files.has(`diagrams/${name}`), `${name} is of no machine`)
 })

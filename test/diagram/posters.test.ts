@@ -65,7 +65,7 @@ test('the steps of each side lead from one to the next', (t) => {
   }
 })
 
-test('the committed poster of leader and follower is fresh: `npm run diagrams -- posters` renews it', (t) => {
+test('the committed poster of leader and follower is fresh: `npm run diagrams` renews it', (t) => {
   const file = join(import.meta.dirname, '../../../docs/diagrams/poster-leader-and-follower.svg')
   t.is(readFileSync(file, 'utf8'), drawPair())
 })

@@ -1,6 +1,7 @@
 /** The committed diagrams: all files of `docs/` that `npm run diagrams` writes, with their content. */
 import { allStates, chartOf } from '../../src/diagram/chart.js'
-import { diagramName, draw } from '../../src/diagram/draw.js'
+import { type DiagramFile, diagramName } from '../../src/diagram/draw.js'
+import { drawChanged, indexName, keptIndex } from '../../src/diagram/kept-drawings.js'
 import { drawFlows } from './message-flows.js'
 import { drawPosters } from '../../src/diagram/poster/posters.js'
 import { machines, type RegisteredMachine } from '../../src/diagram/machines.js'
@@ -9,30 +10,21 @@ import { indexOf, pageOf, type DrawnMachine, type ShownPicture } from './subsyst
 /** Reads the current page, so that its hand-written part is kept; undefined if there is none. */
 export type ReadPage = (path: string) => string | undefined
 
-/** Text by path relative to `docs/`: new pictures, and the pages that show them. */
+/** Text by path relative to `docs/`: the pictures, and the pages that show them. */
 export async function committedFiles(readPage: ReadPage): Promise<Map<string, string>> {
   const files = new Map<string, string>()
-  const pictures = new Map<RegisteredMachine, readonly ShownPicture[]>()
+  const pictures = new Map<RegisteredMachine, readonly DiagramFile[]>()
   for (const registered of machines) {
-    const drawn = await draw(registered, 'svg')
+    const drawn = await drawChanged(registered, 'docs/diagrams')
     for (const { name, text } of drawn) files.set(`diagrams/${name}`, text)
     pictures.set(registered, drawn)
   }
+  files.set(`diagrams/${indexName}`, keptIndex(pictures))
   for (const { name, text } of await drawPosters()) files.set(`diagrams/${name}`, text)
   for (const { name, text } of drawFlows()) files.set(`diagrams/${name}`, text)
   for (const [path, text] of subsystemPages(readPage, (registered) => pictures.get(registered)!))
     files.set(path, text)
   return files
-}
-
-/** The posters and the pages alone: the layout of the reference drawings takes minutes. */
-export async function posterFiles(
-  readPage: ReadPage,
-  names: ReadonlySet<string>,
-): Promise<Map<string, string>> {
-  const posters = await drawPosters()
-  const pages = subsystemPages(readPage, (registered) => picturesAmong(names, registered))
-  return new Map([...posters.map(({ name, text }) => [`diagrams/${name}`, text] as const), ...pages])
 }
 
 /** The subsystems' pages, with a table of every transition. Uses the given pictures without a new layout. */

@@ -1,0 +1,23 @@
+/** Kept drawings are used only for the machines that they show. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import test from 'ava'
+import { createMachine } from 'xstate'
+import { drawChanged, indexName, keptIndex } from '../../src/diagram/kept-drawings.js'
+import { machines } from '../../src/diagram/machines.js'
+import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
+
+const lamp = (event: string) => ({
+  ...machines[0]!,
+  machine: createMachine({ id: 'lamp', initial: 'off', states: { off: { on: { [event]: 'on' } }, on: {} } }),
+})
+
+test('a machine is laid out again only if it has changed', async (t) => {
+  const folder = new ScratchFolder('drawings')
+  t.teardown(() => folder.remove())
+  const file = { name: 'lamp.svg', part: '', text: 'as it was drawn' }
+  writeFileSync(join(folder.path, file.name), file.text)
+  writeFileSync(join(folder.path, indexName), keptIndex(new Map([[lamp('PRESS'), [file]]])))
+  t.deepEqual(await drawChanged(lamp('PRESS'), folder.path), [file])
+  t.regex((await drawChanged(lamp('PULL'), folder.path))[0]!.text, /<svg[^]*PULL/)
+})
