@@ -7,14 +7,17 @@ import { benchClients } from './clients/bench-clients.js'
 import { clientTable } from './clients/client-table.js'
 import { hasApache } from './contenders.js'
 import { benchEnsembles } from './ensemble-rounds.js'
+import { benchLarge } from './large-rounds.js'
 import { ensembleLoads, loads } from './loads.js'
 import { benchProxy } from './proxy-rounds.js'
-import { rows, table } from './report.js'
+import { fallen, remember, rememberedRatios } from './remembered-ratios.js'
+import { type Row, rows, table } from './report.js'
 import { type BenchOptions, runRounds } from './rounds.js'
 import { benchTls } from './tls-rounds.js'
 
-const help = `npm run bench -- [ensemble | proxy | clients | tls] [options]
+const help = `npm run bench -- [ensemble | large | proxy | clients | tls] [options]
   ensemble          three servers of each in place of one: loads, a killed leader, a follower far behind, memory
+  large             a million znodes: start, memory, the longest read during a snapshot
   proxy             what \`zoospec proxy\` adds to a request, and how many get through
   clients           zoospec/client and other clients on one server; npm installs them into a folder for temporary files
   tls               the port for TLS beside the plain one
@@ -26,10 +29,11 @@ const help = `npm run bench -- [ensemble | proxy | clients | tls] [options]
   --only TEXT       only loads whose name contains TEXT; memory and start are measures of their own. Of ensembles: only
                     rows whose name contains TEXT; what is measured after the loads still runs them first
   --zoospec-only    without Apache
+  --remember        renews tools/bench/ratios.json. Every run reports the ratios that are a tenth below it
   --json            the rows and every round's values, as JSON on standard output
 `
 
-const subjects = ['ensemble', 'proxy', 'clients', 'tls']
+const subjects = ['ensemble', 'large', 'proxy', 'clients', 'tls']
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -41,6 +45,7 @@ const { values, positionals } = parseArgs({
     processes: { type: 'string' },
     only: { type: 'string' },
     'zoospec-only': { type: 'boolean', default: false },
+    remember: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
     help: { type: 'boolean', default: false },
   },
@@ -78,7 +83,7 @@ async function main(): Promise<void> {
   }
   if (more.length > 0 || (what !== undefined && !subjects.includes(what)))
     throw new RangeError(
-      `"${positionals.join(' ')}" is nothing to measure; expected "ensemble", "proxy", "clients", "tls" or nothing`,
+      `"${positionals.join(' ')}" is nothing to measure; expected "ensemble", "large", "proxy", "clients", "tls" or nothing`,
     )
   if (what === 'proxy') {
     process.stdout.write(await benchProxy(plan))
@@ -93,22 +98,27 @@ async function main(): Promise<void> {
     process.stdout.write(values.json ? `${JSON.stringify(lines, null, 2)}\n` : `\n${clientTable(lines)}`)
     return
   }
-  if (what === 'ensemble') {
-    const lines = await benchEnsembles({ ...plan, loads: ensembleLoads }, isAsked)
+  if (what === 'ensemble' || what === 'large') {
+    const lines = await (what === 'large'
+      ? benchLarge(plan)
+      : benchEnsembles({ ...plan, loads: ensembleLoads }, isAsked))
     process.stdout.write(
       values.json ? `${JSON.stringify(lines, null, 2)}\n` : `\n${table(lines, { ceiling: new Map() })}`,
     )
-    return
+    return compare(lines)
   }
   const results = await runRounds(plan)
   const lines = rows(plan, results)
-  if (!values.json) {
-    process.stdout.write(`\n${table(lines, results)}`)
-    return
-  }
   const plainly = (_key: string, value: unknown) =>
     value instanceof Map ? (Object.fromEntries(value) as unknown) : value
-  process.stdout.write(`${JSON.stringify({ rows: lines, rounds: results }, plainly, 2)}\n`)
+  const json = JSON.stringify({ rows: lines, rounds: results }, plainly, 2)
+  process.stdout.write(values.json ? `${json}\n` : `\n${table(lines, results)}`)
+  compare(lines)
+}
+
+function compare(lines: readonly Row[]): void {
+  for (const line of fallen(lines, rememberedRatios())) process.stderr.write(`${line}\n`)
+  if (values.remember) remember(lines)
 }
 
 try {

@@ -35,16 +35,16 @@ export const loads: readonly Load[] = [
   pipelined('getData', 4),
   pipelined('exists', 4),
   single('getData', 1.2),
-  pipelined('setData', 2),
-  single('setData', 1.5),
-  pipelined('create', 2),
+  pipelined('setData', 5),
+  single('setData', 1.8),
+  pipelined('create', 4),
 ]
 
 /** Loads of an ensemble of three: connections to each server in turn. */
 export const ensembleLoads: readonly Load[] = (
   [
     ['getData', 2.5],
-    ['setData', 2],
+    ['setData', 6],
     ['mixed', 2],
     ['create', 2],
   ] as const
@@ -58,7 +58,7 @@ export const ensembleLoads: readonly Load[] = (
 }))
 
 /** Other measurements of an ensemble: the factor by which each must be better than Apache's. */
-export const ensembleTargets = { failover: 2, catchUp: 2, memory: 3 }
+export const ensembleTargets = { failover: 2, catchUp: 3, memory: 1.2 }
 /** Znodes in the ensemble while memory and the return of followers and leaders are measured: the same for all servers. */
 export const ensembleZnodes = 50_000
 /** Transactions that a returning follower has missed. */
@@ -68,7 +68,10 @@ export const behind = 100_000
 export const idle = { sessions: 10_000, watches: 100_000, target: 1 / 3 }
 
 /** Znodes in the data directory for the measurement of a start, and the factor by which it must be faster than Apache's. */
-export const startup = { znodes: 100_000, target: 2 }
+export const startup = { znodes: 100_000, target: 4 }
+
+/** Znodes of a large server, and the factors by which it must be better than Apache's. */
+export const large = { znodes: 1_000_000, start: 4, memory: 2, pause: 1 }
 
 /** The parent of the znodes that loads use. */
 export const root = '/bench'

@@ -196,7 +196,7 @@ async function startups(plan: BenchOptions, results: Results, folder: string): P
 }
 
 /** A start that lost the data would be fast, so the data is checked. */
-async function expectNodes(port: number, least: number): Promise<void> {
+export async function expectNodes(port: number, least: number): Promise<void> {
   const client = await connectClient({ port })
   const { result } = await client.request({ op: 'getAllChildrenNumber', path: root })
   await client.close()

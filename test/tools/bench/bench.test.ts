@@ -85,7 +85,7 @@ test('the table sets medians side by side, and says what is met and what is miss
         'setData 32x1',
         new Map([
           ['apache', [measured(100, 2), measured(90, 9), measured(110, 1)]],
-          ['zoospec', [measured(160, 3), measured(10, 3), measured(170, 3)]],
+          ['zoospec', [measured(190, 3), measured(10, 3), measured(200, 3)]],
         ]),
       ],
     ]),
@@ -100,14 +100,14 @@ test('the table sets medians side by side, and says what is met and what is miss
   t.deepEqual(
     lines.map(({ ratio, isMet }) => [ratio, isMet]),
     [
-      [1.6, true],
+      [1.9, true],
       [2 / 3, false],
       [6, true],
       [null, null],
     ],
   )
   const text = table(lines, results)
-  t.regex(text, /setData 32x1 +100\/s +160\/s +1\.60x +1\.5x +met/)
+  t.regex(text, /setData 32x1 +100\/s +190\/s +1\.90x +1\.8x +met/)
   t.regex(text, /setData 32x1 p99 +2\.00 ms +3\.00 ms +0\.67x +no worse +MISSED/)
   t.regex(text, /the generator reaches 1,000,000\/s on an echo with 32x1/)
 })
