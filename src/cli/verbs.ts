@@ -78,6 +78,12 @@ const groups: Readonly<Record<string, readonly Verb[]>> = {
       help: async () => (await import('./log/recover-help.js')).recoverHelp,
       load: async () => (await import('./log/recover-verb.js')).logRecover,
     },
+    {
+      name: 'postmortem',
+      about: 'find out from the files of an ensemble why its servers disagree',
+      help: async () => (await import('./postmortem/postmortem-help.js')).postmortemHelp,
+      load: async () => (await import('./postmortem/postmortem-verb.js')).postmortemVerb,
+    },
   ],
   'Read the rules': [
     {

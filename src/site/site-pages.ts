@@ -46,6 +46,7 @@ const guides: readonly (readonly [name: string, title: string, page?: string])[]
   ['configuration', 'Configure a server'],
   ['admin', 'The admin server'],
   ['backup', 'Back up and restore'],
+  ['postmortem', 'Find out what happened'],
   ['metrics', 'Monitor servers'],
   ['authenticating-clients', 'Authenticate clients'],
   ['tls-for-clients', 'TLS for clients'],

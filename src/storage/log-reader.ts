@@ -1,5 +1,8 @@
 /** Reads a log record by record through a moving window, so that logs of any size fit into memory. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
+import type { TxnHeader } from '../tree/txn.js'
+import { JuteReader } from '../wire/index.js'
+import { readTxnHeader } from '../wire/transactions.js'
 import type { Disk, ReadFile } from './disk.js'
 import {
   cutRecord,
@@ -34,6 +37,7 @@ export class LogReader {
   private bytes = this.window.subarray(0, 0)
   private from = 0
   private at = 0
+  private readonly reader = new JuteReader(this.bytes)
 
   constructor(
     private readonly disk: Disk,
@@ -68,6 +72,11 @@ export class LogReader {
       if (found.kind === 'bad' && !this.mayBeWhole(found)) return this.withRest(found)
       if (!this.more()) return found
     }
+  }
+
+  /** The header of the record that was read last, which began at an offset. */
+  headerAt(offset: number): TxnHeader {
+    return readTxnHeader(this.reader.reset(this.bytes, offset - this.from + 12, this.at))
   }
 
   /** Whether the rest of a record can make it whole: its length may be anything, and is not to be read for nothing. */

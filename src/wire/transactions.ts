@@ -80,7 +80,7 @@ function writePart(writer: JuteWriter, part: MultiTxnPart): void {
   writer.buffer(partWriter.view())
 }
 
-function readTxnHeader(reader: JuteReader): TxnHeader {
+export function readTxnHeader(reader: JuteReader): TxnHeader {
   return {
     clientId: reader.long(),
     cxid: reader.int(),

@@ -19,6 +19,10 @@ const java = '/usr/bin/java'
 
 export const isApacheInstalled = existsSync(apacheJar) && existsSync(java)
 
+/** Options with which a server writes `zookeeper.log` into its folder. Debian's package has no logger in its class path. */
+export const logsToFile = ['-Dzookeeper.log.dir={dir}', '-Dzookeeper.root.logger=INFO,ROLLINGFILE']
+const logger = ':/etc/zookeeper/conf:/usr/share/java/slf4j-log4j12.jar:/usr/share/java/log4j-1.2.jar'
+
 /**
  * The command for {@link ServerProcess} and `--launch`.
  * @param options Java's, such as `-Dname=value`
@@ -26,7 +30,12 @@ export const isApacheInstalled = existsSync(apacheJar) && existsSync(java)
 export const apacheCommand = (...options: readonly string[]): string =>
   execCommand(
     ...[java, '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', ...options],
-    ...['-cp', apacheClassPath, 'org.apache.zookeeper.server.quorum.QuorumPeerMain', '{config}'],
+    ...[
+      '-cp',
+      apacheClassPath + (options.includes(logsToFile[0]!) ? logger : ''),
+      'org.apache.zookeeper.server.quorum.QuorumPeerMain',
+      '{config}',
+    ],
   )
 
 /** Apache's server ended instead of serving. */

@@ -33,7 +33,8 @@ const refusedForNow: readonly number[] = [
 ]
 
 export class ChangingEnsemble {
-  private readonly folder = mkdtempSync(join(tmpdir(), 'zoospec-changing-'))
+  /** It has a folder for each server. */
+  readonly folder = mkdtempSync(join(tmpdir(), 'zoospec-changing-'))
   private readonly servers = new Map<number, ServerProcess>()
   private readonly traces: string[] = []
 

@@ -33,7 +33,8 @@ export function demandAccepted(file: string): void {
 }
 
 export class MixedEnsemble {
-  private readonly folder = mkdtempSync(join(tmpdir(), 'zoospec-mixed-'))
+  /** It has a folder for each server. */
+  readonly folder = mkdtempSync(join(tmpdir(), 'zoospec-mixed-'))
   private readonly servers = new Map<number, ServerProcess>()
   private readonly traces: string[] = []
   private constructor(
@@ -41,6 +42,7 @@ export class MixedEnsemble {
     private readonly members: readonly Member[],
     private settings: Settings,
     private readonly javaOptions: readonly string[],
+    private readonly tracing: 'traced' | 'untraced',
   ) {}
 
   /** Creates an ensemble of servers 1, 2, ... of these kinds, without starting them. */
@@ -49,6 +51,7 @@ export class MixedEnsemble {
     settings: Settings = [],
     observers: readonly number[] = [],
     javaOptions: readonly string[] = [],
+    tracing: 'traced' | 'untraced' = 'traced',
   ): Promise<MixedEnsemble> {
     const members = await freeMembers(kinds.length)
     const isObserver = ({ sid }: Member) => observers.includes(sid)
@@ -57,6 +60,7 @@ export class MixedEnsemble {
       members.map((each) => ({ ...each, isObserver: isObserver(each) })),
       settings,
       javaOptions,
+      tracing,
     )
   }
 
@@ -132,6 +136,7 @@ export class MixedEnsemble {
 
   /** Each run has its own trace. */
   private tracedCommand(sid: number): string {
+    if (this.tracing === 'untraced') return execCommand(process.execPath, program, 'serve', '{config}')
     const file = join(this.folder, `${sid}-${this.traces.length}.ndjson`)
     this.traces.push(file)
     return execCommand(process.execPath, program, 'serve', '{config}', '--trace', file)

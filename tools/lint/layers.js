@@ -47,6 +47,7 @@ export const layers = [
   'src/client',
   'src/server',
   'src/admin',
+  'src/postmortem',
   'src/runtime',
   // code that imports both spec and server
   'src/conform',

@@ -1,6 +1,7 @@
-/** Opens a counterexample or a trace of the site, or of the command line. */
+/** Opens a counterexample, a trace or a post-mortem of the site, or of the command line. */
 import type { Story } from '../../watch/chapters/chapter.js'
 import { counterexampleStory } from '../../watch/opened/counterexample-story.js'
+import { isPostmortem, postmortemStory } from '../../watch/opened/postmortem-story.js'
 import { scenarioStory } from '../../watch/opened/scenario-story.js'
 import { traceStory } from '../../watch/opened/trace-story.js'
 import { openServed } from '../explorer/open-file.js'
@@ -14,6 +15,7 @@ export async function openStory(file: string, variant: string | null): Promise<S
   if (!answer.ok) throw new Error(`there is no file ${file} here`)
   const text = await answer.text()
   if (isTrace(text)) return openTrace(text)
+  if (isPostmortem(text)) return postmortemStory(text)
   if (isScenario(text)) return scenarioStory(text, file)
   const { counterexample, setup } = await openServed(text, file)
   const variantHere = setup.variant === null ? undefined : variants.get(setup.variant)

@@ -16,6 +16,10 @@ export const realFlags = {
       'with --real: a counterexample of zoospec check --out (default: all of docs/findings/ for N servers)',
   },
   tries: { value: 'N', about: 'with --real: repeat a scenario up to N times, until it fails (default 1)' },
+  keep: {
+    value: 'DIR',
+    about: 'with --real and --scenario: copy the servers’ folders to DIR at the end, for zoospec postmortem',
+  },
 } satisfies Record<string, Flag>
 
 export const conformPeerFlags = {

@@ -1,5 +1,5 @@
 /** `zoospec conform peer --real N`: plays counterexamples of the checker on an ensemble of the user's servers. */
-import { readdirSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Counterexample } from '../../check/model/counterexample.js'
@@ -9,6 +9,7 @@ import { locateRequest, readCounterexampleFile } from '../../runtime/check/count
 import { spaceOf } from '../../runtime/check/requested-space.js'
 import { type Output, progress } from '../terminal/output.js'
 import { type Flags, UsageError } from '../usage.js'
+import { checkWritableFolder } from '../arguments/output-files.js'
 import { wholeNumber } from '../arguments/whole-number.js'
 
 /** Flags that `--real` excludes. */
@@ -41,20 +42,21 @@ export async function conformReal(
   output: Output,
   help: string,
 ): Promise<number> {
-  if (!flags.has('real')) throw new UsageError('--scenario and --tries need --real N', help)
+  if (!flags.has('real')) throw new UsageError('--scenario, --tries and --keep need --real N', help)
   const servers = wholeNumber(flags, 'real', help, { usual: 3, most: mostServers })
   const tries = wholeNumber(flags, 'tries', help, { usual: 1, most: 100 })
   const conflicting = caseFlags.find((name) => flags.has(name))
   if (conflicting !== undefined) throw new UsageError(`--${conflicting} can't be combined with --real`, help)
   const scenarios = scenariosFor(servers, flags.get('scenario'), help)
+  const keep = folderToKeep(flags, help)
   let isBroken = false
   for (const scenario of scenarios) {
     const { plain } = await spaceOf(scenario.request)
     const { steps } = scenario
     const taken = (count: number) => progress(output, `${count} of ${steps.length} steps`)
-    let played = await playScenario(scenario, plain, { launch, taken })
+    let played = await playScenario(scenario, plain, { launch, taken, keep })
     for (let left = tries - 1; left > 0 && played.broken === null; left--) {
-      const again = await playScenario(scenario, plain, { launch, taken })
+      const again = await playScenario(scenario, plain, { launch, taken, keep })
       if (again.broken !== null || again.matched > played.matched) played = again
     }
     progress(output, '')
@@ -62,6 +64,16 @@ export async function conformReal(
     isBroken ||= played.broken !== null
   }
   return isBroken ? 1 : 0
+}
+
+function folderToKeep(flags: Flags, help: string): string | undefined {
+  const folder = flags.get('keep')
+  if (typeof folder !== 'string') return undefined
+  if (!flags.has('scenario')) throw new UsageError('--keep needs --scenario FILE', help)
+  checkWritableFolder(flags, 'keep', help)
+  if (existsSync(folder) && readdirSync(folder).length > 0)
+    throw new UsageError(`--keep: ${folder} has files; expected an empty or a new folder`, help)
+  return folder
 }
 
 function scenariosFor(servers: number, file: string | true | undefined, help: string): Counterexample[] {

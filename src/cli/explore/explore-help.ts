@@ -15,8 +15,8 @@ export const exploreHelp = formatHelp(
   'explore [FILE] [--model NAME | --variant FILE]',
   `Opens a browser with ZooKeeper at work: servers, messages and clients, driven by the spec's machines. The rules, the machines
 and every reachable state are on the other pages.
-FILE is a counterexample of check --out, or a trace of serve, proxy or simulate --trace: it plays as a film. The address of
-a page that somebody else has open shows the same here.
+FILE is a counterexample of check --out, a trace of serve, proxy or simulate --trace, or the output of postmortem --json:
+it plays as a film. The address of a page that somebody else has open shows the same here.
 Only this machine can reach the pages. Ctrl-C ends it.`,
   exploreFlags,
 )

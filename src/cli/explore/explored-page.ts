@@ -6,6 +6,7 @@ import { didYouMean, InputError } from '../../check/model/input-error.js'
 import { systems } from '../../check/systems/systems-table.js'
 import { isModelFile, readCounterexampleFile } from '../../runtime/check/counterexample-files.js'
 import { decodeEvent } from '../../trace/trace-codec.js'
+import { isPostmortem } from '../../watch/opened/postmortem-story.js'
 import { decodeText } from '../../text/decode-text.js'
 
 export interface OpenedPage {
@@ -35,14 +36,14 @@ export function openedModel(model: string): OpenedPage {
   return { page: `explorer.html#${named({ model })}` }
 }
 
-/** A counterexample, a trace, or the address of a page that somebody else had open. */
+/** A counterexample, a trace, a post-mortem, or the address of a page that somebody else had open. */
 export function openedNamed(given: string): OpenedPage {
   if (/^https?:\/\//.test(given)) return openedAddress(new URL(given))
   if (!existsSync(given)) throw new InputError(`there is no file ${given}`)
   if (!statSync(given).isFile())
     throw new InputError(`${given} is a folder; name a counterexample or a trace`)
   const file = { name: basename(given), text: decodeText(readFileSync(given), given) }
-  if (isTrace(file.text)) return { page: `#${named({ file: file.name })}`, file }
+  if (isTrace(file.text) || isPostmortem(file.text)) return { page: `#${named({ file: file.name })}`, file }
   // Read here too, so that a mistake in it is said where the command was typed.
   const { model, variant } = readCounterexampleFile(given).request
   if (isModelFile(model) && existsSync(model))

@@ -1,4 +1,6 @@
 /** Plays a counterexample of the checker on an ensemble of real server processes. */
+import { cpSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
 import type { Counterexample } from '../../check/model/counterexample.js'
@@ -32,6 +34,8 @@ export interface PlayOptions {
   readonly launch: string
   /** Called with the number of each step. */
   readonly taken?: (count: number) => void
+  /** A folder that gets a copy of each server's folder at the end. */
+  readonly keep?: string | undefined
 }
 
 export interface Played extends Followed {
@@ -67,7 +71,7 @@ const starting = 30_000
 export async function playScenario(
   scenario: Counterexample,
   spec: AnyModel,
-  { launch, taken }: PlayOptions,
+  { launch, taken, keep }: PlayOptions,
 ): Promise<Played> {
   const { request } = scenario
   if (!steeredModels.includes(request.model))
@@ -100,7 +104,16 @@ export async function playScenario(
     }
   } finally {
     await ensemble.close()
+    if (keep !== undefined) keepFolders(folder.path, keep, sids)
     folder.remove()
+  }
+}
+
+function keepFolders(from: string, to: string, sids: readonly number[]): void {
+  for (const sid of sids) {
+    const copy = join(to, `server-${sid}`)
+    rmSync(copy, { recursive: true, force: true }) // of an earlier try
+    cpSync(join(from, String(sid)), copy, { recursive: true })
   }
 }
 

@@ -1,0 +1,195 @@
+/** A post-mortem for people: one sentence, then a screen for each question. */
+import type { ZnodeState } from '../../postmortem/compare-servers.js'
+import { formatRange, sizeOf } from '../../postmortem/ranges.js'
+import type { Cause, Difference, Epoch, Report, StoryLine, ZnodeStory } from '../../postmortem/report.js'
+import { doing, named } from '../../postmortem/server-names.js'
+import type { Paint } from '../../text/colors.js'
+import { amount, numbered } from '../../text/format-numbers.js'
+import { utcTime } from '../../text/utc-time.js'
+import { formatHex } from '../../tree/zxid.js'
+
+export interface Showing {
+  readonly paint: Paint
+  /** Whether lists are shown whole. */
+  readonly isWhole: boolean
+}
+
+/** Paths and addresses come from files, and must not steer the terminal. */
+export const printable = (line: string): string =>
+  line.replace(/[\p{Cc}\p{Cf}]/gu, (sign) => `\\u{${sign.codePointAt(0)!.toString(16)}}`)
+
+export function formatReport(report: Report, showing: Showing): string {
+  const { paint } = showing
+  const { verdict, sentence, story, problems } = report
+  const sections: readonly (readonly [string, readonly string[]])[] =
+    story === undefined
+      ? [
+          ['The servers', serverLines(report)],
+          ['What differs now', some(report.differences, 8, showing, differenceLines)],
+          ['What was lost', lostLines(report, showing)],
+          [
+            'How it came about',
+            [...timeLines(report, showing), ...some(report.causes, 4, showing, causeLines)],
+          ],
+          [
+            'What to do',
+            report.advice.flatMap(({ text, commands }, at) => [
+              `${at + 1}. ${text}`,
+              ...commands.map((each) => `     ${each}`),
+            ]),
+          ],
+          ['Damaged files', some(problems, 8, showing, (each) => [each])],
+        ]
+      : [
+          [`The story of ${story.path}`, storyLines(story, showing)],
+          ['Damaged files', some(problems, 8, showing, (each) => [each])],
+        ]
+  const dye = { clean: paint.good, fault: paint.bad, unknown: paint.old }[verdict]
+  const shown = sections
+    .filter(([, lines]) => lines.length > 0)
+    .map(([title, lines]) =>
+      [paint.strong(printable(title)), ...lines.map((line) => `  ${printable(line)}`.trimEnd())].join('\n'),
+    )
+  return `${[dye(printable(sentence)), ...shown].join('\n\n')}\n`
+}
+
+function some<Item>(
+  items: readonly Item[],
+  most: number,
+  { isWhole }: Showing,
+  linesOf: (item: Item) => readonly string[],
+): string[] {
+  const shown = isWhole ? items : items.slice(0, most)
+  const left = items.length - shown.length
+  return [...shown.flatMap(linesOf), ...(left > 0 ? [`and ${amount(left)} more (--all)`] : [])]
+}
+
+function serverLines({ servers, zxid, znodes }: Report): string[] {
+  const lines = servers.map(({ name, last, currentEpoch, releases, uncompared }) => {
+    const release = releases.length === 0 ? '' : `, Apache ${releases.join(' and ')}`
+    return `server ${name}: epoch ${currentEpoch}, last zxid ${formatHex(last)}${release}${uncompared === null ? '' : `; not compared: ${uncompared}`}`
+  })
+  return znodes === 0 ? lines : [...lines, `${numbered(znodes, 'znode')} compared at ${formatHex(zxid)}`]
+}
+
+function stateLines(states: Difference['states']): string[] {
+  const stateOf = ({ czxid, mzxid, version, bytes, owner }: ZnodeState) =>
+    `created by ${formatHex(czxid)}, changed by ${formatHex(mzxid)}, version ${version}, ${numbered(bytes, 'byte')}${owner === 0n ? '' : `, owner ${formatHex(owner)}`}`
+  return states.map(
+    ({ servers, znode }) => `${named(servers)}: ${znode === null ? 'no such znode' : stateOf(znode)}`,
+  )
+}
+
+function differenceLines({ path, symptom, since, isServed, states, wrong }: Difference): string[] {
+  const seen = isServed
+    ? 'their clients see that'
+    : 'their clients see that from their next start on, at the latest'
+  const about =
+    since === null
+      ? ''
+      : `, since ${formatHex(since)}; ${wrong.length === 1 ? seen.replaceAll('their', 'its') : seen}`
+  return [`${path} ${symptom}${about}`, ...stateLines(states).map((line) => `  ${line}`)]
+}
+
+function lostLines({ lost, orphans, irregular, verdict }: Report, showing: Showing): string[] {
+  const lines = [
+    ...some(lost, 6, showing, (each) => [
+      `${formatRange(each)}: ${numbered(sizeOf(each), 'transaction')} that ${named(each.servers)} had, a quorum, so probably acknowledged`,
+      each.paths.length > 0 ? `  they changed ${each.paths.join(', ')}` : '  no file tells what they changed',
+    ]),
+    ...some(orphans, 4, showing, ({ path, session, servers }) => [
+      `${doing(servers, 'has', 'have')} ${path}, whose session ${formatHex(session)} has ended`,
+    ]),
+    ...some(irregular, 6, showing, (each) => [
+      `the log of server ${each.server} ${each.kind === 'hole' ? 'lacks' : 'repeats'} ${formatRange(each)}${verdict === 'fault' ? '' : ', without an effect on its tree'}`,
+    ]),
+  ]
+  return lost.length === 0 && verdict === 'fault'
+    ? ['No transaction that a quorum had is missing from the history, as far as the files show.', ...lines]
+    : lines
+}
+
+/** The epochs with a fault and the next ones; without a fault, the last. */
+function timeLines({ epochs }: Report, showing: Showing): string[] {
+  const faulty = epochs.findIndex(({ moments }) => moments.some(({ kind }) => kind === 'fault'))
+  const shown = showing.isWhole ? epochs : faulty === -1 ? epochs.slice(-1) : epochs.slice(faulty, faulty + 2)
+  const left = epochs.length - shown.length
+  return [
+    ...shown.flatMap((epoch) => epochLines(epoch, showing)),
+    ...(left > 0 ? [`and ${numbered(left, 'other epoch')} (--all)`] : []),
+  ]
+}
+
+function epochLines({ epoch, leader, moments }: Epoch, { isWhole }: Showing): string[] {
+  const telling = moments.filter(({ kind }) => kind !== 'looking' && kind !== 'follows')
+  const shown = isWhole ? moments : telling.filter(({ kind }, at) => at < 10 || kind === 'fault')
+  return [
+    `epoch ${epoch} (0x${epoch.toString(16)})${leader === null ? '' : `, led by server ${leader}`}`,
+    ...shown.map(
+      ({ time, kind, text }) =>
+        `  ${time === null ? (kind === 'fault' ? 'FAULT' : '').padStart(23) : utcTime(time)}  ${text}`,
+    ),
+    ...(shown.length < telling.length ? [`  and ${telling.length - shown.length} more (--all)`] : []),
+  ]
+}
+
+function causeLines({ trace, rule, bugs, isLikely, wanted }: Cause): string[] {
+  return [
+    '',
+    `certain:  ${trace}. That breaks ${rule} (zoospec explain ${rule})`,
+    ...bugs.map(({ id, what, fixedIn }, at) => {
+      const fix = fixedIn.length === 0 ? 'no release fixes it' : `fixed in ${fixedIn.join(' and ')}`
+      return `${isLikely && at === 0 ? 'likely:  ' : 'possible:'} ${id}: ${what}; ${fix}`
+    }),
+    ...(wanted === undefined ? [] : [`to know more: ${wanted}`]),
+  ]
+}
+
+function storyLines({ changes, omitted, logsBegin, states }: ZnodeStory, { isWhole }: Showing): string[] {
+  const shown = isWhole ? changes : changes.slice(-12)
+  const left = omitted + changes.length - shown.length
+  const logs = logsBegin === null ? 'There are no logs' : `The logs begin at ${formatHex(logsBegin)}`
+  const isCreated = changes[0]?.op === 'create' || left > 0
+  return [
+    ...(isCreated
+      ? []
+      : [`${logs}, and have ${changes.length === 0 ? 'no change of it' : 'not its creation'}.`]),
+    ...(left > 0
+      ? [`${numbered(left, 'earlier change')}${isWhole ? ' left out: zoospec log show has all' : ' (--all)'}`]
+      : []),
+    ...shown.flatMap(changeLines),
+    ...stateLines(states).map((line) => `now on ${line}`),
+  ]
+}
+
+function changeLines({
+  time,
+  zxid,
+  op,
+  by,
+  bytes,
+  isEphemeral,
+  session,
+  address,
+  servers,
+  remark,
+}: StoryLine): string[] {
+  const size = numbered(bytes ?? 0, 'byte')
+  const what = {
+    create: `created${isEphemeral === true ? ' as an ephemeral' : ''} with ${size}`,
+    setData: `set to ${size}`,
+    setACL: 'given another ACL',
+    delete: 'deleted',
+  }[op]
+  const who = `session ${formatHex(session)}${address === null ? '' : ` from ${address}`}`
+  const agent = {
+    cleanup: 'by the servers’ cleanup',
+    'session closed': `when ${who} was closed`,
+    'session expired': `when ${who} expired`,
+    client: `by ${who}`,
+  }[by ?? 'client']
+  return [
+    `${utcTime(time)}  ${formatHex(zxid)}  ${what} ${agent}`,
+    `${' '.repeat(25)}in the logs of ${named(servers)}${remark === null ? '' : `; ${remark}`}`,
+  ]
+}

@@ -1,0 +1,67 @@
+/** Reads the servers' own logs, whatever their size, and gives each to its server. */
+import { createReadStream, statSync } from 'node:fs'
+import { pipeline } from 'node:stream'
+import { createGunzip } from 'node:zlib'
+import { InputError } from '../../check/model/input-error.js'
+import type { Reading, ServerFiles } from '../../postmortem/files/server-files.js'
+import { readLine } from '../../postmortem/server-logs/read-line.js'
+import { emptyLog, type ServerLog } from '../../postmortem/server-logs/server-log.js'
+import { reasonOf } from '../../storage/errors.js'
+import type { FoundServer } from './find-servers.js'
+
+/** @param given values of `--log` @param warn called for a log beside the data that can't be read */
+export async function withServerLogs(
+  servers: readonly FoundServer[],
+  given: readonly string[],
+  { progress }: Reading,
+  warn: (problem: string) => void,
+): Promise<ServerFiles[]> {
+  const logs = new Map(servers.map(({ name }) => [name, emptyLog()]))
+  for (const { name, logFiles } of servers)
+    for (const file of logFiles)
+      await readInto(logs.get(name)!, file, progress).catch((error: unknown) =>
+        warn(`${file}: can't be read: ${reasonOf(error)}`),
+      )
+  for (const value of given) {
+    const [, id, file = value] =
+      (statSync(value, { throwIfNoEntry: false }) === undefined && /^([^=]+)=(.+)$/.exec(value)) || []
+    const log = emptyLog()
+    await readInto(log, file, progress).catch((error: unknown) => {
+      throw new InputError(`--log ${file}: can't be read: ${reasonOf(error)}`)
+    })
+    if (log.lines.length + log.addresses.size === 0)
+      throw new InputError(
+        `--log ${file}: no line about a start, a role or a session; expected a log of Apache ZooKeeper or zoospec at level INFO`,
+      )
+    // Addresses of sessions are the same for all servers.
+    const own = logs.get(
+      id ?? log.sid ?? (log.lines.length === 0 || servers.length === 1 ? servers[0]!.name : ''),
+    )
+    if (own === undefined)
+      throw new InputError(
+        `--log ${file}: which server’s is it? Expected --log ID=${file}, with one of ${[...logs.keys()].join(', ')}`,
+      )
+    for (const line of log.lines) own.lines.push(line)
+    for (const release of log.releases) own.releases.add(release)
+    for (const [session, address] of log.addresses) own.addresses.set(session, address)
+  }
+  return servers.map((server) => ({ ...server, log: logs.get(server.name) }))
+}
+
+async function readInto(log: ServerLog, file: string, progress: Reading['progress']): Promise<void> {
+  const stored = createReadStream(file, { highWaterMark: 1 << 20 })
+  const pieces: AsyncIterable<Buffer> = file.endsWith('.gz')
+    ? pipeline(stored, createGunzip(), () => {})
+    : stored
+  let decoder: InstanceType<typeof TextDecoder> | undefined
+  let rest = ''
+  for await (const piece of pieces) {
+    // A crash leaves zeros in logs, so they are not refused as other text files are.
+    decoder ??= new TextDecoder(piece[0] === 0xff ? 'utf-16le' : piece[0] === 0xfe ? 'utf-16be' : 'utf-8')
+    const lines = (rest + decoder.decode(piece, { stream: true })).split(/\r\n?|\n/)
+    rest = lines.pop()!.slice(0, 10_000)
+    for (const line of lines) readLine(log, line)
+    progress(file, piece.length)
+  }
+  readLine(log, rest)
+}

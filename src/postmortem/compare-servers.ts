@@ -1,0 +1,123 @@
+/** Compares the trees of all servers at one zxid. Two of them are in memory at a time. */
+import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
+import type { DataTree } from '../tree/data-tree.js'
+import { isDigested } from '../tree/digest/znode-digest.js'
+import { configPath } from '../tree/paths.js'
+import type { Znode } from '../tree/znode.js'
+import type { Scanned } from './files/scan-server.js'
+import { replay, type Replayed, type ReplayPlan } from './replay.js'
+
+/** What clients see of a znode. */
+export interface ZnodeState {
+  readonly czxid: Zxid
+  readonly mzxid: Zxid
+  readonly version: number
+  readonly aversion: number
+  readonly owner: SessionId
+  readonly bytes: number
+  /** Of path and data. */
+  readonly checksum: number
+}
+
+/** By the name of the server; null where it has no such znode. */
+export type States = ReadonlyMap<string, ZnodeState | null>
+
+export interface Compared {
+  readonly server: Scanned
+  readonly snapshot: Zxid
+  readonly agreesWithLeader: boolean | undefined
+  /** Ephemeral znodes whose session has ended. */
+  readonly orphans: readonly { readonly path: string; readonly session: SessionId }[]
+}
+
+export interface Comparison {
+  readonly compared: readonly Compared[]
+  readonly uncompared: readonly { readonly server: string; readonly why: string }[]
+  /** The first znodes that differ, by path. */
+  readonly differing: ReadonlyMap<string, States>
+  /** Whether more differ than are kept. */
+  readonly isCut: boolean
+  /** Of the znode that was asked for. */
+  readonly asked: States
+  readonly znodes: number
+  /** The text of `/zookeeper/config`. */
+  readonly members: string
+}
+
+export const mostDifferences = 10_000
+
+/** @param apart servers with a history of their own, which get nothing from the others */
+export function compareServers(
+  servers: readonly Scanned[],
+  plan: ReplayPlan,
+  apart: ReadonlySet<Scanned>,
+  path?: string,
+): Comparison {
+  const compared: Compared[] = []
+  const uncompared: { server: string; why: string }[] = []
+  const deviations = new Map<string, Map<string, ZnodeState | null>>()
+  const asked = new Map<string, ZnodeState | null>()
+  let reference: DataTree | undefined
+  let isCut = false
+  for (const server of servers) {
+    const state = replay(server, plan, apart.has(server))
+    if (typeof state === 'string') {
+      uncompared.push({ server: server.name, why: state })
+      continue
+    }
+    const { tree, snapshot, agreesWithLeader } = state
+    compared.push({ server, snapshot, agreesWithLeader, orphans: orphansOf(state) })
+    if (path !== undefined) asked.set(server.name, stateOf(tree.get(path)))
+    reference ??= tree
+    for (const at of differingPaths(reference, tree)) {
+      if (!deviations.has(at) && deviations.size === mostDifferences) isCut = true
+      else
+        deviations.set(
+          at,
+          (deviations.get(at) ?? new Map<string, ZnodeState | null>()).set(
+            server.name,
+            stateOf(tree.get(at)),
+          ),
+        )
+    }
+  }
+  for (const [at, states] of deviations)
+    for (const { server } of compared)
+      if (!states.has(server.name)) states.set(server.name, stateOf(reference!.get(at)))
+  const members = Buffer.from(reference?.get(configPath)?.data ?? []).toString()
+  return { compared, uncompared, differing: deviations, isCut, asked, znodes: reference?.size ?? 0, members }
+}
+
+/** Counts of children are left out: they differ wherever a child does, and old releases replay them differently. */
+function* differingPaths(one: DataTree, other: DataTree): Generator<string> {
+  if (one === other || (one.size === other.size && one.digest!.value === other.digest!.value)) return
+  for (const [path, node] of one.entries()) {
+    const twin = other.get(path)
+    if (isDigested(path) && node.digest !== twin?.digest && keyOf(stateOf(node)) !== keyOf(stateOf(twin)))
+      yield path || '/'
+  }
+  for (const [path] of other.entries()) if (isDigested(path) && one.get(path) === undefined) yield path
+}
+
+function stateOf(node: Znode | undefined): ZnodeState | null {
+  if (node === undefined) return null
+  const {
+    czxid,
+    mzxid,
+    version,
+    aversion,
+    ephemeralOwner: owner,
+    dataLength: bytes,
+    content: checksum,
+  } = node
+  return { czxid, mzxid, version, aversion, owner, bytes, checksum }
+}
+
+/** Equal for equal states. */
+export const keyOf = (state: ZnodeState | null): string => (state === null ? '' : Object.values(state).join())
+
+function orphansOf({ tree, sessions }: Replayed): Compared['orphans'] {
+  return [...tree.ephemerals].flatMap(([session, paths]) =>
+    sessions.has(session) ? [] : [...paths].map((path) => ({ path, session })),
+  )
+}

@@ -1,0 +1,128 @@
+/** Finds, for each znode that differs, the servers that are wrong and the transaction at which they left the history. */
+import type { Zxid } from '../../spec/vocabulary/index.js'
+import { type Deviation, causeOf, type Traces } from './causes.js'
+import { keyOf, type States, type ZnodeState } from './compare-servers.js'
+import type { History } from './history.js'
+import type { Cause, Difference } from './report.js'
+import { inOrder, named } from './server-names.js'
+import type { Change, Story } from './znode-stories.js'
+
+export type Explained = Omit<Difference, 'cause'> & { readonly cause: Cause }
+
+/** Servers with equal znodes, the largest group first. */
+export function groupsOf(states: States): Difference['states'] {
+  const groups = new Map<string, { servers: string[]; znode: ZnodeState | null }>()
+  for (const name of inOrder(states.keys())) {
+    const znode = states.get(name)!
+    const group = groups.get(keyOf(znode)) ?? { servers: [], znode }
+    groups.set(keyOf(znode), group)
+    group.servers.push(name)
+  }
+  return [...groups.values()].sort((a, b) => b.servers.length - a.servers.length)
+}
+
+export function explain(path: string, states: States, { changes }: Story, traces: Traces): Explained {
+  const groups = groupsOf(states)
+  const deviations = groups.flatMap(
+    ({ servers, znode }) => deviationOf(servers, znode, changes, traces.history) ?? [],
+  )
+  const [deviation] = traces.conflict === undefined ? deviations : []
+  if (deviation === undefined) {
+    const symptom = `differs between ${groups.map(({ servers }) => named(servers)).join(' and ')}`
+    return {
+      path,
+      symptom,
+      wrong: [],
+      since: null,
+      isServed: true,
+      states: groups,
+      cause: traces.conflict ?? unexplained(groups),
+    }
+  }
+  const cause = causeOf(deviation, traces)
+  // A repetition after the snapshot takes effect only when it is replayed.
+  const isServed = traces.compared.some(
+    ({ server, snapshot }) =>
+      deviation.servers.includes(server.name) &&
+      snapshot >= deviation.zxid &&
+      !traces.repetitions.some((each) => each.server === server && each.after > snapshot),
+  )
+  const wrong = inOrder(deviations.flatMap(({ servers }) => servers))
+  return {
+    path,
+    symptom: symptomOf(deviation),
+    wrong,
+    since: deviation.zxid,
+    isServed,
+    states: groups,
+    cause,
+  }
+}
+
+function deviationOf(
+  servers: readonly string[],
+  znode: ZnodeState | null,
+  changes: readonly Change[],
+  history: History,
+): Deviation | undefined {
+  const extra = [znode?.czxid, znode?.mzxid].find((zxid) => zxid !== undefined && history.excludes(zxid))
+  if (extra !== undefined)
+    return { kind: 'extra', servers, znode, zxid: extra, op: extra === znode!.czxid ? 'create' : 'setData' }
+  const committed = changes.filter(({ zxid }) => !history.excludes(zxid))
+  const uncommitted = changes.findLast(
+    ({ zxid, op }) => history.excludes(zxid) && op === (znode === null ? 'delete' : 'setACL'),
+  )
+  const missed = znode === null ? missedCreation(committed) : missedChange(znode, committed)
+  if (
+    znode === null &&
+    uncommitted !== undefined &&
+    uncommitted.zxid > (missed?.zxid ?? 0n) &&
+    committed.at(-1)?.op !== 'delete'
+  )
+    return { kind: 'extra', servers, znode, zxid: uncommitted.zxid, op: 'delete' }
+  return missed && { kind: 'missed', servers, znode, zxid: missed.zxid, op: missed.op }
+}
+
+/** The last creation, unless the znode was deleted since. */
+function missedCreation(committed: readonly Change[]): Change | undefined {
+  if (committed.at(-1)?.op === 'delete') return undefined
+  return committed.findLast(({ op }) => op === 'create')
+}
+
+/** The first deletion or change of its data after what the server has. */
+function missedChange({ czxid, mzxid }: ZnodeState, committed: readonly Change[]): Change | undefined {
+  const isSameMulti = (zxid: Zxid) => zxid === czxid && committed.at(-1)?.op === 'delete'
+  return (
+    committed.find(({ op, zxid }) => op === 'delete' && (zxid > czxid || isSameMulti(zxid))) ??
+    committed.find(({ op, zxid }) => op !== 'setACL' && zxid > mzxid)
+  )
+}
+
+function symptomOf({ kind, op, servers }: Deviation): string {
+  const on = `on ${named(servers)}`
+  if (kind === 'extra')
+    return {
+      create: `exists only ${on}`,
+      delete: `is deleted only ${on}`,
+      setData: `has other data ${on}`,
+      setACL: `has another ACL ${on}`,
+    }[op]
+  return {
+    create: `is missing ${on}`,
+    delete: `is back ${on} after its deletion`,
+    setData: `has old data ${on}`,
+    setACL: `has an old ACL ${on}`,
+  }[op]
+}
+
+function unexplained(groups: Difference['states']): Cause {
+  return {
+    trace: 'no log has the transaction at which they parted',
+    rule: 'BROADCAST-74',
+    servers: [],
+    zxid: groups.find(({ znode }) => znode !== null)!.znode!.mzxid,
+    bugs: [],
+    isLikely: false,
+    wanted: 'older transaction logs, from a backup',
+  }
+}

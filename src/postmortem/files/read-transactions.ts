@@ -1,0 +1,63 @@
+/** Reads transactions again, from the places that the scan has found. */
+import type { Zxid } from '../../../spec/vocabulary/index.js'
+import { LogReader } from '../../storage/log-reader.js'
+import type { Transaction } from '../../tree/txn.js'
+import { contains, earlier, type Range } from '../ranges.js'
+import type { Run } from './scan-server.js'
+import type { Reading } from './server-files.js'
+
+/** A part of a run. */
+export interface Piece extends Range {
+  readonly run: Run
+}
+
+/** Pieces of runs that make up a range, as far as they have it. Earlier runs of the list are preferred. */
+export function piecesOf(range: Range, runs: readonly Run[]): Piece[] {
+  const near = runs.filter(({ first, last }) => first <= range.last && last >= range.first)
+  const pieces: Piece[] = []
+  for (let next = range.first; next <= range.last;) {
+    const from = next
+    const run = near.find((each) => contains(each, from))
+    if (run === undefined) {
+      next = near.reduce(
+        (least, { first }) => (first > from ? earlier(least, first) : least),
+        range.last + 1n,
+      )
+      continue
+    }
+    pieces.push({ run, first: from, last: earlier(run.last, range.last) })
+    next = run.last + 1n
+  }
+  return pieces
+}
+
+/** Records that are whole and still no transaction are left out, and noted as problems of their server. */
+export function* transactionsOf({ run, first, last }: Piece, { progress }: Reading): Generator<Transaction> {
+  const log = new LogReader(run.server.disk, run.file)
+  try {
+    log.skipTo(run.at)
+    let told = run.at
+    for (let zxid = run.first; zxid <= last; zxid++) {
+      const found = log.next(first - 1n)
+      if (found.kind === 'record') yield found.transaction
+      else if (found.kind !== 'earlier' && !skipRecord(run, log, zxid)) return
+      if (log.offset - told < 1 << 22) continue
+      progress(`server ${run.server.name}: transactions`, log.offset - told)
+      told = log.offset
+    }
+  } finally {
+    log.close()
+  }
+}
+
+/** @returns whether the record at the reader's place was still whole: a running server may have cut its file since the scan */
+function skipRecord({ server, file }: Run, log: LogReader, zxid: Zxid): boolean {
+  const problem = `${file}: byte ${log.offset}: a record that is no transaction`
+  if (!server.problems.includes(problem)) server.problems.push(problem)
+  return log.next(zxid).kind === 'earlier'
+}
+
+export function transactionAt(zxid: Zxid, runs: readonly Run[], reading: Reading): Transaction | undefined {
+  const [piece] = piecesOf({ first: zxid, last: zxid }, runs)
+  return piece && [...transactionsOf(piece, reading)][0]
+}

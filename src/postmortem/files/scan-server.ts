@@ -1,0 +1,188 @@
+/** Reads all logs of a server once, and keeps what it logged as runs of zxids: four bytes for each transaction. */
+import { OpCode, type Zxid } from '../../../spec/vocabulary/index.js'
+import { inFolder } from '../../storage/disk.js'
+import { reasonOf } from '../../storage/errors.js'
+import { frameSize } from '../../storage/log-format.js'
+import { type LogReader, readLog } from '../../storage/log-reader.js'
+import { type NamedFile, sorted } from '../../storage/names.js'
+import { decodeLeniently } from '../../text/decode-text.js'
+import { withPlace } from '../../tree/records/column.js'
+import type { TxnHeader } from '../../tree/txn.js'
+import { epochOf } from '../../tree/zxid.js'
+import { later, type Range } from '../ranges.js'
+import type { Reading, ServerFiles } from './server-files.js'
+
+/** Transactions that follow each other in one file. */
+export interface Run extends Range {
+  readonly server: Scanned
+  readonly file: string
+  /** The offset of its first record. */
+  readonly at: number
+  /** By the leader's clock. */
+  readonly firstTime: number
+  readonly lastTime: number
+  /** Of each transaction's session, request and time, which tell two under one zxid apart. */
+  readonly marks: Int32Array
+  /** Whether damaged bytes come before it. */
+  readonly isAfterDamage: boolean
+}
+
+/** A record that is more than a change of znodes. */
+export interface Notable {
+  readonly kind: 'reconfig' | 'lone check' | 'long closeSession'
+  readonly zxid: Zxid
+  readonly file: string
+  readonly size: number
+}
+
+export interface Scanned extends ServerFiles {
+  /** In the order of the files. */
+  readonly runs: Run[]
+  /** What zoospec's servers keep when a leader has them drop it. */
+  readonly dropped: Run[]
+  readonly notables: Notable[]
+  /** Oldest first. */
+  readonly snapshotFiles: readonly NamedFile[]
+  /** About files that are damaged, as `log verify` reports it. */
+  readonly problems: string[]
+  /** The newest zxid in its logs or in the name of a snapshot. */
+  last: Zxid
+  currentEpoch: number
+}
+
+/** The longest record that Apache reads with the default `jute.maxbuffer`. */
+const longestRecord = 2 * 0xf_ffff
+const everything = (1n << 63n) - 1n
+
+export function scanServer(files: ServerFiles, { progress }: Reading): Scanned {
+  const { disk, snapshots, logs, name } = files
+  const names = disk.list(snapshots)
+  const snapshotFiles = sorted('snapshot', names)
+  const last = snapshotFiles.at(-1)?.zxid ?? 0n
+  const server: Scanned = {
+    ...{ ...files, snapshotFiles, last, currentEpoch: 0 },
+    ...{ runs: [], dropped: [], notables: [], problems: [] },
+  }
+  const scanFolder = (folder: string, into: Run[]): void => {
+    for (const log of sorted('log', disk.list(folder))) {
+      const file = inFolder(folder, log.name)
+      const told = (bytes: number) => progress(`server ${name}: ${log.name}`, bytes)
+      try {
+        readLog(disk, file, (reader) => new LogScan(server, file, into, told).read(reader))
+      } catch (error) {
+        server.problems.push(`${file}: can't be read: ${reasonOf(error)}`)
+      }
+    }
+  }
+  scanFolder(logs, server.runs)
+  for (const kept of names.filter((each) => /^dropped\.[\da-f]+-[\da-f]+$/.test(each)))
+    scanFolder(inFolder(snapshots, kept), server.dropped)
+  for (const run of server.runs) server.last = later(server.last, run.last)
+  const written = names.includes('currentEpoch')
+    ? decodeLeniently(disk.read(inFolder(snapshots, 'currentEpoch')))
+    : '0'
+  if (!/^\s*\d+\s*$/.test(written)) server.problems.push(`${inFolder(snapshots, 'currentEpoch')}: no number`)
+  server.currentEpoch = Math.max(Number(written) || 0, epochOf(server.last))
+  return server
+}
+
+class LogScan {
+  private marks: Int32Array = new Int32Array(1024)
+  private count = 0
+  private begun:
+    | { readonly header: TxnHeader; readonly at: number; readonly isAfterDamage: boolean }
+    | undefined
+  private latest: TxnHeader | undefined
+  private isAfterDamage = false
+  private told = 0
+
+  constructor(
+    private readonly server: Scanned,
+    private readonly file: string,
+    private readonly runs: Run[],
+    private readonly progress: (bytes: number) => void,
+  ) {}
+
+  read(log: LogReader): void {
+    if (!log.header()) {
+      const problem = log.isZeroFrom(0)
+        ? 'empty, without a header'
+        : 'no transaction log: it does not begin as one does'
+      this.server.problems.push(`${this.file}: ${problem}`)
+      return
+    }
+    for (;;) {
+      const at = log.offset
+      const found = log.next(everything)
+      if (found.kind === 'earlier') this.add(log.headerAt(at), at, log.offset - at - frameSize)
+      else if (!this.skipDamage(log, found.kind === 'bad' ? found.problem : undefined)) break
+    }
+    this.endRun()
+    this.progress(log.size - this.told)
+  }
+
+  /** @returns whether records follow */
+  private skipDamage(log: LogReader, problem: string | undefined): boolean {
+    const at = log.offset
+    if (problem === undefined && log.isZeroFrom(at)) return false
+    const next = log.laterRecord()
+    if (problem === undefined && next === undefined) return false
+    const rest =
+      next === undefined ? '; nothing follows, as after a crash or in a copy of a running server' : ''
+    this.server.problems.push(
+      `${this.file}: bytes ${at} to ${next ?? log.size} are damaged: ${problem ?? 'zeros'}${rest}`,
+    )
+    if (next === undefined) return false
+    this.endRun()
+    this.isAfterDamage = true
+    log.skipTo(next)
+    return true
+  }
+
+  private add(header: TxnHeader, at: number, size: number): void {
+    const { zxid, type } = header
+    const { latest, file } = this
+    if (latest !== undefined && (zxid !== latest.zxid + 1n || BigInt.asUintN(32, zxid) === 0n)) this.endRun()
+    this.begun ??= { header, at, isAfterDamage: this.isAfterDamage }
+    this.latest = header
+    this.marks = withPlace(this.marks, this.count)
+    this.marks[this.count++] = markOf(header)
+    const kind = notableKind(type, size)
+    if (kind !== undefined) this.server.notables.push({ kind, zxid, file, size })
+    if (at - this.told < 1 << 22) return
+    this.progress(at - this.told)
+    this.told = at
+  }
+
+  private endRun(): void {
+    const { begun, latest, server, file } = this
+    if (begun === undefined || latest === undefined) return
+    const { header, at, isAfterDamage } = begun
+    const marks = this.marks.slice(0, this.count)
+    const times = { firstTime: header.time, lastTime: latest.time }
+    this.runs.push({
+      first: header.zxid,
+      last: latest.zxid,
+      server,
+      file,
+      at,
+      marks,
+      isAfterDamage,
+      ...times,
+    })
+    this.begun = this.latest = undefined
+    this.isAfterDamage = false
+    this.count = 0
+  }
+}
+
+function notableKind(type: number, size: number): Notable['kind'] | undefined {
+  if (type === OpCode.reconfig) return 'reconfig'
+  if (type === OpCode.check) return 'lone check'
+  return type === OpCode.closeSession && size > longestRecord ? 'long closeSession' : undefined
+}
+
+function markOf({ clientId, cxid, time }: TxnHeader): number {
+  const session = Number(BigInt.asIntN(32, clientId ^ (clientId >> 32n)))
+  return Math.imul(Math.imul(session, 0x9e37_79b1) ^ cxid, 0x85eb_ca6b) ^ time
+}

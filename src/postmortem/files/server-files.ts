@@ -1,0 +1,22 @@
+/** The files that one server has left, and how they are read. Nothing here writes. */
+import type { Compression } from '../../platform/compression.js'
+import type { Disk } from '../../storage/disk.js'
+import type { ServerLog } from '../server-logs/server-log.js'
+
+export interface ServerFiles {
+  /** Its id; without a file `myid`, the name of its folder. */
+  readonly name: string
+  readonly disk: Disk
+  /** The folders `version-2` of `dataDir` and `dataLogDir`. */
+  readonly snapshots: string
+  readonly logs: string
+  /** The text of its `zoo.cfg`, or of its file of members. */
+  readonly configuration?: string | undefined
+  readonly log?: ServerLog | undefined
+}
+
+export interface Reading {
+  readonly compression: Compression
+  /** Called now and then with the work that is under way, and the bytes of it that were read since the last call. */
+  readonly progress: (work: string, bytes: number) => void
+}

@@ -1,0 +1,106 @@
+/**
+ * The history that the ensemble has settled on. An epoch's transactions have no gaps (BROADCAST-43), so it is enough to know where each
+ * epoch ends: at the transaction that servers logged right before the first one of the next.
+ */
+import type { Zxid } from '../../spec/vocabulary/index.js'
+import { counterOf, epochOf, makeZxid } from '../tree/zxid.js'
+import type { Scanned } from './files/scan-server.js'
+import { byZxid, later, overlap, type Range } from './ranges.js'
+
+/** The transactions of one epoch. `last` is before `first` if it has none. */
+export interface Segment extends Range {
+  readonly epoch: number
+  /** Whether files show that it follows the segment before it. If not, epochs may be missing in between. */
+  readonly isJoined: boolean
+}
+
+export class History {
+  /** Oldest first. */
+  readonly segments: readonly Segment[]
+  /** The server that would win an election (ELECTION-13). */
+  readonly newest: Scanned
+  readonly head: Zxid
+
+  /** @param trusted servers whose logs decide where logs differ; otherwise the majority does */
+  constructor(servers: readonly Scanned[], trusted: readonly Scanned[] = []) {
+    this.newest = servers.toSorted((a, b) => b.currentEpoch - a.currentEpoch || byZxid(b.last, a.last))[0]!
+    this.head = this.newest.last
+    const segments: Segment[] = []
+    for (let last: Zxid | undefined = this.head; last !== undefined;) {
+      const epoch: number = epochOf(last)
+      const shown =
+        endBefore(epoch, trusted, 'log') ??
+        endBefore(epoch, servers, 'log') ??
+        endBefore(epoch, servers, 'snapshot')
+      segments.unshift({ epoch, first: makeZxid(epoch, 1), last, isJoined: shown !== undefined })
+      last = shown ?? latestBefore(epoch, servers)
+    }
+    this.segments = segments
+  }
+
+  /** Whether a leader has surely gone on without a transaction. */
+  excludes(zxid: Zxid): boolean {
+    return this.excludedBy(zxid) !== undefined
+  }
+
+  /** The epoch that went on without a transaction. */
+  excludedBy(zxid: Zxid): number | undefined {
+    if (counterOf(zxid) === 0n) return undefined
+    const { currentEpoch } = this.newest
+    if (zxid > this.head) return currentEpoch > epochOf(zxid) ? currentEpoch : undefined
+    const next = this.segments.find(({ last }) => last >= zxid)!
+    return next.epoch > epochOf(zxid) && next.isJoined ? next.epoch : undefined
+  }
+
+  /** The newest zxid of the history that is not later than another. */
+  upTo(zxid: Zxid): Zxid {
+    if (!this.excludes(zxid)) return zxid
+    return this.segments.findLast(({ last }) => last < zxid)?.last ?? 0n
+  }
+
+  /** The ranges after one zxid and up to another; undefined if they aren't known. */
+  between(after: Zxid, upTo: Zxid): Range[] | undefined {
+    const ranges: Range[] = []
+    for (const segment of this.segments) {
+      if (segment.last <= after || makeZxid(segment.epoch) > upTo) continue
+      if (segment.epoch > epochOf(after) && !segment.isJoined) return undefined
+      const part = overlap(segment, { first: after + 1n, last: upTo })
+      if (part !== undefined) ranges.push(part)
+    }
+    return ranges
+  }
+}
+
+/** What most servers have right before an epoch's first transaction. Of equals the later one. */
+function endBefore(epoch: number, servers: readonly Scanned[], kind: 'log' | 'snapshot'): Zxid | undefined {
+  const votes = new Map<Zxid, number>()
+  for (const server of servers) {
+    const found = before(server, makeZxid(epoch, 1))
+    if (found?.kind === kind) votes.set(found.zxid, (votes.get(found.zxid) ?? 0) + 1)
+  }
+  return [...votes].sort(([a, forA], [b, forB]) => forB - forA || byZxid(b, a))[0]?.[0]
+}
+
+function before(
+  { runs, snapshotFiles }: Scanned,
+  first: Zxid,
+): { zxid: Zxid; kind: 'log' | 'snapshot' } | undefined {
+  const at = runs.findIndex((run) => run.first === first)
+  const snapshot = snapshotFiles.findLast(({ zxid }) => zxid < first)?.zxid
+  // Before the oldest snapshot, a purge may have removed one that came by SNAP in place of transactions.
+  if (at === -1 || snapshot === undefined || runs[at]!.isAfterDamage) return undefined
+  const logged = runs.slice(0, at).reduce((most, { last }) => (last < first ? later(most, last) : most), -1n)
+  if (logged >= snapshot) return { zxid: logged, kind: 'log' }
+  return epochOf(snapshot) < epochOf(first) ? { zxid: snapshot, kind: 'snapshot' } : undefined
+}
+
+function latestBefore(epoch: number, servers: readonly Scanned[]): Zxid | undefined {
+  const all = servers.flatMap(({ runs, snapshotFiles }) => [
+    ...runs.map(({ last }) => last),
+    ...snapshotFiles.map(({ zxid }) => zxid),
+  ])
+  return all
+    .filter((zxid) => epochOf(zxid) < epoch)
+    .sort(byZxid)
+    .at(-1)
+}

@@ -1,0 +1,85 @@
+/** What is irregular in the order of logs: holes, repetitions, and two transactions under one zxid. */
+import type { Zxid } from '../../spec/vocabulary/index.js'
+import type { Run, Scanned } from './files/scan-server.js'
+import type { History } from './history.js'
+import { later, overlap, type Range } from './ranges.js'
+
+/** Transactions of the history that a log passes over. */
+export interface Hole extends Range {
+  readonly server: Scanned
+  /** `snapshot`: the server got them by SNAP, which is regular. */
+  readonly cause: 'snapshot' | 'damage' | 'unknown'
+}
+
+/** Transactions that a server logged again, after later ones. */
+export interface Repetition extends Range {
+  readonly server: Scanned
+  readonly file: string
+  /** The newest zxid that it had logged before. */
+  readonly after: Zxid
+}
+
+export function holesOf(server: Scanned, history: History): Hole[] {
+  const snapshots = server.snapshotFiles.map(({ zxid }) => zxid)
+  const holes: Hole[] = []
+  const add = (after: Zxid, upTo: Zxid, cause: Hole['cause']): void => {
+    for (const range of history.between(history.upTo(after), upTo) ?? [])
+      holes.push({ ...range, server, cause })
+  }
+  let logged: Zxid | undefined
+  for (const run of server.runs) {
+    const snapshot = snapshots.findLast((zxid) => zxid < run.first)
+    if (run.first > (logged ?? -1n) + 1n) {
+      // Before the oldest snapshot, a purge may have removed the one that came by SNAP.
+      const covered = snapshot ?? run.first - 1n
+      if (logged !== undefined && covered > logged) add(logged, covered, 'snapshot')
+      add(later(logged ?? 0n, covered), run.first - 1n, run.isAfterDamage ? 'damage' : 'unknown')
+    }
+    logged = later(logged ?? 0n, run.last)
+  }
+  return holes
+}
+
+export function repetitionsOf(server: Scanned): Repetition[] {
+  const found: Repetition[] = []
+  let logged = -1n
+  for (const { first, last, file } of server.runs) {
+    if (first <= logged)
+      found.push({ server, file, first, last: last < logged ? last : logged, after: logged })
+    logged = later(logged, last)
+  }
+  return found
+}
+
+/** The first zxid under which servers have different transactions, and the runs of each side. */
+export interface Conflict {
+  readonly zxid: Zxid
+  readonly sides: readonly (readonly Run[])[]
+}
+
+export function firstConflict(runs: readonly Run[]): Conflict | undefined {
+  const ordered = runs.toSorted((a, b) => (a.first < b.first ? -1 : 1))
+  let zxid: Zxid | undefined
+  for (const [at, one] of ordered.entries())
+    for (let next = at + 1; next < ordered.length && ordered[next]!.first <= one.last; next++) {
+      const found = firstDifference(one, ordered[next]!)
+      if (found !== undefined && (zxid === undefined || found < zxid)) zxid = found
+    }
+  if (zxid === undefined) return undefined
+  const sides = new Map<number, Run[]>()
+  for (const run of runs) {
+    const mark = zxid < run.first ? undefined : run.marks[Number(zxid - run.first)]
+    if (mark !== undefined) sides.set(mark, [...(sides.get(mark) ?? []), run])
+  }
+  return { zxid, sides: [...sides.values()] }
+}
+
+function firstDifference(one: Run, other: Run): Zxid | undefined {
+  const both = overlap(one, other)
+  if (both === undefined) return undefined
+  const marksOf = ({ marks, first }: Run) =>
+    marks.subarray(Number(both.first - first), Number(both.last - first) + 1)
+  const [these, those] = [marksOf(one), marksOf(other)]
+  for (let at = 0; at < these.length; at++) if (these[at] !== those[at]) return both.first + BigInt(at)
+  return undefined
+}

@@ -1,0 +1,154 @@
+/** Faults that files show without a difference of the trees. */
+import { logsAfter, sorted } from '../storage/names.js'
+import { inFolder } from '../storage/disk.js'
+import { bytes } from '../text/format-numbers.js'
+import { epochOf, formatHex, makeZxid } from '../tree/zxid.js'
+import { leaderThatCutItsOwn, type Traces } from './causes.js'
+import type { Discarded } from './discarded.js'
+import type { Scanned } from './files/scan-server.js'
+import { knownBugs as bugs } from './known-bugs.js'
+import type { Conflict } from './log-traces.js'
+import { formatRange } from './ranges.js'
+import type { Cause, Report } from './report.js'
+import { doing, inOrder, named } from './server-names.js'
+
+const reconfigs = ({ notables }: Scanned) => notables.filter(({ kind }) => kind === 'reconfig')
+
+/** BROADCAST-70: an epoch has one leader. */
+export function ofConflict({ zxid, sides }: Conflict): Cause {
+  const groups = sides.map((runs) => runs.map(({ server }) => server))
+  const names = groups.map((side) => named(side.map(({ name }) => name)))
+  const changes = groups.map((side) => side.flatMap(reconfigs).filter((each) => each.zxid < zxid))
+  const known = new Set(changes.map((some) => some.at(-1)?.zxid))
+  return {
+    trace: `epoch ${epochOf(zxid)} had two leaders: ${formatHex(zxid)} is one transaction on ${names.join(', and another on ')}`,
+    ...{ rule: 'BROADCAST-70', servers: inOrder(groups.flat().map(({ name }) => name)), zxid },
+    // One side never heard of the last change of the members, or it did and went on with the old ones.
+    bugs: changes.flat().length === 0 ? [] : [known.size > 1 ? bugs.pendingMembers : bugs.forgottenMembers],
+    isLikely: true,
+    ...(changes.flat().length === 0
+      ? { wanted: 'each zoo.cfg as it was then: lists of servers that differ have this effect' }
+      : {}),
+  }
+}
+
+/** BROADCAST-77: what a quorum has stays. */
+export function ofLoss(lost: Discarded, { servers, events }: Traces): Cause {
+  const trace = `${formatRange(lost)} was on ${named(lost.servers)}, and epoch ${lost.epoch} began without it`
+  const about = { trace, rule: 'BROADCAST-77', servers: lost.servers, zxid: lost.first }
+  const changed = servers.filter((server) =>
+    reconfigs(server).some(({ zxid }) => zxid < lost.first && epochOf(zxid) === epochOf(lost.first)),
+  )
+  if (changed.some(({ name }) => !lost.servers.includes(name)))
+    return { ...about, bugs: [bugs.forgottenMembers], isLikely: true }
+  const cutter = leaderThatCutItsOwn(events, lost.first)
+  if (cutter !== undefined)
+    return {
+      ...about,
+      trace: `${trace}: leader ${cutter} had it, and still cut it off the others`,
+      rule: 'BROADCAST-16',
+      bugs: [bugs.committedLog],
+      isLikely: true,
+    }
+  // The leader that proposed it had a learner cut it off, and still counted that learner.
+  const proposer = events.find(
+    (event) => event.kind === 'leads' && event.epoch === epochOf(lost.first),
+  )?.server
+  const isCutByProposer = events.some(
+    (event) =>
+      event.kind === 'sync' &&
+      event.by === 'TRUNC' &&
+      event.leader === proposer &&
+      (event.from ?? -1n) >= lost.first &&
+      event.to! < lost.first,
+  )
+  if (isCutByProposer) return { ...about, rule: 'BROADCAST-61', bugs: [bugs.lostAck], isLikely: true }
+  return {
+    ...about,
+    bugs: [bugs.earlyEpoch, bugs.earlyAck, bugs.lostAck, bugs.committedLog],
+    isLikely: false,
+    wanted: 'whether a folder was emptied or restored then',
+  }
+}
+
+/** BROADCAST-47: a voter that has joined an epoch has that epoch's history on disk. */
+export function epochsWithoutHistory(
+  { servers, history }: Traces,
+  voters: readonly string[] | undefined,
+): Cause[] {
+  return servers.flatMap(({ name, last, currentEpoch }) => {
+    if (currentEpoch <= epochOf(last) || last === 0n || voters?.includes(name) === false) return []
+    // Only an epoch with transactions shows what it began with.
+    if (!history.segments.some(({ epoch, first, last: end }) => epoch === currentEpoch && first <= end))
+      return []
+    const [missing] = history.between(history.upTo(last), makeZxid(currentEpoch)) ?? []
+    if (missing === undefined) return []
+    const trace = `server ${name} votes with epoch ${currentEpoch}, but lacks ${formatRange(missing)} from before it`
+    return [
+      {
+        trace,
+        rule: 'BROADCAST-47',
+        servers: [name],
+        zxid: missing.first,
+        bugs: [bugs.earlyEpoch, bugs.earlyAck],
+        isLikely: true,
+      },
+    ]
+  })
+}
+
+/** BROADCAST-80: a server that stopped can start. */
+export function failingStarts({ servers, events }: Traces): Cause[] {
+  const unreadable = servers.flatMap((server) => {
+    const logs = logsAfter(
+      sorted('log', server.disk.list(server.logs)),
+      server.snapshotFiles.at(-1)?.zxid ?? -1n,
+    )
+    const read = logs.map(({ name }) => inFolder(server.logs, name))
+    return server.notables
+      .filter(({ kind, file }) => kind !== 'reconfig' && read.includes(file))
+      .map((each) => ({ ...each, name: server.name }))
+  })
+  const records = [...new Map(unreadable.map((each) => [each.zxid, each])).values()]
+    .slice(0, 3)
+    .map(({ kind, zxid, size }): Cause => {
+      const names = unreadable.filter((each) => each.zxid === zxid).map(({ name }) => name)
+      const record =
+        kind === 'lone check'
+          ? 'a check outside of a multi'
+          : `the end of a session in ${bytes(size)}, more than the default jute.maxbuffer`
+      const trace = `${doing(names, 'has', 'have')} logged ${record} (${formatHex(zxid)}), which Apache can't read at its next start`
+      return {
+        trace,
+        rule: 'BROADCAST-80',
+        servers: inOrder(names),
+        zxid,
+        bugs: [kind === 'lone check' ? bugs.loneCheck : bugs.longClose],
+        isLikely: true,
+      }
+    })
+  const truncations = servers.flatMap(({ name }): Cause[] => {
+    const last = events.findLast(
+      ({ server, kind }) => server === name && ['failed truncation', 'follows', 'leads'].includes(kind),
+    )
+    if (last?.kind !== 'failed truncation') return []
+    const trace = `server ${name} ends at each start, because it can't cut its log back to ${formatHex(last.to)}`
+    return [
+      {
+        trace,
+        rule: 'BROADCAST-41',
+        servers: [name],
+        zxid: last.to,
+        bugs: [bugs.truncFails],
+        isLikely: true,
+      },
+    ]
+  })
+  return [...records, ...truncations]
+}
+
+/** SERVICE-59: an ephemeral znode ends with its session. */
+export function ofOrphan({ path, session, servers }: Report['orphans'][number], zxid: bigint): Cause {
+  const trace = `${path} outlives its session ${formatHex(session)} on ${named(servers)}`
+  return { trace, rule: 'SERVICE-59', servers, zxid, bugs: [bugs.orphan], isLikely: false }
+}

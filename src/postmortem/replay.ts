@@ -1,0 +1,151 @@
+/**
+ * Builds the tree that a server would have at a zxid: its snapshot, its logs as Apache replays them at a start, and then what a leader
+ * would send it. So servers that are only behind, or have proposals that were never committed, come out equal.
+ */
+import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
+import { inFolder } from '../storage/disk.js'
+import { reasonOf } from '../storage/errors.js'
+import type { NamedFile } from '../storage/names.js'
+import { readSnapshot, snapshotPieces } from '../storage/read-snapshot.js'
+import { DataTree, type TreeOptions } from '../tree/data-tree.js'
+import { crc32Of } from '../tree/digest/crc32.js'
+import { formatHex } from '../tree/zxid.js'
+import { type Piece, piecesOf, transactionsOf } from './files/read-transactions.js'
+import type { Run, Scanned } from './files/scan-server.js'
+import type { Reading } from './files/server-files.js'
+import type { History } from './history.js'
+import { earlier, later, sizeOf } from './ranges.js'
+
+export interface Replayed {
+  readonly tree: DataTree
+  readonly sessions: Map<SessionId, number>
+  /** The zxid of the snapshot that it began with. */
+  readonly snapshot: Zxid
+  /** Whether the digest in the last transaction that has one is that of this tree: so the leader had the same. */
+  agreesWithLeader: boolean | undefined
+}
+
+export interface ReplayPlan {
+  readonly history: History
+  readonly target: Zxid
+  /** The runs of all servers that agree with the history. */
+  readonly runs: readonly Run[]
+  readonly reading: Reading
+}
+
+/** @returns the reason if the server's files don't reach the target */
+export function replay(server: Scanned, plan: ReplayPlan, alone = false): Replayed | string {
+  const { history, target, runs, reading } = plan
+  const begun = load(server, plan, alone)
+  if (typeof begun === 'string') return begun
+  const { state, isNewest } = begun
+  // A proposal stays in the log until its server joins the epoch that excludes it (BROADCAST-41).
+  const end = alone
+    ? server.last
+    : earlier(target, hasPassed(server, server.last, history) ? server.last : history.upTo(server.last))
+  if (isNewest) for (const piece of ownPieces(server, state.snapshot, end)) apply(state, piece, reading)
+  if (alone) return state
+  const reached = history.upTo(state.tree.lastProcessedZxid)
+  const missing = history.between(reached, target)
+  const pieces = missing?.flatMap((range) => piecesOf(range, runs))
+  if (missing === undefined || count(pieces!) < count(missing))
+    return `it ends at ${formatHex(reached)}, and no log has all transactions from there to ${formatHex(target)}`
+  for (const piece of pieces!) apply(state, piece, reading)
+  return state
+}
+
+const count = (ranges: readonly Parameters<typeof sizeOf>[0][]): number =>
+  ranges.reduce((sum, range) => sum + sizeOf(range), 0)
+
+/** Whether a server has joined the epoch that excludes a transaction. */
+export function hasPassed(server: Scanned, zxid: Zxid, history: History): boolean {
+  return server.currentEpoch >= (history.excludedBy(zxid) ?? Infinity)
+}
+
+/** From the first record after the snapshot on, Apache applies every record, also earlier ones that were logged again. */
+function ownPieces({ runs }: Scanned, snapshot: Zxid, end: Zxid): Piece[] {
+  const start = runs.findIndex(({ last }) => last > snapshot)
+  return (start === -1 ? [] : runs.slice(start))
+    .map((run, at) => ({
+      run,
+      first: at === 0 ? later(run.first, snapshot + 1n) : run.first,
+      last: earlier(run.last, end),
+    }))
+    .filter(({ first, last }) => first <= last)
+}
+
+function apply(state: Replayed, piece: Piece, reading: Reading): void {
+  const { tree, sessions } = state
+  const digest = tree.digest!
+  for (const transaction of transactionsOf(piece, reading)) {
+    const { header, txn } = transaction
+    tree.apply(transaction, ignore)
+    if (txn.op === 'createSession') sessions.set(header.clientId, txn.timeOut)
+    if (txn.op === 'closeSession') sessions.delete(header.clientId)
+    const expected = transaction.digest
+    if (expected !== undefined)
+      state.agreesWithLeader = expected.low === digest.sum.low && expected.high === digest.sum.high
+  }
+}
+
+const ignore = (): void => {}
+
+/** The newest snapshot that is whole, and has nothing that the target can't have. */
+function load(
+  server: Scanned,
+  plan: ReplayPlan,
+  alone: boolean,
+): { state: Replayed; isNewest: boolean } | string {
+  const { history, target, reading } = plan
+  const digests = { crc32: crc32Of(reading.compression), mismatches: 0, mismatch: ignore }
+  const options: TreeOptions = { extendedTypes: true, digests }
+  const fits = (zxid: Zxid) =>
+    alone || hasPassed(server, zxid, history) || (!history.excludes(zxid) && zxid <= target)
+  let isNewest = true
+  for (const file of server.snapshotFiles.toReversed()) {
+    const found = fits(file.zxid) ? read(server, file, options, reading) : 'too late'
+    if (found === undefined) continue
+    if (found !== 'too late' && fits(found.reaches)) return { state: found.state, isNewest }
+    isNewest = false
+  }
+  if (!isNewest) return `its snapshots have transactions that the others' logs lack`
+  // Releases before 3.5 wrote no first snapshot.
+  const isWhole =
+    server.runs[0] !== undefined &&
+    history.segments[0]!.first === server.runs[0].first &&
+    history.segments[0]!.epoch <= 1
+  if (!isWhole)
+    return server.snapshotFiles.length + server.runs.length === 0
+      ? 'its folder has no data'
+      : 'it has no whole snapshot'
+  const tree = new DataTree(options)
+  tree.lastProcessedZxid = server.runs[0]!.first - 1n
+  return { state: { tree, sessions: new Map(), snapshot: 0n, agreesWithLeader: undefined }, isNewest }
+}
+
+/** `reaches`: Apache writes its snapshots while the tree changes, so they have parts of later transactions. */
+function read(server: Scanned, { name, zxid }: NamedFile, options: TreeOptions, reading: Reading) {
+  const path = inFolder(server.snapshots, name)
+  function* pieces(): Generator<Buffer> {
+    for (const piece of snapshotPieces(server.disk, path, reading.compression)) {
+      reading.progress(`server ${server.name}: ${name}`, piece.length)
+      yield piece
+    }
+  }
+  try {
+    const { tree, sessions, trailer } = readSnapshot(pieces(), options, zxid)
+    const state: Replayed = { tree, sessions: new Map(sessions), snapshot: zxid, agreesWithLeader: undefined }
+    return { state, reaches: later(zxid, trailer.digest?.zxid ?? newestIn(tree)) }
+  } catch (error) {
+    const problem = `${path}: no whole snapshot: ${reasonOf(error)}`
+    if (!server.problems.includes(problem)) server.problems.push(problem)
+    return undefined
+  }
+}
+
+function newestIn(tree: DataTree): Zxid {
+  let newest = 0n
+  for (const [path, { mzxid, pzxid }] of tree.entries())
+    if (!path.startsWith('/zookeeper/')) newest = later(newest, later(mzxid, pzxid))
+  return newest
+}

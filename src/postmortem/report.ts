@@ -1,0 +1,116 @@
+/** The result of a post-mortem. `--json` prints it, with zxids and sessions in hexadecimal. */
+import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
+import type { ZnodeState } from './compare-servers.js'
+import type { Discarded } from './discarded.js'
+import type { KnownBug } from './known-bugs.js'
+import type { Range } from './ranges.js'
+import type { Change } from './znode-stories.js'
+
+export const reportFormat = 'zoospec-postmortem/1'
+
+/** A fault, with the trace that shows it. */
+export interface Cause {
+  /** What the files show. That much is certain. */
+  readonly trace: string
+  /** The rule that is broken, and the servers that broke it. */
+  readonly rule: string
+  readonly servers: readonly string[]
+  readonly zxid: Zxid
+  /** The bugs that leave such a trace, the likeliest first. */
+  readonly bugs: readonly KnownBug[]
+  /** Whether more than the trace points to the first of them. */
+  readonly isLikely: boolean
+  /** The files that would tell more. */
+  readonly wanted?: string
+}
+
+export interface Difference {
+  readonly path: string
+  /** Such as `is back on servers 1 and 2 after its deletion`. */
+  readonly symptom: string
+  /** The servers that differ from the history; empty if no log tells which do. */
+  readonly wrong: readonly string[]
+  /** The transaction that they lack, or shouldn't have. */
+  readonly since: Zxid | null
+  /** Whether a snapshot has it, and so the server's memory. If only its log has, clients see it after the next start. */
+  readonly isServed: boolean
+  readonly states: readonly { readonly servers: readonly string[]; readonly znode: ZnodeState | null }[]
+  /** Its place among the causes. */
+  readonly cause: number
+}
+
+export interface Moment {
+  readonly time: number | null
+  readonly kind: 'start' | 'stop' | 'looking' | 'leads' | 'sync' | 'follows' | 'writes' | 'note' | 'fault'
+  readonly server: string | null
+  readonly text: string
+}
+
+export interface Epoch {
+  readonly epoch: number
+  readonly leader: string | null
+  readonly transactions: number
+  /** The servers whose logs have some of them. */
+  readonly loggedBy: readonly string[]
+  readonly moments: readonly Moment[]
+}
+
+export interface StoryLine extends Change {
+  readonly address: string | null
+  /** The servers whose logs have it. */
+  readonly servers: readonly string[]
+  /** Such as that it was never committed. */
+  readonly remark: string | null
+}
+
+export interface ZnodeStory {
+  readonly path: string
+  readonly changes: readonly StoryLine[]
+  /** Older changes that are left out. */
+  readonly omitted: number
+  /** The oldest zxid in any log. */
+  readonly logsBegin: Zxid | null
+  readonly states: Difference['states']
+}
+
+export interface Step {
+  readonly text: string
+  readonly commands: readonly string[]
+}
+
+export interface Report {
+  readonly format: typeof reportFormat
+  /** `unknown`: nothing is wrong in what could be compared, but a server could not. */
+  readonly verdict: 'clean' | 'fault' | 'unknown'
+  readonly sentence: string
+  readonly servers: readonly {
+    readonly name: string
+    readonly folder: string
+    readonly last: Zxid
+    readonly currentEpoch: number
+    readonly releases: readonly string[]
+    /** Why it was not compared. */
+    readonly uncompared: string | null
+  }[]
+  /** The zxid at which the trees were compared. */
+  readonly zxid: Zxid
+  readonly znodes: number
+  readonly differences: readonly Difference[]
+  /** Whether more znodes differ than are listed. */
+  readonly isCut: boolean
+  /** Transactions that a quorum had, and the history lacks, with the first znodes that they changed. */
+  readonly lost: readonly (Discarded & { readonly paths: readonly string[] })[]
+  readonly orphans: readonly {
+    readonly path: string
+    readonly session: SessionId
+    readonly servers: readonly string[]
+  }[]
+  /** Holes and repetitions in logs, harmless ones too. */
+  readonly irregular: readonly (Range & { readonly kind: 'hole' | 'repetition'; readonly server: string })[]
+  readonly causes: readonly Cause[]
+  readonly epochs: readonly Epoch[]
+  readonly advice: readonly Step[]
+  /** About damaged files. */
+  readonly problems: readonly string[]
+  readonly story?: ZnodeStory
+}

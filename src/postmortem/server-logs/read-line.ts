@@ -1,0 +1,96 @@
+/** Reads the lines of Apache's logs from 3.4 on, of zoospec's, and of both audit logs. */
+import { epochOf } from '../../tree/zxid.js'
+import type { Happening, ServerLog, SyncWay } from './server-log.js'
+
+type Pattern = readonly [RegExp, (found: readonly string[]) => Happening]
+
+const hex = '(0x[\\da-f]+)'
+const zxid = (text: string | undefined): bigint => BigInt.asIntN(64, BigInt(text!))
+const syncBy =
+  (by: SyncWay) =>
+  ([, to]: readonly string[]): Happening => ({
+    kind: 'sync',
+    by,
+    ...(to === undefined ? {} : { to: zxid(to) }),
+  })
+
+const patterns: readonly Pattern[] = [
+  [/Starting quorum peer|Starting server$|"(?:member|server) starts"/, () => ({ kind: 'start' })],
+  [/"signal received"/, () => ({ kind: 'stop' })],
+  [/ - LOOKING$|"msg":"looking"/, () => ({ kind: 'looking' })],
+  [/Learner received UPTODATE|"(?:following|observing): up to date"/, () => ({ kind: 'follows' })],
+  [
+    new RegExp(`Have quorum of supporters.*zxid: ${hex}`),
+    ([, at]) => ({ kind: 'leads', epoch: epochOf(zxid(at)) }),
+  ],
+  [
+    /"epoch":(\d+).*"leading: in sync with a quorum"/,
+    ([, epoch]) => ({ kind: 'leads', epoch: Number(epoch) }),
+  ],
+  [new RegExp(`Getting a diff from the leader(?: ${hex})?`), syncBy('DIFF')],
+  [new RegExp(`Getting a snapshot from leader(?: ${hex})?`), syncBy('SNAP')],
+  [new RegExp(`Truncating log to get in sync with the leader ${hex}`), syncBy('TRUNC')],
+  [
+    new RegExp(`synchronizing with leader (\\d+) by (DIFF|TRUNC|SNAP) from ${hex} to ${hex}`),
+    ([, leader, by, from, to]) => ({
+      kind: 'sync',
+      by: by as SyncWay,
+      leader: leader!,
+      from: zxid(from),
+      to: zxid(to),
+    }),
+  ],
+  [
+    new RegExp(
+      `(?:Synchronizing with (?:Learner|Follower) sid: (\\d+) .*peerLastZxid=|synchronizing (?:follower|observer) (\\d+) by \\w+ from )${hex}`,
+    ),
+    ([, apaches, own, from]) => ({ kind: 'learner', learner: (apaches ?? own)!, from: zxid(from) }),
+  ],
+  [
+    /Not able to truncate the log (?:0x)?([\da-f]+)/,
+    ([, to]) => ({ kind: 'failed truncation', to: zxid(`0x${to}`) }),
+  ],
+  [/Creating new log file: log\.([\da-f]+)/, ([, first]) => ({ kind: 'new log', zxid: zxid(`0x${first}`) })],
+  [
+    /First digest mismatch on txn|digest of the tree is not the expected/,
+    () => ({ kind: 'digest mismatch' }),
+  ],
+]
+
+/** One test for most lines, which match no pattern. */
+const any = new RegExp(patterns.map(([pattern]) => pattern.source).join('|'))
+/** Longer lines are cut: they are users' data or stack traces. */
+const longest = 2000
+
+export function readLine(log: ServerLog, whole: string): void {
+  const line = whole.slice(0, longest).trimEnd()
+  if (/ession/.test(line)) readAddress(log, line)
+  log.sid ??= /(?:myid[=:]|"sid":")(\d+)/.exec(line.includes('"learner"') ? '' : line)?.[1]
+  const release = /Server environment:zookeeper\.version=(\d+\.\d+\.\d+)/.exec(line)?.[1]
+  if (release !== undefined) log.releases.add(release)
+  if (!any.test(line)) return
+  const when = timeOf(line)
+  for (const [pattern, happening] of patterns) {
+    const found = pattern.exec(line)
+    if (found !== null && when !== undefined) return void log.lines.push({ ...happening(found), ...when })
+  }
+}
+
+function timeOf(line: string): { time: number; isLocal: boolean } | undefined {
+  const own = /"time":(\d{10,15})/.exec(line)?.[1]
+  if (own !== undefined) return { time: Number(own), isLocal: false }
+  const [, day, time, part = '0', zone] =
+    /(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:[,.](\d+))?(Z|[+-]\d\d:?\d\d)?/.exec(line) ?? []
+  const parsed = Date.parse(`${day}T${time}.${part.padEnd(3, '0').slice(0, 3)}${zone ?? 'Z'}`)
+  return Number.isNaN(parsed) ? undefined : { time: parsed, isLocal: zone === undefined }
+}
+
+const session = /[sS]ession(?:id)?(?:=| = | |":")(0x[\da-f]{1,16})\b/
+const address = /(?:\bip=|for client \/?|address (?:= )?\/|"peer":")([^\s",\\]+)/
+
+function readAddress({ addresses }: ServerLog, line: string): void {
+  const [id, from] = [session.exec(line)?.[1], address.exec(line)?.[1]]
+  // A part of a string would keep all of it.
+  if (id !== undefined && from !== undefined && id !== '0x0')
+    addresses.set(zxid(id), Buffer.from(from).toString())
+}

@@ -1,0 +1,42 @@
+/** What a server's own log tells: starts, roles, synchronizations, and the addresses of sessions. */
+import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
+
+export type SyncWay = 'DIFF' | 'TRUNC' | 'SNAP'
+
+export type Happening =
+  | { readonly kind: 'start' | 'stop' | 'looking' | 'follows' | 'digest mismatch' }
+  | { readonly kind: 'leads'; readonly epoch: number }
+  /** `from`: the learner's last zxid before. */
+  | {
+      readonly kind: 'sync'
+      readonly by: SyncWay
+      readonly to?: Zxid
+      readonly from?: Zxid
+      readonly leader?: string
+    }
+  /** A leader's line about a learner. */
+  | { readonly kind: 'learner'; readonly learner: string; readonly from: Zxid }
+  | { readonly kind: 'failed truncation'; readonly to: Zxid }
+  | { readonly kind: 'new log'; readonly zxid: Zxid }
+
+/** `isLocal`: the time is that of the machine's zone, which Apache's lines don't name. */
+export type Line = Happening & { readonly time: number; readonly isLocal: boolean }
+
+export type ServerEvent = Happening & { readonly time: number; readonly server: string }
+
+export interface ServerLog {
+  readonly lines: Line[]
+  /** Of Apache ZooKeeper. */
+  readonly releases: Set<string>
+  /** The last one of each session. */
+  readonly addresses: Map<SessionId, string>
+  /** The id that the log itself names. */
+  sid: string | undefined
+}
+
+export const emptyLog = (): ServerLog => ({
+  lines: [],
+  releases: new Set(),
+  addresses: new Map(),
+  sid: undefined,
+})

@@ -1,0 +1,61 @@
+/** Data directories that are written transaction by transaction, for traces that real servers leave too rarely. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { OpCode, openAcl } from '../../spec/vocabulary/index.js'
+import { FileDisk } from '../../src/runtime/file-disk.js'
+import { leaveFiles } from '../../src/storage/left-files.js'
+import { DataTree } from '../../src/tree/data-tree.js'
+import type { Transaction, Txn } from '../../src/tree/txn.js'
+import { epochOf, makeZxid } from '../../src/tree/zxid.js'
+
+export const session = 0x100_0000_0000_0001n
+
+export function at(epoch: number, counter: number, txn: Txn, cxid = counter): Transaction {
+  const time = Date.UTC(2026, 0, 1, 12, epoch, counter)
+  return {
+    header: { clientId: session, cxid, zxid: makeZxid(epoch, counter), time, type: OpCode[txn.op] },
+    txn,
+  }
+}
+
+export const create = (path: string, ephemeral = false): Txn => ({
+  op: 'create',
+  path,
+  data: Buffer.from(path),
+  acl: openAcl,
+  ephemeral,
+  parentCVersion: -1,
+})
+
+/** Transactions of an epoch, each of which creates `/EPOCH-COUNTER`. */
+export const writes = (epoch: number, first: number, last: number): Transaction[] =>
+  Array.from({ length: last - first + 1 }, (_, step) =>
+    at(epoch, first + step, create(`/${epoch}-${first + step}`)),
+  )
+
+export interface Made {
+  readonly log: readonly Transaction[]
+  /** The transactions of its only snapshot. */
+  readonly snapshot?: readonly Transaction[]
+  readonly currentEpoch?: number
+}
+
+export const versionOf = (folder: string, sid: number): string => join(folder, `zk${sid}/data/version-2`)
+
+/** Servers 1, 2, ... */
+export function makeFolders(folder: string, ...servers: readonly Made[]): string {
+  servers.forEach(({ log, snapshot = [], currentEpoch = epochOf(log.at(-1)?.header.zxid ?? 0n) }, place) => {
+    const version = versionOf(folder, place + 1)
+    mkdirSync(version, { recursive: true })
+    writeFileSync(join(version, '../myid'), `\uFEFF${place + 1}\r\n`)
+    const tree = new DataTree()
+    for (const each of snapshot) tree.apply(each, () => {})
+    leaveFiles(new FileDisk(), version, {
+      acceptedEpoch: currentEpoch,
+      currentEpoch,
+      snapshot: { tree, sessions: [] },
+      log,
+    })
+  })
+  return folder
+}

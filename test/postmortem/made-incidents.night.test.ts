@@ -1,0 +1,136 @@
+/** Makes incidents on Apache's servers, and has `postmortem` name each from the folders. With `RENEW_INCIDENTS=1` they are kept. */
+import { cpSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import test, { type ExecutionContext } from 'ava'
+import { openAcl } from '../../spec/vocabulary/index.js'
+import { playScenario } from '../../src/conform/real/play-scenario.js'
+import { readCounterexampleFile } from '../../src/runtime/check/counterexample-files.js'
+import { spaceOf } from '../../src/runtime/check/requested-space.js'
+import { connectClient } from '../../src/runtime/client-socket.js'
+import {
+  ApacheRefuses,
+  apacheCommand,
+  isApacheInstalled,
+  logsToFile,
+  startApache,
+} from '../interop/apache.js'
+import type { ChangingEnsemble } from '../interop/changing-ensemble.js'
+import { MixedEnsemble } from '../interop/mixed-ensemble.js'
+import { create, splitByForgotten, splitByPending } from '../interop/split-ensembles.js'
+import { archiveOf, incidents } from './known-incidents.js'
+import { packIncident } from './pack-incident.js'
+import { reportOf, scratch } from './run-postmortem.js'
+
+/** Leaves a folder for each server in `to`. */
+type Maker = (t: ExecutionContext, to: string) => Promise<void>
+
+const played =
+  (file: string, rule: string): Maker =>
+  async (t, keep) => {
+    const scenario = readCounterexampleFile(`docs/${file}.txt`)
+    const { plain } = await spaceOf(scenario.request)
+    const launch = apacheCommand('-Dzookeeper.preAllocSize=64', ...logsToFile)
+    // A server may be a moment late or early, and the others go another way.
+    for (let tries = 1; tries <= 6; tries++) {
+      const { broken } = await playScenario(scenario, plain, { launch, keep })
+      t.log(broken?.found ?? 'nothing broke')
+      if (broken?.rule === rule) return
+    }
+    t.fail(`${rule} did not break`)
+  }
+
+const split =
+  (how: (t: ExecutionContext) => Promise<ChangingEnsemble>): Maker =>
+  async (t, to) => {
+    const ensemble = await how(t)
+    t.deepEqual([await create(ensemble, 1, '/lock'), await create(ensemble, 4, '/lock')], [0, 0])
+    cpSync(ensemble.folder, to, { recursive: true })
+  }
+
+async function createMany(port: number, prefix: string, count: number, flags = 0): Promise<void> {
+  const client = await connectClient({ port })
+  const paths = Array.from({ length: count }, (_, at) => `${prefix}${at}`)
+  await Promise.all(
+    paths.map((path) => client.request({ op: 'create', path, data: null, acl: openAcl, flags })),
+  )
+  await client.close()
+}
+
+/** Server 2 gets writes by SNAP, then leads, and synchronizes the observer from its log. */
+const logWithoutSnap: Maker = async (t, to) => {
+  const settings = (sid: number) => [
+    'preAllocSize=64',
+    `snapshotSizeFactor=${sid === 2 ? 1 : -1}`,
+    ...(sid === 4 ? ['peerType=observer'] : []),
+  ]
+  const ensemble = await MixedEnsemble.of(['apache', 'apache', 'apache', 'apache'], settings, [4], logsToFile)
+  t.teardown(() => ensemble.stop())
+  for (const sid of [3, 1]) ensemble.start(sid)
+  await ensemble.untilServing(1, 3)
+  for (const sid of [2, 4]) ensemble.start(sid)
+  await ensemble.untilServing(1, 2, 3, 4)
+  await createMany(ensemble.clientPort(4), '/first-', 3)
+  await ensemble.kill(4)
+  await createMany(ensemble.clientPort(2), '/second-', 3)
+  await ensemble.kill(2)
+  // More than the committed log keeps.
+  await createMany(ensemble.clientPort(3), '/missed-', 520)
+  ensemble.start(2)
+  await ensemble.untilServing(1, 2, 3)
+  await createMany(ensemble.clientPort(2), '/third-', 520)
+  await sleep(500)
+  await ensemble.kill(3)
+  await sleep(500)
+  t.is(await ensemble.untilServing(1, 2), 2)
+  ensemble.start(4)
+  await ensemble.untilServing(1, 2, 4)
+  const client = await connectClient({ port: ensemble.clientPort(4) })
+  t.not((await client.request({ op: 'exists', path: '/missed-7', watch: false })).err, 0)
+  await client.close()
+  cpSync(ensemble.folder, to, { recursive: true })
+}
+
+/** After it, Apache's server doesn't start again. */
+const fatal =
+  (harm: (port: number) => Promise<void>): Maker =>
+  async (t, to) => {
+    const dataDir = join(to, 'server-1')
+    const apache = await startApache(dataDir, ['preAllocSize=64'])
+    await harm(apache.port)
+    await apache.stop()
+    const copy = scratch(t)
+    cpSync(dataDir, copy, { recursive: true })
+    await t.throwsAsync(
+      startApache(copy).then((again) => again.stop()),
+      { instanceOf: ApacheRefuses },
+    )
+  }
+
+const makers: Partial<Record<keyof typeof incidents, Maker>> = {
+  'two-trees': played('findings/two-trees', 'BROADCAST-74'),
+  'committed-write-cut': played('findings/committed-write-cut', 'SERVICE-20'),
+  'trunc-kept-in-memory': played('bugs/trunc-kept-in-memory', 'BROADCAST-74'),
+  'acknowledged-write-lost': played('findings/acknowledged-write-lost', 'SERVICE-20'),
+  'trunc-behind-the-log': played('findings/trunc-behind-the-log', 'BROADCAST-80'),
+  'log-without-snap': logWithoutSnap,
+  'pending-members': split((t) => splitByPending(t, { vote: [4], leave: [1] })),
+  'forgotten-members': split(splitByForgotten),
+  'lone-check': fatal(async (port) => {
+    await createMany(port, '/kept-', 2)
+    const client = await connectClient({ port })
+    await Promise.race([client.request({ op: 'check', path: '/', version: -1 }).catch(() => {}), sleep(2000)])
+    client.destroy()
+  }),
+  'long-close': fatal((port) => createMany(port, `/${'x'.repeat(900)}-`, 2500, 1)),
+}
+
+for (const [name, make] of Object.entries(makers))
+  (isApacheInstalled ? test.serial : test.skip)(`${name} on Apache’s servers is recognized`, async (t) => {
+    t.timeout(900_000)
+    const folder = scratch(t)
+    await make(t, folder)
+    const { sentence } = await reportOf(folder)
+    if (process.env['RENEW_INCIDENTS'] !== undefined) packIncident(folder, archiveOf(name))
+    t.regex(sentence, incidents[name as keyof typeof incidents])
+  })

@@ -1,0 +1,46 @@
+/** Ensembles with faults and without bugs are never called faulty, whenever they are copied. `CLEAN_ENSEMBLES=n` takes n seeds. */
+import test from 'ava'
+import { postmortem } from '../../src/postmortem/postmortem.js'
+import { drawSchedule, faultTypes, type Size } from '../../src/simulate/ensemble/draw-schedule.js'
+import { noCompression } from '../../src/simulate/ensemble/simulated-member.js'
+import { isNight } from '../support/runs.js'
+import { copiesOf } from './simulated-copies.js'
+
+const seeds = Number(process.env['CLEAN_ENSEMBLES'] ?? (isNight ? 200 : 8))
+const first = Number(process.env['CLEAN_SEED'] ?? 1)
+const duration = 15_000
+const sizes: readonly Size[] = [
+  { servers: 3, observers: 0, clients: 3, duration },
+  { servers: 5, observers: 0, clients: 3, duration },
+  { servers: 3, observers: 1, clients: 3, duration, localSessions: true },
+  { servers: 3, observers: 2, clients: 3, duration },
+]
+
+const usual = faultTypes().filter((type) => type !== 'reconfigure')
+const faults = [
+  ['isolate', 'split', 'crash', 'reset'],
+  usual,
+  usual,
+  ['reconfigure', 'crash', 'split', 'isolate'],
+] as const
+
+test('no copy of a simulated ensemble has a fault, and healed ensembles are clean', async (t) => {
+  t.timeout(3_600_000)
+  const counts = { clean: 0, unknown: 0, fault: 0, torn: 0, discarding: 0, changing: 0 }
+  for (let seed = first; seed < first + seeds; seed++) {
+    const at = Math.floor(seed / 2) % sizes.length
+    const schedule = drawSchedule(seed, sizes[at]!, faults[at])
+    for await (const { files, isHealed } of copiesOf(schedule)) {
+      const { report, servers } = postmortem(files, { compression: noCompression, progress: () => {} })
+      counts[report.verdict]++
+      if (report.problems.length > 0) counts.torn++
+      if (report.epochs.some(({ moments }) => moments.some(({ text }) => text.endsWith('was discarded'))))
+        counts.discarding++
+      if (servers.some(({ notables }) => notables.length > 0)) counts.changing++
+      if (report.verdict === 'fault' || (isHealed && report.verdict !== 'clean'))
+        t.fail(`CLEAN_SEED=${seed}: ${report.sentence}`)
+    }
+  }
+  t.log(JSON.stringify(counts))
+  t.true(counts.clean > 2 * seeds && counts.discarding > 0 && counts.changing > 0, JSON.stringify(counts))
+})

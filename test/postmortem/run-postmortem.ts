@@ -1,0 +1,26 @@
+/** Runs `zoospec postmortem` in this process. */
+import type { ExecutionContext } from 'ava'
+import { postmortemVerb } from '../../src/cli/postmortem/postmortem-verb.js'
+import type { Report } from '../../src/postmortem/report.js'
+import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
+import { noPaint } from '../../src/text/colors.js'
+
+export async function run(...args: readonly string[]): Promise<{ code: number; text: string }> {
+  let text = ''
+  const output = {
+    write: (more: string) => void (text += more),
+    aside: { write: () => true },
+    look: { width: 100, paint: noPaint },
+  }
+  return { code: await postmortemVerb(args, output), text }
+}
+
+/** Its zxids are text. */
+export const reportOf = async (...args: readonly string[]): Promise<Report> =>
+  JSON.parse((await run(...args, '--json')).text) as Report
+
+export function scratch(t: ExecutionContext): string {
+  const folder = new ScratchFolder('incident')
+  t.teardown(() => folder.remove())
+  return folder.path
+}

@@ -1,0 +1,249 @@
+/** Each trace in files gets its verdict, and what only looks like one gets none. */
+import {
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs'
+import { join } from 'node:path'
+import test from 'ava'
+import { knownBugs, possibleIn } from '../../src/postmortem/known-bugs.js'
+import type { Report } from '../../src/postmortem/report.js'
+import { FileDisk } from '../../src/runtime/file-disk.js'
+import { leaveFiles } from '../../src/storage/left-files.js'
+import { at, create, type Made, makeFolders, versionOf, writes } from './made-files.js'
+import { reportOf, run, scratch } from './run-postmortem.js'
+
+const all = [...writes(1, 1, 4), ...writes(2, 1, 3)]
+const whole: Made = { log: all }
+const setData = (text: string, version: number) =>
+  ({ op: 'setData', path: '/1-1', data: Buffer.from(text), version }) as const
+const changed = [...writes(1, 1, 1), at(1, 2, setData('old', 1)), at(1, 3, setData('new', 2))]
+const ephemeral = [at(1, 1, create('/held', true))]
+
+const cases: Readonly<
+  Record<string, readonly [servers: readonly Made[], verdict: Report['verdict'], sentence: RegExp]>
+> = {
+  'a server is behind': [[whole, whole, { log: writes(1, 1, 2) }], 'clean', /^no difference/],
+  'a stopped leader has proposals that nobody got': [
+    [whole, whole, { log: writes(1, 1, 6) }],
+    'clean',
+    /^no difference/,
+  ],
+  'a server got the first epoch by SNAP': [
+    [whole, whole, { snapshot: all.slice(0, 5), log: all.slice(5) }],
+    'clean',
+    /^no difference/,
+  ],
+  'a repetition changes nothing': [
+    [whole, whole, { log: [...all, ...writes(2, 2, 3)] }],
+    'clean',
+    /^no difference/,
+  ],
+  'a backup was restored on all': [
+    Array.from({ length: 3 }, () => ({
+      snapshot: [...writes(1, 1, 2), at(100_000, 0, { op: 'error', err: 0 })],
+      log: writes(100_001, 1, 2),
+    })),
+    'clean',
+    /^no difference/,
+  ],
+  'the logs that a server needs are purged': [
+    [
+      { snapshot: all.slice(0, 5), log: all.slice(5) },
+      { snapshot: all.slice(0, 5), log: all.slice(5) },
+      { log: writes(1, 1, 2) },
+    ],
+    'unknown',
+    /^servers 1 and 2 agree; server 3 can't be compared: it ends at 0x100000002, and no log has/,
+  ],
+  'BROADCAST-43: a log has a hole': [
+    [whole, whole, { log: all.toSpliced(1, 1) }],
+    'fault',
+    /^\/1-2 is missing on server 3: the log of server 3 lacks 0x100000002$/,
+  ],
+  'BROADCAST-16: two logs have the same hole': [
+    [whole, { log: all.toSpliced(2, 1) }, { log: all.toSpliced(2, 1) }],
+    'fault',
+    /^\/1-3 is missing on servers 2 and 3: the logs of servers 2 and 3 lack 0x100000003 \(ZOOKEEPER-4925\)$/,
+  ],
+  'BROADCAST-63: a log keeps a proposal': [
+    [whole, whole, { log: [...writes(1, 1, 5), ...writes(2, 1, 3)] }],
+    'fault',
+    /^\/1-5 exists only on server 3: the log of server 3 keeps 0x100000005, although epoch 2 began without it$/,
+  ],
+  'BROADCAST-63: a repetition brings old data back': [
+    [{ log: changed }, { log: changed }, { log: [...changed, changed[1]!] }],
+    'fault',
+    /^\/1-1 has old data on server 3: server 3 logged 0x100000002 a second time \(ZOOKEEPER-4712\)$/,
+  ],
+  'BROADCAST-74: a snapshot lacks what its server has logged': [
+    [whole, whole, { snapshot: all.toSpliced(1, 1), log: all }],
+    'fault',
+    /^\/1-2 is missing on server 3: server 3 logged 0x100000002, but a later snapshot lacks it$/,
+  ],
+  'BROADCAST-74: snapshots differ, and the logs are purged': [
+    [
+      { snapshot: all, log: [] },
+      { snapshot: all.toSpliced(1, 1), log: [] },
+    ],
+    'fault',
+    /^\/1-2 differs between server 1 and server 2: no log has the transaction/,
+  ],
+  'BROADCAST-47: a server has an epoch without its history': [
+    [whole, whole, { log: writes(1, 1, 2), currentEpoch: 2 }],
+    'fault',
+    /^server 3 votes with epoch 2, but lacks 0x100000003 to 0x100000004 from before it \(ZOOKEEPER-4643\)$/,
+  ],
+  'BROADCAST-77: an epoch began without what a quorum had': [
+    [whole, { log: writes(1, 1, 5) }, { log: writes(1, 1, 6) }],
+    'fault',
+    /^a write to \/1-5 is lost: 0x100000005 was on servers 2 and 3, and epoch 2 began without it$/,
+  ],
+  'SERVICE-59: an ephemeral has no session': [
+    [{ log: ephemeral }, { log: ephemeral }],
+    'fault',
+    /^\/held outlives its session 0x100000000000001 on servers 1 and 2$/,
+  ],
+}
+
+for (const [title, [servers, verdict, sentence]] of Object.entries(cases))
+  test(`${title}: ${verdict}`, async (t) => {
+    const report = await reportOf(makeFolders(scratch(t), ...servers))
+    t.regex(report.sentence, sentence)
+    t.is(report.verdict, verdict)
+  })
+
+test('a minority’s proposals are not lost where the configuration has more voters than folders are given', async (t) => {
+  const folder = makeFolders(scratch(t), whole, { log: writes(1, 1, 5) }, { log: writes(1, 1, 5) })
+  writeFileSync(
+    join(folder, 'zk1/zoo.cfg'),
+    [1, 2, 3, 4, 5].map((sid) => `server.${sid}=zk${sid}:2888:3888\r\n`).join(''),
+  )
+  t.is((await run(folder)).code, 0)
+})
+
+test('a torn end is reported and no fault; damage before other records is one', async (t) => {
+  const folder = makeFolders(scratch(t), whole, whole, whole)
+  const log = join(versionOf(folder, 3), 'log.100000001')
+  truncateSync(log, statSync(log).size - 5)
+  writeFileSync(join(versionOf(folder, 2), 'snapshot.200000002'), 'half')
+  const torn = await run(folder)
+  t.is(torn.code, 0, torn.text)
+  t.regex(
+    torn.text,
+    /snapshot\.200000002: no whole snapshot[^]*log\.100000001: bytes \d+ to \d+ are damaged: a record of/,
+  )
+  writeFileSync(log, readFileSync(log).fill(7, 150, 152))
+  t.regex(
+    (await reportOf(folder)).sentence,
+    /the log of server 3 lacks 0x100000002, where the file is damaged$/,
+  )
+})
+
+test('--recover saves a lost write with its data, and a backup; the folders stay as they are', async (t) => {
+  const folder = makeFolders(scratch(t), whole, { log: writes(1, 1, 4) }, { log: writes(1, 1, 5) })
+  const dropped = join(versionOf(folder, 2), 'dropped.100000005-100000005')
+  mkdirSync(dropped)
+  leaveFiles(new FileDisk(), dropped, { acceptedEpoch: 1, currentEpoch: 1, log: writes(1, 5, 5) })
+  const listing = () =>
+    readdirSync(folder, { recursive: true }).map((name) => [
+      name,
+      statSync(join(folder, String(name))).mtimeMs,
+    ])
+  const [before, saved] = [listing(), scratch(t)]
+  t.regex(
+    (await run(folder, '--recover', saved)).text,
+    /snapshot\.200000003: a backup with the 11 znodes of server 1/,
+  )
+  t.like(JSON.parse(readFileSync(join(saved, 'transactions.ndjson'), 'utf8')), {
+    zxid: '0x100000005',
+    path: '/1-5',
+    data: btoa('/1-5'),
+  })
+  t.deepEqual(listing(), before)
+  await t.throwsAsync(run(folder, '--recover', saved), {
+    message: /has files; expected an empty or a new folder/,
+  })
+})
+
+test('--path tells who deleted a znode, with addresses from audit logs in any encoding', async (t) => {
+  const log = [
+    at(1, 1, { op: 'createSession', timeOut: 4000 }),
+    at(1, 2, create('/a\u202e', true)),
+    at(1, 3, { op: 'multi', txns: [{ op: 'delete', path: '/a\u202e' }] }),
+    at(1, 4, create('/a\u202e', true)),
+    at(1, 5, { op: 'closeSession', paths: null }, 0),
+  ]
+  const [folder, audit] = [makeFolders(scratch(t), { log }), join(scratch(t), 'audit.txt')]
+  const line =
+    '2026-01-01 12:01:03,000 INFO audit.Slf4jAuditLogger: session=0x100000000000001\tuser=ann\tip=10.0.0.5\toperation=delete\r\n'
+  writeFileSync(audit, Buffer.from(`\uFEFF${line}`, 'utf16le'))
+  const { text } = await run(folder, '--path', '/a\u202e', '--log', audit)
+  t.regex(text, /12:01:03\.000 {2}0x100000003 {2}deleted by session 0x100000000000001 from 10\.0\.0\.5\n/)
+  t.regex(text, /0x100000005 {2}deleted when session 0x100000000000001 from 10\.0\.0\.5 expired\n/)
+  t.true(text.includes('The story of /a\\u{202e}'))
+})
+
+test('logs in a folder of their own, and the lines of release 3.4 in another time zone', async (t) => {
+  const [folder, logs] = [makeFolders(scratch(t), whole, whole), scratch(t)]
+  for (const sid of [1, 2]) {
+    mkdirSync(join(folder, `zk${sid}/datalog/version-2`), { recursive: true })
+    renameSync(
+      join(versionOf(folder, sid), 'log.100000001'),
+      join(folder, `zk${sid}/datalog/version-2/log.100000001`),
+    )
+  }
+  const line = (sid: number, time: string, text: string) =>
+    `2026-01-01 ${time},000 [myid:${sid}] - INFO  [QuorumPeer[myid=${sid}]/0.0.0.0:2181:Leader@961] - ${text}\n`
+  writeFileSync(
+    join(logs, 'one'),
+    line(1, '17:31:01', 'Creating new log file: log.100000001') +
+      line(
+        1,
+        '17:32:00',
+        'Have quorum of supporters, sids: [ 1,2 ]; starting up and setting last processed zxid: 0x200000000',
+      ),
+  )
+  writeFileSync(join(logs, 'two'), line(2, '12:02:00', 'Getting a diff from the leader 0x100000004'))
+  const { code, text } = await run(folder, '--log', join(logs, 'one'), `--log=2=${join(logs, 'two')}`)
+  t.is(code, 0)
+  t.regex(
+    text,
+    /last zxid 0x200000003[^]*epoch 2 \(0x2\), led by server 1\n +2026-01-01 12:02:00\.000 {2}server 1 leads\n.*server 2 synchronizes by DIFF/,
+  )
+})
+
+test('what is no ensemble’s data is refused with what to do', async (t) => {
+  const [folder, other] = [makeFolders(scratch(t), whole, whole), scratch(t)]
+  for (const name of ['notes.txt', 'broken.tar.gz']) writeFileSync(join(other, name), 'no archive')
+  const refused = (message: RegExp, ...args: string[]) => t.throwsAsync(run(...args), { message })
+  await refused(/needs the servers’ folders/)
+  await refused(/nowhere: there is no such file or folder/, 'nowhere')
+  await refused(/no files snapshot\.ZXID or log\.ZXID in or below/, other)
+  await refused(/expected a folder, or an archive/, join(other, 'notes.txt'))
+  await refused(/tar can't unpack it/, join(other, 'broken.tar.gz'))
+  await refused(/no line about a start, a role or a session/, folder, '--log', join(other, 'notes.txt'))
+  await refused(/"a" is no path/, folder, '--path', 'a')
+  await refused(/--path is for folders/, '2181,2182', '--path', '/a')
+  rmSync(versionOf(folder, 2), { recursive: true })
+  t.like(await reportOf(folder), {
+    verdict: 'unknown',
+    servers: [{ name: '1' }, { name: '2', uncompared: 'its folder has no data' }],
+  })
+})
+
+test('bugs that all releases of the logs have fixed are left out, and the page names every bug', (t) => {
+  const possible = (...releases: string[]) => possibleIn(releases, [knownBugs.earlyEpoch]).length
+  t.deepEqual(
+    [possible(), possible('3.7.2'), possible('3.8.4'), possible('3.9.1'), possible('3.9.2', '3.8.0')],
+    [1, 1, 1, 1, 1],
+  )
+  t.deepEqual([possible('3.8.5'), possible('3.9.2'), possible('3.10.0')], [0, 0, 0])
+  const page = readFileSync('docs/postmortem.md', 'utf8')
+  for (const { id } of Object.values(knownBugs)) t.true(page.includes(id), id)
+})
