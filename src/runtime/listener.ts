@@ -198,7 +198,23 @@ export class SocketListener implements Listener {
 function data(this: NumberedSocket, bytes: Buffer): void {
   const { inbound } = this
   inbound.bytesReceived(this.number, bytes)
-  inbound.flush()
+  if (this.isSecure) flushAfterRecords(inbound)
+  else inbound.flush()
+}
+
+const unflushed = new Set<Inbound>()
+
+/**
+ * Each TLS record is an input of its own. If each got its own reply, in two records (TLS-15), a client's batches would split until every
+ * request travelled alone.
+ */
+function flushAfterRecords(inbound: Inbound): void {
+  if (unflushed.has(inbound)) return
+  unflushed.add(inbound)
+  setImmediate(() => {
+    unflushed.delete(inbound)
+    inbound.flush()
+  })
 }
 
 function drain(this: NumberedSocket): void {
