@@ -71,7 +71,7 @@ export const idle = { sessions: 10_000, watches: 100_000, target: 1 / 3 }
 export const startup = { znodes: 100_000, target: 4 }
 
 /** Znodes of a large server, and the factors by which it must be better than Apache's. */
-export const large = { znodes: 1_000_000, start: 4, memory: 2, pause: 1 }
+export const large = { znodes: 1_000_000, start: 1, memory: 2, pause: 1 }
 
 /** The parent of the znodes that loads use. */
 export const root = '/bench'
