@@ -129,7 +129,13 @@ export function ofHole(hole: Hole, { holes, events }: Pick<Traces, 'holes' | 'ev
     }
   if (servers.length > 1) return { ...about, trace: lack, rule: 'BROADCAST-16', bugs: [bugs.committedLog] }
   return {
-    ...{ ...about, trace: lack, rule: 'BROADCAST-43', isLikely: false, wanted: serverLogs },
+    ...{
+      ...about,
+      trace: lack,
+      rule: 'BROADCAST-43',
+      isLikely: false,
+      wanted: `whether this copy lacks a log file, and ${serverLogs}`,
+    },
     bugs: [bugs.keptAfterTrunc, bugs.committedLog, bugs.diskError, bugs.lostLogThread, bugs.keptAfterSnap],
   }
 }

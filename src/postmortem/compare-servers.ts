@@ -37,37 +37,37 @@ export interface Comparison {
   readonly differing: ReadonlyMap<string, States>
   /** Whether more differ than are kept. */
   readonly isCut: boolean
-  /** Of the znode that was asked for. */
-  readonly asked: States
+  /** The znodes that were asked for, by path. */
+  readonly asked: ReadonlyMap<string, States>
   readonly znodes: number
   /** The text of `/zookeeper/config`. */
   readonly members: string
 }
 
-export const mostDifferences = 10_000
+const mostDifferences = 10_000
 
 /** @param apart servers with a history of their own, which get nothing from the others */
 export function compareServers(
   servers: readonly Scanned[],
   plan: ReplayPlan,
-  apart: ReadonlySet<Scanned>,
-  path?: string,
+  apart: ReadonlySet<string>,
+  wanted: readonly string[],
 ): Comparison {
   const compared: Compared[] = []
   const uncompared: { server: string; why: string }[] = []
   const deviations = new Map<string, Map<string, ZnodeState | null>>()
-  const asked = new Map<string, ZnodeState | null>()
+  const asked = new Map(wanted.map((path) => [path, new Map<string, ZnodeState | null>()]))
   let reference: DataTree | undefined
   let isCut = false
   for (const server of servers) {
-    const state = replay(server, plan, apart.has(server))
+    const state = replay(server, plan, apart.has(server.name))
     if (typeof state === 'string') {
       uncompared.push({ server: server.name, why: state })
       continue
     }
     const { tree, snapshot, agreesWithLeader } = state
     compared.push({ server, snapshot, agreesWithLeader, orphans: orphansOf(state) })
-    if (path !== undefined) asked.set(server.name, stateOf(tree.get(path)))
+    for (const [path, states] of asked) states.set(server.name, stateOf(tree.get(path)))
     reference ??= tree
     for (const at of differingPaths(reference, tree)) {
       if (!deviations.has(at) && deviations.size === mostDifferences) isCut = true

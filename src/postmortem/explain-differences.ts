@@ -28,7 +28,7 @@ export function explain(path: string, states: States, { changes }: Story, traces
   )
   const [deviation] = traces.conflict === undefined ? deviations : []
   if (deviation === undefined) {
-    const symptom = `differs between ${groups.map(({ servers }) => named(servers)).join(' and ')}`
+    const symptom = `is not the same on ${groups.map(({ servers }) => named(servers)).join(' as on ')}`
     return {
       path,
       symptom,
@@ -120,7 +120,7 @@ function unexplained(groups: Difference['states']): Cause {
     trace: 'no log has the transaction at which they parted',
     rule: 'BROADCAST-74',
     servers: [],
-    zxid: groups.find(({ znode }) => znode !== null)!.znode!.mzxid,
+    zxid: groups.find(({ znode }) => znode !== null)?.znode?.mzxid ?? 0n,
     bugs: [],
     isLikely: false,
     wanted: 'older transaction logs, from a backup',

@@ -11,18 +11,24 @@ import { contains, type Range } from './ranges.js'
 
 const mostPaths = 5
 
-/** The first znodes that some transactions changed. */
-export function pathsChangedBy(lost: Range, servers: readonly Scanned[], reading: Reading): string[] {
+/** The first znodes that some transactions change, as far as logs have them. */
+export function pathsIn(range: Range, servers: readonly Scanned[], reading: Reading, most: number): string[] {
   const paths = new Set<string>()
   const runs = servers.flatMap((server) => [...server.runs, ...server.dropped])
-  for (const piece of piecesOf(lost, runs))
+  for (const piece of piecesOf(range, runs))
     for (const { txn } of transactionsOf(piece, reading)) {
       for (const path of pathsOf(txn)) paths.add(path)
-      if (paths.size >= mostPaths) break
+      if (paths.size >= most) return [...paths].slice(0, most)
     }
-  if (paths.size === 0)
-    visitLostZnodes(lost, servers, reading, (path) => paths.size < mostPaths && paths.add(path))
-  return [...paths].slice(0, mostPaths)
+  return [...paths]
+}
+
+/** The same for lost ones, which a snapshot may still show. */
+export function pathsChangedBy(lost: Range, servers: readonly Scanned[], reading: Reading): string[] {
+  const paths = pathsIn(lost, servers, reading, mostPaths)
+  if (paths.length === 0)
+    visitLostZnodes(lost, servers, reading, (path) => paths.length < mostPaths && paths.push(path))
+  return paths
 }
 
 const pathsOf = (txn: Txn): string[] =>

@@ -98,7 +98,7 @@ export function epochsWithoutHistory(
 }
 
 /** BROADCAST-80: a server that stopped can start. */
-export function failingStarts({ servers, events }: Traces): Cause[] {
+export function failingStarts({ servers, events, history }: Traces): Cause[] {
   const unreadable = servers.flatMap((server) => {
     const logs = logsAfter(
       sorted('log', server.disk.list(server.logs)),
@@ -138,7 +138,7 @@ export function failingStarts({ servers, events }: Traces): Cause[] {
         trace,
         rule: 'BROADCAST-41',
         servers: [name],
-        zxid: last.to,
+        zxid: history.head,
         bugs: [bugs.truncFails],
         isLikely: true,
       },

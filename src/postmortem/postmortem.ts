@@ -1,6 +1,5 @@
 /** Tells from the files of an ensemble's servers whether they agree, what was lost, and how that came about. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
-import { numbered } from '../text/format-numbers.js'
 import { adviceFor } from './advice.js'
 import { ofHole, type Traces } from './causes.js'
 import { type Comparison, compareServers } from './compare-servers.js'
@@ -9,17 +8,18 @@ import { explain, type Explained } from './explain-differences.js'
 import { type Scanned, scanServer } from './files/scan-server.js'
 import type { Reading, ServerFiles } from './files/server-files.js'
 import { History } from './history.js'
-import { possibleIn } from './known-bugs.js'
+import { knownBugs, possibleIn } from './known-bugs.js'
 import { firstConflict, holesOf, repetitionsOf } from './log-traces.js'
-import { pathsChangedBy } from './lost-writes.js'
+import { pathsChangedBy, pathsIn } from './lost-writes.js'
 import { epochsWithoutHistory, failingStarts, ofConflict, ofLoss, ofOrphan } from './other-faults.js'
 import { byZxid, later } from './ranges.js'
 import type { ReplayPlan } from './replay.js'
-import { type Cause, type Report, reportFormat } from './report.js'
+import { type Report, reportFormat } from './report.js'
 import { eventsOf } from './server-logs/merge-events.js'
-import { inOrder, named } from './server-names.js'
+import { inOrder } from './server-names.js'
 import { tellStory } from './tell-story.js'
 import { epochsOf } from './time-line.js'
+import { unknownsOf, verdictOf } from './verdict.js'
 import { storiesOf } from './znode-stories.js'
 
 /** The report, and what is needed to read the files again. */
@@ -29,24 +29,27 @@ export interface Postmortem {
   readonly plan: ReplayPlan
 }
 
+const mostSuspects = 10_000
+
 /** @param path a znode whose story is wanted */
 export function postmortem(files: readonly ServerFiles[], reading: Reading, path?: string): Postmortem {
   const servers = files.map((each) => scanServer(each, reading))
   const allRuns = servers.flatMap(({ runs, dropped }) => [...runs, ...dropped])
   const conflict = firstConflict(allRuns)
-  const { plan, comparison } = compare(
-    servers,
-    new Set(conflict?.sides.flat().map(({ server }) => server)),
-    reading,
-    path,
-  )
+  const split = conflict?.sides.map((runs) => inOrder(runs.map(({ server }) => server.name)))
+  const repetitions = servers.flatMap(repetitionsOf)
+  // If every server has replayed a repetition, or got such a tree, they agree and are wrong.
+  const replayedLast = repetitions.filter(({ last, after }) => last < after)
+  const suspects = new Set(replayedLast.flatMap((each) => pathsIn(each, servers, reading, mostSuspects)))
+  const wanted = [...(path === undefined ? [] : [path]), ...[...suspects].slice(0, mostSuspects)]
+  const { plan, comparison } = compare(servers, new Set(split?.flat()), reading, wanted)
   const { history } = plan
-  const { compared, uncompared, differing } = comparison
+  const { compared, uncompared, differing, asked } = comparison
   const events = eventsOf(servers)
   const traces: Traces = {
     ...{ servers, compared, history, events, conflict: conflict && ofConflict(conflict) },
     holes: conflict === undefined ? servers.flatMap((server) => holesOf(server, history)) : [],
-    repetitions: servers.flatMap(repetitionsOf),
+    repetitions,
   }
   const members = [comparison.members, history.newest.configuration].find((text) =>
     /^\s*server\./m.test(text ?? ''),
@@ -56,12 +59,19 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
     .filter(({ isOnQuorum }) => isOnQuorum)
     .map((each) => ({ ...each, paths: pathsChangedBy(each, servers, reading) }))
 
-  const shown = [...differing.values()].flatMap((states) =>
+  const looked = new Map(
+    [...asked].filter(([at]) => suspects.has(at) && compared.length > 0).concat([...differing]),
+  )
+  const shown = [...looked.values()].flatMap((states) =>
     [...states.values()].flatMap((znode) => (znode ? [znode.czxid, znode.mzxid] : [])),
   )
-  const stories = storiesOf(differing.keys(), allRuns, { most: 20, wanted: new Set(shown) }, reading)
-  const explained = [...differing]
+  const stories = storiesOf(looked.keys(), allRuns, { most: 20, wanted: new Set(shown) }, reading)
+  const explained = [...looked]
     .map(([at, states]) => explain(at, states, stories.get(at)!, traces))
+    .filter(
+      (each) =>
+        differing.has(each.path) || (each.cause.isLikely && each.cause.bugs[0] === knownBugs.logThread),
+    )
     .sort(mostTellingFirst)
   const orphans = orphansOf(comparison)
   const replayedHoles = traces.holes.filter(
@@ -87,11 +97,15 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
   ]
   const places = new Map(causes.map(({ trace }, at) => [trace, at]))
   const differences = explained.map((each) => ({ ...each, cause: places.get(each.cause.trace)! }))
-  const results = { causes, differences, lost, orphans }
+  const absent = absentOf(servers, members)
+  const forgotten = causes.find(({ bugs }) => bugs[0] === knownBugs.forgottenMembers)?.servers
+  const others = servers.map(({ name }) => name).filter((name) => forgotten?.includes(name) === false)
+  const sides = split ?? (forgotten === undefined ? [] : [others, forgotten])
+  const results = { causes, differences, lost, orphans, absent, sides }
   const report: Report = {
     format: reportFormat,
-    verdict: causes.length > 0 ? 'fault' : uncompared.length > 0 ? 'unknown' : 'clean',
-    sentence: sentenceOf(results, comparison),
+    ...verdictOf(results, comparison),
+    unknowns: unknownsOf(servers, absent),
     servers: servers.map(({ name, snapshots, last, currentEpoch, log }) => ({
       ...{ name, folder: snapshots, last, currentEpoch, releases: [...(log?.releases ?? [])] },
       uncompared: uncompared.find(({ server }) => server === name)?.why ?? null,
@@ -109,7 +123,7 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
       servers,
       compared.map(({ server }) => server),
     ),
-    ...(path === undefined ? {} : { story: tellStory(path, comparison.asked, traces, reading) }),
+    ...(path === undefined ? {} : { story: tellStory(path, asked.get(path)!, split ?? [], traces, reading) }),
     problems: servers.flatMap(({ problems }) => problems),
   }
   return { report, servers, plan }
@@ -117,14 +131,14 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
 
 function compare(
   servers: readonly Scanned[],
-  apart: ReadonlySet<Scanned>,
+  apart: ReadonlySet<string>,
   reading: Reading,
-  path: string | undefined,
+  wanted: readonly string[],
 ) {
   const attempt = (history: History, target: Zxid) => {
     const ordered = [history.newest, ...servers.filter((server) => server !== history.newest)]
     const plan: ReplayPlan = { history, target, runs: ordered.flatMap(({ runs }) => runs), reading }
-    return { plan, comparison: compareServers(ordered, plan, apart, path) }
+    return { plan, comparison: compareServers(ordered, plan, apart, wanted) }
   }
   const history = new History(servers)
   let best = attempt(history, history.head)
@@ -165,31 +179,10 @@ function orphansOf({ compared }: Comparison): Report['orphans'] {
   return [...orphans.values()]
 }
 
-function sentenceOf(
-  { causes, differences, lost }: Pick<Report, 'causes' | 'differences' | 'lost'>,
-  { compared, uncompared, isCut }: Comparison,
-): string {
-  const [difference] = differences
-  const cause = causes[difference?.cause ?? 0]
-  if (cause !== undefined) {
-    const more = isCut
-      ? `over ${numbered(differences.length - 1, 'other znode')}`
-      : numbered(differences.length - 1, 'other znode')
-    const others =
-      differences.length > 1 ? `, and ${more} ${differences.length === 2 ? 'differs' : 'differ'}` : ''
-    const [written] = lost.find(({ first }) => first === cause.zxid)?.paths ?? []
-    const loss = written === undefined ? '' : `a write to ${written} is lost: `
-    return `${difference === undefined ? loss : `${difference.path} ${difference.symptom}${others}: `}${cause.trace}${bugOf(cause)}`
-  }
-  const [first] = uncompared
-  if (first === undefined)
-    return compared.length === 1
-      ? `no fault in the files of server ${compared[0]!.server.name}; the folders of the other servers would show differences`
-      : 'no difference; every committed transaction is on every server, or in a log from which it will get there'
-  const agree = compared.length > 1 ? `${named(compared.map(({ server }) => server.name))} agree; ` : ''
-  return `${agree}server ${first.server} can't be compared: ${first.why}. Later copies, or older logs, would tell`
-}
-
-function bugOf({ bugs, isLikely }: Cause): string {
-  return isLikely && bugs[0] !== undefined ? ` (${bugs[0].id})` : ''
+/** Members that have no folder here. Without ids, the folders can only be counted. */
+function absentOf(servers: readonly Scanned[], members = ''): string[] {
+  const sids = [...members.matchAll(/^\s*server\.(\d+)\s*[=:]/gm)].map(([, sid]) => sid!)
+  const absent = sids.filter((sid) => !servers.some(({ name }) => name === sid))
+  const unknown = servers.filter(({ name }) => !/^\d+$/.test(name)).length
+  return unknown >= absent.length ? [] : inOrder(absent)
 }

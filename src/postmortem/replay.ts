@@ -14,7 +14,7 @@ import { type Piece, piecesOf, transactionsOf } from './files/read-transactions.
 import type { Run, Scanned } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'
 import type { History } from './history.js'
-import { earlier, later, sizeOf } from './ranges.js'
+import { earlier, later, type Range, sizeOf } from './ranges.js'
 
 export interface Replayed {
   readonly tree: DataTree
@@ -39,6 +39,10 @@ export function replay(server: Scanned, plan: ReplayPlan, alone = false): Replay
   const begun = load(server, plan, alone)
   if (typeof begun === 'string') return begun
   const { state, isNewest } = begun
+  const [oldest] = server.runs
+  if (isNewest && oldest !== undefined && oldest.first > state.snapshot + 1n && !oldest.isAfterDamage)
+    if (history.between(history.upTo(state.snapshot), oldest.first - 1n)?.length !== 0)
+      return `its logs between its snapshot ${formatHex(state.snapshot)} and ${formatHex(oldest.first)} are missing`
   // A proposal stays in the log until its server joins the epoch that excludes it (BROADCAST-41).
   const end = alone
     ? server.last
@@ -54,11 +58,10 @@ export function replay(server: Scanned, plan: ReplayPlan, alone = false): Replay
   return state
 }
 
-const count = (ranges: readonly Parameters<typeof sizeOf>[0][]): number =>
-  ranges.reduce((sum, range) => sum + sizeOf(range), 0)
+const count = (ranges: readonly Range[]): number => ranges.reduce((sum, range) => sum + sizeOf(range), 0)
 
 /** Whether a server has joined the epoch that excludes a transaction. */
-export function hasPassed(server: Scanned, zxid: Zxid, history: History): boolean {
+function hasPassed(server: Scanned, zxid: Zxid, history: History): boolean {
   return server.currentEpoch >= (history.excludedBy(zxid) ?? Infinity)
 }
 

@@ -70,6 +70,7 @@ export interface ZnodeStory {
   readonly omitted: number
   /** The oldest zxid in any log. */
   readonly logsBegin: Zxid | null
+  /** At the report's zxid, so with what servers that are behind would get. */
   readonly states: Difference['states']
 }
 
@@ -80,7 +81,7 @@ export interface Step {
 
 export interface Report {
   readonly format: typeof reportFormat
-  /** `unknown`: nothing is wrong in what could be compared, but a server could not. */
+  /** `unknown`: nothing is wrong in what could be compared, but a server could not, or is missing. */
   readonly verdict: 'clean' | 'fault' | 'unknown'
   readonly sentence: string
   readonly servers: readonly {
@@ -92,6 +93,12 @@ export interface Report {
     /** Why it was not compared. */
     readonly uncompared: string | null
   }[]
+  /** Members whose folders were not given. */
+  readonly absent: readonly string[]
+  /** What these files can't show. */
+  readonly unknowns: readonly string[]
+  /** The servers of each ensemble, if they have become several. */
+  readonly sides: readonly (readonly string[])[]
   /** The zxid at which the trees were compared. */
   readonly zxid: Zxid
   readonly znodes: number

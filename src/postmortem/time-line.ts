@@ -33,11 +33,11 @@ export function epochsOf(traces: Traces, discarded: readonly Discarded[], causes
       const elected = Math.max(begins - prelude, electionOf(leaders.get(epoch), events))
       return { epoch, own, begins, elected, ends, moments: [] as Moment[] }
     })
+  const timed = epochs.filter(({ begins }) => begins !== Infinity)
   let at = 0
   for (const event of events) {
-    const isPast = (next: number) => event.time >= Math.max(epochs[next]!.elected, epochs[next - 1]!.ends + 1)
-    while (at + 1 < epochs.length && (epochs[at + 1]!.begins === Infinity || isPast(at + 1))) at++
-    const home = event.kind === 'leads' ? epochs.find(({ epoch }) => epoch === event.epoch) : epochs[at]
+    while (at + 1 < timed.length && event.time >= Math.max(timed[at + 1]!.elected, timed[at]!.ends + 1)) at++
+    const home = event.kind === 'leads' ? epochs.find(({ epoch }) => epoch === event.epoch) : timed[at]
     home?.moments.push(momentOf(event))
   }
   return epochs.map(({ epoch, own, moments }) => {

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs'
 import test from 'ava'
 import { archiveOf, incidents } from './known-incidents.js'
-import { reportOf } from './run-postmortem.js'
+import { reportOf, run, scratch } from './run-postmortem.js'
 
 for (const [name, sentence] of Object.entries(incidents))
   test.serial(`${name} is recognized from its folders`, async (t) => {
@@ -10,6 +10,18 @@ for (const [name, sentence] of Object.entries(incidents))
     t.regex(report.sentence, sentence)
     t.is(report.verdict, 'fault')
     t.not(report.advice.length, 0)
+  })
+
+for (const [name, other] of [
+  ['pending-members', '3-4'],
+  ['forgotten-members', '3-4-5'],
+] as const)
+  test.serial(`${name}: the story has both creations of the lock, and both sides are saved`, async (t) => {
+    const { story } = await reportOf(archiveOf(name), '--path', '/lock')
+    t.deepEqual(story!.changes.map(({ servers }) => servers.join('-')).sort(), ['1-2', other])
+    const { text } = await run(archiveOf(name), '--recover', scratch(t))
+    for (const side of ['1-2', other])
+      t.regex(text, new RegExp(`servers-${side}/transactions.ndjson.*\\n.*servers-${side}/snapshot`))
   })
 
 test('every kept incident has its sentence', (t) => {

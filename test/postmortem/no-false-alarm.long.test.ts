@@ -10,10 +10,10 @@ const seeds = Number(process.env['CLEAN_ENSEMBLES'] ?? (isNight ? 200 : 8))
 const first = Number(process.env['CLEAN_SEED'] ?? 1)
 const duration = 15_000
 const sizes: readonly Size[] = [
-  { servers: 3, observers: 0, clients: 3, duration },
-  { servers: 5, observers: 0, clients: 3, duration },
-  { servers: 3, observers: 1, clients: 3, duration, localSessions: true },
-  { servers: 3, observers: 2, clients: 3, duration },
+  { servers: 3, observers: 0, clients: 5, duration },
+  { servers: 5, observers: 0, clients: 5, duration },
+  { servers: 3, observers: 1, clients: 5, duration, localSessions: true },
+  { servers: 3, observers: 2, clients: 5, duration },
 ]
 
 const usual = faultTypes().filter((type) => type !== 'reconfigure')

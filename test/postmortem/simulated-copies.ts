@@ -46,7 +46,12 @@ export async function* copiesOf(
   if (ensemble.administrator !== undefined) copyFilesRegularly(ensemble)
   for (const { at, fault } of schedule.faults) queue.after(at, () => applyFault(ensemble, fault))
   while (queue.now < schedule.duration) {
-    await ensemble.runUntil(queue.now + 2000 + random.below(3000))
+    await ensemble.runUntil(queue.now + 1000)
+    // Most schedules are calm, and it is deposed leaders that have what others lack.
+    const leader = ensemble.members.find(({ server }) => server?.mode === 'leading')
+    if (leader !== undefined)
+      applyFault(ensemble, { type: 'isolate', sid: Number(leader.sid), for: 1000 + random.below(5000) })
+    await ensemble.runUntil(queue.now + 1000 + random.below(3000))
     yield { files: await copyAll(), isHealed: false }
   }
   healAll(ensemble)

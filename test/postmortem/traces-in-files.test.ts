@@ -61,6 +61,16 @@ const cases: Readonly<
     'unknown',
     /^servers 1 and 2 agree; server 3 can't be compared: it ends at 0x100000002, and no log has/,
   ],
+  'the oldest log files are deleted': [
+    [whole, { log: all.slice(4) }],
+    'unknown',
+    /server 2 can't be compared: its logs between its snapshot 0x0 and 0x200000001 are missing/,
+  ],
+  'BROADCAST-63: all servers have replayed a repetition': [
+    [{ log: [...changed, changed[1]!] }, { snapshot: [...changed, changed[1]!], log: [] }],
+    'fault',
+    /^\/1-1 has old data on servers 1 and 2: server 1 logged/,
+  ],
   'BROADCAST-43: a log has a hole': [
     [whole, whole, { log: all.toSpliced(1, 1) }],
     'fault',
@@ -92,7 +102,7 @@ const cases: Readonly<
       { snapshot: all.toSpliced(1, 1), log: [] },
     ],
     'fault',
-    /^\/1-2 differs between server 1 and server 2: no log has the transaction/,
+    /^\/1-2 is not the same on server 1 as on server 2: no log has the transaction/,
   ],
   'BROADCAST-47: a server has an epoch without its history': [
     [whole, whole, { log: writes(1, 1, 2), currentEpoch: 2 }],
@@ -124,7 +134,8 @@ test('a minority’s proposals are not lost where the configuration has more vot
     join(folder, 'zk1/zoo.cfg'),
     [1, 2, 3, 4, 5].map((sid) => `server.${sid}=zk${sid}:2888:3888\r\n`).join(''),
   )
-  t.is((await run(folder)).code, 0)
+  t.like(await reportOf(folder), { verdict: 'unknown', absent: ['4', '5'] })
+  t.deepEqual((await reportOf(folder)).lost, [])
 })
 
 test('a torn end is reported and no fault; damage before other records is one', async (t) => {
@@ -216,6 +227,21 @@ test('logs in a folder of their own, and the lines of release 3.4 in another tim
     text,
     /last zxid 0x200000003[^]*epoch 2 \(0x2\), led by server 1\n +2026-01-01 12:02:00\.000 {2}server 1 leads\n.*server 2 synchronizes by DIFF/,
   )
+})
+
+test('the advice has commands that work, however the folders are named', async (t) => {
+  const folder = makeFolders(scratch(t), whole, whole, { log: all.toSpliced(1, 1) })
+  rmSync(versionOf(folder, 1), { recursive: true })
+  const { advice, unknowns } = await reportOf(
+    join(folder, 'zk1/'),
+    `${versionOf(folder, 2)}/`,
+    `${versionOf(folder, 3)}/`,
+  )
+  t.deepEqual(
+    advice.flatMap(({ commands }) => commands),
+    [`mv ${versionOf(folder, 3)} ${versionOf(folder, 3)}.wrong`],
+  )
+  t.regex(unknowns.join(), /no log of servers 1, 2 and 3 \(--log\)/)
 })
 
 test('what is no ensemble’s data is refused with what to do', async (t) => {

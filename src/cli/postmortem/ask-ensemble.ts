@@ -30,9 +30,10 @@ export async function askEnsemble(addresses: readonly Address[], reads: number):
   const trees = opened.filter((each) => typeof each !== 'string')
   for (const name of opened)
     if (typeof name === 'string') findings.push(`${name} serves, but opens no session`)
-  let compared = 0
+  let [compared, members] = [0, 0]
   try {
     findings.push(...(await compareMembers(trees)))
+    members = (await trees[0]?.text(configPath))?.match(/^server\./gm)?.length ?? 0
     const walked = await compareTrees(trees, reads)
     compared = walked.count
     findings.push(
@@ -49,10 +50,12 @@ export async function askEnsemble(addresses: readonly Address[], reads: number):
     digests.at === undefined
       ? 'no digests (the four-letter word hash)'
       : `digests equal at ${formatHex(digests.at)}`
+  const unasked =
+    members > addresses.length ? `; not asked: ${numbered(members - addresses.length, 'other member')}` : ''
   const led = leader === undefined ? '' : `, ${leader.name} leads`
   return {
     findings,
-    summary: `${numbered(serving.length, 'server')} in agreement${led}; ${numbered(compared, 'znode')} compared, ${digest}`,
+    summary: `${numbered(serving.length, 'server')} in agreement${led}; ${numbered(compared, 'znode')} compared, ${digest}${unasked}`,
   }
 }
 

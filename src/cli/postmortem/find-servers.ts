@@ -27,7 +27,7 @@ interface DataFolder {
 export function findServers(folders: readonly string[]): FoundServer[] {
   const seen = new Set<string>()
   const found = folders.flatMap((folder) => {
-    const below = dataFolders(folder, deepest, seen)
+    const below = dataFolders(join(folder, '.'), deepest, seen)
     if (below.length > 0) return below
     if (dataFolders(folder, deepest, new Set()).length > 0) return [] // It was named before.
     throw new InputError(
@@ -126,7 +126,7 @@ function paired(folders: readonly DataFolder[]): { snapshots: string; logs: stri
   return servers.map(({ snapshots, logs }) => ({ snapshots, logs }))
 }
 
-/** The highest of the given folders that has this server alone. */
+/** The highest folder that has this server alone: a given one, its `dataDir`, or one with its `zoo.cfg`. */
 function homeOf(
   snapshots: string,
   servers: readonly { snapshots: string }[],
@@ -139,7 +139,11 @@ function homeOf(
     const isAlone = servers.every(
       (other) => other.snapshots === snapshots || !isWithin(other.snapshots, parent),
     )
-    if (parent === home || !isAlone || !given.some((folder) => isWithin(parent, folder))) return home
+    const isOwn =
+      given.some((folder) => isWithin(parent, folder)) ||
+      basename(home) === versionFolder ||
+      existsSync(join(parent, 'zoo.cfg'))
+    if (parent === home || !isAlone || !isOwn) return home
     home = parent
   }
 }

@@ -1,6 +1,6 @@
 /** A post-mortem for people: one sentence, then a screen for each question. */
 import type { ZnodeState } from '../../postmortem/compare-servers.js'
-import { formatRange, sizeOf } from '../../postmortem/ranges.js'
+import { contains, formatRange, sizeOf } from '../../postmortem/ranges.js'
 import type { Cause, Difference, Epoch, Report, StoryLine, ZnodeStory } from '../../postmortem/report.js'
 import { doing, named } from '../../postmortem/server-names.js'
 import type { Paint } from '../../text/colors.js'
@@ -28,6 +28,12 @@ export function formatReport(report: Report, showing: Showing): string {
           ['What differs now', some(report.differences, 8, showing, differenceLines)],
           ['What was lost', lostLines(report, showing)],
           [
+            'Irregular logs',
+            some(report.irregular, 6, showing, (each) => [
+              `the log of server ${each.server} ${each.kind === 'hole' ? 'lacks' : 'repeats'} ${formatRange(each)}`,
+            ]),
+          ],
+          [
             'How it came about',
             [...timeLines(report, showing), ...some(report.causes, 4, showing, causeLines)],
           ],
@@ -38,10 +44,11 @@ export function formatReport(report: Report, showing: Showing): string {
               ...commands.map((each) => `     ${each}`),
             ]),
           ],
+          ['Not known', report.unknowns],
           ['Damaged files', some(problems, 8, showing, (each) => [each])],
         ]
       : [
-          [`The story of ${story.path}`, storyLines(story, showing)],
+          [`The story of ${story.path}`, storyLines(story, report, showing)],
           ['Damaged files', some(problems, 8, showing, (each) => [each])],
         ]
   const dye = { clean: paint.good, fault: paint.bad, unknown: paint.old }[verdict]
@@ -91,7 +98,7 @@ function differenceLines({ path, symptom, since, isServed, states, wrong }: Diff
   return [`${path} ${symptom}${about}`, ...stateLines(states).map((line) => `  ${line}`)]
 }
 
-function lostLines({ lost, orphans, irregular, verdict }: Report, showing: Showing): string[] {
+function lostLines({ lost, orphans, sides, verdict }: Report, showing: Showing): string[] {
   const lines = [
     ...some(lost, 6, showing, (each) => [
       `${formatRange(each)}: ${numbered(sizeOf(each), 'transaction')} that ${named(each.servers)} had, a quorum, so probably acknowledged`,
@@ -100,11 +107,8 @@ function lostLines({ lost, orphans, irregular, verdict }: Report, showing: Showi
     ...some(orphans, 4, showing, ({ path, session, servers }) => [
       `${doing(servers, 'has', 'have')} ${path}, whose session ${formatHex(session)} has ended`,
     ]),
-    ...some(irregular, 6, showing, (each) => [
-      `the log of server ${each.server} ${each.kind === 'hole' ? 'lacks' : 'repeats'} ${formatRange(each)}${verdict === 'fault' ? '' : ', without an effect on its tree'}`,
-    ]),
   ]
-  return lost.length === 0 && verdict === 'fault'
+  return lost.length + sides.length === 0 && verdict === 'fault'
     ? ['No transaction that a quorum had is missing from the history, as far as the files show.', ...lines]
     : lines
 }
@@ -145,10 +149,18 @@ function causeLines({ trace, rule, bugs, isLikely, wanted }: Cause): string[] {
   ]
 }
 
-function storyLines({ changes, omitted, logsBegin, states }: ZnodeStory, { isWhole }: Showing): string[] {
+function storyLines(
+  { changes, omitted, logsBegin, states, path }: ZnodeStory,
+  { lost, servers, zxid, sides }: Report,
+  { isWhole }: Showing,
+): string[] {
   const shown = isWhole ? changes : changes.slice(-12)
   const left = omitted + changes.length - shown.length
   const logs = logsBegin === null ? 'There are no logs' : `The logs begin at ${formatHex(logsBegin)}`
+  const isSplit = states.length > 1 && sides.length > 0
+  const behind = servers
+    .filter(({ last, uncompared }) => !isSplit && uncompared === null && last !== zxid)
+    .map(({ name }) => name)
   const isCreated = changes[0]?.op === 'create' || left > 0
   return [
     ...(isCreated
@@ -158,7 +170,13 @@ function storyLines({ changes, omitted, logsBegin, states }: ZnodeStory, { isWho
       ? [`${numbered(left, 'earlier change')}${isWhole ? ' left out: zoospec log show has all' : ' (--all)'}`]
       : []),
     ...shown.flatMap(changeLines),
+    ...lost
+      .filter((each) => each.paths.includes(path) && !changes.some((change) => contains(each, change.zxid)))
+      .map((each) => `a snapshot has a version of ${formatRange(each)}, which is lost; --recover saves it`),
     ...stateLines(states).map((line) => `now on ${line}`),
+    ...(behind.length === 0
+      ? []
+      : [`for ${named(behind)} that holds once synchronized with a leader at ${formatHex(zxid)}`]),
   ]
 }
 

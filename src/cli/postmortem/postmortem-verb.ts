@@ -1,5 +1,7 @@
 /** `zoospec postmortem`: of files, or of running servers. */
 import { existsSync } from 'node:fs'
+import { basename } from 'node:path'
+import { saving } from '../../postmortem/advice.js'
 import type { Reading } from '../../postmortem/files/server-files.js'
 import { postmortem } from '../../postmortem/postmortem.js'
 import { nodeCompression } from '../../runtime/node-compression.js'
@@ -73,8 +75,10 @@ async function ofFiles(
   if (recover !== undefined) requireEmpty(recover)
   const scratch: ScratchFolder[] = []
   const newScratch = () => scratch[scratch.push(new ScratchFolder('postmortem')) - 1]!.path
-  // The files of an archive are shown below its name.
-  const shown = (text: string) => scratch.reduce((all, folder) => all.replaceAll(`${folder.path}/`, ''), text)
+  // The files of a single archive are shown as they are named inside.
+  const inside = positional.length === 1 ? `${basename(positional[0]!)}/` : ''
+  const shown = (text: string) =>
+    scratch.reduce((all, folder) => all.replaceAll(`${folder.path}/${inside}`, ''), text)
   try {
     const reading = readingWith(output)
     const warn = (problem: string) => void output.aside.write(`${shown(problem)}\n`)
@@ -82,7 +86,10 @@ async function ofFiles(
     const found = postmortem(await withServerLogs(servers, logs, reading, warn), reading, path)
     const saved = recover === undefined ? [] : saveLost(found, recover)
     progress(output, '')
-    const { report } = found
+    const advice = found.report.advice.filter((step) => recover === undefined || step !== saving)
+    if (scratch.length > 0 && advice.some(({ commands }) => commands.length > 0))
+      advice.unshift({ text: 'The paths below are those inside the archive.', commands: [] })
+    const report = { ...found.report, advice }
     if (flags.has('json')) output.write(shown(asJson({ ...report, saved })))
     else {
       output.write(shown(formatReport(report, { paint: output.look.paint, isWhole: flags.has('all') })))

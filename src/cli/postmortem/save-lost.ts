@@ -4,11 +4,12 @@ import { join } from 'node:path'
 import { InputError } from '../../check/model/input-error.js'
 import { wrongServers } from '../../postmortem/advice.js'
 import { type Piece, piecesOf, transactionsOf } from '../../postmortem/files/read-transactions.js'
-import { firstConflict } from '../../postmortem/log-traces.js'
+import type { Scanned } from '../../postmortem/files/scan-server.js'
 import { visitLostZnodes } from '../../postmortem/lost-writes.js'
 import type { Postmortem } from '../../postmortem/postmortem.js'
 import { later, merged, type Range, sizeOf } from '../../postmortem/ranges.js'
 import { replay } from '../../postmortem/replay.js'
+import { named } from '../../postmortem/server-names.js'
 import { fileName } from '../../storage/names.js'
 import { writeSnapshot } from '../../storage/snapshot-format.js'
 import { numbered } from '../../text/format-numbers.js'
@@ -27,7 +28,26 @@ export function requireEmpty(folder: string): void {
 /** @returns a line for each file */
 export function saveLost(found: Postmortem, folder: string): string[] {
   mkdirSync(folder, { recursive: true })
-  return [...saveTransactions(found, folder), ...saveZnodes(found, folder), ...saveBackup(found, folder)]
+  const { sides, causes } = found.report
+  if (sides.length === 0)
+    return [...saveMissing(found, folder), ...saveZnodes(found, folder), ...saveBestTree(found, folder)]
+  const parted = causes.find(({ rule }) => rule === 'BROADCAST-70' || rule === 'BROADCAST-77')!.zxid
+  return sides.flatMap((side) =>
+    saveSide(found, side, parted, join(folder, `servers-${side.join('-').replace(/[^\w-]/g, '_')}`)),
+  )
+}
+
+/** What one of several ensembles has written since they parted, and its tree. */
+function saveSide(found: Postmortem, side: readonly string[], parted: bigint, folder: string): string[] {
+  const [newest] = found.servers
+    .filter(({ name }) => side.includes(name))
+    .sort((a, b) => (a.last > b.last ? -1 : 1))
+  if (newest === undefined) return []
+  mkdirSync(folder)
+  const pieces = newest.runs
+    .filter(({ last }) => last >= parted)
+    .map((run) => ({ run, first: later(run.first, parted), last: run.last }))
+  return [...saveTransactions(found, pieces, folder), ...saveTree(found, newest, folder, named(side))]
 }
 
 function writeLines(file: string, lines: Iterable<string>): number {
@@ -39,26 +59,19 @@ function writeLines(file: string, lines: Iterable<string>): number {
   return count
 }
 
-function saveTransactions({ report, servers, plan }: Postmortem, folder: string): string[] {
-  const runs = servers.flatMap((server) => [...server.runs, ...server.dropped])
-  const save = (name: string, pieces: readonly Piece[]): string[] => {
-    function* lines(): Generator<string> {
-      for (const piece of pieces)
-        for (const each of transactionsOf(piece, plan.reading)) yield transactionJson(each, base64)
-    }
-    const count = writeLines(join(folder, name), lines())
-    return count === 0 ? [] : [`${join(folder, name)}: ${numbered(count, 'transaction')}`]
+function saveTransactions({ plan }: Postmortem, pieces: readonly Piece[], folder: string): string[] {
+  function* lines(): Generator<string> {
+    for (const piece of pieces)
+      for (const each of transactionsOf(piece, plan.reading)) yield transactionJson(each, base64)
   }
-  const conflict = firstConflict(runs)
-  if (conflict !== undefined)
-    return conflict.sides.flatMap((side, at) => {
-      const { server } = side.toSorted((a, b) => (a.server.last > b.server.last ? -1 : 1))[0]!
-      const after = server.runs.filter(({ last }) => last >= conflict.zxid)
-      return save(
-        `side-${at + 1}.ndjson`,
-        after.map((run) => ({ run, first: later(run.first, conflict.zxid), last: run.last })),
-      )
-    })
+  const file = join(folder, 'transactions.ndjson')
+  const count = writeLines(file, lines())
+  return count === 0 ? [] : [`${file}: ${numbered(count, 'transaction')}`]
+}
+
+function saveMissing(found: Postmortem, folder: string): string[] {
+  const { report, servers } = found
+  const runs = servers.flatMap((server) => [...server.runs, ...server.dropped])
   const missed = report.differences.flatMap(({ since }) =>
     since === null ? [] : [{ first: since, last: since }],
   )
@@ -69,8 +82,8 @@ function saveTransactions({ report, servers, plan }: Postmortem, folder: string)
     0,
   )
   return [
-    ...save('transactions.ndjson', pieces),
-    ...(gone > 0 ? [`no log has ${numbered(gone, 'other transaction')} any more`] : []),
+    ...saveTransactions(found, pieces, folder),
+    ...(gone > 0 ? [`not saved, because no log has it any more: ${numbered(gone, 'transaction')}`] : []),
   ]
 }
 
@@ -92,7 +105,6 @@ function znodeJson(
 
 /** Each version of the znodes that differ, and those that only an old snapshot has, with their data. */
 function saveZnodes({ report, servers, plan }: Postmortem, folder: string): string[] {
-  const isSplit = report.causes.some(({ rule }) => rule === 'BROADCAST-70')
   function* lines(): Generator<string> {
     for (const server of servers) {
       const own = report.differences.flatMap(({ path, states }) =>
@@ -100,7 +112,7 @@ function saveZnodes({ report, servers, plan }: Postmortem, folder: string): stri
           .filter(({ servers: names, znode }) => znode !== null && names[0] === server.name)
           .map(({ servers: names }) => ({ path, names })),
       )
-      const state = own.length === 0 ? undefined : replay(server, plan, isSplit)
+      const state = own.length === 0 ? undefined : replay(server, plan)
       for (const { path, names } of own) {
         const node = typeof state === 'object' ? state.tree.get(path) : undefined
         if (node !== undefined) yield znodeJson(path, names, node)
@@ -119,7 +131,8 @@ function saveZnodes({ report, servers, plan }: Postmortem, folder: string): stri
   return count === 0 ? [] : [`${file}: ${numbered(count, 'version')} of znodes that differ or are lost`]
 }
 
-function saveBackup({ report, servers, plan }: Postmortem, folder: string): string[] {
+function saveBestTree(found: Postmortem, folder: string): string[] {
+  const { report, servers, plan } = found
   const wrong = wrongServers(report)
   const faults = (name: string) =>
     report.differences.filter((each) => each.wrong.includes(name)).length + (wrong.has(name) ? 1 : 0)
@@ -131,17 +144,20 @@ function saveBackup({ report, servers, plan }: Postmortem, folder: string): stri
       faults(a.name) - faults(b.name) ||
       Number(b === plan.history.newest) - Number(a === plan.history.newest),
   )
-  const state =
-    best &&
-    replay(
-      best,
-      plan,
-      report.causes.some(({ rule }) => rule === 'BROADCAST-70'),
-    )
-  if (typeof state !== 'object') return ['no backup: no server has a whole tree']
+  if (best === undefined) return ['no backup: no server has a whole tree']
+  return saveTree(
+    found,
+    best,
+    folder,
+    `server ${best.name}${wrong.has(best.name) ? ', which has faults too' : ''}`,
+  )
+}
+
+function saveTree({ report, plan }: Postmortem, server: Scanned, folder: string, whose: string): string[] {
+  const state = replay(server, plan, report.sides.length > 0)
+  if (typeof state === 'string') return [`no backup of ${whose}: ${state}`]
   const file = join(folder, fileName('snapshot', state.tree.lastProcessedZxid))
   writeFileSync(file, '')
   for (const piece of writeSnapshot(state.tree, [...state.sessions])) appendFileSync(file, piece)
-  const flaw = wrong.has(best!.name) ? ', which has faults too' : ''
-  return [`${file}: a backup with the ${numbered(state.tree.size, 'znode')} of server ${best!.name}${flaw}`]
+  return [`${file}: a backup with the ${numbered(state.tree.size, 'znode')} of ${whose}`]
 }
