@@ -63,6 +63,7 @@ const guides: readonly (readonly [name: string, title: string, page?: string])[]
   ['spec-traces', 'Test a subsystem'],
   ['simulation', 'Simulate'],
   ['several-machines', 'Use several machines'],
+  ['speed', 'Speed'],
 ]
 
 const findings: readonly (readonly [name: string, title: string])[] = [
