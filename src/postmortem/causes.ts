@@ -89,7 +89,13 @@ export function ofHole(hole: Hole, { holes, events }: Pick<Traces, 'holes' | 'ev
   const lack = `the ${servers.length === 1 ? 'log' : 'logs'} of ${doing(servers, 'lacks', 'lack')} ${formatRange(hole)}`
   const about = { servers, zxid, isLikely: true }
   if (hole.cause === 'damage')
-    return { ...about, trace: `${lack}, where the file is damaged`, rule: 'SERVICE-71', bugs: [] }
+    return {
+      ...about,
+      trace: `${lack}, where the file is damaged`,
+      rule: 'SERVICE-71',
+      bugs: [],
+      doubt: 'a power loss can do that, and the server will refuse to start',
+    }
   // Its leader was lost before NEWLEADER, and it claimed them in its next synchronization: so it had them in memory.
   const own = events.filter(
     ({ server: name, kind }) => name === server.name && (kind === 'sync' || kind === 'follows'),

@@ -20,10 +20,14 @@ export class History {
   /** The server that would win an election (ELECTION-13). */
   readonly newest: Scanned
   readonly head: Zxid
+  /** The latest epoch that was surely established. */
+  private readonly epoch: number
 
   /** @param trusted servers whose logs decide where logs differ; otherwise the majority does */
   constructor(servers: readonly Scanned[], trusted: readonly Scanned[] = []) {
-    this.newest = servers.toSorted((a, b) => b.currentEpoch - a.currentEpoch || byZxid(b.last, a.last))[0]!
+    const epochAt = (server: Scanned) => establishedEpoch(server, servers)
+    this.newest = servers.toSorted((a, b) => epochAt(b) - epochAt(a) || byZxid(b.last, a.last))[0]!
+    this.epoch = epochAt(this.newest)
     this.head = this.newest.last
     const segments: Segment[] = []
     for (let last: Zxid | undefined = this.head; last !== undefined;) {
@@ -46,8 +50,7 @@ export class History {
   /** The epoch that went on without a transaction. */
   excludedBy(zxid: Zxid): number | undefined {
     if (counterOf(zxid) === 0n) return undefined
-    const { currentEpoch } = this.newest
-    if (zxid > this.head) return currentEpoch > epochOf(zxid) ? currentEpoch : undefined
+    if (zxid > this.head) return this.epoch > epochOf(zxid) ? this.epoch : undefined
     const next = this.segments.find(({ last }) => last >= zxid)!
     return next.epoch > epochOf(zxid) && next.isJoined ? next.epoch : undefined
   }
@@ -69,6 +72,15 @@ export class History {
     }
     return ranges
   }
+}
+
+/**
+ * A server's epoch without a transaction counts only if most servers have it. One alone doesn't show where the epoch before ended: it may
+ * be an observer, or its log may have been copied earlier.
+ */
+function establishedEpoch({ currentEpoch, last }: Scanned, servers: readonly Scanned[]): number {
+  const joined = servers.filter((other) => other.currentEpoch >= currentEpoch)
+  return 2 * joined.length > servers.length ? currentEpoch : epochOf(last)
 }
 
 /** What most servers have right before an epoch's first transaction. Of equals the later one. */

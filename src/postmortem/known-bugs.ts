@@ -94,7 +94,7 @@ export const knownBugs = {
 
 const numbersOf = (release: string): number[] => release.split('.').map(Number)
 
-export function isFixedIn({ fixedIn }: KnownBug, release: string): boolean {
+function isFixedIn({ fixedIn }: KnownBug, release: string): boolean {
   const [, minor = 0, patch = 0] = numbersOf(release)
   return fixedIn.some((fixed, at) => {
     const [, line = 0, first = 0] = numbersOf(fixed)

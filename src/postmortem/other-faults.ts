@@ -83,7 +83,7 @@ export function epochsWithoutHistory(
       return []
     const [missing] = history.between(history.upTo(last), makeZxid(currentEpoch)) ?? []
     if (missing === undefined) return []
-    const trace = `server ${name} votes with epoch ${currentEpoch}, but lacks ${formatRange(missing)} from before it`
+    const trace = `server ${name} votes with epoch ${currentEpoch} and lacks ${formatRange(missing)} from before it`
     return [
       {
         trace,
@@ -92,6 +92,7 @@ export function epochsWithoutHistory(
         zxid: missing.first,
         bugs: [bugs.earlyEpoch, bugs.earlyAck],
         isLikely: true,
+        doubt: 'a copy that was made while it synchronized looks the same, so copy it again',
       },
     ]
   })

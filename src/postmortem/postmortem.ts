@@ -89,6 +89,8 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
       .slice(0, 1)
       .map((orphan) => ofOrphan(orphan, plan.target)),
   ]
+  // The first sentence has the first cause.
+  found.sort((a, b) => Number(a.doubt !== undefined) - Number(b.doubt !== undefined))
   const releases = servers.flatMap(({ log }) => [...(log?.releases ?? [])])
   const causes = [
     ...new Map(

@@ -68,7 +68,9 @@ function hasPassed(server: Scanned, zxid: Zxid, history: History): boolean {
 /** From the first record after the snapshot on, Apache applies every record, also earlier ones that were logged again. */
 function ownPieces({ runs }: Scanned, snapshot: Zxid, end: Zxid): Piece[] {
   const start = runs.findIndex(({ last }) => last > snapshot)
-  return (start === -1 ? [] : runs.slice(start))
+  // No server reads on after damaged records.
+  const damaged = runs.findIndex((run, at) => at >= start && run.isAfterDamage && run.first > snapshot + 1n)
+  return (start === -1 ? [] : runs.slice(start, damaged === -1 ? undefined : damaged))
     .map((run, at) => ({
       run,
       first: at === 0 ? later(run.first, snapshot + 1n) : run.first,

@@ -20,6 +20,8 @@ export interface Cause {
   readonly bugs: readonly KnownBug[]
   /** Whether more than the trace points to the first of them. */
   readonly isLikely: boolean
+  /** How servers without a bug can leave the same trace. Such a cause alone makes the verdict `unknown`. */
+  readonly doubt?: string
   /** The files that would tell more. */
   readonly wanted?: string
 }

@@ -8,7 +8,11 @@ import { doing, named } from './server-names.js'
 type Found = Pick<Report, 'causes' | 'differences' | 'lost' | 'absent'>
 
 export function verdictOf(found: Found, comparison: Comparison): Pick<Report, 'verdict' | 'sentence'> {
-  if (found.causes.length > 0) return { verdict: 'fault', sentence: faultOf(found, comparison.isCut) }
+  const [first] = found.causes
+  if (found.differences.length > 0 || found.causes.some(({ doubt }) => doubt === undefined))
+    return { verdict: 'fault', sentence: faultOf(found, comparison.isCut) }
+  if (first !== undefined)
+    return { verdict: 'unknown', sentence: `no difference, but ${first.trace}: ${first.doubt}` }
   const compared = comparison.compared.map(({ server }) => server.name)
   const [uncompared] = comparison.uncompared
   const agree =

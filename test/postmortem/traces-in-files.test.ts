@@ -39,6 +39,11 @@ const cases: Readonly<
     'clean',
     /^no difference/,
   ],
+  'one server has a new epoch, and less than the others': [
+    [{ log: writes(1, 1, 4) }, { log: writes(1, 1, 4) }, { log: writes(1, 1, 3), currentEpoch: 2 }],
+    'clean',
+    /^no difference/,
+  ],
   'a repetition changes nothing': [
     [whole, whole, { log: [...all, ...writes(2, 2, 3)] }],
     'clean',
@@ -106,8 +111,8 @@ const cases: Readonly<
   ],
   'BROADCAST-47: a server has an epoch without its history': [
     [whole, whole, { log: writes(1, 1, 2), currentEpoch: 2 }],
-    'fault',
-    /^server 3 votes with epoch 2, but lacks 0x100000003 to 0x100000004 from before it \(ZOOKEEPER-4643\)$/,
+    'unknown',
+    /^no difference, but server 3 votes with epoch 2 and lacks 0x100000003 to 0x100000004 from before it: a copy/,
   ],
   'BROADCAST-77: an epoch began without what a quorum had': [
     [whole, { log: writes(1, 1, 5) }, { log: writes(1, 1, 6) }],
@@ -138,7 +143,7 @@ test('a minority’s proposals are not lost where the configuration has more vot
   t.deepEqual((await reportOf(folder)).lost, [])
 })
 
-test('a torn end is reported and no fault; damage before other records is one', async (t) => {
+test('a torn end is reported and harmless; damage before other records makes no difference of the trees', async (t) => {
   const folder = makeFolders(scratch(t), whole, whole, whole)
   const log = join(versionOf(folder, 3), 'log.100000001')
   truncateSync(log, statSync(log).size - 5)
@@ -152,7 +157,7 @@ test('a torn end is reported and no fault; damage before other records is one', 
   writeFileSync(log, readFileSync(log).fill(7, 150, 152))
   t.regex(
     (await reportOf(folder)).sentence,
-    /the log of server 3 lacks 0x100000002, where the file is damaged$/,
+    /^no difference, but the log of server 3 lacks 0x100000002, where the file is damaged: /,
   )
 })
 

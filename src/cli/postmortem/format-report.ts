@@ -137,7 +137,7 @@ function epochLines({ epoch, leader, moments }: Epoch, { isWhole }: Showing): st
   ]
 }
 
-function causeLines({ trace, rule, bugs, isLikely, wanted }: Cause): string[] {
+function causeLines({ trace, rule, bugs, isLikely, doubt, wanted }: Cause): string[] {
   return [
     '',
     `certain:  ${trace}. That breaks ${rule} (zoospec explain ${rule})`,
@@ -145,6 +145,7 @@ function causeLines({ trace, rule, bugs, isLikely, wanted }: Cause): string[] {
       const fix = fixedIn.length === 0 ? 'no release fixes it' : `fixed in ${fixedIn.join(' and ')}`
       return `${isLikely && at === 0 ? 'likely:  ' : 'possible:'} ${id}: ${what}; ${fix}`
     }),
+    ...(doubt === undefined ? [] : [`but:      ${doubt}`]),
     ...(wanted === undefined ? [] : [`to know more: ${wanted}`]),
   ]
 }

@@ -21,6 +21,6 @@ export const postmortemHelp = formatHelp(
   `Tells whether the servers of an ensemble have the same data, what was lost, how that came about, and what to do.
 It reads the data directories of the servers, or copies of them, or a folder or archive with a folder for each. It changes nothing.
 With addresses it asks running servers instead, and prints a line for each finding.
-Exit codes: 0: no fault; 1: a fault; 2: nothing could be read; 3: no fault, but a member is missing or could not be compared.`,
+Exit codes: 0: no fault; 1: a fault; 2: nothing could be read; 3: the files leave it open, as when a member is missing.`,
   postmortemFlags,
 )
