@@ -30,10 +30,10 @@ export async function joinLeader(
   return leader.learner('ELECTION-52')
 }
 
-/** All members vote for the server. Returns that vote. */
-export async function electServer(stage: Stage): Promise<Notification> {
+/** Members vote for the server, by default all. Returns that vote. */
+export async function electServer(stage: Stage, voters = stage.others): Promise<Notification> {
   const vote = await firstVote(stage)
-  for (const { voter } of stage.others) await voter.sendVote({ ...vote, state: 'LOOKING' })
+  for (const { voter } of voters) await voter.sendVote({ ...vote, state: 'LOOKING' })
   return vote
 }
 
@@ -41,8 +41,7 @@ export async function electServer(stage: Stage): Promise<Notification> {
  * The server answers a looking member that it leads. An open connection doesn't show that: a server that still looks may let learners wait
  * (BROADCAST-65).
  */
-export async function expectLeading(stage: Stage, vote: Vote): Promise<void> {
-  const { voter } = stage.last
+export async function expectLeading(stage: Stage, vote: Vote, { voter } = stage.last): Promise<void> {
   stage.mark()
   const isLeading = ({ state, leader }: Vote) => state === 'LEADING' && leader === BigInt(stage.sid)
   const found = await waitUntil(async () => {

@@ -164,9 +164,10 @@ export const electionCases = peerCases(
     'ELECTION-47, ELECTION-36: a server that a quorum proposes leads, and answers a looking server': async (
       stage,
     ) => {
-      const vote = await electServer(stage)
+      // The last member is no supporter: for the other vote of one, the leader may look again (ELECTION-48).
+      const vote = await electServer(stage, stage.others.slice(0, -1))
       await stage.first.follow('ELECTION-47')
-      await expectLeading(stage, vote)
+      await expectLeading(stage, vote, stage.first)
       await expectLeading(stage, looking(5, 9, makeZxid(9, 9), vote.round))
     },
   },
