@@ -37,7 +37,7 @@ export async function check(given: Space | SpaceSource, options: ExploreOptions)
   const saved = options.resume === undefined ? null : readCheckpoint(options.resume, identity, isShared)
   const visited = saved?.visited ?? Visited.make(options.room ?? firstRoom, isShared)
   const thread = ({ buffer: table }: Visited, number: number) =>
-    threadWorker({ task: 'explore', source: source!, table, options: settings, shared, number })
+    threadWorker({ source: source!, table, options: settings, shared, number })
   const first = isHere
     ? localWorker(new ExplorerWorker(space, visited.buffer, settings, shared, 0, thisThread))
     : thread(visited, 0)

@@ -6,9 +6,8 @@ import type { SharedCounters } from '../../check/engine/shared-counters.js'
 import type { SpaceSource } from '../../check/model/space.js'
 import { ExplorerWorker, type PoolWorker } from '../../check/engine/worker.js'
 
-/** What a thread of the pool is started with. */
+/** What a thread of the pool begins a run with. */
 export interface PoolWorkerStart {
-  readonly task: 'explore'
   readonly source: SpaceSource
   readonly table: ArrayBufferLike
   readonly options: ExplorerOptions
@@ -18,6 +17,8 @@ export interface PoolWorkerStart {
 
 /** A question to a worker in another thread, and its answer. */
 export type Question = { readonly ask: keyof ExplorerWorker; readonly with: readonly unknown[] }
+/** What an exploring thread is sent: a question, the next run, or that its run is over. */
+export type Order = Question | { readonly begin: PoolWorkerStart | null }
 export type Answer = { readonly value: unknown } | { readonly error: PlainError }
 type PlainError = Required<Pick<Error, 'name' | 'message' | 'stack'>>
 
@@ -58,10 +59,26 @@ export function localWorker(worker: ExplorerWorker): PoolWorker {
   return { ...poolWorker(ask, async () => {}), explore: (milliseconds) => soon(() => explore(milliseconds)) }
 }
 
+/** The thread of the last short run. Loading and compiling the checker anew takes longer than most runs at larger bounds. */
+let spare: ExplorerThread | undefined
+/** Milliseconds. A longer run may leave much memory behind. */
+const shortRun = 10_000
+
 /** A worker in a thread of its own. */
 export function threadWorker(start: PoolWorkerStart): PoolWorker {
-  const thread = startThread(start)
-  return poolWorker(asker(thread), async () => void (await thread.terminate()))
+  const thread = spare?.isIdle === true ? spare : new ExplorerThread()
+  spare = undefined
+  thread.begin(start)
+  const began = performance.now()
+  let isEnded = false
+  const ask = (question: Question) => (isEnded ? Promise.reject(endedError()) : thread.ask(question))
+  return poolWorker(ask, async () => {
+    if (isEnded) return
+    isEnded = true
+    if (spare !== undefined || !thread.isIdle || performance.now() - began > shortRun) return thread.end()
+    thread.rest()
+    spare = thread
+  })
 }
 
 /** Starts a thread that may take as much heap as this one, unless it is told how many megabytes. */
@@ -80,29 +97,60 @@ interface Waiting {
   reject(error: Error): void
 }
 
-/** Asks a thread, which answers in the order in which it is asked; when it dies, what waits is rejected. */
-function asker(thread: Worker) {
-  const waiting: Waiting[] = []
-  let dead: Error | null = null
-  const die = (error: Error) => {
-    dead = error
-    for (const { reject } of waiting.splice(0)) reject(error)
-  }
-  thread.on('message', (answer: Answer) => {
-    const { resolve, reject } = waiting.shift()!
-    if ('value' in answer) resolve(answer.value)
-    else reject(errorOf(answer.error))
-  })
-  thread.on('error', (error: Error & { readonly code?: string }) =>
-    die(error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? new RangeError('allocation failed in a thread') : error),
-  )
-  thread.on('exit', () => die(dead ?? new Error('a thread of the run ended')))
-  return (question: Question): Promise<unknown> => {
-    if (dead !== null) return Promise.reject(dead)
-    return new Promise((resolve, reject) => {
-      waiting.push({ resolve, reject })
-      thread.postMessage(question)
+const endedError = (): Error => new Error('a thread of the run ended')
+
+/** A thread that answers in the order in which it is asked; when it dies, what waits is rejected. */
+class ExplorerThread {
+  private readonly thread = startThread({ task: 'explore' })
+  private readonly waiting: Waiting[] = []
+  private dead: Error | null = null
+  /** After an error or a full heap it takes no other run. */
+  private isSpent = false
+
+  constructor() {
+    this.thread.on('message', (answer: Answer) => {
+      const { resolve, reject } = this.waiting.shift()!
+      this.isSpent ||= 'error' in answer || (answer.value as Report | undefined)?.status === 'heap'
+      if ('value' in answer) resolve(answer.value)
+      else reject(errorOf(answer.error))
     })
+    this.thread.on('error', (error: Error & { readonly code?: string }) => {
+      const isFull = error.code === 'ERR_WORKER_OUT_OF_MEMORY'
+      this.die(isFull ? new RangeError('allocation failed in a thread') : error)
+    })
+    this.thread.on('exit', () => this.die(this.dead ?? endedError()))
+  }
+
+  get isIdle(): boolean {
+    return this.dead === null && !this.isSpent && this.waiting.length === 0
+  }
+
+  begin(start: PoolWorkerStart): void {
+    this.thread.ref()
+    this.thread.postMessage({ begin: start } satisfies Order)
+  }
+
+  ask(question: Question): Promise<unknown> {
+    if (this.dead !== null) return Promise.reject(this.dead)
+    return new Promise((resolve, reject) => {
+      this.waiting.push({ resolve, reject })
+      this.thread.postMessage(question)
+    })
+  }
+
+  /** Drops the states of its run, and lets the process end. */
+  rest(): void {
+    this.thread.postMessage({ begin: null } satisfies Order)
+    this.thread.unref()
+  }
+
+  async end(): Promise<void> {
+    await this.thread.terminate()
+  }
+
+  private die(error: Error): void {
+    this.dead = error
+    for (const { reject } of this.waiting.splice(0)) reject(error)
   }
 }
 

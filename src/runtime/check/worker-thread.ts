@@ -1,6 +1,6 @@
 /** The program of a worker thread: makes its space, and answers for its worker or takes walks. */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
-import { type Answer, answerOf, type PoolWorkerStart, type Question } from './worker-pool.js'
+import { type Answer, answerOf, type Order, type PoolWorkerStart } from './worker-pool.js'
 import { thisThread } from './memory.js'
 import { makeSpace } from './make-space.js'
 import { ExplorerWorker } from '../../check/engine/worker.js'
@@ -8,10 +8,10 @@ import { type BoundedWalksStart, takeWalks, type WalkStart } from './walk-space.
 
 if (parentPort !== null) await main(parentPort, workerData as Start)
 
-type Start = PoolWorkerStart | WalkStart | BoundedWalksStart
+type Start = { readonly task: 'explore' } | WalkStart | BoundedWalksStart
 
 async function main(port: MessagePort, start: Start): Promise<void> {
-  if (start.task === 'explore') return answerFor(port, start)
+  if (start.task === 'explore') return answerOrders(port)
   if (start.task === 'walk each') return walkEach(port, start)
   const space = await makeSpace(start.source)
   port.postMessage(await takeWalks(space, start))
@@ -25,18 +25,31 @@ async function walkEach(port: MessagePort, { tries, options, shared }: BoundedWa
   }
 }
 
-function answerFor(port: MessagePort, { source, table, options, shared, number }: PoolWorkerStart): void {
-  const making = makeSpace(source).then(
-    (space) => new ExplorerWorker(space, table, options, shared, number, thisThread),
-  )
-  // A failure is the answer to the first question.
-  making.catch(() => {})
-  port.on('message', (question: Question) => {
-    void making
-      .then((worker): Answer => ({ value: answerOf(worker, question) }))
+/** Explores one run after the other. */
+function answerOrders(port: MessagePort): void {
+  let making: Promise<ExplorerWorker> | undefined
+  port.on('message', (order: Order) => {
+    if ('begin' in order) {
+      making = order.begin === null ? undefined : workerFor(order.begin)
+      // A failure is the answer to the first question.
+      making?.catch(() => {})
+      return
+    }
+    void making!
+      .then((worker): Answer => ({ value: answerOf(worker, order) }))
       .catch((error: unknown): Answer => ({ error: plainError(error) }))
       .then((answer) => port.postMessage(answer))
   })
+}
+
+async function workerFor({
+  source,
+  table,
+  options,
+  shared,
+  number,
+}: PoolWorkerStart): Promise<ExplorerWorker> {
+  return new ExplorerWorker(await makeSpace(source), table, options, shared, number, thisThread)
 }
 
 function plainError(error: unknown) {

@@ -15,6 +15,21 @@ const systems: readonly System[] = [
   { system: 'links', bounds: { ...bounds, messages: 0, opens: 1 }, symmetry: true },
 ]
 
+test.serial('short runs use one thread after each other, and count what a new thread does', async (t) => {
+  let started = 0
+  const count = () => started++
+  process.on('worker', count)
+  t.teardown(() => process.off('worker', count))
+  const counted = async (system: System) => {
+    const { distinct, generated, covered } = await check(sourceOf(system), { request })
+    return { distinct, generated, covered }
+  }
+  const first = await counted(systems[0]!)
+  t.notDeepEqual(await counted(systems[1]!), first)
+  t.deepEqual(await counted(systems[0]!), first)
+  t.is(started, 1)
+})
+
 test('two threads find the states that one finds', async (t) => {
   for (const system of systems) {
     const options = { request, maxDepth: 10 }
