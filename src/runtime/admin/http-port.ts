@@ -1,8 +1,9 @@
 /** The port of the admin server: HTTP, HTTPS, or both on one port. */
-import { createServer as createHttp, type RequestListener, type Server as HttpServer } from 'node:http'
+import type { RequestListener, Server as HttpServer } from 'node:http'
 import { createServer as createHttps, type Server as HttpsServer } from 'node:https'
 import { type AddressInfo, createServer as createTcp, type Server, type Socket } from 'node:net'
 import { addressText } from '../../platform/connect-first.js'
+import { createHttpServer } from '../create-http-server.js'
 import type { TlsContext } from '../tls/tls-context.js'
 import { isTls } from '../../wire/foreign-protocol.js'
 import { subjectName } from '../../tls/subject-name.js'
@@ -48,7 +49,7 @@ export async function openHttpPort(options: HttpOptions, listener: RequestListen
     // Health checks only connect.
     if (error.code !== 'ECONNRESET') refused({ peer: peerOf(socket) }, handshakeFault(error))
   })
-  const http = tls === undefined || isUnified ? createHttp(limits, listener) : undefined
+  const http = tls === undefined || isUnified ? createHttpServer(limits, listener) : undefined
   const servers = [https, http].filter((server) => server !== undefined)
   for (const server of servers) server.timeout = idleTimeout
   const sockets = new Set<Socket>()

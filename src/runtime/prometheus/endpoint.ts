@@ -1,11 +1,12 @@
 /** Serves the metrics to Prometheus by HTTP, at the path of Apache's provider. */
-import { createServer, type IncomingMessage, type Server as HttpServer, type ServerResponse } from 'node:http'
+import type { IncomingMessage, Server as HttpServer, ServerResponse } from 'node:http'
 import type { Logger } from '../../platform/logger.js'
 import type { ServerConfig } from '../../server/config/config.js'
 import { ConfigError } from '../../server/config/config-error.js'
 import type { Family } from '../../server/metrics/family.js'
 import { contentType, prometheusText } from '../../server/metrics/prometheus-text.js'
 import { RecentQuantiles } from '../../server/metrics/recent-quantiles.js'
+import { createHttpServer } from '../create-http-server.js'
 import { listenOn, portOf } from '../listening.js'
 
 const path = '/metrics'
@@ -41,7 +42,7 @@ export async function openMetricsEndpoint(
     }
   }
   const make = (): HttpServer => {
-    const server = createServer({ requestTimeout: patience, headersTimeout: patience }, answer)
+    const server = createHttpServer({ requestTimeout: patience, headersTimeout: patience }, answer)
     server.setTimeout(patience)
     server.maxConnections = mostConnections
     return server
