@@ -1,25 +1,23 @@
 /**
- * Starting a process takes longer than most test files, so `npm test` runs several files in one. A file keeps its own process if
- * it reaches sockets or other processes, whose timeouts a busy neighbour could exceed, or if ava allows it only one file.
+ * Starting a process takes longer than most test files, so `npm test` runs several files in one. Files that only compute stay among
+ * themselves, because they would make the others exceed their timeouts.
  */
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 
 /** `ava.config.js` has this folder too. */
 export const sharedFolder = 'dist/test/together'
 const filesPerProcess = 12
 
-/** ava starts all tests of a process at once. Without a turn of the event loop before each, it would report them at the end. */
-const turns = `import test from 'ava'
-import { setImmediate as turn } from 'node:timers/promises'
-test.beforeEach(() => turn())
-`
+const takeTurns = 'dist/test/support/take-turns.js'
 
 const outside = /^(node:(child_process|dgram|dns|http|https|net|tls)|playwright-core)\b/
-/** Hooks apply to a whole process, snapshots are stored by its name, and its tests use up the time of each other. */
-const ownProcess = /\btest\.(before|after|meta)|\bt\.(snapshot|timeout)\(/
+/** Hooks apply to a whole process, and snapshots are stored by its name. */
+const avaOfProcess = /\btest\.(before|after|meta)|\bt\.snapshot\(/
+/** The environment, signals, handles and memory are those of all tests. */
+const stateOfProcess = /\bprocess\.(on|chdir|getActive|memoryUsage|env\S* = )|\bnode:(async_hooks|v8)\b/
 /** ava starts as soon as a module waits, and accepts no further tests. */
-const waits = /^(?!async )[^\s/*].*\bawait\b/m
+const waits = /^(?![\s/*])(?:(?!\basync\b).)*\bawait\b/m
 const imported = /^(?:import|export)\b[^'"`;]*?['"]([^'"]+)['"]|\bimport\(['"]([^'"]+)['"]\)/gm
 
 /** The compiled modules that a test file loads, itself included, and the packages and modules of Node that these import. */
@@ -41,8 +39,8 @@ export const onlyComputes = (file: string, sourceOf: (file: string) => string): 
 
 /** @returns whether a compiled test file can run beside others */
 export const canShare = (file: string, sourceOf: (file: string) => string): boolean =>
-  !ownProcess.test(sourceOf(file)) &&
-  onlyComputes(file, sourceOf) &&
+  !avaOfProcess.test(sourceOf(file)) &&
+  !stateOfProcess.test(sourceOf(file)) &&
   !loadedBy(file, sourceOf).modules.some((module) => waits.test(sourceOf(module)))
 
 /** Divides a list evenly. Neighbours stay together, because they load the same modules. */
@@ -69,13 +67,19 @@ export function shareProcesses(
   sourceOf: (file: string) => string,
 ): readonly string[] {
   const shared = files.filter((file) => canShare(file, sourceOf)).sort()
-  if (shared.length === 0) return files // Another run may be using the folder.
-  rmSync(folder, { recursive: true, force: true })
   mkdirSync(folder, { recursive: true })
-  const modules = evenParts(shared, filesPerProcess).map((part, at) => {
-    const module = join(folder, `${at + 1}.js`)
-    writeFileSync(module, turns + part.map((file) => `import '${relative(folder, file)}'\n`).join(''))
-    return module
-  })
-  return [...modules, ...files.filter((file) => !shared.includes(file))]
+  const write = (name: string, these: readonly string[]): readonly string[] =>
+    evenParts(these, filesPerProcess).map((part, at) => {
+      const module = join(folder, `${name}-${at + 1}.js`)
+      const imports = [takeTurns, ...part].map((file) => `import '${relative(folder, file)}'\n`)
+      writeFileSync(module, imports.join(''))
+      return module
+    })
+  const computing = shared.filter((file) => onlyComputes(file, sourceOf))
+  const communicating = shared.filter((file) => !computing.includes(file))
+  return [
+    ...write('computing', computing),
+    ...write('communicating', communicating),
+    ...files.filter((file) => !shared.includes(file)),
+  ]
 }

@@ -70,14 +70,18 @@ export class TestProgress {
   }
 }
 
-/** The files of failed tests. ava writes `folder › file › title`, and a title can contain the same sign. */
+/**
+ * The files of failed tests. ava writes `folder › file › title`, and a title can contain the same sign.
+ * @returns none if one is not found, so that the others can't pass in its place
+ */
 export function failedFiles(titles: readonly string[], isFile: (path: string) => boolean): readonly string[] {
-  const files = titles.flatMap((title) => {
+  const files = titles.map((title) => {
     const words = title.split(' › ')
-    const paths = words.map((_, at) => `dist/test/${words.slice(0, at + 1).join('/')}.test.js`)
-    return paths.find(isFile) ?? []
+    const names = words.map((_, at) => `dist/test/${words.slice(0, at + 1).join('/')}`)
+    // The modules of shared processes end in `.js`.
+    return names.flatMap((name) => [`${name}.test.js`, `${name}.js`]).find(isFile)
   })
-  return [...new Set(files)]
+  return files.every((file) => file !== undefined) ? [...new Set(files)] : []
 }
 
 export interface FileTime {

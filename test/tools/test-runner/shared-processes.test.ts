@@ -10,16 +10,22 @@ const modules: Record<string, string> = {
   'test/hooks.test.js': 'test.beforeEach(() => {})\n',
   'test/snapshot.test.js': "test('a page', (t) => t.snapshot(1))\n",
   'test/slow.test.js': "test('a crash', (t) => {\n  t.timeout(1000)\n})\n",
+  'test/signals.test.js': "process.once('SIGINT', stop)\n",
   'test/variant.js': 'export const variant = await load()\n',
-  'src/tree.js': 'export async function read() {\n  await 1\n}\n',
+  'src/tree.js': 'export async function read() {\n  await 1\n}\nconst size = async () => await 1\n',
   'src/client.js': "export * from './tree.js'\nimport { createConnection } from 'node:net'\n",
 }
 
-test('a file shares a process unless it reaches sockets, waits while loading, or needs ava’s hooks, snapshots or timeouts', (t) => {
+test('a file shares a process unless it waits while loading, or needs signals, ava’s hooks or snapshots', (t) => {
   const sharing = Object.keys(modules).filter(
     (file) => file.endsWith('.test.js') && canShare(file, (module) => modules[module] ?? ''),
   )
-  t.deepEqual(sharing, ['test/tree.test.js'])
+  t.deepEqual(sharing, [
+    'test/tree.test.js',
+    'test/session.test.js',
+    'test/lazy.test.js',
+    'test/slow.test.js',
+  ])
 })
 
 test('a file that reaches no socket only computes, whatever else keeps it from sharing a process', (t) => {
@@ -32,6 +38,7 @@ test('a file that reaches no socket only computes, whatever else keeps it from s
     'test/hooks.test.js',
     'test/snapshot.test.js',
     'test/slow.test.js',
+    'test/signals.test.js',
   ])
 })
 

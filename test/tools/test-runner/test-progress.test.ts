@@ -84,15 +84,9 @@ test('--times lists every file, the slowest first', (t) => {
 })
 
 test('the file of a test that failed is found by the names before its title', (t) => {
-  const files = new Set(['dist/test/wire/vectors.test.js', 'dist/test/interop/growing.test.js'])
-  const titles = [
-    'wire › vectors › a frame',
-    'wire › vectors › a › b',
-    'interop › growing › it grows',
-    'gone › x',
-  ]
-  t.deepEqual(
-    failedFiles(titles, (path) => files.has(path)),
-    [...files],
-  )
+  const files = new Set(['dist/test/wire/vectors.test.js', 'dist/test/together/computing-1.js'])
+  const titles = ['wire › vectors › a frame', 'wire › vectors › a › b', 'together › computing-1 › it grows']
+  const isFile = (path: string) => files.has(path)
+  t.deepEqual(failedFiles(titles, isFile), [...files])
+  t.deepEqual(failedFiles([...titles, 'gone › x'], isFile), [], 'a second run would hide that failure')
 })
