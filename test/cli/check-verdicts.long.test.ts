@@ -180,13 +180,13 @@ test('more servers than can be explored are a usage error', async (t) => {
 })
 
 test('a second Ctrl-C ends a run whose action never ends', async (t) => {
-  const file = variantOf(t, 'provide({ guards: { hasOutstanding: () => { for (;;); } } })')
+  const loops = "() => { process.getBuiltinModule('node:fs').writeSync(2, 'looping'); for (;;); }"
+  const file = variantOf(t, `provide({ guards: { hasOutstanding: ${loops} } })`)
   const args = ['check', '--variant', file, '--workers', '1']
   const child = spawn(process.execPath, [resolve('dist/src/cli/main.js'), ...args], { stdio: 'pipe' })
   t.teardown(() => child.kill('SIGKILL'))
   const exit = once(child, 'exit') as Promise<[number | null, string | null]>
-  // Progress is told while the action runs, or there would be nobody to hear a signal.
-  await once(child.stderr, 'data')
+  t.is(String(await once(child.stderr, 'data')), 'looping')
   child.kill('SIGINT')
   await new Promise((resolve) => setTimeout(resolve, 200))
   t.is(child.signalCode, null)

@@ -13,13 +13,22 @@ export interface Manifest {
 }
 
 /** npm's package, packed once: that takes seconds. */
-let archive: string | undefined
-function packed(): string {
+let made: Package | undefined
+export const npmPackage = (): Package => (made ??= pack())
+
+interface Package {
+  readonly archive: string
+  readonly files: readonly { readonly path: string }[]
+}
+
+function pack(): Package {
   const folder = mkdtempSync(join(tmpdir(), 'zoospec-packed-'))
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
-  const pack = ['pack', '--ignore-scripts', '--json', '--pack-destination', folder]
-  const [{ filename }] = JSON.parse(execFileSync('npm', pack, { encoding: 'utf8' })) as [{ filename: string }]
-  return join(folder, filename)
+  const args = ['pack', '--ignore-scripts', '--json', '--pack-destination', folder]
+  const [{ filename, files }] = JSON.parse(execFileSync('npm', args, { encoding: 'utf8' })) as [
+    Pick<Package, 'files'> & { filename: string },
+  ]
+  return { archive: join(folder, filename), files }
 }
 
 export class PackedProject {
@@ -29,9 +38,8 @@ export class PackedProject {
   constructor(private readonly page: string) {}
 
   install(): void {
-    archive ??= packed()
     mkdirSync(this.installed, { recursive: true })
-    execFileSync('tar', ['-xzf', archive, '-C', this.installed, '--strip-components=1'])
+    execFileSync('tar', ['-xzf', npmPackage().archive, '-C', this.installed, '--strip-components=1'])
     const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as Manifest
     for (const name of [...Object.keys(dependencies), 'ava', '@types/node']) {
       const link = join(this.folder, 'node_modules', name)

@@ -1,8 +1,39 @@
-/** The examples of pages for those who test with zoospec, each tried as its reader would: in an empty project that has installed it. */
+/** The pages in npm's package: it has all files that they name, and their examples run in an empty project that has installed it. */
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { dirname, join, normalize, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { type Manifest, PackedProject } from './packed-project.js'
+import { verbs } from '../../src/cli/verbs.js'
+import { type Manifest, npmPackage, PackedProject } from './packed-project.js'
+
+const { files } = npmPackage()
+const packed = new Set(files.map(({ path }) => path))
+const isPacked = (path: string) => packed.has(path) || files.some((file) => file.path.startsWith(`${path}/`))
+const pages = [...packed].filter((path) => path.endsWith('.md'))
+
+test('every relative link of a packed page leads to a packed file', (t) => {
+  const broken = pages.flatMap((page) => {
+    const text = readFileSync(page, 'utf8').replace(/`[^`\n]*`/g, '')
+    return [...text.matchAll(/\]\(([^)\s#]+)[^)\s]*\)/g)].flatMap(([, link = '']) => {
+      if (/^[a-z]+:/.test(link)) return []
+      const target = normalize(join(dirname(page), link)).replace(/\/$/, '')
+      return isPacked(target) ? [] : [`${page}: ${link}`]
+    })
+  })
+  t.true(pages.length > 30)
+  t.deepEqual(broken, [])
+})
+
+test('every file that a command on a packed page or in a help names is packed', async (t) => {
+  const help = await Promise.all(verbs.map(({ help }) => help()))
+  const texts = [...pages.map((page) => readFileSync(page, 'utf8')), ...help]
+  const commands = texts.flatMap((text) => text.match(/zoospec [a-z][^`\n]*/g) ?? [])
+  const named = commands.flatMap((command) => command.match(/\b(?:docs|spec)\/[\w./-]+\.\w+/g) ?? [])
+  t.true(named.length > 5)
+  t.deepEqual(
+    named.filter((path) => !packed.has(path) && !path.includes('/NAME.')),
+    [],
+  )
+})
 
 /** An empty project with the files of a page. */
 function projectOf(t: ExecutionContext, page: string): PackedProject {

@@ -15,7 +15,9 @@ export const servletJar = '/usr/share/java/servlet-api.jar'
 /** The parts of Netty that TLS needs, and that Debian's package leaves out. */
 const nettyJars = ['codec', 'resolver'].map((part) => `/usr/share/java/netty-${part}.jar`)
 export const apacheClassPath = [apacheJar, ...nettyJars, servletJar].join(':')
-const java = '/usr/bin/java'
+export const java = '/usr/bin/java'
+/** Written by `archive-classes.ts`. Java ignores one of other jars. */
+export const classArchive = join(import.meta.dirname, '../../../node_modules/.cache/zoospec-apache.jsa')
 
 export const isApacheInstalled = existsSync(apacheJar) && existsSync(java)
 
@@ -29,7 +31,9 @@ const logger = ':/etc/zookeeper/conf:/usr/share/java/slf4j-log4j12.jar:/usr/shar
  */
 export const apacheCommand = (...options: readonly string[]): string =>
   execCommand(
-    ...[java, '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', ...options],
+    ...[java, '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'],
+    ...(existsSync(classArchive) ? [`-XX:SharedArchiveFile=${classArchive}`] : []),
+    ...options,
     ...[
       '-cp',
       apacheClassPath + (options.includes(logsToFile[0]!) ? logger : ''),

@@ -84,7 +84,7 @@ export class JudgedWriters {
         this.acknowledged.push({ path, sent, answered })
         this.longestPause = Math.max(this.longestPause, answered - this.last)
         this.last = answered
-        await sleep(10)
+        await sleep(30)
       } catch {
         client?.destroy()
         client = undefined

@@ -1,6 +1,8 @@
 /** A process that takes turns at all recipes: `SERVERS NAME`. It ends its turns on the first message, and its session on the second. */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { connect, ZooKeeperError } from '../../src/runtime/connect.js'
 import { type Fact, microseconds, sessionTimeout, trials, type Worker } from './recipes-on-trial.js'
+import { isNight } from '../support/runs.js'
 
 /** What it sends to the test. */
 export type WorkerReport = { readonly recipe: string } & (
@@ -14,6 +16,8 @@ export type WorkerReport = { readonly recipe: string } & (
 
 /** NoNode: a lock's `multi` when another has the lock. */
 const usual = ['ConnectionLoss', 'SessionExpired', 'NoNode']
+/** Milliseconds between two turns. Without them the processes take all processors. */
+const pause = 80
 
 async function work(servers: string, name: string): Promise<void> {
   const say = (report: WorkerReport): void => void process.send!(report)
@@ -53,6 +57,7 @@ async function work(servers: string, name: string): Promise<void> {
       try {
         await trials[recipe]!.turn({ client, name, ending, note, keep })
         say({ recipe, type: 'turn' })
+        if (!isNight) await sleep(pause)
       } catch (error) {
         const code = error instanceof ZooKeeperError ? error.code : String(error)
         if (error === ending.reason) break

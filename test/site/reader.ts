@@ -12,6 +12,18 @@ const executablePath = places.find((path) => path !== '' && existsSync(path))
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
+/** Without a graphics card, 60 pictures a second would take a processor. Films get 12, and go by the clock. */
+const fewFrames = `{
+  const [request, cancel] = [requestAnimationFrame, cancelAnimationFrame]
+  const drawn = new WeakSet()
+  requestAnimationFrame = (draw) => {
+    if (drawn.has(draw)) return -setTimeout(() => draw(performance.now()), 80)
+    drawn.add(draw)
+    return request(draw)
+  }
+  cancelAnimationFrame = (id) => (id < 0 ? clearTimeout(-id) : cancel(id))
+}`
+
 export interface Reader {
   readonly page: Page
   /** Goes to a page of the site, and waits until it has been drawn. */
@@ -48,6 +60,7 @@ export function readerTests(more: (path: string) => string | null = () => null, 
     test.serial(title, async (t) => {
       const page = await browser!.newPage({ viewport: { width: 1280, height: 860 } })
       page.setDefaultTimeout(60_000)
+      await page.addInitScript(fewFrames)
       const complaints: string[] = []
       page.on('pageerror', ({ message }) => complaints.push(message))
       page.on('console', (said) => {
@@ -59,7 +72,7 @@ export function readerTests(more: (path: string) => string | null = () => null, 
       const reader: Reader = {
         page,
         async go(to) {
-          await page.goto('about:blank')
+          if (page.url() !== 'about:blank') await page.goto('about:blank')
           await page.goto((site?.address ?? address!()) + to)
           await page.locator('h1').first().waitFor()
         },
@@ -85,7 +98,8 @@ interface AxeResult {
 
 /** Runs in the page. */
 async function barriersHere(): Promise<string[]> {
-  const { axe: checker } = globalThis as unknown as { axe: { run(): Promise<AxeResult> } }
-  const { violations } = await checker.run()
+  const { axe: checker } = globalThis as unknown as { axe: { run(options: object): Promise<AxeResult> } }
+  // Naming every element that passes would take most of the time.
+  const { violations } = await checker.run({ resultTypes: ['violations'] })
   return violations.map(({ id, nodes }) => `${id}: ${nodes[0]!.html.slice(0, 200)} (${nodes.length} times)`)
 }

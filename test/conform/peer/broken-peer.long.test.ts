@@ -108,8 +108,8 @@ test.serial('no more schedules begin if the server does not start', async (t) =>
   const folder = mkdtempSync(join(tmpdir(), 'zoospec-peer-starts-'))
   t.teardown(() => rmSync(folder, { recursive: true, maxRetries: 5 })) // a last server may still start
   const starts = join(folder, 'starts')
-  // The first one never votes.
-  const command = `echo start >> ${starts}; mkdir ${folder}/first 2>/dev/null && exec sleep 60; ${zoospec}`
+  // The first one ends without a vote.
+  const command = `echo start >> ${starts}; mkdir ${folder}/first 2>/dev/null && exit; ${zoospec}`
   const options = { command, tickTime: 200, patience: 1000, atOnce: 2, seed: 1, schedules: 500 }
   await t.throwsAsync(runSchedules(options), { instanceOf: UnusableTarget })
   // Running cases end by themselves.

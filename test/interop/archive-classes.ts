@@ -1,0 +1,28 @@
+/** Archives the classes that Apache's server loads, which saves a third of each later start. `.ci/run` calls it. */
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, renameSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { apacheClassPath, classArchive, isApacheInstalled, java, wholeTree } from './apache.js'
+import { MixedEnsemble } from './mixed-ensemble.js'
+
+if (isApacheInstalled) {
+  const ensemble = await MixedEnsemble.of(
+    ['apache', 'apache'],
+    [],
+    [],
+    ['-XX:DumpLoadedClassList={dir}/classes'],
+  )
+  try {
+    ensemble.startAll()
+    const leader = await ensemble.untilServing(1, 2)
+    await wholeTree(ensemble.clientPort(leader))
+    const list = join(ensemble.folder, String(leader), 'classes')
+    const unfinished = `${classArchive}.tmp`
+    mkdirSync(dirname(classArchive), { recursive: true })
+    const files = [`-XX:SharedClassListFile=${list}`, `-XX:SharedArchiveFile=${unfinished}`]
+    execFileSync(java, ['-Xshare:dump', ...files, '-cp', apacheClassPath])
+    renameSync(unfinished, classArchive)
+  } finally {
+    await ensemble.stop()
+  }
+}
