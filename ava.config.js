@@ -3,21 +3,24 @@ import { basename } from 'node:path'
 /** The files that take the most time, the longest first: so none of them runs alone at the end while a processor idles. */
 const longest = [
   'careless-clients.long',
-  'cluster.long',
-  'findings',
-  'peer-ports',
   'broken-peer.long',
   'silent-servers.long',
+  'pages-in-projects.long',
+  'recipes-under-faults.long',
+  'checker-pages.long',
+  'replay-in-project.long',
+  'watching.long',
   'exploring.long',
   'reading.long',
-  'recipes.long',
+  'secured-ensembles.long',
+  'zoospec-peer.long',
+  'storage',
+  'several-machines-page.long',
   'recipes.night',
-  'examples.long',
   'compare-explorers.night',
   'raised-bounds.night',
   'ensembles.night',
-  'typedoc.long',
-  'committed-diagrams.long',
+  'typedoc.night',
 ]
 
 const nameOf = (file) => basename(file, '.test.js')

@@ -7,11 +7,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { freePort } from '../../src/runtime/free-ports.js'
 import { hasRedis, startRedis } from '../support/redis.js'
-import { isNight } from '../support/runs.js'
+import { atNight } from '../support/runs.js'
 
 const onRedis = hasRedis ? test.serial : test.serial.skip
 /** Minutes of work. */
-const onRedisAtNight = isNight ? onRedis : test.serial.skip
+const onRedisAtNight = atNight(onRedis)
 const bounds = '--model ensemble --servers 3 --epochs 2 --transactions 1 --crashes 1'.split(' ')
 /** Minutes of work, for runs that are interrupted. */
 const endless = '--epochs 3 --transactions 2 --crashes 2'.split(' ')
@@ -40,7 +40,19 @@ const facts = (json: string) => {
   return { verdict, generated, distinct, depth, levels }
 }
 
-onRedis(
+onRedis('two processes come to the result of one (Debian: redis-server)', async (t) => {
+  const port = await freePort()
+  const redis = await startRedis(port)
+  t.teardown(() => redis.kill())
+  const small = ['--json', '--crashes', '0']
+  const shared = [...small, '--cluster', `redis://127.0.0.1:${port}`]
+  const runs = [check(...small), check(...shared, '--shard', '1/2'), check(...shared, '--shard', '2/2')]
+  const [alone, first, second] = await Promise.all(runs.map(({ ended }) => ended))
+  t.deepEqual([first!.code, second!.code], [0, 0], runs.map(({ errors }) => errors()).join('\n'))
+  t.deepEqual(facts(first!.text), facts(alone!.text))
+})
+
+onRedisAtNight(
   'four processes come to the result of one, though one is killed and the broker restarts (Debian: redis-server)',
   async (t) => {
     t.timeout(300_000)

@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { counterexampleFiles } from '../../src/runtime/check/counterexample-files.js'
 import { bothWork } from '../support/lease-paths.js'
-import { isNight } from '../support/runs.js'
+import { sampleOf } from '../support/runs.js'
 
 const command = resolve('dist/src/cli/main.js')
 const modelText = readFileSync('test/support/lease-model.ts', 'utf8')
@@ -43,7 +43,9 @@ function mend(path: string) {
   writeFileSync(join(path, 'lease-model.ts'), mended)
 }
 
-for (const form of isNight ? ['json', 'txt'] : ['txt']) {
+const forms = sampleOf(['txt', 'json'])
+
+for (const form of forms) {
   test(`a ${form} file replays: 1 while the violation is there, 0 when it is gone`, (t) => {
     const path = project(t)
     const broken = run(path, command, 'replay', `${file}.${form}`)
@@ -110,7 +112,7 @@ test('a variant is found from the folder of the file that names it, wherever one
   const found = run(path, command, 'check', '--variant', 'late.ts', '--out', 'found')
   t.is(found.status, 1, found.stderr)
   t.regex(readFileSync(join(path, 'found/ensemble-broadcast-82.txt'), 'utf8'), /^variant \.\.\/late\.ts$/m)
-  for (const form of ['txt', 'json'])
+  for (const form of forms)
     t.is(
       run(join(path, 'node_modules'), command, 'replay', `../found/ensemble-broadcast-82.${form}`).status,
       1,

@@ -11,6 +11,7 @@ import type { Change } from '../../spec/tree/tree-types.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { connectClient } from '../../src/runtime/client-socket.js'
 import { isApacheInstalled, startApache } from './apache.js'
+import { runs } from '../support/runs.js'
 
 const openAcl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 const names = ['a', 'a/b', 'a/b/c', 'ab'] as const
@@ -233,8 +234,8 @@ if (!isApacheInstalled) {
       fc.asyncProperty(fc.array(step, { minLength: 20, maxLength: 60 }), async (steps) => {
         await walk(port, `/walk${walks++}`, steps)
       }),
-      { numRuns: 60, interruptAfterTimeLimit: 60_000, markInterruptAsFailure: true },
+      { numRuns: runs(60), interruptAfterTimeLimit: 60_000, markInterruptAsFailure: true },
     )
-    t.true(walks >= 60)
+    t.true(walks >= runs(60))
   })
 }

@@ -10,7 +10,7 @@ import { startServer } from '../../src/runtime/embedded-server.js'
 import { isApacheInstalled } from './apache.js'
 import { CarelessProcesses } from './careless-processes.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
-import { isNight, runs } from '../support/runs.js'
+import { atNight, isNight, runs } from '../support/runs.js'
 
 const run = isApacheInstalled ? test : test.skip
 
@@ -40,7 +40,7 @@ const uses: Readonly<Record<string, (client: Client) => Promise<unknown>>> = {
   },
 }
 
-run(
+atNight(run)(
   'an ensemble of Apache’s servers works after clients have made very many objects and znodes',
   async (t) => {
     t.timeout(600_000)

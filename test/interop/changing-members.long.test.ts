@@ -4,7 +4,7 @@ import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'
 import { JudgedWriters } from './judged-writers.js'
 import type { Kind } from './mixed-ensemble.js'
-import { isNight } from '../support/runs.js'
+import { isNight, sampleOf } from '../support/runs.js'
 
 interface Running {
   readonly ensemble: ChangingEnsemble
@@ -155,9 +155,9 @@ const ensembles: Readonly<Record<string, readonly Kind[]>> = {
 }
 
 for (const [turn, [whose, kinds]] of Object.entries(ensembles).entries())
-  for (const [at, [name, procedure]] of Object.entries(procedures).entries()) {
+  for (const [at, [name, procedure]] of sampleOf(Object.entries(procedures), 2).entries()) {
     if (procedure.needsBoth && new Set(kinds).size === 1) continue
-    // Each procedure has its turn on one ensemble with our servers; at night on all.
+    // A procedure has its turn on one ensemble with our servers; at night on all.
     if (!isNight && turn !== 1 + (at % 3)) continue
     const title = `RECONFIGURATION-80, 81: ${name}, ${whose}`
     if (kinds.includes('apache') && !isApacheInstalled)

@@ -5,7 +5,7 @@ import { type Played, playScenario } from '../../src/conform/real/play-scenario.
 import { readCounterexampleFile } from '../../src/runtime/check/counterexample-files.js'
 import { spaceOf } from '../../src/runtime/check/requested-space.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
-import { isNight } from '../support/runs.js'
+import { atNight, isNight } from '../support/runs.js'
 
 const apache = apacheCommand()
 const own = `exec "${process.execPath}" "${process.cwd()}/dist/src/cli/main.js" serve {config}`
@@ -60,7 +60,8 @@ test('docs/testing-a-server.md shows what is found on Apache', (t) => {
   t.regex(last ?? '', findings[1]!.broken.found)
 })
 
-test.serial('BROADCAST-61: our servers take the same steps, and lose nothing', async (t) => {
+// By day, `play-scenario.long` plays it with its elections.
+atNight(test.serial)('BROADCAST-61: our servers take the same steps, and lose nothing', async (t) => {
   t.timeout(patience)
   const { broken, matched, steps } = await play('acknowledged-write-lost', own)
   t.is(broken, null)

@@ -8,8 +8,9 @@ import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
 import { execCommand } from '../../src/runtime/server-process.js'
 import { isKdcInstalled, startKdc } from '../support/kdc.js'
 import { jaasFile } from '../support/sasl-login.js'
+import { runs } from '../support/runs.js'
 
-const restarts = 20
+const restarts = runs(20)
 /** Milliseconds in which a restarted server has to serve again. */
 const longest = 15_000
 

@@ -7,6 +7,7 @@ import { freeMembers } from '../../src/runtime/ensemble-processes.js'
 import { type Asked, reconfigOf, requests, requestsToOne } from '../support/reconfig-requests.js'
 import { isApacheInstalled } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
+import { sampleOf } from '../support/runs.js'
 
 const outside = Object.values(networkInterfaces())
   .flat()
@@ -43,14 +44,14 @@ async function plays(
 
 const title = 'RECONFIGURATION-10 to RECONFIGURATION-15: good and bad requests'
 const ensembles: readonly (readonly Kind[])[] = [
-  ['apache', 'apache'],
   ['zoospec', 'zoospec'],
+  ['apache', 'apache'],
   ['apache', 'zoospec'],
   ['zoospec', 'apache'],
-  ['apache'],
   ['zoospec'],
+  ['apache'],
 ]
-for (const kinds of ensembles)
+for (const kinds of sampleOf(ensembles, 2))
   if (isApacheInstalled && outside !== undefined)
     test.serial(`${title} to ${kinds.join(' and ')}`, async (t) => {
       t.timeout(60_000)

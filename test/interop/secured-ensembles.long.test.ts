@@ -11,6 +11,7 @@ import { jaasFile } from '../support/sasl-login.js'
 import { Secrets } from '../support/secured-members.js'
 import { isApacheInstalled } from './apache.js'
 import { MixedEnsemble, type Settings } from './mixed-ensemble.js'
+import { sampleOf } from '../support/runs.js'
 
 const tested = isApacheInstalled ? test.serial : test.serial.skip
 
@@ -65,11 +66,19 @@ async function letEachLead(ensemble: MixedEnsemble): Promise<void> {
 const sasl = (...keys: readonly string[]) => keys.map((key) => `quorum.auth.${key}=true`)
 const jaas = 'java.security.auth.login.config'
 
-for (const [title, settingsOf] of Object.entries<(secrets: Secrets) => readonly string[]>({
-  'TLS-60, TLS-63: with sslQuorum': (secrets) => ['sslQuorum=true', ...secrets.tls()],
-  'AUTHENTICATION-61, AUTHENTICATION-62: with quorum.auth.serverRequireSasl': () =>
-    sasl('enableSasl', 'learnerRequireSasl', 'serverRequireSasl'),
-}))
+const encrypted = (secrets: Secrets) => ['sslQuorum=true', ...secrets.tls()]
+const authenticated = () => sasl('enableSasl', 'learnerRequireSasl', 'serverRequireSasl')
+
+const secured = Object.entries<(secrets: Secrets) => readonly string[]>({
+  'TLS-60, AUTHENTICATION-61: with sslQuorum and SASL': (secrets) => [
+    ...encrypted(secrets),
+    ...authenticated(),
+  ],
+  'TLS-60, TLS-63: with sslQuorum': encrypted,
+  'AUTHENTICATION-61, AUTHENTICATION-62: with quorum.auth.serverRequireSasl': authenticated,
+})
+
+for (const [title, settingsOf] of sampleOf(secured))
   tested(`${title}, each server leads the others`, async (t) => {
     t.timeout(240_000)
     const secrets = secretsFor(t)
@@ -93,10 +102,7 @@ else
     })}`
     const ensemble = await MixedEnsemble.of(
       ['zoospec', 'zoospec', 'apache'],
-      [
-        ...[option, 'quorum.auth.kerberos.servicePrincipal=zkquorum/_HOST'],
-        ...sasl('enableSasl', 'learnerRequireSasl', 'serverRequireSasl'),
-      ],
+      [...[option, 'quorum.auth.kerberos.servicePrincipal=zkquorum/_HOST'], ...authenticated()],
       [],
       [`-D${option}`, `-Djava.security.krb5.conf=${kdc.config}`],
     )
@@ -119,6 +125,7 @@ class Writer {
       try {
         const { path } = await this.client.create('/n-', 'x', { sequential: true })
         this.acknowledged.push(path.slice(1))
+        await sleep(20)
       } catch (error) {
         // A server has ended with the request.
         if (!(error instanceof ZooKeeperError) || error.code !== 'ConnectionLoss') throw error

@@ -1,5 +1,6 @@
 /** The page that searches for a way to lose a write. */
 import { readerTests } from './reader.js'
+import { sampleOf } from '../support/runs.js'
 
 const readerTest = readerTests()
 const search = { name: 'Search for a way' }
@@ -12,8 +13,8 @@ readerTest('without a bug no write is lost, and with each bug the shortest way p
   t.regex(await page.locator('.verdict').innerText(), /^No\. These are all [\d,]{6,} situations/)
   t.is(await page.locator('.stage').count(), 0)
   const bugs = page.locator('.old-bugs input')
-  for (let bug = 1; bug < (await bugs.count()); bug++) {
-    await bugs.nth(bug).check()
+  for (const bug of sampleOf((await bugs.all()).slice(1))) {
+    await bug.check()
     t.is(await page.locator('.stage').count(), 0)
     await page.getByRole('button', search).click()
     await page.locator('.verdict.violated').waitFor()

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import test from 'ava'
 import { readerTests } from './reader.js'
+import { atNight } from '../support/runs.js'
 
 /** Python's file server sends files and nothing else: no headers for this site, no addresses of its own. */
 const hasPython = spawnSync('python3', ['--version']).status === 0
@@ -38,7 +39,8 @@ const publishedTest = hasPython
   ? readerTests(undefined, () => origin + path)
   : (title: string) => test.skip(`${title} (no python3 is installed)`, () => {})
 
-publishedTest('every link of every page leads to a file of the site', async (t, { go, page }) => {
+// By day, `pages.long` follows the links without a browser.
+atNight(publishedTest)('every link of every page leads to a file of the site', async (t, { go, page }) => {
   await go('index.html')
   const { pages, dead } = await page.evaluate<{ pages: number; dead: string[] }>(followLinks)
   t.deepEqual(dead, [])

@@ -10,3 +10,6 @@ export const runs = (all: number): number => (isNight ? all : Math.ceil(all / 5)
 /** Every fifth of a list of like cases, or every n-th. */
 export const sampleOf = <Item>(items: readonly Item[], every = 5): readonly Item[] =>
   isNight ? items : items.filter((_, at) => at % every === 0)
+
+/** Declares tests only at night. */
+export const atNight = <Declare>(declare: Declare): Declare => (isNight ? declare : ((() => {}) as Declare))

@@ -10,8 +10,8 @@ test.after.always(() => folder.remove())
 
 const javaChooses = ['CLIENT-80', 'CLIENT-81', 'CLIENT-83', 'CLIENT-84']
 
-// Other libraries don't change with this project, so most of them wait for the night.
-for (const library of libraries.filter(({ name }) => isNight || /zoospec|kazoo/.test(name))) {
+// Other libraries don't change with this project, so they wait for the night.
+for (const library of libraries.filter(({ name }) => isNight || name === 'zoospec/client')) {
   const { name, broken } = library
   test.serial(`${name} breaks ${broken.join(', ') || 'no rule'}`, async (t) => {
     t.timeout(300_000)
