@@ -6,7 +6,7 @@ import { noCompression } from '../../src/simulate/ensemble/simulated-member.js'
 import { isNight } from '../support/runs.js'
 import { copiesOf } from './simulated-copies.js'
 
-const seeds = Number(process.env['CLEAN_ENSEMBLES'] ?? (isNight ? 200 : 4))
+const seeds = Number(process.env['CLEAN_ENSEMBLES'] ?? (isNight ? 200 : 8))
 const first = Number(process.env['CLEAN_SEED'] ?? 1)
 const duration = 15_000
 const sizes: readonly Size[] = [
