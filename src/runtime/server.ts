@@ -30,14 +30,16 @@ export interface StartOptions {
   readonly logger?: Logger
   /** Milliseconds since 1970, instead of the machine's clocks: sessions go by it too. */
   readonly now?: () => number
+  /** Called before the log says that it serves. */
+  readonly onServing?: () => void
 }
 
 /** Starts a server. Rejects when the data can't be read, the folder can't be written, or the port can't be had. */
 export async function startServer(options: StartOptions): Promise<RunningServer> {
   const config = configOf(options)
-  const { logger = silent, tracer } = options
+  const { logger = silent, tracer, onServing } = options
   const outside = { ...outsideOf(config, logger, options.now), sasl: await clientSasl(config, logger) }
-  const server = new Server(outside, { config, logger, tracer })
+  const server = new Server(outside, { config, logger, tracer, onServing })
   reportOpenAccess(config, logger)
   await startMeasured(server, config, logger)
   return server

@@ -43,6 +43,8 @@ export interface ServerOptions {
   readonly config: ServerConfig
   readonly logger: Logger
   readonly tracer?: Tracer | undefined
+  /** Called before the log says that it serves. */
+  readonly onServing?: (() => void) | undefined
 }
 
 const life = compile(lifeMachine)
@@ -66,7 +68,7 @@ export class Server implements RunningServer, LifeContext {
 
   constructor(
     private readonly outside: Outside,
-    options: ServerOptions,
+    private readonly options: ServerOptions,
   ) {
     this.config = options.config
     this.logger = options.logger
@@ -121,6 +123,7 @@ export class Server implements RunningServer, LifeContext {
   }
 
   announce(state: 'recovering' | 'serving' | 'stopping' | 'stopped'): void {
+    if (state === 'serving') this.options.onServing?.()
     this.logger[state === 'recovering' ? 'debug' : 'info'](
       state === 'serving'
         ? { ...openPortsOf(this), data: this.directory.folders.snapshots, pid: this.outside.process.id }

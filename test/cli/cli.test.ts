@@ -133,6 +133,25 @@ test('serve: flags override zoo.cfg, and its ignored lines are warned about', as
   t.is(await exit, 0)
 })
 
+test('serve: a signal at the moment of `serving` stops it cleanly', (t) => {
+  const signals = `import fs from 'node:fs'
+    const { writeSync } = fs
+    fs.writeSync = (file, text, ...rest) => {
+      if (String(text).includes('"serving"')) process.kill(process.pid)
+      return writeSync(file, text, ...rest)
+    }
+    process.getBuiltinModule('node:module').syncBuiltinESMExports()`
+  const preload = ['--import', `data:text/javascript,${encodeURIComponent(signals)}`]
+  const args = [...preload, command, 'serve', '--client-port=0', '--data-dir', folder(t)]
+  const { status, stdout } = spawnSync(process.execPath, args, {
+    encoding: 'utf8',
+    timeout: 60_000,
+    killSignal: 'SIGKILL',
+  })
+  t.is(status, 0)
+  t.regex(stdout, /"serving"[^]*"signal received"[^]*"stopped"/)
+})
+
 test('serve: an address that is not one of this machine is named with its line', (t) => {
   const data = folder(t)
   const file = join(data, 'zoo.cfg')

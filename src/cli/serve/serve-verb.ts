@@ -60,13 +60,16 @@ async function run(args: Arguments, logger: Logger, places: Map<string, string>)
       {},
       'localSessionsEnabled: the trace has this server’s part in the ensemble, but not its clients',
     )
+  // While the data are read, a signal ends the process at once. From the log's `serving` on, it stops the server.
+  let signal: Promise<NodeJS.Signals> | undefined
+  const onServing = (): void => void (signal = nextSignal())
   try {
     const server = await startAudited<Stoppable>(config, logger, () =>
       member === undefined
-        ? startServer({ ...common, dataDir })
+        ? startServer({ ...common, dataDir, onServing })
         : startMember({ ...common, ...member, configFile: file }),
     )
-    return await untilStopped(server, config, logger, file)
+    return await untilStopped(server, signal ?? nextSignal(), config, logger, file)
   } finally {
     trace?.close()
   }
@@ -74,21 +77,23 @@ async function run(args: Arguments, logger: Logger, places: Map<string, string>)
 
 type Stoppable = OwnServer & { stop(): Promise<void>; readonly stopped: Promise<void> }
 
+const nextSignal = (): Promise<NodeJS.Signals> =>
+  new Promise((resolve) => process.once('SIGTERM', resolve).once('SIGINT', resolve))
+
 /** Runs a server and its admin server until a signal or a failure stops them. @param file its `zoo.cfg`, if it has one */
 async function untilStopped(
   server: Stoppable,
+  signalled: Promise<NodeJS.Signals>,
   config: ServerConfig,
   logger: Logger,
   file: string | undefined,
 ): Promise<number> {
   boundYoungGeneration()
-  const stop = (signal: NodeJS.Signals) => {
+  void signalled.then((signal) => {
     logger.info({ signal }, 'signal received')
     auditStop(config, logger)
     void server.stop()
-  }
-  process.once('SIGTERM', stop)
-  process.once('SIGINT', stop)
+  })
   const admin = config.adminEnabled ? await adminOf(server, config, logger, file) : undefined
   try {
     await server.stopped
