@@ -12,6 +12,10 @@ import { latest } from '../../machine/compile-pure.js'
 
 /** The time limit in milliseconds for a thread's progress, and for a function. */
 const patience = 5000
+/** A process with a smaller share of a processor was kept waiting, by a busy machine or a pause. */
+const leastShare = 0.1
+/** Milliseconds without progress after which that is no excuse: a function can block, too. */
+const longestWait = 16 * patience
 
 /**
  * Watches the threads of a run. @returns a function that stops watching. @param explored is called when a thread seems
@@ -32,8 +36,11 @@ export function watchThreads(
         continue
       }
       if (now - thread.at < thread.wait) continue
+      const before = process.cpuUsage()
       const found = neverReturning(explored(), place)
-      if (found !== null) return onStuck(found)
+      const { user, system } = process.cpuUsage(before)
+      const hasRun = (user + system) / 1000 > leastShare * (performance.now() - now)
+      if (found !== null && (hasRun || thread.wait >= longestWait)) return onStuck(found)
       // It was only slow.
       thread.wait *= 4
     }

@@ -28,3 +28,10 @@ for (const [variant, names] of endless)
     t.regex(violations[0]!.violation.found, names)
     t.true(violations[0]!.steps.length > 10, 'the way there')
   })
+
+test('a run that gets no processor for a while does not fail', async (t) => {
+  const variant = fileURLToPath(new URL('./endless/stands-still.js', import.meta.url))
+  const request = { model: 'ensemble', bounds, variant }
+  const { violations, exhausted } = await check(sourceOf(request), { request })
+  t.deepEqual([violations.map(({ violation }) => violation.found), exhausted], [[], true])
+})
