@@ -57,8 +57,7 @@ export const znodeKeys: Effects = {
   async 'znode.container.maxNeverUsedIntervalMs'(t) {
     const { client, server } = await run(t, ['znode.container.maxNeverUsedIntervalMs=1'])
     await client.request(container('/box'))
-    await sleep(20)
-    server.core.reap()
+    server.core.reap(Date.now() + 20)
     server.core.flush()
     t.true(await until(() => server.core.state.tree.get('/box') === undefined))
   },
