@@ -55,16 +55,16 @@ readerTest('bounds say in the page what they mean, on a phone too', async (t, { 
   t.deepEqual(await barriers(), [])
 })
 
-readerTest('steps that are clicked are in the address, which restores them', async (t, { go, page }) => {
+readerTest('steps that are clicked are in the address, which restores them', async (t, reader) => {
+  const { go, page } = reader
   await go('explorer.html#model=ensemble')
   for (let step = 0; step < 4; step++) await page.locator('.allowed button').first().click()
-  const [address, path] = [page.url(), await page.locator('.path').innerText()]
+  const path = await page.locator('.path').innerText()
   await page.goBack()
   t.is(await page.locator('.path li[value]').count(), 3)
   await page.goForward()
   t.is(await page.locator('.path li[value]').count(), 4)
-  await page.goto('about:blank')
-  await page.goto(address)
+  await reader.reopen()
   await page.locator('.path li[value]').last().waitFor()
   t.is(await page.locator('.path').innerText(), path)
   t.is(await page.locator('.path li[value]').count(), 4)

@@ -28,6 +28,8 @@ export interface Reader {
   readonly page: Page
   /** Goes to a page of the site, and waits until it has been drawn. */
   go(to: string): Promise<void>
+  /** Loads the page's address anew, like somebody to whom it was sent. */
+  reopen(): Promise<void>
   /** What the browser complained about since it was last asked. */
   complaints(): readonly string[]
   /** What somebody with a keyboard, a screen reader or weak eyes could not use. */
@@ -35,17 +37,20 @@ export interface Reader {
 }
 
 /**
- * A test of one file with its own browser.
+ * A test of one file with its own browser. The tests share one tab, because each new one starts two processes.
  * @param more texts that the server adds to the site
  * @param address another server's address, with a slash at its end
  */
 export function readerTests(more: (path: string) => string | null = () => null, address?: () => string) {
   let browser: Browser | undefined
   let site: ServedSite | undefined
+  let tab: Tab | undefined
+  const root = (): string => site?.address ?? address!()
   if (executablePath !== undefined) {
     test.before(async () => {
       if (address === undefined) site = await serveSite('dist/site', 0, more)
       browser = await chromium.launch({ executablePath, args: ['--no-sandbox'] })
+      tab = await openTab(browser)
     })
     test.after.always(async () => {
       await browser?.close()
@@ -58,24 +63,25 @@ export function readerTests(more: (path: string) => string | null = () => null, 
       return
     }
     test.serial(title, async (t) => {
-      const page = await browser!.newPage({ viewport: { width: 1280, height: 860 } })
-      page.setDefaultTimeout(60_000)
-      await page.addInitScript(fewFrames)
-      const complaints: string[] = []
-      page.on('pageerror', ({ message }) => complaints.push(message))
-      page.on('console', (said) => {
-        if (said.type() === 'error') complaints.push(said.text())
+      const { page, complaints } = tab!
+      // A file of the same site keeps the tab's process, and about:blank does not.
+      const leave = () => page.goto(`${root()}icon.svg`)
+      t.teardown(async () => {
+        await page.unrouteAll()
+        await leave()
       })
-      page.on('response', (response) => {
-        if (response.status() >= 400) complaints.push(`${response.status()} ${response.url()}`)
-      })
+      await page.setViewportSize({ width: 1280, height: 860 })
+      await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'no-preference' })
+      complaints.length = 0
+      const open = async (url: string) => {
+        if (page.url().split('#')[0] === url.split('#')[0]) await leave()
+        await page.goto(url)
+        await page.locator('h1').first().waitFor()
+      }
       const reader: Reader = {
         page,
-        async go(to) {
-          if (page.url() !== 'about:blank') await page.goto('about:blank')
-          await page.goto((site?.address ?? address!()) + to)
-          await page.locator('h1').first().waitFor()
-        },
+        go: (to) => open(root() + to),
+        reopen: () => open(page.url()),
         complaints: () => complaints.splice(0),
         barriers: async () => {
           await page.evaluate(axe)
@@ -83,10 +89,29 @@ export function readerTests(more: (path: string) => string | null = () => null, 
         },
       }
       await read(t, reader)
-      await page.close()
     })
   }
   return declare
+}
+
+interface Tab {
+  readonly page: Page
+  readonly complaints: string[]
+}
+
+async function openTab(browser: Browser): Promise<Tab> {
+  const page = await browser.newPage()
+  page.setDefaultTimeout(60_000)
+  await page.addInitScript(fewFrames)
+  const complaints: string[] = []
+  page.on('pageerror', ({ message }) => complaints.push(message))
+  page.on('console', (said) => {
+    if (said.type() === 'error') complaints.push(said.text())
+  })
+  page.on('response', (response) => {
+    if (response.status() >= 400) complaints.push(`${response.status()} ${response.url()}`)
+  })
+  return { page, complaints }
 }
 
 interface AxeResult {

@@ -74,9 +74,7 @@ readerTest(
     t.is(await page.locator('.told h2').innerText(), 'Your own film')
     const refused = page.locator('.film .step', { hasText: 'The service refuses it' })
     await refused.waitFor()
-    const address = page.url()
-    await page.goto('about:blank')
-    await page.goto(address)
+    await reader.reopen()
     await refused.waitFor()
     t.deepEqual(complaints(), [])
   },
