@@ -36,6 +36,10 @@ export const conformPeerFlags = {
   walks: { value: 'N', about: 'after the cases, play N generated schedules (default 0)' },
   walk: { value: 'N', about: 'play only schedule N of --seed, and no cases' },
   seed: { value: 'N', about: 'the seed of the generated schedules (default: random; 1 with --shard)' },
+  shorten: {
+    value: 'S',
+    about: 'seconds for shortening a failing schedule; 0 leaves it as it is (default 20)',
+  },
   'tick-time': { value: 'MS', about: 'tickTime of the servers in milliseconds (default 200)' },
   patience: { value: 'S', about: 'seconds to wait for a message (default 10)' },
   'at-once': { value: 'N', about: 'concurrent cases, each with its own server (default 4)' },

@@ -54,6 +54,8 @@ async function playScripted(command: string, flags: Flags, output: Output): Prom
     command,
     tickTime,
     patience: 1000 * whole('patience', 10),
+    shorteningTime:
+      1000 * wholeNumber(flags, 'shorten', conformPeerHelp, { usual: 20, least: 0, most: 9999 }),
     ...portsOf(flags),
   }
   const schedules = walk === undefined ? whole('walks', 0) : 1

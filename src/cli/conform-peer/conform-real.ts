@@ -20,6 +20,7 @@ const caseFlags = [
   'walk',
   'ports',
   'seed',
+  'shorten',
   'tick-time',
   'patience',
   'at-once',

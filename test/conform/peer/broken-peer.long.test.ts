@@ -1,7 +1,10 @@
 /** `conform peer` finds the mistakes of faulty servers and names their rules. */
-import test from 'ava'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
 import { runSchedules } from '../../../src/conform/peer/schedules/run-schedules.js'
 import { UnusableTarget } from '../../../src/conform/suite/suite-root.js'
+import { ScratchFolder } from '../../../src/runtime/scratch-folder.js'
 import { conformPeer, launches } from './run-verb.js'
 import { isNight, sampleOf } from '../../support/runs.js'
 
@@ -87,17 +90,33 @@ if (isNight)
     t.regex(text, /FOLLOWERINFO accepted \d/)
   })
 
+/** Plays a schedule with TRUNC on a server that ends there. @returns the report, and for how many plays the server was started */
+async function playEnding(t: ExecutionContext, ...flags: string[]) {
+  const folder = new ScratchFolder('starts')
+  t.teardown(() => folder.remove())
+  const starts = join(folder.path, 'starts')
+  const ending = `echo {dir} >> ${starts}; ${launches('test/conform/peer/ending-server.js')} {config}`
+  const { code, text } = await conformPeer(ending, '--walk', '3', '--seed', '3', ...flags)
+  t.is(code, 1, text)
+  return { text, plays: new Set(readFileSync(starts, 'utf8').trim().split('\n')).size }
+}
+
 test.serial('a schedule reports that the process ended, and the last packet', async (t) => {
   t.timeout(300_000)
-  const ending = `${launches('test/conform/peer/ending-server.js')} {config}`
-  const flags = ['--only', 'ELECTION-20', '--walks', '3', '--seed', '3', '--at-once', '1']
-  const { code, text } = await conformPeer(ending, ...flags)
-  t.is(code, 1, text)
+  const { text, plays } = await playEnding(t, '--shorten', '0')
+  t.is(plays, 1)
   // On a busy machine one more packet may be sent before the end is seen, or the leader be lost.
   t.regex(
     text,
     /> \d: TRUNC 0x\w+\n( {4}> \d: .*\n)?( {6}.* closed\n)?  found {4}its process exits\n.*\n  rule {5}(BROADCAST-41|BROADCAST-43|BROADCAST-64)/,
   )
+})
+
+test.serial('a failing schedule is played again with fewer steps', async (t) => {
+  t.timeout(300_000)
+  const { text, plays } = await playEnding(t, '--shorten', isNight ? '20' : '1', '--patience', '10')
+  t.true(plays > 1)
+  t.regex(text, /found {4}its process exits/)
 })
 
 test.serial('schedules end with an error if the server does not start', async (t) => {

@@ -16,6 +16,8 @@ export interface ScheduleOptions extends StageOptions, RunOptions {
   readonly schedules: number
   /** How many of the seed's schedules are left out before them. */
   readonly skipped?: number
+  /** Milliseconds for shortening a failing schedule; without it none is shortened. */
+  readonly shorteningTime?: number
 }
 
 interface Played {
@@ -23,9 +25,6 @@ interface Played {
   /** How many choices had led to its end. */
   readonly choices: number
 }
-
-/** Milliseconds for shortening one schedule. */
-const shorteningTime = 20_000
 
 export async function runSchedules(options: ScheduleOptions): Promise<readonly Result[]> {
   const schedules = new ScheduleGenerator(options.seed)
@@ -83,9 +82,9 @@ async function play(schedule: Schedule, options: StageOptions): Promise<Played> 
 async function shorten(
   { initial, choices, ending }: Schedule,
   broken: Played,
-  options: StageOptions,
+  options: ScheduleOptions,
 ): Promise<Played> {
-  const until = performance.now() + shorteningTime
+  const until = performance.now() + (options.shorteningTime ?? 0)
   // Later choices don't matter.
   let [best, found] = [choices.slice(0, broken.choices), broken]
   for (let size = best.length >> 1; size > 0; size >>= 1) {
