@@ -80,6 +80,7 @@ export class Exploration {
       this.shared,
       () => this.explored(),
       (found) => this.breakOff(found),
+      this.options.patience,
     )
     try {
       await (saved === null ? this.begin() : this.goOn(saved))

@@ -10,21 +10,21 @@ import type { Counterexample } from '../../check/model/counterexample.js'
 import { confirmed } from '../../check/replay/confirmed.js'
 import { latest } from '../../machine/compile-pure.js'
 
-/** The time limit in milliseconds for a thread's progress, and for a function. */
-const patience = 5000
 /** A process with a smaller share of a processor was kept waiting, by a busy machine or a pause. */
 const leastShare = 0.1
-/** Milliseconds without progress after which that is no excuse: a function can block, too. */
-const longestWait = 16 * patience
+/** After so many time limits without progress that is no excuse: a function can block, too. */
+const longestWait = 16
 
 /**
- * Watches the threads of a run. @returns a function that stops watching. @param explored is called when a thread seems
- * stuck
+ * Watches the threads of a run. @returns a function that stops watching
+ * @param explored is called when a thread seems stuck
+ * @param patience the time limit in milliseconds for a thread's progress, and for a function
  */
 export function watchThreads(
   { places, counts }: SharedCounters,
   explored: () => Explored,
   onStuck: (found: Counterexample) => void,
+  patience = 5000,
 ): () => void {
   const since = Array.from(places, () => ({ place: idle, count: 0, at: 0, wait: patience }))
   const poll = (): void => {
@@ -37,20 +37,24 @@ export function watchThreads(
       }
       if (now - thread.at < thread.wait) continue
       const before = process.cpuUsage()
-      const found = neverReturning(explored(), place)
+      const found = neverReturning(explored(), place, patience)
       const { user, system } = process.cpuUsage(before)
       const hasRun = (user + system) / 1000 > leastShare * (performance.now() - now)
-      if (found !== null && (hasRun || thread.wait >= longestWait)) return onStuck(found)
+      if (found !== null && (hasRun || thread.wait >= longestWait * patience)) return onStuck(found)
       // It was only slow.
       thread.wait *= 4
     }
   }
-  const timer = setInterval(poll, 1000)
+  const timer = setInterval(poll, patience / 5)
   return () => clearInterval(timer)
 }
 
 /** The function that never returns for the state at a place; null if all do. */
-function neverReturning({ space, visited, narrow, request }: Explored, place: number): Counterexample | null {
+function neverReturning(
+  { space, visited, narrow, request }: Explored,
+  place: number,
+  patience: number,
+): Counterexample | null {
   const { plain } = space
   const { start, end, codes } = pathTo(space, visited, place, narrow)
   if (end === null) return null

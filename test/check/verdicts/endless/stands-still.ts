@@ -9,7 +9,7 @@ import { defineVariant, provide } from '../../../../spec/variants/index.js'
 
 const { when } = named<FollowerContext, FollowerEvent>()
 /** Longer than the checker waits for a function and then repeats it. */
-const standstill = 16_000
+const standstill = 5000
 let end: number | undefined
 
 export const variant = defineVariant({
