@@ -2,6 +2,7 @@ import { basename } from 'node:path'
 
 /** The files that take the most time, the longest first: so none of them runs alone at the end while a processor idles. */
 const longest = [
+  'communicating-long-',
   'careless-clients.long',
   'broken-peer.long',
   'silent-servers.long',
@@ -9,12 +10,8 @@ const longest = [
   'recipes-under-faults.long',
   'checker-pages.long',
   'replay-in-project.long',
-  'watching.long',
-  'exploring.long',
-  'reading.long',
   'secured-ensembles.long',
   'zoospec-peer.long',
-  'storage',
   'several-machines-page.long',
   'recipes.night',
   'compare-explorers.night',
@@ -25,7 +22,7 @@ const longest = [
 
 const nameOf = (file) => basename(file, '.test.js')
 const place = (file) => {
-  const at = longest.indexOf(nameOf(file))
+  const at = longest.findIndex((name) => nameOf(file).startsWith(name))
   return at === -1 ? longest.length : at
 }
 

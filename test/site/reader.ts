@@ -36,34 +36,27 @@ export interface Reader {
   barriers(): Promise<readonly string[]>
 }
 
+/** All tests of a process share one tab, because each new one starts two processes. */
+let opened: Promise<Tab> | undefined
+test.after.always(async () => (await opened)?.browser.close())
+
 /**
- * A test of one file with its own browser. The tests share one tab, because each new one starts two processes.
+ * Declares the tests of one file, for which the site is served.
  * @param more texts that the server adds to the site
  * @param address another server's address, with a slash at its end
  */
 export function readerTests(more: (path: string) => string | null = () => null, address?: () => string) {
-  let browser: Browser | undefined
   let site: ServedSite | undefined
-  let tab: Tab | undefined
   const root = (): string => site?.address ?? address!()
-  if (executablePath !== undefined) {
-    test.before(async () => {
-      if (address === undefined) site = await serveSite('dist/site', 0, more)
-      browser = await chromium.launch({ executablePath, args: ['--no-sandbox'] })
-      tab = await openTab(browser)
-    })
-    test.after.always(async () => {
-      await browser?.close()
-      await site?.close()
-    })
-  }
+  test.after.always(() => site?.close())
   const declare = (title: string, read: (t: ExecutionContext, reader: Reader) => Promise<void>) => {
     if (executablePath === undefined) {
       test.skip(`${title} (no chromium is installed)`, () => {})
       return
     }
     test.serial(title, async (t) => {
-      const { page, complaints } = tab!
+      if (address === undefined) site ??= await serveSite('dist/site', 0, more)
+      const { page, complaints } = await (opened ??= openTab(executablePath))
       // A file of the same site keeps the tab's process, and about:blank does not.
       const leave = () => page.goto(`${root()}icon.svg`)
       t.teardown(async () => {
@@ -95,11 +88,13 @@ export function readerTests(more: (path: string) => string | null = () => null, 
 }
 
 interface Tab {
+  readonly browser: Browser
   readonly page: Page
   readonly complaints: string[]
 }
 
-async function openTab(browser: Browser): Promise<Tab> {
+async function openTab(executablePath: string): Promise<Tab> {
+  const browser = await chromium.launch({ executablePath, args: ['--no-sandbox'] })
   const page = await browser.newPage()
   page.setDefaultTimeout(60_000)
   await page.addInitScript(fewFrames)
@@ -111,7 +106,7 @@ async function openTab(browser: Browser): Promise<Tab> {
   page.on('response', (response) => {
     if (response.status() >= 400) complaints.push(`${response.status()} ${response.url()}`)
   })
-  return { page, complaints }
+  return { browser, page, complaints }
 }
 
 interface AxeResult {

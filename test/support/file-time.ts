@@ -7,9 +7,6 @@ import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import test, { registerCompletionHandler } from 'ava'
 
-// Reading source maps takes a third of a file's start. A file that is named, or runs again after a failure, has them.
-if (process.env['ZOOSPEC_TEST_WITHOUT_MAPS'] !== undefined) process.setSourceMapsEnabled(false)
-
 // So `ps` and `top` show which file is busy.
 process.title = relative('dist/test', fileURLToPath(test.meta.file))
 

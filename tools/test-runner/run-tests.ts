@@ -10,6 +10,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { pathToFileURL } from 'node:url'
 import { failedFiles, parseFileTimes, slowestFiles, TestProgress, timesOfAll } from './test-progress.js'
 import { onlyComputes, sharedFolder, shareProcesses, sourceReader } from './shared-processes.js'
 import { root } from '../checkout.js'
@@ -36,14 +37,18 @@ function chosenTests(): readonly string[] {
     .filter(
       (file) => !process.argv.includes(onlyComputes(file, sourceOf) ? '--communicating' : '--computing'),
     )
-  return long || wantsTimes
-    ? files.filter((file) => night || setOf(file) === (long ? 'long' : 'quick'))
-    : shareProcesses(
-        files.filter((file) => setOf(file) === 'quick'),
-        sharedFolder,
-        sourceOf,
-      )
+  if (night) return files
+  const set = long ? 'long' : 'quick'
+  const chosen = files.filter((file) => setOf(file) === set)
+  if (wantsTimes) return chosen
+  const alone = chosen.filter(waitsLong)
+  const others = chosen.filter((file) => !alone.includes(file))
+  return [...alone, ...shareProcesses(others, set, sharedFolder, sourceOf)]
 }
+
+/** Such tests mostly wait for servers, which they can't do one after the other. Those of the site share a browser. */
+const waitsLong = (file: string): boolean =>
+  file.endsWith('.long.test.js') && !file.startsWith('dist/test/site/') && !onlyComputes(file, sourceOf)
 
 const folder = mkdtempSync(join(tmpdir(), 'zoospec-test-times-'))
 const times = join(folder, 'times')
@@ -56,10 +61,7 @@ const computing = chosen.filter((file) => onlyComputes(file, sourceOf))
 const colour = process.stdout.isTTY && process.env['NO_COLOR'] === undefined ? { FORCE_COLOR: '1' } : {}
 
 /** @returns ava's exit code, and the tests that failed if nothing else went wrong */
-async function run(
-  args: readonly string[],
-  isOfAll = false,
-): Promise<{ code: number; failed: readonly string[] }> {
+async function run(args: readonly string[]): Promise<{ code: number; failed: readonly string[] }> {
   const ava = spawn(process.execPath, [join(root, 'node_modules/ava/entrypoints/cli.mjs'), ...args], {
     env: {
       ...process.env,
@@ -67,7 +69,6 @@ async function run(
       // Node 20 reads them at each start, which takes longer than the rest of it. Only long tests install packages.
       ...(long || selected ? {} : { NODE_EXTRA_CA_CERTS: undefined }),
       ...(night ? { NIGHT: '1' } : {}),
-      ...(isOfAll ? { ZOOSPEC_TEST_WITHOUT_MAPS: '1' } : {}),
       // From Node 22 on, each module is compiled once for all processes.
       NODE_COMPILE_CACHE: join(folder, 'compiled'),
       ZOOSPEC_TEST_TIMES: times,
@@ -83,7 +84,9 @@ async function run(
   return { code: code ?? 1, failed: progress.hasBroken ? [] : progress.failed }
 }
 
-const first = await run([...(night ? ['--timeout', '20m'] : []), ...chosen, ...given], !selected)
+const withoutMaps = pathToFileURL('dist/test/support/without-maps.js').href
+const preload = selected ? [] : [`--node-arguments=--import=${withoutMaps}`]
+const first = await run([...(night ? ['--timeout', '20m'] : []), ...preload, ...chosen, ...given])
 let { code } = first
 
 // Real servers have real timeouts, which the load of other tests can exceed. So failed files run again alone.

@@ -1,47 +1,66 @@
 /**
- * Starting a process takes longer than most test files, so `npm test` runs several files in one. Files that only compute stay among
- * themselves, because they would make the others exceed their timeouts.
+ * Starting a process and compiling its code take longer than most test files, so several files run in one. Files that only compute
+ * stay among themselves, because they would make the others exceed their timeouts.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 
 /** `ava.config.js` has this folder too. */
 export const sharedFolder = 'dist/test/together'
-const filesPerProcess = 12
+const filesPerProcess = { quick: 24, long: 8 }
 
 const takeTurns = 'dist/test/support/take-turns.js'
 
 const outside = /^(node:(child_process|dgram|dns|http|https|net|tls)|playwright-core)\b/
-/** Hooks apply to a whole process, and snapshots are stored by its name. */
-const avaOfProcess = /\btest\.(before|after|meta)|\bt\.snapshot\(/
+/** Hooks around each test and the profiler apply to a whole process, and snapshots are stored by its name. */
+const wholeProcess = /\btest\.(beforeEach|afterEach|meta)|\bt\.snapshot\(|\bProfiler\.start/
 /** The environment, signals, handles and memory are those of all tests. */
-const stateOfProcess = /\bprocess\.(on|chdir|getActive|memoryUsage|env\S* = )|\bnode:(async_hooks|v8)\b/
+const stateOfProcess =
+  /\bprocess\.(on|emit|listenerCount|chdir|getActive|memoryUsage|env\S* = )|\bnode:(async_hooks|v8)\b/
 /** ava starts as soon as a module waits, and accepts no further tests. */
 const waits = /^(?![\s/*])(?:(?!\basync\b).)*\bawait\b/m
 const imported = /^(?:import|export)\b[^'"`;]*?['"]([^'"]+)['"]|\bimport\(['"]([^'"]+)['"]\)/gm
 
-/** The compiled modules that a test file loads, itself included, and the packages and modules of Node that these import. */
-function loadedBy(file: string, sourceOf: (file: string) => string) {
-  const [modules, packages] = [new Set([file]), new Set<string>()]
-  for (const module of modules) {
-    for (const [, first, second] of sourceOf(module).matchAll(imported)) {
-      const name = first ?? second!
-      if (/^\..*\.js$/.test(name)) modules.add(join(dirname(module), name))
-      else packages.add(name)
-    }
+/** Every test file leads to hundreds of modules, so each is searched once. */
+function once<Key, Found>(search: (key: Key) => Found): (key: Key) => Found {
+  const found = new Map<Key, Found>()
+  return (key) => {
+    if (!found.has(key)) found.set(key, search(key))
+    return found.get(key)!
   }
-  return { modules: [...modules], packages: [...packages] }
+}
+
+const isModule = (name: string): boolean => /^\..*\.js$/.test(name)
+
+/** For each compiled module: the modules that it imports, and what it asks of its process. */
+const factsBy = once((sourceOf: (file: string) => string) =>
+  once((module: string) => {
+    const source = sourceOf(module)
+    const names = [...source.matchAll(imported)].map(([, first, second]) => first ?? second!)
+    return {
+      modules: names.filter(isModule).map((name) => join(dirname(module), name)),
+      reachesOutside: names.some((name) => outside.test(name)),
+      needsOwnProcess: wholeProcess.test(source) || waits.test(source),
+    }
+  }),
+)
+
+/** The facts of all modules that a test file loads, itself included. */
+function loadedBy(file: string, sourceOf: (file: string) => string) {
+  const factsOf = factsBy(sourceOf)
+  const modules = new Set([file])
+  for (const module of modules) for (const next of factsOf(module).modules) modules.add(next)
+  return [...modules].map(factsOf)
 }
 
 /** @returns whether a compiled test file reaches no socket and no other process, so that it may have to wait for the processor */
 export const onlyComputes = (file: string, sourceOf: (file: string) => string): boolean =>
-  !loadedBy(file, sourceOf).packages.some((name) => outside.test(name))
+  !loadedBy(file, sourceOf).some(({ reachesOutside }) => reachesOutside)
 
 /** @returns whether a compiled test file can run beside others */
 export const canShare = (file: string, sourceOf: (file: string) => string): boolean =>
-  !avaOfProcess.test(sourceOf(file)) &&
   !stateOfProcess.test(sourceOf(file)) &&
-  !loadedBy(file, sourceOf).modules.some((module) => waits.test(sourceOf(module)))
+  !loadedBy(file, sourceOf).some(({ needsOwnProcess }) => needsOwnProcess)
 
 /** Divides a list evenly. Neighbours stay together, because they load the same modules. */
 export function evenParts<Item>(items: readonly Item[], most: number): readonly (readonly Item[])[] {
@@ -63,14 +82,15 @@ export function sourceReader(): (file: string) => string {
 /** Writes a module for each shared process. @returns these modules, and all other tests */
 export function shareProcesses(
   files: readonly string[],
+  set: 'quick' | 'long',
   folder: string,
   sourceOf: (file: string) => string,
 ): readonly string[] {
   const shared = files.filter((file) => canShare(file, sourceOf)).sort()
   mkdirSync(folder, { recursive: true })
   const write = (name: string, these: readonly string[]): readonly string[] =>
-    evenParts(these, filesPerProcess).map((part, at) => {
-      const module = join(folder, `${name}-${at + 1}.js`)
+    evenParts(these, filesPerProcess[set]).map((part, at) => {
+      const module = join(folder, `${name}-${set}-${at + 1}.js`)
       const imports = [takeTurns, ...part].map((file) => `import '${relative(folder, file)}'\n`)
       writeFileSync(module, imports.join(''))
       return module

@@ -11,6 +11,8 @@ const modules: Record<string, string> = {
   'test/snapshot.test.js': "test('a page', (t) => t.snapshot(1))\n",
   'test/slow.test.js': "test('a crash', (t) => {\n  t.timeout(1000)\n})\n",
   'test/signals.test.js': "process.once('SIGINT', stop)\n",
+  'test/reading.test.js': "import { browse } from './browser.js'\n",
+  'test/browser.js': 'test.afterEach(close)\n',
   'test/variant.js': 'export const variant = await load()\n',
   'src/tree.js': 'export async function read() {\n  await 1\n}\nconst size = async () => await 1\n',
   'src/client.js': "export * from './tree.js'\nimport { createConnection } from 'node:net'\n",
@@ -39,6 +41,7 @@ test('a file that reaches no socket only computes, whatever else keeps it from s
     'test/snapshot.test.js',
     'test/slow.test.js',
     'test/signals.test.js',
+    'test/reading.test.js',
   ])
 })
 
