@@ -1,4 +1,4 @@
-/** `zoospec check` on changes that fail, have no effect, or never end: each gets its own verdict. */
+/** `zoospec check` on changes that fail, have no effect, or never end: each gets its own verdict. Serial runs share a thread. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -35,7 +35,7 @@ async function run(...args: string[]): Promise<{ readonly code: number; readonly
   return { code, text: output.text() }
 }
 
-test('exit codes: what is broken weighs most, then what fails, then what proves nothing', (t) => {
+test.serial('exit codes: what is broken weighs most, then what fails, then what proves nothing', (t) => {
   t.is(exitCodeOf(['holds', 'found nothing']), 0)
   t.is(exitCodeOf(['not exercised', 'unfinished']), 3)
   t.is(exitCodeOf(['holds', 'not exercised']), 0, 'one model that puts a variant to the test is enough')
@@ -43,14 +43,14 @@ test('exit codes: what is broken weighs most, then what fails, then what proves 
   t.is(exitCodeOf(['failed', 'violated', 'unfinished']), 1)
 })
 
-test('a run that is cut short does not hold', async (t) => {
+test.serial('a run that is cut short does not hold', async (t) => {
   const few = await run('--model', 'tree', '--states', '3')
   t.is(few.code, 3)
   t.regex(few.text, /^unfinished: tree/)
   t.is((await run('--model', 'wire', '--depth', '2')).code, 3)
 })
 
-test('what must stay possible is asked of every run that comes to its end', async (t) => {
+test.serial('what must stay possible is asked of every run that comes to its end', async (t) => {
   const never = variantOf(
     t,
     'provide({ guards: { makesQuorumSynced: () => false, makesQuorumWithItself: () => false } })',
@@ -66,7 +66,7 @@ test('what must stay possible is asked of every run that comes to its end', asyn
   t.is((await run(...small, '--checkpoint', checkpoint, '--resume')).code, 1)
 })
 
-test('a change that changes nothing is not exercised', async (t) => {
+test.serial('a change that changes nothing is not exercised', async (t) => {
   t.is((await run('--variant', variantOf(t, '(machine) => machine'))).code, 3)
   const { code, text } = await run('--variant', variantOf(t, 'patch({})'))
   t.is(code, 3)
@@ -74,7 +74,7 @@ test('a change that changes nothing is not exercised', async (t) => {
   t.regex(text, /random walks at these bounds show no difference either/)
 })
 
-test('a change that holds at its bounds and breaks at larger ones is violated', async (t) => {
+test.serial('a change that holds at its bounds and breaks at larger ones is violated', async (t) => {
   const change = exampleFile('promise-first')
   const small = ['--variant', change, '--model', 'ensemble', '--crashes', '0', '--workers', '1']
   const output = kept()
@@ -96,7 +96,7 @@ const failing: readonly (readonly [what: string, guard: string, found: RegExp])[
   ['rolls dice', '() => Math.random() < 0.5', /may depend only on its arguments/],
 ]
 for (const [what, guard, found] of failing)
-  test(`a guard that ${what} fails, which is no violation`, async (t) => {
+  test.serial(`a guard that ${what} fails, which is no violation`, async (t) => {
     const file = variantOf(t, `provide({ guards: { hasOutstanding: ${guard} } })`)
     const { code, text } = await run('--variant', file)
     t.is(code, 2)
@@ -105,7 +105,7 @@ for (const [what, guard, found] of failing)
     t.regex(text, /\n +1 {2}HANDSHAKE/)
   })
 
-test('a guard that remembers what it was asked before fails', async (t) => {
+test.serial('a guard that remembers what it was asked before fails', async (t) => {
   const guard = `(() => {
     let latest = 0
     return ({ context, event }) =>
@@ -117,19 +117,19 @@ test('a guard that remembers what it was asked before fails', async (t) => {
   t.regex(text.replaceAll(/\s+/g, ' '), /may depend only on its arguments/)
 })
 
-test('a watcher that rolls dice fails too, though its answers are remembered', async (t) => {
+test.serial('a watcher that rolls dice fails too, though its answers are remembered', async (t) => {
   const file = variantOf(t, 'provide({ guards: { succeeds: () => Math.random() < 0.5 } })', 'watcher')
   t.is((await run('--variant', file)).code, 2)
 })
 
-test('a variant that changes and asks nothing is refused', async (t) => {
+test.serial('a variant that changes and asks nothing is refused', async (t) => {
   const file = variantOf(t, 'patch({}) }, ...{ machines: {}')
   await t.throwsAsync(run('--variant', file), {
     message: /changes no machine and has no quorums, invariants or goals/,
   })
 })
 
-test('an action that forgets to return fails: it would change nothing', async (t) => {
+test.serial('an action that forgets to return fails: it would change nothing', async (t) => {
   const file = variantOf(t, 'provide({ actions: { reply: assign(() => {}) } })')
   const { code, text } = await run('--variant', file)
   t.is(code, 2)
@@ -139,23 +139,26 @@ test('an action that forgets to return fails: it would change nothing', async (t
 /** A client of a lock that leaves its znode behind after a lost answer. */
 const forgetful = "{ states: { leaving: { states: { deleting: { on: { LOST: '#lock.idle' } } } } } }"
 
-test('each machine that a variant changes is looked at, and the run says what it leaves to others', async (t) => {
-  const file = variantOf(t, `patch({}), lock: patch(${forgetful})`)
-  const { code, text } = await run('--variant', file)
-  t.is(code, 1)
-  t.regex(text, /^violated: lock/m)
-  t.regex(text, /elsewhere +the change of lock: no model runs all of the variant/)
-  const unseen = variantOf(t, "patch({}), 'learner-handler': patch({})")
-  await t.throwsAsync(run('--variant', unseen), { message: /^no model runs the machine learner-handler/ })
-})
+test.serial(
+  'each machine that a variant changes is looked at, and the run says what it leaves to others',
+  async (t) => {
+    const file = variantOf(t, `patch({}), lock: patch(${forgetful})`)
+    const { code, text } = await run('--variant', file)
+    t.is(code, 1)
+    t.regex(text, /^violated: lock/m)
+    t.regex(text, /elsewhere +the change of lock: no model runs all of the variant/)
+    const unseen = variantOf(t, "patch({}), 'learner-handler': patch({})")
+    await t.throwsAsync(run('--variant', unseen), { message: /^no model runs the machine learner-handler/ })
+  },
+)
 
-test('a machine that no model put to the test is told by the exit code', (t) => {
+test.serial('a machine that no model put to the test is told by the exit code', (t) => {
   const verdicts = ['holds', 'not exercised'] as const
   t.is(exitCodeOf(verdicts, [['follower'], ['election']]), 3)
   t.is(exitCodeOf(verdicts, [['follower', 'leader'], ['leader']]), 0)
 })
 
-test('an invariant that no model would ask is refused, or told where a model is named', async (t) => {
+test.serial('an invariant that no model would ask is refused, or told where a model is named', async (t) => {
   const own = "{ model: 'tree', rule: 'OWN-1', name: 'never', broken: () => 'always' }"
   const file = variantOf(t, `patch({}) }, invariants: [${own}], ...{`)
   await t.throwsAsync(run('--variant', file), {
@@ -164,7 +167,7 @@ test('an invariant that no model would ask is refused, or told where a model is 
   t.regex((await run('--variant', file, '--model', 'wire')).text, /elsewhere +the variant's OWN-1/)
 })
 
-test('a model that does not run the changed machine says nothing of the change', async (t) => {
+test.serial('a model that does not run the changed machine says nothing of the change', async (t) => {
   const file = variantOf(t, 'patch({})')
   await t.throwsAsync(run('--variant', file, '--model', 'tree'), {
     instanceOf: UsageError,
@@ -172,14 +175,14 @@ test('a model that does not run the changed machine says nothing of the change',
   })
 })
 
-test('more servers than can be explored are a usage error', async (t) => {
+test.serial('more servers than can be explored are a usage error', async (t) => {
   await t.throwsAsync(run('--servers', '99'), {
     instanceOf: UsageError,
     message: '--servers is "99"; expected a whole number of 1 to 7',
   })
 })
 
-test('a second Ctrl-C ends a run whose action never ends', async (t) => {
+test.serial('a second Ctrl-C ends a run whose action never ends', async (t) => {
   const loops = "() => { process.getBuiltinModule('node:fs').writeSync(2, 'looping'); for (;;); }"
   const file = variantOf(t, `provide({ guards: { hasOutstanding: ${loops} } })`)
   const args = ['check', '--variant', file, '--workers', '1']
@@ -196,7 +199,7 @@ test('a second Ctrl-C ends a run whose action never ends', async (t) => {
   t.true(code === 130 || code === 2, String(code))
 })
 
-test('--raise-bounds raises the bounds until something is violated', async (t) => {
+test.serial('--raise-bounds raises the bounds until something is violated', async (t) => {
   const late = variantOf(
     t,
     `provide({ guards: { isLastOutstanding: ({ context }) => context.outstanding === 1 || context.outstanding === 3 } })`,
@@ -209,20 +212,23 @@ test('--raise-bounds raises the bounds until something is violated', async (t) =
   t.regex(text, /largest bounds explored completely: --outstanding 2\n/)
 })
 
-test('where a change makes no difference, the bounds are named that its transitions ask for', async (t) => {
-  const restored = variantOf(t, 'provide({ guards: { isOfLaterEpoch: () => false } })', 'restoration')
-  const small = ['--model', 'restoration', '--servers', '2', '--transactions', '0', '--crashes', '0']
-  const { code, text } = await run('--variant', restored, ...small)
-  t.is(code, 3)
-  t.regex(text, /\n {2}try {10}--later: random walks there show a difference/)
-  const failing = variantOf(t, 'patch({ states: { broadcast: { on: { DISK_ERROR: null } } } })', 'follower')
-  const disk = await run('--variant', failing, '--model', 'ensemble', '--servers', '2', '--crashes', '0')
-  t.is(disk.code, 3)
-  t.regex(disk.text, /\n {2}try {10}--errors 1: random walks there show a difference/)
-})
+test.serial(
+  'where a change makes no difference, the bounds are named that its transitions ask for',
+  async (t) => {
+    const restored = variantOf(t, 'provide({ guards: { isOfLaterEpoch: () => false } })', 'restoration')
+    const small = ['--model', 'restoration', '--servers', '2', '--transactions', '0', '--crashes', '0']
+    const { code, text } = await run('--variant', restored, ...small)
+    t.is(code, 3)
+    t.regex(text, /\n {2}try {10}--later: random walks there show a difference/)
+    const failing = variantOf(t, 'patch({ states: { broadcast: { on: { DISK_ERROR: null } } } })', 'follower')
+    const disk = await run('--variant', failing, '--model', 'ensemble', '--servers', '2', '--crashes', '0')
+    t.is(disk.code, 3)
+    t.regex(disk.text, /\n {2}try {10}--errors 1: random walks there show a difference/)
+  },
+)
 
 if (isNight)
-  test('a change that needs a second crash is found beyond its bounds', async (t) => {
+  test.serial('a change that needs a second crash is found beyond its bounds', async (t) => {
     const change = exampleFile('epoch-twice')
     const { code, text } = await run('--variant', change, '--model', 'ensemble', '--crashes', '1')
     t.is(code, 1)

@@ -73,7 +73,12 @@ test('--check says what the checker says of each, at the bounds that the variant
 
 test('--check also says how often each change was taken, and whether it made a difference', async (t) => {
   const output = kept()
-  await diffWith(engine, ['spec', variantFile(t, "{ model: 'session' }"), '--check'], output, never)
+  await diffWith(
+    engine,
+    ['spec', variantFile(t, "{ model: 'session', sessions: 1 }"), '--check'],
+    output,
+    never,
+  )
   t.regex(
     output.text(),
     /change\.ts {2}\w+.*\n +session attached: CHECK_EXPIRY \[isOverdue\] \(SESSION-31\): removed, differs from the spec\n/,

@@ -31,7 +31,9 @@ const logger = ':/etc/zookeeper/conf:/usr/share/java/slf4j-log4j12.jar:/usr/shar
  */
 export const apacheCommand = (...options: readonly string[]): string =>
   execCommand(
-    ...[java, '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'],
+    ...[java, '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData'],
+    // Most servers live for seconds, and compiling takes more than it saves.
+    '-XX:CompileThresholdScaling=8',
     ...(existsSync(classArchive) ? [`-XX:SharedArchiveFile=${classArchive}`] : []),
     ...options,
     ...[

@@ -118,6 +118,7 @@ export class ChangingEnsemble {
         // While a test silences the network, others start, which can take long. Meanwhile the leader must not give up.
         `syncLimit=${this.network === undefined ? 10 : 60}`,
         ...['admin.enableServer=false', '4lw.commands.whitelist=*', 'skipACL=yes', 'standaloneEnabled=false'],
+        'preAllocSize=1024',
         ...settings,
       ],
       clientPort: this.clientPort(sid),

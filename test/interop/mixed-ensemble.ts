@@ -99,7 +99,7 @@ export class MixedEnsemble {
       folder: join(this.folder, String(sid)),
       settings: [
         ...['tickTime=1000', 'initLimit=20', 'syncLimit=10', 'clientPortAddress=127.0.0.1'],
-        ...['admin.enableServer=false', '4lw.commands.whitelist=*'],
+        ...['admin.enableServer=false', '4lw.commands.whitelist=*', 'preAllocSize=1024'],
         ...members.map(memberLine),
         ...(typeof this.settings === 'function' ? this.settings(sid) : this.settings),
       ],

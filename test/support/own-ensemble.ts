@@ -70,6 +70,7 @@ export class OwnEnsemble implements ServerControl {
       clientPort: this.clientPorts[server - 1]!,
       clientPortAddress: host,
       maxClientCnxns: 0,
+      preAllocSizeInKb: 1024,
       dataDir: this.dataDir(server),
       ...this.config,
     }
