@@ -1,7 +1,7 @@
 /** Locks, leaders, members, semaphores and counters of several processes hold while servers, connections and processes fail. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
-import { isNight, sampleOf } from '../support/runs.js'
+import { sampleOf } from '../support/runs.js'
 import { isApacheInstalled } from './apache.js'
 import { RecipeProcesses } from './recipe-processes.js'
 import { sessionTimeout } from './recipes-on-trial.js'
@@ -30,10 +30,8 @@ const faults: Readonly<Record<string, (all: RecipeProcesses) => Promise<void>>> 
   },
 }
 
-const kinds = ['zoospec', 'apache'] as const
-for (const [at, [fault, happen]] of sampleOf(Object.entries(faults), 2).entries())
-  // A fault has its turn on one of them; at night on both.
-  for (const kind of isNight ? kinds : [kinds[at % 2]!]) {
+for (const [fault, happen] of sampleOf(Object.entries(faults), 2))
+  for (const kind of sampleOf(['zoospec', 'apache'] as const)) {
     const run = kind === 'zoospec' || isApacheInstalled ? test.serial : test.skip
     run(`LOCK-40, MEMBERSHIP-33, ${kind}: recipes hold when ${fault}`, async (t) => {
       const all = await RecipeProcesses.start(kind)

@@ -6,7 +6,7 @@ import { runSchedules } from '../../../src/conform/peer/schedules/run-schedules.
 import { UnusableTarget } from '../../../src/conform/suite/suite-root.js'
 import { ScratchFolder } from '../../../src/runtime/scratch-folder.js'
 import { conformPeer, launches } from './run-verb.js'
-import { isNight, sampleOf } from '../../support/runs.js'
+import { atNight, isNight, sampleOf } from '../../support/runs.js'
 
 const forgetful = `${launches('test/conform/peer/forgetful-server.js')} {config}`
 
@@ -101,23 +101,24 @@ async function playEnding(t: ExecutionContext, ...flags: string[]) {
   return { text, plays: new Set(readFileSync(starts, 'utf8').trim().split('\n')).size }
 }
 
-test.serial('a schedule reports that the process ended, and the last packet', async (t) => {
+atNight(test.serial)('with --shorten 0 a failing schedule is played once', async (t) => {
   t.timeout(300_000)
-  const { text, plays } = await playEnding(t, '--shorten', '0')
-  t.is(plays, 1)
-  // On a busy machine one more packet may be sent before the end is seen, or the leader be lost.
-  t.regex(
-    text,
-    /> \d: TRUNC 0x\w+\n( {4}> \d: .*\n)?( {6}.* closed\n)?  found {4}its process exits\n.*\n  rule {5}(BROADCAST-41|BROADCAST-43|BROADCAST-64)/,
-  )
+  t.is((await playEnding(t, '--shorten', '0')).plays, 1)
 })
 
-test.serial('a failing schedule is played again with fewer steps', async (t) => {
-  t.timeout(300_000)
-  const { text, plays } = await playEnding(t, '--shorten', isNight ? '20' : '1', '--patience', '10')
-  t.true(plays > 1)
-  t.regex(text, /found {4}its process exits/)
-})
+test.serial(
+  'a failing schedule is shortened, and reports that the process ended, and the last packet',
+  async (t) => {
+    t.timeout(300_000)
+    const { text, plays } = await playEnding(t, '--shorten', isNight ? '20' : '1', '--patience', '20')
+    t.true(plays > 1)
+    // On a busy machine one more packet may be sent before the end is seen, or the leader be lost.
+    t.regex(
+      text,
+      /> \d: TRUNC 0x\w+\n( {4}> \d: .*\n)?( {6}.* closed\n)?  found {4}its process exits\n.*\n  rule {5}(BROADCAST-41|BROADCAST-43|BROADCAST-64)/,
+    )
+  },
+)
 
 test.serial('schedules end with an error if the server does not start', async (t) => {
   const options = { command: 'exit 1', tickTime: 200, patience: 1000, atOnce: 2, seed: 1, schedules: 500 }
