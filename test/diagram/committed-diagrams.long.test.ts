@@ -10,7 +10,7 @@ import { isNight, sampleOf } from '../support/runs.js'
 
 const docs = join(import.meta.dirname, '..', '..', '..', 'docs')
 /** A layout takes seconds, and the tree's as long as all others. */
-const drawn = sampleOf(isNight ? machines : machines.filter(({ machine }) => machine.id !== 'tree'), 10)
+const drawn = sampleOf(isNight ? machines : machines.filter(({ machine }) => machine.id !== 'tree'), 20)
 
 test('no two labels, and no label and state, overlap', async (t) => {
   for (const { machine } of drawn) {

@@ -17,7 +17,7 @@ export type WorkerReport = { readonly recipe: string } & (
 /** NoNode: a lock's `multi` when another has the lock. */
 const usual = ['ConnectionLoss', 'SessionExpired', 'NoNode']
 /** Milliseconds between two turns. Without them the processes take all processors. */
-const pause = 80
+const pause = 160
 
 async function work(servers: string, name: string): Promise<void> {
   const say = (report: WorkerReport): void => void process.send!(report)

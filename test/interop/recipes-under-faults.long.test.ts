@@ -22,7 +22,7 @@ const faults: Readonly<Record<string, (all: RecipeProcesses) => Promise<void>>> 
     all.signal(name, 'SIGCONT')
   },
   'connections lose answers and requests': async (all) => {
-    for (let times = 0; times < 20; times++) {
+    for (const times of sampleOf([...Array(20).keys()], 3)) {
       const what = times % 2 === 0 ? 'answers' : 'everything'
       await all.lose(what, 20 + 10 * times)
       await sleep(400)

@@ -11,7 +11,7 @@ readerTest('every page opens without an error, and fits a screen and a phone', a
   const { go, complaints, page } = reader
   t.true(pages.length > 25, `${pages.length} pages`)
   const drawn = sitePages.filter(({ group }) => group === 'rules').map(({ name }) => name)
-  for (const name of sampleOf(pages, 4)) {
+  for (const name of sampleOf(pages, 8)) {
     await page.setViewportSize({ width: 1280, height: 860 })
     await go(name === 'source.html' ? 'source.html#spec/election/vote.ts:3' : name)
     t.deepEqual(complaints(), [], name)

@@ -14,7 +14,7 @@ const service = (page: Page) => page.getByRole('region', { name: 'The service' }
 const overflow = (page: Page): Promise<number> =>
   page.evaluate('document.documentElement.scrollWidth - innerWidth')
 
-for (const { name } of sampleOf(recipeSystems, 4))
+for (const { name } of sampleOf(recipeSystems, 5))
   readerTest(`${name}: clients stand side by side, on a phone too`, async (t, reader) => {
     const { go, page, barriers, complaints } = reader
     for (const width of [1440, 390]) {
