@@ -10,7 +10,7 @@ import { exitCodeOf } from '../../src/check/engine/verdict.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { engine } from '../../src/runtime/check/engine.js'
 import { exampleFile } from '../support/example-variant.js'
-import { isNight } from '../support/runs.js'
+import { atNight, isNight } from '../support/runs.js'
 import { kept } from '../support/small-engine.js'
 
 /** A variant of a machine, in a file. */
@@ -212,7 +212,7 @@ test.serial('--raise-bounds raises the bounds until something is violated', asyn
   t.regex(text, /largest bounds explored completely: --outstanding 2\n/)
 })
 
-test.serial(
+atNight(test.serial)(
   'where a change makes no difference, the bounds are named that its transitions ask for',
   async (t) => {
     const restored = variantOf(t, 'provide({ guards: { isOfLaterEpoch: () => false } })', 'restoration')

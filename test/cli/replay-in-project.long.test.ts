@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { counterexampleFiles } from '../../src/runtime/check/counterexample-files.js'
 import { bothWork } from '../support/lease-paths.js'
-import { sampleOf } from '../support/runs.js'
+import { atNight, sampleOf } from '../support/runs.js'
 
 const command = resolve('dist/src/cli/main.js')
 const modelText = readFileSync('test/support/lease-model.ts', 'utf8')
@@ -93,7 +93,7 @@ for (const out of [undefined, 'gone.test.ts']) {
   })
 }
 
-test('a variant is found from the folder of the file that names it, wherever one works', (t) => {
+atNight(test)('a variant is found from the folder of the file that names it, wherever one works', (t) => {
   const path = project(t)
   const scenario = resolve('docs/bugs/zookeeper-4685.txt')
   const { status, stdout, stderr } = run(path, command, 'replay', scenario)

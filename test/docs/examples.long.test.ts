@@ -34,7 +34,7 @@ test("they and the tutorial's files compile with TypeScript's default options in
 })
 
 const rows = readFileSync('docs/check.md', 'utf8').matchAll(/\]\(examples\/(.*)\.ts\) \| .* \| (?:(holds)|violates ([A-Z]+-\d+))/g)
-for (const [, name = '', holds, rule] of sampleOf([...rows], 8))
+for (const [, name = '', holds, rule] of sampleOf([...rows], 16))
   test.serial(`${name}: ${holds ?? `violates ${rule}`}`, async (t) => {
     t.timeout(300_000)
     const output = kept()

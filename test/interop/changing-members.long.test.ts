@@ -155,7 +155,7 @@ const ensembles: Readonly<Record<string, readonly Kind[]>> = {
 }
 
 for (const [turn, [whose, kinds]] of Object.entries(ensembles).entries())
-  for (const [at, [name, procedure]] of sampleOf(Object.entries(procedures), 2).entries()) {
+  for (const [at, [name, procedure]] of sampleOf(Object.entries(procedures), 3).entries()) {
     if (procedure.needsBoth && new Set(kinds).size === 1) continue
     // A procedure has its turn on one ensemble with our servers; at night on all.
     if (!isNight && turn !== 1 + (at % 3)) continue

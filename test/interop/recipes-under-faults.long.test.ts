@@ -22,7 +22,7 @@ const faults: Readonly<Record<string, (all: RecipeProcesses) => Promise<void>>> 
     all.signal(name, 'SIGCONT')
   },
   'connections lose answers and requests': async (all) => {
-    for (const times of sampleOf([...Array(20).keys()], 3)) {
+    for (let times = 0; times < 20; times++) {
       const what = times % 2 === 0 ? 'answers' : 'everything'
       await all.lose(what, 20 + 10 * times)
       await sleep(400)
@@ -30,7 +30,7 @@ const faults: Readonly<Record<string, (all: RecipeProcesses) => Promise<void>>> 
   },
 }
 
-for (const [fault, happen] of sampleOf(Object.entries(faults), 2))
+for (const [fault, happen] of sampleOf(Object.entries(faults), 3))
   for (const kind of sampleOf(['zoospec', 'apache'] as const)) {
     const run = kind === 'zoospec' || isApacheInstalled ? test.serial : test.skip
     run(`LOCK-40, MEMBERSHIP-33, ${kind}: recipes hold when ${fault}`, async (t) => {

@@ -11,7 +11,7 @@ import { jaasFile } from '../support/sasl-login.js'
 import { Secrets } from '../support/secured-members.js'
 import { isApacheInstalled } from './apache.js'
 import { MixedEnsemble, type Settings } from './mixed-ensemble.js'
-import { sampleOf } from '../support/runs.js'
+import { atNight, sampleOf } from '../support/runs.js'
 
 const tested = isApacheInstalled ? test.serial : test.serial.skip
 
@@ -92,7 +92,7 @@ for (const [title, settingsOf] of sampleOf(secured))
 const kerberos = 'AUTHENTICATION-68: with Kerberos, each server leads the others'
 if (!isKdcInstalled) test.skip(`${kerberos} (Debian: krb5-kdc and krb5-user, not installed)`, () => {})
 else
-  tested(kerberos, async (t) => {
+  atNight(tested)(kerberos, async (t) => {
     t.timeout(240_000)
     const kdc = await startKdc(t)
     process.env['KRB5_CONFIG'] = kdc.config

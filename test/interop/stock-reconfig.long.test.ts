@@ -7,7 +7,7 @@ import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
 import { curatorCommand, python, run, zkCli } from './stock.js'
-import { isNight } from '../support/runs.js'
+import { atNight, isNight } from '../support/runs.js'
 
 // The password is "test".
 const settings = [
@@ -76,7 +76,7 @@ for (const kind of isNight ? (['apache', 'zoospec'] as const) : (['zoospec'] as 
   })
 
   const ifCurator = curatorCommand === undefined ? test.skip : test.serial
-  ifCurator(`Curator follows the members of servers of ${kind}`, async (t) => {
+  atNight(ifCurator)(`Curator follows the members of servers of ${kind}`, async (t) => {
     t.timeout(120_000)
     const ensemble = await ChangingEnsemble.of([kind, kind, kind, kind])
     t.teardown(() => ensemble.stop())

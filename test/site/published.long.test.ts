@@ -56,7 +56,7 @@ publishedTest('a preview of a link has a title, a text and a picture', async (t,
   t.is((await fetch(picture)).headers.get('content-type'), 'image/png')
 })
 
-publishedTest('the door starts the film', async (t, { go, page, complaints }) => {
+atNight(publishedTest)('the door starts the film', async (t, { go, page, complaints }) => {
   await go('index.html#chapter=write')
   await page.getByRole('link', { name: 'Explain it to me' }).click()
   await page.getByRole('button', { name: 'Pause' }).waitFor()
@@ -83,14 +83,17 @@ publishedTest('the search leads to a rule', async (t, { go, page }) => {
   t.pass()
 })
 
-publishedTest('the explorer takes steps and checks every state', async (t, { go, page, complaints }) => {
-  await go('explorer.html#model=watcher')
-  await page.locator('.allowed button').first().click()
-  t.true(page.url().includes('path=0'))
-  await page.getByRole('button', { name: 'Check every state' }).click()
-  await page.locator('.verdict.holds').waitFor()
-  t.deepEqual(complaints(), [])
-})
+atNight(publishedTest)(
+  'the explorer takes steps and checks every state',
+  async (t, { go, page, complaints }) => {
+    await go('explorer.html#model=watcher')
+    await page.locator('.allowed button').first().click()
+    t.true(page.url().includes('path=0'))
+    await page.getByRole('button', { name: 'Check every state' }).click()
+    await page.locator('.verdict.holds').waitFor()
+    t.deepEqual(complaints(), [])
+  },
+)
 
 /** Runs in the page, so that a browser resolves each link and follows it. */
 const followLinks = `(async () => {

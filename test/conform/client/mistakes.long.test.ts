@@ -76,7 +76,7 @@ const found: readonly (readonly [mistake: string, only: string, finding: string]
   ['accepts any name', 'CLIENT-76', "the client sends its session's password"],
 ]
 
-for (const [mistake, only, finding] of sampleOf(found))
+for (const [mistake, only, finding] of sampleOf(found, 10))
   test.serial(`${only}: a client that ${mistake} is found`, async (t) => {
     t.timeout(120_000)
     const command = `${launches('test/conform/client/mistaken-client.js')} '${mistake}' {servers}`

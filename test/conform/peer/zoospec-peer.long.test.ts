@@ -59,7 +59,7 @@ test.serial('all members get ports of the chosen range, case after case', async 
 })
 
 for (const habit of sampleOf(['closes', 'waits']))
-  test.serial(`BROADCAST-65: a looking server whose port is open passes: ${habit}`, async (t) => {
+  atNight(test.serial)(`BROADCAST-65: a looking server whose port is open passes: ${habit}`, async (t) => {
     t.timeout(300_000)
     const command = `${launches('test/conform/peer/open-port-server.js')} ${habit} {config}`
     for (const rule of ['ELECTION-47, ELECTION-36', 'BROADCAST-62', 'BROADCAST-65', 'BROADCAST-68']) {

@@ -12,7 +12,6 @@ import { firstDifference } from '../support/scenario/run-scenario.js'
 import { parseScenario } from '../../src/scenario/scenario-file.js'
 import { variantFile } from '../../tools/checkout.js'
 import { knownBugs } from '../../tools/check/known-bugs.js'
-import { sampleOf } from '../support/runs.js'
 
 /** In scenarios the members stay, and nobody restores a backup. */
 const ownModels = ['reconfiguration', 'restoration']
@@ -32,7 +31,7 @@ function shown(file: string, variant: Variant): string | null {
 }
 
 test('each known bug of servers changes some scenario', async (t) => {
-  for (const id of sampleOf(knownBugs())) {
+  for (const id of knownBugs()) {
     const variant = await loadVariant(join(findRoot(), variantFile(id)))
     if (Object.keys(variant.machines).some((machine) => ofClients.includes(machine))) continue // A client's.
     if (ownModels.includes(String(variant.bounds['model']))) continue
