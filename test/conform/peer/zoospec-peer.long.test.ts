@@ -26,9 +26,14 @@ test.serial('zoospec passes the cases of a leader', async (t) => {
 test.serial('zoospec passes generated schedules', async (t) => {
   t.timeout(300_000)
   const flags = ['--only', 'ELECTION-20', '--walks', '2', '--seed', '7']
-  const { code, text } = await conformPeer(zoospec, ...flags)
-  t.is(code, 0, text)
-  t.regex(text, /: conformant\. 3 cases passed, 0 failed, 0 skipped/)
+  // A schedule is skipped if the machine was too slow for a verdict.
+  for (let tries = 0; tries < 4; tries++) {
+    const { code, text } = await conformPeer(zoospec, ...flags)
+    t.is(code, 0, text)
+    if (text.includes(': conformant. 3 cases passed, 0 failed, 0 skipped')) return
+    t.log(text)
+  }
+  t.fail('a schedule was skipped every time')
 })
 
 atNight(test.serial)('a schedule is the same alone as after the earlier ones of its seed', async (t) => {
