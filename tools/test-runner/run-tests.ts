@@ -60,8 +60,10 @@ const computing = chosen.filter((file) => onlyComputes(file, sourceOf))
 /** ava's output is piped, so colours must be enabled explicitly. */
 const colour = process.stdout.isTTY && process.env['NO_COLOR'] === undefined ? { FORCE_COLOR: '1' } : {}
 
-/** @returns ava's exit code, and the tests that failed if nothing else went wrong */
-async function run(args: readonly string[]): Promise<{ code: number; failed: readonly string[] }> {
+/** @returns ava's exit code, how many tests passed, and those that failed if nothing else went wrong */
+async function run(
+  args: readonly string[],
+): Promise<{ code: number; passed: number; failed: readonly string[] }> {
   const ava = spawn(process.execPath, [join(root, 'node_modules/ava/entrypoints/cli.mjs'), ...args], {
     env: {
       ...process.env,
@@ -81,7 +83,7 @@ async function run(args: readonly string[]): Promise<{ code: number; failed: rea
   for await (const line of createInterface({ input: ava.stdout })) progress.line(line)
   progress.end()
   const [code] = await ended
-  return { code: code ?? 1, failed: progress.hasBroken ? [] : progress.failed }
+  return { code: code ?? 1, passed: progress.passed, failed: progress.hasBroken ? [] : progress.failed }
 }
 
 const withoutMaps = pathToFileURL('dist/test/support/without-maps.js').href
@@ -94,6 +96,8 @@ const again = selected ? [] : failedFiles(first.failed, (path) => existsSync(joi
 if (again.length > 0 && again.length <= 12) {
   process.stdout.write(`\nOnce more, one at a time:\n${again.map((file) => `  ${file}\n`).join('')}`)
   ;({ code } = await run(['--concurrency', '1', ...again]))
+  // ava has counted the second run alone.
+  if (code === 0) process.stdout.write(`  ${first.passed + first.failed.length} tests passed in all\n`)
 }
 
 const fileTimes = parseFileTimes(readTimes())

@@ -12,7 +12,7 @@ const seldom = 30_000
 
 /** Passes on ava's output, except the lines of passed tests, which are counted. */
 export class TestProgress {
-  private passed = 0
+  passed = 0
   /** Titles of failed tests, each after the names of its file. */
   readonly failed: string[] = []
   /** Whether there was another failure: an exception outside of tests, a process that ended, a timeout. */
