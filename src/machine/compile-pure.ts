@@ -16,6 +16,7 @@ import {
   rulesOf,
   type Transition,
   transitionsOf,
+  transitionWatch,
   entryActionsOf,
   isEnd,
 } from './structure.js'
@@ -89,7 +90,7 @@ const mostAlways = 100
  */
 export function compilePure<Machine extends AnyStateMachine>(
   machine: Machine,
-  watch: (taken: Transition) => void = () => {},
+  watch = (taken: Transition): void => transitionWatch.observer?.(taken),
 ): PureMachine<ContextFrom<Machine>, EventFrom<Machine>> {
   type Context = ContextFrom<Machine>
   type Event = EventFrom<Machine>

@@ -13,9 +13,9 @@ import {
   lineage,
   type Params,
   refuseUncompiled,
-  rulesOf,
   type Transition,
   transitionsOf,
+  transitionWatch,
   entryActionsOf,
   isEnd,
 } from './structure.js'
@@ -24,20 +24,6 @@ export { CompileError, rulesOf } from './structure.js'
 
 /** A state of a compiled machine: a small number, to be kept wherever the implementation keeps its state. */
 export type StateNumber = number
-
-/** A transition of the table, for observers. */
-export interface CompiledTransition {
-  /** The state whose definition has the transition. */
-  readonly source: string
-  readonly eventType: string
-  readonly guard: string | undefined
-  /** The actions that run, in order: exit, transition, entry. */
-  readonly actions: readonly string[]
-  readonly rules: readonly string[]
-}
-
-/** Called for every transition. */
-export type Observer<Event> = (from: string, event: Event, to: string, transition: CompiledTransition) => void
 
 /** A machine as a plain step. `context` is the implementation's own object, which actions change in place. */
 export interface CompiledMachine<Context, Event extends { readonly type: string }> {
@@ -57,14 +43,13 @@ export interface CompiledMachine<Context, Event extends { readonly type: string 
   matches(state: StateNumber, name: string): boolean
   /** Whether the machine has ended. */
   isFinal(state: StateNumber): boolean
-  /** Observes every transition; undefined stops it. Without an observer, a step costs one comparison more. */
-  observe(observer: Observer<Event> | undefined): void
 }
 
 /** Runs a guard or an action. */
 type Call = (context: object, event: unknown) => unknown
 
-interface Row extends CompiledTransition {
+interface Row {
+  readonly definition: Transition
   readonly check: Call | undefined
   readonly run: readonly Call[]
   readonly target: StateNumber
@@ -96,9 +81,8 @@ export function compile<Machine extends AnyStateMachine>(
 
   const initialLeaf = descend(machine.root)
   const initial = numberOf(numbers, initialLeaf)
-  const entering = named(machine, entryActionsOf(initialLeaf), initialLeaf)
+  const entering = actionCalls(machine, entryActionsOf(initialLeaf), initialLeaf)
   const finals = leaves.map(isEnd)
-  let observer: Observer<EventFrom<Machine>> | undefined
 
   function select(state: StateNumber, context: object, event: { readonly type: string }): Row | undefined {
     const rows = (tables.get(event.type) ?? others)[state]
@@ -113,14 +97,14 @@ export function compile<Machine extends AnyStateMachine>(
     id: machine.id,
     initial,
     start(context, event) {
-      for (const call of entering.run) call(context, event)
+      for (const call of entering) call(context, event)
       return initial
     },
     step(state, context, event) {
       const row = select(state, context, event)
       if (row === undefined) return state
       for (const call of row.run) call(context, event)
-      if (observer !== undefined) observer(names[state] ?? '', event, names[row.target] ?? '', row)
+      transitionWatch.observer?.(row.definition)
       return row.target
     },
     can: (state, context, event) => select(state, context, event) !== undefined,
@@ -141,9 +125,6 @@ export function compile<Machine extends AnyStateMachine>(
       return own === name || own.startsWith(`${name}.`)
     },
     isFinal: (state) => finals[state] === true,
-    observe(next) {
-      observer = next
-    },
   }
 }
 
@@ -154,23 +135,17 @@ function compileTransition(
   numbers: ReadonlyMap<AnyStateNode, StateNumber>,
 ): Row {
   const { after, actions } = effectOf(machine.root, leaf, transition)
-  const { run, names } = named(machine, actions, transition.source)
   const guard = guardOf(machine, transition)
   return {
-    source: transition.source.path.join('.'),
-    eventType: transition.eventType,
-    guard: guard?.type,
-    actions: names,
-    rules: rulesOf(transition.meta),
+    definition: transition,
     check: guard && callOf(guard.check as Given, guard.params),
-    run,
+    run: actionCalls(machine, actions, transition.source),
     target: numberOf(numbers, after),
   }
 }
 
-function named(machine: AnyStateMachine, actions: readonly unknown[], at: AnyStateNode) {
-  const references = actionsOf(machine, actions, at)
-  const run = references.map(({ type, params, action }) => {
+function actionCalls(machine: AnyStateMachine, actions: readonly unknown[], at: AnyStateNode): Call[] {
+  return actionsOf(machine, actions, at).map(({ type, params, action }) => {
     // assign, raise and their like carry a `resolve` for xstate's interpreter.
     if ('resolve' in action) {
       throw new CompileError(
@@ -179,7 +154,6 @@ function named(machine: AnyStateMachine, actions: readonly unknown[], at: AnySta
     }
     return callOf(action as Given, params)
   })
-  return { run, names: references.map(({ type }) => type) }
 }
 
 /** A guard or an action in xstate's form. `method`: the context's method that it calls (`methodsOf`). */

@@ -9,6 +9,11 @@ export class CompileError extends Error {
 export type Transition = NonNullable<ReturnType<AnyStateNode['transitions']['get']>>[number]
 export type Params = Record<string, unknown> | undefined
 
+/** The observer sees each transition that any compiled machine takes. The model tests measure their coverage with it. */
+export const transitionWatch: { observer: ((taken: Transition) => void) | undefined } = {
+  observer: undefined,
+}
+
 /** A guard or an action by its name, with its parameters. */
 export interface Reference {
   readonly type: string

@@ -4,6 +4,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import { assign, initialTransition, setup, transition, type AnyStateMachine } from 'xstate'
 import { compile, CompileError } from '../../src/machine/compile.js'
+import { rulesOf, transitionWatch } from '../../src/machine/structure.js'
 import { letters, pathOf, randomMachines, actionText } from '../support/random-machines.js'
 
 interface Context {
@@ -121,13 +122,12 @@ test('actions change the context in place, and unknown events change nothing', (
 test('an observer sees each transition with its rule', (t) => {
   const compiled = compile(door)
   const seen: unknown[] = []
-  compiled.observe((from, event, to, { rules, actions: names }) =>
-    seen.push([from, event.type, to, rules, names]),
-  )
+  transitionWatch.observer = ({ source, eventType, meta }) =>
+    seen.push([source.key, eventType, rulesOf(meta)])
   compiled.step(compiled.initial, { opened: 0 }, { type: 'open' })
-  compiled.observe(undefined)
+  transitionWatch.observer = undefined
   compiled.step(compiled.initial, { opened: 0 }, { type: 'open' })
-  t.deepEqual(seen, [['closed', 'open', 'open', ['DOOR-1'], ['count']]])
+  t.deepEqual(seen, [['closed', 'open', ['DOOR-1']]])
 })
 
 test('an unsupported feature is rejected by name and place', (t) => {
