@@ -32,7 +32,11 @@ export default {
     'dist/test/**/*.test.js',
     ...(process.env['ZOOSPEC_TEST_TIMES'] ? ['dist/test/together/*.js'] : []),
   ],
-  require: ['./dist/test/support/file-time.js', './dist/test/support/yield-processor.js'],
+  require: [
+    './dist/test/support/file-time.js',
+    './dist/test/support/yield-processor.js',
+    './dist/test/support/seed-properties.js',
+  ],
   timeout: '120s',
   concurrency: 4,
   workerThreads: false,

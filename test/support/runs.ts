@@ -4,6 +4,9 @@
  */
 export const isNight = process.env['NIGHT'] !== undefined
 
+/** The seed of this test run. The runner chooses and prints it; `SEED=7 npm test` repeats a run. */
+export const seed = Number(process.env['SEED'] ?? 1)
+
 /** The number of runs of a property, or of seeds. */
 export const runs = (all: number): number => (isNight ? all : Math.ceil(all / 5))
 

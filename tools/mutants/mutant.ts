@@ -11,6 +11,8 @@ export interface Mutant {
   readonly file: string
   /** Text that occurs exactly once in the built file, which has no types. */
   readonly find: string
+  /** Where `find` begins in the built file. A generated mutant has this, so its text needn't be unique. */
+  readonly offset?: number
   readonly replace: string
   /** The rules that it breaks. */
   readonly rules: readonly string[]
@@ -28,6 +30,12 @@ export function asClientsSee(mutant: Mutant): Mutant {
   return survives === undefined ? mutant : { ...mutant, survives }
 }
 
+/** Some patches are listed twice, for different tests. @returns the first of each */
+export function distinctMutants(mutants: readonly Mutant[]): readonly Mutant[] {
+  const isSame = (a: Mutant, b: Mutant) => a.file === b.file && a.find === b.find && a.replace === b.replace
+  return mutants.filter((mutant) => mutants.find((other) => isSame(mutant, other)) === mutant)
+}
+
 /** A patch that no longer matches the code. */
 export class MutantError extends Error {
   override readonly name = 'MutantError'
@@ -43,6 +51,9 @@ export function builtFile(mutant: Mutant): string {
  * @throws MutantError when the text to replace isn't there exactly once, or the replacement changes nothing.
  */
 export function applyMutant(mutant: Mutant, text: string): string {
+  const { offset } = mutant
+  if (offset !== undefined)
+    return text.slice(0, offset) + mutant.replace + text.slice(offset + mutant.find.length)
   const places = bare(text).split(mutant.find).length - 1
   if (places !== 1) {
     throw new MutantError(

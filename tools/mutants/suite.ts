@@ -16,6 +16,7 @@ export interface SuiteOptions {
   readonly program: readonly string[]
   /** After this long the build counts as hung. */
   readonly seconds: number
+  readonly seed: number
   /** The mutant's id, for tests of a single mistake. */
   readonly mutant?: string | undefined
 }
@@ -54,6 +55,9 @@ export function runSuite(folder: string, options: SuiteOptions): Promise<Verdict
       env: {
         SIMULATED_ENSEMBLES: '200',
         ...process.env,
+        SEED: String(options.seed),
+        // Node reads them at each start, which takes longer than the rest of it.
+        NODE_EXTRA_CA_CERTS: undefined,
         ZOOSPEC_MUTANT: options.mutant ?? 'none',
         TMPDIR: folder,
       },
@@ -61,7 +65,10 @@ export function runSuite(folder: string, options: SuiteOptions): Promise<Verdict
     let out = ''
     let err = ''
     let hung = false
-    child.stdout.on('data', (chunk: Buffer) => (out += chunk.toString()))
+    child.stdout.on('data', (chunk: Buffer) => {
+      out += chunk.toString()
+      if (/^not ok .*\n/m.test(out)) kill()
+    })
     child.stderr.on('data', (chunk: Buffer) => (err += chunk.toString()))
     // The whole process group: a test can have running servers.
     const kill = () => {

@@ -1,5 +1,6 @@
 /** Formats the mutants' table: the mistake, the test that noticed it, and the time. */
 import type { Mutant } from './mutant.js'
+import { subsystemOf } from './subsystems.js'
 import type { Verdict } from './suite.js'
 
 /** A mutant and its result. */
@@ -20,9 +21,42 @@ export function resultText({ mutant, verdict }: Row): string {
     case 'broken':
       return `the tests did not start: ${verdict.why.split('\n')[0] ?? ''}`
     case 'passed':
+      if (mutant.offset !== undefined) return `NOTHING: ${oneLine(mutant.find)} → ${oneLine(mutant.replace)}`
       return mutant.survives === undefined ? 'NOTHING: it survives' : `survives: ${mutant.survives}`
   }
 }
+
+const oneLine = (code: string): string => code.replace(/\s+/g, ' ').replace(/^(.{80}).+/, '$1…')
+
+const isKilled = ({ verdict }: Row): boolean => verdict.outcome === 'failed' || verdict.outcome === 'hung'
+const isExcused = ({ mutant, verdict }: Row): boolean =>
+  verdict.outcome === 'passed' && mutant.survives !== undefined
+
+export interface Score {
+  readonly subsystem: string
+  readonly killed: number
+  /** Survivors with a reason are not counted here. */
+  readonly tried: number
+  readonly excused: number
+}
+
+export function scoreSubsystems(rows: readonly Row[]): readonly Score[] {
+  return [...new Set(rows.map(({ mutant }) => subsystemOf(mutant)))].sort().map((subsystem) => {
+    const own = rows.filter(({ mutant }) => subsystemOf(mutant) === subsystem)
+    const excused = own.filter(isExcused).length
+    return { subsystem, killed: own.filter(isKilled).length, tried: own.length - excused, excused }
+  })
+}
+
+/** A line for each subsystem. */
+export const formatScores = (scores: readonly Score[]): string =>
+  scores
+    .map(({ subsystem, killed, tried, excused }) => {
+      const share = tried === 0 ? '' : ` (${Math.floor((100 * killed) / tried)} %)`
+      const others = excused === 0 ? '' : `, and ${excused} survive with a reason`
+      return `${subsystem}: ${killed} of ${tried} killed${share}${others}`
+    })
+    .join('\n')
 
 /** The table and its totals. */
 export function formatTable(rows: readonly Row[]): string {
@@ -38,12 +72,8 @@ export function formatTable(rows: readonly Row[]): string {
   )
   const line = (row: readonly string[]) =>
     row.map((cell, column) => (column === 3 ? cell : cell.padEnd(widths[column] ?? 0))).join('  ')
-  const killed = rows.filter(
-    (row) => row.verdict.outcome === 'failed' || row.verdict.outcome === 'hung',
-  ).length
-  const excused = rows.filter(
-    (row) => row.verdict.outcome === 'passed' && row.mutant.survives !== undefined,
-  ).length
+  const killed = rows.filter(isKilled).length
+  const excused = rows.filter(isExcused).length
   const sum = `${rows.length} mutants: ${killed} killed, ${excused} survive with a reason, ${rows.length - killed - excused} unnoticed`
   return [
     line(head),

@@ -1,85 +1,118 @@
 /**
- * `npm run mutants`: makes each mistake in a copy of the build, runs the comparison there, and prints the test that notices it.
- * Exits with 1 if a mistake without an excuse goes unnoticed.
+ * `npm run mutants`: makes each mistake in a copy of the build, runs tests there, and prints the test that notices it.
+ * Exits with 1 if a listed mistake without an excuse goes unnoticed; with `--model`, if a model test finds less than 95 %.
  */
 import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
+import { root } from '../checkout.js'
+import { chooseSeed } from '../test-runner/choose-seed.js'
+import { generateMutants, sampleMutants } from './generate.js'
 import { clientMutants, mutants } from './list/index.js'
-import { asClientsSee, type Mutant } from './mutant.js'
+import { asClientsSee, distinctMutants, type Mutant } from './mutant.js'
+import { coreFolders, isModelled, modelled, modelTestOf, subsystemOf, unitTestsOf } from './subsystems.js'
 import { conformanceOf, runSuite, testsIn, type Verdict } from './suite.js'
-import { formatTable, type Row } from './table.js'
-import { makeWorkspace } from './workspace.js'
-
-/** Most mistakes are noticed here within seconds, so these tests run first. */
-const quick = ['scenario/scenarios', 'compare/tree', 'compare/in-flight'].map(
-  (name) => `dist/test/${name}.test.js`,
-)
-const comparison = ['dist/test/compare/**/*.test.js', 'dist/test/scenario/**/*.test.js']
+import { formatScores, formatTable, type Row, scoreSubsystems } from './table.js'
+import { makeWorkspace, type Workspace } from './workspace.js'
 
 const usage = `usage: npm run mutants -- [options]
-  --only TEXT     only mutants whose id or rule contains TEXT
-  --jobs N        how many at once (default: half the processors)
-  --seconds N     a build that takes longer counts as hung (default 120)
-  --conform       try those of a server's clients' side, by \`zoospec conform\` alone: what share does it notice?
-  --json          print the table as JSON`
+  --model           run only the model test of each mutant's subsystem
+  --generated N     try N of Stryker's mutants in each core folder, instead of the listed ones
+  --conform         run only \`zoospec conform\`, on the mutants that clients can notice
+  --subsystem NAME  only mutants of this subsystem, such as watcher
+  --only TEXT       only mutants whose id or rule contains TEXT; may be repeated
+  --jobs N          how many at once (default: half the processors)
+  --seconds N       a build that takes longer counts as hung (default 120)
+  --json            print the table as JSON
+SEED sets the seed of the tests and of the sample.`
 
-async function judge(mutant: Mutant | undefined, seconds: number, byConformance: boolean): Promise<Verdict> {
-  const checkout = process.cwd()
-  const workspace = await makeWorkspace(checkout, mutant)
-  const { folder } = workspace
-  try {
-    const print = (program: readonly string[]) => runSuite(folder, { program, seconds, mutant: mutant?.id })
-    const run = (files: readonly string[]) => print(testsIn(folder, files))
-    if (byConformance) return await print(conformanceOf(folder, checkout))
-    if (mutant?.tests !== undefined) return await run(mutant.tests)
-    const verdict = mutant === undefined ? undefined : await run(quick)
-    if (verdict !== undefined && verdict.outcome !== 'passed') return verdict
-    return await run([...comparison, ...(verdict === undefined ? [] : quick.map((file) => `!${file}`))])
-  } finally {
-    await workspace.remove()
+/** The share of its subsystem's listed mutants that a model test must find. */
+const modelFloor = 0.95
+
+const { values } = parseArgs({
+  options: {
+    model: { type: 'boolean', default: false },
+    generated: { type: 'string' },
+    conform: { type: 'boolean', default: false },
+    subsystem: { type: 'string' },
+    only: { type: 'string', multiple: true },
+    jobs: { type: 'string', default: String(Math.max(1, availableParallelism() >> 1)) },
+    seconds: { type: 'string', default: '120' },
+    json: { type: 'boolean', default: false },
+    help: { type: 'boolean', default: false },
+  },
+})
+const seed = chooseSeed(process.env['SEED'])
+const [seconds, jobs] = [Number(values.seconds), Number(values.jobs)]
+const generated = values.generated === undefined ? undefined : Number(values.generated)
+
+async function chooseMutants(): Promise<readonly Mutant[]> {
+  const { model, conform, subsystem, only } = values
+  const isChosen = (mutant: Mutant): boolean =>
+    (subsystem === undefined || subsystemOf(mutant) === subsystem) &&
+    (!model || isModelled(subsystemOf(mutant))) &&
+    (only?.some((text) => [mutant.id, ...mutant.rules].some((name) => name.includes(text))) ?? true)
+  if (generated === undefined) {
+    const listed = conform ? clientMutants.map(asClientsSee) : model ? distinctMutants(mutants) : mutants
+    return listed.filter(isChosen)
   }
+  const folders = (model ? modelled : coreFolders).filter((name) => (subsystem ?? name) === name)
+  const chosen: Mutant[] = []
+  for (const folder of folders) {
+    const all = (await generateMutants(folder)).filter(isChosen)
+    console.error(`src/${folder} has ${all.length} mutants`)
+    chosen.push(...sampleMutants(all, generated, seed))
+  }
+  return chosen
 }
 
-async function main(): Promise<number> {
-  const { values } = parseArgs({
-    options: {
-      only: { type: 'string' },
-      jobs: { type: 'string', default: String(Math.max(1, availableParallelism() >> 1)) },
-      seconds: { type: 'string', default: '120' },
-      conform: { type: 'boolean', default: false },
-      json: { type: 'boolean', default: false },
-      help: { type: 'boolean', default: false },
-    },
-  })
-  if (values.help) {
-    console.log(usage)
-    return 0
-  }
-  const seconds = Number(values.seconds)
-  const jobs = Number(values.jobs)
-  if (!(seconds > 0) || !Number.isInteger(jobs) || jobs < 1) {
-    console.error(`--seconds and --jobs take positive numbers\n${usage}`)
-    return 2
-  }
-  const only = values.only
-  const { conform } = values
-  const chosen = (conform ? clientMutants.map(asClientsSee) : mutants).filter(
-    (mutant) =>
-      only === undefined || mutant.id.includes(only) || mutant.rules.some((rule) => rule.includes(only)),
-  )
-  if (chosen.length === 0) {
-    console.error(`no mutant's id or rule contains ${JSON.stringify(only)}`)
-    return 2
-  }
+const scenarios = ['dist/test/scenario/scenarios.test.js']
+const comparison = ['dist/test/{model,scenario}/**/*.test.js', '!dist/test/**/*.{long,night}.test.js']
 
-  console.error('the unchanged build first: its tests must pass, or a failure would say nothing')
-  const base = await judge(undefined, seconds * 3, conform)
+/** The sets of test files that judge a mutant, the likeliest first. */
+function testsFor(mutant: Mutant): readonly (readonly string[])[] {
+  const subsystem = subsystemOf(mutant)
+  const own = isModelled(subsystem) ? [[modelTestOf(subsystem)]] : []
+  if (values.model) return own
+  if (generated !== undefined) return [...own, unitTestsOf(subsystem)]
+  return mutant.tests === undefined ? [scenarios, ...own, comparison] : [mutant.tests]
+}
+
+/** Runs the sets in turn, until one doesn't pass. */
+async function judge(
+  { folder }: Workspace,
+  sets: readonly (readonly string[])[],
+  mutant?: Mutant,
+): Promise<Verdict> {
+  const programs = values.conform
+    ? [conformanceOf(folder, root)]
+    : sets.map((files) => testsIn(folder, files))
+  const limit = mutant === undefined ? seconds * 3 : seconds
+  let total = { outcome: 'passed' as const, tests: 0, seconds: 0 }
+  for (const program of programs) {
+    const verdict = await runSuite(folder, { program, seconds: limit, seed, mutant: mutant?.id })
+    const sum = Math.round((total.seconds + verdict.seconds) * 10) / 10
+    if (verdict.outcome !== 'passed') return { ...verdict, seconds: sum }
+    total = { ...total, tests: total.tests + verdict.tests, seconds: sum }
+  }
+  return total
+}
+
+/** @returns undefined if the tests fail without a mutant */
+async function tryMutants(
+  chosen: readonly Mutant[],
+  workspaces: readonly Workspace[],
+): Promise<readonly Row[] | undefined> {
+  console.error(
+    `seed ${seed}. The unchanged build first: its tests must pass, or a failure would mean nothing`,
+  )
+  const sets = new Map(chosen.flatMap(testsFor).map((files) => [files.join(), files]))
+  const base = await judge(workspaces[0]!, [...sets.values()])
   if (base.outcome !== 'passed') {
     console.error(
       `the unchanged build: ${base.outcome}`,
       'by' in base ? base.by : 'why' in base ? base.why : '',
     )
-    return 1
+    return undefined
   }
   console.error(
     `  ${base.tests} tests passed in ${base.seconds} s; ${chosen.length} mutants, ${jobs} at once`,
@@ -87,27 +120,59 @@ async function main(): Promise<number> {
 
   const rows: Row[] = []
   const waiting = [...chosen]
-  const worker = async (): Promise<void> => {
-    for (let mutant = waiting.shift(); mutant !== undefined; mutant = waiting.shift()) {
-      const verdict = await judge(mutant, seconds, conform)
+  const work = async (workspace: Workspace): Promise<void> => {
+    while (waiting.length > 0) {
+      const mutant = waiting.shift()!
+      const verdict = await workspace.withMutant(mutant, () => judge(workspace, testsFor(mutant), mutant))
       rows.push({ mutant, verdict })
-      const left = chosen.length - rows.length
-      console.error(
-        `  ${verdict.outcome === 'passed' ? 'SURVIVED' : 'killed  '} ${mutant.id} (${verdict.seconds} s, ${left} left)`,
-      )
+      const result = { passed: 'SURVIVED', broken: 'BROKEN  ', failed: 'killed  ', hung: 'hung    ' }[
+        verdict.outcome
+      ]
+      console.error(`  ${result} ${mutant.id} (${verdict.seconds} s, ${chosen.length - rows.length} left)`)
     }
   }
-  await Promise.all(Array.from({ length: jobs }, worker))
-  rows.sort((a, b) => chosen.indexOf(a.mutant) - chosen.indexOf(b.mutant))
+  await Promise.all(workspaces.map(work))
+  return rows.sort((a, b) => chosen.indexOf(a.mutant) - chosen.indexOf(b.mutant))
+}
 
-  console.log(values.json ? JSON.stringify(rows, undefined, 2) : formatTable(rows))
-  return rows.some(
-    (row) =>
-      row.verdict.outcome === 'broken' ||
-      (row.verdict.outcome === 'passed') === (row.mutant.survives === undefined),
+function isAcceptable(rows: readonly Row[]): boolean {
+  if (rows.some(({ verdict }) => verdict.outcome === 'broken')) return false
+  // Many generated mutants are equivalent to the code, so their survivors are for reading.
+  if (generated !== undefined) return true
+  if (values.model) return scoreSubsystems(rows).every(({ killed, tried }) => killed >= modelFloor * tried)
+  return rows.every(
+    ({ mutant, verdict }) => (verdict.outcome === 'passed') === (mutant.survives !== undefined),
   )
-    ? 1
-    : 0
+}
+
+async function main(): Promise<number> {
+  if (values.help) {
+    console.log(usage)
+    return 0
+  }
+  if (!(seconds > 0) || ![jobs, generated ?? 1].every((count) => Number.isInteger(count) && count > 0)) {
+    console.error(`--seconds, --jobs and --generated take positive numbers\n${usage}`)
+    return 2
+  }
+  if (values.conform && (values.model || generated !== undefined)) {
+    console.error(`--conform can't be combined with --model or --generated\n${usage}`)
+    return 2
+  }
+  const chosen = await chooseMutants()
+  if (chosen.length === 0) {
+    console.error(`no mutant matches --subsystem and --only\n${usage}`)
+    return 2
+  }
+  const workspaces = await Promise.all(Array.from({ length: jobs }, () => makeWorkspace(root)))
+  try {
+    const rows = await tryMutants(chosen, workspaces)
+    if (rows === undefined) return 1
+    const text = `${formatTable(rows)}\n\n${formatScores(scoreSubsystems(rows))}\nseed ${seed}`
+    console.log(values.json ? JSON.stringify(rows, undefined, 2) : text)
+    return isAcceptable(rows) ? 0 : 1
+  } finally {
+    await Promise.all(workspaces.map((workspace) => workspace.remove()))
+  }
 }
 
 process.exitCode = await main()

@@ -1,4 +1,4 @@
-/** The folder for testing a mutant: a copy of the build with one changed file, and links to everything else. */
+/** The folder for testing mutants: a copy of the build in which one file at a time is changed, and links to everything else. */
 import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -7,14 +7,15 @@ import { applyMutant, builtFile, type Mutant } from './mutant.js'
 /** A folder in which the tests run like in the checkout. */
 export interface Workspace {
   readonly folder: string
+  /** The build contains the mutant until `work` ends. */
+  withMutant<Result>(mutant: Mutant, work: () => Promise<Result>): Promise<Result>
   remove(): Promise<void>
 }
 
-/** Creates the folder for a mutant, or for the unchanged build. */
-export async function makeWorkspace(checkout: string, mutant: Mutant | undefined): Promise<Workspace> {
+export async function makeWorkspace(checkout: string): Promise<Workspace> {
   const folder = await mkdtemp(join(tmpdir(), 'zoospec-mutant-'))
-  // The server's bundle has the code without the change.
-  const filter = (path: string): boolean => !path.endsWith('.mjs')
+  // The server's bundle has the code without the change. Reading source maps would slow down each start.
+  const filter = (path: string): boolean => !/\.(mjs|map|d\.ts)$/.test(path)
   await cp(join(checkout, 'dist'), join(folder, 'dist'), { recursive: true, filter })
   for (const name of ['node_modules', 'spec', 'test', 'src', 'docs', 'README.md']) {
     await symlink(join(checkout, name), join(folder, name))
@@ -22,9 +23,18 @@ export async function makeWorkspace(checkout: string, mutant: Mutant | undefined
   for (const name of ['package.json', 'ava.config.js']) await cp(join(checkout, name), join(folder, name))
   // ava looks for its configuration next to the nearest repository, so this keeps it in the folder.
   await mkdir(join(folder, '.git'))
-  if (mutant !== undefined) {
-    const file = join(folder, builtFile(mutant))
-    await writeFile(file, applyMutant(mutant, await readFile(file, 'utf8')))
+  return {
+    folder,
+    async withMutant(mutant, work) {
+      const file = join(folder, builtFile(mutant))
+      const original = await readFile(file, 'utf8')
+      await writeFile(file, applyMutant(mutant, original))
+      try {
+        return await work()
+      } finally {
+        await writeFile(file, original)
+      }
+    },
+    remove: () => rm(folder, { recursive: true, force: true }),
   }
-  return { folder, remove: () => rm(folder, { recursive: true, force: true }) }
 }

@@ -1,0 +1,26 @@
+/** Assigns mutants to subsystems, and names the tests of each subsystem. */
+import type { Mutant } from './mutant.js'
+
+/** Each of these has a model test. */
+export const modelled = ['election', 'broadcast', 'session', 'watcher', 'acl'] as const
+export const coreFolders = [...modelled, 'tree', 'storage'] as const
+
+export const isModelled = (subsystem: string): boolean => modelled.some((name) => name === subsystem)
+
+/**
+ * The subsystem of a mutant is the folder of its file. The server and the tree carry rules of other subsystems too, so there the
+ * first rule of a modelled subsystem decides.
+ */
+export function subsystemOf({ file, rules }: Mutant): string {
+  const folder = file.split('/')[1]!
+  if (folder !== 'server' && folder !== 'tree') return folder
+  return rules.map((rule) => rule.split('-')[0]!.toLowerCase()).find(isModelled) ?? folder
+}
+
+export const modelTestOf = (subsystem: string): string => `dist/test/model/${subsystem}.test.js`
+
+/** The quick tests of a folder, apart from its model test. */
+export const unitTestsOf = (folder: string): readonly string[] => [
+  `dist/test/${folder}/**/*.test.js`,
+  '!dist/test/**/*.{long,night}.test.js',
+]
