@@ -10,7 +10,6 @@ import { exitCodeOf } from '../../src/check/engine/verdict.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { engine } from '../../src/runtime/check/engine.js'
 import { exampleFile } from '../support/example-variant.js'
-import { atNight, isNight } from '../support/runs.js'
 import { kept } from '../support/small-engine.js'
 
 /** A variant of a machine, in a file. */
@@ -212,7 +211,7 @@ test.serial('--raise-bounds raises the bounds until something is violated', asyn
   t.regex(text, /largest bounds explored completely: --outstanding 2\n/)
 })
 
-atNight(test.serial)(
+test.serial(
   'where a change makes no difference, the bounds are named that its transitions ask for',
   async (t) => {
     const restored = variantOf(t, 'provide({ guards: { isOfLaterEpoch: () => false } })', 'restoration')
@@ -227,11 +226,10 @@ atNight(test.serial)(
   },
 )
 
-if (isNight)
-  test.serial('a change that needs a second crash is found beyond its bounds', async (t) => {
-    const change = exampleFile('epoch-twice')
-    const { code, text } = await run('--variant', change, '--model', 'ensemble', '--crashes', '1')
-    t.is(code, 1)
-    t.regex(text, /^holds: ensemble/)
-    t.regex(text, /\n {2}beyond {7}BROADCAST-28 is violated at --crashes 2: see below\n/)
-  })
+test.serial('a change that needs a second crash is found beyond its bounds', async (t) => {
+  const change = exampleFile('epoch-twice')
+  const { code, text } = await run('--variant', change, '--model', 'ensemble', '--crashes', '1')
+  t.is(code, 1)
+  t.regex(text, /^holds: ensemble/)
+  t.regex(text, /\n {2}beyond {7}BROADCAST-28 is violated at --crashes 2: see below\n/)
+})

@@ -7,9 +7,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { freePort } from '../../src/runtime/free-ports.js'
 import { hasRedis, startRedis } from '../support/redis.js'
-import { atNight } from '../support/runs.js'
+import { atNight, ifInstalled } from '../support/skips.js'
 
-const onRedis = hasRedis ? test.serial : test.serial.skip
+const onRedis = ifInstalled(hasRedis, 'redis-server', test.serial)
 /** Minutes of work. */
 const onRedisAtNight = atNight(onRedis)
 const bounds = '--model ensemble --servers 3 --epochs 2 --transactions 1 --crashes 1'.split(' ')

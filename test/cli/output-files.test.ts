@@ -14,6 +14,7 @@ import { simulate } from '../../src/cli/simulate/simulate-verb.js'
 import { traces } from '../../src/cli/traces/traces-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { type Asked, kept, smallEngine } from '../support/small-engine.js'
+import { skipUnless } from '../support/skips.js'
 
 const never = new AbortController().signal
 
@@ -88,7 +89,7 @@ test('a report that can’t be written any more is told of', (t) => {
   t.true(existsSync(join(gone, 'report')))
 })
 
-const onFullDisk = existsSync('/dev/full') ? test : test.skip
+const onFullDisk = skipUnless(existsSync('/dev/full'), 'this system has no /dev/full', test)
 onFullDisk('traces that can’t be written any more end with the name of their file', async (t) => {
   const small = ['--model', 'session', '--count', '5', '--states', '500']
   await t.throwsAsync(traces([...small, '--out', '/dev/full'], kept()), {

@@ -6,7 +6,6 @@ import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { counterexampleFiles } from '../../src/runtime/check/counterexample-files.js'
 import { bothWork } from '../support/lease-paths.js'
-import { atNight, sampleOf } from '../support/runs.js'
 
 const command = resolve('dist/src/cli/main.js')
 const modelText = readFileSync('test/support/lease-model.ts', 'utf8')
@@ -43,7 +42,7 @@ function mend(path: string) {
   writeFileSync(join(path, 'lease-model.ts'), mended)
 }
 
-const forms = sampleOf(['txt', 'json'])
+const forms = ['txt', 'json']
 
 for (const form of forms) {
   test(`a ${form} file replays: 1 while the violation is there, 0 when it is gone`, (t) => {
@@ -93,7 +92,7 @@ for (const out of [undefined, 'gone.test.ts']) {
   })
 }
 
-atNight(test)('a variant is found from the folder of the file that names it, wherever one works', (t) => {
+test('a variant is found from the folder of the file that names it, wherever one works', (t) => {
   const path = project(t)
   const scenario = resolve('docs/bugs/zookeeper-4685.txt')
   const { status, stdout, stderr } = run(path, command, 'replay', scenario)

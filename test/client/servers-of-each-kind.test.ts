@@ -3,6 +3,7 @@ import test from 'ava'
 import { connect, type Client } from '../../src/runtime/connect.js'
 import { startServer } from '../../src/runtime/embedded-server.js'
 import { isApacheInstalled, startApache } from '../interop/apache.js'
+import { skipMissing } from '../support/skips.js'
 
 const servers: Readonly<Record<string, () => Promise<{ address: string; stop(): Promise<unknown> }>>> = {
   zoospec: async () => startServer({ config: { extendedTypesEnabled: true } }),
@@ -108,5 +109,4 @@ for (const [name, start] of Object.entries(servers))
       t.teardown(() => other.close())
       t.deepEqual(await useAll(client, other), expected)
     })
-  else
-    test.skip(`every operation, on ${name}: skipped, because it is not installed (Debian: zookeeper)`, () => {})
+  else skipMissing(`every operation, on ${name}`, 'zookeeper')

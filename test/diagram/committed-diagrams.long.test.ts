@@ -6,11 +6,11 @@ import { draw, picturesOfMachine } from '../../src/diagram/draw.js'
 import { page } from '../../src/diagram/layout.js'
 import { machines } from '../../src/diagram/machines.js'
 import { committedFiles } from '../../tools/generate/committed-diagrams.js'
-import { isNight, sampleOf } from '../support/runs.js'
+import { sampleOf } from '../support/runs.js'
 
 const docs = join(import.meta.dirname, '..', '..', '..', 'docs')
-/** A layout takes seconds, and the tree's as long as all others. */
-const drawn = sampleOf(isNight ? machines : machines.filter(({ machine }) => machine.id !== 'tree'), 20)
+/** A layout takes seconds. */
+const drawn = sampleOf(machines, 20)
 
 test('no two labels, and no label and state, overlap', async (t) => {
   for (const { machine } of drawn) {

@@ -1,8 +1,8 @@
 /** The tutorial and the reference of the checker: each command prints what the page shows. */
 import test from 'ava'
 import { checkPageCommands } from './page-commands.js'
-import { isNight } from '../support/runs.js'
+import { atNight } from '../support/skips.js'
 
 test('docs/changing-the-protocol.md', (t) => checkPageCommands(t, 'docs/changing-the-protocol.md', 5))
-if (isNight) test('docs/check.md', (t) => checkPageCommands(t, 'docs/check.md', 5))
+atNight(test)('docs/check.md', (t) => checkPageCommands(t, 'docs/check.md', 5))
 test('docs/recipes.md', (t) => checkPageCommands(t, 'docs/recipes.md', 2))

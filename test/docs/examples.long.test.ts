@@ -10,9 +10,9 @@ import { checkWith } from '../../src/cli/check/check-verb.js'
 import { check } from '../../src/runtime/check/explore-space.js'
 import { atItsBounds } from '../support/at-its-bounds.js'
 import { exampleFile, exampleVariant } from '../support/example-variant.js'
-import { sampleOf } from '../support/runs.js'
 import { kept } from '../support/small-engine.js'
 import { defaultsOf } from '../../src/check/model/model-options.js'
+import { rotate } from '../support/skips.js'
 
 test("they and the tutorial's files compile with TypeScript's default options in a folder that has installed zoospec", (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'zoospec-examples-'))
@@ -34,8 +34,8 @@ test("they and the tutorial's files compile with TypeScript's default options in
 })
 
 const rows = readFileSync('docs/check.md', 'utf8').matchAll(/\]\(examples\/(.*)\.ts\) \| .* \| (?:(holds)|violates ([A-Z]+-\d+))/g)
-for (const [, name = '', holds, rule] of sampleOf([...rows], 16))
-  test.serial(`${name}: ${holds ?? `violates ${rule}`}`, async (t) => {
+for (const [declare, [, name = '', holds, rule]] of rotate(test.serial, [...rows], 16))
+  declare(`${name}: ${holds ?? `violates ${rule}`}`, async (t) => {
     t.timeout(300_000)
     const output = kept()
     const args = ['--variant', exampleFile(name), '--workers', '1']

@@ -4,7 +4,6 @@ import { dirname, join, normalize, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { verbs } from '../../src/cli/verbs.js'
 import { type Manifest, npmPackage, PackedProject } from './packed-project.js'
-import { atNight } from '../support/runs.js'
 
 const { files } = npmPackage()
 const packed = new Set(files.map(({ path }) => path))
@@ -65,7 +64,7 @@ test('docs/testing-a-server.md: its example passes', (t) => {
   t.is(project.run('--test', 'conformance.test.mjs'), 'passed')
 })
 
-atNight(test)('docs/spec-traces.md: its example finds the mistake, and passes without it', (t) => {
+test('docs/spec-traces.md: its example finds the mistake, and passes without it', (t) => {
   const page = readFileSync('docs/spec-traces.md', 'utf8')
   const project = projectOf(t, page)
   const zoospec = join(project.installed, 'dist/src/cli/main.js')

@@ -9,6 +9,7 @@ import type { IPodSpec } from 'kubernetes-models/v1/PodSpec'
 import { parse } from 'yaml'
 import { freePort, freePorts } from '../../src/runtime/free-ports.js'
 import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
+import { ifInstalled } from '../support/skips.js'
 
 const page = readFileSync('docs/running.md', 'utf8')
 
@@ -28,7 +29,7 @@ function scratch(t: ExecutionContext): string {
 const node = (args: readonly string[]) => spawnSync(process.execPath, args, { encoding: 'utf8' })
 
 const analyze = '/usr/bin/systemd-analyze'
-const unitTest = existsSync(analyze) ? test : test.skip
+const unitTest = ifInstalled(existsSync(analyze), 'systemd', test)
 
 unitTest('systemd accepts the unit', (t) => {
   const file = join(scratch(t), 'zoospec.service')

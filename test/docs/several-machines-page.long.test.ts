@@ -7,6 +7,7 @@ import test, { type ExecutionContext } from 'ava'
 import { freePort } from '../../src/runtime/free-ports.js'
 import { hasRedis } from '../support/redis.js'
 import { allJobsEnded, hasSlurm, startSlurm } from '../support/slurm.js'
+import { ifInstalled } from '../support/skips.js'
 
 const page = readFileSync('docs/several-machines.md', 'utf8')
 
@@ -37,7 +38,7 @@ async function run(t: ExecutionContext, name: string, replaced: readonly (readon
   return printed.map((file) => readFileSync(join(folder, file), 'utf8')).join('')
 }
 
-const onSlurm = hasSlurm ? test.serial : test.serial.skip
+const onSlurm = ifInstalled(hasSlurm, 'slurm-wlm, munge', test.serial)
 
 onSlurm('a job array simulates, and a job after it makes one verdict', async (t) => {
   const printed = await run(t, 'submit.sh', [
@@ -48,7 +49,7 @@ onSlurm('a job array simulates, and a job after it makes one verdict', async (t)
   t.regex(printed, /found nothing: 2 seeds in 2 of 2 parts/)
 })
 
-const onBoth = hasSlurm && hasRedis ? test.serial : test.serial.skip
+const onBoth = ifInstalled(hasSlurm && hasRedis, 'redis-server, slurm-wlm, munge', test.serial)
 
 onBoth('a job array explores one model (Debian: slurm-wlm, redis-server)', async (t) => {
   const printed = await run(t, 'cluster.sh', [

@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url'
 import test, { type ExecutionContext } from 'ava'
 import { startServer } from '../../src/runtime/server.js'
 import { isApacheInstalled, startApache } from '../interop/apache.js'
+import { skipMissing } from '../support/skips.js'
 
 interface Told {
   readonly state?: string
@@ -163,4 +164,4 @@ if (isApacheInstalled) {
   const apache = startApache()
   test.after.always(async () => (await apache).stop())
   follows('Apache ZooKeeper', async () => (await apache).port)
-} else test.skip('docs/writing-a-client.md: skipped on Apache ZooKeeper (Debian: zookeeper), which is not installed', () => {})
+} else skipMissing('docs/writing-a-client.md on Apache ZooKeeper', 'zookeeper')

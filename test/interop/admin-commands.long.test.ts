@@ -7,6 +7,7 @@ import { freePorts } from '../../src/runtime/free-ports.js'
 import { ask } from '../support/admin.js'
 import { isApacheInstalled, servletJar } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
+import { skipMissing } from '../support/skips.js'
 
 const canServe = isApacheInstalled && existsSync(servletJar)
 
@@ -69,7 +70,7 @@ async function answers(kind: Kind): Promise<Readonly<Record<string, unknown>>> {
 }
 
 const name = 'the commands of a leader and of an observer answer in the shape of Apache ZooKeeper'
-if (!canServe) test.skip(`${name} (Debian: zookeeper, not installed)`, () => {})
+if (!canServe) skipMissing(name, 'zookeeper')
 else
   test(name, async (t) => {
     t.timeout(240_000)

@@ -8,9 +8,10 @@ import { superDigest } from '../../src/conform/suite/configured.js'
 import { runSuite } from '../../src/conform/suite/run-suite.js'
 import { waiverOf } from '../../src/conform/suite/verdict.js'
 import { isApacheInstalled, startApache } from './apache.js'
+import { skipMissing } from '../support/skips.js'
 
 if (!isApacheInstalled) {
-  test.skip('cases: skipped, because Apache ZooKeeper (Debian: zookeeper) is not installed', () => {})
+  skipMissing('cases', 'zookeeper')
 } else {
   test('Apache ZooKeeper 3.8.0 breaks no rule in any case, but for those of its waivers', async (t) => {
     const known = ['enforceQuota=true', `DigestAuthenticationProvider.superDigest=${superDigest}`]

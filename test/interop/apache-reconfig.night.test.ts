@@ -8,11 +8,12 @@ import { open } from '../support/bench.js'
 import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'
 import type { Kind } from './mixed-ensemble.js'
+import { ifInstalled } from '../support/skips.js'
 
-const ifInstalled = isApacheInstalled ? test.serial : test.skip
+const withApache = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)
 const apaches = (count: number): readonly Kind[] => Array<Kind>(count).fill('apache')
 
-ifInstalled('RECONFIGURATION-24: Apache’s joiner misses a reconfig that follows another write', async (t) => {
+withApache('RECONFIGURATION-24: Apache’s joiner misses a reconfig that follows another write', async (t) => {
   t.timeout(60_000)
   const ensemble = await ChangingEnsemble.dividedAt(apaches(3), [2])
   t.teardown(() => ensemble.stop())
@@ -35,7 +36,7 @@ ifInstalled('RECONFIGURATION-24: Apache’s joiner misses a reconfig that follow
   t.regex(await ask(ensemble.clientPort(1), 'conf'), isObserver)
 })
 
-ifInstalled(
+withApache(
   'RECONFIGURATION-85: Apache’s only voter stops serving when its quorum port changes',
   async (t) => {
     t.timeout(60_000)
@@ -54,7 +55,7 @@ ifInstalled(
   },
 )
 
-ifInstalled(
+withApache(
   'BROADCAST-105: Apache’s server can’t return without reconfigEnabled and with another list',
   async (t) => {
     t.timeout(60_000)

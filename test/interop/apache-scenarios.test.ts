@@ -10,6 +10,7 @@ import { parseScenario } from '../../src/scenario/scenario-file.js'
 import { firstDifference, runScenario } from '../support/scenario/run-scenario.js'
 import { PortWorld } from '../support/scenario/port-world.js'
 import { isApacheInstalled, startApache } from './apache.js'
+import { skip, skipMissing } from '../support/skips.js'
 
 const root = findRoot()
 
@@ -19,7 +20,7 @@ const differs = new Map([
 ])
 
 if (!isApacheInstalled) {
-  test.skip('scenarios: skipped, because Apache ZooKeeper (Debian: zookeeper) is not installed', () => {})
+  skipMissing('scenarios', 'zookeeper')
 } else {
   const apache = startApache(undefined, [
     'DigestAuthenticationProvider.superDigest=super:D/InIHSb7yEEbrWz8b9l71RjZJU=',
@@ -32,7 +33,7 @@ if (!isApacheInstalled) {
       if (/^(set|wait|restart|reap)\b|: malformed/m.test(text)) continue
       const difference = differs.get(file)
       if (difference !== undefined) {
-        test.skip(`${folder}/${file}: skipped, because ${difference}`, () => {})
+        skip(`${folder}/${file}: ${difference}`, 'the scenario differs on Apache ZooKeeper')
         continue
       }
       test.serial(`${folder}/${file}: Apache ZooKeeper does what is recorded`, async (t) => {

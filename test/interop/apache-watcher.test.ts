@@ -12,6 +12,7 @@ import type { Client } from '../../src/client/recording-client.js'
 import { connectClient } from '../../src/runtime/client-socket.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { runs } from '../support/runs.js'
+import { skipMissing } from '../support/skips.js'
 
 const openAcl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 const names = ['a', 'a/b', 'a/b/c', 'ab'] as const
@@ -223,7 +224,7 @@ async function cleanUp(client: Client, root: string): Promise<void> {
 }
 
 if (!isApacheInstalled) {
-  test.skip('WATCHER-10: skipped, because Apache ZooKeeper (Debian: zookeeper) is not installed', () => {})
+  skipMissing('WATCHER-10', 'zookeeper')
 } else {
   test('WATCHER-10: random walks on Apache ZooKeeper come out as the model says', async (t) => {
     t.timeout(120_000)

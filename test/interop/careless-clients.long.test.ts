@@ -1,6 +1,6 @@
 /**
  * Clients that are used carelessly leave nothing behind, and Apache's servers at work. `CARELESS_SECONDS=n` takes another time,
- * `CARELESS_SEED=n` the seed of an earlier run.
+ * `SEED=n` the seed of an earlier run.
  */
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
@@ -10,9 +10,10 @@ import { startServer } from '../../src/runtime/embedded-server.js'
 import { isApacheInstalled } from './apache.js'
 import { CarelessProcesses } from './careless-processes.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
-import { atNight, isNight, runs } from '../support/runs.js'
+import { runs, seed } from '../support/runs.js'
+import { ifInstalled } from '../support/skips.js'
 
-const run = isApacheInstalled ? test : test.skip
+const run = ifInstalled(isApacheInstalled, 'zookeeper', test)
 
 /** Several at a time. */
 async function often(times: number, use: (number: number) => Promise<unknown>): Promise<void> {
@@ -40,7 +41,7 @@ const uses: Readonly<Record<string, (client: Client) => Promise<unknown>>> = {
   },
 }
 
-atNight(run)(
+run(
   'an ensemble of Apache’s servers works after clients have made very many objects and znodes',
   async (t) => {
     t.timeout(600_000)
@@ -98,15 +99,13 @@ test.serial(
 )
 
 const seconds = Number(process.env['CARELESS_SECONDS'] ?? runs(60))
-const seed = Number(process.env['CARELESS_SEED'] ?? Date.now() % 1_000_000)
 
-for (const kind of isNight ? (['zoospec', 'apache'] as const) : (['zoospec'] as const)) {
+for (const kind of ['zoospec', 'apache'] as const) {
   const runFor = kind === 'zoospec' ? test : run
   runFor(
     `CLIENT-50, LOCK-42, ${kind}: careless processes leave nothing behind, whatever fails`,
     async (t) => {
       t.timeout((seconds + 600) * 1000)
-      t.log(`CARELESS_SEED=${seed}`)
       const all = await CarelessProcesses.start(kind, seed)
       t.teardown(() => all.stop())
       await all.failUntil(Date.now() + seconds * 1000)

@@ -4,7 +4,7 @@ import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'
 import { JudgedWriters } from './judged-writers.js'
 import type { Kind } from './mixed-ensemble.js'
-import { isNight, sampleOf } from '../support/runs.js'
+import { ifInstalled, rotate } from '../support/skips.js'
 
 interface Running {
   readonly ensemble: ChangingEnsemble
@@ -154,16 +154,17 @@ const ensembles: Readonly<Record<string, readonly Kind[]>> = {
   'servers of both, zoospec’s first': ['zoospec', 'apache', 'zoospec', 'apache', 'zoospec', 'apache'],
 }
 
-for (const [turn, [whose, kinds]] of Object.entries(ensembles).entries())
-  for (const [at, [name, procedure]] of sampleOf(Object.entries(procedures), 3).entries()) {
-    if (procedure.needsBoth && new Set(kinds).size === 1) continue
-    // A procedure has its turn on one ensemble with our servers; at night on all.
-    if (!isNight && turn !== 1 + (at % 3)) continue
-    const title = `RECONFIGURATION-80, 81: ${name}, ${whose}`
-    if (kinds.includes('apache') && !isApacheInstalled)
-      test.skip(`${title} (Debian: zookeeper, not installed)`, () => {})
-    else test.serial(title, (t) => judged(t, kinds, procedure))
-  }
+const trials = Object.entries(ensembles).flatMap(([whose, kinds]) =>
+  Object.entries(procedures)
+    .filter(([, { needsBoth }]) => !needsBoth || new Set(kinds).size > 1)
+    .map(([name, procedure]) => ({ title: `RECONFIGURATION-80, 81: ${name}, ${whose}`, kinds, procedure })),
+)
+for (const [declare, { title, kinds, procedure }] of rotate(test.serial, trials, 6))
+  ifInstalled(
+    isApacheInstalled || !kinds.includes('apache'),
+    'zookeeper',
+    declare,
+  )(title, (t) => judged(t, kinds, procedure))
 
 test.serial(
   'RECONFIGURATION-22: servers that can’t change their zoo.cfg restart with the new members',

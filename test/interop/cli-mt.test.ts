@@ -1,9 +1,10 @@
 /** cli_mt, the command line of Apache's C client, works on this server. */
 import test from 'ava'
 import { assertAllowed, cliMt, run, serverFor } from './stock.js'
+import { skipMissing } from '../support/skips.js'
 
 if (cliMt === undefined) {
-  test.skip('cli_mt: skipped, because cli_mt (Debian: zookeeper-bin) is not installed', () => {})
+  skipMissing('cli_mt', 'zookeeper-bin')
 } else {
   test('cli_mt: create, set, get, exists with a watch, ephemeral, delete', async (t) => {
     const server = await serverFor(t)

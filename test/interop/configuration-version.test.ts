@@ -3,6 +3,7 @@ import test from 'ava'
 import { connectClient } from '../../src/runtime/client-socket.js'
 import { isApacheInstalled } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
+import { skipMissing } from '../support/skips.js'
 
 const enabled = ['reconfigEnabled=true']
 
@@ -19,7 +20,7 @@ for (const [about, settings] of [
 ] as const) {
   const title = `BROADCAST-101 to BROADCAST-105: Apache’s leader dies, and a server of ours, ${about}, leads whom it led`
   if (!isApacheInstalled) {
-    test.skip(`${title} (Debian: zookeeper, not installed)`, () => {})
+    skipMissing(title, 'zookeeper')
     continue
   }
   test.serial(title, async (t) => {

@@ -2,11 +2,12 @@
 import test from 'ava'
 import { runConform } from '../conform/suite/run-conform.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
+import { skipMissing } from '../support/skips.js'
 
 const apache = apacheCommand()
 
 const title = 'sessions move away from a server of Apache ZooKeeper’s that crashed'
-if (!isApacheInstalled) test.skip(`${title} (Debian: zookeeper, not installed)`, () => {})
+if (!isApacheInstalled) skipMissing(title, 'zookeeper')
 else
   test(title, async (t) => {
     const only = ['--only', 'moves away from a server that crashed'] as const

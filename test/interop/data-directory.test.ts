@@ -9,6 +9,7 @@ import { connectClient } from '../../src/runtime/client-socket.js'
 import { ask } from '../../src/runtime/four-letter-words.js'
 import { startServer } from '../../src/runtime/server.js'
 import { isApacheInstalled, startApache, wholeTree } from './apache.js'
+import { skipMissing } from '../support/skips.js'
 
 const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 const settings = ['extendedTypesEnabled=true']
@@ -57,7 +58,7 @@ async function populate(port: number, name: string): Promise<void> {
 }
 
 if (!isApacheInstalled) {
-  test.skip("data directory: skipped, because Apache's server (Debian: zookeeper) is not installed", () => {})
+  skipMissing('data directory', 'zookeeper')
 } else {
   test('a data directory goes Apache, zoospec, Apache, zoospec, with every node, Stat and ACL intact', async (t) => {
     const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-exchange-'))

@@ -6,6 +6,7 @@ import { startTcpProxy } from '../../src/runtime/tcp-proxy.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
 import { HeldWrites } from './held-writes.js'
 import { curatorCommand, python, run } from './stock.js'
+import { ifInstalled } from '../support/skips.js'
 
 const host = '127.0.0.1'
 const onlooker = { passed: () => {}, closed: () => {}, unreached: () => {} }
@@ -51,15 +52,15 @@ const stock = {
 }
 
 for (const [name, command] of Object.entries(stock)) {
-  const ifInstalled = isApacheInstalled && command !== undefined ? test.serial : test.skip
-  ifInstalled(`CLIENT-36: ${name} creates a second znode, because it looks without a sync`, async (t) => {
+  const withClient = ifInstalled(isApacheInstalled && command !== undefined, 'zookeeper', test.serial)
+  withClient(`CLIENT-36: ${name} creates a second znode, because it looks without a sync`, async (t) => {
     const [program, ...args] = command!
     const acquire = (address: string) => run(program!, [...args, address, `/${name}`])
     t.is(await znodesOf(writes, `/${name}`, acquire), 2)
   })
 }
 
-const ours = isApacheInstalled ? test.serial : test.skip
+const ours = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)
 ours('CLIENT-36, LOCK-11: zoospec’s client has one znode in a lock’s folder', async (t) => {
   const acquire = async (address: string) => {
     await using client = await connect(address)

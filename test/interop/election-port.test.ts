@@ -13,6 +13,7 @@ import { initialMessageBytes, type InitialMessage } from '../../src/wire/peer/in
 import { notificationBytes, readNotification } from '../../src/wire/peer/notification.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
 import { frame } from './bytes.js'
+import { skipMissing } from '../support/skips.js'
 
 const host = '127.0.0.1'
 const patience = 30_000
@@ -52,7 +53,7 @@ function firstMessage(socket: Socket, isWanted: (bytes: Buffer) => boolean): Pro
 }
 
 const name = 'ELECTION-70 to ELECTION-73: the messages of Apache ZooKeeper are read, and ours are understood'
-if (!isApacheInstalled) test.skip(`${name} (Debian: zookeeper, not installed)`, () => {})
+if (!isApacheInstalled) skipMissing(name, 'zookeeper')
 else
   test(name, async (t) => {
     t.timeout(2 * patience)

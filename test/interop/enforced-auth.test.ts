@@ -6,6 +6,7 @@ import test from 'ava'
 import { startServer } from '../../src/runtime/embedded-server.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { ask, buffer, headerOf, hello, int, no, ping, talk } from './bytes.js'
+import { skipMissing } from '../support/skips.js'
 
 const get = ask(7, 4, buffer('/'), no)
 const prove = (scheme: string) => ask(6, 100, int(0), buffer(scheme), buffer('ann:secret'))
@@ -59,7 +60,7 @@ test('WIRE-58: who has proved nothing is refused whatever is asked, on zoospec',
 })
 
 if (!isApacheInstalled) {
-  test.skip('WIRE-58: skipped, because Apache ZooKeeper (Debian: zookeeper) is not installed', () => {})
+  skipMissing('WIRE-58', 'zookeeper')
 } else {
   test('WIRE-58: who has proved nothing is refused whatever is asked, on Apache ZooKeeper', async (t) => {
     const apache = await startApache(undefined, ['enforce.auth.enabled=true', 'enforce.auth.schemes=digest'])

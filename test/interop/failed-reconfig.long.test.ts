@@ -5,7 +5,7 @@ import { PacketType } from '../../src/wire/peer/quorum-packet.js'
 import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'
 import type { Kind } from './mixed-ensemble.js'
-import { isNight } from '../support/runs.js'
+import { skipMissing } from '../support/skips.js'
 
 /** Server 3 has led. Server 4, which it proposed in place of server 1, doesn't run. */
 async function afterFailure(t: ExecutionContext, kind: Kind): Promise<ChangingEnsemble> {
@@ -38,8 +38,8 @@ test.serial(
 )
 
 const apache = 'RECONFIGURATION-44: Apache’s leader can’t follow the next one before it has started twice'
-if (!isApacheInstalled) test.skip(`${apache} (Debian: zookeeper, not installed)`, () => {})
-else if (isNight)
+if (!isApacheInstalled) skipMissing(apache, 'zookeeper')
+else
   test.serial(apache, async (t) => {
     const ensemble = await afterFailure(t, 'apache')
     await sleep(8000)

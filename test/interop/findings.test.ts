@@ -5,7 +5,7 @@ import { type Played, playScenario } from '../../src/conform/real/play-scenario.
 import { readCounterexampleFile } from '../../src/runtime/check/counterexample-files.js'
 import { spaceOf } from '../../src/runtime/check/requested-space.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
-import { atNight, isNight } from '../support/runs.js'
+import { atNight, ifInstalled } from '../support/skips.js'
 
 const apache = apacheCommand()
 const own = `exec "${process.execPath}" "${process.cwd()}/dist/src/cli/main.js" serve {config}`
@@ -35,21 +35,19 @@ async function play(name: string, launch: string): Promise<Played> {
   return playScenario(scenario, plain, { launch })
 }
 
-// These depend on timing, and need a quiet machine.
-for (const { name, title, broken } of isNight ? findings : []) {
-  if (isApacheInstalled)
-    test.serial(title, async (t) => {
-      t.timeout(patience)
-      let played = await play(name, apache)
-      // A server may be a moment late or early, and the others go another way.
-      for (let again = 0; again < 5 && played.broken?.rule !== broken.rule; again++)
-        played = await play(name, apache)
-      t.log(`${played.matched} of ${played.steps.length} steps`)
-      t.is(played.broken?.rule, broken.rule)
-      t.regex(played.broken?.found ?? '', broken.found)
-    })
-  else test.skip(`${title}: skipped, because Apache ZooKeeper (Debian: zookeeper) is not installed`, () => {})
-}
+// These depend on timing, need a quiet machine, and may take minutes.
+const onApache = atNight(ifInstalled(isApacheInstalled, 'zookeeper', test.serial))
+for (const { name, title, broken } of findings)
+  onApache(title, async (t) => {
+    t.timeout(patience)
+    let played = await play(name, apache)
+    // A server may be a moment late or early, and the others go another way.
+    for (let again = 0; again < 5 && played.broken?.rule !== broken.rule; again++)
+      played = await play(name, apache)
+    t.log(`${played.matched} of ${played.steps.length} steps`)
+    t.is(played.broken?.rule, broken.rule)
+    t.regex(played.broken?.found ?? '', broken.found)
+  })
 
 test('docs/testing-a-server.md shows what is found on Apache', (t) => {
   const page = readFileSync('docs/testing-a-server.md', 'utf8')
@@ -60,8 +58,7 @@ test('docs/testing-a-server.md shows what is found on Apache', (t) => {
   t.regex(last ?? '', findings[1]!.broken.found)
 })
 
-// By day, `play-scenario.long` plays it with its elections.
-atNight(test.serial)('BROADCAST-61: our servers take the same steps, and lose nothing', async (t) => {
+test.serial('BROADCAST-61: our servers take the same steps, and lose nothing', async (t) => {
   t.timeout(patience)
   const { broken, matched, steps } = await play('acknowledged-write-lost', own)
   t.is(broken, null)

@@ -6,6 +6,7 @@ import { connectClient } from '../../src/runtime/client-socket.js'
 import { open } from '../support/bench.js'
 import { isApacheInstalled } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
+import { skipMissing } from '../support/skips.js'
 
 /** Creates one znode after the other on any server, and measures the longest pause between two. */
 class Writer {
@@ -46,7 +47,7 @@ class Writer {
 
 const title = 'ELECTION-62, BROADCAST-68: three servers grow to four, and writes go on'
 
-if (!isApacheInstalled) test.skip(`${title} (Debian: zookeeper, not installed)`, () => {})
+if (!isApacheInstalled) skipMissing(title, 'zookeeper')
 else
   test(title, async (t) => {
     t.timeout(300_000)

@@ -5,9 +5,10 @@ import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
 import { judgedChains } from '../support/judged-chains.js'
 import { judgedDetails } from '../support/judged-details.js'
 import { run } from './stock.js'
+import { skipMissing } from '../support/skips.js'
 
 const java = '/usr/bin/java'
-if (!existsSync(java)) test.skip('Java’s trust stores: skipped, because Java is not installed', () => {})
+if (!existsSync(java)) skipMissing('Java’s trust stores', 'default-jdk-headless')
 else
   test('TLS-23, TLS-24, TLS-25: Java accepts what the table says', async (t) => {
     const folder = new ScratchFolder('judged-by-java')

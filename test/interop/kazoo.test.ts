@@ -2,9 +2,10 @@
 import { resolve } from 'node:path'
 import test from 'ava'
 import { assertAllowed, python, run, serverFor } from './stock.js'
+import { skipMissing } from '../support/skips.js'
 
 if (python === undefined) {
-  test.skip('kazoo: skipped, because /usr/bin/python3 with kazoo (Debian: python3-kazoo) is not installed', () => {})
+  skipMissing('kazoo', 'python3-kazoo')
 } else {
   const scripts: Readonly<Record<string, string>> = {
     kazoo_basics: 'create, read, write, watch, list, sequence, ephemeral, chroot',

@@ -9,6 +9,7 @@ import { execCommand } from '../../src/runtime/server-process.js'
 import { isKdcInstalled, startKdc } from '../support/kdc.js'
 import { jaasFile } from '../support/sasl-login.js'
 import { runs } from '../support/runs.js'
+import { skipMissing } from '../support/skips.js'
 
 const restarts = runs(20)
 /** Milliseconds in which a restarted server has to serve again. */
@@ -39,8 +40,7 @@ async function ensembleByKerberos(t: ExecutionContext) {
   return { servers, modeOf }
 }
 
-if (!isKdcInstalled)
-  test.skip('Kerberos restarts: skipped, because krb5-kdc or krb5-user is not installed', () => {})
+if (!isKdcInstalled) skipMissing('Kerberos restarts', 'krb5-kdc, krb5-user')
 else
   test('AUTHENTICATION-68: with Kerberos between the servers, each one finds its way back from every restart', async (t) => {
     t.timeout(600_000)

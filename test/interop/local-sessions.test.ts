@@ -3,13 +3,14 @@ import test from 'ava'
 import { differencesOn, superDigest } from '../support/local-session-scenarios.js'
 import { isApacheInstalled } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
+import { ifInstalled } from '../support/skips.js'
 
 const ensembles: readonly { readonly kinds: readonly Kind[]; readonly isUpgrading: boolean }[] = [
   { kinds: ['zoospec', 'apache'], isUpgrading: true },
   { kinds: ['apache', 'zoospec'], isUpgrading: false },
 ]
 
-const run = isApacheInstalled ? test.serial : test.serial.skip
+const run = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)
 for (const { kinds, isUpgrading } of ensembles)
   run(
     `SESSION-90, ${isUpgrading ? 'SESSION-96' : 'SESSION-97'}: ${kinds.join(' and ')} do what is recorded of local sessions`,

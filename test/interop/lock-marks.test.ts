@@ -4,6 +4,7 @@ import test from 'ava'
 import { connect } from '../../src/runtime/connect.js'
 import { startServer } from '../../src/runtime/embedded-server.js'
 import { curatorCommand, python, run } from './stock.js'
+import { ifInstalled } from '../support/skips.js'
 
 /** A lock and a leader that have written, each with a client that waits. */
 async function written() {
@@ -28,7 +29,7 @@ async function written() {
   }
 }
 
-const withCurator = curatorCommand === undefined ? test.skip : test
+const withCurator = ifInstalled(curatorCommand !== undefined, 'libcurator-recipes-java', test)
 withCurator(
   'LOCK-23: Curator lists the holder and who waits, and no mark (Debian: libcurator-recipes-java)',
   async (t) => {
@@ -45,7 +46,7 @@ withCurator(
   },
 )
 
-const withKazoo = python === undefined ? test.skip : test
+const withKazoo = ifInstalled(python !== undefined, 'python3-kazoo', test)
 withKazoo('LOCK-23: kazoo lists the holder and who waits, and no mark (Debian: python3-kazoo)', async (t) => {
   await using set = await written()
   const program = resolve('test/interop/kazoo_contenders.py')

@@ -4,15 +4,16 @@ import { connectClient } from '../../src/runtime/client-socket.js'
 import { open } from '../support/bench.js'
 import { isApacheInstalled, wholeTree } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
-import { sampleOf } from '../support/runs.js'
+import { ifInstalled } from '../support/skips.js'
 
 const ensembles: readonly (readonly Kind[])[] = [
   ['apache', 'apache', 'zoospec'],
   ['zoospec', 'zoospec', 'apache'],
 ]
 
-for (const kinds of sampleOf(ensembles)) {
-  const run = isApacheInstalled ? test.serial : test.skip
+const run = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)
+
+for (const kinds of ensembles) {
   run(
     `ELECTION-22: an empty ${kinds[2]} with db.autocreate=false joins two ${kinds[0]} servers`,
     async (t) => {

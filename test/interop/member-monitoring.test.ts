@@ -7,6 +7,7 @@ import { ask } from '../../src/runtime/four-letter-words.js'
 import { absentCounters, absentSummaries } from '../../src/server/metrics/absent-metrics.js'
 import { isApacheInstalled } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
+import { skipMissing } from '../support/skips.js'
 
 /** Figures of `mntr` that don't depend on time, load or the machine. */
 const figures = [
@@ -78,7 +79,7 @@ async function toldBy(port: number): Promise<Told> {
 }
 
 const name = 'mntr, srvr and conf of a leader and of an observer are those of Apache ZooKeeper'
-if (!isApacheInstalled) test.skip(`${name} (Debian: zookeeper, not installed)`, () => {})
+if (!isApacheInstalled) skipMissing(name, 'zookeeper')
 else
   test(name, async (t) => {
     t.timeout(240_000)

@@ -13,6 +13,7 @@ import { fill, filesOf, start, temporaryFolder } from '../support/data-directory
 import { logOf } from '../support/log-files.js'
 import { zxidAt } from '../support/stored-history.js'
 import { isApacheInstalled, startApache, wholeTree } from './apache.js'
+import { skipMissing } from '../support/skips.js'
 
 const disk = new FileDisk()
 const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
@@ -55,7 +56,7 @@ function createdIn(dataDir: string, zxid: bigint, before: bigint): { zxids: bigi
 }
 
 if (!isApacheInstalled) {
-  test.skip("storage of a member: skipped, because Apache's server (Debian: zookeeper) is not installed", () => {})
+  skipMissing('storage of a member', 'zookeeper')
 } else {
   test.serial('BROADCAST-41: Apache opens a log that was cut, and shows the tree at that zxid', async (t) => {
     t.timeout(240_000)

@@ -7,6 +7,7 @@ import type { Client } from '../../src/client/recording-client.js'
 import { open } from '../support/bench.js'
 import { isApacheInstalled, wholeTree } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
+import { skipMissing } from '../support/skips.js'
 
 const create = (path: string, flags: number = CreateMode.persistent): Request => ({
   op: 'create',
@@ -87,7 +88,7 @@ const ensembles: Record<string, Kind[]> = {
 for (const [about, kinds] of Object.entries(ensembles)) {
   const title = `BROADCAST-90 to BROADCAST-95: ${about}: each is killed, one loses its disk, and all have the same in the end`
   if (!isApacheInstalled) {
-    test.skip(`${title} (Debian: zookeeper, not installed)`, () => {})
+    skipMissing(title, 'zookeeper')
     continue
   }
   test.serial(title, async (t) => {

@@ -8,6 +8,7 @@ import test from 'ava'
 import { startServer } from '../../src/runtime/server.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { ask, buffer, hello, int, long, no, talk } from './bytes.js'
+import { skipMissing, skipUnless } from '../support/skips.js'
 
 const hasIpv6 = Object.values(networkInterfaces())
   .flat()
@@ -81,7 +82,7 @@ function monitored(name: string, start: () => Promise<Running>): void {
     },
   )
 
-  const onIpv6 = hasIpv6 ? test.serial : test.serial.skip
+  const onIpv6 = skipUnless(hasIpv6, 'this machine has no IPv6', test.serial)
   onIpv6(`SERVICE-38: an IPv6 address in full, on ${name}`, async (t) => {
     const { port } = await running
     const socket = createConnection({ port, host: '::1' })
@@ -118,5 +119,4 @@ if (isApacheInstalled)
   monitored('Apache ZooKeeper', () =>
     startApache(undefined, ['4lw.commands.whitelist=*', 'clientPortAddress=::']),
   )
-else
-  test.skip('monitoring: skipped on Apache ZooKeeper (Debian: zookeeper), which is not installed', () => {})
+else skipMissing('monitoring on Apache ZooKeeper', 'zookeeper')

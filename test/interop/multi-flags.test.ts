@@ -10,6 +10,7 @@ import { rules } from '../../src/rules/read-rules.js'
 import { startServer } from '../../src/runtime/server.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { ask, buffer, headerOf, hello, int, long, talk } from './bytes.js'
+import { skipMissing } from '../support/skips.js'
 
 type CreateOp = Extract<MultiOp, { flags: number }>['op']
 
@@ -131,4 +132,4 @@ plays('zoospec', async () => {
   }
 })
 if (isApacheInstalled) plays('Apache ZooKeeper', () => startApache(undefined, ['extendedTypesEnabled=true']))
-else test.skip('TREE-82: skipped on Apache ZooKeeper (Debian: zookeeper), which is not installed', () => {})
+else skipMissing('TREE-82 on Apache ZooKeeper', 'zookeeper')

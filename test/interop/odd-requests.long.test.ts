@@ -6,6 +6,7 @@ import { startServer } from '../../src/runtime/embedded-server.js'
 import { OddRequests } from '../support/odd-requests.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { ask, headerOf, hello, talk } from './bytes.js'
+import { skipMissing } from '../support/skips.js'
 
 const connections = 40
 const requests = 100
@@ -35,7 +36,7 @@ async function answersOf(port: number, sent: readonly Buffer[]): Promise<string[
 }
 
 if (!isApacheInstalled) {
-  test.skip('odd requests: skipped, because Apache ZooKeeper (Debian: zookeeper) is not installed', () => {})
+  skipMissing('odd requests', 'zookeeper')
 } else {
   test('WIRE-42, WIRE-45, TREE-10 to TREE-83: odd requests come to the same as on Apache ZooKeeper', async (t) => {
     const apache = await startApache(undefined, [], ['-Dznode.container.checkIntervalMs=3600000'])

@@ -9,6 +9,7 @@ import { readSpecPage } from '../../src/rules/spec-page.js'
 import { Bench } from '../support/bench.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { ask, buffer, headerOf, hello, int, long, no, ping, talk } from './bytes.js'
+import { skipMissing } from '../support/skips.js'
 
 interface Row {
   readonly op: Request['op']
@@ -187,5 +188,4 @@ plays('zoospec', async () => {
 })
 if (isApacheInstalled)
   plays('Apache ZooKeeper', () => startApache(undefined, ['maxClientCnxns=0', 'extendedTypesEnabled=true']))
-else
-  test.skip('Operations at a glance: skipped on Apache ZooKeeper (Debian: zookeeper), not installed', () => {})
+else skipMissing('Operations at a glance on Apache ZooKeeper', 'zookeeper')

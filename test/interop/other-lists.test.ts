@@ -3,11 +3,12 @@ import test from 'ava'
 import { freePorts } from '../../src/runtime/free-ports.js'
 import { isApacheInstalled } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
+import { skipMissing } from '../support/skips.js'
 
 const title =
   'ELECTION-62, ELECTION-70, BROADCAST-68: servers that nobody has in the list yet follow, and one that has moved is back at once'
 
-if (!isApacheInstalled) test.skip(`${title} (Debian: zookeeper, not installed)`, () => {})
+if (!isApacheInstalled) skipMissing(title, 'zookeeper')
 else
   test(title, async (t) => {
     t.timeout(180_000)

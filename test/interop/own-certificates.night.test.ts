@@ -7,6 +7,7 @@ import { ownCertificates } from '../../src/runtime/tls/own-certificates.js'
 import { readStore } from '../../src/runtime/tls/store-file.js'
 import { Authority, extendedKeyUsage } from '../support/certificates.js'
 import { run } from './stock.js'
+import { skipMissing } from '../support/skips.js'
 
 const past = [2001, 2010] as const
 
@@ -29,7 +30,7 @@ const stores: readonly (readonly string[])[] = [
 ]
 
 const java = '/usr/bin/java'
-if (!existsSync(java)) test.skip('Java’s key stores: skipped, because Java is not installed', () => {})
+if (!existsSync(java)) skipMissing('Java’s key stores', 'default-jdk-headless')
 else
   test('TLS-26: a server shows the certificates that Java would show', async (t) => {
     const folder = new ScratchFolder('own-certificates')

@@ -2,7 +2,7 @@
 import test from 'ava'
 import { conformPeer } from '../conform/peer/run-verb.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
-import { sampleOf } from '../support/runs.js'
+import { atNight, ifInstalled, rotate } from '../support/skips.js'
 
 const apache = apacheCommand()
 const waivers = 'docs/waivers/apache-3.8.0-peers.txt'
@@ -25,33 +25,27 @@ const known = {
   'SERVICE-62': ['SERVICE-62', 'SERVICE-62'],
 }
 
-for (const [only, rules] of sampleOf(Object.entries(known))) {
-  const name = `cases of ${only} find what Apache ZooKeeper is known to do otherwise`
-  if (!isApacheInstalled) test.skip(`${name} (Debian: zookeeper, not installed)`, () => {})
-  else
-    test.serial(name, async (t) => {
-      t.timeout(180_000)
-      const { code, text } = await conformPeer(apache, '--only', only, '--waive', waivers, '--json')
-      t.is(code, 0, text)
-      const broken = (JSON.parse(text) as Told).results.filter(({ outcome }) => outcome === 'broken')
-      t.deepEqual(broken.map(({ rule }) => rule).toSorted(), rules)
-      for (const { waived } of broken) t.regex(waived ?? '', /docs\/findings\.md#/)
-    })
+const withApache = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)
+
+for (const [declare, [only, rules]] of rotate(withApache, Object.entries(known))) {
+  declare(`cases of ${only} find what Apache ZooKeeper is known to do otherwise`, async (t) => {
+    t.timeout(180_000)
+    const { code, text } = await conformPeer(apache, '--only', only, '--waive', waivers, '--json')
+    t.is(code, 0, text)
+    const broken = (JSON.parse(text) as Told).results.filter(({ outcome }) => outcome === 'broken')
+    t.deepEqual(broken.map(({ rule }) => rule).toSorted(), rules)
+    for (const { waived } of broken) t.regex(waived ?? '', /docs\/findings\.md#/)
+  })
 }
 
-const generated = 'generated schedules find it too, without being told where to look'
-if (!isApacheInstalled) test.skip(`${generated} (Debian: zookeeper, not installed)`, () => {})
-else if (process.env['SCHEDULES'] === undefined)
-  test.skip(`${generated} (it takes two minutes: npm run schedules)`, () => {})
-else
-  test.serial(generated, async (t) => {
-    t.timeout(540_000)
-    const flags = ['--only', 'ELECTION-20', '--walks', '13', '--seed', '2', '--waive', waivers, '--json']
-    const { code, text } = await conformPeer(apache, ...flags)
-    t.is(code, 0, text)
-    const { results } = JSON.parse(text) as Told
-    const broken = new Set(results.filter(({ outcome }) => outcome === 'broken').map(({ rule }) => rule))
-    // On a busy machine, a schedule may diverge and miss the deviation.
-    const found = ['BROADCAST-55', 'BROADCAST-58', 'BROADCAST-61'].filter((rule) => broken.has(rule))
-    t.true(found.length >= 2, `found ${found.join(', ')}`)
-  })
+atNight(withApache)('generated schedules find it too, without being told where to look', async (t) => {
+  t.timeout(540_000)
+  const flags = ['--only', 'ELECTION-20', '--walks', '13', '--seed', '2', '--waive', waivers, '--json']
+  const { code, text } = await conformPeer(apache, ...flags)
+  t.is(code, 0, text)
+  const { results } = JSON.parse(text) as Told
+  const broken = new Set(results.filter(({ outcome }) => outcome === 'broken').map(({ rule }) => rule))
+  // On a busy machine, a schedule may diverge and miss the deviation.
+  const found = ['BROADCAST-55', 'BROADCAST-58', 'BROADCAST-61'].filter((rule) => broken.has(rule))
+  t.true(found.length >= 2, `found ${found.join(', ')}`)
+})

@@ -10,6 +10,7 @@ import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
 import { execCommand, ServerProcess } from '../../src/runtime/server-process.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
 import { alertExpressions, dashboardNames } from './prometheus-names.js'
+import { skipMissing } from '../support/skips.js'
 
 const program = '/usr/bin/prometheus'
 const patience = 60_000
@@ -68,7 +69,7 @@ class Prometheus {
 }
 
 const name = 'published dashboards and alert rules for Prometheus find data in an ensemble'
-if (!existsSync(program)) test.skip(`${name} (Debian: prometheus, not installed)`, () => {})
+if (!existsSync(program)) skipMissing(name, 'prometheus')
 else
   test(name, async (t) => {
     t.timeout(2 * patience)

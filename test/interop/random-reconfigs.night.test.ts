@@ -6,6 +6,7 @@ import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'
 import { JudgedWriters } from './judged-writers.js'
 import type { Kind } from './mixed-ensemble.js'
+import { skipMissing } from '../support/skips.js'
 
 const seed = Number(process.env['SEED'] ?? 1)
 const duration = 30_000
@@ -26,8 +27,7 @@ const ensembles: Readonly<Record<string, readonly Kind[]>> = {
 
 for (const [whose, kinds] of Object.entries(ensembles)) {
   const title = `RECONFIGURATION-80, 81, 85: random changes while ${whose} are killed, seed ${seed}`
-  if (kinds.includes('apache') && !isApacheInstalled)
-    test.skip(`${title} (Debian: zookeeper, not installed)`, () => {})
+  if (kinds.includes('apache') && !isApacheInstalled) skipMissing(title, 'zookeeper')
   else
     test.serial(title, async (t) => {
       t.timeout(duration + 120_000)

@@ -4,9 +4,10 @@ import { resolve } from 'node:path'
 import test from 'ava'
 import { MixedEnsemble } from './mixed-ensemble.js'
 import { python } from './stock.js'
+import { skipMissing } from '../support/skips.js'
 
 if (python === undefined) {
-  test.skip('kazoo: skipped, because /usr/bin/python3 with kazoo (Debian: python3-kazoo) is not installed', () => {})
+  skipMissing('kazoo', 'python3-kazoo')
 } else {
   test('SERVICE-80: kazoo reads while there is no quorum, and writes when there is one', async (t) => {
     const ensemble = await MixedEnsemble.of(['zoospec', 'zoospec', 'zoospec'], ['readonlymode.enabled=true'])

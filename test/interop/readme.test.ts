@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { verbs } from '../../src/cli/verbs.js'
 import { assertAllowed, python, run, serverFor, zkCli } from './stock.js'
+import { ifInstalled } from '../support/skips.js'
 
 const readme = readFileSync('README.md', 'utf8')
 
@@ -70,7 +71,7 @@ test("the README's ensemble finds ports of its own beside a server, and elects a
   t.notRegex(output, /has ended/)
 })
 
-const shell = zkCli === undefined ? test.skip : test
+const shell = ifInstalled(zkCli !== undefined, 'zookeeper', test)
 shell('the zkCli session creates, reads, and sees its watch fire', async (t) => {
   const server = await serverFor(t)
   const [call, ...lines] = blocks(running, 'sh')[0]!.trim().split('\n')
@@ -84,7 +85,7 @@ shell('the zkCli session creates, reads, and sees its watch fire', async (t) => 
   await assertAllowed(t, server)
 })
 
-const script = python === undefined ? test.skip : test
+const script = ifInstalled(python !== undefined, 'python3-kazoo', test)
 script('the kazoo script reads what it wrote, and sees the ephemeral vanish', async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'zoospec-readme-'))
   t.teardown(() => rmSync(folder, { recursive: true, force: true }))

@@ -1,10 +1,10 @@
 /** Locks, leaders, members, semaphores and counters of several processes hold while servers, connections and processes fail. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
-import { sampleOf } from '../support/runs.js'
 import { isApacheInstalled } from './apache.js'
 import { RecipeProcesses } from './recipe-processes.js'
 import { sessionTimeout } from './recipes-on-trial.js'
+import { ifInstalled, rotate } from '../support/skips.js'
 
 const faults: Readonly<Record<string, (all: RecipeProcesses) => Promise<void>>> = {
   'the leading server is killed': async ({ ensemble }) => {
@@ -30,9 +30,9 @@ const faults: Readonly<Record<string, (all: RecipeProcesses) => Promise<void>>> 
   },
 }
 
-for (const [fault, happen] of sampleOf(Object.entries(faults), 3))
-  for (const kind of sampleOf(['zoospec', 'apache'] as const)) {
-    const run = kind === 'zoospec' || isApacheInstalled ? test.serial : test.skip
+for (const [declare, [fault, happen]] of rotate(test.serial, Object.entries(faults), 3))
+  for (const kind of ['zoospec', 'apache'] as const) {
+    const run = ifInstalled(kind === 'zoospec' || isApacheInstalled, 'zookeeper', declare)
     run(`LOCK-40, MEMBERSHIP-33, ${kind}: recipes hold when ${fault}`, async (t) => {
       const all = await RecipeProcesses.start(kind)
       try {

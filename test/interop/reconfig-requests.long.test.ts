@@ -7,7 +7,7 @@ import { freeMembers } from '../../src/runtime/ensemble-processes.js'
 import { type Asked, reconfigOf, requests, requestsToOne } from '../support/reconfig-requests.js'
 import { isApacheInstalled } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
-import { sampleOf } from '../support/runs.js'
+import { ifInstalled, skipUnless } from '../support/skips.js'
 
 const outside = Object.values(networkInterfaces())
   .flat()
@@ -51,11 +51,14 @@ const ensembles: readonly (readonly Kind[])[] = [
   ['zoospec'],
   ['apache'],
 ]
-for (const kinds of sampleOf(ensembles, 2))
-  if (isApacheInstalled && outside !== undefined)
-    test.serial(`${title} to ${kinds.join(' and ')}`, async (t) => {
-      t.timeout(60_000)
-      if (kinds.length > 1) await plays(t, kinds, [], requests)
-      else await plays(t, kinds, ['standaloneEnabled=false'], requestsToOne)
-    })
-  else test.skip(`${title} to ${kinds.join(' and ')} (needs Debian’s zookeeper, and a network)`, () => {})
+const withNetwork = skipUnless(outside !== undefined, 'this machine has only a loopback address', test.serial)
+for (const kinds of ensembles)
+  ifInstalled(
+    isApacheInstalled,
+    'zookeeper',
+    withNetwork,
+  )(`${title} to ${kinds.join(' and ')}`, async (t) => {
+    t.timeout(60_000)
+    if (kinds.length > 1) await plays(t, kinds, [], requests)
+    else await plays(t, kinds, ['standaloneEnabled=false'], requestsToOne)
+  })

@@ -9,7 +9,7 @@ import { execCommand } from '../../src/runtime/server-process.js'
 import { open } from '../support/bench.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
 import { HeldWrites } from './held-writes.js'
-import { atNight } from '../support/runs.js'
+import { ifInstalled } from '../support/skips.js'
 
 const program = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
 const zoospecCommand = execCommand(process.execPath, program, 'serve', '{config}')
@@ -74,7 +74,7 @@ async function withWrites(command: string, run: (writes: HeldWrites) => Promise<
   }
 }
 
-const ifApache = atNight(isApacheInstalled ? test.serial : test.skip)
+const ifApache = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)
 
 ifApache('SERVICE-55, CLIENT-36: Apache’s followers show an unanswered write only after a sync', (t) =>
   withWrites(apacheCommand(), async (writes) => {

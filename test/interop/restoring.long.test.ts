@@ -10,10 +10,10 @@ import { backUpStopped, restoreStopped } from '../../src/runtime/stopped-data.js
 import { temporaryFolder } from '../support/data-directory.js'
 import { isApacheInstalled, wholeTree } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
-import { atNight } from '../support/runs.js'
+import { ifInstalled } from '../support/skips.js'
 
 const create = (path: string): Request => ({ op: 'create', path, data: null, acl: openAcl, flags: 0 })
-const testWithApache = isApacheInstalled ? test.serial : test.skip
+const testWithApache = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)
 
 const clientOf = (ensemble: MixedEnsemble, sid: number): Promise<Client> =>
   connectWhenReady({ host: '127.0.0.1', port: ensemble.clientPort(sid) })
@@ -58,30 +58,27 @@ testWithApache('RESTORATION-12: a leader of Apache’s servers restores nothing'
   }
 })
 
-atNight(testWithApache)(
-  'RESTORATION-40, RESTORATION-41: Apache’s servers start with a restored tree',
-  async (t) => {
-    t.timeout(300_000)
-    const ensemble = await MixedEnsemble.of(['apache', 'zoospec', 'apache'])
-    const stopAll = () => Promise.all(ensemble.sids.map((sid) => ensemble.kill(sid)))
-    const dataOf = (sid: number) => ({ dataDir: ensemble.dataDir(sid), dataLogDir: null, logger: silent })
-    try {
-      ensemble.startAll()
-      await ensemble.untilServing(1, 2, 3)
-      await write(ensemble, '/kept')
-      await stopAll()
-      const backup = await backUpStopped(dataOf(1), temporaryFolder(t))
-      ensemble.startAll()
-      await ensemble.untilServing(1, 2, 3)
-      await write(ensemble, '/later')
-      await stopAll()
-      for (const sid of ensemble.sids) await restoreStopped(dataOf(sid), createReadStream(backup))
-      ensemble.startAll()
-      await ensemble.untilServing(1, 2, 3)
-      await write(ensemble, '/after')
-      t.deepEqual(await names(ensemble), Array(3).fill('/ /after /kept'))
-    } finally {
-      await ensemble.stop()
-    }
-  },
-)
+testWithApache('RESTORATION-40, RESTORATION-41: Apache’s servers start with a restored tree', async (t) => {
+  t.timeout(300_000)
+  const ensemble = await MixedEnsemble.of(['apache', 'zoospec', 'apache'])
+  const stopAll = () => Promise.all(ensemble.sids.map((sid) => ensemble.kill(sid)))
+  const dataOf = (sid: number) => ({ dataDir: ensemble.dataDir(sid), dataLogDir: null, logger: silent })
+  try {
+    ensemble.startAll()
+    await ensemble.untilServing(1, 2, 3)
+    await write(ensemble, '/kept')
+    await stopAll()
+    const backup = await backUpStopped(dataOf(1), temporaryFolder(t))
+    ensemble.startAll()
+    await ensemble.untilServing(1, 2, 3)
+    await write(ensemble, '/later')
+    await stopAll()
+    for (const sid of ensemble.sids) await restoreStopped(dataOf(sid), createReadStream(backup))
+    ensemble.startAll()
+    await ensemble.untilServing(1, 2, 3)
+    await write(ensemble, '/after')
+    t.deepEqual(await names(ensemble), Array(3).fill('/ /after /kept'))
+  } finally {
+    await ensemble.stop()
+  }
+})

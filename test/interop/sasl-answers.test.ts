@@ -5,6 +5,7 @@ import { connectClient } from '../../src/runtime/client-socket.js'
 import { startServer } from '../../src/runtime/embedded-server.js'
 import { digestModule, jaasFile, login } from '../support/sasl-login.js'
 import { isApacheInstalled, startApache } from './apache.js'
+import { ifInstalled } from '../support/skips.js'
 
 const { AuthFailed, InvalidACL, NoAuth, Ok, SessionClosedRequireSaslAuth } = ErrorCode
 
@@ -116,7 +117,7 @@ for (const [line, expected] of Object.entries(exchanges)) {
     await compare(t, server.port, expected)
   })
 
-  const apache = isApacheInstalled ? test : test.skip
+  const apache = ifInstalled(isApacheInstalled, 'zookeeper', test)
   apache(`AUTHENTICATION-20 to AUTHENTICATION-42: the answers of Apache ZooKeeper ${title}`, async (t) => {
     const server = await startApache(undefined, lines, [
       `-Djava.security.auth.login.config=${jaasFile(t, users)}`,

@@ -10,6 +10,7 @@ import { isKdcInstalled, startKdc } from '../support/kdc.js'
 import { digestModule, jaasFile } from '../support/sasl-login.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { python, run, zkCli } from './stock.js'
+import { ifInstalled, skipMissing } from '../support/skips.js'
 
 const main = resolve('dist/src/cli/main.js')
 const provider = 'authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider'
@@ -71,8 +72,10 @@ async function byJava(port: number, jaas: string, ...options: string[]): Promise
 const users = { Server: `${digestModule} user_ann="annsecret"` }
 const ann = { username: 'ann', password: 'annsecret' }
 
+const withKdc = ifInstalled(isKdcInstalled, 'krb5-kdc, krb5-user', test)
+
 if (zkCli === undefined || python === undefined || !existsSync('/usr/lib/python3/dist-packages/puresasl'))
-  test.skip('SASL: skipped, because zookeeper, python3-kazoo or python3-pure-sasl is not installed', () => {})
+  skipMissing('SASL', 'zookeeper, python3-kazoo, python3-pure-sasl')
 else {
   test('AUTHENTICATION-30: zkCli and kazoo authenticate by DIGEST-MD5', async (t) => {
     const file = jaasFile(t, { ...users, Client: `${digestModule} username="ann" password="annsecret"` })
@@ -95,25 +98,23 @@ else {
     t.regex(await byJava(await startOwn(t, file, [provider]), file), /state:AuthFailed/)
   })
 
-  if (!isKdcInstalled)
-    test.skip('Kerberos: skipped, because krb5-kdc or krb5-user is not installed', () => {})
-  else
-    test('AUTHENTICATION-31: zkCli, kazoo and this client authenticate by Kerberos', async (t) => {
-      const kdc = await startKdc(t)
-      const file = jaasFile(t, { Server: kdc.login('zookeeper/localhost'), Client: kdc.login('ann') })
-      const config = `KRB5_CONFIG=${kdc.config}`
-      const port = await startOwn(t, file, demanding, [config])
-      const bob = [config, `KRB5CCNAME=${kdc.ticket('bob')}`]
-      const script = resolve('test/interop/kazoo_sasl.py')
-      const { output } = await run('env', [...bob, python!, script, `localhost:${port}`, 'GSSAPI'])
-      t.regex(output, /^acl sasl bob@ZOOSPEC.TEST$/m)
-      const server = { serverPrincipal: 'zookeeper/HOST' }
-      t.regex((await run('env', [...bob, ...own(port, server)])).output, /^welcome$/m)
-      t.is(await byJava(port, file, `-Djava.security.krb5.conf=${kdc.config}`), 'ann@ZOOSPEC.TEST')
-    })
+  withKdc('AUTHENTICATION-31: zkCli, kazoo and this client authenticate by Kerberos', async (t) => {
+    const kdc = await startKdc(t)
+    const file = jaasFile(t, { Server: kdc.login('zookeeper/localhost'), Client: kdc.login('ann') })
+    const config = `KRB5_CONFIG=${kdc.config}`
+    const port = await startOwn(t, file, demanding, [config])
+    const bob = [config, `KRB5CCNAME=${kdc.ticket('bob')}`]
+    const script = resolve('test/interop/kazoo_sasl.py')
+    const { output } = await run('env', [...bob, python!, script, `localhost:${port}`, 'GSSAPI'])
+    t.regex(output, /^acl sasl bob@ZOOSPEC.TEST$/m)
+    const server = { serverPrincipal: 'zookeeper/HOST' }
+    t.regex((await run('env', [...bob, ...own(port, server)])).output, /^welcome$/m)
+    t.is(await byJava(port, file, `-Djava.security.krb5.conf=${kdc.config}`), 'ann@ZOOSPEC.TEST')
+  })
 
-  if (isKdcInstalled)
-    test('AUTHENTICATION-32: only users of the default realm lose it, whatever the server’s own realm is', async (t) => {
+  withKdc(
+    'AUTHENTICATION-32: only users of the default realm lose it, whatever the server’s own realm is',
+    async (t) => {
       const kdc = await startKdc(t)
       const file = jaasFile(t, { Server: kdc.login('zookeeper/localhost') })
       const client = [`KRB5_CONFIG=${kdc.config}`, `KRB5CCNAME=${kdc.ticket('bob')}`, python!]
@@ -127,10 +128,11 @@ else {
         const { output } = await run('env', [...client, script, `localhost:${port}`, 'GSSAPI'])
         t.is(/^acl sasl (.*)$/m.exec(output)?.[1], name, output)
       }
-    })
+    },
+  )
 }
 
-if (!isApacheInstalled) test.skip('SASL: skipped, because Apache ZooKeeper is not installed', () => {})
+if (!isApacheInstalled) skipMissing('SASL', 'zookeeper')
 else {
   test('CLIENT-19: this client authenticates with Apache’s server by DIGEST-MD5', async (t) => {
     const apache = await startApache(undefined, demanding, [
@@ -143,16 +145,15 @@ else {
     t.regex((await run(node!, wrong)).output, /connect: AuthFailed; the server refuses the SASL credentials/)
   })
 
-  if (isKdcInstalled)
-    test('CLIENT-19: this client authenticates with Apache’s server by Kerberos', async (t) => {
-      const kdc = await startKdc(t)
-      const apache = await startApache(undefined, demanding, [
-        `-Djava.security.auth.login.config=${jaasFile(t, { Server: kdc.login('zookeeper/localhost') })}`,
-        `-Djava.security.krb5.conf=${kdc.config}`,
-      ])
-      t.teardown(() => apache.stop())
-      const environment = [`KRB5_CONFIG=${kdc.config}`, `KRB5CCNAME=${kdc.ticket('ann')}`]
-      const client = own(apache.port, { serverPrincipal: 'zookeeper/HOST' })
-      t.regex((await run('env', [...environment, ...client])).output, /^welcome$/m)
-    })
+  withKdc('CLIENT-19: this client authenticates with Apache’s server by Kerberos', async (t) => {
+    const kdc = await startKdc(t)
+    const apache = await startApache(undefined, demanding, [
+      `-Djava.security.auth.login.config=${jaasFile(t, { Server: kdc.login('zookeeper/localhost') })}`,
+      `-Djava.security.krb5.conf=${kdc.config}`,
+    ])
+    t.teardown(() => apache.stop())
+    const environment = [`KRB5_CONFIG=${kdc.config}`, `KRB5CCNAME=${kdc.ticket('ann')}`]
+    const client = own(apache.port, { serverPrincipal: 'zookeeper/HOST' })
+    t.regex((await run('env', [...environment, ...client])).output, /^welcome$/m)
+  })
 }

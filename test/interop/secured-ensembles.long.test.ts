@@ -11,9 +11,9 @@ import { jaasFile } from '../support/sasl-login.js'
 import { Secrets } from '../support/secured-members.js'
 import { isApacheInstalled } from './apache.js'
 import { MixedEnsemble, type Settings } from './mixed-ensemble.js'
-import { atNight, sampleOf } from '../support/runs.js'
+import { ifInstalled, rotate, skipMissing } from '../support/skips.js'
 
-const tested = isApacheInstalled ? test.serial : test.serial.skip
+const tested = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)
 
 /** Certificates and passwords, for one test. */
 function secretsFor(t: ExecutionContext): Secrets {
@@ -78,8 +78,8 @@ const secured = Object.entries<(secrets: Secrets) => readonly string[]>({
   'AUTHENTICATION-61, AUTHENTICATION-62: with quorum.auth.serverRequireSasl': authenticated,
 })
 
-for (const [title, settingsOf] of sampleOf(secured))
-  tested(`${title}, each server leads the others`, async (t) => {
+for (const [declare, [title, settingsOf]] of rotate(tested, secured))
+  declare(`${title}, each server leads the others`, async (t) => {
     t.timeout(240_000)
     const secrets = secretsFor(t)
     const option = `${jaas}=${secrets.jaas()}`
@@ -90,9 +90,9 @@ for (const [title, settingsOf] of sampleOf(secured))
   })
 
 const kerberos = 'AUTHENTICATION-68: with Kerberos, each server leads the others'
-if (!isKdcInstalled) test.skip(`${kerberos} (Debian: krb5-kdc and krb5-user, not installed)`, () => {})
+if (!isKdcInstalled) skipMissing(kerberos, 'krb5-kdc, krb5-user')
 else
-  atNight(tested)(kerberos, async (t) => {
+  tested(kerberos, async (t) => {
     t.timeout(240_000)
     const kdc = await startKdc(t)
     process.env['KRB5_CONFIG'] = kdc.config

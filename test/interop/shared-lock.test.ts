@@ -4,7 +4,7 @@ import test from 'ava'
 import { connect } from '../../src/runtime/connect.js'
 import { startServer } from '../../src/runtime/embedded-server.js'
 import { curatorCommand, python, run } from './stock.js'
-import { isNight } from '../support/runs.js'
+import { ifInstalled, skipMissing } from '../support/skips.js'
 
 const turns = 20
 
@@ -25,9 +25,9 @@ const others: Readonly<Record<string, readonly (Program | undefined)[]>> = {
   'both Curator and kazoo': [curator, kazoo && ((...args) => kazoo(...args, '-lock-'))],
 }
 
-for (const [name, programs] of Object.entries(others).slice(isNight ? 0 : -1))
+for (const [name, programs] of Object.entries(others))
   if (programs.includes(undefined))
-    test.skip(`a lock shared with ${name}: skipped, because it is not installed`, () => {})
+    skipMissing(`a lock shared with ${name}`, 'libcurator-recipes-java, python3-kazoo')
   else
     test(`LOCK-12: no addition under a lock shared with ${name} gets lost`, async (t) => {
       await using server = await startServer()
@@ -54,7 +54,7 @@ for (const [name, programs] of Object.entries(others).slice(isNight ? 0 : -1))
       t.is((await client.getData('/sum')).data.toString(), String(2 * turns + added))
     })
 
-const withKazoo = python === undefined ? test.skip : test
+const withKazoo = ifInstalled(python !== undefined, 'python3-kazoo', test)
 withKazoo(
   'a Lock of kazoo can be used again if its folder is no container (Debian: python3-kazoo)',
   async (t) => {

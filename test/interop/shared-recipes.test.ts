@@ -6,10 +6,11 @@ import test from 'ava'
 import { connect } from '../../src/runtime/connect.js'
 import { startServer } from '../../src/runtime/embedded-server.js'
 import { curatorCommand } from './stock.js'
+import { ifInstalled } from '../support/skips.js'
 
-const ifInstalled = curatorCommand === undefined ? test.skip : test
+const withCurator = ifInstalled(curatorCommand !== undefined, 'libcurator-recipes-java', test)
 
-ifInstalled(
+withCurator(
   'LOCK-15, SEMAPHORE-11, COUNTER-10: Curator respects what zoospec’s client holds, and adds to its counter',
   async (t) => {
     t.timeout(60_000)

@@ -6,6 +6,7 @@ import { isApacheInstalled } from './apache.js'
 import type { Change } from './changing-ensemble.js'
 import type { Kind } from './mixed-ensemble.js'
 import { create, splitByForgotten, splitByPending, threeServers } from './split-ensembles.js'
+import { skipMissing } from '../support/skips.js'
 
 const changes: Readonly<Record<string, Change>> = {
   'one of three servers is replaced': { vote: [4], leave: [1] },
@@ -14,7 +15,7 @@ const changes: Readonly<Record<string, Change>> = {
 
 for (const [what, change] of Object.entries(changes)) {
   const title = `RECONFIGURATION-40: ${what}, and Apache’s servers become two ensembles`
-  if (!isApacheInstalled) test.skip(`${title} (Debian: zookeeper, not installed)`, () => {})
+  if (!isApacheInstalled) skipMissing(title, 'zookeeper')
   else
     test.serial(title, async (t) => {
       const ensemble = await splitByPending(t, change)
@@ -53,8 +54,7 @@ const safe: readonly Safe[] = [
 
 for (const { what, members, joining, change } of safe) {
   const title = `RECONFIGURATION-40: ${what}, and only one side has a leader`
-  if (joining === 'apache' && !isApacheInstalled)
-    test.skip(`${title} (Debian: zookeeper, not installed)`, () => {})
+  if (joining === 'apache' && !isApacheInstalled) skipMissing(title, 'zookeeper')
   else
     test.serial(title, async (t) => {
       const ensemble = await threeServers(t, members, joining)
@@ -76,7 +76,7 @@ for (const { what, members, joining, change } of safe) {
 
 const forgotten =
   'BROADCAST-100: Apache’s servers forget a configuration that they have acknowledged when they start twice'
-if (!isApacheInstalled) test.skip(`${forgotten} (Debian: zookeeper, not installed)`, () => {})
+if (!isApacheInstalled) skipMissing(forgotten, 'zookeeper')
 else
   test.serial(forgotten, async (t) => {
     const ensemble = await splitByForgotten(t)

@@ -8,6 +8,7 @@ import { open } from '../support/bench.js'
 import { shipped } from '../support/procedures.js'
 import { isApacheInstalled } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
+import { ifInstalled } from '../support/skips.js'
 
 const create = async (port: number, path: string): Promise<number> => {
   const client = await connectClient({ port, timeOut: 10_000 })
@@ -41,7 +42,7 @@ async function follow(ensemble: MixedEnsemble, step: OperatorStep): Promise<void
 }
 
 for (const kind of ['apache', 'zoospec'] as const satisfies readonly Kind[]) {
-  const run = kind === 'apache' && !isApacheInstalled ? test.serial.skip : test.serial
+  const run = ifInstalled(kind !== 'apache' || isApacheInstalled, 'zookeeper', test.serial)
 
   run(`BROADCAST-71: ${kind} loses all data when one server becomes three at once`, async (t) => {
     t.timeout(180_000)

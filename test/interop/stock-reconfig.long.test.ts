@@ -7,7 +7,7 @@ import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
 import { curatorCommand, python, run, zkCli } from './stock.js'
-import { atNight, isNight } from '../support/runs.js'
+import { ifInstalled } from '../support/skips.js'
 
 // The password is "test".
 const settings = [
@@ -22,8 +22,12 @@ async function threeServers(kind: Kind): Promise<MixedEnsemble> {
   return ensemble
 }
 
-for (const kind of isNight ? (['apache', 'zoospec'] as const) : (['zoospec'] as const)) {
-  const ifPython = isApacheInstalled && python !== undefined ? test.serial : test.skip
+for (const kind of ['apache', 'zoospec'] as const) {
+  const ifPython = ifInstalled(
+    isApacheInstalled && python !== undefined,
+    'zookeeper, python3-kazoo',
+    test.serial,
+  )
   ifPython(`kazoo’s tests of reconfig pass on servers of ${kind}`, async (t) => {
     t.timeout(120_000)
     const ensemble = await threeServers(kind)
@@ -38,7 +42,7 @@ for (const kind of isNight ? (['apache', 'zoospec'] as const) : (['zoospec'] as 
     t.regex(output, /3 passed/)
   })
 
-  const ifCli = zkCli === undefined ? test.skip : test.serial
+  const ifCli = ifInstalled(zkCli !== undefined, 'zookeeper', test.serial)
   ifCli(`zkCli: reconfig and config on servers of ${kind}`, async (t) => {
     t.timeout(120_000)
     const ensemble = await ChangingEnsemble.of([kind, kind, kind])
@@ -75,8 +79,8 @@ for (const kind of isNight ? (['apache', 'zoospec'] as const) : (['zoospec'] as 
     )
   })
 
-  const ifCurator = curatorCommand === undefined ? test.skip : test.serial
-  atNight(ifCurator)(`Curator follows the members of servers of ${kind}`, async (t) => {
+  const ifCurator = ifInstalled(curatorCommand !== undefined, 'libcurator-recipes-java', test.serial)
+  ifCurator(`Curator follows the members of servers of ${kind}`, async (t) => {
     t.timeout(120_000)
     const ensemble = await ChangingEnsemble.of([kind, kind, kind, kind])
     t.teardown(() => ensemble.stop())

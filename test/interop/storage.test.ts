@@ -13,6 +13,7 @@ import { later, leaveFuzzySnapshot, ofAnn, readable, readByAnn, unlisted } from 
 import { logOf, recordStarts } from '../support/log-files.js'
 import { create, fill, filesOf, refused, start, temporaryFolder } from '../support/data-directory.js'
 import { ApacheRefuses, apacheJar, isApacheInstalled, startApache, wholeTree } from './apache.js'
+import { skipMissing } from '../support/skips.js'
 
 const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 
@@ -53,7 +54,7 @@ async function threeLogs(t: ExecutionContext): Promise<{ dataDir: string; logs: 
 }
 
 if (!isApacheInstalled) {
-  test.skip("storage: skipped, because Apache's server (Debian: zookeeper) is not installed", () => {})
+  skipMissing('storage', 'zookeeper')
 } else {
   test.serial(
     'ZOOKEEPER-2967: both refuse a dataLogDir that was named later, and swapped folders',

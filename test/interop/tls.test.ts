@@ -9,6 +9,7 @@ import { ann, authority, certificates, clientWith, ownKeyStore, secured } from '
 import { configOf } from '../server/keys/keyed-server.js'
 import { apacheClassPath, isApacheInstalled, startApache } from './apache.js'
 import { assertAllowed, python, run, serverFor } from './stock.js'
+import { skipMissing } from '../support/skips.js'
 
 /** The options of Java for a key store and the authority, in their PEM files. */
 const javaOptions = (keyStore: string): readonly string[] =>
@@ -21,8 +22,7 @@ const javaOptions = (keyStore: string): readonly string[] =>
 
 const secureServer = (t: ExecutionContext) => serverFor(t, { config: configOf(secured), port: 0 })
 
-if (!isApacheInstalled)
-  test.skip('Java’s client by TLS: skipped, because Apache ZooKeeper is not installed', () => {})
+if (!isApacheInstalled) skipMissing('Java’s client by TLS', 'zookeeper')
 else {
   test('TLS-30: Java’s client connects with a certificate, and its ACL is for that certificate', async (t) => {
     const server = await secureServer(t)
@@ -60,7 +60,7 @@ else {
   })
 }
 
-if (python === undefined) test.skip('kazoo by TLS: skipped, because python3-kazoo is not installed', () => {})
+if (python === undefined) skipMissing('kazoo by TLS', 'python3-kazoo')
 else {
   test('TLS-15: kazoo sees the replies that come with events of its own watches, and many at once', async (t) => {
     const server = await secureServer(t)
@@ -87,7 +87,7 @@ client.stop()
 }
 
 const keytool = '/usr/bin/keytool'
-if (!existsSync(keytool)) test.skip('stores of keytool: skipped, because Java is not installed', () => {})
+if (!existsSync(keytool)) skipMissing('stores of keytool', 'default-jdk-headless')
 else
   for (const type of ['PKCS12', 'JKS'] as const)
     test(`stores in ${type} that Java’s keytool has made are read`, async (t) => {

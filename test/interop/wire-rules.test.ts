@@ -12,6 +12,7 @@ import { isApacheInstalled, startApache } from './apache.js'
 import { exchangesBelow } from '../../src/conform/suite/bytes/byte-cases.js'
 import { playExchange } from '../../src/conform/suite/bytes/play-exchange.js'
 import { ask, buffer, headerOf, hello, int, talk } from './bytes.js'
+import { skipMissing } from '../support/skips.js'
 
 interface Running {
   readonly port: number
@@ -86,4 +87,4 @@ function rules(name: string, start: () => Promise<Running>): void {
 
 rules('zoospec', ours)
 if (isApacheInstalled) rules('Apache ZooKeeper', () => startApache(undefined, ['maxClientCnxns=0']))
-else test.skip('WIRE-16: skipped on Apache ZooKeeper (Debian: zookeeper), which is not installed', () => {})
+else skipMissing('WIRE-16 on Apache ZooKeeper', 'zookeeper')

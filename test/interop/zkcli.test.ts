@@ -1,6 +1,7 @@
 /** Apache's own command line, zkCli.sh, works on this server. */
 import test, { type ExecutionContext } from 'ava'
 import { assertAllowed, run, serverFor, zkCli } from './stock.js'
+import { skipMissing } from '../support/skips.js'
 
 /** Runs commands in one session of zkCli, in order. */
 async function commands(
@@ -27,7 +28,7 @@ function inOrder(t: ExecutionContext, output: string, expected: readonly RegExp[
 }
 
 if (zkCli === undefined) {
-  test.skip('zkCli: skipped, because zkCli.sh (Debian: zookeeper) is not installed', () => {})
+  skipMissing('zkCli', 'zookeeper')
 } else {
   test('zkCli: create, get, set, stat, ls, deleteall', async (t) => {
     const server = await serverFor(t)

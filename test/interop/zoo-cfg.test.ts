@@ -9,6 +9,7 @@ import { connectClient } from '../../src/runtime/client-socket.js'
 import { startServer } from '../../src/runtime/server.js'
 import { readConfig } from '../../src/server/config/read-config.js'
 import { isApacheInstalled, startApache } from './apache.js'
+import { skipMissing } from '../support/skips.js'
 
 interface Running {
   readonly port: number
@@ -69,4 +70,4 @@ takes('zoospec', async (lines) => {
   }
 })
 if (isApacheInstalled) takes('Apache ZooKeeper', (lines) => startApache(undefined, lines))
-else test.skip('zoo.cfg: skipped on Apache ZooKeeper (Debian: zookeeper), which is not installed', () => {})
+else skipMissing('zoo.cfg on Apache ZooKeeper', 'zookeeper')

@@ -21,6 +21,7 @@ import { create, splitByForgotten, splitByPending } from '../interop/split-ensem
 import { archiveOf, incidents } from './known-incidents.js'
 import { packIncident } from './pack-incident.js'
 import { reportOf, scratch } from './run-postmortem.js'
+import { ifInstalled } from '../support/skips.js'
 
 /** Leaves a folder for each server in `to`. */
 type Maker = (t: ExecutionContext, to: string) => Promise<void>
@@ -126,7 +127,11 @@ const makers: Partial<Record<keyof typeof incidents, Maker>> = {
 }
 
 for (const [name, make] of Object.entries(makers))
-  (isApacheInstalled ? test.serial : test.skip)(`${name} on Apache’s servers is recognized`, async (t) => {
+  ifInstalled(
+    isApacheInstalled,
+    'zookeeper',
+    test.serial,
+  )(`${name} on Apache’s servers is recognized`, async (t) => {
     t.timeout(900_000)
     const folder = scratch(t)
     await make(t, folder)

@@ -3,11 +3,11 @@ import test from 'ava'
 import { postmortem } from '../../src/postmortem/postmortem.js'
 import { drawSchedule, faultTypes, type Size } from '../../src/simulate/ensemble/draw-schedule.js'
 import { noCompression } from '../../src/simulate/ensemble/simulated-member.js'
-import { isNight } from '../support/runs.js'
+import { firstSeed, isNight } from '../support/runs.js'
 import { copiesOf } from './simulated-copies.js'
 
 const seeds = Number(process.env['CLEAN_ENSEMBLES'] ?? (isNight ? 200 : 8))
-const first = Number(process.env['CLEAN_SEED'] ?? 1)
+const first = Number(process.env['CLEAN_SEED'] ?? firstSeed(seeds))
 const duration = 15_000
 const sizes: readonly Size[] = [
   { servers: 3, observers: 0, clients: 5, duration },

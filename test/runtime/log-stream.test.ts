@@ -10,6 +10,7 @@ import { freePort } from '../../src/runtime/free-ports.js'
 import { LogStream } from '../../src/runtime/log-stream.js'
 import { openTrace } from '../../src/runtime/trace-file.js'
 import { temporaryFolder } from '../support/data-directory.js'
+import { skipUnless } from '../support/skips.js'
 
 /** A file on a disk that is sometimes full, and accepts a limited number of bytes at a time. */
 class Device {
@@ -66,7 +67,7 @@ test('a trace that can’t be written ends with a complete event, and the server
 })
 
 const full = '/dev/full'
-const testFull = existsSync(full) ? test : test.skip
+const testFull = skipUnless(existsSync(full), 'this system has no /dev/full', test)
 testFull(
   'a server whose log and trace are on a full disk serves, warns, and stops when it is asked',
   async (t) => {

@@ -45,22 +45,40 @@ test('ENSEMBLE-61: a rolling restart loses no acknowledged write and no session'
   await client.close()
 })
 
+/** Stops the leader, and connects once to each other server. @returns for each refused client, the milliseconds since the stop */
+async function connectWithoutLeader(ensemble: OwnEnsemble): Promise<readonly number[]> {
+  const leader = [1, 2, 3].find((each) => ensemble.server(each).mode === 'leading')!
+  const others = [1, 2, 3].filter((each) => each !== leader)
+  const began = performance.now()
+  const stopped = ensemble.stop(leader)
+  while (others.some((each) => ensemble.server(each).core !== undefined)) await turn()
+  const refusals = await Promise.all(
+    others.map((each) =>
+      connectClient({ ...ensemble.addresses[each - 1]!, timeOut: 4000 }).then(
+        (client) => void client.close(),
+        () => performance.now() - began,
+      ),
+    ),
+  )
+  await stopped
+  await ensemble.start(leader)
+  while ([1, 2, 3].some((each) => ensemble.server(each).core === undefined)) await sleep(5)
+  return refusals.filter((time) => time !== undefined)
+}
+
 test('ENSEMBLE-63: a client that reconnects just after its leader has stopped is served by the next one', async (t) => {
   const ensemble = await OwnEnsemble.start(3, {}, patient)
   t.teardown(() => ensemble.remove())
-  const leader = [1, 2, 3].find((each) => ensemble.server(each).mode === 'leading')!
-  const others = [1, 2, 3].filter((each) => each !== leader)
-  const stopped = ensemble.stop(leader)
-  while (others.some((each) => ensemble.server(each).core !== undefined)) await turn()
-  const began = performance.now()
-  // Each has one attempt, before there is a leader.
-  const attempts = others.map((each) => connectClient({ ...ensemble.addresses[each - 1]!, timeOut: 4000 }))
-  const results = await Promise.allSettled(attempts)
-  // On a busy machine the election may take longer than clients are kept.
-  if (performance.now() - began < 900) for (const { status } of results) t.is(status, 'fulfilled')
-  else t.pass()
-  await stopped
-  for (const result of results) if (result.status === 'fulfilled') void result.value.close()
+  // On a busy machine an election may outlast the second for which clients are kept. Only then may they be refused.
+  for (let elections = 0; elections < 10; elections++) {
+    const refusals = await connectWithoutLeader(ensemble)
+    t.deepEqual(
+      refusals.filter((time) => time < 1000),
+      [],
+    )
+    if (refusals.length === 0) return
+  }
+  t.fail('no client was served in ten elections')
 })
 
 for (const role of ['leading', 'following'])

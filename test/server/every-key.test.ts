@@ -12,6 +12,7 @@ import { storageKeys } from './keys/storage-keys.js'
 import { throttleKeys } from './keys/throttle-keys.js'
 import { tlsKeys } from './keys/tls-keys.js'
 import { znodeKeys } from './keys/znode-keys.js'
+import { skipUnless } from '../support/skips.js'
 
 const effects: Effects = {
   ...storageKeys,
@@ -29,4 +30,6 @@ const effects: Effects = {
 test('every documented key is tested here', (t) => {
   t.deepEqual(Object.keys(effects).sort(), offeredKeys.map(({ key }) => key).sort())
 })
-for (const [key, shows] of Object.entries(effects)) test(`zoo.cfg: ${key} has its documented effect`, shows)
+const canSee = (key: string) => key !== 'clientTcpKeepAlive' || process.platform === 'linux'
+for (const [key, shows] of Object.entries(effects))
+  skipUnless(canSee(key), 'needs /proc of Linux', test)(`zoo.cfg: ${key} has its documented effect`, shows)

@@ -11,11 +11,13 @@ import { readConfig } from '../../src/server/config/read-config.js'
 import { openElection } from '../../src/server/ensemble/election-service.js'
 import { MemberData } from '../../src/server/ensemble/member-data.js'
 import type { TraceEvent } from '../../src/trace/trace-event.js'
+import { isKdcInstalled } from '../support/kdc.js'
 import { LeaderAndObserver } from '../support/leader-and-observer.js'
 import { fixedConfiguration, Members, until } from '../support/members.js'
 import { peerSecurityEffects } from './keys/peer-security-keys.js'
 import { sslEffects } from './keys/ssl-keys.js'
 import { electionKeys } from './keys/election-keys.js'
+import { ifInstalled } from '../support/skips.js'
 
 const configOf = (line: string) => readConfig(`dataDir=/d\n${line}`, 'zoo.cfg').config
 
@@ -214,4 +216,9 @@ const all = { ...effects, ...peerSecurityEffects, ...sslEffects('ssl.quorum.') }
 test('every key for members is tested here', (t) => {
   t.deepEqual(Object.keys(all).sort(), memberKeys.map(({ key }) => key).sort())
 })
-for (const [key, shows] of Object.entries(all)) test(`zoo.cfg: ${key} has its documented effect`, shows)
+for (const [key, shows] of Object.entries(all))
+  ifInstalled(
+    isKdcInstalled || !key.includes('kerberos'),
+    'krb5-kdc, krb5-user',
+    test,
+  )(`zoo.cfg: ${key} has its documented effect`, shows)

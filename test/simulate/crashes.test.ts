@@ -6,17 +6,16 @@ import test from 'ava'
 import type { Client } from '../../src/client/recording-client.js'
 import { Random } from '../../src/random/random.js'
 import type { CrashKind } from '../../src/simulate/simulated-file.js'
-import { runs } from '../support/runs.js'
+import { firstSeed, runs } from '../support/runs.js'
 import { Simulation } from '../support/simulation/simulation.js'
 import type { Server } from '../../src/server/server.js'
 import { StorageError } from '../../src/storage/errors.js'
 
 const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 const only = process.env['SIMULATED_SEED']
+const count = Number(process.env['SIMULATED_CRASHES'] ?? runs(60))
 const seeds =
-  only === undefined
-    ? Array.from({ length: Number(process.env['SIMULATED_CRASHES'] ?? runs(60)) }, (_, seed) => seed)
-    : [Number(only)]
+  only === undefined ? Array.from({ length: count }, (_, at) => firstSeed(count) + at) : [Number(only)]
 const timeout = 60_000 + 2000 * seeds.length
 const config = { snapCount: 20, preAllocSizeInKb: 4, purgeInterval: 1, containerCheckIntervalMs: 1e9 }
 

@@ -7,6 +7,7 @@ import type { Size } from '../../src/simulate/ensemble/draw-schedule.js'
 import type { Fault } from '../../src/simulate/ensemble/fault.js'
 import { scheduleText } from '../../src/simulate/ensemble/schedule-file.js'
 import { search } from '../../src/simulate/ensemble/search.js'
+import { firstSeed } from '../support/runs.js'
 
 const seeds = Number(process.env['SIMULATED_ENSEMBLES'] ?? 5)
 /** Milliseconds of simulated time: with few seeds, quick ones. */
@@ -42,7 +43,7 @@ for (const [at, { only, ...size }] of searches.entries())
       let elections = 0
       let reached = 0
       let readOnly = 0
-      for await (const run of search(size, 1 + at * 100_000, count, { only })) {
+      for await (const run of search(size, firstSeed(count) + at * 100_000, count, { only })) {
         const { violation } = run.result
         if (violation !== undefined)
           return t.fail(`${violation.rule}: ${violation.message}\nschedule:\n${scheduleText(run.schedule)}`)

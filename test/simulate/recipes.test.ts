@@ -12,13 +12,14 @@ import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 import { LockWorkload } from '../../src/simulate/recipes/lock-workload.js'
 import type { Committed } from '../../src/simulate/recipes/recipe-workload.js'
 import { recipesKeepRules, size } from '../support/simulation/simulated-recipes.js'
+import { firstSeed } from '../support/runs.js'
 
 const seeds = Number(process.env['SIMULATED_RECIPES'] ?? 1)
 
 test(
   'recipes keep their rules (LOCK-20, LOCK-40, LOCK-41, LOCK-42, LOCK-44, LOCK-51, SEMAPHORE-30, SEMAPHORE-31, SEMAPHORE-32, COUNTER-20, COUNTER-21, BARRIER-30, BARRIER-31, BARRIER-32, QUEUE-30, QUEUE-31, QUEUE-32, TOPIC-10, TOPIC-22, TOPIC-31, MEMBERSHIP-30, MEMBERSHIP-31, MEMBERSHIP-33, CLIENT-22)',
   recipesKeepRules,
-  1,
+  firstSeed(seeds),
   seeds,
 )
 

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import test from 'ava'
 import { readerTests } from './reader.js'
-import { atNight } from '../support/runs.js'
+import { skipMissing } from '../support/skips.js'
 
 /** Python's file server sends files and nothing else: no headers for this site, no addresses of its own. */
 const hasPython = spawnSync('python3', ['--version']).status === 0
@@ -37,10 +37,9 @@ if (hasPython) {
 
 const publishedTest = hasPython
   ? readerTests(undefined, () => origin + path)
-  : (title: string) => test.skip(`${title} (no python3 is installed)`, () => {})
+  : (title: string) => skipMissing(title, 'python3')
 
-// By day, `pages.long` follows the links without a browser.
-atNight(publishedTest)('every link of every page leads to a file of the site', async (t, { go, page }) => {
+publishedTest('every link of every page leads to a file of the site', async (t, { go, page }) => {
   await go('index.html')
   const { pages, dead } = await page.evaluate<{ pages: number; dead: string[] }>(followLinks)
   t.deepEqual(dead, [])
@@ -56,7 +55,7 @@ publishedTest('a preview of a link has a title, a text and a picture', async (t,
   t.is((await fetch(picture)).headers.get('content-type'), 'image/png')
 })
 
-atNight(publishedTest)('the door starts the film', async (t, { go, page, complaints }) => {
+publishedTest('the door starts the film', async (t, { go, page, complaints }) => {
   await go('index.html#chapter=write')
   await page.getByRole('link', { name: 'Explain it to me' }).click()
   await page.getByRole('button', { name: 'Pause' }).waitFor()
@@ -83,17 +82,14 @@ publishedTest('the search leads to a rule', async (t, { go, page }) => {
   t.pass()
 })
 
-atNight(publishedTest)(
-  'the explorer takes steps and checks every state',
-  async (t, { go, page, complaints }) => {
-    await go('explorer.html#model=watcher')
-    await page.locator('.allowed button').first().click()
-    t.true(page.url().includes('path=0'))
-    await page.getByRole('button', { name: 'Check every state' }).click()
-    await page.locator('.verdict.holds').waitFor()
-    t.deepEqual(complaints(), [])
-  },
-)
+publishedTest('the explorer takes steps and checks every state', async (t, { go, page, complaints }) => {
+  await go('explorer.html#model=watcher')
+  await page.locator('.allowed button').first().click()
+  t.true(page.url().includes('path=0'))
+  await page.getByRole('button', { name: 'Check every state' }).click()
+  await page.locator('.verdict.holds').waitFor()
+  t.deepEqual(complaints(), [])
+})
 
 /** Runs in the page, so that a browser resolves each link and follows it. */
 const followLinks = `(async () => {

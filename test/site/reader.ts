@@ -4,6 +4,7 @@ import { createRequire } from 'node:module'
 import test, { type ExecutionContext } from 'ava'
 import { type Browser, chromium, type Page } from 'playwright-core'
 import { type ServedSite, serveSite } from '../../src/runtime/site/serve-site.js'
+import { skipMissing } from '../support/skips.js'
 
 // The shell needs half the time of the whole browser.
 const installed = ['chromium-headless-shell', 'chromium', 'google-chrome'].map((name) => `/usr/bin/${name}`)
@@ -51,7 +52,7 @@ export function readerTests(more: (path: string) => string | null = () => null, 
   test.after.always(() => site?.close())
   const declare = (title: string, read: (t: ExecutionContext, reader: Reader) => Promise<void>) => {
     if (executablePath === undefined) {
-      test.skip(`${title} (no chromium is installed)`, () => {})
+      skipMissing(title, 'chromium-headless-shell')
       return
     }
     test.serial(title, async (t) => {

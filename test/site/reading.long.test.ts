@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs'
 import { sitePages } from '../../src/site/site-pages.js'
 import { readerTests } from './reader.js'
-import { atNight, sampleOf } from '../support/runs.js'
+import { sampleOf } from '../support/runs.js'
 
 const readerTest = readerTests()
 const pages = readdirSync('dist/site').filter((name) => name.endsWith('.html'))
@@ -46,7 +46,7 @@ readerTest(
   },
 )
 
-atNight(readerTest)('on a phone, every link of a menu can be touched', async (t, { go, page }) => {
+readerTest('on a phone, every link of a menu can be touched', async (t, { go, page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await go('session.html')
   for (const menu of await page.locator('nav summary').all()) {

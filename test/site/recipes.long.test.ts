@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core'
 import { recipeSystems } from '../../src/check/systems/recipes/recipe-systems.js'
 import { variantModules } from '../../src/runtime/site/variant-modules.js'
 import { readerTests } from './reader.js'
-import { sampleOf } from '../support/runs.js'
+import { rotate } from '../support/skips.js'
 
 const readerTest = readerTests(variantModules('test/site/markup-variant.ts'))
 
@@ -14,8 +14,8 @@ const service = (page: Page) => page.getByRole('region', { name: 'The service' }
 const overflow = (page: Page): Promise<number> =>
   page.evaluate('document.documentElement.scrollWidth - innerWidth')
 
-for (const { name } of sampleOf(recipeSystems, 5))
-  readerTest(`${name}: clients stand side by side, on a phone too`, async (t, reader) => {
+for (const [declare, { name }] of rotate(readerTest, recipeSystems))
+  declare(`${name}: clients stand side by side, on a phone too`, async (t, reader) => {
     const { go, page, barriers, complaints } = reader
     for (const width of [1440, 390]) {
       await page.setViewportSize({ width, height: 850 })

@@ -2,7 +2,6 @@
 import { pathToFileURL } from 'node:url'
 import type { Page } from 'playwright-core'
 import { type Reader, readerTests } from './reader.js'
-import { atNight } from '../support/runs.js'
 
 const readerTest = readerTests()
 /** Opens the page, and waits for the film to be drawn. */
@@ -133,20 +132,17 @@ readerTest('on a phone, a long message stays within the picture', async (t, read
   t.true(message!.x >= (await page.locator('.stage').boundingBox())!.x)
 })
 
-atNight(readerTest)(
-  'a leader that is cut off goes on looking, and the page goes on, too',
-  async (t, reader) => {
-    const { page } = reader
-    await watch(reader, 'chapter=write')
-    await page.getByRole('button', { name: 'Cut the link between servers 1 and 3' }).press('Enter')
-    await play(page).click()
-    await page.getByRole('button', { name: 'Cut the link between servers 2 and 3' }).press('Enter')
-    await page.getByLabel('Speed').selectOption('4')
-    await page.getByRole('button', { name: 'Server 3: votes for 3' }).waitFor()
-    await page.getByRole('button', { name: 'Server 2: leads epoch 2' }).waitFor()
-    t.true(await page.getByRole('button', { name: 'Server 3: votes for 3' }).isVisible())
-  },
-)
+readerTest('a leader that is cut off goes on looking, and the page goes on, too', async (t, reader) => {
+  const { page } = reader
+  await watch(reader, 'chapter=write')
+  await page.getByRole('button', { name: 'Cut the link between servers 1 and 3' }).press('Enter')
+  await play(page).click()
+  await page.getByRole('button', { name: 'Cut the link between servers 2 and 3' }).press('Enter')
+  await page.getByLabel('Speed').selectOption('4')
+  await page.getByRole('button', { name: 'Server 3: votes for 3' }).waitFor()
+  await page.getByRole('button', { name: 'Server 2: leads epoch 2' }).waitFor()
+  t.true(await page.getByRole('button', { name: 'Server 3: votes for 3' }).isVisible())
+})
 
 readerTest('counterexamples and traces open as films', async (t, reader) => {
   const { page, complaints } = reader

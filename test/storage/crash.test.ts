@@ -1,6 +1,6 @@
 /**
  * A server process under load, killed at random and restarted: every acknowledged write survives. `CRASH_ROUNDS=50` (npm run
- * crash) repeats it; CRASH_SEED replays one.
+ * crash) repeats it; SEED replays one.
  */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -10,9 +10,9 @@ import test from 'ava'
 import type { Client } from '../../src/client/recording-client.js'
 import { Random } from '../../src/random/random.js'
 import { connectClient } from '../../src/runtime/client-socket.js'
+import { seed } from '../support/runs.js'
 
 const rounds = Number(process.env['CRASH_ROUNDS'] ?? 4)
-const seed = Number(process.env['CRASH_SEED'] ?? Date.now() % 1_000_000)
 const acl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 const outstanding = 40
 

@@ -1,18 +1,24 @@
 /**
- * How much of a check is done: a fifth in `npm test`, `npm run test:long` and before a change lands, all of it in
- * `npm run test:night`. The part is always the same, so that a failure can be repeated.
+ * How much of a check runs: a part before a change lands, all of it in `npm run test:night`. The seed chooses the part, so each
+ * item has its turn, and `SEED=7 npm test` repeats a run.
  */
 export const isNight = process.env['NIGHT'] !== undefined
 
-/** The seed of this test run. The runner chooses and prints it; `SEED=7 npm test` repeats a run. */
+/** The seed of this test run. The runner chooses and prints it. */
 export const seed = Number(process.env['SEED'] ?? 1)
 
 /** The number of runs of a property, or of seeds. */
 export const runs = (all: number): number => (isNight ? all : Math.ceil(all / 5))
 
-/** Every fifth of a list of like cases, or every n-th. */
-export const sampleOf = <Item>(items: readonly Item[], every = 5): readonly Item[] =>
-  isNight ? items : items.filter((_, at) => at % every === 0)
+/** The first of `count` consecutive seeds for simulations. Each seed of a test run has a block of its own. */
+export const firstSeed = (count: number): number => 1 + ((Math.abs(seed - 1) * count) % 2 ** 30)
 
-/** Declares tests only at night. */
-export const atNight = <Declare>(declare: Declare): Declare => (isNight ? declare : ((() => {}) as Declare))
+/** Every n-th item. The seed chooses the first one, and the list wraps around, so that all samples have the same size. */
+export function sampleBy<Item>(turn: number, items: readonly Item[], every: number): readonly Item[] {
+  const distance = (at: number): number => (at - (turn % items.length) + items.length) % items.length
+  return items.filter((_, at) => distance(at) % every === 0)
+}
+
+/** The items that one test goes through. If each item has a test of its own, `rotate` also reports the others as skipped. */
+export const sampleOf = <Item>(items: readonly Item[], every = 5): readonly Item[] =>
+  isNight ? items : sampleBy(seed, items, every)

@@ -4,13 +4,16 @@ import test from 'ava'
 import { Player } from '../../src/watch/player.js'
 import { wrongCaptions } from './compare-captions.js'
 import { filmed } from './filmed-counterexample.js'
-import { sampleOf } from '../support/runs.js'
+import { rotate } from '../support/skips.js'
 
 const folders = ['docs/bugs', 'docs/findings', 'docs/walks']
 const files = folders.flatMap((folder) => readdirSync(folder).map((name) => `${folder}/${name}`))
 
-for (const file of sampleOf(files.filter((name) => name.endsWith('.txt'))))
-  test(`${file} is a film with as many steps`, (t) => {
+for (const [declare, file] of rotate(
+  test,
+  files.filter((name) => name.endsWith('.txt')),
+))
+  declare(`${file} is a film with as many steps`, (t) => {
     const { steps, frames, scenes, end, maker } = filmed(readFileSync(file, 'utf8'), file)
     t.is(frames.length, steps + 1)
     const { recipe, facts } = frames.at(-1)!.picture

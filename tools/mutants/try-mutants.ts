@@ -23,7 +23,7 @@ const usage = `usage: npm run mutants -- [options]
   --jobs N          how many at once (default: half the processors)
   --seconds N       a build that takes longer counts as hung (default 120)
   --json            print the table as JSON
-SEED sets the seed of the tests and of the sample.`
+SEED sets the seed of the tests and of the sample (default 1).`
 
 /** The share of its subsystem's listed mutants that a model test must find. */
 const modelFloor = 0.95
@@ -41,7 +41,7 @@ const { values } = parseArgs({
     help: { type: 'boolean', default: false },
   },
 })
-const seed = chooseSeed(process.env['SEED'])
+const seed = chooseSeed(process.env['SEED'] ?? '1')
 const [seconds, jobs] = [Number(values.seconds), Number(values.jobs)]
 const generated = values.generated === undefined ? undefined : Number(values.generated)
 

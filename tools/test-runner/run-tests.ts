@@ -1,8 +1,11 @@
 /**
- * `npm test`, `npm run test:long` and `npm run test:night`: ava with one line of progress instead of a line for each test.
- * Failures are printed like ava prints them. At the end it lists the slowest files: for quick tests only if they use too much
- * processor time. `--times` lists all files, each of which then has a process of its own.
+ * `npm test`, `npm run test:long` and `npm run test:night`: runs ava once, with one seed, and exits with its result. Nothing is
+ * repeated. One line of progress replaces the lines of passed tests, and skipped tests are counted by reason.
+ *
  * `--computing` runs only the files that reach no socket and no other process, and `--communicating` only the others.
+ * `--all-installed` fails the run if a test was skipped for a missing package.
+ * `--times` lists the processor time of all files, each of which then has a process of its own.
+ * Other arguments go to ava.
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -11,17 +14,20 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
-import { failedFiles, parseFileTimes, slowestFiles, TestProgress, timesOfAll } from './test-progress.js'
-import { onlyComputes, sharedFolder, shareProcesses, sourceReader } from './shared-processes.js'
+import { numbered } from '../../src/text/format-numbers.js'
 import { root } from '../checkout.js'
+import { chooseSeed } from './choose-seed.js'
+import { onlyComputes, sharedFolder, shareProcesses, sourceReader } from './shared-processes.js'
+import { parseFileTimes, slowestFiles, summarize, TestProgress, timesOfAll } from './test-progress.js'
 
 process.chdir(root)
-const night = process.argv[2] === '--night'
-const long = night || process.argv[2] === '--long'
-const wantsTimes = process.argv.includes('--times')
-const own = ['--times', '--computing', '--communicating']
-const given = process.argv.slice(long ? 3 : 2).filter((argument) => !own.includes(argument))
+const own = ['--long', '--night', '--times', '--computing', '--communicating', '--all-installed'] as const
+const has = (flag: (typeof own)[number]): boolean => process.argv.includes(flag)
+const night = has('--night')
+const long = night || has('--long')
+const given = process.argv.slice(2).filter((argument) => !own.some((flag) => flag === argument))
 const selected = given.some((argument) => !argument.startsWith('-'))
+const seed = chooseSeed(process.env['SEED'])
 
 /** Exhaustive tests wait for the night. Slow ones, and those with Apache's server or stock clients, are long. */
 const setOf = (file: string): 'quick' | 'long' | 'night' => {
@@ -29,18 +35,19 @@ const setOf = (file: string): 'quick' | 'long' | 'night' => {
   return file.endsWith('.long.test.js') || file.startsWith('dist/test/interop/') ? 'long' : 'quick'
 }
 const sourceOf = sourceReader()
+const allFiles = readdirSync('dist/test', { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.test.js'))
+  .map((file) => join('dist/test', file))
+
 /** The long tests, or the quick ones; at night all. */
 function chosenTests(): readonly string[] {
-  const files = readdirSync('dist/test', { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.test.js'))
-    .map((file) => join('dist/test', file))
-    .filter(
-      (file) => !process.argv.includes(onlyComputes(file, sourceOf) ? '--communicating' : '--computing'),
-    )
+  const files = allFiles.filter(
+    (file) => !has(onlyComputes(file, sourceOf) ? '--communicating' : '--computing'),
+  )
   if (night) return files
   const set = long ? 'long' : 'quick'
   const chosen = files.filter((file) => setOf(file) === set)
-  if (wantsTimes) return chosen
+  if (has('--times')) return chosen
   const alone = chosen.filter(waitsLong)
   const others = chosen.filter((file) => !alone.includes(file))
   return [...alone, ...shareProcesses(others, set, sharedFolder, sourceOf)]
@@ -59,57 +66,41 @@ const computing = chosen.filter((file) => onlyComputes(file, sourceOf))
 
 /** ava's output is piped, so colours must be enabled explicitly. */
 const colour = process.stdout.isTTY && process.env['NO_COLOR'] === undefined ? { FORCE_COLOR: '1' } : {}
-
-/** @returns ava's exit code, how many tests passed, and those that failed if nothing else went wrong */
-async function run(
-  args: readonly string[],
-): Promise<{ code: number; passed: number; failed: readonly string[] }> {
-  const ava = spawn(process.execPath, [join(root, 'node_modules/ava/entrypoints/cli.mjs'), ...args], {
-    env: {
-      ...process.env,
-      ...colour,
-      // Node 20 reads them at each start, which takes longer than the rest of it. Only long tests install packages.
-      ...(long || selected ? {} : { NODE_EXTRA_CA_CERTS: undefined }),
-      ...(night ? { NIGHT: '1' } : {}),
-      // From Node 22 on, each module is compiled once for all processes.
-      NODE_COMPILE_CACHE: join(folder, 'compiled'),
-      ZOOSPEC_TEST_TIMES: times,
-      ZOOSPEC_TEST_COMPUTING: computing.join(),
-    },
-    stdio: ['inherit', 'pipe', 'inherit'],
-  })
-  const ended = once(ava, 'close') as Promise<[number | null]>
-  const progress = new TestProgress(process.stdout, () => Date.now() - started)
-  for await (const line of createInterface({ input: ava.stdout })) progress.line(line)
-  progress.end()
-  const [code] = await ended
-  return { code: code ?? 1, passed: progress.passed, failed: progress.hasBroken ? [] : progress.failed }
-}
-
 const withoutMaps = pathToFileURL('dist/test/support/without-maps.js').href
 const preload = selected ? [] : [`--node-arguments=--import=${withoutMaps}`]
-const first = await run([...(night ? ['--timeout', '20m'] : []), ...preload, ...chosen, ...given])
-let { code } = first
+const avaArguments = [...(night ? ['--timeout', '20m'] : []), ...preload, ...chosen, ...given]
 
-// Real servers have real timeouts, which the load of other tests can exceed. So failed files run again alone.
-const again = selected ? [] : failedFiles(first.failed, (path) => existsSync(join(root, path)))
-if (again.length > 0 && again.length <= 12) {
-  process.stdout.write(`\nOnce more, one at a time:\n${again.map((file) => `  ${file}\n`).join('')}`)
-  ;({ code } = await run(['--concurrency', '1', ...again]))
-  // ava has counted the second run alone.
-  if (code === 0) process.stdout.write(`  ${first.passed + first.failed.length} tests passed in all\n`)
-}
+process.stdout.write(`SEED=${seed}\n`)
+const ava = spawn(process.execPath, [join(root, 'node_modules/ava/entrypoints/cli.mjs'), ...avaArguments], {
+  env: {
+    ...process.env,
+    ...colour,
+    // Node 20 reads them at each start, which takes longer than the rest of it. Only long tests install packages.
+    ...(long || selected ? {} : { NODE_EXTRA_CA_CERTS: undefined }),
+    ...(night ? { NIGHT: '1' } : {}),
+    SEED: String(seed),
+    // From Node 22 on, each module is compiled once for all processes.
+    NODE_COMPILE_CACHE: join(folder, 'compiled'),
+    ZOOSPEC_TEST_TIMES: times,
+    ZOOSPEC_TEST_COMPUTING: computing.join(),
+  },
+  stdio: ['inherit', 'pipe', 'inherit'],
+})
+const ended = once(ava, 'close') as Promise<[number | null]>
+const progress = new TestProgress(process.stdout, () => Date.now() - started)
+for await (const line of createInterface({ input: ava.stdout })) progress.line(line)
+progress.end()
+const [code] = await ended
 
-const fileTimes = parseFileTimes(readTimes())
-if (wantsTimes) process.stdout.write(timesOfAll(fileTimes))
-else if (!selected) process.stdout.write(slowestFiles(fileTimes, long))
+const fileTimes = parseFileTimes(existsSync(times) ? readFileSync(times, 'utf8') : '')
 rmSync(folder, { recursive: true, force: true })
-process.exitCode = code
+if (has('--times')) process.stdout.write(timesOfAll(fileTimes))
+else if (!selected) process.stdout.write(slowestFiles(fileTimes, long))
 
-function readTimes(): string {
-  try {
-    return readFileSync(times, 'utf8')
-  } catch {
-    return ''
-  }
+for (const set of night || selected ? [] : long ? ['night'] : ['long', 'night']) {
+  const { length } = allFiles.filter((file) => setOf(file) === set)
+  process.stdout.write(`${numbered(length, 'more file')} in npm run test:${set}\n`)
 }
+const { text, isGreen } = summarize(progress, { code, seed, needsAllPackages: has('--all-installed') })
+process.stdout.write(text)
+process.exitCode = isGreen ? 0 : 1

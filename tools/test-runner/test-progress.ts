@@ -1,6 +1,7 @@
-/** The output of `npm test` apart from failures: its progress and the slowest files. */
+/** The output of `npm test` apart from failures: its progress, the slowest files and its last lines. */
 import { stripVTControlCharacters } from 'node:util'
 import { duration, numbered } from '../../src/text/format-numbers.js'
+import { countReasons, failsGate } from './skip-reasons.js'
 
 interface Terminal {
   readonly isTTY?: boolean
@@ -10,13 +11,12 @@ interface Terminal {
 /** Milliseconds between two lines of progress if the output is not a terminal. */
 const seldom = 30_000
 
-/** Passes on ava's output, except the lines of passed tests, which are counted. */
+/** Passes on ava's output, except the lines of passed and skipped tests, which are counted. */
 export class TestProgress {
   passed = 0
-  /** Titles of failed tests, each after the names of its file. */
-  readonly failed: string[] = []
-  /** Whether there was another failure: an exception outside of tests, a process that ended, a timeout. */
-  hasBroken = false
+  failed = 0
+  /** The titles of skipped tests. */
+  readonly skipped: string[] = []
   private last = 0
   private shown = false
   private empty = false
@@ -29,13 +29,12 @@ export class TestProgress {
 
   line(line: string): void {
     const plain = stripVTControlCharacters(line)
+    if (plain.startsWith('  - [skip] ')) return void this.skipped.push(plain)
     if (!plain.startsWith('  ✔ ')) {
       // Logs of passed tests.
       if (this.isAfterPass && /^ {4}/.test(plain)) return
       this.isAfterPass = false
-      const [, failed] = /^ {2}✘ \[fail\]: (.*)$/.exec(plain) ?? []
-      if (failed !== undefined) this.failed.push(failed)
-      else if (/^ {2}(✘|Uncaught exception|Unhandled rejection)/.test(plain)) this.hasBroken = true
+      if (plain.startsWith('  ✘ [fail]: ')) this.failed++
       // Without the lines of passed tests, their separators would be a run of empty lines.
       const empty = line.trim() === ''
       if (!(empty && this.empty)) this.above(`${line}\n`)
@@ -70,18 +69,33 @@ export class TestProgress {
   }
 }
 
-/**
- * The files of failed tests. ava writes `folder › file › title`, and a title can contain the same sign.
- * @returns none if one is not found, so that the others can't pass in its place
- */
-export function failedFiles(titles: readonly string[], isFile: (path: string) => boolean): readonly string[] {
-  const files = titles.map((title) => {
-    const words = title.split(' › ')
-    const names = words.map((_, at) => `dist/test/${words.slice(0, at + 1).join('/')}`)
-    // The modules of shared processes end in `.js`.
-    return names.flatMap((name) => [`${name}.test.js`, `${name}.js`]).find(isFile)
-  })
-  return files.every((file) => file !== undefined) ? [...new Set(files)] : []
+interface Ending {
+  /** ava's exit code; null after a signal. */
+  readonly code: number | null
+  readonly seed: number
+  readonly needsAllPackages: boolean
+}
+
+/** The last lines of a run, and its verdict. A run in which no test passed is not green. */
+export function summarize(
+  { passed, failed, skipped }: Pick<TestProgress, 'passed' | 'failed' | 'skipped'>,
+  { code, seed, needsAllPackages }: Ending,
+): { readonly text: string; readonly isGreen: boolean } {
+  const reasons = [...countReasons(skipped)]
+  const isRefused = (reason: string): boolean => needsAllPackages && failsGate(reason)
+  const refused = reasons.reduce((sum, [reason, count]) => sum + (isRefused(reason) ? count : 0), 0)
+  const isGreen = code === 0 && failed + refused === 0 && passed > 0
+  // An uncaught exception or a dead process fails the run, but no single test.
+  const failures = isGreen ? 0 : Math.max(1, failed + refused)
+  const lines = [
+    ...reasons.map(
+      ([reason, count]) => `${count} ${isRefused(reason) ? 'must run, but did not' : 'skipped'}: ${reason}`,
+    ),
+    ...(passed === 0 && code === 0 ? ['No test ran.'] : []),
+    `SEED=${seed} repeats this run.`,
+    `${passed} passed, ${failures} failed, ${skipped.length - refused} skipped`,
+  ]
+  return { text: `${lines.join('\n')}\n`, isGreen }
 }
 
 export interface FileTime {

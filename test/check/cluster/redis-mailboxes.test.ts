@@ -9,8 +9,9 @@ import type { ClusterMessage } from '../../../src/check/cluster/cluster-messages
 import { redisMailboxes } from '../../../src/runtime/cluster/redis-mailboxes.js'
 import { freePort } from '../../../src/runtime/free-ports.js'
 import { hasRedis, startRedis } from '../../support/redis.js'
+import { ifInstalled } from '../../support/skips.js'
 
-const onRedis = hasRedis ? test : test.skip
+const onRedis = ifInstalled(hasRedis, 'redis-server', test)
 
 async function redis(t: ExecutionContext, ...flags: readonly string[]): Promise<string> {
   const port = await freePort()

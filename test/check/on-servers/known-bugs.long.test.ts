@@ -9,7 +9,7 @@ import { followCounterexample } from '../../../src/check/on-servers/follow-count
 import { readCounterexampleFile } from '../../../src/runtime/check/counterexample-files.js'
 import { spaceOf } from '../../../src/runtime/check/requested-space.js'
 import { keptCounterexamples } from '../../support/kept-counterexamples.js'
-import { sampleOf } from '../../support/runs.js'
+import { rotate } from '../../support/skips.js'
 
 /** The least part of each scenario that servers take as it is: what its mistake brings about, they don't have. */
 const least = 0.75
@@ -21,16 +21,22 @@ const [, made] = /^same-as-(.*)$/.exec(process.env['ZOOSPEC_MUTANT'] ?? '') ?? [
 const ofOthers: readonly string[] = ['client', 'reconfiguration', 'restoration', ...recipeNames]
 const ofServers = all.filter((file) => !ofOthers.includes(readCounterexampleFile(file).request.model))
 const files =
-  made === undefined ? sampleOf(ofServers, 3) : all.filter((file) => file.endsWith(`/${made}.txt`))
+  made === undefined
+    ? rotate(test.serial, ofServers, 3)
+    : rotate(
+        test.serial,
+        all.filter((file) => file.endsWith(`/${made}.txt`)),
+        1,
+      )
 
 test('there are scenarios', (t) => {
   t.true(all.length >= 25)
 })
 
-for (const file of files) {
+for (const [declare, file] of files) {
   const counterexample = readCounterexampleFile(file)
   const { steps, violation } = counterexample
-  test.serial(`${basename(file, '.txt')}: servers keep ${violation.rule} and the rest`, async (t) => {
+  declare(`${basename(file, '.txt')}: servers keep ${violation.rule} and the rest`, async (t) => {
     const { plain } = await spaceOf(counterexample.request)
     const { matched, broken } = await followCounterexample(counterexample, plain)
     t.is(broken, null)

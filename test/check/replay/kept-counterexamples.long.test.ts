@@ -6,9 +6,8 @@ import { isSameState } from '../../../src/check/replay/same-step.js'
 import { readCounterexampleFile } from '../../../src/runtime/check/counterexample-files.js'
 import { engine } from '../../../src/runtime/check/engine.js'
 import { keptCounterexamples } from '../../support/kept-counterexamples.js'
-import { sampleOf } from '../../support/runs.js'
 
-for (const file of sampleOf(keptCounterexamples())) {
+for (const file of keptCounterexamples()) {
   const counterexample = readCounterexampleFile(file)
   const { request, steps, opening } = counterexample
 

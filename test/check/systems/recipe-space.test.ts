@@ -10,9 +10,9 @@ import { spaceOfModel } from '../../../src/check/systems/recipes/recipe-space.js
 import { recipeModel } from '../../../src/check/systems/recipes/recipe-system.js'
 import { canonical } from '../../../src/check/values/canonical.js'
 import { check } from '../../../src/runtime/check/explore-space.js'
-import { sampleOf } from '../../support/runs.js'
 import { variantOf } from './explore-system.js'
 import { modelOf, recipeSystemOf } from './recipe-models.js'
+import { rotate } from '../../support/skips.js'
 
 const few = { clients: 2, lag: 1, calls: 1, ends: 1, losses: 1, abandoned: 0, symmetry: true }
 
@@ -49,8 +49,8 @@ const compared: Readonly<Record<string, () => AnyModel>> = {
     recipeModel({ ...lockRecipe, znodes: { ...lockRecipe.znodes, '/old-0000000099': null } }, few) as never,
 }
 
-for (const [name, make] of sampleOf(Object.entries(compared), 3))
-  test(`${name}: the same states and steps as the plain model`, (t) => {
+for (const [declare, [name, make]] of rotate(test, Object.entries(compared), 3))
+  declare(`${name}: the same states and steps as the plain model`, (t) => {
     const fast = firstStates(spaceOfModel(make()))
     const plain = firstStates(modelSpace(make()))
     t.true(fast.states.length > 60, `${fast.states.length}`)

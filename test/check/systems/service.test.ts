@@ -15,8 +15,8 @@ import { attempts, eventsOf } from '../../../src/check/systems/service/service-a
 import { decode } from '../../../src/check/systems/service/decode-service.js'
 import { viewOf } from '../../../src/check/systems/service/plain-state.js'
 import { steady, steadyByXstate } from '../../../src/machine/compile-steady.js'
-import { sampleOf } from '../../support/runs.js'
 import { explore, firstBroken, variantOf } from './explore-system.js'
+import { rotate } from '../../support/skips.js'
 
 const submodels = standardSubmodels as Submodels<unknown>
 
@@ -126,8 +126,8 @@ const mistakes: readonly {
   },
 ]
 
-for (const { name, change, broken } of sampleOf(mistakes, 3)) {
-  test(`${broken[0]} is found broken when ${name}`, async (t) => {
+for (const [declare, { name, change, broken }] of rotate(test, mistakes, 3)) {
+  declare(`${broken[0]} is found broken when ${name}`, async (t) => {
     const model = service({ sessions: 1, requests: 2 }, variantOf('service', change))
     t.deepEqual(await firstBroken(model), broken)
   })

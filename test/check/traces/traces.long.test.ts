@@ -8,7 +8,6 @@ import { findStepKinds } from '../../../src/check/traces/step-kinds.js'
 import { coveringWalks } from '../../../src/check/traces/covering-walks.js'
 import { systems } from '../../../src/check/systems/systems-table.js'
 import { kept } from '../../support/small-engine.js'
-import { atNight } from '../../support/runs.js'
 
 const spaceOf = (name: string, bounds: Record<string, number | boolean>) => {
   const system = systems.find((each) => each.name === name)!
@@ -68,7 +67,7 @@ test('the format has no null: a field is left out, a pick is None', (t) => {
   t.is(states[1]!['mbt::actionTaken'], 'elect')
 })
 
-atNight(test)('names keep their meaning from step to step', async (t) => {
+test('names keep their meaning from step to step', async (t) => {
   const output = kept()
   await traces(['--model', 'watcher', '--count', '3', '--states', '2000'], output)
   const [first = '', ...steps] = output.text().trim().split('\n')

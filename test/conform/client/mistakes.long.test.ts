@@ -1,9 +1,9 @@
 /** Each case of `conform client` finds the mistake that it is for, and names its rule. */
 import test from 'ava'
 import { allClientCases } from '../../../src/conform/client/cases/index.js'
-import { sampleOf } from '../../support/runs.js'
 import { launches } from '../peer/run-verb.js'
 import { conformClient } from './run-verb.js'
+import { rotate } from '../../support/skips.js'
 
 /** What the client does wrong, a part of the case's name, and what the report has found. */
 const found: readonly (readonly [mistake: string, only: string, finding: string])[] = [
@@ -76,8 +76,8 @@ const found: readonly (readonly [mistake: string, only: string, finding: string]
   ['accepts any name', 'CLIENT-76', "the client sends its session's password"],
 ]
 
-for (const [mistake, only, finding] of sampleOf(found, 10))
-  test.serial(`${only}: a client that ${mistake} is found`, async (t) => {
+for (const [declare, [mistake, only, finding]] of rotate(test.serial, found, 10))
+  declare(`${only}: a client that ${mistake} is found`, async (t) => {
     t.timeout(120_000)
     const command = `${launches('test/conform/client/mistaken-client.js')} '${mistake}' {servers}`
     const { code, text } = await conformClient(command, '--only', only, '--patience', '5')

@@ -6,7 +6,7 @@ import { runSchedules } from '../../../src/conform/peer/schedules/run-schedules.
 import { UnusableTarget } from '../../../src/conform/suite/suite-root.js'
 import { ScratchFolder } from '../../../src/runtime/scratch-folder.js'
 import { conformPeer, launches } from './run-verb.js'
-import { atNight, isNight, sampleOf } from '../../support/runs.js'
+import { rotate } from '../../support/skips.js'
 
 const forgetful = `${launches('test/conform/peer/forgetful-server.js')} {config}`
 
@@ -37,8 +37,8 @@ const garblings = [
   ['epoch-without-data', 'follower', /found {4}20 bytes that are no packet: 00 00 00 12 [^]*ACKEPOCH/],
 ] as const
 
-for (const [mistake, level, found] of sampleOf(garblings, 3))
-  test.serial(`wrong bytes are the one cause of all failures: ${mistake}, level ${level}`, async (t) => {
+for (const [declare, [mistake, level, found]] of rotate(test.serial, garblings, 3))
+  declare(`wrong bytes are the one cause of all failures: ${mistake}, level ${level}`, async (t) => {
     // Shorter than the patience, which the suite must not wait for.
     t.timeout(50_000)
     const { code, text } = await conformPeer(garbled(mistake), '--level', level, '--at-once', '1')
@@ -55,8 +55,8 @@ const omissions = [
   ['identities', 'has the identities', 'BROADCAST-90', 'identities of the REQUEST: none'],
 ] as const
 
-for (const [mistake, only, rule, found] of sampleOf(omissions, 3))
-  test.serial(`a follower that leaves its leader out violates ${rule}: ${mistake}`, async (t) => {
+for (const [declare, [mistake, only, rule, found]] of rotate(test.serial, omissions, 3))
+  declare(`a follower that leaves its leader out violates ${rule}: ${mistake}`, async (t) => {
     const wayward = `${launches('test/conform/peer/wayward-server.js')} ${mistake} {config}`
     const patience = mistake === 'ping' ? ['--patience', '5'] : []
     const { code, text } = await conformPeer(wayward, '--only', only, ...patience)
@@ -80,45 +80,48 @@ test.serial('a server that writes its epoch before the log violates BROADCAST-47
   t.regex(text, /^MUST BROADCAST-47: after a crash during NEWLEADER no epoch is on disk without its writes$/m)
 })
 
-if (isNight)
-  test.serial('a generated schedule finds it too, and is shortened', async (t) => {
-    t.timeout(300_000)
-    const flags = ['--walk', '1', '--seed', '2']
-    const { code, text } = await conformPeer(forgetful, ...flags)
-    t.is(code, 1, text)
-    t.regex(text, /^MUST schedule 1 of seed 2$/m)
-    t.regex(text, /FOLLOWERINFO accepted \d/)
-  })
+test.serial('a generated schedule finds a server that does not store the accepted epoch', async (t) => {
+  t.timeout(300_000)
+  const flags = ['--walk', '1', '--seed', '2', '--shorten', '0']
+  const { code, text } = await conformPeer(forgetful, ...flags)
+  t.is(code, 1, text)
+  t.regex(text, /^MUST schedule 1 of seed 2$/m)
+  t.regex(text, /FOLLOWERINFO accepted \d/)
+})
 
-/** Plays a schedule with TRUNC on a server that ends there. @returns the report, and for how many plays the server was started */
-async function playEnding(t: ExecutionContext, ...flags: string[]) {
+/** Plays a schedule on a server that ends at a moment. @returns the report, and for how many plays the server was started */
+async function playEnding(t: ExecutionContext, moment: 'truncate' | 'lead', ...flags: string[]) {
+  t.timeout(300_000)
   const folder = new ScratchFolder('starts')
   t.teardown(() => folder.remove())
   const starts = join(folder.path, 'starts')
-  const ending = `echo {dir} >> ${starts}; ${launches('test/conform/peer/ending-server.js')} {config}`
-  const { code, text } = await conformPeer(ending, '--walk', '3', '--seed', '3', ...flags)
+  const ending = `echo {dir} >> ${starts}; ${launches('test/conform/peer/ending-server.js')} ${moment} {config}`
+  const { code, text } = await conformPeer(ending, '--patience', '20', ...flags)
   t.is(code, 1, text)
   return { text, plays: new Set(readFileSync(starts, 'utf8').trim().split('\n')).size }
 }
 
-atNight(test.serial)('with --shorten 0 a failing schedule is played once', async (t) => {
-  t.timeout(300_000)
-  t.is((await playEnding(t, '--shorten', '0')).plays, 1)
+test.serial('a failing schedule reports that the process ended, and the last packet', async (t) => {
+  const { text } = await playEnding(t, 'truncate', '--walk', '3', '--seed', '3', '--shorten', '0')
+  // On a busy machine one more packet may be sent before the end is seen, or the leader be lost.
+  t.regex(
+    text,
+    /> \d: TRUNC 0x\w+\n( {4}> \d: .*\n)?( {6}.* closed\n)?  found {4}its process exits\n.*\n  rule {5}(BROADCAST-41|BROADCAST-43|BROADCAST-64)/,
+  )
 })
 
-test.serial(
-  'a failing schedule is shortened, and reports that the process ended, and the last packet',
-  async (t) => {
-    t.timeout(300_000)
-    const { text, plays } = await playEnding(t, '--shorten', isNight ? '20' : '1', '--patience', '20')
-    t.true(plays > 1)
-    // On a busy machine one more packet may be sent before the end is seen, or the leader be lost.
-    t.regex(
-      text,
-      /> \d: TRUNC 0x\w+\n( {4}> \d: .*\n)?( {6}.* closed\n)?  found {4}its process exits\n.*\n  rule {5}(BROADCAST-41|BROADCAST-43|BROADCAST-64)/,
-    )
-  },
-)
+test.serial('a failing schedule is shortened, and with --shorten 0 it is played once', async (t) => {
+  const play = async (...flags: string[]) => {
+    const { text, plays } = await playEnding(t, 'lead', '--walk', '1', '--seed', '11', '--json', ...flags)
+    const [{ rule, transcript }] = (JSON.parse(text) as { results: [{ rule: string; transcript: string[] }] })
+      .results
+    const count = (pattern: RegExp) => transcript.filter((line) => pattern.test(line)).length
+    return { rule, plays, crashes: count(/ is killed$/), elections: count(/ elect server /) }
+  }
+  const unchanged = await play('--shorten', '0')
+  t.like(unchanged, { plays: 1, crashes: 1, elections: 2 })
+  t.like(await play(), { rule: unchanged.rule, crashes: 0, elections: 1 })
+})
 
 test.serial('schedules end with an error if the server does not start', async (t) => {
   const options = { command: 'exit 1', tickTime: 200, patience: 1000, atOnce: 2, seed: 1, schedules: 500 }

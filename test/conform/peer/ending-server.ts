@@ -1,8 +1,12 @@
-/** A faulty server whose process ends when it should truncate its log. */
+/** A faulty server whose process ends when it should truncate its log, or when it should write its epoch as a leader. */
+import { LeaderRole } from '../../../src/broadcast/leader-role.js'
 import { LearnerRole } from '../../../src/broadcast/learner-role.js'
 import { serve } from '../../../src/cli/serve/serve-verb.js'
 
-// Immediately, because an orderly end would take longer than the next packet.
-LearnerRole.prototype.truncate = () => process.abort()
+const [moment, ...args] = process.argv.slice(2)
 
-process.exitCode = await serve(process.argv.slice(2))
+// Immediately, because an orderly end would take longer than the next packet.
+if (moment === 'truncate') LearnerRole.prototype.truncate = () => process.abort()
+else LeaderRole.prototype.writeCurrentEpoch = () => process.abort()
+
+process.exitCode = await serve(args)

@@ -6,7 +6,7 @@ import { runSchedules } from '../../../src/conform/peer/schedules/run-schedules.
 import { firstOfFreePorts } from '../../../src/runtime/free-ports.js'
 import { ScratchFolder } from '../../../src/runtime/scratch-folder.js'
 import { conformPeer, launches, zoospec } from './run-verb.js'
-import { atNight, sampleOf } from '../../support/runs.js'
+import { rotate } from '../../support/skips.js'
 
 // All of them are played by the command without --only; these are a third, so that the tests stay short.
 test.serial('zoospec passes the cases of synchronization', async (t) => {
@@ -25,18 +25,14 @@ test.serial('zoospec passes the cases of a leader', async (t) => {
 
 test.serial('zoospec passes generated schedules', async (t) => {
   t.timeout(300_000)
-  const flags = ['--only', 'ELECTION-20', '--walks', '2', '--seed', '7']
-  // A schedule is skipped if the machine was too slow for a verdict.
-  for (let tries = 0; tries < 4; tries++) {
-    const { code, text } = await conformPeer(zoospec, ...flags)
-    t.is(code, 0, text)
-    if (text.includes(': conformant. 3 cases passed, 0 failed, 0 skipped')) return
-    t.log(text)
-  }
-  t.fail('a schedule was skipped every time')
+  // With short ticks, a busy machine can be too slow for a verdict, and the schedule is skipped.
+  const flags = ['--only', 'ELECTION-20', '--walks', '2', '--seed', '7', '--tick-time', '2000']
+  const { code, text } = await conformPeer(zoospec, ...flags)
+  t.is(code, 0, text)
+  t.regex(text, /: conformant\. 3 cases passed, 0 failed, 0 skipped/)
 })
 
-atNight(test.serial)('a schedule is the same alone as after the earlier ones of its seed', async (t) => {
+test.serial('a schedule is the same alone as after the earlier ones of its seed', async (t) => {
   t.timeout(300_000)
   const options = { command: zoospec, tickTime: 200, patience: 60_000, atOnce: 2, seed: 7 }
   const [first, second] = await runSchedules({ ...options, schedules: 2 })
@@ -63,8 +59,8 @@ test.serial('all members get ports of the chosen range, case after case', async 
   t.deepEqual(lines?.toSorted(), [...ofCase, ...ofCase].toSorted())
 })
 
-for (const habit of sampleOf(['closes', 'waits']))
-  atNight(test.serial)(`BROADCAST-65: a looking server whose port is open passes: ${habit}`, async (t) => {
+for (const [declare, habit] of rotate(test.serial, ['closes', 'waits']))
+  declare(`BROADCAST-65: a looking server whose port is open passes: ${habit}`, async (t) => {
     t.timeout(300_000)
     const command = `${launches('test/conform/peer/open-port-server.js')} ${habit} {config}`
     for (const rule of ['ELECTION-47, ELECTION-36', 'BROADCAST-62', 'BROADCAST-65', 'BROADCAST-68']) {

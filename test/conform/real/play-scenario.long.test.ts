@@ -8,7 +8,6 @@ import { readCounterexampleFile } from '../../../src/runtime/check/counterexampl
 import { spaceOf } from '../../../src/runtime/check/requested-space.js'
 import { UsageError } from '../../../src/cli/usage.js'
 import { noPaint } from '../../../src/text/colors.js'
-import { atNight } from '../../support/runs.js'
 
 const own = `exec "${process.execPath}" "${process.cwd()}/dist/src/cli/main.js" serve {config}`
 
@@ -82,7 +81,7 @@ test('BROADCAST-41: servers begin with given disks, and one that can not truncat
   )
 })
 
-atNight(test)('ENSEMBLE-41: a scenario’s single election messages become whole elections', async (t) => {
+test('ENSEMBLE-41: a scenario’s single election messages become whole elections', async (t) => {
   const scenario = ['--scenario', 'docs/findings/acknowledged-write-lost-with-elections.txt']
   const { code, text } = await run(own, '--real', '3', ...scenario, '--json')
   const { broken, matched, steps, acknowledged } = JSON.parse(text) as Told

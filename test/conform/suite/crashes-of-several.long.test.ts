@@ -11,7 +11,7 @@ import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { commandedTarget } from '../../../src/runtime/commanded-target.js'
 import { OwnEnsemble } from '../../support/own-ensemble.js'
 import { runConform } from './run-conform.js'
-import { sampleOf } from '../../support/runs.js'
+import { rotate } from '../../support/skips.js'
 
 const main = fileURLToPath(new URL('../../../src/cli/main.js', import.meta.url))
 
@@ -31,9 +31,9 @@ async function isKept(t: ExecutionContext, each: Case): Promise<void> {
     )
 }
 
-for (const each of sampleOf(ofSeveral, 3)) test(each.name, isKept, each)
+for (const [declare, each] of rotate(test, ofSeveral, 3)) declare(each.name, isKept, each)
 const crashing = crashCases().filter(({ crashes, name }) => crashes!.leavesOne || name.includes('multis'))
-for (const each of sampleOf(crashing, 3)) test(each.name, isKept, each)
+for (const [declare, each] of rotate(test, crashing, 3)) declare(each.name, isKept, each)
 
 test('an ensemble whose first server commits alone is not conformant', async (t) => {
   const weights = new Map([1n, 2n, 3n].map((sid) => [sid, sid === 1n ? 1n : 0n]))

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 import test from 'ava'
 import { type Faults, mistakes, startFaultyServer } from '../../support/faulty-server.js'
 import { runConform } from './run-conform.js'
-import { sampleOf } from '../../support/runs.js'
+import { rotate } from '../../support/skips.js'
 
 const servers: Readonly<Record<string, readonly [Faults, RegExp]>> = {
   'answers only the handshake': [
@@ -41,8 +41,8 @@ test.serial(
   },
 )
 
-for (const [what, [faults, cause]] of sampleOf(Object.entries(servers), 4))
-  test.serial(`a server that ${what} gets a report`, async (t) => {
+for (const [declare, [what, [faults, cause]]] of rotate(test.serial, Object.entries(servers), 4))
+  declare(`a server that ${what} gets a report`, async (t) => {
     const server = await startFaultyServer(faults)
     t.teardown(() => server.stop())
     const began = performance.now()

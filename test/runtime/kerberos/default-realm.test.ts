@@ -6,6 +6,7 @@ import { promisify } from 'node:util'
 import test from 'ava'
 import { GssLibrary } from '../../../src/runtime/kerberos/gss-library.js'
 import { ScratchFolder } from '../../../src/runtime/scratch-folder.js'
+import { skipMissing } from '../../support/skips.js'
 
 /** The value of `KRB5_CONFIG`, and Java's options. */
 type Setting = readonly [krb5: string, javaProperties?: Readonly<Record<string, string>>]
@@ -30,7 +31,7 @@ const isInstalled = await GssLibrary.load().then(
   () => false,
 )
 
-if (!isInstalled) test.skip('default realm: skipped, because libgssapi-krb5-2 is not installed', () => {})
+if (!isInstalled) skipMissing('default realm', 'libgssapi-krb5-2')
 else
   test('AUTHENTICATION-32: the default realm is that of krb5.conf, in each form of it', async (t) => {
     const folder = new ScratchFolder('krb5')

@@ -49,7 +49,6 @@ export const connectionKeys: Effects = {
     t.true((await say(server.port, 'conf')).includes('clientPortListenBacklog=7\n'))
   },
   async clientTcpKeepAlive(t) {
-    if (process.platform !== 'linux') return void t.pass('the system does not tell')
     t.true(await hasKeepAliveTimer(t, ['clientTcpKeepAlive=true']))
     t.false(await hasKeepAliveTimer(t, []))
   },

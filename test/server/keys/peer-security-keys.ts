@@ -8,7 +8,7 @@ import { peerNetworks } from '../../../src/runtime/peer-security.js'
 import { SystemClock } from '../../../src/runtime/system-clock.js'
 import { Authority } from '../../support/certificates.js'
 import { Ear } from '../../support/ear.js'
-import { isKdcInstalled, startKdc } from '../../support/kdc.js'
+import { startKdc } from '../../support/kdc.js'
 import { configOf, type Effects, folder, until } from './keyed-server.js'
 
 type Lines = readonly string[]
@@ -127,10 +127,6 @@ export const peerSecurityEffects: Effects = {
     t.regex((await refusal(t, other, proves)) ?? '', /wrong password for user "zk"/)
   },
   async 'quorum.auth.kerberos.servicePrincipal'(t) {
-    if (!isKdcInstalled) {
-      t.pass('skipped, because krb5-kdc or krb5-user is not installed')
-      return
-    }
     const kdc = await startKdc(t)
     process.env['KRB5_CONFIG'] = kdc.config
     const jaas = `QuorumServer { ${kdc.login('zkquorum/127.0.0.1')}; };\nQuorumLearner { ${kdc.login('zk/127.0.0.1')}; };`

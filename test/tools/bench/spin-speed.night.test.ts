@@ -3,8 +3,9 @@ import test from 'ava'
 import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
 import { makeElection } from '../../../tools/bench/checker-systems.js'
 import { hasSpin, runSpin } from '../../../tools/bench/spin-speed.js'
+import { ifInstalled } from '../../support/skips.js'
 
-const withSpin = hasSpin() ? test : test.skip
+const withSpin = ifInstalled(hasSpin(), 'spin, gcc', test)
 
 withSpin('Spin finds as many states and transitions of the small election', async (t) => {
   const { distinct, generated, verdict } = await check(makeElection(3), { request: requestOf('election') })

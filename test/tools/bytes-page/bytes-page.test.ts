@@ -11,6 +11,7 @@ import { conversation, volatileFields } from '../../../tools/bytes-page/conversa
 import { annotate, bytesPage, type NamedField } from '../../../tools/bytes-page/bytes-page.js'
 import { startServer } from '../../../src/runtime/server.js'
 import { isApacheInstalled, startApache } from '../../interop/apache.js'
+import { skipMissing } from '../../support/skips.js'
 
 test('spec/wire/bytes.md is fresh (npm run bytes-page)', (t) => {
   t.is(readFileSync('spec/wire/bytes.md', 'utf8'), bytesPage())
@@ -117,5 +118,4 @@ if (isApacheInstalled) {
     t.teardown(() => apache.stop())
     await play(t, apache.port)
   })
-} else
-  test.skip('spec/wire/bytes.md: skipped on Apache ZooKeeper (Debian: zookeeper), which is not installed', () => {})
+} else skipMissing('spec/wire/bytes.md on Apache ZooKeeper', 'zookeeper')

@@ -13,6 +13,7 @@ import { exampleFiles, type Part } from '../../../tools/bytes-page/example-files
 import { filesPage } from '../../../tools/bytes-page/files-page.js'
 import { readFields } from '../../../tools/bytes-page/read-fields.js'
 import { isApacheInstalled, startApache } from '../../interop/apache.js'
+import { ifInstalled } from '../../support/skips.js'
 
 const files = exampleFiles()
 
@@ -94,7 +95,7 @@ test('FILES-21, FILES-22: zoospec logs the transactions of the page', async (t) 
   await compareLog(t, server.port, dataDir)
 })
 
-const run = isApacheInstalled ? test : test.skip
+const run = ifInstalled(isApacheInstalled, 'zookeeper', test)
 run('FILES-11 to FILES-50: Apache ZooKeeper starts with the files of the page', async (t) => {
   const apache = await startApache(dataFolder(t), ['4lw.commands.whitelist=*'])
   t.teardown(() => apache.stop())

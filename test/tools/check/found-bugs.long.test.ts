@@ -8,18 +8,22 @@ import { recordedOf } from '../../../tools/check/known-bugs-page.js'
 import { check } from '../../../src/runtime/check/explore-space.js'
 import { readCounterexampleFile } from '../../../src/runtime/check/counterexample-files.js'
 import { spaceOf } from '../../../src/runtime/check/requested-space.js'
-import { isNight } from '../../support/runs.js'
+import { atNight, skip } from '../../support/skips.js'
 
 process.chdir(root)
 const page = readFileSync(table, 'utf8')
-/** Searches with more distinct states than this are left to `npm run test:night` and `npm run bugs`; their counterexamples are replayed. */
-const most = isNight ? 60_000 : 4_000
+/** The numbers of distinct states up to which a search takes seconds, and a minute. */
+const [quick, most] = [4_000, 60_000]
 
 for (const id of knownBugs()) {
   const recorded = recordedOf(page, id)
-  if (recorded === undefined || recorded.distinct > most) continue
+  if (recorded === undefined || recorded.distinct > most) {
+    skip(`${id}: the checker finds it`, 'runs only in npm run bugs')
+    continue
+  }
+  const declare = recorded.distinct > quick ? atNight(test) : test
   const kept = readCounterexampleFile(join(bugFolder, `${id}.txt`))
-  test(`${id}: the checker finds it at its bounds, in ${recorded.depth} steps`, async (t) => {
+  declare(`${id}: the checker finds it at its bounds, in ${recorded.depth} steps`, async (t) => {
     const { violations } = await check(await spaceOf(kept.request), { request: kept.request })
     t.is(violations[0]?.violation.rule, kept.violation.rule)
     t.is(violations[0]?.steps.length, recorded.depth)

@@ -13,9 +13,7 @@ test('there are at least forty, each with an id of its own', (t) => {
   t.is(new Set(mutants.map(({ id }) => id)).size, mutants.length)
 })
 
-// When a mutant is being tried, its own file is changed already.
-const check = process.env['ZOOSPEC_MUTANT'] === undefined ? test : test.skip
-check('each patch fits the built file once, and leaves a program behind', (t) => {
+test('each patch fits the built file once, and leaves a program behind', (t) => {
   const problems = mutants.flatMap((mutant) => {
     try {
       const text = applyMutant(mutant, readFileSync(join(checkout, builtFile(mutant)), 'utf8'))

@@ -1,9 +1,9 @@
 /** The output of `npm test`: failures like ava's, a count of passed tests, and the slowest files of a slow run. */
 import test from 'ava'
 import {
-  failedFiles,
   parseFileTimes,
   slowestFiles,
+  summarize,
   TestProgress,
   timesOfAll,
 } from '../../../tools/test-runner/test-progress.js'
@@ -15,6 +15,7 @@ const lines = [
   '  ✔ tree › data-tree › another znode',
   '  ✘ [fail]: wire › vectors › LAMP-1',
   '    ℹ its log',
+  '  - [skip] wire › vectors › LAMP-3 [too dark]',
   '  ✔ wire › vectors › LAMP-2',
   '  ─',
   '',
@@ -35,21 +36,6 @@ test('where the output is kept: what failed and the end, and a count now and the
     printed(false, 20_000),
     '\n40 s: 2 tests passed\n  ✘ [fail]: wire › vectors › LAMP-1\n    ℹ its log\n  ─\n\n  1 test failed\n',
   )
-})
-
-test('an exception outside of tests is told apart from tests that fail', (t) => {
-  const progress = new TestProgress({ write: () => {} }, () => 0)
-  progress.line('  ✘ [fail]: wire › vectors › a frame')
-  t.deepEqual(progress.failed, ['wire › vectors › a frame'])
-  t.false(progress.hasBroken)
-  for (const line of [
-    '  Uncaught exception in dist/test/a.test.js',
-    '  ✘ dist/test/a.test.js exited with a non-zero exit code: 1',
-  ]) {
-    const other = new TestProgress({ write: () => {} }, () => 0)
-    other.line(line)
-    t.true(other.hasBroken, line)
-  }
 })
 
 test('on a terminal: a line that is written over, and taken away before anything else', (t) => {
@@ -83,10 +69,37 @@ test('--times lists every file, the slowest first', (t) => {
   )
 })
 
-test('the file of a test that failed is found by the names before its title', (t) => {
-  const files = new Set(['dist/test/wire/vectors.test.js', 'dist/test/together/computing-1.js'])
-  const titles = ['wire › vectors › a frame', 'wire › vectors › a › b', 'together › computing-1 › it grows']
-  const isFile = (path: string) => files.has(path)
-  t.deepEqual(failedFiles(titles, isFile), [...files])
-  t.deepEqual(failedFiles([...titles, 'gone › x'], isFile), [], 'a second run would hide that failure')
+const green = { code: 0, seed: 7, needsAllPackages: false }
+const skipped = ['a [not installed: zookeeper]', 'b [x] c [too dark]', 'd [too dark]', 'e']
+
+test('the last lines count skipped tests by reason, and name the seed', (t) => {
+  t.deepEqual(summarize({ passed: 5, failed: 0, skipped }, green), {
+    isGreen: true,
+    text: `2 skipped: too dark
+1 skipped: not installed: zookeeper
+1 skipped: no reason is given; use test/support/skips.ts
+SEED=7 repeats this run.
+5 passed, 0 failed, 4 skipped
+`,
+  })
+})
+
+test('the gate fails for a missing package, and for a skipped test without a reason', (t) => {
+  const { text, isGreen } = summarize({ passed: 5, failed: 0, skipped }, { ...green, needsAllPackages: true })
+  t.false(isGreen)
+  t.regex(text, /^1 must run, but did not: not installed: zookeeper$/m)
+  t.true(text.endsWith('5 passed, 2 failed, 2 skipped\n'))
+})
+
+test('a run fails if ava does, if a test does, and if no test ran', (t) => {
+  for (const [passed, failed, code] of [
+    [5, 0, 1],
+    [5, 0, null],
+    [5, 1, 0],
+    [0, 0, 0],
+  ] as const) {
+    const { text, isGreen } = summarize({ passed, failed, skipped: [] }, { ...green, code })
+    t.false(isGreen)
+    t.regex(text, / passed, 1 failed, /)
+  }
 })

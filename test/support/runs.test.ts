@@ -1,0 +1,24 @@
+/** Samples follow the seed, and give each item its turn. */
+import test from 'ava'
+import fc from 'fast-check'
+import { sampleBy, seed } from './runs.js'
+
+test('samples have one size, and successive seeds choose each item equally often', (t) => {
+  const sizes = fc.integer({ min: 1, max: 30 })
+  fc.assert(
+    fc.property(sizes, sizes, fc.nat(), (length, every, first) => {
+      const items = Array.from({ length }, (_, at) => at)
+      const samples = items.map((at) => sampleBy(first + at, items, every))
+      const size = Math.ceil(length / every)
+      t.deepEqual(new Set(samples.map((sample) => sample.length)), new Set([size]))
+      t.deepEqual(
+        new Set(items.map((item) => samples.filter((sample) => sample.includes(item)).length)),
+        new Set([size]),
+      )
+    }),
+  )
+})
+
+test('a property draws its cases from the seed of the run', (t) => {
+  t.deepEqual(fc.sample(fc.integer(), 20), fc.sample(fc.integer(), { seed, numRuns: 20 }))
+})

@@ -1,0 +1,34 @@
+/**
+ * A test that doesn't run is declared as skipped, with the reason at the end of its title. The runner counts such tests by reason.
+ * `declare` is ava's `test`, `test.serial`, or another function that takes a title first.
+ */
+import test from 'ava'
+import { notInstalled, titleWithReason } from '../../tools/test-runner/skip-reasons.js'
+import { isNight, sampleOf } from './runs.js'
+
+export function skip(title: string, reason: string): void {
+  // oxlint-disable-next-line no-restricted-properties
+  test.skip(titleWithReason(title, reason), () => {})
+}
+
+/** `.ci/run` installs all packages, so it fails if a test is skipped for this reason. */
+export const skipMissing = (title: string, packages: string): void => skip(title, notInstalled(packages))
+
+export const skipUnless = <Declare>(canRun: boolean, reason: string, declare: Declare): Declare =>
+  canRun ? declare : (((title: string) => skip(title, reason)) as Declare)
+
+export const ifInstalled = <Declare>(isInstalled: boolean, packages: string, declare: Declare): Declare =>
+  skipUnless(isInstalled, notInstalled(packages), declare)
+
+export const atNight = <Declare>(declare: Declare): Declare =>
+  skipUnless(isNight, 'runs only in npm run test:night', declare)
+
+/** Pairs each item with the function that declares its test: every n-th runs, as the seed chooses, and at night all. */
+export function rotate<Declare, Item>(
+  declare: Declare,
+  items: readonly Item[],
+  every = 5,
+): readonly (readonly [Declare, Item])[] {
+  const chosen = new Set(sampleOf([...items.keys()], every))
+  return items.map((item, at) => [skipUnless(chosen.has(at), "not in this seed's sample", declare), item])
+}
