@@ -2,8 +2,7 @@
 import type { Mutant } from './mutant.js'
 
 /** Each of these has a model test. */
-export const modelled = ['election', 'broadcast', 'session', 'watcher', 'acl'] as const
-export const coreFolders = [...modelled, 'tree', 'storage'] as const
+const modelled = ['election', 'broadcast', 'session', 'watcher', 'acl'] as const
 
 export const isModelled = (subsystem: string): boolean => modelled.some((name) => name === subsystem)
 

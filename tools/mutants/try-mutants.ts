@@ -6,10 +6,11 @@ import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
 import { root } from '../checkout.js'
 import { chooseSeed } from '../test-runner/choose-seed.js'
+import { coreFolders } from '../test-runner/folder-coverage.js'
 import { generateMutants, sampleMutants } from './generate.js'
 import { clientMutants, mutants } from './list/index.js'
 import { asClientsSee, distinctMutants, type Mutant } from './mutant.js'
-import { coreFolders, isModelled, modelled, modelTestOf, subsystemOf, unitTestsOf } from './subsystems.js'
+import { isModelled, modelTestOf, subsystemOf, unitTestsOf } from './subsystems.js'
 import { conformanceOf, runSuite, testsIn, type Verdict } from './suite.js'
 import { formatScores, formatTable, type Row, scoreSubsystems } from './table.js'
 import { makeWorkspace, type Workspace } from './workspace.js'
@@ -55,7 +56,7 @@ async function chooseMutants(): Promise<readonly Mutant[]> {
     const listed = conform ? clientMutants.map(asClientsSee) : model ? distinctMutants(mutants) : mutants
     return listed.filter(isChosen)
   }
-  const folders = (model ? modelled : coreFolders).filter((name) => (subsystem ?? name) === name)
+  const folders = coreFolders.filter((name) => (subsystem ?? name) === name && (!model || isModelled(name)))
   const chosen: Mutant[] = []
   for (const folder of folders) {
     const all = (await generateMutants(folder)).filter(isChosen)

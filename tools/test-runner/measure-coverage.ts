@@ -1,0 +1,49 @@
+/** `npm run coverage`: `npm test` under c8. Fails if a test does, or if a core folder is below a floor. Arguments go to the runner. */
+import { spawnSync } from 'node:child_process'
+import { readdirSync, readFileSync, rmSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { root } from '../checkout.js'
+import { type FileCoverage, judgeCoverage } from './folder-coverage.js'
+
+process.chdir(root)
+
+/** A module with nothing but types is never loaded, so `--all` would count its lines as missed. */
+const onlyTypes = ['dist/src', 'dist/spec']
+  .flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
+  )
+  .filter((file) => file.endsWith('.js'))
+  .filter(
+    (file) =>
+      readFileSync(file, 'utf8')
+        .replace(/\/\*[^]*?\*\/|\/\/.*/g, '')
+        .trim() === 'export {};',
+  )
+
+rmSync('coverage', { recursive: true, force: true })
+const c8 = [
+  ...['--all', '--src=dist', '--include=dist/src/**/*.js', '--include=dist/spec/**/*.js'],
+  ...onlyTypes.map((file) => `--exclude=${file}`),
+  ...['--merge-async', '--reporter=json-summary', '--reporter=lcov'],
+]
+// Counting slows computations down.
+const runner = [
+  process.execPath,
+  'dist/tools/test-runner/run-tests.js',
+  '--timeout=15m',
+  ...process.argv.slice(2),
+]
+const { status } = spawnSync(process.execPath, ['node_modules/c8/bin/c8.js', ...c8, ...runner], {
+  stdio: 'inherit',
+})
+rmSync('coverage/tmp', { recursive: true, force: true })
+
+const summary = JSON.parse(readFileSync('coverage/coverage-summary.json', 'utf8')) as Record<
+  string,
+  FileCoverage
+>
+const { table, missed } = judgeCoverage(
+  Object.fromEntries(Object.entries(summary).map(([path, file]) => [relative(root, path), file])),
+)
+console.log(['', table, '', ...missed, 'coverage/lcov-report/index.html shows each line.'].join('\n'))
+process.exitCode = status === 0 && missed.length === 0 ? 0 : 1
