@@ -17,7 +17,7 @@ const longest = [
   'compare-explorers.night',
   'raised-bounds.night',
   'ensembles.night',
-  'typedoc.night',
+  'typedoc.long',
 ]
 
 const nameOf = (file) => basename(file, '.test.js')
@@ -27,7 +27,7 @@ const place = (file) => {
 }
 
 export default {
-  // `npm test` writes modules that import several test files each. ava alone, as for coverage, runs each file by itself.
+  // `npm test` writes modules that import several test files each. ava alone runs each file by itself.
   files: [
     'dist/test/**/*.test.js',
     ...(process.env['ZOOSPEC_TEST_TIMES'] ? ['dist/test/together/*.js'] : []),

@@ -1,6 +1,6 @@
 /**
  * Certificates as people put them into trust stores and show them, and whether Java accepts them (TLS-23 to TLS-25).
- * `test/interop/judged-chains.night.test.ts` asks Java.
+ * `test/interop/judged-chains.long.test.ts` asks Java.
  */
 import {
   Authority,

@@ -1,4 +1,4 @@
-/** Which chains are accepted: `test/interop/judged-chains.night.test.ts` asks Java the same. */
+/** Which chains are accepted: `test/interop/judged-chains.long.test.ts` asks Java the same. */
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { ScratchFolder } from '../../../src/runtime/scratch-folder.js'

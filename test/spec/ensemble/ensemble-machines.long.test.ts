@@ -75,7 +75,7 @@ const untaken: Readonly<Record<string, string>> = {
   'follower synchronization.awaitingSync DIFF': 'as TRUNC: who starts over',
   'leader RECONFIG': 'members change in spec/reconfiguration/changing-members.test.ts',
   'follower COMMITANDACTIVATE': 'as RECONFIG',
-  'follower INFORMANDACTIVATE': 'as RECONFIG; with observers in simulate/changing-members.night.test.ts',
+  'follower INFORMANDACTIVATE': 'as RECONFIG; with observers in simulate/changing-members.long.test.ts',
   'follower synchronization.awaitingUptodate UPTODATE undefined': 'as RECONFIG',
   ...Object.fromEntries(
     ['PROPOSAL', 'COMMIT', 'INFORM'].map((event) => [
