@@ -79,11 +79,11 @@ export function watcher(
   const size = withDefaults(watcherBounds, bounds)
   const places = Array.from({ length: size.paths }, (_, at) => at)
   const coverage = new Coverage()
-  const effectOf = effectsOf(varied(watcherMachine, variant), coverage)
+  const effects = effectsOf(varied(watcherMachine, variant), coverage)
   const fresh = places.map(() => noModes)
 
   /** The outcome of an action, before connections are sorted. */
-  function outcomeOf(state: WatcherState, action: WatcherAction): Outcome {
+  function outcomeOf(state: WatcherState, action: WatcherAction, effectOf = effects.preview): Outcome {
     const rules = new Set<string>()
     const different: Broken[] = []
     const effect: EffectOf = (modes, event) => {
@@ -136,7 +136,7 @@ export function watcher(
       ]
     },
     next(state, action) {
-      const outcome = outcomeOf(state, action)
+      const outcome = outcomeOf(state, action, effects.take)
       return {
         watches: size.symmetry ? sorted(outcome.watches) : outcome.watches,
         broken: [...outcome.different, ...judged(state, action, outcome)],

@@ -118,12 +118,13 @@ export function wire(
     initial: () => [{ value: start.value, ...start.context, owed: 0, isLeaving: false, broken: [] }],
     actions(state) {
       if (state.broken.length > 0) return []
-      const taken = events.filter((event) => machine.can(state.value, contextOf(state), event))
+      const can = (event: WireEvents) => machine.can(state.value, contextOf(state), event)
+      // The bound comes first: a variant that answers otherwise only beyond it is not exercised.
+      const within = events.filter(({ type }) => type !== 'REQUEST' || state.outstanding < most)
+      const taken = within.filter(can)
       // A state that takes nothing is a deadlock.
-      const left = taken.length === 0 ? [] : events.filter((event) => !taken.includes(event))
-      return [...taken, ...left.filter((event) => ignored(state, event) !== null)].filter(
-        ({ type }) => type !== 'REQUEST' || state.outstanding < most,
-      )
+      if (taken.length === 0 && !events.some(can)) return []
+      return [...taken, ...within.filter((event) => !taken.includes(event) && ignored(state, event) !== null)]
     },
     next(state, event) {
       const step = machine.step(state.value, contextOf(state), event)

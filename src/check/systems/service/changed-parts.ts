@@ -67,7 +67,7 @@ function withAcl(parts: Parts, variant: Variant, coverage: Coverage): Parts {
 
 function byWatcher(variant: Variant, coverage: Coverage): Pick<Parts, 'watch' | 'fire' | 'forget'> {
   coverage.expectDifference()
-  const effect = effectsOf(varied(watcherMachine, variant), coverage)
+  const effect = effectsOf(varied(watcherMachine, variant), coverage).take
   return {
     watch: (watches, connection, request, err, tree) =>
       watch(watches, connection, request, err, (path) => tree.get(path), effect),

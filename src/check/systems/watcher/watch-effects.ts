@@ -6,29 +6,48 @@ import { type Effect, effectOf, notifications, tables } from '../../../../spec/w
 import { watcherMachine, type WatcherEvents } from '../../../../spec/watcher/watcher-machine.js'
 import type { Transition } from '../../../machine/structure.js'
 import { impure, MachineFailure } from '../../coverage/pure-steps.js'
-import type { Coverage, Taken } from '../../coverage/coverage.js'
+import type { Coverage } from '../../coverage/coverage.js'
 
 /** An effect, with the spec's if that is another. */
 export interface ComparedEffect extends Effect {
   readonly expected?: Effect
 }
 
-/** The machine as a function with a cache: it has few states, and its context never changes. */
-export function effectsOf(
-  machine: typeof watcherMachine,
-  coverage: Coverage,
-): (modes: Modes, event: WatcherEvents) => ComparedEffect {
+type ComparedEffectOf = (modes: Modes, event: WatcherEvents) => ComparedEffect
+
+export interface Effects {
+  /** The effect of a step of the model. It counts as taken, and as a difference if the spec's effect is another. */
+  readonly take: ComparedEffectOf
+  /** The effect of a step that the model only considers, and that may be beyond its bounds. Nothing counts. */
+  readonly preview: ComparedEffectOf
+}
+
+interface Computed {
+  readonly effect: ComparedEffect
+  /** The transitions that the machine takes. */
+  readonly own: readonly Transition[]
+  /** For a variant's machine, the transitions that the spec's takes. */
+  readonly usual: readonly Transition[]
+}
+
+/** The machine as functions with a cache: it has few states, and its context never changes. */
+export function effectsOf(machine: typeof watcherMachine, coverage: Coverage): Effects {
   coverage.add(watcherMachine, machine)
-  const known = new Map<string, { readonly outcome: ComparedEffect; readonly taken: Taken }>()
-  return (modes, event) => {
+  const known = new Map<string, Computed>()
+  const computed = (modes: Modes, event: WatcherEvents): Computed => {
     const key = `${modes.data} ${modes.child} ${keyOf(event)}`
     let kept = known.get(key)
-    if (kept === undefined) {
-      kept = coverage.keep(() => comparedEffect(machine, modes, event, coverage))
-      known.set(key, kept)
-    }
-    coverage.use(kept.taken, 1)
-    return kept.outcome
+    if (kept === undefined) known.set(key, (kept = compute(machine, modes, event)))
+    return kept
+  }
+  return {
+    preview: (modes, event) => computed(modes, event).effect,
+    take(modes, event) {
+      const { effect, own, usual } = computed(modes, event)
+      for (const taken of own) coverage.take(taken)
+      if (machine !== watcherMachine && effect.expected !== undefined) coverage.differ([...own, ...usual])
+      return effect
+    },
   }
 }
 
@@ -38,32 +57,27 @@ function keyOf(event: WatcherEvents): string {
   return `${type} ${relativeZxid} ${node?.mzxid} ${node?.pzxid}`
 }
 
-function comparedEffect(
-  machine: typeof watcherMachine,
-  modes: Modes,
-  event: WatcherEvents,
-  coverage: Coverage,
-): ComparedEffect {
-  const both: Transition[] = []
-  const effect = effectBy(machine, modes, event, (taken) => {
-    both.push(taken)
-    coverage.take(taken)
-  })
+function compute(machine: typeof watcherMachine, modes: Modes, event: WatcherEvents): Computed {
+  const own: Transition[] = []
+  const usual: Transition[] = []
+  const effect = effectBy(machine, modes, event, (taken) => void own.push(taken))
   // In a mode that a variant adds, nothing happens by the spec.
   const isOfSpec = modes.data in tables.data.states && modes.child in tables.child.states
   const expected = isOfSpec ? effectOf(modes, event) : { modes, tells: [], rules: [] }
-  const found = effect.rules.length > 0 ? effect : { ...effect, rules: expected.rules }
-  const isSame = isSameValue(found, expected)
   if (machine !== watcherMachine) {
     // The effect is cached, so a random one would go unnoticed later.
     for (let left = 10; left > 0; left--)
       if (!isSameValue(effect, effectBy(machine, modes, event)))
         throw new MachineFailure(`machine watcher, ${event.type}: ${impure}`)
-    if (isOfSpec) effectBy(watcherMachine, modes, event, (taken) => void both.push(taken))
-    if (!isSame) coverage.differ(both)
+    if (isOfSpec) effectBy(watcherMachine, modes, event, (taken) => void usual.push(taken))
   }
-  return isSame ? found : { ...found, expected }
+  const found = effect.rules.length > 0 ? effect : { ...effect, rules: expected.rules }
+  return { effect: behavesAlike(found, expected) ? found : { ...found, expected }, own, usual }
 }
+
+/** Rules only explain an effect: the spec also names a rule whose guard fails, and xstate doesn't. */
+const behavesAlike = (one: Effect, other: Effect): boolean =>
+  isSameValue(one.modes, other.modes) && isSameValue(new Set(one.tells), new Set(other.tells))
 
 function effectBy(
   machine: typeof watcherMachine,

@@ -1,4 +1,4 @@
-/** Protocol changes with their expected verdicts. */
+/** Protocol changes with their expected verdicts, apart from the sample in `corpus.test.ts`. */
 import test from 'ava'
 import { corpus, testCase, sample } from './test-corpus.js'
 
