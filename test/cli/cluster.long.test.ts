@@ -15,8 +15,8 @@ const onRedisAtNight = atNight(onRedis)
 const bounds = '--model ensemble --servers 3 --epochs 2 --transactions 1 --crashes 1'.split(' ')
 /** Minutes of work, for runs that are interrupted. */
 const endless = '--epochs 3 --transactions 2 --crashes 2'.split(' ')
-/** More states than a process with the limit keeps. */
-const large = [...'--crashes 2 --no-symmetry'.split(' '), '--max-memory', '430']
+/** Four million states: their table is a large part of a process's memory. */
+const large = '--crashes 2 --no-symmetry'.split(' ')
 
 interface Run {
   readonly process: ChildProcess
@@ -85,13 +85,18 @@ onRedisAtNight('four processes finish what one of their size can not (Debian: re
   const port = await freePort()
   const redis = await startRedis(port)
   t.teardown(() => redis.kill())
-  const alone = await check('--json', '--workers', '1', ...large).ended
+  // The memory of a process depends on the code and on Node, so the limit is measured. A part needs about 80 % of the whole.
+  const unlimited = await check('--json', '--workers', '1', ...large).ended
+  const { memoryBytes } = JSON.parse(unlimited.text) as { memoryBytes: number }
+  const limited = [...large, '--max-memory', String(Math.round((0.9 * memoryBytes) / 1e6))]
+  const alone = await check('--json', '--workers', '1', ...limited).ended
   t.regex((JSON.parse(alone.text) as { stopped: string }).stopped, /the memory is full/)
   const parts = Array.from({ length: 4 }, (_, at) =>
-    check('--json', ...large, '--cluster', `redis://127.0.0.1:${port}`, '--shard', `${at + 1}/4`),
+    check('--json', ...limited, '--cluster', `redis://127.0.0.1:${port}`, '--shard', `${at + 1}/4`),
   )
   const [first] = await Promise.all(parts.map(({ ended }) => ended))
   t.like(JSON.parse(first!.text), { verdict: 'holds', exhausted: true }, parts[0]!.errors())
+  t.deepEqual(facts(first!.text), facts(unlimited.text))
 })
 
 onRedis('a process with other bounds is refused (Debian: redis-server)', async (t) => {
