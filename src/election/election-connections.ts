@@ -102,7 +102,7 @@ export class ElectionConnections {
     // ENSEMBLE-62: the others reconnect at once, and must find that nobody listens.
     const closed = this.closePorts()
     for (const { link } of this.peers.values()) link?.close()
-    for (const link of this.accepted) link.close()
+    for (const link of new Set([...this.accepted, ...this.unused.all])) link.close()
     await closed
   }
 

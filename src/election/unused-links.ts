@@ -13,6 +13,10 @@ export class UnusedLinks {
     this.since.delete(link)
   }
 
+  get all(): readonly Link[] {
+    return [...this.since.keys()]
+  }
+
   /** Those that have been unused for `timeout` milliseconds. */
   overdue(now: number, timeout: number): readonly Link[] {
     const links: Link[] = []
