@@ -17,7 +17,7 @@ export const electionMutants: readonly Mutant[] = [
     file: 'src/election/election-connections.ts',
     find: 'const peer = this.peerOf(from);\n        peer.announced',
     replace:
-      'if (!peers.has(from))\n            return void this.refuse(link, "");\n        const peer = this.peerOf(from);\n        peer.announced',
+      'if (!this.known.has(from))\n            return void this.refuse(link, "");\n        const peer = this.peerOf(from);\n        peer.announced',
     rules: ['ELECTION-62', 'ELECTION-71'],
     tests: ['dist/test/election/election-connections.test.js'],
   },
@@ -135,7 +135,7 @@ export const electionMutants: readonly Mutant[] = [
       'settles-before-all-have-voted',
       'election',
       'if (this.at !== settling || options.isObserver)\n            return;',
-      "if (this.at !== settling || options.isObserver)\n            return;\n        if (voted.size > 0)\n            return void this.step({ type: 'SETTLE' });",
+      "if (this.at !== settling || options.isObserver)\n            return;\n        if (voted.size > 0)\n            return void this.take({ type: 'SETTLE' });",
       'ELECTION-49',
     ],
     [
@@ -172,6 +172,6 @@ function core(
     find,
     replace,
     rules: [rule],
-    tests: ['dist/test/election/election-beside-spec.test.js'],
+    tests: ['dist/test/model/election.test.js'],
   }))
 }

@@ -1,0 +1,110 @@
+/**
+ * The model test of the election. The server and the spec run the same commands, and their traces must be equal. Paths through
+ * the spec's machine take every transition; generated commands reach the combinations. Rules that the machine leaves to prose have
+ * small models in `election/`. The cheapest tests come first, because a mutant's run ends at the first failure.
+ */
+import test from 'ava'
+import fc from 'fast-check'
+import { electionMachine as specMachine } from '../../spec/election/election-machine.js'
+import { stepElection } from '../../spec/election/step-election.js'
+import { majority } from '../../spec/quorum/quorum.js'
+import { electionMachine } from '../../src/election/election-machine.js'
+import { peerStates } from '../../src/wire/peer/notification.js'
+import { runs } from '../support/runs.js'
+import {
+  aimedProgram,
+  anyProgram,
+  five,
+  fresh,
+  hear,
+  look,
+  type Program,
+  three,
+} from './election/commands.js'
+import { compareMember, memberProgram } from './election/compare-member.js'
+import { comparePort } from './election/compare-port.js'
+import { compareVotes } from './election/compare-votes.js'
+import { compareDelays, compareDiskLife, diskLife, lostRoles } from './election/first-vote.js'
+import { portProgram } from './election/port-commands.js'
+import { findPaths } from './election/spec-paths.js'
+import { Reached } from './election/spec-server.js'
+import { TransitionCoverage } from './support/transition-coverage.js'
+
+/** All others vote for the last of them. Chance rarely lets a server hear from four others before it decides. */
+const unanimous = (ensemble: Program['ensemble'], others: readonly number[]): [Program] => {
+  const votes = others.map((from) => hear(from, 'looking', { leader: others.at(-1)!, ...fresh }, 1))
+  return [{ ensemble, sid: 1, commands: [look(), ...votes] }]
+}
+
+test.serial(
+  'ELECTION-35, ELECTION-44, ELECTION-48, ELECTION-49, ELECTION-77: quorums, deadlines and desertions are the spec’s',
+  (t) => {
+    const reached = new Reached()
+    const alone = { quorums: [majority([1])], observers: [] }
+    fc.assert(
+      fc.property(aimedProgram, (program) => compareVotes(program, reached)),
+      {
+        numRuns: runs(7500),
+        examples: [unanimous(alone, []), unanimous(three, [2, 3]), unanimous(five, [2, 3, 4, 5])],
+      },
+    )
+    t.true(reached.early.has(0) && reached.early.has(2) && reached.early.has(4), 'ELECTION-49')
+    t.true(reached.desertions > 0, 'ELECTION-48')
+  },
+)
+
+test.serial(
+  'ELECTION-70 to ELECTION-76, ELECTION-79: connections are opened, kept and closed by the rules',
+  async (t) => {
+    await fc.assert(fc.asyncProperty(portProgram, comparePort), { numRuns: runs(3000) })
+    t.deepEqual([...peerStates], ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'])
+  },
+)
+
+test.serial(
+  'ELECTION-23 to ELECTION-62: paths through the spec take every transition of both machines',
+  async (t) => {
+    const coverage = new TransitionCoverage()
+    const reached = new Reached()
+    // A voter and an observer.
+    for (const { paths, steps } of [2, 4].map(findPaths)) {
+      await coverage.during(() => steps.forEach((program) => compareVotes(program, reached)))
+      // The other comparisons compile the spec's machine. Here xstate itself runs it.
+      for (const program of paths) compareVotes(program, reached, stepElection)
+    }
+    t.deepEqual(coverage.missed(electionMachine), [])
+    t.deepEqual(coverage.missed(specMachine), [])
+    const expected = [23, 24, 25, 32, 33, 34, 35, 36, 37, 40, 41, 42, 44, 46, 47, 52, 54, 55, 58, 61, 62]
+    for (const rule of expected) t.true(reached.rules.has(`ELECTION-${rule}`), `ELECTION-${rule}`)
+  },
+)
+
+test.serial(
+  'ELECTION-64: an observer that has lost its leader waits a random time before it looks',
+  async (t) => {
+    await t.notThrowsAsync(fc.assert(fc.asyncProperty(lostRoles, compareDelays), { numRuns: runs(100) }))
+  },
+)
+
+test.serial(
+  'ELECTION-22: a server whose directory is empty, and that wasn’t declared new, has the zxid -1',
+  async (t) => {
+    await t.notThrowsAsync(fc.assert(fc.asyncProperty(diskLife, compareDiskLife), { numRuns: runs(100) }))
+  },
+)
+
+test.serial(
+  'ELECTION-38, ELECTION-63: a member sends what the spec sends, and repeats it only where that helps',
+  async (t) => {
+    const compared = fc.asyncProperty(memberProgram, (program) => compareMember(program, new Reached()))
+    await t.notThrowsAsync(fc.assert(compared, { numRuns: runs(750) }))
+  },
+)
+
+test.serial(
+  'ELECTION-20 to ELECTION-62: state, vote, round and messages are the spec’s after every event',
+  (t) => {
+    const compared = fc.property(anyProgram, (program) => compareVotes(program, new Reached()))
+    t.notThrows(() => fc.assert(compared, { numRuns: Number(process.env['COMPARE_RUNS'] ?? runs(5000)) }))
+  },
+)

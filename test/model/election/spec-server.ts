@@ -1,0 +1,183 @@
+/** The expected server: the spec's machine, and the rules about time and desertion that the machine leaves to prose. */
+import { electionMachine } from '../../../spec/election/election-machine.js'
+import type { ElectionEvent, Ensemble, Heard, Send, Vote } from '../../../spec/election/election-types.js'
+import { type ElectionState, type StepElection, stopped } from '../../../spec/election/step-election.js'
+import { serverOf } from '../../../spec/election/vote.js'
+import { isQuorumOfAll } from '../../../spec/quorum/quorum.js'
+import { electionStep } from '../../../src/conform/traces/compiled-election.js'
+import { compilePure } from '../../../src/machine/compile-pure.js'
+import type { Command, Program } from './commands.js'
+
+/** An entry of a trace. */
+export type Observation =
+  | ({ readonly type: 'SEND' } & Send)
+  | { readonly type: 'CONNECT_ALL' | 'DESERTED' }
+  | { readonly type: 'DECIDED'; readonly leader: number }
+  | ({ readonly type: 'STEPPED'; readonly event: string; readonly before: string } & Standing)
+
+export interface Standing {
+  readonly state: string
+  readonly vote: Vote | null
+  readonly round: number
+}
+
+/** What all programs of a test have reached. */
+export class Reached {
+  readonly rules = new Set<string>()
+  /** How many other voters were accounted for when a server settled before its wait was over. */
+  readonly early = new Set<number>()
+  desertions = 0
+}
+
+const compiled = electionStep(compilePure(electionMachine))
+/** ELECTION-44 */
+const wait = 200
+
+export class SpecServer {
+  now = 0
+  private at: ElectionState
+  private trace: Observation[] = []
+  private readonly intervals: NonNullable<Program['intervals']>
+  /** ELECTION-35 */
+  private interval = 0
+  private silentSince = 0
+  /** ELECTION-44 */
+  private waitsSince = 0
+  /** ELECTION-49: the senders of a vote of this round, and the times of failed connections. */
+  private readonly voted = new Set<number>()
+  private readonly failedAt = new Map<number, number>()
+  /** ELECTION-48: the voters that elected this server, until its epoch is established. */
+  private electors: readonly number[] = []
+
+  constructor(
+    { sid, ensemble, intervals = { first: 200, longest: 60_000 } }: Omit<Program, 'commands'>,
+    private readonly reached: Reached,
+    private readonly step: StepElection = compiled,
+  ) {
+    this.at = stopped(serverOf(sid, ensemble))
+    this.intervals = intervals
+  }
+
+  get standing(): Standing {
+    const { vote, round } = this.at.context
+    return { state: this.at.value, vote, round }
+  }
+
+  get isLooking(): boolean {
+    return this.at.value.startsWith('looking')
+  }
+
+  /** @returns what the server must do, in order */
+  run(command: Command): readonly Observation[] {
+    this.trace = []
+    switch (command.type) {
+      case 'LOOK':
+        this.take({ ...command, type: this.at.value === 'stopped' ? 'START' : 'LOOK' })
+        this.settleEarly()
+        break
+      case 'NOTIFICATION':
+        this.hear(command)
+        break
+      case 'UNREACHABLE':
+        this.failedAt.set(command.sid, this.now)
+        this.settleEarly()
+        break
+      case 'TICK':
+        this.now += command.ms
+        this.tick()
+        break
+      case 'RECONFIGURE':
+        this.reconfigure(command.ensemble)
+        break
+      case 'ESTABLISHED':
+        this.take(command)
+        this.electors = []
+        break
+      case 'NAMED':
+        this.take(command)
+        this.electors = this.at.context.server.voters
+        break
+      case 'CRASH':
+        this.take(command)
+        this.failedAt.clear()
+        return []
+    }
+    return this.trace
+  }
+
+  private hear(heard: Heard): void {
+    const { from, state, vote, round } = heard
+    const { sid, voters } = this.at.context.server
+    // ELECTION-35, ELECTION-62
+    if (voters.includes(from)) this.silentSince = this.now
+    this.failedAt.delete(from)
+    this.take({ ...heard, type: 'NOTIFICATION' })
+    if (state !== 'looking') return this.settleEarly()
+    if (round === this.at.context.round) this.voted.add(from)
+    this.settleEarly()
+    if (round >= this.at.context.round && vote.leader !== sid) this.loseElector(from)
+  }
+
+  /** ELECTION-35, ELECTION-46 */
+  private tick(): void {
+    const { now, at } = this
+    if (at.value === 'looking.settling' && now - this.waitsSince >= wait) this.take({ type: 'SETTLE' })
+    if (at.value !== 'looking.collecting' || now - this.silentSince < this.interval) return
+    this.interval = Math.min(2 * this.interval, this.intervals.longest)
+    this.silentSince = now
+    this.trace.push({ type: 'CONNECT_ALL' })
+    this.take({ type: 'RESEND' })
+  }
+
+  /** ELECTION-77. Observers are still answered with the vote from before the search (ELECTION-62). */
+  private reconfigure(ensemble: Ensemble): void {
+    const context = { ...this.at.context, server: serverOf(this.at.context.server.sid, ensemble) }
+    this.at = { ...this.at, context }
+    if (!this.isLooking) return
+    this.at = { value: 'stopped', context: { ...context, vote: context.last } }
+    this.take({ type: 'START', history: context.own })
+    this.settleEarly()
+  }
+
+  /** ELECTION-49 */
+  private settleEarly(): void {
+    const { sid, voters, isVoter } = this.at.context.server
+    if (this.at.value !== 'looking.settling' || !isVoter) return
+    const others = voters.filter((voter) => voter !== sid)
+    const isLost = (voter: number) => this.now - (this.failedAt.get(voter) ?? -Infinity) < wait
+    if (!others.every((voter) => this.voted.has(voter) || isLost(voter))) return
+    this.reached.early.add(others.length)
+    this.take({ type: 'SETTLE' })
+  }
+
+  /** ELECTION-48 */
+  private loseElector(sid: number): void {
+    if (this.at.value !== 'leading' || !this.electors.includes(sid)) return
+    this.electors = this.electors.filter((elector) => elector !== sid)
+    if (isQuorumOfAll(this.at.context.server.ensemble.quorums, this.electors)) return
+    this.reached.desertions++
+    this.trace.push({ type: 'DESERTED' })
+  }
+
+  private take(event: ElectionEvent): void {
+    const before = this.at.value
+    const step = this.step(this.at, event) ?? { ...this.at, sends: [], rules: [] as readonly string[] }
+    const { value, context, sends, rules } = step
+    const applies = (...numbers: number[]) => numbers.some((each) => rules.includes(`ELECTION-${each}`))
+    this.at = { value, context }
+    for (const rule of rules) this.reached.rules.add(rule)
+    if (applies(23, 24, 34)) {
+      this.interval = this.intervals.first
+      this.silentSince = this.now
+      this.voted.clear()
+    }
+    // ELECTION-44. The wait continues after the notifications that are ignored, or come from servers without a vote.
+    if (value === 'looking.settling' && applies(33, 42, 44)) this.waitsSince = this.now
+    for (const send of sends) this.trace.push({ type: 'SEND', ...send })
+    const name = event.type === 'START' ? 'LOOK' : event.type
+    this.trace.push({ type: 'STEPPED', event: name, before, ...this.standing })
+    if (!applies(47, 61)) return
+    this.trace.push({ type: 'DECIDED', leader: context.vote!.leader })
+    this.electors = applies(46) ? context.supporters.map(({ sid }) => sid) : []
+  }
+}
