@@ -45,3 +45,19 @@ test('AUTHENTICATION-68: a server with several addresses has one name at all of 
   const line = ['a', 'b'].map((host) => ({ host, port: 3888 }))
   t.deepEqual(await dialled([], line), ['a: b,a', 'b: b,a'])
 })
+
+test('ELECTION-70: only an announced address of the sender’s own machine is translated', (t) => {
+  const translate = (host: string | null, peer = '10.0.0.1:50000') =>
+    seenFrom(from(peer), { host, port: 1 }).host
+  for (const host of ['0.0.0.0', '127.0.0.1', 'LocalHost', '::', '::1', '0:0:0:0:0:0:0:0', '0:0:0:0:0:0:0:1'])
+    t.is(translate(host), '10.0.0.1', host)
+  for (const host of ['10.0.0.0', '10.127.0.1', 'localhost.example', '::12', 'fe80::1', null])
+    t.is(translate(host), host)
+  t.is(translate('localhost', 'a pipe'), 'localhost', 'the link has no address')
+})
+
+test('AUTHENTICATION-68: a translated address is expected under the configured name first', async (t) => {
+  const translated = seenFrom(from('gateway:50000'), { host: 'localhost', port: 3888 })
+  const [first] = await dialled([translated], [{ host: 'zk1', port: 3888 }])
+  t.is(first, 'gateway: zk1,localhost,gateway')
+})

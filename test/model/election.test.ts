@@ -8,6 +8,7 @@ import fc from 'fast-check'
 import { electionMachine as specMachine } from '../../spec/election/election-machine.js'
 import { stepElection } from '../../spec/election/step-election.js'
 import { majority } from '../../spec/quorum/quorum.js'
+import { transitionsOf } from '../../src/check/coverage/transitions-of.js'
 import { electionMachine } from '../../src/election/election-machine.js'
 import { peerStates } from '../../src/wire/peer/notification.js'
 import { runs } from '../support/runs.js'
@@ -35,6 +36,25 @@ const unanimous = (ensemble: Program['ensemble'], others: readonly number[]): [P
   const votes = others.map((from) => hear(from, 'looking', { leader: others.at(-1)!, ...fresh }, 1))
   return [{ ensemble, sid: 1, commands: [look(), ...votes] }]
 }
+
+test.serial('each transition of the server cites the rule of its counterpart in the spec', (t) => {
+  // The server has events where the spec has `always`, and starts by LOOK.
+  const renamed: Readonly<Record<string, string>> = { COUNT: '', DECIDE: '', START: 'LOOK' }
+  const [own, spec] = [electionMachine, specMachine].map((machine) =>
+    transitionsOf(machine).map(({ source, event, turn, rules }) =>
+      [source, renamed[event] ?? event, turn, ...rules].join(' '),
+    ),
+  ) as [string[], string[]]
+  // A crashed server is a new object. Only the server has a timer that a lagging voter restarts.
+  t.deepEqual(
+    spec.filter((each) => !own.includes(each)),
+    [' CRASH 1 ELECTION-25'],
+  )
+  t.deepEqual(
+    own.filter((each) => !spec.includes(each)),
+    ['looking.settling NOTIFICATION 2 ELECTION-33 ELECTION-44'],
+  )
+})
 
 test.serial(
   'ELECTION-35, ELECTION-44, ELECTION-48, ELECTION-49, ELECTION-77: quorums, deadlines and desertions are the spec’s',

@@ -1,7 +1,7 @@
 /** Runs commands on a server's election connections and on the model of their rules, and compares what they do. */
 import assert from 'node:assert/strict'
 import { ElectionConnections, type KnownPeers } from '../../../src/election/election-connections.js'
-import { silent } from '../../../src/platform/logger.js'
+import { type Log, silent } from '../../../src/platform/logger.js'
 import { assertSameTrace } from './compare-votes.js'
 import {
   firstPeers,
@@ -62,7 +62,7 @@ class RealPort {
     network: this.network,
     connectTimeout,
     introductionTimeout,
-    logger: silent,
+    logger: { ...silent, info: this.recordLog('notice'), warn: this.recordLog('warning') },
     heard: (from, { state, leader, zxid, round, peerEpoch, config }) => {
       const isIntact = state === vote.state && leader === vote.leader && zxid === vote.zxid && round === 5n
       this.network.record(`heard ${from}`, isIntact ? `epoch ${peerEpoch}, ${config}` : 'another vote')
@@ -73,6 +73,11 @@ class RealPort {
 
   /** @param model knows which connection the other servers use; it runs each command after this port */
   constructor(private readonly model: PortModel) {}
+
+  /** The words of the log are free, but an operator must learn of each failure, and of its end. */
+  private recordLog(level: string): Log {
+    return ({ server }) => this.network.record(typeof server === 'string' ? `server ${server}` : 'log', level)
+  }
 
   run(command: PortCommand): unknown {
     const { connections, network, model } = this

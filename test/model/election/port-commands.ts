@@ -112,6 +112,8 @@ function blocksAbout(sid: number): fc.Arbitrary<readonly PortCommand[]> {
     fc.tuple(switched('down'), send, send, switched('up'), fc.oneof(plain('connectAll'), dial)),
     fc.tuple(fc.oneof(stray, send), tick(1), tick(999), tick(1)),
     fc.tuple(plain('hold'), fc.oneof(send, dial), single, single, plain('release')),
+    // Two attempts at once, of which the first may fail.
+    fc.tuple(switched('down'), plain('hold'), send, dial, plain('release')),
   )
 }
 

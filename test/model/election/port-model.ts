@@ -20,6 +20,8 @@ interface Peer {
   mayReconnect?: boolean
   /** The larger sid has until the next tick to reconnect by itself. */
   isAwaited?: boolean
+  /** The last attempt to connect has failed. */
+  isLost?: boolean
   /** The attempts to connect whose outcome still counts. */
   attempts: Attempt[]
 }
@@ -84,7 +86,7 @@ export class PortModel {
         return this.identify(this.names.next('accepted'), command.sid, command.ports)
       case 'stray': {
         const link = this.names.next('accepted')
-        return strayBytes[command.sends].isRefused ? this.close(link) : this.unused.set(link, undefined)
+        return strayBytes[command.sends].isRefused ? this.refuse(link) : this.unused.set(link, undefined)
       }
       case 'message':
         return this.receive(this.peer(command.from), messages[command.form].outcome)
@@ -110,9 +112,13 @@ export class PortModel {
   /** ELECTION-70, ELECTION-71 */
   private identify(link: string, sid: number, ports: readonly number[]): void {
     if (sid === unnumbered) return this.use(this.peer(--this.lastUnnumbered), link)
-    if (sid === ownSid) return this.close(link)
+    if (sid === ownSid) return this.refuse(link)
+    if (!this.known.has(sid)) this.lines.push('log: notice')
     const peer = Object.assign(this.peer(sid), { announced: ports })
-    if (sid > ownSid) return this.use(peer, link)
+    if (sid > ownSid) {
+      this.find(peer)
+      return this.use(peer, link)
+    }
     this.close(link)
     if (peer.isFresh === true) {
       peer.isFresh = false
@@ -126,9 +132,9 @@ export class PortModel {
   private receive(peer: Peer, outcome: string): void {
     if (peer.link === undefined) return
     peer.isFresh = false
-    if (outcome === 'dropped') return
+    if (outcome === 'dropped') return void this.lines.push('log: warning')
     if (outcome !== 'closed') return void this.lines.push(`heard ${peer.sid}: ${outcome}`)
-    this.close(peer.link)
+    this.refuse(peer.link)
     this.lose(peer)
   }
 
@@ -147,7 +153,9 @@ export class PortModel {
     this.now += ms
     for (const [link, since] of this.unused) {
       if (since === undefined) this.unused.set(link, this.now)
-      else if (this.now - since >= introductionTimeout) this.close(link)
+      else if (this.now - since < introductionTimeout) continue
+      else if (link.startsWith('accepted')) this.refuse(link)
+      else this.close(link)
     }
     for (const peer of this.peers.values()) {
       if (peer.isAwaited === true) this.dial(peer)
@@ -203,12 +211,23 @@ export class PortModel {
     if (link === undefined && ports.length > 0) return this.tryNext(attempt)
     if (!peer.attempts.includes(attempt)) return link === undefined ? undefined : this.close(link)
     peer.attempts = peer.attempts.filter((other) => other !== attempt)
-    // ELECTION-49
-    if (link === undefined) return void this.lines.push(`server ${peer.sid}: unreachable`)
+    if (link === undefined) return this.fail(peer)
+    this.find(peer)
     this.lines.push(`${link}: initial message with port ${this.ownPort}`)
     if (peer.sid < ownSid) return this.use(peer, link)
     this.lines.push(`${link}: ended`)
     this.unused.set(link, undefined)
+  }
+
+  /** ELECTION-49 */
+  private fail(peer: Peer): void {
+    peer.isLost = true
+    this.lines.push(`server ${peer.sid}: warning`, `server ${peer.sid}: unreachable`)
+  }
+
+  private find(peer: Peer): void {
+    if (peer.isLost === true) this.lines.push(`server ${peer.sid}: notice`)
+    peer.isLost = false
   }
 
   private use(peer: Peer, link: string): void {
@@ -232,6 +251,11 @@ export class PortModel {
     if (link === undefined || waiting === undefined || this.clogged.has(link)) return
     this.lines.push(`${link}: notification of round ${waiting}`)
     Object.assign(peer, { sent: waiting, waiting: undefined })
+  }
+
+  private refuse(link: string): void {
+    this.lines.push('log: warning')
+    this.close(link)
   }
 
   private close(link: string): void {
