@@ -32,6 +32,8 @@ export async function comparePort(commands: readonly PortCommand[]): Promise<voi
   assert.equal(network.accept, undefined, 'a closed server does not listen')
   const open = [...network.links.values()].filter(({ isOpen }) => isOpen).map(({ name }) => name)
   assert.deepEqual(open, [], 'a closed server has no connections')
+  // A port that is being moved may be closed already when the server stops.
+  await connections.close()
 }
 
 const addressOf = (port: number) => ({ host: 'host', port })
