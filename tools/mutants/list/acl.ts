@@ -157,6 +157,6 @@ export const aclMutants: readonly Mutant[] = [
     find: '/^[+-]?\\d+$/.test(text)',
     replace: '/^\\d{1,10}$/.test(text)',
     rules: ['ACL-43'],
-    tests: ['dist/test/acl/same-as-spec.test.js'],
+    tests: ['dist/test/model/acl/ids.test.js'],
   },
 ]

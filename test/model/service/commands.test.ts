@@ -4,14 +4,13 @@
  */
 import test from 'ava'
 import fc from 'fast-check'
-import { Coverage } from '../../src/conform/traces/rule-coverage.js'
-import { service } from '../../spec/service/standard-service.js'
-import { runs } from '../support/runs.js'
+import { Coverage } from '../../../src/conform/traces/rule-coverage.js'
+import { service } from '../../../spec/service/standard-service.js'
+import { runs } from '../../support/runs.js'
 import { run } from './commands.js'
-import { sideBySide } from './side-by-side.js'
+import { sideBySide } from '../support/side-by-side.js'
 
 const numRuns = Number(process.env.COMPARE_RUNS ?? runs(100))
-const seed = process.env.COMPARE_SEED
 
 test('SERVICE-11, SERVICE-23, SERVICE-40: the server’s outputs equal the spec’s, in the same order', async (t) => {
   t.timeout(300_000)
@@ -21,7 +20,7 @@ test('SERVICE-11, SERVICE-23, SERVICE-40: the server’s outputs equal the spec�
       const { difference } = await sideBySide(blocks, coverage)
       if (difference !== undefined) throw new Error(difference)
     }),
-    { numRuns, includeErrorInReport: true, ...(seed === undefined ? {} : { seed: Number(seed) }) },
+    { numRuns, includeErrorInReport: true },
   )
   t.log(coverage.summary(service.machine))
   t.pass()

@@ -4,7 +4,7 @@ import { semaphoreRecipe } from '../../../spec/recipes/semaphore/semaphore-recip
 import type { Held } from '../../../src/client/recipes/held.js'
 import { waitForLease } from '../../../src/client/recipes/semaphore.js'
 import type { RecipeClient } from '../../../src/client/recipes/recipe-client.js'
-import type { AskingClient } from './asking-client.js'
+import type { AskingClient } from '../../client/recipes/asking-client.js'
 import { besideSpec, type Program } from './beside-spec.js'
 
 function leaseProgram(client: AskingClient): Program<SemaphoreContext> {

@@ -4,7 +4,7 @@ import { barrierRecipe } from '../../../spec/recipes/barrier/barrier-recipe.js'
 import { enterBarrier } from '../../../src/client/recipes/barrier.js'
 import type { Held } from '../../../src/client/recipes/held.js'
 import type { RecipeClient } from '../../../src/client/recipes/recipe-client.js'
-import type { AskingClient } from './asking-client.js'
+import type { AskingClient } from '../../client/recipes/asking-client.js'
 import { besideSpec, type Program } from './beside-spec.js'
 
 function barrierProgram(client: AskingClient): Program<BarrierContext> {

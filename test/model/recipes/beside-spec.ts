@@ -12,7 +12,7 @@ import {
 } from '../../../spec/recipes/recipe-world.js'
 import { compilePure } from '../../../src/machine/compile-pure.js'
 import { Random } from '../../../src/random/random.js'
-import { AskingClient } from './asking-client.js'
+import { AskingClient } from '../../client/recipes/asking-client.js'
 
 /** One client's program: what it does when its application calls, and what it shows. */
 export interface Program<Context> {

@@ -4,12 +4,11 @@
  */
 import test from 'ava'
 import fc from 'fast-check'
-import { runs } from '../support/runs.js'
+import { runs } from '../../support/runs.js'
 import { block } from './commands.js'
-import { sideBySide } from './side-by-side.js'
+import { sideBySide } from '../support/side-by-side.js'
 
 const numRuns = Number(process.env.COMPARE_RUNS ?? runs(75))
-const seed = process.env.COMPARE_SEED
 
 const blocks = fc.array(block, { minLength: 1, maxLength: 8 })
 /** Most clients accept a read-only server; some don't. */
@@ -44,7 +43,7 @@ test('SERVICE-81, SERVICE-82, SERVICE-84, SERVICE-85: a read-only server behaves
       const { difference } = await sideBySide(of)
       if (difference !== undefined) throw new Error(difference)
     }),
-    { numRuns, includeErrorInReport: true, ...(seed === undefined ? {} : { seed: Number(seed) }) },
+    { numRuns, includeErrorInReport: true },
   )
   t.pass()
 })

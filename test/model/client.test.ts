@@ -4,7 +4,7 @@ import { clientMachine, type ClientEvents, newClient } from '../../spec/client/c
 import { ErrorCode } from '../../spec/vocabulary/index.js'
 import { compilePure, type PureState } from '../../src/machine/compile-pure.js'
 import { Random } from '../../src/random/random.js'
-import { ScriptedServer } from './scripted-server.js'
+import { ScriptedServer } from '../client/scripted-server.js'
 
 const machine = compilePure(clientMachine)
 type State = PureState<typeof newClient>

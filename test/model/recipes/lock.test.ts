@@ -4,7 +4,7 @@ import { lockRecipe } from '../../../spec/recipes/lock/lock-recipe.js'
 import { numberOf } from '../../../spec/recipes/request.js'
 import { acquireLock, type Lock, tryLock } from '../../../src/client/recipes/lock.js'
 import type { RecipeClient } from '../../../src/client/recipes/recipe-client.js'
-import type { AskingClient } from './asking-client.js'
+import type { AskingClient } from '../../client/recipes/asking-client.js'
 import { besideSpec, type Program } from './beside-spec.js'
 
 function lockProgram(client: AskingClient): Program<LockContext> {

@@ -1,14 +1,14 @@
 /** What a member reports of a restoration is what the spec's machine says, however the wait for a leader ends. */
 import test from 'ava'
 import { initialTransition, transition } from 'xstate'
-import { restorationMachine, type RestorationEvent } from '../../../spec/restoration/restoration-machine.js'
-import type { Clock } from '../../../src/platform/clock.js'
-import type { BackupError } from '../../../src/server/backup.js'
-import { defaultConfig } from '../../../src/server/config/config.js'
-import { type BackedUp, MemberBackup } from '../../../src/server/ensemble/member-backup.js'
-import type { MemberData } from '../../../src/server/ensemble/member-data.js'
-import { DataTree } from '../../../src/tree/data-tree.js'
-import { makeZxid } from '../../../src/tree/zxid.js'
+import { restorationMachine, type RestorationEvent } from '../../spec/restoration/restoration-machine.js'
+import type { Clock } from '../../src/platform/clock.js'
+import type { BackupError } from '../../src/server/backup.js'
+import { defaultConfig } from '../../src/server/config/config.js'
+import { type BackedUp, MemberBackup } from '../../src/server/ensemble/member-backup.js'
+import type { MemberData } from '../../src/server/ensemble/member-data.js'
+import { DataTree } from '../../src/tree/data-tree.js'
+import { makeZxid } from '../../src/tree/zxid.js'
 
 type Serves = Extract<RestorationEvent, { type: 'SERVES' | 'ENDED' }>
 

@@ -1,16 +1,16 @@
 /** Runs the same commands on the server and on the spec, and reports the first difference as a scenario. */
-import { service } from '../../spec/service/standard-service.js'
-import { defaultSettings } from '../../spec/tree/default-settings.js'
-import { validateTrace } from '../../src/conform/traces/validate-trace.js'
-import type { Coverage } from '../../src/conform/traces/rule-coverage.js'
-import { explain } from '../../src/conform/traces/format-rejection.js'
-import { parseCommand } from '../../src/scenario/scenario-command.js'
-import { formatSeen } from '../support/scenario/format-reply.js'
-import { scenarioStart } from '../support/scenario/scenario-settings.js'
-import { SpecWorld } from '../support/scenario/spec-world.js'
-import type { WorldOutput, World } from '../support/scenario/scenario-world.js'
-import { invariants, stepInvariants } from '../../spec/service/service-invariants.js'
-import { ServerWorld } from '../support/scenario/server-world.js'
+import { service } from '../../../spec/service/standard-service.js'
+import { defaultSettings } from '../../../spec/tree/default-settings.js'
+import { validateTrace } from '../../../src/conform/traces/validate-trace.js'
+import type { Coverage } from '../../../src/conform/traces/rule-coverage.js'
+import { explain } from '../../../src/conform/traces/format-rejection.js'
+import { parseCommand } from '../../../src/scenario/scenario-command.js'
+import { formatSeen } from '../../support/scenario/format-reply.js'
+import { scenarioStart } from '../../support/scenario/scenario-settings.js'
+import { SpecWorld } from '../../support/scenario/spec-world.js'
+import type { WorldOutput, World } from '../../support/scenario/scenario-world.js'
+import { invariants, stepInvariants } from '../../../spec/service/service-invariants.js'
+import { ServerWorld } from '../../support/scenario/server-world.js'
 
 /** The result of a run. */
 export interface Outcome {

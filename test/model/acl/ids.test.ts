@@ -1,11 +1,11 @@
 /** Ids are parsed as Apache 3.8.0 does, by the spec and by the server. */
 import test from 'ava'
-import { isBlock, isInBlock } from '../../spec/acl/addresses.js'
-import { digestOf } from '../../spec/acl/acl-model.js'
-import { schemesOf } from '../../src/acl/schemes.js'
-import { nodeHash } from '../../src/runtime/hash.js'
-import { authenticator } from '../../src/server/authenticate.js'
-import { defaultConfig } from '../../src/server/config/config.js'
+import { isBlock, isInBlock } from '../../../spec/acl/addresses.js'
+import { digestOf } from '../../../spec/acl/acl-model.js'
+import { schemesOf } from '../../../src/acl/schemes.js'
+import { nodeHash } from '../../../src/runtime/hash.js'
+import { authenticator } from '../../../src/server/authenticate.js'
+import { defaultConfig } from '../../../src/server/config/config.js'
 
 /** Ids, and whether a client from 127.0.0.1 matches; undefined for ids that are invalid in an ACL. */
 const ids: Readonly<Record<string, boolean | undefined>> = {

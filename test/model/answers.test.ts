@@ -1,11 +1,11 @@
 /** The server's requests beside the spec's machine: the same steps must answer the same requests at the same moment. */
 import test from 'ava'
 import fc from 'fast-check'
-import { answersMachine, newAnswers } from '../../../spec/answers/answers-machine.js'
-import type { AnswersEvent, Kind } from '../../../spec/answers/answers-machine.js'
-import type { Request } from '../../../spec/vocabulary/index.js'
-import { compilePure } from '../../../src/machine/compile-pure.js'
-import { Replicas } from '../../support/replicas.js'
+import { answersMachine, newAnswers } from '../../spec/answers/answers-machine.js'
+import type { AnswersEvent, Kind } from '../../spec/answers/answers-machine.js'
+import type { Request } from '../../spec/vocabulary/index.js'
+import { compilePure } from '../../src/machine/compile-pure.js'
+import { Replicas } from '../support/replicas.js'
 
 const requests: Readonly<Record<Kind, Request>> = {
   write: { op: 'setData', path: '/', data: null, version: -1 },

@@ -1,12 +1,12 @@
 /** Traces of a real server with one damaged event: the validator finds the event and the violated rule. */
 import test from 'ava'
-import { service } from '../../spec/service/standard-service.js'
-import { validateTrace } from '../../src/conform/traces/validate-trace.js'
-import { decodeEvent, encodeEvent } from '../../src/trace/trace-codec.js'
-import type { TraceEvent } from '../../src/trace/trace-event.js'
-import { explain, formatRule } from '../../src/conform/traces/format-rejection.js'
-import { parseCommand } from '../../src/scenario/scenario-command.js'
-import { ServerWorld } from '../support/scenario/server-world.js'
+import { service } from '../../../spec/service/standard-service.js'
+import { validateTrace } from '../../../src/conform/traces/validate-trace.js'
+import { decodeEvent, encodeEvent } from '../../../src/trace/trace-codec.js'
+import type { TraceEvent } from '../../../src/trace/trace-event.js'
+import { explain, formatRule } from '../../../src/conform/traces/format-rejection.js'
+import { parseCommand } from '../../../src/scenario/scenario-command.js'
+import { ServerWorld } from '../../support/scenario/server-world.js'
 
 const blocks = [
   ['a: connect timeout=10000', 'b: connect timeout=10000'],

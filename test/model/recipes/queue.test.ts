@@ -4,7 +4,7 @@ import { queueRecipe } from '../../../spec/recipes/queue/queue-recipe.js'
 import { type Item, Queue } from '../../../src/client/recipes/queue.js'
 import { SharedFolders } from '../../../src/client/recipes/shared-folders.js'
 import type { RecipeClient } from '../../../src/client/recipes/recipe-client.js'
-import type { AskingClient } from './asking-client.js'
+import type { AskingClient } from '../../client/recipes/asking-client.js'
 import { besideSpec, type Program } from './beside-spec.js'
 
 function queueProgram(client: AskingClient): Program<QueueContext> {
