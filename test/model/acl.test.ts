@@ -1,0 +1,121 @@
+/**
+ * The model test of access control. The spec's ACL machine and the server answer the same questions, along every path through the
+ * machine and at random. Then clients send the same requests to a server and to the spec's service, whose outputs must be equal.
+ */
+import test from 'ava'
+import fc from 'fast-check'
+import { type AclEvent, aclMachine } from '../../spec/acl/acl-machine.js'
+import { permits } from '../../spec/acl/acl-model.js'
+import { service } from '../../spec/service/standard-service.js'
+import { defaultSettings } from '../../spec/tree/default-settings.js'
+import { type Id, unknownAcl } from '../../spec/vocabulary/index.js'
+import { credentialsMachine } from '../../src/acl/credentials-machine.js'
+import { SnapshotIntake } from '../../src/storage/snapshot-stream.js'
+import { buffer } from '../interop/bytes.js'
+import { Bench } from '../support/bench.js'
+import { contentOf, snapshotZxid, unlisted } from '../support/fuzzy-snapshot.js'
+import { runs } from '../support/runs.js'
+import { Decisions } from './acl/decisions.js'
+import { permissionMatrix, programs, proofSequences } from './acl/programs.js'
+import {
+  addresses,
+  askedAcl,
+  oddId,
+  permissionBits,
+  type Setup,
+  setups,
+  storedAcl,
+  usersIn,
+  withTls,
+} from './acl/samples.js'
+import { type Action, Lockstep } from './support/lockstep.js'
+import { TransitionCoverage } from './support/transition-coverage.js'
+
+const addressOf = (id: string): Id => ({ scheme: 'ip', id })
+
+/** Clients with each address, with each user, and with all users but the super user. */
+function clientsIn(setup: Setup): readonly (readonly Id[])[] {
+  const local = addressOf('127.0.0.1')
+  const users = usersIn(setup)
+  return [
+    ...(setup === withTls ? addresses : ['127.0.0.1']).map((address) => [addressOf(address)]),
+    ...users.map((user) => [local, user]),
+    [local, ...users.filter(({ scheme }) => scheme !== 'super')],
+  ]
+}
+
+function play({ settings, config }: Setup, actions: readonly Action[]): void {
+  const pair = new Lockstep(service, { ...defaultSettings, ...settings }, config)
+  for (const action of actions) pair.perform(action)
+}
+
+test.serial('ACL-50, ACL-51: each request needs the spec’s permission, on the spec’s znode', (t) => {
+  for (const actions of permissionMatrix) play(withTls, actions)
+  t.pass()
+})
+
+test.serial(
+  'ACL-12, ACL-30 to ACL-33: sequences of proofs take every transition of the server’s machine',
+  async (t) => {
+    const coverage = new TransitionCoverage()
+    await coverage.during(() => {
+      for (const actions of proofSequences) play(withTls, actions)
+    })
+    t.deepEqual(coverage.missed(credentialsMachine), [])
+  },
+)
+
+test.serial('ACL-20 to ACL-47: the server decides as the spec’s machine does, on every transition', (t) => {
+  const coverage = new TransitionCoverage()
+  for (const setup of setups) {
+    const decisions = new Decisions(setup, coverage)
+    for (const identities of clientsIn(setup)) decisions.compareAllPaths(identities)
+  }
+  t.deepEqual(coverage.missed(aclMachine), [])
+})
+
+test.serial(
+  'ACL-25: a znode whose list a snapshot lacks permits what the spec’s unknown list permits',
+  (t) => {
+    const intake = new SnapshotIntake(snapshotZxid, { extendedTypes: false }, 1000)
+    intake.push(Buffer.concat([contentOf(unlisted), buffer('BenWasHere')]))
+    const { acl } = intake.tree.get('/private')!
+    for (const setup of setups) {
+      const { access } = new Bench(setup.config).core.state
+      for (const identities of clientsIn(setup))
+        t.deepEqual(
+          permissionBits.map((bit) => access.permits(acl, bit, identities)),
+          permissionBits.map((bit) => permits(unknownAcl, bit, identities, setup.settings)),
+        )
+    }
+  },
+)
+
+test.serial('ACL-23, ACL-24, ACL-40 to ACL-47: random lists and ids get the spec’s decision', (t) => {
+  const question = fc.oneof(
+    fc
+      .tuple(storedAcl, fc.constantFrom(17, ...permissionBits))
+      .map(([acl, perms]): AclEvent => ({ type: 'JUDGE', acl, perms })),
+    askedAcl.map((acl): AclEvent => ({ type: 'GIVE', acl })),
+    oddId.map((id): AclEvent => ({ type: 'GIVE', acl: [{ perms: 1, id }] })),
+  )
+  for (const setup of setups) {
+    const decisions = new Decisions(setup)
+    const users = fc.subarray([...usersIn(setup)], { maxLength: 2 })
+    fc.assert(
+      fc.property(fc.constantFrom(...addresses), users, question, (address, proved, event) =>
+        decisions.compare([addressOf(address), ...proved], event),
+      ),
+      { numRuns: runs(2500), includeErrorInReport: true },
+    )
+  }
+  t.pass()
+})
+
+test.serial('ACL-44, ACL-60, ACL-61: random programs get the spec’s replies and notifications', (t) => {
+  fc.assert(fc.property(fc.constantFrom(...setups), programs, play), {
+    numRuns: runs(500),
+    includeErrorInReport: true,
+  })
+  t.pass()
+})

@@ -1,0 +1,76 @@
+/**
+ * The model test of watches. A server and the spec's watcher machine get the same requests: first along paths through the machine,
+ * then from random programs. After each step their replies, notifications and tables must be equal.
+ */
+import test from 'ava'
+import fc from 'fast-check'
+import { defaultSettings } from '../../spec/tree/default-settings.js'
+import { modesOf } from '../../spec/watcher/watch-tables.js'
+import { watcherMachine } from '../../spec/watcher/watcher-machine.js'
+import type { Watches } from '../../spec/watcher/watcher-model.js'
+import { watchMachine } from '../../src/watcher/watch-machine.js'
+import { runs } from '../support/runs.js'
+import { type Action, connect, Lockstep } from './support/lockstep.js'
+import { TransitionCoverage } from './support/transition-coverage.js'
+import { serviceOverMachine } from './watcher/machine-service.js'
+import { watcherPaths } from './watcher/paths.js'
+import { crowds, programs } from './watcher/programs.js'
+
+test.serial(
+  'WATCHER-12, WATCHER-36, WATCHER-70: paths through the machine take every transition of spec and server',
+  async (t) => {
+    const coverage = new TransitionCoverage()
+    const service = serviceOverMachine(coverage)
+    await coverage.during(() => {
+      for (const { approach, modes, rest } of watcherPaths()) {
+        const pair = new Lockstep(service, defaultSettings)
+        play(pair, [connect('a'), connect('b'), ...approach])
+        t.deepEqual(modesOf(pair.state.watches as Watches, '/p', 1), modes)
+        play(pair, rest)
+      }
+    })
+    t.deepEqual(coverage.missed(watcherMachine, watchMachine), [])
+  },
+)
+
+const service = serviceOverMachine(new TransitionCoverage())
+const agree = (actions: readonly Action[]): void =>
+  play(new Lockstep(service, defaultSettings), [connect('a'), connect('b'), ...actions])
+
+test.serial(
+  'WATCHER-35, WATCHER-40, WATCHER-60: random programs get the spec’s notifications, in its order',
+  (t) => {
+    fc.assert(fc.property(programs, agree), { numRuns: runs(600), includeErrorInReport: true })
+    t.pass()
+  },
+)
+
+test.serial(
+  'WATCHER-35, WATCHER-82: many watchers of a path, and many paths of a watcher, are as in the spec',
+  (t) => {
+    fc.assert(fc.property(crowds, agree), { numRuns: runs(15), includeErrorInReport: true })
+    t.pass()
+  },
+)
+
+function play(pair: Lockstep, actions: readonly Action[]): void {
+  for (const action of actions) {
+    pair.perform(action)
+    compareTables(pair)
+  }
+}
+
+/** A leftover watch notifies nobody, so only the tables show it (WATCHER-81, WATCHER-82). */
+function compareTables(pair: Lockstep): void {
+  const { data, child } = pair.state.watches as Watches
+  const [inData, inChild] = [data, child].map((table) =>
+    [...table].flatMap(([path, watchers]) => [...watchers.keys()].map((watcher) => `${watcher} ${path}`)),
+  )
+  const { watches } = pair.core.state
+  const found = watches.byWatcher().flatMap(([watcher, paths]) => paths.map((path) => `${watcher} ${path}`))
+  pair.mustAgree(
+    'the data watches, and the numbers of their paths and of all watches',
+    [...inData!.sort(), `${data.size} ${inData!.length + inChild!.length}`],
+    [...found.sort(), `${watches.summary().paths} ${watches.total}`],
+  )
+}
