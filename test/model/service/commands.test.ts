@@ -4,10 +4,11 @@
  */
 import test from 'ava'
 import fc from 'fast-check'
-import { Coverage } from '../../../src/conform/traces/rule-coverage.js'
+import { Coverage, transitionsOf } from '../../../src/conform/traces/rule-coverage.js'
 import { service } from '../../../spec/service/standard-service.js'
 import { runs } from '../../support/runs.js'
-import { run } from './commands.js'
+import { beyond } from './beyond.js'
+import { run, tours } from './commands.js'
 import { sideBySide } from '../support/side-by-side.js'
 
 const numRuns = Number(process.env.COMPARE_RUNS ?? runs(100))
@@ -20,8 +21,8 @@ test('SERVICE-11, SERVICE-23, SERVICE-40: the serverâ€™s outputs equal the specâ
       const { difference } = await sideBySide(blocks, coverage)
       if (difference !== undefined) throw new Error(difference)
     }),
-    { numRuns, includeErrorInReport: true },
+    { examples: tours.map((tour) => [tour]), numRuns: tours.length + numRuns, includeErrorInReport: true },
   )
-  t.log(coverage.summary(service.machine))
-  t.pass()
+  const missed = transitionsOf(service.machine).filter((name) => !coverage.transitions.has(name))
+  t.deepEqual(missed.sort(), Object.keys(beyond).sort())
 })

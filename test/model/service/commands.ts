@@ -61,14 +61,64 @@ export const block: fc.Arbitrary<readonly string[]> = fc.oneof(
   { weight: 1, arbitrary: fc.constant(['restart']) },
 )
 
-/** A whole run: three clients connect, then anything happens. */
+/** Independent commands seldom set a watch and then change its znode twice, so this block does. */
+const watchThenWriteTwice: fc.Arbitrary<readonly string[]> = fc
+  .tuple(
+    name,
+    name,
+    fc.constantFrom('/a', '/b'),
+    fc.constantFrom('exists PATH watch', 'getData PATH watch', 'getChildren PATH watch', 'addWatch PATH'),
+  )
+  .map(([watcher, writer, path, watch]) => [
+    `${writer}: create ${path}`,
+    `${watcher}: ${watch.replace('PATH', path)}`,
+    ...[1, 2].flatMap(() => [
+      `${writer}: setData ${path}`,
+      `${writer}: create ${path}/s mode=persistentSequential`,
+    ]),
+  ])
+
+const connectAll = ['a: connect timeout=8000', 'b: connect timeout=12000', 'c: connect timeout=20000']
+
+/** Runs that take each transition once, so that the coverage doesn't depend on the seed. */
+export const tours: readonly (readonly (readonly string[])[])[] = [
+  [
+    connectAll,
+    ['a: create /a', 'b: getData /a watch', 'a: setData /a', 'a: setData /a', 'b: addWatch /a'],
+    [
+      'a: ping',
+      'a: whoAmI',
+      'a: sync /',
+      'a: auth digest ann:secret',
+      'a: reconfig server.1',
+      'a: malformed 4',
+    ],
+    ['a: createContainer /q', 'a: create /q/x', 'a: delete /q/x'],
+    ['reap'],
+    ['a: sasl token'],
+    ['a: malformed 999'],
+    ['b: disconnect'],
+    ['b: connect session=b seen=9999', 'b: connect session=b passwd=wrong', 'b: connect session=b'],
+    ['b: closeSession'],
+    ['wait 22000'],
+  ],
+  [['set enforce.auth.schemes=digest'], ['a: connect'], ['a: ping']],
+  [['set reconfigEnabled=true'], ['a: connect'], ['a: reconfig server.1']],
+]
+
+/** A whole run: three clients connect and one sets a watch, then anything happens. */
 export const run: fc.Arbitrary<readonly (readonly string[])[]> = fc
   .tuple(
     fc.constantFrom<readonly string[]>([], ['set extendedTypesEnabled=true']),
-    fc.array(block, { minLength: 4, maxLength: 24 }),
+    watchThenWriteTwice,
+    fc.array(fc.oneof({ weight: 12, arbitrary: block }, { weight: 1, arbitrary: watchThenWriteTwice }), {
+      minLength: 4,
+      maxLength: 24,
+    }),
   )
-  .map(([settings, blocks]) => [
+  .map(([settings, aimed, blocks]) => [
     ...(settings.length > 0 ? [settings] : []),
-    ['a: connect timeout=8000', 'b: connect timeout=12000', 'c: connect timeout=20000'],
+    connectAll,
+    aimed,
     ...blocks,
   ])

@@ -16,23 +16,12 @@ import { parseScenario, type Scenario } from '../../../src/scenario/scenario-fil
 import { runs } from '../../support/runs.js'
 import { SpecWorld } from '../../support/scenario/spec-world.js'
 import { clientScenarioFolders, isOfMember } from '../../support/scenario/scenario-folders.js'
+import { beyond } from './beyond.js'
 import { shortestPaths } from './paths.js'
 import { sideBySide } from '../support/side-by-side.js'
 
 /** How many of the paths are driven; all of them with COMPARE_PATHS=1000. */
 const most = Number(process.env.COMPARE_PATHS ?? runs(200))
-
-/** Transitions that side-by-side runs don't reach, and why. */
-const beyond: Readonly<Record<string, string>> = {
-  'abandon:abandon:SERVICE-55': 'a server forgets what a lost connection asked without telling anyone',
-  'serve:serveLapsed:SERVICE-58':
-    'a request would have to arrive between the decision to expire its session and the end of the write to disk',
-  'reap:reap:SERVICE-61':
-    'a child would have to be created between the decision to reap and its place in the order',
-  'connect:openLocalSession:SESSION-90': 'a standalone server has no local sessions',
-  'makeGlobal:makeGlobal:SESSION-96': 'a standalone server has no local sessions',
-  'serve:refuseToOwn:SESSION-97': 'a standalone server has no local sessions',
-}
 
 const coverage = new Coverage()
 /** Scenarios that a standalone server can't play. */

@@ -1,0 +1,56 @@
+/**
+ * The model test of sessions. Three real members and the spec's two session machines get the same commands: aimed blocks, paths
+ * through the machines, and random programs. After each step the leader's transactions, the clients' outputs and each server's
+ * sessions and znodes must be equal. A standalone server is compared with the spec's service.
+ */
+import test from 'ava'
+import fc from 'fast-check'
+import { localSessionMachine } from '../../spec/session/local-session-machine.js'
+import { sessionMachine } from '../../spec/session/session-machine.js'
+import { sessionLifeMachine } from '../../src/session/session-life-machine.js'
+import { runs } from '../support/runs.js'
+import { compare } from './session/comparison.js'
+import { localSessionPaths, sessionPaths } from './session/paths.js'
+import { plainPrograms, programs } from './session/programs.js'
+import { standalonePrograms } from './session/standalone.js'
+import { sideBySide } from './support/side-by-side.js'
+import { TransitionCoverage } from './support/transition-coverage.js'
+
+test.serial(
+  'SESSION-10 to SESSION-99: blocks and paths take every transition of the spec’s machines and of the server’s',
+  async (t) => {
+    const coverage = new TransitionCoverage()
+    await coverage.during(async () => {
+      for (const program of [...plainPrograms, ...localSessionPaths(), ...sessionPaths()])
+        await compare(program, coverage)
+    })
+    t.deepEqual(coverage.missed(sessionMachine, localSessionMachine, sessionLifeMachine), [])
+  },
+)
+
+test.serial(
+  'SESSION-30, SESSION-43, SESSION-70: a standalone server expires and renews sessions as the spec does',
+  async (t) => {
+    await fc.assert(
+      fc.asyncProperty(standalonePrograms, async (blocks) => {
+        const { difference } = await sideBySide(blocks)
+        if (difference !== undefined) throw new Error(difference)
+      }),
+      { numRuns: runs(30), includeErrorInReport: true },
+    )
+    t.pass()
+  },
+)
+
+test.serial(
+  'SESSION-31, SESSION-54, SESSION-98: random programs with faults have the spec’s results',
+  async (t) => {
+    t.timeout(300_000)
+    const coverage = new TransitionCoverage()
+    await fc.assert(
+      fc.asyncProperty(programs, (program) => compare(program, coverage)),
+      { numRuns: Number(process.env['COMPARE_RUNS'] ?? runs(250)), includeErrorInReport: true },
+    )
+    t.pass()
+  },
+)

@@ -1,0 +1,145 @@
+/** The spec's counterpart of `ensemble.ts`: it takes the same steps, and predicts each observation. */
+import { negotiate } from '../../../spec/session/timeouts.js'
+import type { SessionId } from '../../../spec/vocabulary/index.js'
+import { type Fault, settings, type Step } from './commands.js'
+import { formatServer, type Observation } from './observation.js'
+import type { SpecConnection, SpecServer } from './spec-server.js'
+import { creatorOf } from './spec-session.js'
+import { SpecSessions } from './spec-sessions.js'
+
+/** The real servers' choices where the spec leaves one. */
+export interface Choices {
+  /** The id of a new session. */
+  readonly granted: SessionId
+  /** The sessions of the step's transactions, for the order of those that expire in the same tick. */
+  readonly ordered: readonly SessionId[]
+  /** The winner of the last election. */
+  readonly leader: number
+}
+
+export class SpecEnsemble extends SpecSessions {
+  readonly connections = new Map<number, SpecConnection>()
+  /** In the order in which they have joined, which is that of their reports. */
+  private learners: readonly SpecServer[] = []
+
+  server(sid: number): SpecServer {
+    return this.servers[sid - 1]!
+  }
+
+  perform(step: Step, { granted, ordered, leader }: Choices): void {
+    if (step.type === 'connect') {
+      const connection: SpecConnection = {
+        ...{ number: step.connection, server: this.server(step.server), session: 0n, state: 'waiting' },
+        ...{ timeOut: negotiate(step.request.timeOut, settings), outputs: [] },
+      }
+      this.connections.set(step.connection, connection)
+      this.connect(connection, step.request, granted)
+    } else if (step.type === 'disconnect') {
+      const connection = this.connections.get(step.connection)!
+      connection.server.close(connection)
+    } else if (step.type === 'send') {
+      for (const request of step.requests) this.request(this.connections.get(step.connection)!, request)
+    } else if (step.type === 'tick') this.tick(ordered)
+    else this.suffer(step.type === 'elect' ? { ...step, server: leader } : step, ordered)
+    this.log.commit()
+  }
+
+  observe(): Observation {
+    return {
+      ordered: this.log.ordered.splice(0),
+      outputs: [...this.connections].flatMap(([number, { outputs }]) =>
+        outputs.splice(0).map((line) => `${number}: ${line}`),
+      ),
+      servers: this.servers
+        .filter(({ mode }) => mode !== 'down')
+        .map(({ sid, data }) => formatServer(sid, data.sessions, data.znodes)),
+    }
+  }
+
+  /** SESSION-53: a learner may list a session that its leader has confirmed before the creation arrives. */
+  isUncertain(sid: number, session: SessionId): boolean {
+    const { confirmed, data } = this.server(sid)
+    return confirmed.has(session) && !data.sessions.has(session)
+  }
+
+  private suffer(fault: Fault, ordered: readonly SessionId[]): void {
+    switch (fault.type) {
+      case 'hold':
+      case 'commit':
+        this.log.isHeld = fault.type === 'hold'
+        return
+      case 'lag':
+        this.server(fault.server).inbox ??= []
+        return
+      case 'catchUp':
+        for (const server of this.servers) server.catchUp()
+        return
+      case 'restart':
+        this.restart(this.server(fault.server), fault.losesDisk)
+        return this.tick(ordered)
+      case 'elect':
+        this.elect(this.server(fault.server), fault.keepsHeld)
+        return this.tick(ordered)
+      case 'loseQuorum':
+        for (const server of this.servers)
+          this.leave(server, server.sid === fault.server ? 'keepsRunning' : 'crashes')
+        this.learners = []
+        this.now += 2 * settings.tickTime
+        this.server(fault.server).mode = 'readOnly' // SERVICE-80
+        return
+      // SESSION-30: sessions don't go by this clock.
+      case 'setClocks':
+    }
+  }
+
+  /** The learners report their touches (SESSION-31), and then the tick ends. */
+  private tick(ordered: readonly SessionId[]): void {
+    for (const learner of this.learners) {
+      if (learner.inbox !== undefined) this.fallSilent(learner)
+      learner.receive(() => {
+        for (const [id, timeOut] of learner.heard) this.sessions.get(id)?.touch(timeOut, this.now)
+        learner.heard.clear()
+      })
+    }
+    this.now += settings.tickTime
+    const living = [...this.sessions.values()].filter(({ state }) => state !== 'ended')
+    for (const session of living.sort((a, b) => ordered.indexOf(a.id) - ordered.indexOf(b.id)))
+      this.checkExpiry(session)
+  }
+
+  /** SESSION-55 */
+  private fallSilent({ sid }: SpecServer): void {
+    for (const session of this.sessions.values())
+      if (!session.isLocal && session.owner === sid)
+        session.step({ type: 'LEARNER_SILENT', connection: session.connection ?? 0 })
+  }
+
+  private restart(learner: SpecServer, losesDisk: boolean): void {
+    this.leave(learner, losesDisk ? 'losesDisk' : 'crashes')
+    this.fallSilent(learner)
+    learner.data = structuredClone(this.leader.data)
+    learner.mode = 'serving'
+    this.learners = [...this.learners.filter((other) => other !== learner), learner]
+  }
+
+  private elect(leader: SpecServer, keepsHeld: boolean): void {
+    for (const server of this.servers)
+      this.leave(server, server === this.leader || !keepsHeld ? 'crashes' : 'keepsRunning', keepsHeld)
+    this.log.beginEpoch(keepsHeld)
+    this.leader = leader
+    this.learners = this.servers.filter((server) => server !== leader)
+    for (const server of this.servers) server.mode = 'serving'
+    this.sessions.clear()
+    for (const [id, timeOut] of leader.data.sessions) this.recover(id, timeOut)
+  }
+
+  /** SESSION-93, SESSION-98 */
+  private leave(server: SpecServer, how: Parameters<SpecServer['leave']>[0], isCreationKept = true): void {
+    server.leave(how)
+    for (const session of this.sessions.values()) {
+      if (creatorOf(session.id) !== server.sid) continue
+      session.stepLocal({ type: 'LEADER_LOST', isCreationKept })
+      if (session.localState === 'ended') this.sessions.delete(session.id)
+    }
+  }
+}

@@ -1,0 +1,52 @@
+/** The leader's order of transactions in the model of sessions, and their way to the servers. */
+import type { SessionId } from '../../../spec/vocabulary/index.js'
+import { makeZxid } from '../../../src/tree/zxid.js'
+import { formatTransaction } from './observation.js'
+import type { SpecServer } from './spec-server.js'
+
+/** Called when a transaction is committed. It returns what each server does when it applies the transaction. */
+type Commit = () => (server: SpecServer) => void
+
+export class SpecLog {
+  /** The transactions since the last observation. */
+  readonly ordered: string[] = []
+  isHeld = false
+  private epoch = 0
+  private counter = 0
+  private pending: { readonly zxid: bigint; readonly commit: Commit }[] = []
+
+  constructor(private readonly servers: readonly SpecServer[]) {}
+
+  /** A zxid that no server has applied. */
+  get nextZxid(): bigint {
+    return makeZxid(this.epoch, this.counter + 1)
+  }
+
+  order(op: 'createSession' | 'closeSession' | 'write', session: SessionId, commit: Commit): void {
+    this.ordered.push(formatTransaction(this.nextZxid, op, session))
+    this.pending.push({ zxid: this.nextZxid, commit })
+    this.counter++
+  }
+
+  /** Commits the pending transactions, unless the disks are held. */
+  commit(): void {
+    if (this.isHeld) return
+    for (const { zxid, commit } of this.pending.splice(0)) {
+      const apply = commit()
+      for (const server of this.servers)
+        server.receive(() => {
+          server.data.zxid = zxid
+          apply(server)
+        })
+    }
+  }
+
+  /** A new leader commits the held transactions, or has never logged them. */
+  beginEpoch(keepsHeld: boolean): void {
+    if (!keepsHeld) this.pending = []
+    this.isHeld = false
+    this.commit()
+    this.epoch++
+    this.counter = 0
+  }
+}

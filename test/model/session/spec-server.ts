@@ -1,0 +1,149 @@
+/** One server in the model of sessions: its connections, the order of their replies, and the transactions that it has applied. */
+import assert from 'node:assert/strict'
+import { passwordOf } from '../../../spec/session/password.js'
+import { ErrorCode, type SessionId } from '../../../spec/vocabulary/index.js'
+import { formatHex } from '../../../src/tree/zxid.js'
+import { formatReply, formatResponse } from './observation.js'
+import { creatorOf } from './spec-session.js'
+
+export interface SpecConnection {
+  readonly number: number
+  readonly server: SpecServer
+  readonly timeOut: number
+  session: SessionId
+  /** `waiting` for the handshake's answer; `leaving` after `closeSession` (SESSION-63). */
+  state: 'waiting' | 'open' | 'leaving' | 'closed'
+  readonly outputs: string[]
+}
+
+/** A request without an answer. */
+interface Unanswered {
+  readonly connection: SpecConnection
+  readonly xid: number
+  /** It waits for its transaction, and not only for its turn. */
+  readonly isWrite: boolean
+  readonly err?: number
+  readonly afterwards?: () => void
+}
+
+export class SpecServer {
+  /** The applied transactions: the last zxid, the sessions with the timeouts of their creation, and the znodes with their owners. */
+  data = { zxid: 0n, sessions: new Map<SessionId, number>(), znodes: new Map<string, SessionId>() }
+  mode: 'down' | 'serving' | 'readOnly' = 'down'
+  /** SESSION-80: the one connection of each session here. */
+  readonly attached = new Map<SessionId, SpecConnection>()
+  /** BROADCAST-59: the touches since the last report, with their timeouts. */
+  readonly heard = new Map<SessionId, number>()
+  /** SESSION-53: the sessions that the leader has confirmed, whether or not their creation is applied here. */
+  readonly confirmed = new Set<SessionId>()
+  /** The leader's messages that wait while the server lags. */
+  inbox: (() => void)[] | undefined
+  private readonly orders = new Map<SessionId, Unanswered[]>()
+  /** The last id that this process gave out, and the last one that any process gave out. */
+  private lastId: SessionId | undefined
+  private earlierId = 0n
+  private hasLostDisk = false
+
+  constructor(
+    readonly sid: number,
+    private readonly onClosed: (connection: SpecConnection) => void,
+  ) {}
+
+  /** Checks the id that the real server has chosen for a new session (SESSION-11, SESSION-12). */
+  acceptId(id: SessionId): void {
+    const which = `SESSION-12: the id ${formatHex(id)} from server ${this.sid}`
+    assert.equal(creatorOf(id), this.sid, `${which} names another server`)
+    if (this.lastId !== undefined) assert.equal(id, this.lastId + 1n, `${which} isn't the next one`)
+    // Only the disk remembers the ids of sessions that have ended.
+    const taken = [...this.data.sessions.keys(), ...(this.hasLostDisk ? [] : [this.earlierId])]
+    assert.ok(
+      taken.every((other) => creatorOf(other) !== this.sid || other < id),
+      `${which} isn't after all earlier ones`,
+    )
+    this.lastId = this.earlierId = id
+  }
+
+  /** A message of the leader arrives, now or when the server catches up. */
+  receive(message: () => void): void {
+    if (this.inbox === undefined) message()
+    else this.inbox.push(message)
+  }
+
+  catchUp(): void {
+    const messages = this.inbox ?? []
+    this.inbox = undefined
+    for (const message of messages) message()
+  }
+
+  attach(connection: SpecConnection, session: SessionId): void {
+    connection.session = session
+    this.attached.set(session, connection)
+  }
+
+  /** SESSION-18 */
+  welcome(connection: SpecConnection): void {
+    if (connection.state !== 'waiting') return
+    connection.state = 'open'
+    this.respond(connection, connection.session, connection.timeOut, passwordOf(connection.session))
+  }
+
+  /** SESSION-42 */
+  refuse(connection: SpecConnection): void {
+    this.respond(connection, 0n, 0, new Uint8Array(16))
+    this.close(connection)
+  }
+
+  close(connection: SpecConnection | undefined): void {
+    if (connection === undefined || connection.state === 'closed') return
+    connection.state = 'closed'
+    connection.outputs.push('closed')
+    if (this.attached.get(connection.session) === connection) this.attached.delete(connection.session)
+    this.onClosed(connection)
+  }
+
+  /** SERVICE-11: the requests of a session are answered in order, also across its connections. */
+  take(request: Unanswered): void {
+    const { session } = request.connection
+    this.orders.set(session, [...(this.orders.get(session) ?? []), request])
+    this.answerReads(session)
+  }
+
+  /** The transaction of a session's oldest write is applied. */
+  answerWrite(session: SessionId, err: number): void {
+    const write = this.orders.get(session)!.shift()!
+    if (err === ErrorCode.SessionMoved) this.close(write.connection) // SESSION-52
+    this.reply({ ...write, err })
+    this.answerReads(session)
+  }
+
+  /** Its role ends, and with it all connections (ANSWERS-14). */
+  leave(how: 'keepsRunning' | 'crashes' | 'losesDisk'): void {
+    for (const connection of [...this.attached.values()]) this.close(connection)
+    for (const each of [this.orders, this.heard, this.confirmed]) each.clear()
+    this.inbox = undefined
+    this.mode = 'down'
+    if (how !== 'keepsRunning') this.lastId = undefined
+    this.hasLostDisk ||= how === 'losesDisk'
+  }
+
+  private answerReads(session: SessionId): void {
+    const order = this.orders.get(session)!
+    while (order[0]?.isWrite === false) this.reply(order.shift()!)
+  }
+
+  private reply({ connection, xid, err = ErrorCode.Ok, afterwards }: Unanswered): void {
+    if (connection.state !== 'closed') connection.outputs.push(formatReply(xid, err))
+    afterwards?.()
+  }
+
+  private respond(
+    connection: SpecConnection,
+    sessionId: SessionId,
+    timeOut: number,
+    passwd: Uint8Array,
+  ): void {
+    connection.outputs.push(
+      formatResponse({ sessionId, timeOut, passwd, readOnly: this.mode === 'readOnly' }),
+    )
+  }
+}

@@ -1,0 +1,226 @@
+/**
+ * The sessions of an ensemble by the spec: handshakes, requests and expiry. The two machines decide what happens to a session.
+ * This file brings them their events, and carries out their actions on the server that the rules name.
+ */
+import { passwordOf } from '../../../spec/session/password.js'
+import { type ConnectRequest, ErrorCode, type SessionId } from '../../../spec/vocabulary/index.js'
+import type { TransitionCoverage } from '../support/transition-coverage.js'
+import { type Numbered, pathOf, phase, type SessionKind, settings, sids } from './commands.js'
+import { SpecLog } from './spec-log.js'
+import { type SpecConnection, SpecServer } from './spec-server.js'
+import { creatorOf, SpecSession } from './spec-session.js'
+
+export class SpecSessions {
+  readonly sessions = new Map<SessionId, SpecSession>()
+  readonly servers = sids.map((sid) => new SpecServer(sid, (connection) => this.closed(connection)))
+  readonly log = new SpecLog(this.servers)
+  leader = this.servers[0]!
+  now = phase
+
+  constructor(
+    private readonly kind: SessionKind,
+    private readonly coverage: TransitionCoverage,
+  ) {}
+
+  /** SESSION-40. @param granted the id that the real server has chosen, if it has opened a session */
+  connect(connection: SpecConnection, request: ConnectRequest, granted: SessionId): void {
+    const { server } = connection
+    const needsQuorum = request.readOnly !== true || server.data.sessions.has(request.sessionId)
+    if (server.mode === 'readOnly' && needsQuorum) return server.close(connection) // SESSION-48, SESSION-49
+    if (request.lastZxidSeen > server.data.zxid) return server.close(connection) // SESSION-47
+    if (request.sessionId === 0n) this.open(connection, request.timeOut, granted)
+    else this.renew(connection, request)
+  }
+
+  request(connection: SpecConnection, { kind, number: xid }: Numbered): void {
+    if (connection.state !== 'open') return // SESSION-63
+    const { server } = connection
+    const session = this.sessions.get(connection.session)!
+    if (this.knowsEnd(server, session)) return // SESSION-35
+    if (kind !== 'auth') this.touch(connection, session) // SESSION-25
+    if (kind === 'auth' || kind === 'read') server.take({ connection, xid, isWrite: false })
+    else if (kind === 'close') this.close(connection, session, xid)
+    else if (server.mode === 'readOnly')
+      server.take({ connection, xid, isWrite: false, err: ErrorCode.NotReadOnly })
+    else this.write(connection, session, { kind, number: xid })
+  }
+
+  /** Whether a server knows that a session's end is decided. A learner only finds out when it applies the end. */
+  knowsEnd(server: SpecServer, session: SpecSession): boolean {
+    return session.state === 'closing' && (session.isLocal || server === this.leader)
+  }
+
+  /** SESSION-31 */
+  checkExpiry(session: SpecSession): void {
+    // SESSION-98: it is alive until its creation is applied.
+    if (session.localState === 'becomingGlobal') return
+    if (!session.isLocal && this.leader.mode !== 'serving') return // SERVICE-85
+    if (!session.step({ type: 'CHECK_EXPIRY', now: this.now }).includes('orderCloseSession')) return
+    const actions = session.stepLocal({ type: 'OVERDUE' })
+    if (actions === undefined) this.orderEnd(session)
+    else this.endLocal(session, actions)
+  }
+
+  /** SESSION-70: a new leader has the sessions of its data, touched now and on no connection. */
+  recover(id: SessionId, asked: number): void {
+    const session = new SpecSession(this.coverage, { id, settings, asked, connection: 0, now: this.now })
+    session.step({ type: 'CREATED' })
+    session.step({ type: 'DISCONNECT' })
+    this.sessions.set(id, session)
+  }
+
+  private open(connection: SpecConnection, asked: number, id: SessionId): void {
+    const { server } = connection
+    server.acceptId(id)
+    const isLocal = this.kind !== 'global' || server.mode === 'readOnly' // SESSION-90, SERVICE-83
+    const input = { id, settings, asked, connection: connection.number, now: this.now }
+    const session = new SpecSession(
+      this.coverage,
+      input,
+      isLocal ? { mayBecomeGlobal: this.kind === 'upgraded' } : undefined,
+    )
+    this.sessions.set(id, session)
+    server.attach(connection, id)
+    if (!isLocal) this.orderCreation(session, connection)
+    else if (session.step({ type: 'CREATED' }).includes('welcome')) server.welcome(connection)
+  }
+
+  private renew(connection: SpecConnection, request: ConnectRequest): void {
+    const { server } = connection
+    const { sessionId: id } = request
+    const session = this.sessions.get(id)
+    const isRight = passwordOf(id).join() === request.passwd.join()
+    const isOwnLocal = session?.isLocal === true && creatorOf(id) === server.sid && session.state !== 'ended'
+    const asksLeader = isRight && !isOwnLocal && server !== this.leader && server.mode === 'serving' // SESSION-53
+    const earlier = server.attached.get(id)
+    // The machine only knows the session's latest connection, but a server closes any that it has (SESSION-44).
+    const isStale = earlier?.number !== session?.connection
+    const actions = session === undefined ? [] : this.decideRenewal(session, connection, request, isRight)
+    if (isStale || actions.includes('closeEarlierConnection')) server.close(earlier)
+    server.attach(connection, id)
+    const isAlive = actions.includes('welcome')
+    if (isAlive) session!.owner = server.sid // SESSION-54
+    const answer = (): void => {
+      const waiting = server.attached.get(id)
+      if (waiting?.state !== 'waiting') return
+      if (!isAlive) return server.refuse(waiting)
+      if (asksLeader) server.confirmed.add(id)
+      this.touch(waiting, session!) // SESSION-43
+      server.welcome(waiting)
+    }
+    if (asksLeader) server.receive(answer)
+    else answer()
+  }
+
+  private decideRenewal(
+    session: SpecSession,
+    { server, number }: SpecConnection,
+    { passwd, timeOut: asked }: ConnectRequest,
+    isRight: boolean,
+  ): readonly string[] {
+    const isHere = creatorOf(session.id) === server.sid
+    const ofLocal = isRight
+      ? session.stepLocal({ type: isHere ? 'RENEW_HERE' : 'RENEW_ELSEWHERE' })
+      : undefined
+    if (ofLocal?.includes('welcome') === false) return ofLocal
+    if (ofLocal === undefined && session.isLocal && !isHere) return [] // SESSION-92
+    // SESSION-53: a server checks the password itself, so a wrong one doesn't reach a connection elsewhere.
+    const isElsewhere =
+      session.connection !== null && server.attached.get(session.id)?.number !== session.connection
+    if (!isRight && isElsewhere) return []
+    return session.step({ type: 'RENEW', passwd, asked, connection: number, now: this.now })
+  }
+
+  /** SESSION-31, SESSION-91: a learner's touch of a global session counts when the leader gets its report. */
+  private touch({ server, timeOut }: SpecConnection, session: SpecSession): void {
+    if (session.isLocal || server === this.leader) session.touch(timeOut, this.now)
+    else server.heard.set(session.id, timeOut)
+  }
+
+  private write(connection: SpecConnection, session: SpecSession, { kind, number: xid }: Numbered): void {
+    const { server } = connection
+    const { id } = session
+    const actions = kind === 'write' ? undefined : session.stepLocal({ type: 'ASK_TO_OWN' })
+    if (actions?.includes('orderCreateSession')) {
+      session.touch(session.created, this.now) // SESSION-27, SESSION-96
+      this.touch(connection, session)
+      this.orderCreation(session, connection)
+    }
+    let err = this.errorOf(session, server, kind !== 'write')
+    if (actions?.includes('refuseToOwn') && (kind !== 'ownInMulti' || server === this.leader))
+      err = ErrorCode.EphemeralOnLocalSession // SESSION-97
+    server.take({ connection, xid, isWrite: true })
+    this.log.order('write', id, () => {
+      const path = pathOf({ kind, number: xid })
+      // The leader has applied all earlier transactions by now, so the result is that of this place in the order.
+      if (err === ErrorCode.Ok && this.leader.data.znodes.has(path)) err = ErrorCode.NodeExists
+      return (at) => {
+        if (err === ErrorCode.Ok) at.data.znodes.set(path, kind === 'write' ? 0n : id)
+        if (at === server && at.mode === 'serving') at.answerWrite(id, err)
+      }
+    })
+  }
+
+  /** SESSION-51, SESSION-95, SESSION-99 */
+  private errorOf(session: SpecSession, { sid }: SpecServer, wantsToOwn: boolean): number {
+    if (!session.isLocal && session.state !== 'ended') return session.check(sid)
+    const mayBeLocal = this.kind !== 'global' && creatorOf(session.id) === sid
+    return mayBeLocal && !wantsToOwn ? ErrorCode.Ok : ErrorCode.SessionExpired
+  }
+
+  private close(connection: SpecConnection, session: SpecSession, xid: number): void {
+    const { server } = connection
+    connection.state = 'leaving'
+    session.step({ type: 'CLOSE' })
+    const actions = session.stepLocal({ type: 'CLOSE' }) ?? ['orderRequest']
+    const isWrite = actions.includes('orderRequest')
+    server.take({
+      connection,
+      xid,
+      isWrite,
+      ...(isWrite ? {} : { afterwards: () => this.endLocal(session, actions) }),
+    })
+    if (isWrite) this.orderEnd(session, server)
+  }
+
+  /** SESSION-16, SESSION-96 */
+  private orderCreation(session: SpecSession, connection: SpecConnection): void {
+    session.owner = connection.server.sid
+    this.log.order('createSession', session.id, () => {
+      const actions = session.stepLocal({ type: 'CREATED' }) ?? session.step({ type: 'CREATED' })
+      return (at) => {
+        at.data.sessions.set(session.id, session.created)
+        if (at === connection.server && actions.includes('welcome')) at.welcome(connection) // SESSION-17
+      }
+    })
+  }
+
+  /** SESSION-33, SESSION-62. @param origin the server of the client that has asked for it */
+  private orderEnd(session: SpecSession, origin?: SpecServer): void {
+    const { id } = session
+    this.log.order('closeSession', id, () => {
+      const actions = session.step({ type: 'ENDED' })
+      return (at) => {
+        const { sessions, znodes } = at.data
+        sessions.delete(id)
+        at.confirmed.delete(id)
+        if (actions.includes('deleteEphemerals'))
+          for (const [path, owner] of znodes) if (owner === id) znodes.delete(path)
+        if (at === origin && at.mode === 'serving') at.answerWrite(id, ErrorCode.Ok)
+        if (actions.includes('closeConnection')) at.close(at.attached.get(id))
+      }
+    })
+  }
+
+  /** SESSION-94 */
+  private endLocal(session: SpecSession, actions: readonly string[]): void {
+    session.step({ type: 'ENDED' })
+    const server = this.servers[creatorOf(session.id) - 1]!
+    if (actions.includes('closeConnection')) server.close(server.attached.get(session.id))
+  }
+
+  private closed({ session: id, number }: SpecConnection): void {
+    const session = this.sessions.get(id)
+    if (session?.connection === number) session.step({ type: 'DISCONNECT' })
+  }
+}
