@@ -21,8 +21,16 @@ export type SessionKind = 'global' | 'local' | 'upgraded'
 /** `write` creates a persistent znode, and `own` an ephemeral one. `lock` creates the one ephemeral that all sessions compete for. */
 export type RequestKind = 'read' | 'auth' | 'write' | 'own' | 'ownInMulti' | 'lock' | 'close'
 
-/** How a handshake differs from the usual one, which has seen no zxid and accepts a read-only server. */
-export type Oddity = 'wrongPassword' | 'seenLatest' | 'seenMore' | 'needsWrites'
+/** How a handshake differs from the usual one, which has seen no zxid and accepts a read-only server. An old client sends no `readOnly` byte. */
+export const oddities = [
+  'wrongPassword',
+  'shortPassword',
+  'seenLatest',
+  'seenMore',
+  'needsWrites',
+  'isOld',
+] as const
+export type Oddity = (typeof oddities)[number]
 
 export type Command =
   | Handshake

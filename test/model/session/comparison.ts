@@ -2,7 +2,7 @@
 import { passwordOf } from '../../../spec/session/password.js'
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import type { TransitionCoverage } from '../support/transition-coverage.js'
-import type { Command, Fault, Handshake, RequestKind, SessionKind, Step } from './commands.js'
+import type { Command, Fault, Handshake, SessionKind, Step } from './commands.js'
 import { Ensemble } from './ensemble.js'
 import type { Observation } from './observation.js'
 import { SpecEnsemble } from './spec-ensemble.js'
@@ -74,16 +74,9 @@ class Comparison {
     if (connection === undefined || connection.state === 'closed') return []
     if (command.type === 'disconnect') return [{ type: 'disconnect', connection: connection.number }]
     if (connection.state === 'waiting') return []
-    const { server } = connection
-    const session = this.spec.sessions.get(connection.session)!
-    // The server answers these two without a look at the session, although SESSION-35 and SESSION-51 make no exception for them.
-    const isUnchecked = (kind: RequestKind): boolean =>
-      kind === 'auth'
-        ? this.spec.knowsEnd(server, session)
-        : kind === 'read' && server === this.spec.leader && (session.owner ?? server.sid) !== server.sid
-    const requests = command.requests
-      .filter((kind) => !isUnchecked(kind))
-      .map((kind) => ({ kind, number: ++this.requests }))
+    // SESSION-35 leaves open whether an ending session's `auth` is answered.
+    const kinds = command.requests.filter((kind) => kind !== 'auth' || !this.spec.isEnding(connection))
+    const requests = kinds.map((kind) => ({ kind, number: ++this.requests }))
     return [{ type: 'send', connection: connection.number, requests }]
   }
 
@@ -93,7 +86,7 @@ class Comparison {
     const connection = spec.connections.size + 1
     this.connections.set(client, connection)
     const sessionId = session === undefined ? 0n : (this.sessions.get(session) ?? 0x7777n)
-    const passwd = passwordOf(sessionId)
+    const passwd = passwordOf(sessionId).subarray(0, oddity === 'shortPassword' ? 15 : 16)
     if (oddity === 'wrongPassword') passwd[connection % passwd.length]! ^= 1
     const lastZxidSeen =
       oddity === 'seenLatest' ? spec.leader.data.zxid : oddity === 'seenMore' ? spec.log.nextZxid : 0n
@@ -103,7 +96,7 @@ class Comparison {
       timeOut,
       sessionId,
       passwd,
-      readOnly: oddity !== 'needsWrites',
+      ...(oddity === 'isOld' ? {} : { readOnly: oddity !== 'needsWrites' }),
     }
     return [{ type: 'connect', connection, server, request }]
   }

@@ -12,6 +12,7 @@ import { SimulatedNetwork } from '../../../src/simulate/ensemble/network.js'
 import { SimulatedMember } from '../../../src/simulate/ensemble/simulated-member.js'
 import { SteppedElections } from '../../../src/simulate/steered/one-step-elections.js'
 import type { Transaction } from '../../../src/tree/txn.js'
+import { JuteWriter, writeConnectRequest } from '../../../src/wire/index.js'
 import { type Numbered, pathOf, phase, type SessionKind, settings, sids, type Step } from './commands.js'
 import {
   formatReply,
@@ -56,7 +57,9 @@ export class Ensemble {
 
   constructor(kind: SessionKind) {
     const keys = {
-      ...settings,
+      // SESSION-21: the shortest timeout is the default one.
+      tickTime: settings.tickTime,
+      maxSessionTimeout: settings.maxSessionTimeout,
       // No learner is given up for lagging, and one without data gets a snapshot.
       syncLimit: 1000,
       'zookeeper.snapshotSizeFactor': -1,
@@ -178,7 +181,10 @@ export class Ensemble {
       .connect({ host: hostOf(server), port: clientPort }, 1000, (link) => {
         const client = new Client(link)
         this.connections.set(connection, { client, server, observed: 0 })
-        void client.greet(request)
+        // `greet` would add the `readOnly` byte that an old client lacks.
+        const writer = new JuteWriter()
+        writeConnectRequest(writer, request)
+        client.sendRaw(writer.take())
         return { received: (bytes) => client.received(bytes), drained: ignore, ended: () => client.ended() }
       })
   }

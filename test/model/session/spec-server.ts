@@ -10,6 +10,8 @@ export interface SpecConnection {
   readonly number: number
   readonly server: SpecServer
   readonly timeOut: number
+  /** Its handshake has no `readOnly` byte. */
+  readonly isOld: boolean
   session: SessionId
   /** `waiting` for the handshake's answer; `leaving` after `closeSession` (SESSION-63). */
   state: 'waiting' | 'open' | 'leaving' | 'closed'
@@ -54,7 +56,8 @@ export class SpecServer {
     const which = `SESSION-12: the id ${formatHex(id)} from server ${this.sid}`
     assert.equal(creatorOf(id), this.sid, `${which} names another server`)
     if (this.lastId !== undefined) assert.equal(id, this.lastId + 1n, `${which} isn't the next one`)
-    // Only the disk remembers the ids of sessions that have ended.
+    // Only the disk remembers the ids of ended sessions. After its loss the server skips the living sessions' ids, but doesn't
+    // save that skip. So while its clock is behind, a later start may repeat the ids of ended sessions too.
     const taken = [...this.data.sessions.keys(), ...(this.hasLostDisk ? [] : [this.earlierId])]
     assert.ok(
       taken.every((other) => creatorOf(other) !== this.sid || other < id),
@@ -143,7 +146,12 @@ export class SpecServer {
     passwd: Uint8Array,
   ): void {
     connection.outputs.push(
-      formatResponse({ sessionId, timeOut, passwd, readOnly: this.mode === 'readOnly' }),
+      formatResponse({
+        sessionId,
+        timeOut,
+        passwd,
+        ...(connection.isOld ? {} : { readOnly: this.mode === 'readOnly' }),
+      }),
     )
   }
 }

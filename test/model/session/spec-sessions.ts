@@ -36,7 +36,7 @@ export class SpecSessions {
     if (connection.state !== 'open') return // SESSION-63
     const { server } = connection
     const session = this.sessions.get(connection.session)!
-    if (this.knowsEnd(server, session)) return // SESSION-35
+    if (this.isEnding(connection)) return // SESSION-35
     if (kind !== 'auth') this.touch(connection, session) // SESSION-25
     if (kind === 'auth' || kind === 'read') server.take({ connection, xid, isWrite: false })
     else if (kind === 'close') this.close(connection, session, xid)
@@ -45,8 +45,9 @@ export class SpecSessions {
     else this.write(connection, session, { kind, number: xid })
   }
 
-  /** Whether a server knows that a session's end is decided. A learner only finds out when it applies the end. */
-  knowsEnd(server: SpecServer, session: SpecSession): boolean {
+  /** Whether a connection's server knows that the session's end is decided. A learner finds out when it applies the end. */
+  isEnding({ server, session: id }: SpecConnection): boolean {
+    const session = this.sessions.get(id)!
     return session.state === 'closing' && (session.isLocal || server === this.leader)
   }
 
