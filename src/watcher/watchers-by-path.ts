@@ -245,6 +245,6 @@ export class WatchTable {
 }
 
 function parent(path: string): string | undefined {
-  if (path === '/' || path === '') return undefined
+  if (path === '/') return undefined
   return path.slice(0, path.lastIndexOf('/')) || '/'
 }

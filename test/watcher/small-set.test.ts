@@ -28,6 +28,7 @@ test('added and removed values leave the content of a Set, from none to many', (
         t.is(valuesOf(few).length, model.size)
         t.is(hasValue(few, value), adds)
         t.is(anyOf(few) === undefined, model.size === 0)
+        t.is(model.has(anyOf(few)!), model.size > 0)
         t.is(few === undefined, model.size === 0)
       }
     }),
@@ -44,4 +45,5 @@ test('a list of the values does not change later', (t) => {
 test('an equal value is returned as it is stored, or as it was given', (t) => {
   const few = withValue<string>('/a', '/b')
   t.deepEqual([asKnown(few, '/b'), asKnown(few, '/c'), asKnown<string>('/a', '/a')], ['/b', '/c', '/a'])
+  t.is(asKnown<string>('/a', '/c'), '/c')
 })

@@ -119,3 +119,24 @@ test('WATCHER-34: a recursive watch fires for changes below until its connection
   watches.remove('data', '/', 1)
   t.is(watches.fire(EventType.NodeDeleted, '/a/b'), undefined)
 })
+
+test('the most watched paths are those with the most data watches, in descending order', (t) => {
+  fc.assert(
+    fc.property(
+      fc.array(fc.integer({ min: 1, max: 9 }), { maxLength: 30, size: 'max' }),
+      fc.integer({ min: 1, max: 4 }),
+      (counts, most) => {
+        const watches = new WatchTable()
+        counts.forEach((count, at) => {
+          for (let each = 1; each <= count; each++) watches.add('data', `/${at}`, each)
+        })
+        const found = watches.mostWatched(most)
+        t.deepEqual(
+          found.map(([, count]) => count),
+          counts.toSorted((a, b) => b - a).slice(0, most),
+        )
+        for (const [at, count] of found) t.is(count, counts[Number(at.slice(1))]!)
+      },
+    ),
+  )
+})

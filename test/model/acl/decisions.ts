@@ -17,7 +17,8 @@ const ann = { scheme: 'digest', id: digest('ann:secret') }
 
 const questions: readonly AclEvent[] = [
   { type: 'JUDGE', acl: [], perms: 1 },
-  ...validIds.flatMap((id) =>
+  // A list from another server's data may have ids that this server wouldn't accept.
+  ...[...validIds, { scheme: 'ip', id: '1.2.3/8' }, { scheme: 'unknown', id: 'ann' }].flatMap((id) =>
     [2, 17].map((perms): AclEvent => ({ type: 'JUDGE', acl: [{ perms: 5, id }], perms })),
   ),
   ...[

@@ -57,7 +57,7 @@ export const validIds: readonly Id[] = [
   ...ofScheme('ip', ['127.0.0.1', '127.0.0.0', '10.0.0.0/8', '10.1.2.2/31', '10.1.2.4/30', '11.1.2.3/8']),
   ...ofScheme('ip', ['200.1.2.255/32', '128.0.0.0/1', '9.9.9.9/0', '+10.01.2.3/000000000024', '1.1.1.1/-0']),
   ...ofScheme('sasl', ['ann', 'anybody', 'anyone', 'CN=ann', 'ann@REALM', 'ann/host@REALM', '@', 'a/b/c']),
-  ...ofScheme('x509', ['CN=ann', 'CN=bob', '']),
+  ...ofScheme('x509', ['CN=ann', 'CN=bob', '', 'OID.1.23=#0a0b']),
 ]
 
 export const askedIds: readonly AskedAcl['id'][] = [
@@ -68,7 +68,7 @@ export const askedIds: readonly AskedAcl['id'][] = [
   ...ofScheme('ip', ['', '1.2.3', '1.2.3.4.5', '1.2.3.256', '-1.2.3.4', '1.2.3.x4', '1.2.3.4x', '::1', null]),
   ...ofScheme('ip', ['1.2.3.4/33', '1.2.3.4/', '1.2.3.4/1/1', '1.2.3/8', '1.2.3.4 ']),
   ...ofScheme('sasl', ['a@b@c', 'a/b/c@d', 'a@b/c', null]),
-  ...ofScheme('x509', ['ann', 'CN=ann,', null]),
+  ...ofScheme('x509', ['ann', 'CN=ann,', 'CN=#not hexadecimal', null]),
   ...ofScheme('super', ['', null]),
   ...ofScheme('unknown', ['anyone', null]),
 ]
