@@ -2,6 +2,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import { check, claim, type Session } from '../../spec/session/session-model.js'
+import { ErrorCode } from '../../spec/vocabulary/index.js'
 import { SessionTracker } from '../../src/session/session-tracker.js'
 import { SessionIds } from '../../src/session/session-ids.js'
 
@@ -165,4 +166,34 @@ test('SESSION-50, SESSION-51, SESSION-54: a request counts through the server th
         }
     }),
   )
+})
+
+test('SESSION-10, SESSION-81: a repeated creation revives no session, and an early end removes none', (t) => {
+  const tracker = trackerAt(0)
+  tracker.add(7n, 1000, 0)
+  tracker.close(7n)
+  tracker.admit(7n, 1000, 0)
+  t.false(tracker.isOpen(7n))
+  const opening = tracker.create(1000, 0)
+  tracker.remove(opening)
+  t.true(tracker.has(opening))
+})
+
+test('SESSION-95: a leader knows its own local sessions, so it accepts no write of one that has ended', (t) => {
+  const ids = new SessionIds(1, 0)
+  const tracker = new SessionTracker(tick, ids, new SessionTracker(tick, ids))
+  const id = tracker.openLocal(1000, 0)
+  t.is(tracker.check(id, 1n), ErrorCode.Ok)
+  tracker.closeLocal(id)
+  t.is(tracker.check(id, 1n), ErrorCode.SessionExpired)
+})
+
+test('SESSION-30: sessions are listed by the end of the tick in which they expire, the earliest first', (t) => {
+  const tracker = trackerAt(0)
+  for (const [at, timeout] of [2000, 1000, 3000, 1050].entries()) tracker.add(BigInt(at + 1), timeout, 0)
+  t.deepEqual(tracker.byExpiry(), [
+    [1100, [2n, 4n]],
+    [2100, [1n]],
+    [3100, [3n]],
+  ])
 })
