@@ -16,7 +16,9 @@ const change = fc.record({ adds: fc.boolean(), value: fc.nat(24) })
 
 test('added and removed values leave the content of a Set, from none to many', (t) => {
   fc.assert(
-    fc.property(fc.array(change, { maxLength: 120 }), (changes) => {
+    fc.property(fc.nat(24), fc.array(change, { maxLength: 120 }), (size, later) => {
+      // Random changes alone seldom fill it enough to become a Set.
+      const changes = [...Array.from({ length: size }, (_, value) => ({ adds: true, value })), ...later]
       let few: SmallSet<number>
       const model = new Set<number>()
       for (const { adds, value } of changes) {

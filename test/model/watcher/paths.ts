@@ -68,6 +68,13 @@ function changes(isPresent: boolean): Caused[] {
   ]
 }
 
+/** A server answers most reads on a fast path, but not those that wait for a write. */
+const waitingReads = (err: number): Caused[] => [
+  { type: 'EXISTS', err, actions: [send('a', 'multi check /', 'exists /p watch')] },
+  { type: 'GET_DATA', err, actions: [send('a', 'multi check /', 'getData /p watch')] },
+  { type: 'GET_CHILDREN', err, actions: [send('a', 'multi check /', 'getChildren2 /p watch')] },
+]
+
 /** Each change happens twice, which tells a watch that fires once from one that stays. */
 const probe = send('b', 'create /p', 'multi setData /p; setData /p; create /p/x; delete /p/x')
 const connectionLost: Caused = { type: 'CONNECTION_LOST', actions: [disconnect('a')] }
@@ -81,7 +88,12 @@ export function watcherPaths(): readonly WatcherPath[] {
       serializeEvent: (event) => String(events.indexOf(event as Caused)),
     }).flatMap(({ state, steps }) => {
       const walked = steps.slice(1).flatMap(({ event }) => (event as Caused).actions)
-      return [...events, ...changes(isPresent), connectionLost].map(({ actions }) => ({
+      return [
+        ...events,
+        ...waitingReads(isPresent ? ErrorCode.Ok : ErrorCode.NoNode),
+        ...changes(isPresent),
+        connectionLost,
+      ].map(({ actions }) => ({
         approach: isPresent ? [createZnode, ...walked] : walked,
         modes: (state.value as { watching: Modes }).watching,
         rest: [...actions, probe],
