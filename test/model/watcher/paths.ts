@@ -25,6 +25,12 @@ const byB = (event: WatcherEvents, ...writes: string[]): Caused => ({
   actions: [send('b', ...writes)],
 })
 
+/** WATCHER-42: shows the order of a write's two changes. */
+const withParentWatched = (event: Caused): Caused => ({
+  ...event,
+  actions: [send('a', 'getChildren / watch'), ...event.actions],
+})
+
 /** The two handshakes take the first zxids. The znode's data changes at 4, and its children last change at 5. */
 const createZnode = send('b', 'create /p', 'setData /p', 'multi create /p/x; delete /p/x')
 const zxids = { mzxid: 4n, pzxid: 5n }
@@ -57,10 +63,10 @@ function requests(isPresent: boolean): Caused[] {
 }
 
 function changes(isPresent: boolean): Caused[] {
-  if (!isPresent) return [byB({ type: 'CREATED', at: 'here' }, 'create /p')]
+  if (!isPresent) return [withParentWatched(byB({ type: 'CREATED', at: 'here' }, 'create /p'))]
   return [
     byB({ type: 'DATA_CHANGED', at: 'here' }, 'setData /p'),
-    byB({ type: 'DELETED', at: 'here' }, 'delete /p'),
+    withParentWatched(byB({ type: 'DELETED', at: 'here' }, 'delete /p')),
     byB({ type: 'CHILDREN_CHANGED', at: 'here' }, 'create /p/y'),
     byB({ type: 'DATA_CHANGED', at: 'below' }, 'multi create /p/y; create /p/y/z; setData /p/y/z'),
     // WATCHER-39: the change uses up a watch, without a notification.
