@@ -4,7 +4,7 @@ import { type LeaderContext, type Learner, type On, type Outstanding } from './l
 import { isQuorum } from './ensemble-quorums.js'
 import { activate, activeOf, areEnoughFor, decidingOn, isChanging, isVoter } from './members.js'
 import type { Configuration, Ensemble, Members, Voters } from './broadcast-types.js'
-import type { Sid } from './zxid.js'
+import { counterOf, type Sid } from './zxid.js'
 
 /** RECONFIGURATION-21: what is proposed while members are pending needs a quorum of the earlier ones, too, even later on. */
 export const alsoNeeding = (ensemble: Ensemble): Pick<Outstanding, 'earlier'> =>
@@ -28,7 +28,7 @@ export const sentVersion = ({ ensemble }: LeaderContext): Pick<Learner, 'sentVer
 export const hasActiveMembers = ({ ensemble }: LeaderContext, { sentVersion = 0 }: Learner): boolean =>
   sentVersion <= (ensemble.version ?? 0)
 
-/** RECONFIGURATION-11: nothing is pending, and a quorum of the new members is up to date. */
+/** RECONFIGURATION-11: nothing is pending, and a quorum of the new members is up to date. BROADCAST-51: a zxid is left. */
 export const mayReconfigure = (leader: LeaderContext, { members }: On<'RECONFIG'>): boolean => {
   const upToDate = leader.learners
     .filter(({ stage, observes }) => stage === 'uptodate' && observes !== true)
@@ -37,6 +37,7 @@ export const mayReconfigure = (leader: LeaderContext, { members }: On<'RECONFIG'
   return (
     ensemble.version !== undefined &&
     ensemble.pending === null &&
+    counterOf(leader.lastProposed) + 1 < ensemble.counterLimit &&
     isVoter(ensemble, sid) &&
     areEnoughFor(members, [sid, ...upToDate])
   )
