@@ -64,7 +64,12 @@ const keptInform = {
   meta: { rule: 'BROADCAST-48' },
 } as const
 
-const inDiscovery = leaving('leaveKept', 'BROADCAST-60', 'isSilentForInitLimit')
+// Discovery has a transition for every LEADERINFO, and reads no second one while it accepts the epoch.
+const { LEADERINFO: earlyLeaderInfo, ...inDiscovery } = leaving(
+  'leaveKept',
+  'BROADCAST-60',
+  'isSilentForInitLimit',
+)
 const inSynchronization = leaving('leaveFromDisk', 'BROADCAST-64', 'isSilentForInitLimit')
 const inBroadcast = leaving('leaveWithLog', 'BROADCAST-63', 'isSilentForSyncLimit')
 
@@ -83,6 +88,7 @@ export const learnerMachine = setup({
           actions: 'sendInfo',
           meta: { rule: 'BROADCAST-20' },
         },
+        LEADERINFO: earlyLeaderInfo,
         ...inDiscovery,
       },
     },
