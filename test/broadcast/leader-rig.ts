@@ -49,23 +49,19 @@ export class LeaderRig implements LeaderHost {
   readonly server: MemoryServer
   readonly leader: Leader
   readonly commits: (Transaction | string)[] = []
-  readonly expectedCommits: (Transaction | string)[] = []
   readonly closed: number[] = []
-  readonly expectedClosed: number[] = []
   readonly whys: string[] = []
   readonly asked: string[] = []
   /** Servers that say that they are zoospec's. */
   readonly marked = new Set<number>()
   /** An epoch is being written. */
   mayWrite = false
-  nextRequest = 1000
   private writes: (() => void) | undefined
   private readonly streams = new Map<number, string[]>()
-  private readonly sids = new Map<number, number>()
-  private readonly ids = new Map<number, number>()
+  protected readonly sids = new Map<number, number>()
+  protected readonly ids = new Map<number, number>()
   /** Connections that neither side has ended. */
   private readonly open = new Set<number>()
-  private readonly acked = new Map<number, number>()
   private nextId = 1
   private isLogLost = false
 
@@ -91,10 +87,6 @@ export class LeaderRig implements LeaderHost {
     return this.streams.get(sid) ?? []
   }
 
-  ackedBy(sid: number): number {
-    return this.acked.get(sid) ?? 0
-  }
-
   diskNow(): Disk {
     const { snapshot, log, acceptedEpoch, currentEpoch } = this.server.disk
     return {
@@ -112,7 +104,6 @@ export class LeaderRig implements LeaderHost {
     this.ids.set(sid, id)
     this.open.add(id)
     this.streams.set(sid, [])
-    this.acked.delete(sid)
     this.leader.connected(id)
     return id
   }
@@ -155,6 +146,7 @@ export class LeaderRig implements LeaderHost {
         this.connect(event.from)
         this.say(event.from, {
           ...info(event.from, event.acceptedEpoch, ensemble),
+          type: event.type,
           ...(this.marked.has(event.from) ? { dropsLog: true } : {}),
         })
         return
@@ -166,7 +158,6 @@ export class LeaderRig implements LeaderHost {
         })
         return
       case 'ACK':
-        this.acked.set(event.from, Math.max(event.zxid, this.ackedBy(event.from)))
         this.say(event.from, { type: 'ACK', zxid: BigInt(event.zxid) })
         return
       case 'SYNCHRONIZED':

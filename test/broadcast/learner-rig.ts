@@ -8,7 +8,7 @@ import type { LeaderMessage, LearnerMessage } from '../../src/wire/peer/quorum-m
 import type { Transaction } from '../../src/tree/txn.js'
 import { diskOf, limits, request } from './leader-rig.js'
 import { MemoryServer } from './memory-server.js'
-import { abstract, concrete } from './transactions.js'
+import { abstract, concrete, formatMembers } from './transactions.js'
 
 /** A message to the leader in the words of the spec's packet. */
 function messageText(message: LearnerMessage): string {
@@ -196,7 +196,11 @@ function messageOf(packet: Packet): LeaderMessage {
     case 'LEADERINFO':
       return { type: 'LEADERINFO', epoch: packet.epoch, protocolVersion: 0x10000 }
     case 'NEWLEADER':
-      return { type: 'NEWLEADER', epoch: packet.epoch, config: null }
+      return {
+        type: 'NEWLEADER',
+        epoch: packet.epoch,
+        config: packet.members ? formatMembers(packet.members) : null,
+      }
     case 'PROPOSAL':
     case 'INFORM':
       return { type: packet.type, transaction: concrete(packet.txn) }

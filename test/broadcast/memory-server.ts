@@ -82,6 +82,12 @@ export class MemoryServer {
     return { isTruncated: true, lastZxid: this.lastZxid }
   }
 
+  /** BROADCAST-58 */
+  saveSnapshot(): void {
+    this.disk.snapshot = { zxid: this.lastZxid, transactions: [...this.applied] }
+    this.disk.log = this.disk.log.filter(({ header }) => header.zxid > this.lastZxid)
+  }
+
   /** BROADCAST-45 */
   writeSynchronized(): void {
     this.disk.snapshot = { zxid: this.lastZxid, transactions: [...this.applied] }

@@ -1,5 +1,6 @@
 /** Transactions for tests of broadcast, and their form in the spec. */
-import type { Txn } from '../../spec/broadcast/broadcast-types.js'
+import type { Configuration, Txn } from '../../spec/broadcast/broadcast-types.js'
+import { OpCode } from '../../spec/vocabulary/index.js'
 import { makeZxid } from '../../src/tree/zxid.js'
 import type { Transaction } from '../../src/tree/txn.js'
 
@@ -14,8 +15,27 @@ export function transaction(zxid: bigint, request: number): Transaction {
 export const numbered = (epoch: number, counter: number): Transaction =>
   transaction(makeZxid(epoch, BigInt(counter)), epoch * 100 + counter)
 
-export const concrete = ({ zxid, request }: Txn): Transaction => transaction(BigInt(zxid), request)
-export const abstract = ({ header: { zxid, cxid } }: Transaction): Txn => ({
-  zxid: Number(zxid),
-  request: cxid,
-})
+/** The text of a configuration in these tests. */
+export const formatMembers = ({ version, participants, observers }: Configuration): string =>
+  JSON.stringify({ version, participants, observers })
+
+export const parseMembers = (text: string): Configuration => JSON.parse(text) as Configuration
+
+export function concrete({ zxid, request, members }: Txn): Transaction {
+  const write = transaction(BigInt(zxid), request)
+  if (members === undefined) return write
+  const data = Buffer.from(formatMembers({ version: zxid, ...members }))
+  return {
+    header: { ...write.header, type: OpCode.reconfig },
+    txn: { op: 'setData', path: '/zookeeper/config', data, version: request },
+  }
+}
+
+export function abstract({ header, txn }: Transaction): Txn {
+  const write = { zxid: Number(header.zxid), request: header.cxid }
+  const text = txn.op === 'setData' ? Buffer.from(txn.data ?? []).toString() : ''
+  // Other tests give a reconfiguration any text.
+  if (!text.startsWith('{')) return write
+  const { participants, observers } = parseMembers(text)
+  return { ...write, members: { participants, observers } }
+}

@@ -1,0 +1,35 @@
+/** The coverage of the broadcast's machines. */
+import assert from 'node:assert/strict'
+import { learnerHandlerMachine as specHandler } from '../../../spec/broadcast/learner-handler-machine.js'
+import type { LearnerHandlerEvent } from '../../../spec/broadcast/learner-handler-machine.js'
+import { learnerHandlerMachine } from '../../../src/broadcast/learner-handler-machine.js'
+import { compilePure } from '../../../src/machine/compile-pure.js'
+import { rulesOf, type Transition } from '../../../src/machine/structure.js'
+import { TransitionCoverage } from '../support/transition-coverage.js'
+
+const handler = compilePure(specHandler)
+
+export class BroadcastCoverage extends TransitionCoverage {
+  private readonly seen = new Set<Transition>()
+
+  /**
+   * The spec's leader looks the stages of a connection up in a table. So each step of the implementation's handler is repeated
+   * here on the spec's machine. That machine begins after INFO.
+   */
+  override add(transition: Transition): void {
+    if (this.seen.has(transition)) return
+    this.seen.add(transition)
+    super.add(transition)
+    const { source, eventType, target } = transition
+    if (source.machine !== learnerHandlerMachine || eventType === 'INFO') return
+    const step = handler.step(source.key, {}, { type: eventType } as LearnerHandlerEvent)
+    assert.equal(target?.[0]?.key, step?.value, `a learner's stage after ${eventType} in ${source.key}`)
+  }
+
+  /** @returns the rules among `numbers` that no taken transition of a machine carries */
+  missedRules(machine: unknown, numbers: readonly number[]): readonly string[] {
+    const own = [...this.seen].filter(({ source }) => source.machine === machine)
+    const carried = new Set(own.flatMap(({ meta }) => rulesOf(meta)))
+    return numbers.map((number) => `BROADCAST-${number}`).filter((rule) => !carried.has(rule))
+  }
+}

@@ -1,0 +1,66 @@
+/** Disks with a history of some epochs, part of it in a snapshot, and the settings that both roles share. */
+import fc from 'fast-check'
+import type { Disk, Ensemble, Store, Txn } from '../../../spec/broadcast/broadcast-types.js'
+import { restore } from '../../../spec/broadcast/store.js'
+import { lastCounter, makeZxid, type Sid, type Zxid } from '../../../spec/broadcast/zxid.js'
+import type { MemoryServer } from '../../broadcast/memory-server.js'
+import { abstract } from '../../broadcast/transactions.js'
+
+/** Short limits let a few commands reach a timeout. They differ from each other, and from the two ticks of RECONFIGURATION-35. */
+export const limits = { tickTime: 2000, initLimit: 4, syncLimit: 3 }
+
+export const threeVoters: Ensemble = {
+  participants: [1, 2, 3],
+  observers: [9],
+  forceSnapSync: false,
+  committedLogLimit: 500,
+  counterLimit: lastCounter,
+}
+
+/** With these, the members of an ensemble can change. */
+export const versioned = { version: 1, pending: null }
+
+export const txnAt = (zxid: Zxid): Txn => ({ zxid, request: zxid % 9973 })
+
+/** @param lengths the number of transactions in each epoch, from epoch 1 on */
+export function buildDisk(lengths: readonly number[], inSnapshot = 0, acceptedAhead = 0): Disk {
+  const txns = lengths.flatMap((length, at) =>
+    Array.from({ length }, (_, place) => txnAt(makeZxid(at + 1, place + 1))),
+  )
+  const saved = txns.slice(0, inSnapshot)
+  return {
+    acceptedEpoch: lengths.length + acceptedAhead,
+    currentEpoch: lengths.length,
+    snapshot: { zxid: saved.at(-1)?.zxid ?? 0, txns: saved },
+    log: txns.slice(inSnapshot),
+  }
+}
+
+export const disks: fc.Arbitrary<Disk> = fc
+  .tuple(fc.array(fc.nat(3), { maxLength: 3 }), fc.constantFrom(0, 0, 0, 1, 2, 3, 9), fc.nat(1))
+  .map((parts) => buildDisk(...parts))
+
+export function loadStore(sid: Sid, ensemble: Ensemble, disk: Disk, startsOver = false): Store {
+  return { sid, ensemble, disk, database: restore(disk, ensemble), toLog: [], startsOver }
+}
+
+/** A server's memory in the spec's terms. */
+export const observeMemory = ({ toLog, applied, lastZxid, committedLog }: MemoryServer) => ({
+  toLog: toLog.map(abstract),
+  txns: applied.map(abstract),
+  lastProcessed: Number(lastZxid),
+  committedLog: committedLog.toArray().map(abstract),
+})
+
+/** Calls a role's `tick` twice in each half tick, as a server does: the first call must change nothing. */
+export class Clock {
+  private now = 0
+
+  constructor(private readonly role: { tick(now: number): void }) {
+    role.tick(this.now)
+  }
+
+  pass(halfTicks: number): void {
+    for (let calls = 0; calls < 2 * halfTicks; calls++) this.role.tick((this.now += limits.tickTime / 4))
+  }
+}

@@ -1,0 +1,181 @@
+/**
+ * What the spec expects of a follower or an observer. The machine decides wherever it has a transition. This file adds the rules
+ * that only the prose has: time, unexpected packets, and packets that wait for the disk.
+ */
+import type { Disk, Ensemble, LearnerPacket, Txn } from '../../../spec/broadcast/broadcast-types.js'
+import { noEffects } from '../../../spec/broadcast/effects.js'
+import {
+  type FollowerContext,
+  type FollowerEvent,
+  followerOf,
+  isNextProposal,
+  isObserver,
+} from '../../../spec/broadcast/follower-actions.js'
+import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
+import { counterOf } from '../../../spec/broadcast/zxid.js'
+import { compilePure } from '../../../src/machine/compile-pure.js'
+import type { Model } from './comparison.js'
+import { limits, loadStore } from './disks.js'
+
+export interface LearnerSetup {
+  readonly ensemble: Ensemble
+  readonly disk: Disk
+  readonly startsOver: boolean
+}
+
+export type LearnerInput =
+  | FollowerEvent
+  /** One sync covers all waiting transactions. */
+  | { readonly type: 'LOG_ALL' }
+  | { readonly type: 'TIME'; readonly halfTicks: number }
+
+/** The effects of one input. */
+export interface LearnerTrace {
+  readonly sends: LearnerPacket[]
+  /** What the learner reports to its own server, in order. */
+  readonly reports: string[]
+  closes: number
+}
+
+export const emptyTrace = (): LearnerTrace => ({ sends: [], reports: [], closes: 0 })
+
+export const own = 2
+export const leader = 3
+
+const spec = compilePure(followerMachine)
+
+export class LearnerModel implements Model<LearnerInput, LearnerModel> {
+  inputs: readonly LearnerInput[] = []
+  value = 'elected'
+  context: FollowerContext
+  /** The machine takes a snapshot in one step. Its stream takes time, and WRITE ends it. */
+  isReceiving = false
+  /** "While a learner waits for its disk, it reads no packets." */
+  unread: readonly FollowerEvent[] = []
+  /** Half ticks since the last packet. */
+  private silence = 0
+  private nextLeader: number | undefined
+  private trace = emptyTrace()
+
+  constructor({ ensemble, disk, startsOver }: LearnerSetup) {
+    this.context = followerOf(loadStore(own, ensemble, disk, startsOver), leader)
+  }
+
+  get isBusy(): boolean {
+    return this.isReceiving || spec.can(this.value, this.context, { type: 'WRITE' })
+  }
+
+  /** The proposals that the learner keeps and that are not committed, oldest first. */
+  get uncommitted(): readonly Txn[] {
+    const { notLogged, committed, pending } = this.context
+    return [...notLogged.slice(committed), ...pending]
+  }
+
+  after(input: LearnerInput): LearnerModel {
+    const next = Object.assign(Object.create(LearnerModel.prototype) as LearnerModel, this)
+    next.inputs = [...this.inputs, input]
+    next.trace = emptyTrace()
+    next.take(input)
+    while (next.unread.length > 0 && !next.isBusy && next.value !== 'left') next.readOldest()
+    return next
+  }
+
+  expected(): object {
+    const { context, value } = this
+    const { ensemble } = context
+    return {
+      trace: this.trace,
+      state: this.isReceiving ? 'synchronization.receivingSnapshot' : value,
+      isBusy: this.isBusy,
+      leaving: value === 'left' ? { startsOver: context.startsOver, nextLeader: this.nextLeader } : null,
+      active: ensemble.version,
+      // RECONFIGURATION-22: a follower must have stored the members when it can acknowledge them.
+      pending: value === 'broadcast' && !isObserver(context) ? ensemble.pending?.version : undefined,
+      disk: context.disk,
+      // The machine appends the committed transactions of a DIFF in one step.
+      toLog:
+        value === 'synchronization.loggingCommitted'
+          ? context.notLogged.slice(0, context.committed)
+          : context.toLog,
+      ...context.database,
+    }
+  }
+
+  private take(input: LearnerInput): void {
+    switch (input.type) {
+      case 'WRITE':
+        return this.write()
+      case 'LOG_ALL':
+        while (this.step({ type: 'LOG' }));
+        return
+      case 'TIME':
+        for (let passed = 0; passed < input.halfTicks && this.value !== 'left'; passed++) this.halfTick()
+        return
+      // BROADCAST-66: the machine has no step for a disk error that loses no transaction.
+      case 'DISK_ERROR':
+      case 'GIVE_UP':
+      case 'CLOSED':
+        return this.step(input) ? undefined : this.leave(input.type !== 'CLOSED')
+      default:
+        if (!('from' in input)) return void this.step(input)
+        this.silence = 0
+        this.unread = [...this.unread, input]
+    }
+  }
+
+  private write(): void {
+    const { truncateTo } = this.context
+    if (this.isReceiving) this.isReceiving = false
+    else this.step({ type: 'WRITE' })
+    // BROADCAST-41: the log ends before the zxid of TRUNC.
+    if (this.context.database.lastProcessed >= truncateTo || counterOf(truncateTo) === 0) return
+    this.context = { ...this.context, startsOver: true }
+    this.leave()
+  }
+
+  private readOldest(): void {
+    const packet = this.unread[0]!
+    this.unread = this.unread.slice(1)
+    // BROADCAST-67
+    if (this.isForOtherRole(packet) || !this.step(packet)) return this.leave()
+    if (packet.type === 'SNAP') this.isReceiving = true
+    if (packet.type === 'SYNC' || packet.type === 'REVALIDATE') this.trace.reports.push(packet.type)
+    if (packet.type === 'UPTODATE' && this.value === 'broadcast')
+      this.trace.reports.push(`serves ${this.context.epoch}`)
+    // RECONFIGURATION-32
+    if ('leads' in packet && this.value === 'left') this.nextLeader = packet.leads ? leader : -1
+  }
+
+  /** BROADCAST-51, BROADCAST-54: followers get proposals, and observers get commits in order. The machine trusts its leader there. */
+  private isForOtherRole(packet: FollowerEvent): boolean {
+    const { context } = this
+    if (!('txn' in packet) || !isNextProposal(context, packet)) return false
+    if (packet.type === 'PROPOSAL') return isObserver(context) && this.value === 'broadcast'
+    return !isObserver(context) || this.uncommitted.length > 0
+  }
+
+  /** BROADCAST-60. The time that the learner's own disk takes is no silence of the leader. */
+  private halfTick(): void {
+    this.silence = this.isBusy && !this.isReceiving ? 0 : this.silence + 1
+    if (this.silence > 2 * (this.value === 'broadcast' ? limits.syncLimit : limits.initLimit)) this.leave()
+  }
+
+  private leave(closes = true): void {
+    if (this.step({ type: 'GIVE_UP' })) return
+    // The machine begins with FOLLOW. A learner that leaves earlier has nothing to undo.
+    this.value = 'left'
+    this.trace.closes += Number(closes)
+  }
+
+  /** @returns whether the machine has a transition for the event */
+  private step(event: FollowerEvent): boolean {
+    const step = spec.step(this.value, { ...this.context, ...noEffects }, event)
+    if (step === null) return false
+    this.value = step.value
+    this.context = step.context
+    this.isReceiving &&= step.value !== 'left'
+    this.trace.sends.push(...step.context.sends.map(({ packet }) => packet as LearnerPacket))
+    this.trace.closes += step.context.closes.length
+    return true
+  }
+}
