@@ -157,6 +157,30 @@ test('BROADCAST-50, BROADCAST-59: clients’ requests are forwarded to the leade
   t.deepEqual(server.told, ['serving 3', 'synced', 'revalidated 5 false'])
 })
 
+test('a host that forwards no requests needs no methods for their answers', (t) => {
+  const rig = serving()
+  Object.assign(rig, { synced: undefined, revalidated: undefined, takeTouched: undefined })
+  rig.learner.received({ type: 'SYNC' })
+  rig.learner.received({ type: 'REVALIDATE', sessionId: 5n, isValid: true })
+  rig.learner.received({ type: 'PING', zxid: 0n })
+  t.is(rig.sent.at(-1), 'PING')
+  t.true(rig.learner.isServing)
+})
+
+test('BROADCAST-67: the reason for leaving names the unexpected packet', (t) => {
+  for (const [message, name] of [
+    [{ type: 'PROPOSAL', transaction: numbered(3, 9) }, 'PROPOSAL 0x300000009'],
+    [{ type: 'INFORM', transaction: numbered(3, 9) }, 'INFORM 0x300000009'],
+    [{ type: 'COMMIT', zxid: 7n }, 'COMMIT 0x7'],
+    [{ type: 'NEWLEADER', epoch: 4, config: null }, 'NEWLEADER of epoch 4'],
+    [{ type: 'SNAP', zxid: 7n }, 'SNAP 0x7'],
+  ] as const) {
+    const rig = serving()
+    rig.learner.received(message)
+    t.is(rig.leaving?.why.split(':')[0], `unexpected ${name} from the leader in broadcast`)
+  }
+})
+
 test('BROADCAST-66: a disk that fails ends the role, in each phase in its own way', (t) => {
   for (const [rig, database] of [
     [following(), 'kept'],

@@ -207,6 +207,18 @@ export const leaderScopes: Readonly<Record<string, Scope<LeaderSetup, Command, L
       holding: [3],
     },
   ),
+  'a slow snapshot': scope(
+    { participants: [1], forceSnapSync: true },
+    [
+      ...established([]),
+      ['connect', observer],
+      ['ackEpoch', observer],
+      ['wait', 0, 3],
+      ['sendSnapshot', observer, 1],
+    ],
+    variants('wait', 4),
+    stages,
+  ),
   'the last zxids of an epoch': scope(
     { counterLimit: 3, ...versioned },
     established([2]),
