@@ -64,6 +64,7 @@ const guides: readonly (readonly [name: string, title: string, page?: string])[]
   ['simulation', 'Simulate'],
   ['several-machines', 'Use several machines'],
   ['speed', 'Speed'],
+  ['how-zoospec-is-tested', 'How zoospec is tested'],
 ]
 
 const findings: readonly (readonly [name: string, title: string])[] = [
