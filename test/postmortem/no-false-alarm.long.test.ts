@@ -27,7 +27,9 @@ const faults = [
 test('no copy of a simulated ensemble has a fault, and healed ensembles are clean', async (t) => {
   t.timeout(3_600_000)
   const counts = { clean: 0, unknown: 0, fault: 0, torn: 0, discarding: 0, changing: 0 }
-  for (let seed = first; seed < first + seeds; seed++) {
+  const hasEachKind = () => counts.clean > 2 * seeds && counts.discarding > 0 && counts.changing > 0
+  // A few seeds may lack a kind of history, so further ones are taken until each was judged.
+  for (let seed = first; seed < first + (hasEachKind() ? seeds : 10 * seeds); seed++) {
     const at = Math.floor(seed / 2) % sizes.length
     const schedule = drawSchedule(seed, sizes[at]!, faults[at])
     for await (const { files, isHealed } of copiesOf(schedule)) {
@@ -42,5 +44,5 @@ test('no copy of a simulated ensemble has a fault, and healed ensembles are clea
     }
   }
   t.log(JSON.stringify(counts))
-  t.true(counts.clean > 2 * seeds && counts.discarding > 0 && counts.changing > 0, JSON.stringify(counts))
+  t.true(hasEachKind(), JSON.stringify(counts))
 })

@@ -9,6 +9,7 @@ import type { ServiceMachine, ServiceSnapshot } from '../../../spec/service/serv
 import { service } from '../../../spec/service/standard-service.js'
 import type { Service } from '../../../spec/service/service-state.js'
 import { parseRequest } from '../../../src/scenario/scenario-command.js'
+import { sampleBy, seed } from '../../support/runs.js'
 import { scenarioStart } from '../../support/scenario/scenario-settings.js'
 
 /** A step of the machine, and the command that brings it about on a server; the service's own steps need none. */
@@ -108,5 +109,5 @@ export function shortestPaths(most: number): readonly (readonly (readonly string
   const texts = new Set(lists.map((list) => list.join('\n')))
   const whole = lists.filter((list) => ![...texts].some((text) => text.startsWith(`${list.join('\n')}\n`)))
   const stride = Math.max(1, Math.floor(whole.length / most))
-  return whole.filter((_, at) => at % stride === 0).map((list) => list.map((command) => [command]))
+  return sampleBy(seed, whole, stride).map((list) => list.map((command) => [command]))
 }
