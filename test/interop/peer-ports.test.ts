@@ -40,12 +40,26 @@ for (const [declare, [only, rules]] of rotate(withApache, Object.entries(known))
 
 atNight(withApache)('generated schedules find it too, without being told where to look', async (t) => {
   t.timeout(540_000)
-  const flags = ['--only', 'ELECTION-20', '--walks', '13', '--seed', '2', '--waive', waivers, '--json']
+  const flags = [
+    '--only',
+    'ELECTION-20',
+    '--walks',
+    '13',
+    '--seed',
+    '2',
+    '--shorten',
+    '0',
+    '--waive',
+    waivers,
+    '--json',
+  ]
   const { code, text } = await conformPeer(apache, ...flags)
   t.is(code, 0, text)
   const { results } = JSON.parse(text) as Told
   const broken = new Set(results.filter(({ outcome }) => outcome === 'broken').map(({ rule }) => rule))
   // On a busy machine, a schedule may diverge and miss the deviation.
-  const found = ['BROADCAST-55', 'BROADCAST-58', 'BROADCAST-61'].filter((rule) => broken.has(rule))
-  t.true(found.length >= 2, `found ${found.join(', ')}`)
+  const found = ['BROADCAST-38', 'BROADCAST-46', 'BROADCAST-61', 'BROADCAST-67'].filter((rule) =>
+    broken.has(rule),
+  )
+  t.true(found.length >= 3, `found ${found.join(', ')}`)
 })
