@@ -9,7 +9,7 @@ import { atNight, ifInstalled } from '../support/skips.js'
 
 const apache = apacheCommand()
 const own = `exec "${process.execPath}" "${process.cwd()}/dist/src/cli/main.js" serve {config}`
-const patience = 540_000
+const patience = 900_000
 
 const findings = [
   {
@@ -41,8 +41,8 @@ for (const { name, title, broken } of findings)
   onApache(title, async (t) => {
     t.timeout(patience)
     let played = await play(name, apache)
-    // A server may be a moment late or early, and the others go another way.
-    for (let again = 0; again < 5 && played.broken?.rule !== broken.rule; again++)
+    // The bug is a race within Apache's servers: on a busy machine, most plays miss it.
+    for (let again = 0; again < 30 && played.broken?.rule !== broken.rule; again++)
       played = await play(name, apache)
     t.log(`${played.matched} of ${played.steps.length} steps`)
     t.is(played.broken?.rule, broken.rule)

@@ -32,8 +32,8 @@ const played =
     const scenario = readCounterexampleFile(`docs/${file}.txt`)
     const { plain } = await spaceOf(scenario.request)
     const launch = apacheCommand('-Dzookeeper.preAllocSize=64', ...logsToFile)
-    // A server may be a moment late or early, and the others go another way.
-    for (let tries = 1; tries <= 6; tries++) {
+    // The bug is a race within Apache's servers: on a busy machine, most plays miss it.
+    for (let tries = 1; tries <= 30; tries++) {
       const { broken } = await playScenario(scenario, plain, { launch, keep })
       t.log(broken?.found ?? 'nothing broke')
       if (broken?.rule === rule) return

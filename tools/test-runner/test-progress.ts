@@ -135,7 +135,7 @@ function rowsOf(files: readonly FileTime[]): readonly string[] {
 export function slowestFiles(files: readonly FileTime[], isLong = false): string {
   const taken = files.reduce((sum, { milliseconds }) => sum + milliseconds, 0)
   if (!isLong && taken <= limit) return ''
-  const used = `${isLong ? 'npm run test:long' : 'npm test'} used ${timeOf(files)} of processor time`
+  const used = `${isLong ? 'The tests' : 'npm test'} used ${timeOf(files)} of processor time`
   const rows = rowsOf(files).slice(0, 10)
   return isLong
     ? [`${used}. The slowest files:`, ...rows, ''].join('\n')

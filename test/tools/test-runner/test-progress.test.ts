@@ -55,7 +55,7 @@ test('a run over the limit lists its ten slowest files, the slowest first', (t) 
   const listed = [...text.matchAll(/test\/(\d+)\.test\.ts/g)].map(([, at]) => Number(at))
   t.deepEqual(listed, [11, 10, 9, 8, 7, 6, 5, 4, 3, 2])
   t.is(slowestFiles(files.slice(1)), '')
-  t.regex(slowestFiles(files.slice(1), true), /^npm run test:long used .* The slowest files:\n/)
+  t.regex(slowestFiles(files.slice(1), true), /^The tests used .* The slowest files:\n/)
 })
 
 test('--times lists every file, the slowest first', (t) => {
