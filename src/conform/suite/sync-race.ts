@@ -7,7 +7,8 @@ import type { Asked } from '../../../spec/service/service-events.js'
 import type { CaseClient } from './case-client.js'
 import { DeviationError } from './deviation.js'
 
-const rounds = 20
+/** On one machine, about one round in ten shows a `sync` that skips the leader. */
+const rounds = 100
 /** Writes that are sent at once. The proposals of the later ones delay the commits of the earlier ones. */
 const burst = 16
 const data = Buffer.alloc(8192)
