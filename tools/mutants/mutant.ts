@@ -30,6 +30,12 @@ export function asClientsSee(mutant: Mutant): Mutant {
   return survives === undefined ? mutant : { ...mutant, survives }
 }
 
+/** A mutant for `--model`. Its reason to survive is about its own tests, so it doesn't excuse a model test. */
+export function withoutExcuse(mutant: Mutant): Mutant {
+  const { id, file, find, replace, rules } = mutant
+  return { id, file, find, replace, rules }
+}
+
 /** Some patches are listed twice, for different tests. @returns the first of each */
 export function distinctMutants(mutants: readonly Mutant[]): readonly Mutant[] {
   const isSame = (a: Mutant, b: Mutant) => a.file === b.file && a.find === b.find && a.replace === b.replace

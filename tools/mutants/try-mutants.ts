@@ -9,7 +9,7 @@ import { chooseSeed } from '../test-runner/choose-seed.js'
 import { coreFolders } from '../test-runner/folder-coverage.js'
 import { generateMutants, sampleMutants } from './generate.js'
 import { clientMutants, mutants } from './list/index.js'
-import { asClientsSee, distinctMutants, type Mutant } from './mutant.js'
+import { asClientsSee, distinctMutants, type Mutant, withoutExcuse } from './mutant.js'
 import { isModelled, modelTestOf, subsystemOf, unitTestsOf } from './subsystems.js'
 import { conformanceOf, runSuite, testsIn, type Verdict } from './suite.js'
 import { formatScores, formatTable, type Row, scoreSubsystems } from './table.js'
@@ -53,7 +53,11 @@ async function chooseMutants(): Promise<readonly Mutant[]> {
     (!model || isModelled(subsystemOf(mutant))) &&
     (only?.some((text) => [mutant.id, ...mutant.rules].some((name) => name.includes(text))) ?? true)
   if (generated === undefined) {
-    const listed = conform ? clientMutants.map(asClientsSee) : model ? distinctMutants(mutants) : mutants
+    const listed = conform
+      ? clientMutants.map(asClientsSee)
+      : model
+        ? distinctMutants(mutants).map(withoutExcuse)
+        : mutants
     return listed.filter(isChosen)
   }
   const folders = coreFolders.filter((name) => (subsystem ?? name) === name && (!model || isModelled(name)))

@@ -4,11 +4,14 @@ import {
   applyMutant,
   asClientsSee,
   builtFile,
+  distinctMutants,
   MutantError,
   type Mutant,
+  withoutExcuse,
 } from '../../../tools/mutants/mutant.js'
+import { subsystemOf } from '../../../tools/mutants/subsystems.js'
 import { firstFailure, passes } from '../../../tools/mutants/suite.js'
-import { resultText, formatTable } from '../../../tools/mutants/table.js'
+import { formatScores, formatTable, resultText, scoreSubsystems } from '../../../tools/mutants/table.js'
 
 const mutant: Mutant = {
   id: 'check-skipped',
@@ -63,4 +66,27 @@ test('a reason why clients see nothing counts for clients alone, and is wrong wh
   t.is(resultText({ mutant: asClientsSee(unseen), verdict: passed }), 'survives: it is about our log')
   t.regex(resultText({ mutant: asClientsSee(unseen), verdict: failed }), /^c .*no longer is one/)
   t.is(asClientsSee(mutant), mutant)
+})
+
+test('a mutant belongs to its folder, and in server and tree to the subsystem of its rule', (t) => {
+  const of = (file: string, ...rules: string[]) => subsystemOf({ ...mutant, file, rules })
+  t.is(of('src/broadcast/commits.ts', 'SERVICE-n'), 'broadcast')
+  t.is(of('src/server/core.ts', 'SERVICE-n', 'SESSION-n'), 'session')
+  t.is(of('src/tree/prepare.ts', 'TREE-n'), 'tree')
+  t.is(of('src/storage/recovery.ts', 'BROADCAST-n'), 'storage')
+})
+
+test('the score of a model test counts each patch once, and accepts no excuse', (t) => {
+  const excused = { ...mutant, replace: 'true', survives: 'no client can tell' }
+  const [first, second, ...others] = distinctMutants([mutant, { ...mutant, id: 'again' }, excused])
+  t.deepEqual([first, second, others], [mutant, excused, []])
+  const score = (survivor: Mutant) =>
+    formatScores(
+      scoreSubsystems([
+        { mutant, verdict: { outcome: 'hung', seconds: 9 } },
+        { mutant: survivor, verdict: { outcome: 'passed', tests: 3, seconds: 2 } },
+      ]),
+    )
+  t.is(score(excused), 'a: 1 of 1 killed (100 %), and 1 survive with a reason')
+  t.is(score(withoutExcuse(excused)), 'a: 1 of 2 killed (50 %)')
 })

@@ -1,0 +1,21 @@
+/** Generated mutants: each is a valid program that differs from the build, and the seed chooses the sample. */
+import { readFileSync } from 'node:fs'
+import test from 'ava'
+import { transformSync } from 'esbuild'
+import { generateMutants, sampleMutants } from '../../../tools/mutants/generate.js'
+import { applyMutant, builtFile } from '../../../tools/mutants/mutant.js'
+
+test('generated mutants change the built file, and compile', async (t) => {
+  const mutants = await generateMutants('watcher')
+  t.true(mutants.length > 100)
+  t.is(new Set(mutants.map(({ id }) => id)).size, mutants.length)
+  for (const mutant of mutants) {
+    const built = readFileSync(builtFile(mutant), 'utf8')
+    const mutated = applyMutant(mutant, built)
+    t.not(mutated, built, mutant.id)
+    t.notThrows(() => transformSync(mutated, { logLevel: 'silent' }), mutant.id)
+  }
+  t.is(sampleMutants(mutants, 20, 1).length, 20)
+  t.deepEqual(sampleMutants(mutants, 20, 1), sampleMutants(mutants, 20, 1))
+  t.notDeepEqual(sampleMutants(mutants, 20, 1), sampleMutants(mutants, 20, 2))
+})
