@@ -1,16 +1,15 @@
 /** Servers that a command starts for the conformance suite. */
-import { readdirSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync } from 'node:fs'
 import test from 'ava'
 import { LaunchedTarget } from '../../src/runtime/launched-target.js'
-
-const folders = () => readdirSync(tmpdir()).filter((name) => name.startsWith('zoospec-target-'))
+import { until } from '../support/members.js'
 
 test.serial('servers that were removed can’t be started anew, and leave no folder', async (t) => {
-  const before = folders()
-  const target = await LaunchedTarget.launch('sleep 9')
-  const [own] = folders().filter((name) => !before.includes(name))
+  const target = await LaunchedTarget.launch('echo {config}; sleep 9')
+  await until('the command prints its zoo.cfg', () => target.outputOf(1).includes('zoo.cfg'))
+  const config = target.outputOf(1).trim()
+  t.true(existsSync(config))
   await target.remove()
   await t.throwsAsync(target.renew(), { message: /gone for good/ })
-  t.false(folders().includes(own!))
+  t.false(existsSync(config.replace(/(zoospec-target-[^/]+).*/, '$1')))
 })
