@@ -79,12 +79,12 @@ export const leaderMachine = setup({
                 guard: 'isQuorumAlone',
                 target: '#leader.synchronization',
                 actions: 'offerEpoch',
-                meta: { rule: 'BROADCAST-22', durable: true },
+                meta: { rule: 'BROADCAST-22' },
               },
               {
                 target: 'awaitingEpochAcks',
                 actions: 'offerEpoch',
-                meta: { rule: 'BROADCAST-22', durable: true },
+                meta: { rule: 'BROADCAST-22' },
               },
             ],
           },
@@ -125,12 +125,12 @@ export const leaderMachine = setup({
                 guard: 'makesQuorumWithItself',
                 target: '#leader.broadcast',
                 actions: ['addItselfSynced', 'establish', 'sendUptodate'],
-                meta: { rule: ['BROADCAST-30', 'BROADCAST-39'], durable: true },
+                meta: { rule: ['BROADCAST-30', 'BROADCAST-39'] },
               },
               {
                 target: 'awaitingNewLeaderAcks',
                 actions: 'addItselfSynced',
-                meta: { rule: 'BROADCAST-30', durable: true },
+                meta: { rule: 'BROADCAST-30' },
               },
             ],
           },
@@ -166,7 +166,7 @@ export const leaderMachine = setup({
         ],
         LOGGED: {
           actions: ['ackOwn', 'commitAcked'],
-          meta: { rule: ['BROADCAST-53', 'BROADCAST-54'], durable: true },
+          meta: { rule: ['BROADCAST-53', 'BROADCAST-54'] },
         },
         ACK: [
           {

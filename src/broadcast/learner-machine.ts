@@ -125,7 +125,7 @@ export const learnerMachine = setup({
             ACCEPTED_EPOCH_WRITTEN: {
               target: '#learner.synchronization',
               actions: 'ackEpoch',
-              meta: { rule: 'BROADCAST-24', durable: true },
+              meta: { rule: 'BROADCAST-24' },
             },
           },
         },
@@ -157,7 +157,7 @@ export const learnerMachine = setup({
                 guard: 'isTruncated',
                 target: 'receiving',
                 actions: 'continueAfterTruncation',
-                meta: { rule: 'BROADCAST-41', durable: true },
+                meta: { rule: 'BROADCAST-41' },
               },
               {
                 target: '#learner.left',
@@ -207,7 +207,7 @@ export const learnerMachine = setup({
             SNAPSHOT_WRITTEN: {
               target: 'writingEpoch',
               actions: 'continueAfterSnapshot',
-              meta: { rule: 'BROADCAST-45', durable: true },
+              meta: { rule: 'BROADCAST-45' },
             },
           },
         },
@@ -218,7 +218,7 @@ export const learnerMachine = setup({
               guard: 'isCommittedLogged',
               target: 'writingEpoch',
               actions: 'commitLogged',
-              meta: { rule: 'BROADCAST-46', durable: true },
+              meta: { rule: 'BROADCAST-46' },
             },
           },
         },
@@ -229,7 +229,7 @@ export const learnerMachine = setup({
             CURRENT_EPOCH_WRITTEN: {
               target: 'awaitingUptodate',
               actions: 'ackNewLeader',
-              meta: { rule: 'BROADCAST-47', durable: true },
+              meta: { rule: 'BROADCAST-47' },
             },
           },
         },
@@ -266,7 +266,7 @@ export const learnerMachine = setup({
           { guard: 'isFollowerAndNextProposal', actions: 'logProposal', meta: { rule: 'BROADCAST-52' } },
           inBroadcast.PROPOSAL,
         ],
-        LOGGED: { actions: 'ackLogged', meta: { rule: 'BROADCAST-52', durable: true } },
+        LOGGED: { actions: 'ackLogged', meta: { rule: 'BROADCAST-52' } },
         COMMIT: [
           { guard: 'isNextCommit', actions: 'commitOldest', meta: { rule: 'BROADCAST-55' } },
           inBroadcast.COMMIT,

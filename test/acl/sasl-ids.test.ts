@@ -37,3 +37,7 @@ test('ACL-24: an entry is for its user, for super, and for everybody by letAnySa
     t.is(matches(identity!, id!, { anySaslUser: 'all' }), isFor, `${client} ${entry}`)
   }
 })
+
+test('audit log and whoAmI name a SASL user by the whole id', (t) => {
+  t.is(sasl.userOf('ann/host@REALM'), 'ann/host@REALM')
+})

@@ -36,7 +36,7 @@ test.serial(
         const { difference } = await sideBySide(blocks)
         if (difference !== undefined) throw new Error(difference)
       }),
-      { numRuns: runs(10), includeErrorInReport: true },
+      { numRuns: runs(30), includeErrorInReport: true },
     )
     t.pass()
   },

@@ -18,8 +18,19 @@ export function subsystemOf({ file, rules }: Mutant): string {
 
 export const modelTestOf = (subsystem: string): string => `dist/test/model/${subsystem}.test.js`
 
-/** The quick tests of a folder, apart from its model test. */
-export const unitTestsOf = (folder: string): readonly string[] => [
-  `dist/test/${folder}/**/*.test.js`,
-  '!dist/test/**/*.{long,night}.test.js',
-]
+/** The tree and the storage have no model test of their name. These tests use them most. */
+const usersOf: Readonly<Record<string, readonly string[]>> = {
+  tree: ['model/{tree,service/*}', '{scenario,server,storage}/*'],
+  storage: [
+    'simulate/{crashes,copied-files}',
+    '{server,server/ensemble}/*',
+    'cli/{backup-verbs,data-tools,stopped-folders}',
+  ],
+}
+
+/** The sets of quick tests that judge a folder's generated mutants, apart from its model test. */
+export const quickTestsOf = (folder: string): readonly (readonly string[])[] =>
+  [`${folder}/**/*`, ...(usersOf[folder] ?? [])].map((files) => [
+    `dist/test/${files}.test.js`,
+    '!dist/test/**/*.{long,night}.test.js',
+  ])

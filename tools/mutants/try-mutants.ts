@@ -10,7 +10,7 @@ import { coreFolders } from '../test-runner/folder-coverage.js'
 import { generateMutants, sampleMutants } from './generate.js'
 import { clientMutants, mutants } from './list/index.js'
 import { asClientsSee, distinctMutants, type Mutant, withoutExcuse } from './mutant.js'
-import { isModelled, modelTestOf, subsystemOf, unitTestsOf } from './subsystems.js'
+import { isModelled, modelTestOf, quickTestsOf, subsystemOf } from './subsystems.js'
 import { conformanceOf, runSuite, testsIn, type Verdict } from './suite.js'
 import { formatScores, formatTable, type Row, scoreSubsystems } from './table.js'
 import { makeWorkspace, type Workspace } from './workspace.js'
@@ -78,7 +78,7 @@ function testsFor(mutant: Mutant): readonly (readonly string[])[] {
   const subsystem = subsystemOf(mutant)
   const own = isModelled(subsystem) ? [[modelTestOf(subsystem)]] : []
   if (values.model) return own
-  if (generated !== undefined) return [...own, unitTestsOf(subsystem)]
+  if (generated !== undefined) return [...own, ...quickTestsOf(subsystem)]
   return mutant.tests === undefined ? [scenarios, ...own, comparison] : [mutant.tests]
 }
 
