@@ -1,11 +1,16 @@
-/** The steps from servers that disagree to an ensemble that agrees. */
+/**
+ * The steps from servers that disagree to an ensemble that agrees. They begin with a copy of every folder, and never empty a
+ * folder that has a transaction which the kept ones lack.
+ */
+import type { Zxid } from '../../spec/vocabulary/index.js'
 import { shellWord } from '../text/shell-word.js'
 import { formatHex } from '../tree/zxid.js'
 import type { Scanned } from './files/scan-server.js'
+import type { History } from './history.js'
 import { knownBugs } from './known-bugs.js'
-import { formatRange } from './ranges.js'
+import { byZxid, formatRange, later } from './ranges.js'
 import type { Report, Step } from './report.js'
-import { doing, named } from './server-names.js'
+import { named } from './server-names.js'
 
 type Found = Pick<Report, 'causes' | 'differences' | 'lost' | 'orphans' | 'absent' | 'sides'>
 
@@ -24,16 +29,36 @@ const step = (text: string, ...commands: string[]): Step => ({ text, commands })
 
 export const saving = step('Save what only some servers have: run this command again with --recover DIR.')
 
-/** @param compared the servers whose trees are known */
-export function adviceFor(found: Found, servers: readonly Scanned[], compared: readonly Scanned[]): Step[] {
+/** The servers that were read, those whose trees are known, and their history. */
+export interface Folders {
+  readonly servers: readonly Scanned[]
+  readonly compared: readonly Scanned[]
+  readonly history: History
+}
+
+const pathsOf = (servers: readonly Scanned[]): string[] =>
+  servers.flatMap(({ snapshots, logs }) => [...new Set([snapshots, logs])])
+
+const hasFiles = ({ runs, snapshotFiles }: Scanned): boolean => runs.length + snapshotFiles.length > 0
+
+const choosing = step(
+  'Look at the znodes with --path, and decide whose data you keep. Only then repair by hand, as docs/postmortem.md describes.',
+)
+
+export function adviceFor(found: Found, folders: Folders): Step[] {
   const { causes, differences, lost, orphans, absent, sides } = found
   if (causes.length === 0) return []
   const has = (bug: unknown) => causes.some(({ bugs }) => bugs[0] === bug)
-  const steps: Step[] = []
+  const steps = [
+    step(
+      'Save every dataDir and dataLogDir, earlier ones too, before you start or restart any server: a start can overwrite the only copy of a write. These were read:',
+      `tar -cf "folders-$(date +%s).tar" -- ${pathsOf(folders.servers.filter(hasFiles)).map(shellWord).join(' ')}`,
+    ),
+  ]
   if (absent.length > 0)
     steps.push(
       step(
-        `First add the folders of ${named(absent)}, and run this command again: the steps below leave them out.`,
+        `Add the folders of ${named(absent)}, and run this command again: the steps below leave them out.`,
       ),
     )
   const kept = lost.filter(({ paths }) => paths.length > 0)
@@ -41,19 +66,14 @@ export function adviceFor(found: Found, servers: readonly Scanned[], compared: r
   if (sides.length > 0)
     steps.push(
       step(
-        `Stop all servers. Choose the side whose data you keep: ${sides.map(named).join(', or ')}. Each may have acknowledged writes.`,
+        `Stop all servers, and empty none: ${sides.map(named).join(', and ')} each may have acknowledged writes that the others lack. Older files can have more.`,
       ),
-      step('Give all servers one list of members. Move the folders version-2 of the other side away.'),
-      step('Start the side that you keep, then the other servers one at a time.'),
-      step('Check the saved transactions of the other side, and send those again that are still wanted.'),
+      step('Give all servers one list of members.'),
+      choosing,
     )
   else if (differences.some(({ wrong }) => wrong.length === 0))
-    steps.push(
-      step(
-        'No log tells which servers are right. Look at the znodes with --path, and choose. Then treat the others as docs/postmortem.md describes.',
-      ),
-    )
-  else steps.push(...replaceData(wrongServers(found), servers, compared))
+    steps.push(step('Empty no server: no log tells which ones are right.'), choosing)
+  else steps.push(...replaceData(found, folders))
   if (kept.length > 0 && sides.length === 0)
     steps.push(step('Check the saved writes, and send those again that are still wanted.'))
   for (const each of lost.filter(({ paths }) => paths.length === 0).slice(0, 3))
@@ -72,13 +92,7 @@ export function adviceFor(found: Found, servers: readonly Scanned[], compared: r
         'Start the servers with -Djute.maxbuffer above the size of that record, and set closeSessionTxn.enabled=false.',
       ),
     )
-  if (has(knownBugs.loneCheck))
-    steps.push(
-      step(
-        'Apache starts again on a backup, which has no such record. Restore this one on every server (docs/backup.md):',
-        `npx zoospec backup ${shellWord(servers[0]!.snapshots)} --out whole.backup`,
-      ),
-    )
+  if (has(knownBugs.loneCheck)) steps.push(...restoreEverywhere(found, folders))
   const fixes = causes
     .filter(({ isLikely }) => isLikely)
     .flatMap(({ bugs }) => bugs.slice(0, 1))
@@ -88,42 +102,68 @@ export function adviceFor(found: Found, servers: readonly Scanned[], compared: r
   return steps
 }
 
+/** The steps to take instead of emptying all servers but the kept ones; none if that would lose nothing. */
+function protect(kept: readonly Scanned[], found: Found, { servers, compared, history }: Folders): Step[] {
+  const reached = kept.reduce((most, { last }) => later(most, history.upTo(last)), 0n)
+  const isLacking = (zxid: Zxid) => zxid > reached || history.excludes(zxid)
+  const own = servers
+    .filter((server) => !kept.includes(server) && hasFiles(server))
+    .flatMap((server) => {
+      const { name, runs, dropped, snapshotFiles } = server
+      const [newest] = [
+        ...[...runs, ...dropped].map(({ last }) => last),
+        ...snapshotFiles.map(({ zxid }) => zxid),
+        ...found.differences.flatMap(({ wrong, since }) =>
+          wrong.includes(name) && since !== null ? since : [],
+        ),
+      ]
+        .filter(isLacking)
+        .sort((a, b) => byZxid(b, a))
+      if (newest !== undefined) return `server ${name} has writes up to ${formatHex(newest)}`
+      return compared.includes(server) ? [] : `server ${name} could not be compared`
+    })
+  if (own.length === 0) return []
+  const names = kept.map(({ name }) => name)
+  return [
+    step(
+      `Empty no server, and start none that is stopped. ${named(names).replace(/^s/, 'S')} may lack acknowledged writes: ${own.join('; ')}. If the servers ran while you copied, stop them, copy again, and ask again.`,
+    ),
+    choosing,
+  ]
+}
+
+function restoreEverywhere(found: Found, folders: Folders): Step[] {
+  const { newest } = folders.history
+  const instead = protect([newest], found, folders)
+  const what = 'Apache starts again on a backup, which has no such record.'
+  if (instead.length > 0 || found.differences.length + found.sides.length > 0)
+    return [step(`${what} The servers differ, so decide first whose backup you restore (docs/backup.md).`)]
+  return [
+    step(
+      `${what} Restore this one on every server (docs/backup.md):`,
+      `npx zoospec backup ${shellWord(newest.snapshots)} --out whole.backup`,
+    ),
+  ]
+}
+
 /** An empty server votes for any other, and gets its tree by SNAP. So it must only meet servers that are right. */
-function replaceData(
-  wrong: ReadonlySet<string>,
-  servers: readonly Scanned[],
-  compared: readonly Scanned[],
-): Step[] {
+function replaceData(found: Found, folders: Folders): Step[] {
+  const wrong = wrongServers(found)
   if (wrong.size === 0) return []
-  const right = compared.filter(({ name }) => !wrong.has(name))
+  const right = folders.compared.filter(({ name }) => !wrong.has(name))
   if (right.length === 0)
-    return [
-      step(
-        'No server has all data. Send the saved transactions again by a client, or restore a backup (docs/backup.md).',
-      ),
-    ]
+    return [step('No server has all data. Empty none, and send the saved transactions again by a client.')]
+  const instead = protect(right, found, folders)
+  if (instead.length > 0) return instead
   const names = right.map(({ name }) => name)
-  const others = servers.filter((server) => !right.includes(server))
-  const moves = others
-    .filter(({ runs, snapshotFiles }) => runs.length + snapshotFiles.length > 0)
-    .flatMap(({ snapshots, logs }) => [...new Set([snapshots, logs])])
-    .map((folder) => `mv ${shellWord(folder)} ${shellWord(`${folder}.wrong`)}`)
-  const newest = (some: readonly Scanned[]) =>
-    some.reduce((most, { last }) => (last > most ? last : most), 0n)
-  const behind =
-    newest(right) < newest(compared)
-      ? [
-          step(
-            `In these files ${doing(names, 'is', 'are')} behind ${formatHex(newest(compared))}. Continue only once ${right.length === 1 ? 'it has' : 'they have'} caught up; otherwise restore the saved backup instead.`,
-          ),
-        ]
-      : []
+  const others = folders.servers.filter((server) => !right.includes(server))
   const emptied = others.map(({ name }) => name)
   return [
-    ...behind,
     step(
       `Stop all servers. Move the data of ${named(emptied)} away. These paths are those of the folders that were read:`,
-      ...moves,
+      ...pathsOf(others.filter(hasFiles)).map(
+        (path) => `mv ${shellWord(path)} ${shellWord(`${path}.wrong`)}`,
+      ),
     ),
     step(
       `Start ${named(names)}, which ${right.length === 1 ? 'has' : 'have'} the right data. A server serves only once a quorum runs.`,

@@ -120,11 +120,7 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
       ...traces.repetitions.map((each) => ({ ...each, kind: 'repetition' as const })),
     ].map(({ kind, first, last, server }) => ({ kind, first, last, server: server.name })),
     epochs: epochsOf(traces, discarded, causes),
-    advice: adviceFor(
-      results,
-      servers,
-      compared.map(({ server }) => server),
-    ),
+    advice: adviceFor(results, { servers, history, compared: compared.map(({ server }) => server) }),
     ...(path === undefined ? {} : { story: tellStory(path, asked.get(path)!, split ?? [], traces, reading) }),
     problems: servers.flatMap(({ problems }) => problems),
   }

@@ -243,7 +243,7 @@ test('the advice has commands that work, however the folders are named', async (
     `${versionOf(folder, 3)}/`,
   )
   t.deepEqual(
-    advice.flatMap(({ commands }) => commands),
+    advice.slice(1).flatMap(({ commands }) => commands),
     [`mv ${versionOf(folder, 3)} ${versionOf(folder, 3)}.wrong`],
   )
   t.regex(unknowns.join(), /no log of servers 1, 2 and 3 \(--log\)/)

@@ -88,7 +88,7 @@ async function ofFiles(
     progress(output, '')
     const advice = found.report.advice.filter((step) => recover === undefined || step !== saving)
     if (scratch.length > 0 && advice.some(({ commands }) => commands.length > 0))
-      advice.unshift({ text: 'The paths below are those inside the archive.', commands: [] })
+      advice.push({ text: 'The paths in these steps are those inside the archive.', commands: [] })
     const report = { ...found.report, advice }
     if (flags.has('json')) output.write(shown(asJson({ ...report, saved })))
     else {
