@@ -32,6 +32,8 @@ export interface Taken {
 /** A walk, at a model's first state or at a given one. */
 export class ModelWalk<State = unknown, Action = unknown> {
   readonly processes: readonly string[]
+  /** Whether a search for the goal has reached its limit. */
+  hasGivenUp = false
   private at: State
 
   constructor(
@@ -129,9 +131,27 @@ export class ModelWalk<State = unknown, Action = unknown> {
   private goalViolation(): Violation | null {
     const { goal } = this.model
     const way = this.wayToGoal(goalStates)
+    this.hasGivenUp ||= way === 'given up'
     if (goal === undefined || typeof way === 'string') return null
     const found = `the goal holds in none of the ${way} states that can follow without a fault`
     return { kind: 'goal', rule: goal.rule, name: goal.name, found }
+  }
+
+  /** The fewest actions that lead to a violation of a rule; null if the first `most` states have none. */
+  wayToViolation(rule: string, most: number): readonly Action[] | null {
+    const { model, at } = this
+    const invariants = model.invariants.filter((each) => each.rule === rule)
+    const ways = new Map([[canonical(at), { state: at, actions: [] as readonly Action[] }]])
+    for (const { state, actions } of ways.values()) {
+      if (invariants.some(({ broken }) => broken(state) !== null)) return actions
+      if (ways.size > most) continue
+      for (const action of model.actions(state)) {
+        const after = model.next(state, action)
+        const key = canonical(after)
+        if (!ways.has(key)) ways.set(key, { state: after, actions: [...actions, action] })
+      }
+    }
+    return null
   }
 
   /**

@@ -1,6 +1,6 @@
 /** Replays a counterexample: are its steps still allowed, and is the violation still there? */
 import { oneLine } from '../model/step-lines.js'
-import type { Counterexample, PathStep, Violation } from '../model/counterexample.js'
+import { type Counterexample, nothingBroken, type PathStep, type Violation } from '../model/counterexample.js'
 import type { ShownState } from '../model/shown.js'
 import { isRefusal, type Refusal, type ModelWalk } from './model-walk.js'
 import { isSameState, isSameStep } from './same-step.js'
@@ -17,6 +17,8 @@ export interface Replay {
   readonly violation: Violation | null
   /** The last state. */
   readonly end: ShownState
+  /** Why a path without a violation doesn't show that the recorded one is gone. */
+  readonly undecided?: string
 }
 
 /** Takes the steps until a violation, a refusal, or the end of the path. */
@@ -32,22 +34,66 @@ export function replay(counterexample: Counterexample, spec: ModelWalk): Replay 
     violation,
     end: spec.plain.show(spec.state),
   })
-  const isSame = (taken: PathStep, recorded: PathStep): boolean => {
-    // Of steps that a scenario tells as one, it keeps their words.
-    const isWords = steps.length <= (counterexample.opening?.steps ?? 0) && recorded.changes.length === 0
-    return isWords
-      ? oneLine(taken.text) === oneLine(recorded.text)
-      : isSameStep(taken, recorded, spec.processes)
-  }
   const atStart = spec.violation(false)
   if (atStart !== null) return end(atStart)
   for (const recorded of counterexample.steps) {
     const taken = spec.step(recorded.action)
     if (isRefusal(taken)) return end(spec.violation(true), { at: steps.length + 1, refusal: taken })
     steps.push(taken)
-    if (differs === null && !isSame(taken, recorded)) differs = steps.length
+    if (differs === null && !isAsRecorded(counterexample, steps.length - 1, taken, spec))
+      differs = steps.length
     const broken = spec.violation(false)
     if (broken !== null) return end(broken)
   }
   return end(spec.violation(counterexample.violation.kind === 'goal'))
+}
+
+function isAsRecorded(
+  { steps, opening }: Counterexample,
+  at: number,
+  taken: PathStep,
+  spec: ModelWalk,
+): boolean {
+  const recorded = steps[at]!
+  // A scenario keeps only the words of the steps that it shows as one.
+  const isWords = at < (opening?.steps ?? 0) && recorded.changes.length === 0
+  return isWords
+    ? oneLine(taken.text) === oneLine(recorded.text)
+    : isSameStep(taken, recorded, spec.processes)
+}
+
+/** The most states searched after a path's end. */
+const laterStates = 20_000
+
+/**
+ * Replays a counterexample for a verdict. A violation is gone only if the behaviour has changed. If the invariant has changed
+ * instead, it may notice the same bug a few steps later, so the path is continued.
+ */
+export function judgeReplay(counterexample: Counterexample, spec: ModelWalk): Replay {
+  const replayed = replay(counterexample, spec)
+  const recorded = counterexample.violation
+  const { rule, kind } = recorded
+  if (replayed.violation !== null || rule === nothingBroken.rule) return replayed
+  if (kind !== 'invariant' && kind !== 'goal') return replayed
+  const { invariants, goal } = spec.plain
+  const checks = (kind === 'goal' ? (goal ? [goal] : []) : invariants).filter((each) => each.rule === rule)
+  if (checks.length === 0) return { ...replayed, undecided: `${rule} is not checked here` }
+  if (kind === 'goal')
+    return spec.hasGivenUp
+      ? { ...replayed, undecided: `the search for the goal ${rule} reached its limit` }
+      : replayed
+
+  const isUnchanged =
+    replayed.diverged === null &&
+    replayed.steps.every((taken, at) => isAsRecorded(counterexample, at, taken, spec))
+  if (!isUnchanged && checks.some(({ name }) => name === recorded.name)) return replayed
+  const later = spec.wayToViolation(rule, laterStates)
+  if (later === null)
+    return isUnchanged
+      ? { ...replayed, undecided: `every step does what it did, so ${rule} itself has changed` }
+      : replayed
+  const steps = [...replayed.steps, ...spec.take(later).steps]
+  const violation = spec.broken().find((each) => each.rule === rule)!
+  const differs = replayed.differs ?? replayed.steps.length + 1
+  return { ...replayed, steps, differs, violation, end: spec.plain.show(spec.state) }
 }

@@ -13,7 +13,7 @@ export function formatReplay(
   opening?: Opening,
 ): string {
   const { processes, loop } = counterexample
-  const { steps, diverged, differs, violation, end } = replayed
+  const { steps, diverged, differs, end } = replayed
   const { paint, width } = look
   const recorded = counterexample.violation
   const lines = [
@@ -38,12 +38,17 @@ export function formatReplay(
       ),
     )
   }
-  lines.push('', ...formatOutcome(recorded, violation, steps.length, look))
+  lines.push('', ...formatOutcome(recorded, replayed, look))
   return `${lines.join('\n')}\n`
 }
 
-function formatOutcome(recorded: Violation, violation: Violation | null, step: number, look: Look): string[] {
+function formatOutcome(recorded: Violation, { violation, steps, undecided }: Replay, look: Look): string[] {
   const { paint } = look
+  if (undecided !== undefined)
+    return [
+      `${paint.old('undecided:')} ${undecided}`,
+      '  run zoospec check to see whether the bug is still there',
+    ]
   if (violation === null && recorded.rule === nothingBroken.rule)
     return [paint.good('this path violates nothing')]
   if (violation === null)
@@ -54,6 +59,6 @@ function formatOutcome(recorded: Violation, violation: Violation | null, step: n
   const isSame = violation.rule === recorded.rule && violation.kind === recorded.kind
   return [
     paint.bad(isSame ? 'still there' : `another violation than the recorded one (${recorded.rule})`),
-    ...formatViolation(violation, step, look),
+    ...formatViolation(violation, steps.length, look),
   ]
 }

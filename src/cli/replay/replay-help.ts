@@ -21,7 +21,8 @@ export const replayFlags = {
 export const replayHelp = formatHelp(
   'replay FILE [--variant FILE] [--sequence] [--json] | replay FILE --on-servers [--log] [--json] | replay FILE --as-test [OUT]',
   `Replays a counterexample (.json or scenario .txt, as zoospec check --out writes them) on the spec, step by step.
-Exit codes: 0: the violation is gone; 1: it is still there; 2: the file is invalid.
+Exit codes: 0: the violation is gone; 1: it is still there; 2: the file is invalid;
+3: undecided, because the recorded rule has changed or is not checked.
 With --on-servers, zoospec's servers take the steps on a simulated network, clock and disk: messages and writes wait for
 their step. Exit codes: 0: all rules hold; 1: one is violated.`,
   replayFlags,

@@ -11,7 +11,7 @@ import { formatSequence } from '../../diagram/sequence/sequence-text.js'
 import { InputError } from '../../check/model/input-error.js'
 import type { AnyModel } from '../../check/model/space.js'
 import { unknownAction } from '../../check/replay/known-actions.js'
-import { replay as replayOn } from '../../check/replay/replay-counterexample.js'
+import { judgeReplay } from '../../check/replay/replay-counterexample.js'
 import { formatReplay } from '../../check/report/format-replay.js'
 import { terminal, type Output } from '../terminal/output.js'
 import { replayFlags, replayHelp } from './replay-help.js'
@@ -45,15 +45,16 @@ export async function replayWith(on: Engine, args: readonly string[], output: Ou
     )
     return 0
   }
-  const replayed = replayOn(counterexample, spec)
+  const replayed = judgeReplay(counterexample, spec)
   if (replayed.diverged !== null) {
     const { at, refusal } = replayed.diverged
     const allowed = refusal.allowed.map((each) => each.action)
     checkAction(spec.plain, refusal.action, file, at, allowed)
   }
+  const code = replayed.violation !== null ? 1 : replayed.undecided === undefined ? 0 : 3
   if (flags.has('json')) {
     output.write(`${JSON.stringify(replayed)}\n`)
-    return replayed.violation === null ? 0 : 1
+    return code
   }
   const taken = { ...counterexample, start: replayed.start, steps: replayed.steps }
   const { opening } = flags.has('all') ? {} : (await retrace(on, taken)).counterexample
@@ -66,7 +67,7 @@ export async function replayWith(on: Engine, args: readonly string[], output: Ou
     }
     output.write(`\n${formatSequence(sequenceOf(shown), output.look)}`)
   }
-  return replayed.violation === null ? 0 : 1
+  return code
 }
 
 /** Throws an {@link InputError} for an action that no state allows: a mistake in the file, not a change of the spec. */

@@ -5,14 +5,14 @@ import { engine } from './engine.js'
 import type { Counterexample, Violation } from '../../check/model/counterexample.js'
 import { locateRequest } from './counterexample-files.js'
 import { noPaint } from '../../text/colors.js'
-import { replay } from '../../check/replay/replay-counterexample.js'
+import { judgeReplay } from '../../check/replay/replay-counterexample.js'
 import { formatReplay } from '../../check/report/format-replay.js'
 
 export type { Counterexample } from '../../check/model/counterexample.js'
 
 /** The violation at the end of a replay, and the replay as text. */
 export interface ReplayVerdict {
-  /** Null when the violation is gone. */
+  /** Null when the violation is gone. An undecided replay returns the recorded one. */
   readonly violation: Violation | null
   readonly told: string
 }
@@ -26,9 +26,9 @@ export async function replayCounterexample(
   from: string,
 ): Promise<ReplayVerdict> {
   const request = locateRequest(counterexample.request, [dirname(fileURLToPath(from)), '.'])
-  const replayed = replay(counterexample, await engine.replayable(request))
+  const replayed = judgeReplay(counterexample, await engine.replayable(request))
   return {
-    violation: replayed.violation,
+    violation: replayed.undecided === undefined ? replayed.violation : counterexample.violation,
     told: formatReplay(counterexample, replayed, { width: 100, paint: noPaint }),
   }
 }

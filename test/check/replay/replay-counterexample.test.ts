@@ -2,10 +2,10 @@
 import test from 'ava'
 import type { Model } from '../../../src/check/model/model.js'
 import { noPaint } from '../../../src/text/colors.js'
-import { replay } from '../../../src/check/replay/replay-counterexample.js'
+import { judgeReplay, replay } from '../../../src/check/replay/replay-counterexample.js'
 import { formatReplay } from '../../../src/check/report/format-replay.js'
 import { ModelWalk, isRefusal } from '../../../src/check/replay/model-walk.js'
-import { model } from '../../support/lease-model.js'
+import { type Lease, type LeaseAction, model } from '../../support/lease-model.js'
 import { bothWork } from '../../support/lease-paths.js'
 
 const look = { width: 100, paint: noPaint }
@@ -106,4 +106,33 @@ test('of several first states, the one that shows what was recorded', (t) => {
   t.deepEqual(walk.start({ count: '10' }), { count: '10' })
   const refused = walk.step(3)
   t.deepEqual(isRefusal(refused) && refused.allowed.map(({ text }) => text), ['10 + 1', '10 + 2'])
+})
+
+const withInvariants = (invariants: Model<Lease, LeaseAction>['invariants'], lease = true) =>
+  judgeReplay(bothWork(), new ModelWalk({ ...model({ lease }), invariants }))
+const [atMostOne] = model({}).invariants
+
+test('an invariant that notices the bug later still finds it: the path is continued', (t) => {
+  const broken = ({ holder, clients }: Lease) =>
+    holder === null && clients.every((life) => life === 'works')
+      ? 'both work, and no client has the lock'
+      : null
+  for (const name of [atMostOne!.name, 'the same rule in other words']) {
+    const { violation, steps } = withInvariants([{ rule: 'LEASE-9', name, broken }])
+    t.is(violation?.rule, 'LEASE-9')
+    t.is(steps.length, bothWork().steps.length + 1)
+  }
+})
+
+test('a violation is not gone because its invariant is weaker or missing', (t) => {
+  const weaker = withInvariants([{ ...atMostOne!, broken: () => null }])
+  t.regex(formatReplay(bothWork(), weaker, look), /^undecided: every step does what it did/m)
+  t.is(withInvariants([]).undecided, 'LEASE-9 is not checked here')
+})
+
+test('a violation is gone if the steps have changed, also if its invariant has another name', (t) => {
+  for (const name of [atMostOne!.name, 'the same rule in other words']) {
+    const { violation, undecided } = withInvariants([{ ...atMostOne!, name }], false)
+    t.deepEqual([violation, undecided], [null, undefined])
+  }
 })
