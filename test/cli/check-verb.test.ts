@@ -156,7 +156,7 @@ test('what holds exits with 0, and says what was covered; progress goes aside', 
     /^holds: lease, no lease, servers 1\n {2}states +\d+ generated, \d+ distinct, depth \d+/,
   )
   t.regex(output.text(), /explored +every state reachable within the bounds/)
-  t.regex(output.text(), /\n2 models: 2 hold; 2\.0 s\n$/)
+  t.regex(output.text(), /\n2 models: 2 hold; [\d.]+ s\n$/)
 })
 
 test('walks that find nothing prove nothing: they say so, and exit with 0, as they did what was asked', async (t) => {
@@ -182,7 +182,7 @@ test('of several models that are walked, none is said to hold', async (t) => {
   })
   const output = kept()
   t.is(await checkWith({ ...walked, runCheck }, ['--walk'], output, never), 0)
-  t.regex(output.text(), /\n2 models: 2 found nothing; 2\.0 s\n$/)
+  t.regex(output.text(), /\n2 models: 2 found nothing; [\d.]+ s\n$/)
 })
 
 test('what is broken exits with 1, is shown, kept in files, and replays', async (t) => {

@@ -233,3 +233,25 @@ test.serial('a change that needs a second crash is found beyond its bounds', asy
   t.regex(text, /^holds: ensemble/)
   t.regex(text, /\n {2}beyond {7}BROADCAST-28 is violated at --crashes 2: see below\n/)
 })
+
+test.serial(
+  'a goal without repairs is judged within its own faults, and the total has the whole time',
+  async (t) => {
+    t.timeout(600_000)
+    const began = performance.now()
+    const { code, text } = await run('--variant', exampleFile('goals'))
+    const seconds = (performance.now() - began) / 1000
+    t.is(code, 1)
+    t.deepEqual([...new Set(text.match(/MINE-\d(?= is violated)|(?<=^violated:.*)MINE-\d/gm))], ['MINE-2'])
+    const [, minutes = 0, rest] =
+      /^4 models: 3 hold, 1 violated; (?:(\d+) min )?([\d.]+) s$/m.exec(text) ?? []
+    t.true(60 * Number(minutes) + Number(rest) > 0.8 * seconds - 1, text)
+  },
+)
+
+test.serial('--no-beyond judges a variant within its bounds only', async (t) => {
+  const { text } = await run('--variant', exampleFile('goals'), '--no-beyond')
+  t.regex(text, /^4 models: 3 hold, 1 violated/m)
+  t.notRegex(text, /^ {2}beyond|at larger bounds/m)
+  await t.throwsAsync(run('--no-beyond', '--raise-bounds'), { message: /can't be combined/ })
+})

@@ -39,4 +39,6 @@ export interface Difference {
 export interface LargerBounds extends Partial<Difference> {
   readonly beyond?: Beyond
   readonly ahead?: Ahead
+  /** The time of the walks and searches at larger bounds. */
+  readonly secondsBeyond?: number
 }

@@ -34,6 +34,7 @@ export function formatResult(
   {
     beyond,
     ahead,
+    secondsBeyond,
     exercise,
     tried = [],
     elsewhere,
@@ -66,9 +67,10 @@ export function formatResult(
   // Walks don't know which states they saw before.
   const counted = distinct === 0 ? '' : `, ${amount(distinct)} distinct, depth ${depth}`
   const rate = seconds > 0 ? Math.round(generated / seconds) : generated
+  const later = secondsBeyond === undefined ? '' : `; then ${duration(secondsBeyond)} at larger bounds`
   const rows: readonly (readonly [name: string, value: string | false | undefined])[] = [
     ['states', `${amount(generated)} generated${counted}`],
-    ['time', `${duration(seconds)}, ${amount(rate)} states a second, ${bytes(memoryBytes)}`],
+    ['time', `${duration(seconds)}, ${amount(rate)} states a second, ${bytes(memoryBytes)}${later}`],
     ['explored', formatCoverage(result)],
     ['faults', withoutFaults && formatWithoutFaults(withoutFaults)],
     ['cluster', result.cluster && formatEffort(result.cluster)],

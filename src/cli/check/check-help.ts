@@ -25,6 +25,7 @@ const own = {
     value: 'N',
     about: 'stop after N distinct states, or N steps of random walks (default: no limit)',
   },
+  'no-beyond': { about: 'judge a variant only within its bounds: no walks or searches at larger ones' },
   'raise-bounds': { about: 'continue with larger and larger bounds until something is violated' },
   rungs: { about: 'another name for --raise-bounds' },
   minutes: { value: 'N', about: 'time limit of --raise-bounds for each model (default 5)' },

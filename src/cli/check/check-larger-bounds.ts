@@ -18,21 +18,37 @@ import type { Output } from '../terminal/output.js'
 /** The rows of the summary. With `--raise-bounds`, the search comes after it. */
 export async function largerBoundsOf(
   on: Engine,
-  run: CompleteRun,
-  { variant, minutes }: CheckPlan,
+  complete: CompleteRun,
+  plan: CheckPlan,
   signal: AbortSignal,
 ): Promise<LargerBounds> {
-  const { request, model, result } = run
+  const { request, model, result } = complete
+  const { variant, minutes } = plan
+  const run = withinOwnFaults(complete, plan)
   const beyond = (ranked?: readonly Bounds[]) => ({
     leftOut: leftOut(request.bounds, model),
     next: searchAbove(run, ranked).next(),
   })
-  if (variant === undefined || minutes !== undefined) return { beyond: beyond() }
+  if (variant === undefined || minutes !== undefined || !plan.beyond) return { beyond: beyond() }
+  const began = performance.now()
+  const time = () => ({ secondsBeyond: (performance.now() - began) / 1000 })
   if (result.verdict === 'not exercised')
-    return { beyond: beyond(), ...(await findDifference(on, run, signal)) }
+    return { beyond: beyond(), ...(await findDifference(on, run, signal)), ...time() }
   if (result.verdict !== 'holds') return { beyond: beyond() }
   const ahead = await findViolation(on, run, signal)
-  return { beyond: beyond(ahead.ranked), ahead }
+  return { beyond: beyond(ahead.ranked), ahead, ...time() }
+}
+
+/** A goal without repairs is a claim about the faults that its file allows. One more crash or cut link can refute any such goal. */
+function withinOwnFaults(run: CompleteRun, { variant }: CheckPlan): CompleteRun {
+  const { request, model } = run
+  const goal = variant?.goals?.find(({ rule }) => rule === request.bounds['goal'])
+  if (goal?.repairs !== false) return run
+  const bounds = Object.entries(model.bounds).map(([name, option]) => [
+    name,
+    option.fault ? { ...option, max: Number(request.bounds[name]) } : option,
+  ])
+  return { ...run, model: { ...model, bounds: Object.fromEntries(bounds) } }
 }
 
 export interface RaiseOptions {
@@ -55,7 +71,7 @@ export async function checkLargerBounds(
   output: Output,
 ): Promise<CheckResult> {
   const { request } = run
-  const search = searchAbove(run)
+  const search = searchAbove(withinOwnFaults(run, plan))
   const deadline = { seconds: minutes * 60 }
   let standing = run.result
   const explored = exploreLargerBounds(on, request, search, deadline, plan.options, signal, onProgress)

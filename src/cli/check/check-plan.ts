@@ -24,6 +24,8 @@ export interface CheckPlan {
   readonly json: boolean
   /** The time limit of `--raise-bounds`; absent without it. */
   readonly minutes?: number
+  /** Whether a variant is also tried at larger bounds. */
+  readonly beyond: boolean
   /** Whether counterexamples show every step. */
   readonly all: boolean
 }
@@ -69,6 +71,8 @@ async function planCheck(flags: Flags, models: readonly ModelOption[]): Promise<
         `--raise-bounds explores all states at each bound; it can't be combined with --${other}`,
         help,
       )
+  if (raisesBounds && flags.has('no-beyond'))
+    throw new UsageError("--raise-bounds and --no-beyond can't be combined", help)
   const depth = whole('depth', 1)
   const states = whole('states', 1)
   const memory = whole('max-memory', 100)
@@ -90,6 +94,7 @@ async function planCheck(flags: Flags, models: readonly ModelOption[]): Promise<
     out: text('out'),
     json: flags.has('json'),
     ...(raisesBounds ? { minutes: whole('minutes', 1) ?? defaultMinutes } : {}),
+    beyond: !flags.has('no-beyond'),
     all: flags.has('all'),
   }
 }

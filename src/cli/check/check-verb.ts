@@ -67,13 +67,14 @@ async function checkPlan(
   signal: AbortSignal,
 ): Promise<CheckedPlan> {
   const on = besideSpec(given)
+  const began = performance.now()
   const checked: Checked[] = []
   for (const request of plan.requests) {
     if (signal.aborted) break
     checked.push(await checkOne(on, request, plan, output, signal))
   }
   const results = checked.map(({ result }) => result)
-  if (!plan.json) showTotal(plan, results, output)
+  if (!plan.json) showTotal(plan, results, (performance.now() - began) / 1000, output)
   const missing = plan.requests.slice(results.length).map((): Verdict => 'unfinished')
   const verdicts = [...results.map(({ verdict }) => verdict), ...missing]
   return { checked, code: exitCodeOf(verdicts, changedBy(plan, on.models)) }
@@ -128,7 +129,7 @@ async function checkOne(
     const untested = isSmall || !plan.variant ? [] : uncheckedIn(plan, plan.variant, on.models, 'no event')
     const left = model && plan.variant && elsewhere(plan.variant, model, on.models)
     const half = plan.variant && halfQuorums(plan.variant)
-    if (whole && !isSmall && plan.variant) line.say('exploring larger bounds')
+    if (whole && !isSmall && plan.variant && plan.beyond) line.say('exploring larger bounds')
     const beside = {
       ...(whole && !isSmall ? await largerBoundsOf(on, whole, plan, signal) : {}),
       ...(left ? { elsewhere: left } : {}),
@@ -218,13 +219,13 @@ async function showResult(
 function showTotal(
   { requests, options }: CheckPlan,
   results: readonly CheckResult[],
+  seconds: number,
   { write, look }: Output,
 ): void {
   const missing = requests.slice(results.length).map(({ model }) => model)
   if (missing.length > 0) write(`${look.paint.old('not checked:')} ${missing.join(', ')}\n`)
   if (requests.length < 2) return
   const count = (verdict: Verdict) => results.filter((result) => result.verdict === verdict).length
-  const seconds = results.reduce((sum, result) => sum + result.seconds, 0)
   const counts = [
     options.walk ? `${count('found nothing')} found nothing` : `${count('holds')} hold`,
     ...(['violated', 'failed', 'not exercised', 'unfinished'] as const)
