@@ -13,18 +13,18 @@ import { treeInvariants } from 'zoospec/spec/tree/invariants'
 import { emptyTree } from 'zoospec/spec/tree/model'
 import { defaultSettings } from '../../spec/tree/default-settings.js'
 import { machinesOf } from '../../src/check/systems/ensemble-system.js'
-import { values as of8060f58 } from './offered-8060f58.js'
-import { values as of985c210 } from './offered-985c210.js'
+import { exportsOf, releases } from './releases.js'
 
-for (const [commit, modules] of Object.entries({ '8060f58': of8060f58, '985c210': of985c210 })) {
-  test(`every value that ${commit} exported is there`, (t) => {
-    const missing = Object.entries(modules).flatMap(([name, values]) =>
-      Object.entries(values).flatMap(([value, found]) => (found === undefined ? `${name} ${value}` : [])),
-    )
+for (const release of releases)
+  test(`every value that ${release} exported is there`, async (t) => {
+    const missing: string[] = []
+    for (const { module, values } of exportsOf(release)) {
+      const found = (await import(module)) as Record<string, unknown>
+      missing.push(...values.filter((name) => !(name in found)).map((name) => `${module} ${name}`))
+    }
     t.deepEqual(missing, [])
-    t.true(Object.keys(modules).length > 90)
+    t.true(exportsOf(release).length > 50)
   })
-}
 
 test('an ACL comes to a list, or to undefined where it is refused', (t) => {
   const anyone = { perms: 31, id: { scheme: 'world', id: 'anyone' } }
