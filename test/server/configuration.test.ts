@@ -4,7 +4,7 @@ import test from 'ava'
 import { defaultConfig } from '../../src/server/config/config.js'
 import { configurationPage } from '../../src/server/config/configuration-page.js'
 import { parseProperties } from '../../src/server/config/properties.js'
-import { ConfigError, readConfig } from '../../src/server/config/read-config.js'
+import { ConfigError, readConfig, setKey } from '../../src/server/config/read-config.js'
 import { apacheKeys } from './apache-keys.js'
 
 test('properties: comments, blank lines, the three separators and continuation lines', (t) => {
@@ -115,6 +115,23 @@ test('values that Apache corrects are corrected with a warning', (t) => {
   t.is(config.snapRetainCount, 3)
   t.is(config.snapCount, 2)
   t.is(warnings.length, 2)
+})
+
+test('a number out of range is reported with the limit that it misses', (t) => {
+  for (const [line, limit] of [
+    ['jute.maxbuffer=4294967296', 'of at most 2147483647'],
+    ['jute.maxbuffer=0x80000000', 'of at most 2147483647'],
+    ['jute.maxbuffer=1023', 'of at least 1024'],
+    ['tickTime=99999999999', 'of at most 2147483647'],
+    ['maxClientCnxns=-99999999999', 'of at least -2147483648'],
+    ['clientPort=65536', 'from 0 to 65535'],
+  ] as const) {
+    const [key, value] = line.split('=') as [string, string]
+    t.throws(() => setKey(defaultConfig(), key, value, 'here'), {
+      message: `here: ${key} is "${value}"; expected a whole number ${limit}`,
+    })
+  }
+  t.throws(() => readConfig('server.1=a:2888:3888;65536', 'zoo.cfg'), { message: /ports up to 65535/ })
 })
 
 test('docs/configuration.md is generated from the table of keys, and has every key of Apache’s', (t) => {

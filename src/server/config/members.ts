@@ -28,7 +28,7 @@ export interface Member {
 
 /** The format of such a line, after "expected ". */
 export const memberShape =
-  'HOST:PORT:PORT[:participant|:observer][;[HOST:]PORT[;[HOST:]PORT]]: quorum and election port, role, client port, TLS client port; more addresses after |'
+  'HOST:PORT:PORT[:participant|:observer][;[HOST:]PORT[;[HOST:]PORT]]: quorum and election port, role, client port, TLS client port; ports up to 65535; more addresses after |'
 
 /** The member that the value of `server.N` describes; undefined when it is none. */
 export function parseMember(value: string): Member | undefined {

@@ -11,6 +11,8 @@ export interface DescribedKey {
   readonly key: string
   /** The valid values, after "expected ". */
   readonly expects: string
+  /** What to expect instead of a value that misses a limit which `expects` leaves out. */
+  readonly missedLimit?: (value: string) => string | undefined
   /** The default in words, when it isn't simply the value. */
   readonly default: string
   readonly about: string
@@ -29,7 +31,7 @@ type Description = Pick<DescribedKey, 'about'> & Partial<Pick<DescribedKey, 'def
 export function parsed<T>(
   key: string,
   initial: T,
-  description: Description & Pick<Key<T>, 'expects' | 'read'>,
+  description: Description & Pick<Key<T>, 'expects' | 'missedLimit' | 'read'>,
 ): Setting<T> {
   return { initial, keys: [{ key, default: String(initial ?? 'none'), ...description }] }
 }
@@ -114,6 +116,11 @@ function number(notation: Notation) {
     const least = min === -(2 ** 31) ? '' : ` of at least ${min}`
     return parsed<T | number>(key, initial, {
       expects: `a whole number${max === largest ? least : ` from ${min} to ${max}`}`,
+      missedLimit: (value) => {
+        const read = numberOf(value, notation)
+        if (read === undefined || max !== largest) return undefined
+        return `a whole number of ${read > max ? `at most ${max}` : `at least ${min}`}`
+      },
       read: (value) => {
         const read = numberOf(value, notation)
         return read === undefined || read < min || read > max ? undefined : read

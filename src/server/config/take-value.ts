@@ -28,6 +28,6 @@ export function takeValue(
   return [`${problem}. It counts as ${otherwise}`]
 }
 
-export function complaint({ key, expects }: OfferedKey, value: string, place: string): string {
-  return `${place}: ${key} is "${value}"; expected ${expects}`
+export function complaint({ key, expects, missedLimit }: OfferedKey, value: string, place: string): string {
+  return `${place}: ${key} is "${value}"; expected ${missedLimit?.(value) ?? expects}`
 }
