@@ -1,9 +1,12 @@
 /** Where `zoospec serve` finds its settings: files and variables, as Apache's scripts and the official image use them. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import test, { type ExecutionContext } from 'ava'
+import { serverSettings } from '../../src/cli/serve/server-settings.js'
+import { demandedSchemes } from '../../src/server/config/check-access.js'
+import { ConfigError } from '../../src/server/config/config-error.js'
 import { statusOf } from '../../src/runtime/four-letter-words.js'
 import { freePorts } from '../../src/runtime/free-ports.js'
 import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
@@ -110,6 +113,45 @@ test('a restriction in java.env beside zoo.cfg is obeyed, and JVMFLAGS without a
       /^SERVER_JVMFLAGS \(.*java\.env:1\): sessionRequireClientSASLAuth /,
     )
   t.regex(refusal(files, [], { JVMFLAGS: demand }), /^JVMFLAGS: sessionRequireClientSASLAuth demands SASL/)
+})
+
+/** The settings of a machine with these files below `etc/zookeeper/conf`, beside a `zoo.cfg`. */
+function onDebian(t: ExecutionContext, files: Readonly<Record<string, string | Buffer>>, variables = {}) {
+  const folder = join(filesOf(t, {}).path, 'etc/zookeeper/conf')
+  for (const [name, content] of Object.entries({ 'zoo.cfg': 'dataDir=/d', ...files })) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    writeFileSync(join(folder, name), content)
+  }
+  return serverSettings(join(folder, 'zoo.cfg'), variables)
+}
+
+const enforced = '-Dzookeeper.enforce.auth.enabled=true -Dzookeeper.enforce.auth.schemes=digest'
+
+test('Debian’s files environment and default/zookeeper set Java’s options', (t) => {
+  const environment = `ZOOCFGDIR=/elsewhere\nJAVA_OPTS="${enforced}"\n`
+  for (const files of [
+    { environment },
+    { environment: `\uFEFFexport JAVA_OPTS='${enforced}'\r\nJAVA=/usr/bin/java\r\n` },
+    { environment: `SERVER_JVMFLAGS="${enforced}"` },
+    { environment, 'java.env': 'JAVA_OPTS=-Xmx1g' },
+    { environment: 'JAVA_OPTS=""', '../../default/zookeeper': `JAVA_OPTS="$JAVA_OPTS ${enforced}"` },
+    { environment, '../../default/zookeeper': '#JAVA_OPTS=""' },
+    { environment: 'ZOOCFGDIR=/elsewhere', 'java.env': '. $ZOOCFGDIR/more', more: `JVMFLAGS="${enforced}"` },
+  ]) {
+    const { config, warnings } = onDebian(t, files as Record<string, string>)
+    t.deepEqual([demandedSchemes(config), warnings], [['digest'], []], JSON.stringify(files))
+  }
+  t.deepEqual(onDebian(t, { environment: 'JAVA_OPTS=-Da=b' }).config.javaProperties, { a: 'b' })
+})
+
+test('Debian’s environment: nothing is lost in silence, and JAVA_OPTS from elsewhere is for other programs', (t) => {
+  for (const environment of [`JAVA_OPTS=-Xmx1g ${enforced}`, `[ -f /x ] && JAVA_OPTS="${enforced}"`])
+    t.throws(() => onDebian(t, { environment }), { message: /environment:1: enforce\.auth\.enabled is set/ })
+  t.regex(onDebian(t, { environment: 'JAVA_OPTS=$(cat x)' }).warnings.join(), /environment:1: read without/)
+  t.throws(() => onDebian(t, { environment: Buffer.from('A=1', 'utf16le') }), { instanceOf: ConfigError })
+  const JAVA_OPTS = '-Dzookeeper.skipACL=yes'
+  t.false(onDebian(t, {}, { JAVA_OPTS }).config.skipAcl)
+  t.false(onDebian(t, { environment: 'A=1', 'java.env': `JAVA_OPTS=${JAVA_OPTS}` }).config.skipAcl)
 })
 
 test('variables with reconfigEnabled become a zoo.cfg in ZOO_CONF_DIR', async (t) => {

@@ -71,8 +71,74 @@ test('Confluent’s variables are the keys with the same letters', (t) => {
   const secureOnly = read({ ZOOKEEPER_SECURE_CLIENT_PORT: '32281' })
   t.is(secureOnly.config.clientPort, null)
   t.throws(() => read({ ...variables, ZOOKEEPER_SSL_OCPS: 'true' }), {
-    message: /ZOOKEEPER_SSL_OCPS is unknown/,
+    message: /^ZOOKEEPER_SSL_OCPS: ssl\.ocsp is "true", but /,
   })
+})
+
+const servers = 'zk1:2888:3888;zk2:2888:3888;zk3:2888:3888'
+
+test('Confluent’s servers have no client port, so a port for TLS alone opens no other', (t) => {
+  for (const list of [servers, 'zk1:2888:3888', ''])
+    for (const port of ['2281', '2281\r', ' 2281\n']) {
+      const variables = { ZOOKEEPER_SERVERS: list, ZOOKEEPER_SECURE_CLIENT_PORT: port }
+      const { config, text } = read(variables)
+      t.like(config, { clientPort: null, secureClientPort: 2281 })
+      t.notRegex(text, /;/)
+      t.is(read({ ...variables, ZOOKEEPER_CLIENT_PORT: '2191' }).config.clientPort, 2191)
+      t.is(read({ ...variables, ZOOKEEPER_CLIENT_PORT: 'tcp://10.0.0.1:2181' }).config.clientPort, null)
+    }
+  t.throws(() => read({ ZOOKEEPER_SECURE_CLIENT_PORT: '"2281"' }), {
+    message: /^ZOOKEEPER_SECURE_CLIENT_PORT: /,
+  })
+})
+
+test('Confluent’s groups and weights are numbered in their order', (t) => {
+  for (const form of [(list: string) => list, (list: string) => `"${list};"\r`]) {
+    const rules = { ZOOKEEPER_GROUPS: form('1:2; 3'), ZOOKEEPER_WEIGHTS: form('3;0;1') }
+    const { ensemble, warnings } = read({ ZOOKEEPER_SERVERS: servers, ...rules })
+    t.deepEqual(Object.fromEntries(ensemble!.groups), { 1: [1n, 2n], 2: [3n] })
+    t.deepEqual(Object.fromEntries(ensemble!.weights), { 1: 3n, 2: 0n, 3: 1n })
+    t.deepEqual(warnings, [])
+  }
+  for (const wrong of [{ ZOOKEEPER_GROUPS: '1,2,3' }, { ZOOKEEPER_WEIGHTS: '3;;1' }])
+    t.throws(() => read({ ZOOKEEPER_SERVERS: servers, ...wrong }), {
+      message: new RegExp(`^${Object.keys(wrong)[0]}: `),
+    })
+})
+
+test('each variable of an image that has no effect gets a warning', (t) => {
+  const { warnings } = read({
+    ...{ ZOOKEEPER_CLIENT_PORT: '2181', ZOOKEEPER_SERVER_ID: '1', ZOOKEEPER_TIK_TIME: '1' },
+    ...{ ZOOKEEPER_ELECTION_ALG: '3', JVMFLAGS_FILE: '/flags', ZOOKEEPER_SSL_QUORUM_OCPS: 'false' },
+    ZOOKEEPER_AUTH_PROVIDER_SASL: 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
+    ...{ ZOOKEEPER_TLS_SERVICE_HOST: '10.0.0.1', ZOOKEEPER_PORT_2181_TCP_PROTO: 'tcp' },
+  })
+  t.deepEqual(warnings, [
+    'ZOOKEEPER_ELECTION_ALG: electionAlg is ignored: fast leader election is the only algorithm',
+    'the variable JVMFLAGS_FILE is unknown, and ignored',
+    'the variable ZOOKEEPER_TIK_TIME is unknown, and ignored',
+  ])
+  t.throws(() => read({ ZOOKEEPER_CLIENT_PORT: '2181', ZOOKEEPER_SSL_CLIENTS: 'need' }), {
+    message: /^the variable ZOOKEEPER_SSL_CLIENTS is unknown, and may restrict access/,
+  })
+})
+
+test('each image has its own default times', (t) => {
+  const times = (variables: Record<string, string>) => {
+    const { tickTime, initLimit, syncLimit } = read(variables).config
+    return [tickTime, initLimit, syncLimit]
+  }
+  const official = 'server.1=a:2888:3888;2181 server.2=b:2888:3888;2181'
+  t.deepEqual(times({ ZOO_SERVERS: official, ZOO_CFG_EXTRA: 'snapCount=9' }), [2000, 5, 2])
+  t.deepEqual(times({ ZOO_MY_ID: '1', ALLOW_ANONYMOUS_LOGIN: 'yes' }), [2000, 5, 2])
+  for (const bitnami of [
+    ...[{ ZOO_SERVER_ID: '1' }, { ALLOW_ANONYMOUS_LOGIN: 'yes' }, { ZOO_SERVERS: 'a:2888:3888,b:2888:3888' }],
+    ...[{ ZOO_PORT_NUMBER: '2181' }, { ZOO_CFG_snapCount: '9' }],
+  ])
+    t.deepEqual(times(bitnami as Record<string, string>), [2000, 10, 5])
+  t.deepEqual(times({ ZOO_SERVER_ID: '1', ZOO_SYNC_LIMIT: '3' }), [2000, 10, 3])
+  t.deepEqual(times({ ZOOKEEPER_SERVERS: servers, ZOOKEEPER_INIT_LIMIT: '' }), [3000, 10, 5])
+  t.deepEqual(times({ ZOOKEEPER_SERVERS: servers, ZOOKEEPER_INIT_LIMIT: '7' }), [3000, 7, 5])
 })
 
 test('variables that Kubernetes adds for a service named zookeeper configure nothing', (t) => {

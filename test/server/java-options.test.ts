@@ -33,9 +33,11 @@ test('variables that Java reads itself come before and after those of the script
     environment[name] = `-Dzookeeper.snapCount=${at}`
     t.deepEqual(options(environment), [`snapCount=${at}`])
   }
-  const ofKafka = { KAFKA_OPTS: '-Dzookeeper.sessionRequireClientSASLAuth=true' }
-  t.deepEqual(options(ofKafka), [])
-  t.deepEqual(options({ ...ofKafka, ZOOKEEPER_CLIENT_PORT: '2181' }), ['sessionRequireClientSASLAuth=true'])
+  for (const name of ['KAFKA_OPTS', 'KAFKA_JMX_OPTS', 'KAFKA_HEAP_OPTS', 'EXTRA_ARGS']) {
+    const ofKafka = { [name]: '-Dzookeeper.sessionRequireClientSASLAuth=true' }
+    t.deepEqual(options(ofKafka), [])
+    t.deepEqual(options({ ...ofKafka, ZOOKEEPER_CLIENT_PORT: '2181' }), ['sessionRequireClientSASLAuth=true'])
+  }
 })
 
 test('the path of a JAAS file arrives whole, with a second equals sign or as a URL', (t) => {

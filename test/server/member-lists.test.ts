@@ -43,7 +43,10 @@ test('ZOO_SERVERS keeps roles, client addresses, and numbers with gaps', (t) => 
 test('ZOOKEEPER_SERVERS counts with no other variable, and a zoo.cfg without servers warns about either list', (t) => {
   const environment = { ZOOKEEPER_SERVERS: 'zk1:2888:3888;zk2:2888:3888;zk3:2888:3888' }
   t.true(isConfigured(environment))
-  t.deepEqual(members(environment), three)
+  t.deepEqual(
+    members(environment),
+    three.map((member) => member.split(';')[0]),
+  )
   const alone = readConfig('dataDir=/d', 'zoo.cfg')
   for (const variables of [environment, { ZOO_SERVERS: 'server.1=zk1:2888:3888;2181' }])
     t.regex(

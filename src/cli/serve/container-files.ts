@@ -1,13 +1,13 @@
 /** The files beside a server's settings: `zoo.cfg` and the scripts of its folder, and `myid`, as container images write it. */
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import type { Logger } from '../../platform/logger.js'
 import { makeFolder } from '../../runtime/make-folder.js'
 import { ConfigError } from '../../server/config/config-error.js'
 import { ownNumber } from '../../server/config/container-variables.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 import { type Environment, type SourcedEnvironment, sourceScripts } from '../../server/config/java-options.js'
-import { decodeText } from '../../text/decode-text.js'
+import { decodeText, EncodingError } from '../../text/decode-text.js'
 
 /** `zoo.cfg` in the folder `ZOO_CONF_DIR`, or `ZOOCFGDIR` as Apache's scripts name it, if there is one. */
 export function mountedFile({ ZOO_CONF_DIR, ZOOCFGDIR }: Environment): string | undefined {
@@ -15,21 +15,59 @@ export function mountedFile({ ZOO_CONF_DIR, ZOOCFGDIR }: Environment): string | 
   return files.find((file) => existsSync(file))
 }
 
-/** The environment after the scripts `zookeeper-env.sh` and `java.env`. @param file `zoo.cfg`, if there is one */
+export function readText(file: string, advice = 'name a zoo.cfg, or omit it for the defaults'): string {
+  try {
+    return decodeText(readFileSync(file), file)
+  } catch (error) {
+    if (error instanceof EncodingError) throw new ConfigError(error.message)
+    throw new ConfigError(`${file} can't be read (${(error as Error).message}); ${advice}`)
+  }
+}
+
+/**
+ * The environment after Debian's scripts, and after `zookeeper-env.sh` and `java.env`. Throws {@link ConfigError}.
+ * @param file `zoo.cfg`, if there is one
+ */
 export function withScripts(environment: Environment, file: string | undefined): SourcedEnvironment {
   const { ZOOCFGDIR, ZOO_CONF_DIR } = environment
   const folders = [ZOOCFGDIR, file === undefined ? undefined : dirname(file), ZOO_CONF_DIR]
-  const names = ['zookeeper-env.sh', 'java.env']
-  const folder = folders.find((each) => each && names.some((name) => isFile(join(each, name))))
-  if (!folder) return { environment, warnings: [], places: new Map() }
-  const read = (name: string) => (isFile(name) ? decodeText(readFileSync(name), name) : undefined)
-  const scripts = names.map((name) => join(folder, name)).filter(isFile)
-  return sourceScripts(
-    environment,
-    folder,
-    scripts.map((name) => ({ name, text: read(name)! })),
-    read,
+  const debian = sourceFirst(environment, folders, debianScripts)
+  // Debian's script names Debian's folder, even in a copy.
+  const assigned = Object.entries(debian.environment).filter(([name]) => name !== 'ZOOCFGDIR')
+  const apache = sourceFirst({ ...environment, ...Object.fromEntries(assigned) }, folders, (folder) =>
+    ['zookeeper-env.sh', 'java.env'].map((name) => join(folder, name)),
   )
+  // Apache's scripts don't pass JAVA_OPTS to Java.
+  const places = [...apache.places].filter(([name]) => name !== 'JAVA_OPTS')
+  return {
+    environment: { ...apache.environment, JAVA_OPTS: debian.environment['JAVA_OPTS'] },
+    warnings: [...debian.warnings, ...apache.warnings],
+    places: new Map([...debian.places, ...places]),
+  }
+}
+
+/** Debian's service reads `/etc/zookeeper/conf/environment`, then `/etc/default/zookeeper`. */
+function debianScripts(folder: string): readonly string[] {
+  const path = resolve(folder)
+  // /etc/environment is for all programs.
+  if (path === '/etc') return []
+  const isPackaged = /\/etc\/zookeeper\/[^/]+$/.test(path.replaceAll('\\', '/'))
+  return [join(folder, 'environment'), ...(isPackaged ? [join(path, '../../default/zookeeper')] : [])]
+}
+
+/** Reads the scripts of the first folder that has any. */
+function sourceFirst(
+  environment: Environment,
+  folders: readonly (string | undefined)[],
+  scriptsOf: (folder: string) => readonly string[],
+): SourcedEnvironment {
+  const folder = folders.find((each) => each && scriptsOf(each).some(isFile))
+  if (!folder) return { environment, warnings: [], places: new Map() }
+  const read = (name: string) => readText(name, 'it may restrict access, so let this user read it')
+  const scripts = scriptsOf(folder)
+    .filter(isFile)
+    .map((name) => ({ name, text: read(name) }))
+  return sourceScripts(environment, folder, scripts, (name) => (isFile(name) ? read(name) : undefined))
 }
 
 /** Apache's scripts read no other files either, and a pipe would never end. */

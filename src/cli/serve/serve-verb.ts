@@ -14,10 +14,10 @@ import { checkTls, takeClientAddress } from '../../server/config/client-addresse
 import { ConfigError, type ReadConfig, setKey } from '../../server/config/read-config.js'
 import type { Logger } from '../../platform/logger.js'
 import { StorageError } from '../../storage/errors.js'
-import { mountedFile, writeMyid, writeZooCfg } from './container-files.js'
+import { mountedFile, readText, writeMyid, writeZooCfg } from './container-files.js'
 import { TlsError } from '../../tls/tls-error.js'
 import { serveFlags, serveHelp } from './serve-help.js'
-import { readText, serverSettings } from './server-settings.js'
+import { serverSettings } from './server-settings.js'
 import { type Arguments, parseArguments, UsageError } from '../usage.js'
 
 const levels: readonly string[] = ['debug', 'info', 'warn', 'error', 'silent']

@@ -1,6 +1,4 @@
 /** The settings of a server as `zoospec serve` finds them: in a `zoo.cfg`, in a container's variables, or the defaults. */
-import { readFileSync } from 'node:fs'
-import { ConfigError } from '../../server/config/config-error.js'
 import {
   isConfigured,
   notesOnUnusedServers,
@@ -14,8 +12,7 @@ import {
   propertiesOfJavaOptions,
 } from '../../server/config/java-options.js'
 import { type ReadConfig, readConfig } from '../../server/config/read-config.js'
-import { decodeText, EncodingError } from '../../text/decode-text.js'
-import { withScripts } from './container-files.js'
+import { readText, withScripts } from './container-files.js'
 
 export interface ServerSettings extends ReadConfig {
   /** The same settings as a `zoo.cfg`, if they come from variables. */
@@ -32,7 +29,7 @@ export function serverSettings(file: string | undefined, given: Environment): Se
       : isConfigured(environment)
         ? readEnvironment(environment, readText, options)
         : readDefaults(options)
-  read.config.javaProperties = propertiesOfJavaOptions(environment)
+  read.config.javaProperties = propertiesOfJavaOptions(environment, places)
   const unused = file === undefined ? [] : notesOnUnusedServers(given, read, file)
   return { ...read, warnings: [...warnings, ...read.warnings, ...unused] }
 }
@@ -43,12 +40,3 @@ const membersOf = (zooCfg: string) => (file: string) =>
     file,
     `${zooCfg} names it as dynamicConfigFile: restore it, or replace that line by the lines server.N`,
   )
-
-export function readText(file: string, advice = 'name a zoo.cfg, or omit it for the defaults'): string {
-  try {
-    return decodeText(readFileSync(file), file)
-  } catch (error) {
-    if (error instanceof EncodingError) throw new ConfigError(error.message)
-    throw new ConfigError(`${file} can't be read (${(error as Error).message}); ${advice}`)
-  }
-}

@@ -1,10 +1,18 @@
 /** Settings from environment variables alone: those of container images, and Java's options. */
 import { demandedSchemes } from './check-access.js'
 import { ConfigError } from './config-error.js'
-import { isOfConfluent, isOn, keyOfConfluent, ownNumber, variables as keys } from './container-variables.js'
+import {
+  defaultTimes,
+  isOfConfluent,
+  isOn,
+  keyOfConfluent,
+  namesOfConfluent,
+  ownNumber,
+  variables as keys,
+} from './container-variables.js'
 import type { PlacedLine } from './counting-lines.js'
 import { type Environment, linesOfJavaOptions } from './java-options.js'
-import { memberLines } from './member-list.js'
+import { memberLines, numberedLines } from './member-list.js'
 import { type ReadConfig, readConfig } from './read-config.js'
 import { rejectUnknown } from './unknown-variables.js'
 
@@ -40,17 +48,20 @@ function forbidsAnonymous({ ALLOW_ANONYMOUS_LOGIN: allowed }: Environment): bool
 /** The lines of `zoo.cfg` that the images write for their variables. A later line overrides an earlier one. */
 function linesOfVariables(environment: Environment): readonly EnvironmentLine[] {
   const names = namesOf(environment)
-  const single = Object.entries(keys).flatMap(([from, { key, fallback, isSwitch }]) => {
-    const value = names.includes(from) ? environment[from] : fallback
-    if (value === undefined) return []
-    return [{ text: `${key}=${isSwitch ? isOn(value) : value}`, from }]
+  const defaults = defaultTimes(environment).map((text) => ({ text, from: 'the image’s defaults' }))
+  const single = Object.entries(keys).flatMap(([from, { key, isSwitch }]) => {
+    const value = environment[from]!
+    return names.includes(from) ? [{ text: `${key}=${isSwitch ? isOn(value) : value}`, from }] : []
   })
-  const ofConfluent = isOfConfluent(environment)
-    ? Object.entries(environment).flatMap(([from, value]) => {
-        const key = keyOfConfluent(from)
-        return key === undefined ? [] : [{ text: `${key}=${value}`, from }]
-      })
-    : []
+  const ofConfluent = namesOfConfluent(environment).flatMap((from) => {
+    const [key, value] = [keyOfConfluent(from), environment[from]?.trim() ?? '']
+    // The image replaces an empty limit by its default.
+    const isDefault = value === '' && (key === 'initLimit' || key === 'syncLimit')
+    return key === undefined || isDefault ? [] : [{ text: `${key}=${value}`, from }]
+  })
+  const quorums = Object.entries({ ZOOKEEPER_GROUPS: 'group', ZOOKEEPER_WEIGHTS: 'weight' }).flatMap(
+    ([from, key]) => numberedLines(key, environment[from] ?? '').map((text) => ({ text, from })),
+  )
   // Bitnami's variables for any key: ZOO_CFG_ssl_clientAuth.
   const named = names.flatMap((from) => {
     const [, key] = /^ZOO_CFG_(?!EXTRA$)(\w+)$/.exec(from) ?? []
@@ -58,7 +69,7 @@ function linesOfVariables(environment: Environment): readonly EnvironmentLine[] 
   })
   const texts = (environment['ZOO_CFG_EXTRA'] ?? '').split(/\s+/).filter((text) => text !== '')
   const extra = texts.map((text) => ({ text, from: 'ZOO_CFG_EXTRA' }))
-  const lines = [...single, ...ofConfluent, ...named, ...extra]
+  const lines = [...defaults, ...single, ...ofConfluent, ...quorums, ...named, ...extra]
   const isOverridden = ({ text, from }: EnvironmentLine, at: number) =>
     lines.slice(at + 1).some((other) => other.from !== from && keyOf(other) === keyOf({ text }))
   return [...lines.filter((line, at) => !isOverridden(line, at)), ...linesOfMembers(environment, lines)]
@@ -71,9 +82,11 @@ function linesOfMembers(
   others: readonly EnvironmentLine[],
 ): readonly EnvironmentLine[] {
   const port = others.findLast((line) => keyOf(line) === 'clientPort')?.text.replace(/^[^=:]*[=:]/, '')
+  // Bitnami's image adds the client port to each server, and Confluent's doesn't.
+  const added = isOfConfluent(environment) ? undefined : (port ?? '2181')
   for (const from of isOfConfluent(environment) ? ['ZOO_SERVERS', 'ZOOKEEPER_SERVERS'] : ['ZOO_SERVERS']) {
     const list = environment[from] ?? ''
-    if (list !== '') return memberLines(list, from, port ?? '2181').map((text) => ({ text, from }))
+    if (list !== '') return memberLines(list, from, added).map((text) => ({ text, from }))
   }
   if (isOfConfluent(environment) || others.some((line) => /^(server\.|dynamicConfigFile$)/.test(keyOf(line))))
     return []

@@ -1,6 +1,6 @@
 /**
  * Settings from the options that Apache's scripts pass to Java: `SERVER_JVMFLAGS` and `JVMFLAGS`, which `zookeeper-env.sh` and
- * `java.env` may change.
+ * `java.env` may change. Debian's service and Confluent's image have variables of their own.
  */
 import { ConfigError } from './config-error.js'
 import { type Environment, isOfConfluent } from './container-variables.js'
@@ -24,10 +24,10 @@ export interface SourcedEnvironment {
   readonly places: ReadonlyMap<string, string>
 }
 
-/** In the order in which Java takes them from Apache's scripts and from the environment. The last one of equal options counts. */
-const variables = [
-  ...['JAVA_TOOL_OPTIONS', 'JDK_JAVA_OPTIONS', 'SERVER_JVMFLAGS', 'JVMFLAGS'],
-  ...['KAFKA_OPTS', '_JAVA_OPTIONS'],
+/** Outside of Confluent's image, these are for a broker. */
+const ofKafka = [
+  ...['KAFKA_HEAP_OPTS', 'KAFKA_JVM_PERFORMANCE_OPTS', 'KAFKA_JMX_OPTS', 'KAFKA_LOG4J_OPTS'],
+  ...['KAFKA_OPTS', 'EXTRA_ARGS'],
 ]
 /** System properties that matter to the server, though not all begin with `zookeeper.`. */
 const option =
@@ -38,7 +38,7 @@ export function linesOfJavaOptions(
   environment: Environment,
   places: ReadonlyMap<string, string> = new Map(),
 ): readonly PlacedLine[] {
-  const lines = variablesOf(environment).flatMap((name) => {
+  const lines = variablesOf(environment, places).flatMap((name) => {
     const place = places.has(name) ? `${name} (${places.get(name)})` : name
     const words = (environment[name] ?? '').split(/\s+/)
     return words.flatMap((word) => {
@@ -57,14 +57,24 @@ export function linesOfJavaOptions(
   return [{ key: 'datadir.autocreate', value: 'false', place, line: 0 }, ...lines]
 }
 
-/** Outside of Confluent's image, KAFKA_OPTS is for a broker. */
-function variablesOf(environment: Environment): readonly string[] {
-  return variables.filter((name) => name !== 'KAFKA_OPTS' || isOfConfluent(environment))
+/** The variables in the order in which Java gets them. The last one of equal options counts. */
+function variablesOf(environment: Environment, places: ReadonlyMap<string, string>): readonly string[] {
+  return [
+    ...['JAVA_TOOL_OPTIONS', 'JDK_JAVA_OPTIONS'],
+    // JAVA_OPTS is meant for other programs, unless Debian's scripts assign it.
+    ...(places.has('JAVA_OPTS') ? ['JAVA_OPTS'] : []),
+    ...['SERVER_JVMFLAGS', 'JVMFLAGS'],
+    ...(isOfConfluent(environment) ? ofKafka : []),
+    '_JAVA_OPTIONS',
+  ]
 }
 
 /** Java's system properties: every `-DNAME=VALUE` whose value is known. */
-export function propertiesOfJavaOptions(environment: Environment): Readonly<Record<string, string>> {
-  const words = variablesOf(environment).flatMap((name) => (environment[name] ?? '').split(/\s+/))
+export function propertiesOfJavaOptions(
+  environment: Environment,
+  places: ReadonlyMap<string, string>,
+): Readonly<Record<string, string>> {
+  const words = variablesOf(environment, places).flatMap((name) => (environment[name] ?? '').split(/\s+/))
   const pairs = words.flatMap((word) => {
     const [, key, value = ''] = /^["']?-D([^=]+)(?:=([^]*))?$/.exec(unquoted(word)) ?? []
     return key === undefined || value.includes(unknownText) ? [] : [[key, value] as const]
@@ -117,7 +127,7 @@ function notesOn(other: OtherStatement, name: string): readonly string[] {
     throw new ConfigError(
       `${place}: ${restricting} is set by a command or under a condition, which is not evaluated; expected export JVMFLAGS="…" alone, or the key in zoo.cfg`,
     )
-  if (!/JVMFLAGS|JAVA_\w*OPTIONS|^(\.|source)\s/.test(other.text)) return []
+  if (!/JVMFLAGS|JAVA_\w*OPT(ION)?S|^(\.|source)\s/.test(other.text)) return []
   const [line] = other.text.split('\n')
   return other.isPartlyRead
     ? [`${place}: read without the part that only a shell can evaluate: ${line}`]

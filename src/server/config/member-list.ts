@@ -9,9 +9,9 @@ const unnamed = new RegExp(String.raw`^(${member}(?::[a-z]+)?)(?:::(\d+))?$`, 'i
 
 /**
  * The lines `server.N=…` of a list. Servers without a number are numbered from 1 in their order. Throws {@link ConfigError} for
- * anything else. @param from the variable @param clientPort for servers without a number
+ * anything else. @param from the variable @param clientPort added to servers that aren't lines already
  */
-export function memberLines(list: string, from: string, clientPort: string): readonly string[] {
+export function memberLines(list: string, from: string, clientPort: string | undefined): readonly string[] {
   const entries = list.split(separator).flatMap((entry) => entry.replace(/^["']+|["']+$/g, '') || [])
   const isOfMembers = (entry: string) => /^dynamicConfigFile|^[^#].*:\d+/.test(entry)
   if (!entries.some(isOfMembers)) throw wrong(from, list)
@@ -25,7 +25,14 @@ export function memberLines(list: string, from: string, clientPort: string): rea
   const hasNumbers = servers.some(({ number }) => number !== undefined)
   const without = servers.find(({ number }) => number === undefined)
   if (hasNumbers && without !== undefined) throw wrong(from, without.address)
-  return servers.map(({ address, number }, at) => `server.${number ?? at + 1}=${address};${clientPort}`)
+  const client = clientPort === undefined ? '' : `;${clientPort}`
+  return servers.map(({ address, number }, at) => `server.${number ?? at + 1}=${address}${client}`)
+}
+
+/** The lines `KEY.1=…`, `KEY.2=…` for Confluent's lists of groups and weights, whose entries semicolons separate. */
+export function numberedLines(key: string, list: string): readonly string[] {
+  const plain = list.replace(/^[\s"']+|[\s"';]+$/g, '')
+  return plain === '' ? [] : plain.split(';').map((entry, at) => `${key}.${at + 1}=${entry.trim()}`)
 }
 
 function wrong(from: string, found: string): ConfigError {

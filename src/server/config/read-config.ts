@@ -87,8 +87,9 @@ export function readConfig(
     standaloneEnabled: config.standaloneEnabled,
     ...(other === undefined ? {} : { version: versionInName(other) }),
   })
+  const listed = [...(named.ensemble?.members.values() ?? [])]
   if (named.alone !== undefined) takeMember(config, named.alone, places, other ?? file, warnings)
-  else if (named.ensemble === undefined) dropUnnamedPort(config, places)
+  else if (listed.every(({ client }) => client === undefined)) dropUnnamedPort(config, places)
   checkTogether(config, file, warnings)
   warnings.push(...checkAccess(config, places, file))
   if (named.ensemble === undefined) warnings.push(...checkTls(config, places))

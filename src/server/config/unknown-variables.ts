@@ -1,24 +1,26 @@
 /** Variables of container images that zoospec doesn't know. */
 import { ConfigError } from './config-error.js'
-import { isOfConfluent, keyOfConfluent, variables } from './container-variables.js'
+import { keyOfConfluent, namesOfConfluent, variables } from './container-variables.js'
 import type { Environment } from './java-options.js'
 
 /** Variables that mean something elsewhere: the folder of `zoo.cfg`, the file `myid`, and Apache's log. */
 const others =
   /^ZOO_(CFG_\w+|SERVERS|CONF_DIR|MY_ID|SERVER_ID|LOG_\w+|LOG4J_PROP|USER|DATADIR_AUTOCREATE_DISABLE)$/
+const othersOfConfluent = /^ZOOKEEPER_(SERVERS|SERVER_ID|GROUPS|WEIGHTS)$/
+/** Bitnami's image reads the values of two variables without the prefix from these files. */
+const files = ['ALLOW_ANONYMOUS_LOGIN_FILE', 'JVMFLAGS_FILE']
 /** Variables that may restrict access, and the values with which they don't. */
-const restricting = /AUTH(?!_PROVIDER_(X509|SASL)$)|TLS|SSL|SASL|USER|PASSWORD|ACL/
+const restricting = /AUTH|TLS|SSL|SASL|USER|PASSWORD|ACL/
 const harmless = ['', '0', 'no', 'false', 'none']
 
 /** Warnings for variables without an effect. Throws {@link ConfigError} for one that may restrict access or lists servers. */
 export function rejectUnknown(environment: Environment, names: readonly string[]): readonly string[] {
   const unknown = names.filter((name) => !(name in variables) && !others.test(name))
-  const ofConfluent = isOfConfluent(environment)
-    ? Object.keys(environment).filter(
-        (name) => /^ZOOKEEPER_/.test(name) && restricting.test(name) && keyOfConfluent(name) === undefined,
-      )
-    : []
-  for (const name of [...unknown, ...ofConfluent]) {
+  const ofConfluent = namesOfConfluent(environment).filter(
+    (name) => !othersOfConfluent.test(name) && keyOfConfluent(name) === undefined,
+  )
+  // Other programs have variables ZOOKEEPER_… too, such as the servers of a client.
+  for (const name of [...unknown, ...ofConfluent.filter((each) => restricting.test(each))]) {
     const value = environment[name]!.trim()
     if (/SERVERS/.test(name) || /:\d{3,5}:\d{3,5}/.test(value))
       throw new ConfigError(
@@ -29,5 +31,6 @@ export function rejectUnknown(environment: Environment, names: readonly string[]
         `the variable ${name} is unknown, and may restrict access; expected the keys of zoo.cfg in ZOO_CFG_EXTRA, or no such variable`,
       )
   }
-  return unknown.map((name) => `the variable ${name} is unknown, and ignored`)
+  const ignored = [...unknown, ...files.filter((name) => environment[name]), ...ofConfluent]
+  return ignored.map((name) => `the variable ${name} is unknown, and ignored`)
 }
