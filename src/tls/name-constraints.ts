@@ -1,13 +1,19 @@
 /** Whether an authority may sign certificates with certain names (RFC 5280, 4.2.1.10). */
 import type { CertificateFields } from './certificate-fields.js'
-import { contentOf, type Der, derValues, oidOf, someValues, twoValues } from './der.js'
+import {
+  addressBytes,
+  addressTag,
+  alternativeNames,
+  commonName,
+  hostTag,
+  subjectValues,
+} from './certified-hosts.js'
+import { contentOf, type Der, derValues, someValues } from './der.js'
 import { distinguishedName } from './subject-name.js'
 
 /** Kinds of names, by their tags. */
-const [mailTag, hostTag, subjectTag, addressTag, uriTag] = [0x81, 0x82, 0xa4, 0x87, 0x86]
+const [mailTag, subjectTag, uriTag] = [0x81, 0xa4, 0x86]
 const [permittedTag, excludedTag, minimumTag] = [0xa0, 0xa1, 0x80]
-const alternativeNames = '2.5.29.17'
-const commonName = '2.5.4.3'
 const mailAttribute = '1.2.840.113549.1.9.1'
 
 /** @param constraints the value of the authority's extension @param below a certificate that it has signed, maybe through others */
@@ -34,21 +40,22 @@ function baseOf({ content }: Der): Der {
   return base
 }
 
-function namesOf({ subject, extensions }: CertificateFields): readonly Der[] {
-  const alternatives = extensions.get(alternativeNames)
-  const names = alternatives === undefined ? [] : derValues(contentOf(alternatives.value))
-  const attributes = derValues(subject.content).flatMap(({ content }) => derValues(content))
-  const valuesOf = (attribute: string, tag: number): readonly Der[] =>
-    attributes
-      .map(({ content }) => twoValues(content))
-      .filter(([type]) => oidOf(type.content) === attribute)
-      .map(([, value]) => ({ ...value, tag }))
-  // Without a host's name among the others, the common name is one, if it can be.
-  const hosts = names.some(({ tag }) => tag === hostTag)
-    ? []
-    : valuesOf(commonName, hostTag).filter(({ content }) => /^[\w.*-]+$/.test(textOf(content)))
+function namesOf(certificate: CertificateFields): readonly Der[] {
+  const { subject } = certificate
+  const names = alternativeNames(certificate)
+  // A common name counts as an address or a host's name, unless there is another one of that kind.
+  const hosts = subjectValues(certificate, commonName)
+    .flatMap(asHost)
+    .filter((host) => !names.some(({ tag }) => tag === host.tag))
+  const mails = subjectValues(certificate, mailAttribute).map((value) => ({ ...value, tag: mailTag }))
   const whole = { tag: subjectTag, content: subject.bytes, bytes: subject.bytes }
-  return [...names, ...hosts, ...valuesOf(mailAttribute, mailTag), ...(attributes.length > 0 ? [whole] : [])]
+  return [...names, ...hosts, ...mails, ...(subject.content.length > 0 ? [whole] : [])]
+}
+
+function asHost(name: Der): readonly Der[] {
+  const address = addressBytes(textOf(name.content))
+  if (address !== undefined) return [{ ...name, tag: addressTag, content: address }]
+  return /^[\w.*-]+$/.test(textOf(name.content)) ? [{ ...name, tag: hostTag }] : []
 }
 
 /** Undefined for a kind of names that nobody can compare. */

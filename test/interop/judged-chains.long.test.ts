@@ -4,8 +4,10 @@ import test from 'ava'
 import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
 import { judgedChains } from '../support/judged-chains.js'
 import { judgedDetails } from '../support/judged-details.js'
+import { namedHosts } from '../support/named-hosts.js'
+import { apacheJar, isApacheInstalled } from './apache.js'
 import { run } from './stock.js'
-import { skipMissing } from '../support/skips.js'
+import { ifInstalled, skipMissing } from '../support/skips.js'
 
 const java = '/usr/bin/java'
 if (!existsSync(java)) skipMissing('Java’s trust stores', 'default-jdk-headless')
@@ -26,3 +28,20 @@ else
     for (const [at, { side, name, accepted }] of asked.entries())
       t.is(verdicts[at] === 'accepted', accepted.includes(side), `${name}, from a ${side}: ${verdicts[at]}`)
   })
+
+const withApache = ifInstalled(isApacheInstalled, 'zookeeper', test)
+
+withApache('TLS-27: Apache’s verifier accepts the hosts that the table says', async (t) => {
+  const folder = new ScratchFolder('named-by-apache')
+  t.teardown(() => folder.remove())
+  const asked = namedHosts(folder.path)
+  const { output } = await run(
+    java,
+    ['-cp', apacheJar, 'test/interop/NamedByApache.java'],
+    asked.map(({ host, file }) => `${host} ${file}`),
+  )
+  const verdicts = output.split('\n').filter((line) => /^(accepted|refused)/.test(line))
+  t.is(verdicts.length, asked.length, output)
+  for (const [at, { about, fits }] of asked.entries())
+    t.is(verdicts[at] === 'accepted', fits, `${about}: ${verdicts[at]}`)
+})

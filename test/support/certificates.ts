@@ -18,7 +18,7 @@ export type KeyKind = string | number
 type Hash = 'md5' | 'sha1' | 'sha256'
 
 export interface CertificateOptions {
-  /** `DNS:name` or `IP:1.2.3.4`; this machine by default. */
+  /** `DNS:name`, `URI:…`, `IP:1.2.3.4`, or IPv6 with all its digits; this machine by default. */
   readonly names?: readonly string[]
   /** The years in which it begins and ends to be valid. */
   readonly years?: Years
@@ -70,7 +70,9 @@ export const identifier = (hex: string): Buffer => der(0x06, Buffer.from(hex, 'h
 const text = (value: string): Buffer => der(0x0c, Buffer.from(value))
 const bit = (bytes: Buffer): Buffer => der(0x03, Buffer.from([0]), bytes)
 const time = (year: number): Buffer => der(0x18, Buffer.from(`${year}0101000000Z`))
-const nameOf = (common: string): Buffer => sequence(der(0x31, sequence(identifier('550403'), text(common))))
+/** A slash separates several common names. */
+const nameOf = (common: string): Buffer =>
+  sequence(...common.split('/').map((each) => der(0x31, sequence(identifier('550403'), text(each)))))
 const none = der(0x05)
 const yes = der(0x01, Buffer.from([0xff]))
 
@@ -102,6 +104,8 @@ export const netscapeType = (bits: number): Buffer =>
 function alternative(name: string): Buffer {
   const [kind, value = ''] = name.split(/:(.*)/)
   if (kind === 'DNS') return der(0x82, Buffer.from(value))
+  if (kind === 'URI') return der(0x86, Buffer.from(value))
+  if (value.includes(':')) return der(0x87, Buffer.from(value.replaceAll(':', ''), 'hex'))
   return der(0x87, Buffer.from(value.split('.').map(Number)))
 }
 
@@ -115,7 +119,7 @@ function serialNumber(): Buffer {
 }
 
 function pem(label: string, bytes: Buffer): string {
-  return `-----BEGIN ${label}-----\n${bytes.toString('base64').replace(/.{64}/g, '$&\n')}\n-----END ${label}-----\n`
+  return `-----BEGIN ${label}-----\n${bytes.toString('base64').replace(/.{64}(?!$)/g, '$&\n')}\n-----END ${label}-----\n`
 }
 
 const rsaHashes = { md5: '04', sha1: '05', sha256: '0b' }

@@ -46,10 +46,16 @@ export function judgedDetails(folder: string): readonly JudgedChain[] {
   signing(true, 'a key for Ed25519', { kind: 'ed25519' })
 
   /** Of an authority below the one in the trust store. */
-  const below = (isAccepted: boolean, name: string, own: readonly Buffer[], shown?: readonly Buffer[]) => {
+  const below = (
+    isAccepted: boolean,
+    name: string,
+    own: readonly Buffer[],
+    shown?: readonly Buffer[],
+    subject = 'ann',
+  ) => {
     const issuing = authority({ issuer: root })
     const middle = authority({ issuer: issuing, extensions: own })
-    const file = middle.issue('ann', shown && { extensions: shown })
+    const file = middle.issue(subject, shown && { extensions: shown })
     add(isAccepted, name, [issuing.trusted], [file, middle.trusted])
   }
   const isAuthority = basicConstraints()
@@ -92,6 +98,8 @@ export function judgedDetails(folder: string): readonly JudgedChain[] {
     below(isWithin, `${name}, permitted`, [isAuthority, permits(base)], own)
     below(!isWithin && shown.length < 2, `${name}, excluded`, [isAuthority, excludes(base)], own)
   }
+  below(true, 'a permitted address as the common name', [isAuthority, permits(near)], [], '127.0.0.1')
+  below(false, 'another address as the common name', [isAuthority, permits(far)], [], '127.0.0.1')
 
   const demanding = [isAuthority, policy(onePolicy), demandsPolicy]
   for (const [isAccepted, name, shown] of [

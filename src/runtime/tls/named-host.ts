@@ -2,6 +2,9 @@
 import type { X509Certificate } from 'node:crypto'
 import { lookup, lookupService } from 'node:dns/promises'
 import { isIP } from 'node:net'
+import { certificateFields } from '../../tls/certificate-fields.js'
+import { isForHost } from '../../tls/certified-hosts.js'
+import { javaAddress } from '../java-address.js'
 
 export interface Host {
   readonly address: string
@@ -38,10 +41,11 @@ export async function misnamed(
   { address, name, others = [] }: Host,
   reverse: Reverse | undefined,
 ): Promise<string | undefined> {
+  const fields = certificateFields(certificate.raw)
   const isFor = (host: string | undefined): boolean =>
-    host !== undefined && isIP(host) === 0 && certificate.checkHost(host) !== undefined
+    host !== undefined && isIP(host) === 0 && isForHost(fields, host)
   const plain = address.replace(/^::ffff:/i, '')
-  if (certificate.checkIP(plain) !== undefined || isFor(name)) return undefined
+  if (isForHost(fields, javaAddress(plain.replace(/%.*/, ''))) || isFor(name)) return undefined
   const elsewhere: string[] = []
   for (const other of new Set(others.filter(isFor))) {
     const addresses = await addressesOf(other)

@@ -1,10 +1,12 @@
 /** Whose certificate it is. */
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import { isIP } from 'node:net'
 import test from 'ava'
 import { misnamed, nameOf } from '../../../src/runtime/tls/named-host.js'
 import { ScratchFolder } from '../../../src/runtime/scratch-folder.js'
 import { Authority } from '../../support/certificates.js'
+import { namedHosts } from '../../support/named-hosts.js'
 
 test('TLS-64: a certificate names the host by address, by its known name, or by the name that the address has', async (t) => {
   const folder = new ScratchFolder('named')
@@ -48,6 +50,19 @@ test('TLS-64: a certificate may have another server’s name if that one leads t
     await misnamed(certificate, { address: '127.0.0.9', others: others.slice(0, 2) }, back),
     'its certificate is for DNS:localhost, DNS:zk2.invalid, and not for 127.0.0.9 or container.invalid; zk2.invalid leads to no address',
   )
+})
+
+test('TLS-27: a certificate names the hosts that it names for Apache', async (t) => {
+  const folder = new ScratchFolder('named-hosts')
+  t.teardown(() => folder.remove())
+  for (const { about, file, host, fits } of namedHosts(folder.path)) {
+    const from = isIP(host) === 0 ? { address: '192.0.2.77', name: host } : { address: host }
+    t.is(
+      (await misnamed(new X509Certificate(readFileSync(file)), from, undefined)) === undefined,
+      fits,
+      about,
+    )
+  }
 })
 
 test('an address leads back to a name', async (t) => {
