@@ -7,7 +7,7 @@ import type { ServerConfig } from './config/config.js'
 import { DigestMismatches } from './digest-mismatches.js'
 
 export function treeOptions(config: ServerConfig, compression: Compression, logger: Logger): TreeOptions {
-  const { extendedTypes, digestEnabled } = config
-  if (!digestEnabled) return { extendedTypes }
-  return { extendedTypes, digests: new DigestMismatches(crc32Of(compression), logger) }
+  const { extendedTypes, emulate353TtlNodes, digestEnabled } = config
+  const digests = digestEnabled ? new DigestMismatches(crc32Of(compression), logger) : undefined
+  return { extendedTypes, emulate353TtlNodes, digests }
 }

@@ -87,8 +87,19 @@ export function readSnapshot(pieces: Iterable<Buffer>, options: TreeOptions, zxi
   let step = steps.next()
   while (step.done !== true) step = steps.next()
   const { tree, sessions } = intake
-  tree.digest?.loaded(zxid, step.value.digest)
+  const { digest } = step.value
+  // FILES-46: the tree may be ahead of its digest.
+  const differs = tree.digest !== undefined && digest?.zxid === zxid && digest.digest !== tree.digest.value
+  if (!differs || newestZxid(tree, zxid) === zxid) tree.digest?.loaded(zxid, digest)
   return { tree, sessions, trailer: step.value }
+}
+
+/** The newest zxid in the Stats of a tree. */
+export function newestZxid(tree: DataTree, atLeast: Zxid): Zxid {
+  let found = atLeast
+  for (const [, { czxid, mzxid, pzxid }] of tree.entries())
+    for (const zxid of [czxid, mzxid, pzxid]) if (zxid > found) found = zxid
+  return found
 }
 
 /** Feeds a file to an intake piece by piece; the caller may do other work in between. */

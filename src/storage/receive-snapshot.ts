@@ -3,7 +3,7 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import { nextTurn } from '../platform/clock.js'
 import type { DataTree, TreeOptions } from '../tree/data-tree.js'
 import { inFolder } from './disk.js'
-import { feed, filePieces } from './read-snapshot.js'
+import { feed, filePieces, newestZxid } from './read-snapshot.js'
 import { uncompressedByContent } from './snapshot-compression.js'
 import { draftPrefix, type SnapshotPlace } from './snapshot-file.js'
 import { SnapshotIntake } from './snapshot-stream.js'
@@ -37,16 +37,9 @@ export async function receiveSnapshot(
     const { tree } = intake
     const { zxid = 0n, digest } = step.value
     const isMixture = digest !== undefined && digest.zxid > 0n && tree.digest?.value !== digest.digest
-    return { tree, zxid: newest(tree, zxid), isMixture: tree.digest !== undefined && isMixture }
+    // Older servers' snapshots have their zxid only in the file's name.
+    return { tree, zxid: newestZxid(tree, zxid), isMixture: tree.digest !== undefined && isMixture }
   } finally {
     disk.remove(path)
   }
-}
-
-/** Older servers' snapshots have their zxid only in the file's name. */
-function newest(tree: DataTree, atLeast: Zxid): Zxid {
-  let found = atLeast
-  for (const [, { czxid, mzxid, pzxid }] of tree.entries())
-    for (const zxid of [czxid, mzxid, pzxid]) if (zxid > found) found = zxid
-  return found
 }

@@ -1,4 +1,4 @@
-/** The stream format of snappy-java, in which Apache writes snapshots. It is not snappy's own framing format. */
+/** FILES-48: the stream format of snappy-java, in which Apache writes snapshots. It is not snappy's own framing format. */
 import type { Compression } from '../platform/compression.js'
 
 /** 0x82 `SNAPPY` 0, then two versions of 4 bytes: this one's, and the oldest that can read it. */

@@ -11,11 +11,20 @@ const reservedBits = 0xffffn << 40n
 
 export type ZnodeKind = 'persistent' | 'ephemeral' | 'container' | 'ttl'
 
+/** Which owners are times to live. */
+export interface TtlOptions {
+  /** `extendedTypesEnabled`: whether there are TTL nodes. */
+  readonly extendedTypes: boolean
+  /** `emulate353TTLNodes`: whether the marks of release 3.5.3 count, too (FILES-47). */
+  readonly emulate353TtlNodes?: boolean
+}
+
 /** TREE-23, TREE-43: the kind of znode that an owner encodes. Without `extendedTypes`, none is a TTL node. */
-export function kindOf(owner: bigint, extendedTypes: boolean): ZnodeKind {
+export function kindOf(owner: bigint, options: TtlOptions): ZnodeKind {
   if (owner === 0n) return 'persistent'
   if (owner === containerOwner) return 'container'
-  return extendedTypes && isTtlOwner(owner) ? 'ttl' : 'ephemeral'
+  if (!options.extendedTypes) return 'ephemeral'
+  return (options.emulate353TtlNodes ? owner < 0n : isTtlOwner(owner)) ? 'ttl' : 'ephemeral'
 }
 
 /** Whether an owner is a time to live where there are TTL nodes. */

@@ -3,7 +3,7 @@
  * TREE-87).
  */
 import type { SessionId } from '../../spec/vocabulary/index.js'
-import { kindOf } from './ephemeral-owner.js'
+import { kindOf, type TtlOptions } from './ephemeral-owner.js'
 import type { Znode } from './znode.js'
 
 const noPaths: ReadonlySet<string> = new Set()
@@ -13,11 +13,11 @@ export class NodeLifecycle {
   readonly containers = new Set<string>()
   readonly ttlNodes = new Set<string>()
 
-  constructor(private readonly extendedTypes: boolean) {}
+  constructor(private readonly options: TtlOptions) {}
 
   /** A transaction creates a znode, or a snapshot has it. */
   created(path: string, node: Znode): void {
-    switch (kindOf(node.ephemeralOwner, this.extendedTypes)) {
+    switch (kindOf(node.ephemeralOwner, this.options)) {
       case 'persistent':
         return
       case 'ephemeral':
@@ -33,7 +33,7 @@ export class NodeLifecycle {
 
   /** A client, its session's end, or the server itself deletes a znode. */
   deleted(path: string, node: Znode): void {
-    switch (kindOf(node.ephemeralOwner, this.extendedTypes)) {
+    switch (kindOf(node.ephemeralOwner, this.options)) {
       case 'persistent':
         return
       case 'ephemeral':
@@ -49,7 +49,7 @@ export class NodeLifecycle {
 
   /** TREE-23: the owner that a Stat shows: a session's id, or 0 also for containers and TTL nodes. */
   shownOwner({ ephemeralOwner }: Znode): bigint {
-    return kindOf(ephemeralOwner, this.extendedTypes) === 'ephemeral' ? ephemeralOwner : 0n
+    return kindOf(ephemeralOwner, this.options) === 'ephemeral' ? ephemeralOwner : 0n
   }
 
   ownedBy(session: SessionId): ReadonlySet<string> {

@@ -264,7 +264,7 @@ export class Operations {
   }
 
   private isEphemeral(node: ExpectedZnode): boolean {
-    return kindOf(node.ephemeralOwner, this.tree.options.extendedTypes) === 'ephemeral'
+    return kindOf(node.ephemeralOwner, this.tree.options) === 'ephemeral'
   }
 
   /** Compares with the applied counts: proposed writes don't count, as in Apache. */

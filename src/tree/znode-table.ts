@@ -11,6 +11,7 @@ import {
 import { copyBytes } from '../collections/copy-bytes.js'
 import { type DigestCheck, TreeDigest } from './digest/tree-digest.js'
 import { FrozenTree } from './frozen-tree.js'
+import type { TtlOptions } from './ephemeral-owner.js'
 import { NodeLifecycle } from './node-lifecycle.js'
 import { configPath, parentOf } from './paths.js'
 import { QuotaCounts } from './quota-counts.js'
@@ -19,9 +20,7 @@ import { ZnodeRecords } from './records/znode-records.js'
 import { Field, storedStatSize, type Znode } from './znode.js'
 
 /** The settings of a tree. */
-export interface TreeOptions {
-  /** `extendedTypesEnabled`: whether there are TTL nodes. */
-  readonly extendedTypes: boolean
+export interface TreeOptions extends TtlOptions {
   /** `digest.enabled`: without it, the tree has no digest. */
   readonly digests?: DigestCheck | undefined
   /** For the hashes of paths. Nothing but speed depends on it. */
@@ -58,7 +57,7 @@ export class ZnodeTable {
       this.replaceData(node, counts)
       this.changed(path, node)
     })
-    this.kinds = new NodeLifecycle(options.extendedTypes)
+    this.kinds = new NodeLifecycle(options)
     this.digest = options.digests === undefined ? undefined : new TreeDigest(options.digests)
     if (content === 'nothing') return
     // TREE-15

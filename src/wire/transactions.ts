@@ -1,6 +1,7 @@
 /** Encodes and decodes transactions, for the log and for proposals, with the digest that servers since 3.6 add. */
 import { OpCode } from '../../spec/vocabulary/index.js'
-import type { MultiTxnPart, Transaction, Txn, TxnHeader } from '../tree/txn.js'
+import { digestVersion } from '../tree/digest/znode-digest.js'
+import type { MultiTxnPart, Transaction, Txn, TxnDigest, TxnHeader } from '../tree/txn.js'
 import { JuteReader } from './jute-reader.js'
 import { JuteWriter } from './jute-writer.js'
 import { readAcls, readStrings, writeAcls, writeStrings } from './records.js'
@@ -16,7 +17,7 @@ export function writeTransaction(writer: JuteWriter, { header, txn, digest }: Tr
   writer.longFromNumber(header.time)
   writer.int(header.type)
   writeTxn(writer, txn)
-  // Without paths, a reader would take the digest for them.
+  // Without paths, Apache would take the digest for them (FILES-21).
   if (digest === undefined || (txn.op === 'closeSession' && txn.paths === null)) return
   writer.int(digest.version)
   writer.int(digest.high)
@@ -95,7 +96,14 @@ export function readTransaction(reader: JuteReader): Transaction {
   const header = readTxnHeader(reader)
   const txn = readTxn(header.type, reader)
   if (reader.remaining < digestSize) return { header, txn }
-  return { header, txn, digest: { version: reader.int(), high: reader.int(), low: reader.int() } }
+  const digest = { version: reader.int(), high: reader.int(), low: reader.int() }
+  const lacksBody = txn.op === 'closeSession' && txn.paths === null
+  return lacksBody && mayBeginList(digest) ? { header, txn } : { header, txn, digest }
+}
+
+/** FILES-21: Apache may log the beginning of a list as a digest. A list of two has its version, and then a path's slash. */
+function mayBeginList({ version, low }: TxnDigest): boolean {
+  return version !== digestVersion || low >>> 24 === 0x2f
 }
 
 function readTxn(type: number, reader: JuteReader): Txn {
@@ -104,14 +112,22 @@ function readTxn(type: number, reader: JuteReader): Txn {
       return { op: 'setACL', path: reader.string(), acl: readAcls(reader) ?? [], version: reader.int() }
     case OpCode.createSession:
       return { op: 'createSession', timeOut: reader.int() }
-    // Servers before 3.6 write no body.
     case OpCode.closeSession:
-      return { op: 'closeSession', paths: reader.remaining > 0 ? readStrings(reader) : null }
+      return { op: 'closeSession', paths: hasPaths(reader) ? readStrings(reader) : null }
     case OpCode.multi:
       return { op: 'multi', txns: reader.vector(8, readMultiPart) ?? [] }
     default:
       return readPart(type, reader)
   }
+}
+
+/** FILES-21: whether a closeSession has a body. Only a list of one path of 4 bytes is as long as a digest. */
+function hasPaths(reader: JuteReader): boolean {
+  if (reader.remaining !== digestSize) return reader.remaining > 0
+  const { offset } = reader
+  const [count, length] = [reader.int(), reader.int()]
+  reader.goBackTo(offset)
+  return count === 1 && length === 4
 }
 
 function readMultiPart(reader: JuteReader): MultiTxnPart {

@@ -11,7 +11,12 @@ import { snapshotShow } from '../../src/cli/snapshot/show-verb.js'
 import { snapshotVerify } from '../../src/cli/snapshot/verify-verb.js'
 import type { LongOutput } from '../../src/cli/terminal/long-output.js'
 import { connectClient } from '../../src/runtime/client-socket.js'
+import { nodeCompression } from '../../src/runtime/node-compression.js'
 import type { ServerConfig } from '../../src/server/config/config.js'
+import { readSnapshot } from '../../src/storage/read-snapshot.js'
+import { writeSnapshot } from '../../src/storage/snapshot-format.js'
+import { DataTree } from '../../src/tree/data-tree.js'
+import { crc32Of } from '../../src/tree/digest/crc32.js'
 import { filesOf, start, temporaryFolder } from '../support/data-directory.js'
 
 type Verb = (args: readonly string[], output: LongOutput) => Promise<number>
@@ -136,4 +141,28 @@ test('a file or folder without such content is named', async (t) => {
   await t.throwsAsync(run(snapshotShow, empty), { message: /no snapshot in this folder/ })
   await t.throwsAsync(run(logShow, empty), { message: /no log in this folder/ })
   t.false(existsSync(join(empty, 'x')))
+})
+
+test('FILES-46: a digest is not compared with a snapshot that has a later change', async (t) => {
+  const judge = async (changed: bigint) => {
+    const mismatches: bigint[] = []
+    const mismatch = (zxid: bigint) => void mismatches.push(zxid)
+    const options = {
+      extendedTypes: false,
+      digests: { crc32: crc32Of(nodeCompression), mismatches: 0, mismatch },
+    }
+    const tree = new DataTree(options)
+    const { value } = tree.digest!
+    const header = { clientId: 1n, cxid: 1, zxid: changed, time: 0, type: 5 }
+    tree.apply({ header, txn: { op: 'setData', path: '/', data: Buffer.from('x'), version: 1 } }, () => {})
+    // Apache changes the tree first, and its zxid and digest afterwards.
+    tree.lastProcessedZxid = 5n
+    Object.defineProperty(tree.digest, 'value', { value })
+    const file = join(temporaryFolder(t), 'snapshot.5')
+    writeFileSync(file, Buffer.concat([...writeSnapshot(tree, [])]))
+    readSnapshot([readFileSync(file)], options, 5n)
+    return [(await run(snapshotVerify, file)).code, mismatches]
+  }
+  t.deepEqual(await judge(5n), [1, [5n]])
+  t.deepEqual(await judge(6n), [0, []])
 })

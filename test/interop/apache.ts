@@ -1,4 +1,4 @@
-/** Runs Apache's server, as Debian packages it, as a process, and reads the whole tree of any server. */
+/** Runs Apache's server, as Debian packages it, as a process, and fills and reads the whole tree of any server. */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -81,6 +81,51 @@ export async function startApache(
   }
   await stop()
   throw new ApacheRefuses(`Apache ZooKeeper does not serve: ${server.output}`)
+}
+
+const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
+
+/** Creates znodes of every kind below a path. */
+export async function populate(port: number, name: string): Promise<void> {
+  const client = await connectClient({ port })
+  await client.request({ op: 'auth', authType: 0, scheme: 'digest', auth: Buffer.from('ann:secret') }, -4)
+  const top = `/${name}`
+  const anns = [{ perms: 31, id: { scheme: 'auth', id: '' } }]
+  const large = Buffer.alloc(5000, 7)
+  await client.request({ op: 'create', path: top, data: Buffer.from('ü'), acl: open, flags: 0 })
+  await client.request({ op: 'create2', path: `${top}/private`, data: large, acl: anns, flags: 0 })
+  await client.request({ op: 'create', path: `${top}/empty`, data: null, acl: open, flags: 0 })
+  await client.request({ op: 'createContainer', path: `${top}/container`, data: null, acl: open, flags: 4 })
+  await client.request({
+    op: 'createTTL',
+    path: `${top}/ttl`,
+    data: null,
+    acl: open,
+    flags: 5,
+    ttl: 3_600_000n,
+  })
+  for (let i = 0; i < 5; i++) {
+    await client.request({ op: 'create', path: `${top}/s-`, data: Buffer.from(`${i}`), acl: open, flags: 2 })
+  }
+  await client.request({ op: 'delete', path: `${top}/s-0000000005`, version: -1 })
+  await client.request({ op: 'setData', path: top, data: Buffer.from('second'), version: 0 })
+  await client.request({ op: 'setACL', path: `${top}/empty`, acl: anns, version: 0 })
+  await client.request({
+    op: 'multi',
+    ops: [
+      { op: 'create', path: `${top}/multi`, data: Buffer.from('m'), acl: open, flags: 0 },
+      { op: 'setData', path: `${top}/multi`, data: Buffer.from('n'), version: 0 },
+      { op: 'check', path: top, version: 1 },
+    ],
+  })
+  await client.request({ op: 'multi', ops: [{ op: 'check', path: top, version: 99 }] })
+  await client.request({ op: 'delete', path: '/nowhere', version: -1 })
+  await client.request({ op: 'setData', path: '/', data: Buffer.from(name), version: -1 })
+  await client.request({ op: 'setACL', path: '/', acl: open, version: -1 })
+  await client.request({ op: 'create', path: `${top}/ephemeral`, data: large, acl: open, flags: 1 })
+  // WIRE-54: Apache itself answers a check that succeeds with nothing, and can't open its own log then.
+  if (name.startsWith('zoospec')) await client.request({ op: 'check', path: top, version: 1 })
+  await client.close()
 }
 
 /** Every znode of a server with its data, Stat and ACL. */

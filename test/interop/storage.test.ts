@@ -87,7 +87,7 @@ if (!isApacheInstalled) {
 
   for (const method of ['gz', 'snappy'] as const) {
     test.serial(
-      `ZOOKEEPER-3179: each reads the snapshots that the other writes with ${method}`,
+      `FILES-48, ZOOKEEPER-3179: each reads the snapshots that the other writes with ${method}`,
       async (t) => {
         const dataDir = temporaryFolder(t)
         const setting = `snapshot.compression.method=${method}`
@@ -181,32 +181,38 @@ if (!isApacheInstalled) {
     },
   )
 
+  /** A data directory whose snapshot has znodes with these owners, and no session. */
+  const withOwners = (t: ExecutionContext, owners: Readonly<Record<string, bigint>>): string => {
+    const dataDir = temporaryFolder(t)
+    const tree = new DataTree()
+    Object.entries(owners).forEach(([path, owner], at) => {
+      const header = { clientId: owner, cxid: 0, zxid: BigInt(at + 1), time: Date.now(), type: 1 }
+      const ephemeral = owner !== 0n
+      const txn = { op: 'create', path, data: null, acl: open, ephemeral, parentCVersion: -1 } as const
+      tree.apply({ header, txn }, () => {})
+    })
+    tree.lastProcessedZxid = 9n
+    mkdirSync(join(dataDir, 'version-2'))
+    writeFileSync(join(dataDir, 'version-2', 'snapshot.9'), Buffer.concat([...writeSnapshot(tree, [])]))
+    writeFileSync(join(dataDir, 'version-2', 'log.a'), logOf([10n]))
+    return dataDir
+  }
+
   test.serial(
     'ZOOKEEPER-3144: both remove an ephemeral whose session is in no table, and leave the same Stats',
     async (t) => {
-      const dataDir = temporaryFolder(t)
-      const tree = new DataTree()
-      const owners = { '/p': 0n, '/p/kept': 0n, '/p/stale': 0x1234n }
-      Object.entries(owners).forEach(([path, owner], at) => {
-        const header = { clientId: owner, cxid: 0, zxid: BigInt(at + 1), time: 1000, type: 1 }
-        const txn = {
-          op: 'create',
-          path,
-          data: null,
-          acl: open,
-          ephemeral: owner !== 0n,
-          parentCVersion: -1,
-        } as const
-        tree.apply({ header, txn }, () => {})
-      })
-      tree.lastProcessedZxid = 9n
-      mkdirSync(join(dataDir, 'version-2'))
-      writeFileSync(join(dataDir, 'version-2', 'snapshot.9'), Buffer.concat([...writeSnapshot(tree, [])]))
-      writeFileSync(join(dataDir, 'version-2', 'log.a'), logOf([10n]))
-      const found = await bothOpen(t, dataDir)
+      const found = await bothOpen(t, withOwners(t, { '/p': 0n, '/p/kept': 0n, '/p/stale': 0x1234n }))
       t.true('/p/kept' in found && !('/p/stale' in found))
     },
   )
+
+  test.serial('FILES-47: both keep a TTL node of release 3.5.3 with emulate353TTLNodes', async (t) => {
+    const dataDir = withOwners(t, { '/old': -(1n << 63n) + 3_600_000n })
+    const settings = ['extendedTypesEnabled=true', 'emulate353TTLNodes=true']
+    t.true(
+      '/old' in (await bothOpen(t, dataDir, settings, { extendedTypes: true, emulate353TtlNodes: true })),
+    )
+  })
 
   test.serial('ZOOKEEPER-3231: both purge the same files where the newest snapshots are empty', async (t) => {
     const dataDir = temporaryFolder(t)

@@ -85,6 +85,15 @@ test('a TTL node that is opened without extendedTypesEnabled is kept, and the ke
   await server.stop()
 })
 
+test('FILES-47: with emulate353TTLNodes, a TTL node of release 3.5.3 is not taken for an ephemeral', async (t) => {
+  const dataDir = temporaryFolder(t)
+  await fill(dataDir, [['x']])
+  plantSnapshot(dataDir, creation(4n, '/ttl', -(1n << 63n) + 60_000n))
+  const { server } = await warned(dataDir, { extendedTypes: true, emulate353TtlNodes: true })
+  t.deepEqual(pathsOf(server), ['/live', '/p', '/ttl'])
+  await server.stop()
+})
+
 test('ZOOKEEPER-3056: all snapshots empty: refused with the way on, and snapshot.trust.empty replays the logs', async (t) => {
   const dataDir = temporaryFolder(t)
   await fill(dataDir, [['a'], ['b']])

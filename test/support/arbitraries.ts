@@ -118,7 +118,11 @@ const txn: fc.Arbitrary<Txn> = fc.oneof(
   txnPart,
   plain({ op: fc.constant('setACL'), path: text, acl: acls, version: int }),
   plain({ op: fc.constant('createSession'), timeOut: int }),
-  plain({ op: fc.constant('closeSession'), paths: fc.option(strings) }),
+  // No ephemeral has the empty path, and two of them would be the bytes of a digest (FILES-21).
+  plain({
+    op: fc.constant('closeSession'),
+    paths: fc.option(strings.filter((paths) => !paths.includes(''))),
+  }),
   plain({ op: fc.constant('multi'), txns: fc.array(txnPart, { maxLength: 3 }) }),
 ) as fc.Arbitrary<Txn>
 

@@ -160,3 +160,28 @@ test('a time is read as it was written, and buffers are copies of their own', (t
   t.is(one.toString(), 'xxx')
   t.is(two.toString(), 'two')
 })
+
+test('FILES-21: a closeSession has its paths, its digest, both or neither', (t) => {
+  const header = { clientId: 7n, cxid: 1, zxid: 3n, time: 1000, type: OpCode.closeSession }
+  // The list with /abc is as long as a digest, and a digest of zeros looks like two empty paths.
+  for (const paths of [null, [], ['/abc'], ['/a', '/b']])
+    for (const high of [undefined, 0, 4, 20, -1]) {
+      const written = { header, txn: { op: 'closeSession', paths } } as const
+      const writer = new JuteWriter()
+      writeTransaction(writer, written)
+      const digest = high === undefined ? undefined : { version: 2, high, low: 0 }
+      for (const field of Object.values(digest ?? {})) writer.int(field)
+      t.deepEqual(readTransaction(new JuteReader(writer.take())), { ...written, ...(digest && { digest }) })
+    }
+})
+
+test('FILES-21: the first twelve bytes of a list, which Apache may log as a digest, are neither', (t) => {
+  const header = { clientId: 7n, cxid: 1, zxid: 3n, time: 1000, type: OpCode.closeSession }
+  for (const paths of [[], ['/a'], ['/a/long/path'], ['/a', '/b'], ['/a', '/b', '/c']]) {
+    const writer = new JuteWriter()
+    const digest = { version: 2, high: 20, low: 1 }
+    writeTransaction(writer, { header, txn: { op: 'closeSession', paths }, digest })
+    const logged = new JuteReader(writer.take().subarray(0, 32 + 12))
+    t.deepEqual(readTransaction(logged), { header, txn: { op: 'closeSession', paths: null } })
+  }
+})

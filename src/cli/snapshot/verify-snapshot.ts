@@ -13,7 +13,7 @@ export interface VerifiedSnapshot {
   readonly scanned: ScannedSnapshot
   /** What a server would complain about. */
   readonly problems: readonly string[]
-  /** Whether the digest could be compared. A snapshot of Apache's may have that of a later transaction. */
+  /** Whether the digest could be compared. A snapshot of Apache's may have that of a later transaction, or changes after it (FILES-46). */
   readonly isDigestCompared: boolean
 }
 
@@ -24,10 +24,12 @@ export async function verifySnapshot(file: string): Promise<VerifiedSnapshot> {
   const paths = new Set<string>()
   const problems: string[] = []
   const sum = new Sum()
+  let newest = 0n
   const visit = (path: string, node: StoredZnode) => {
     if (paths.has(path)) problems.push(`two znodes have the path ${path}`)
     paths.add(path)
     if (path !== '' && !paths.has(parentOf(path)!)) problems.push(`${path} comes before its parent`)
+    for (const zxid of [node.mzxid, node.pzxid]) if (zxid > newest) newest = zxid
     if (isDigested(path)) sum.add(znodeDigest(crc32, path, node))
   }
   const scanned = await scanSnapshot(file, visit)
@@ -36,7 +38,8 @@ export async function verifySnapshot(file: string): Promise<VerifiedSnapshot> {
     digest !== undefined &&
     digest.version === digestVersion &&
     digest.zxid > 0n &&
-    digest.zxid === scanned.zxid
+    digest.zxid === scanned.zxid &&
+    (newest <= digest.zxid || digest.digest === digestOf(sum))
   if (isDigestCompared && digest.digest !== digestOf(sum))
     problems.push(
       `the tree at zxid ${formatHex(digest.zxid)} should have the digest ${digest.digest}, and has ${digestOf(sum)}`,

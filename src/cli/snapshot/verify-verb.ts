@@ -35,5 +35,7 @@ function describe({ znodes, scanned: { zxid, trailer }, isDigestCompared }: Veri
   const { digest } = trailer
   if (isDigestCompared) return `${about}, with the right digest`
   if (digest === undefined || digest.zxid === 0n) return `${about}, without a digest`
+  if (digest.zxid === zxid)
+    return `${about}; its digest can't be compared, as when the tree has a later change`
   return `${about}; its digest is of ${formatHex(digest.zxid)}: a server compares it when it has replayed the log up to there`
 }

@@ -56,7 +56,6 @@ export const knownKeys: readonly KnownKey[] = [
   ...known('records of the log have no limit of their own', 'jute.maxbuffer.extrasize'),
   ...known('the leader checks access control lists; clients see no difference', 'enableEagerACLCheck'),
   ...known('requests of closed connections are always dropped', 'request_stale_connection_check'),
-  ...known('it is for data of the beta release 3.5.3', 'emulate353TTLNodes'),
   ...known('set the role in the line server.N', 'peerType'),
   ...known('TLS is always that of OpenSSL in Node.js', 'ssl.sslProvider', 'ssl.quorum.sslProvider'),
   ...known(

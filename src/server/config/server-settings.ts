@@ -131,7 +131,7 @@ export const serverSettings = {
     default: 'none',
     expects: 'nothing, gz or snappy',
     about: 'How snapshots are compressed.',
-    read: (value) => compressions[value],
+    read: (value) => compressions[value.toLowerCase()],
   }),
   digestEnabled: flag('digest.enabled', true, {
     about:
@@ -148,6 +148,10 @@ export const serverSettings = {
     about: 'Whether writes that exceed a hard quota are rejected.',
   }),
   extendedTypes: flag('extendedTypesEnabled', false, { about: 'Whether TTL nodes can be created.' }),
+  emulate353TtlNodes: flag('emulate353TTLNodes', false, {
+    about:
+      'Whether TTL nodes that release 3.5.3 created are recognized, with `extendedTypesEnabled`. Otherwise they are deleted at the start. The numbers of servers must be below 128.',
+  }),
   closeSessionTxn: flag('closeSessionTxn.enabled', true, {
     about: 'Whether the transaction that closes a session lists its ephemeral znodes.',
   }),

@@ -130,7 +130,7 @@ export const storageKeys: Effects = {
     t.true(await until(() => named(running.version, 'snapshot.').length > 1))
   },
   async 'snapshot.compression.method'(t) {
-    const running = await run(t, ['snapshot.compression.method=gz', 'snapCount=4'])
+    const running = await run(t, ['snapshot.compression.method=GZ', 'snapCount=4'])
     await fill(running, 10)
     t.true(await until(() => named(running.version, 'snapshot.').some((name) => name.endsWith('.gz'))))
   },

@@ -38,6 +38,30 @@ export const znodeKeys: Effects = {
     t.is(await errOf((await run(t, [])).client, ttl), ErrorCode.Unimplemented)
     t.is(await errOf((await run(t, ['extendedTypesEnabled=true'])).client, ttl), ErrorCode.Ok)
   },
+  async emulate353TTLNodes(t) {
+    const ttlNodes = async (line: string) => {
+      const { tree } = (await run(t, ['extendedTypesEnabled=true', line])).server.core.state
+      const header = {
+        clientId: -(1n << 63n) + 1000n,
+        cxid: 0,
+        zxid: tree.lastProcessedZxid,
+        time: 0,
+        type: 1,
+      }
+      const txn = {
+        op: 'create',
+        path: '/old',
+        data: null,
+        acl: openAcl,
+        ephemeral: true,
+        parentCVersion: -1,
+      } as const
+      tree.apply({ header, txn }, () => {})
+      return [...tree.ttlNodes]
+    }
+    t.deepEqual(await ttlNodes('emulate353TTLNodes=false'), [])
+    t.deepEqual(await ttlNodes('emulate353TTLNodes=true'), ['/old'])
+  },
   async 'znode.container.checkIntervalMs'(t) {
     const running = await run(t, ['znode.container.checkIntervalMs=20'])
     await emptied(running, ['/box'])
