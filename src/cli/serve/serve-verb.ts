@@ -89,12 +89,13 @@ async function untilStopped(
   file: string | undefined,
 ): Promise<number> {
   boundYoungGeneration()
+  // A signal waits for this, or the admin server would begin to listen after the end.
+  const admin = config.adminEnabled ? await adminOf(server, config, logger, file) : undefined
   void signalled.then((signal) => {
     logger.info({ signal }, 'signal received')
     auditStop(config, logger)
     void server.stop()
   })
-  const admin = config.adminEnabled ? await adminOf(server, config, logger, file) : undefined
   try {
     await server.stopped
     return 0
