@@ -176,3 +176,17 @@ test('ACL-20: the log says that access control lists are ignored', async (t) => 
     t.is(messages.filter((message) => message.startsWith('skipACL=yes: ')).length, skipAcl ? 1 : 0)
   }
 })
+
+test('restrictions count in the files that Bitnami’s variables name', (t) => {
+  const flags = '-Dzookeeper.enforce.auth.enabled=true -Dzookeeper.enforce.auth.schemes=digest\r\n'
+  const conf = join(filesOf(t, { flags, anonymous: 'no\n' }).path, 'conf')
+  t.deepEqual(demandedSchemes(serverSettings(undefined, { JVMFLAGS_FILE: join(conf, 'flags') }).config), [
+    'digest',
+  ])
+  t.throws(() => serverSettings(undefined, { ALLOW_ANONYMOUS_LOGIN_FILE: join(conf, 'anonymous') }), {
+    message: /ALLOW_ANONYMOUS_LOGIN forbids clients/,
+  })
+  t.throws(() => serverSettings(undefined, { JVMFLAGS_FILE: join(conf, 'none') }), {
+    message: /JVMFLAGS_FILE names it/,
+  })
+})

@@ -109,13 +109,12 @@ test('Confluent’s groups and weights are numbered in their order', (t) => {
 test('each variable of an image that has no effect gets a warning', (t) => {
   const { warnings } = read({
     ...{ ZOOKEEPER_CLIENT_PORT: '2181', ZOOKEEPER_SERVER_ID: '1', ZOOKEEPER_TIK_TIME: '1' },
-    ...{ ZOOKEEPER_ELECTION_ALG: '3', JVMFLAGS_FILE: '/flags', ZOOKEEPER_SSL_QUORUM_OCPS: 'false' },
+    ...{ ZOOKEEPER_ELECTION_ALG: '3', ZOOKEEPER_SSL_QUORUM_OCPS: 'false' },
     ZOOKEEPER_AUTH_PROVIDER_SASL: 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
     ...{ ZOOKEEPER_TLS_SERVICE_HOST: '10.0.0.1', ZOOKEEPER_PORT_2181_TCP_PROTO: 'tcp' },
   })
   t.deepEqual(warnings, [
     'ZOOKEEPER_ELECTION_ALG: electionAlg is ignored: fast leader election is the only algorithm',
-    'the variable JVMFLAGS_FILE is unknown, and ignored',
     'the variable ZOOKEEPER_TIK_TIME is unknown, and ignored',
   ])
   t.throws(() => read({ ZOOKEEPER_CLIENT_PORT: '2181', ZOOKEEPER_SSL_CLIENTS: 'need' }), {

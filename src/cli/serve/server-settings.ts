@@ -21,7 +21,7 @@ export interface ServerSettings extends ReadConfig {
 
 /** @param file `zoo.cfg`, if there is one. Throws {@link ConfigError}. */
 export function serverSettings(file: string | undefined, given: Environment): ServerSettings {
-  const { environment, places, warnings } = withScripts(given, file)
+  const { environment, places, warnings } = withScripts(withFileValues(given), file)
   const options = linesOfJavaOptions(environment, places)
   const read: ServerSettings =
     file !== undefined
@@ -32,6 +32,15 @@ export function serverSettings(file: string | undefined, given: Environment): Se
   read.config.javaProperties = propertiesOfJavaOptions(environment, places)
   const unused = file === undefined ? [] : notesOnUnusedServers(given, read, file)
   return { ...read, warnings: [...warnings, ...read.warnings, ...unused] }
+}
+
+/** Bitnami's image takes these values from files too. Both can restrict access. */
+function withFileValues(given: Environment): Environment {
+  const values = ['ALLOW_ANONYMOUS_LOGIN', 'JVMFLAGS'].flatMap((name) => {
+    const file = given[`${name}_FILE`]
+    return file ? [[name, readText(file, `the variable ${name}_FILE names it`).trim()] as const] : []
+  })
+  return { ...given, ...Object.fromEntries(values) }
 }
 
 /** Reads the file that `dynamicConfigFile` names. */

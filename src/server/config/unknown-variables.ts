@@ -7,8 +7,6 @@ import type { Environment } from './java-options.js'
 const others =
   /^ZOO_(CFG_\w+|SERVERS|CONF_DIR|MY_ID|SERVER_ID|LOG_\w+|LOG4J_PROP|USER|DATADIR_AUTOCREATE_DISABLE)$/
 const othersOfConfluent = /^ZOOKEEPER_(SERVERS|SERVER_ID|GROUPS|WEIGHTS)$/
-/** Bitnami's image reads the values of two variables without the prefix from these files. */
-const files = ['ALLOW_ANONYMOUS_LOGIN_FILE', 'JVMFLAGS_FILE']
 /** Variables that may restrict access, and the values with which they don't. */
 const restricting = /AUTH|TLS|SSL|SASL|USER|PASSWORD|ACL/
 const harmless = ['', '0', 'no', 'false', 'none']
@@ -31,6 +29,6 @@ export function rejectUnknown(environment: Environment, names: readonly string[]
         `the variable ${name} is unknown, and may restrict access; expected the keys of zoo.cfg in ZOO_CFG_EXTRA, or no such variable`,
       )
   }
-  const ignored = [...unknown, ...files.filter((name) => environment[name]), ...ofConfluent]
+  const ignored = [...unknown, ...ofConfluent]
   return ignored.map((name) => `the variable ${name} is unknown, and ignored`)
 }
