@@ -20,11 +20,9 @@ export const modelTestOf = (subsystem: string): string => `dist/test/model/${sub
 
 /** The tree and the storage have no model test of their name. These tests use them most. */
 const usersOf: Readonly<Record<string, readonly string[]>> = {
-  tree: ['model/{tree,service/*}', '{scenario,server,storage}/*'],
+  tree: ['{model/tree,scenario/scenarios}', '{server/backup,storage/recovery,storage/snapshot-stream}'],
   storage: [
-    'simulate/{crashes,copied-files}',
-    '{server,server/ensemble}/*',
-    'cli/{backup-verbs,data-tools,stopped-folders}',
+    '{simulate/crashes,server/backup,server/stopped-restoration,server/ensemble/dropped,cli/stopped-folders}',
   ],
 }
 

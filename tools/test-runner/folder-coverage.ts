@@ -5,7 +5,7 @@ export type FileCoverage = Readonly<Record<Measure, { readonly total: number; re
 type Measure = keyof typeof floors
 
 /** Percent, for each core folder. docs/how-zoospec-is-tested.md states them. */
-export const floors = { lines: 95, branches: 90 }
+export const floors = { lines: 98, branches: 93 }
 const measures = ['lines', 'branches'] as const
 
 export const coreFolders = ['election', 'broadcast', 'session', 'watcher', 'acl', 'tree', 'storage']
