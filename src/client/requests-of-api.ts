@@ -14,12 +14,14 @@ export function absolute(path: string, chroot: string, operation: string, isPref
   // A sequential znode's name may be its number alone.
   const problem = pathProblem(isPrefix && path.endsWith('/') ? `${path}0` : path)
   if (problem !== undefined) return wrong(problem)
-  return path === '/' && chroot !== '' ? chroot : chroot + path
+  // CLIENT-27: the server appends the number to a prefix, so the prefix keeps its slash.
+  return path === '/' && chroot !== '' && !isPrefix ? chroot : chroot + path
 }
 
 /** The path as the application has it. What is above the client's root has its full path. */
 export function relative(path: string, chroot: string): string {
-  return path.startsWith(chroot) ? path.slice(chroot.length) || '/' : path
+  if (path === chroot) return '/'
+  return path.startsWith(`${chroot}/`) ? path.slice(chroot.length) : path
 }
 
 export function bytesOf(data: Data, operation: string, path: string): Uint8Array {

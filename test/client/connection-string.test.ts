@@ -1,6 +1,8 @@
 /** The servers of a client, as people write them. */
 import test from 'ava'
 import { readServers } from '../../src/client/connection-string.js'
+import { type Client, connect, ZooKeeperError } from '../../src/runtime/connect.js'
+import { startServer } from '../../src/runtime/embedded-server.js'
 
 test('a connection string may begin with zk:// or zookeeper://', (t) => {
   const expected = readServers('a:2181,[::1]:2182/app')
@@ -53,4 +55,38 @@ test('credentials in a connection string are refused, and not shown', (t) => {
     t.regex(error.message, /can't have credentials.* the option auth: \[{ scheme: 'digest'/)
     t.notRegex(`${error.stack} ${JSON.stringify(error.cause)}`, /secret|ann|123/)
   }
+})
+
+test('CLIENT-27: no call leaves its root', async (t) => {
+  await using server = await startServer()
+  await using outside = await connect(server.address)
+  await outside.create('/app')
+  await using rooted = await connect(`${server.address}/app`)
+  const sequential = { sequential: true }
+  const calls: readonly ((client: Client, path: string) => Promise<unknown>)[] = [
+    (client, path) => client.create(path),
+    (client, path) => client.create(path, '', sequential),
+    (client, path) => client.create(path, '', { ...sequential, ephemeral: true, parents: true }),
+    (client, path) => client.multi([{ create: path, options: sequential }]),
+    async (client, path) => client.at(path).create('/', '', sequential),
+    (client, path) => client.setData(path, 'x'),
+    (client, path) => client.counter(path).add(),
+    (client, path) => client.queue(path).put('x'),
+    (client, path) => client.topic(path).publish('x'),
+    async (client, path) => (await client.join(path, 'one')).leave(),
+    async (client, path) => (await client.semaphore(path, 1)).release(),
+    (client, path) => client.barrier(path, 1),
+    async (client, path) => {
+      await using lock = await client.lead(path)
+      await lock.multi([{ create: path, options: sequential }])
+    },
+  ]
+  const before = await outside.getChildren('/')
+  for (const client of [rooted, outside.at('/app')])
+    for (const call of calls)
+      for (const path of ['/', '/a', '/a/', '/a/b', '', 'a', '//', '/..', '/../b', '/.']) {
+        await call(client, path).catch((error: unknown) => t.true(error instanceof ZooKeeperError))
+        t.deepEqual(await outside.getChildren('/'), before, `${path}: ${String(call)}`)
+      }
+  t.regex((await rooted.create('/', '', sequential)).path, /^\/\d{10}$/)
 })
