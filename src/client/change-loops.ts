@@ -1,5 +1,5 @@
 /** The client's loops: over the events of watched znodes, over the newest values of one, and over the client's states. */
-import { callOptions, checkOptions } from './check-options.js'
+import { checkOptions, waitOptions } from './check-options.js'
 import type { Call, ClientState, WatchEvent, Znode } from './client-types.js'
 import { EventLoop, type WatchOptions } from './event-loop.js'
 import { Latest } from './latest.js'
@@ -23,7 +23,7 @@ export class ChangeLoops implements LoopHost {
 
   /** The state now, then each newer one. */
   async *states(call: Call): AsyncGenerator<ClientState, void> {
-    checkOptions('states', undefined, call, callOptions)
+    checkOptions('states', undefined, call, waitOptions)
     const { signal } = call
     const latest = new Latest()
     this.shared.states.add(latest)

@@ -1,4 +1,6 @@
 /** Refuses options that would be ignored or misread without a word: JavaScript has no compiler that finds them. */
+import { closest } from '../text/nearest-name.js'
+import type { Call } from './client-types.js'
 import { ZooKeeperError } from './zookeeper-error.js'
 
 /** An option's values: `is` accepts them, and `text` completes "it is ...". */
@@ -8,11 +10,20 @@ export interface OptionKind {
 }
 
 /** The options of a call, by name. */
-export type Options = Readonly<Record<string, OptionKind>>
+export type Options = Readonly<Record<string, OptionKind>> & { readonly [isOpen]?: true }
+
+const isOpen = Symbol('isOpen')
+
+/** Options that may come with the program's own fields, or be any value that a callback gets. Only misspelled names are refused. */
+export const amongOthers = (known: Options): Options => ({ ...known, [isOpen]: true })
 
 const highestTtl = 0xff_ffff_ffff
 
-export const flag: OptionKind = { text: 'true or false', is: (value) => typeof value === 'boolean' }
+/** The text "false" would count as true, so no text is a flag. */
+export const flag: OptionKind = {
+  text: 'true or false',
+  is: (value) => typeof value === 'boolean' || value === null || value === 0 || value === 1,
+}
 
 export const signal: OptionKind = {
   text: 'an AbortSignal, such as AbortSignal.timeout(5000)',
@@ -34,13 +45,25 @@ const acl: OptionKind = { text: 'a list', is: () => true }
 
 export const callOptions: Options = { signal }
 export const retryOptions: Options = { idempotent: flag, signal }
-export const watchOptions: Options = { recursive: flag, signal }
+export const waitOptions = amongOthers(callOptions)
+export const watchOptions = amongOthers({ recursive: flag, signal })
 export const versionedOptions: Options = { version, signal }
 export const deletionOptions: Options = { version, recursive: flag, signal }
 const modes = { ephemeral: flag, sequential: flag, container: flag, ttl, acl }
 export const creationOptions: Options = { ...modes, parents: flag, signal }
-/** A part of `multi` can't be cancelled alone, and its parents are parts of their own. */
-export const partCreationOptions: Options = modes
+/** The parents of a part of `multi` are parts of their own. Its signal has no effect, since it can't be cancelled alone. */
+export const partCreationOptions: Options = { ...modes, signal }
+/** Callbacks get null for "no error", and the name of a process's signal in a field `signal`. */
+const endingOptions = amongOthers({
+  signal: { ...signal, is: (value) => signal.is(value) || value === null || typeof value === 'string' },
+})
+
+/** The options of `release` and `leave`, which programs also use as callbacks and as handlers of signals. */
+export function endingCall(operation: string, path: string | undefined, argument: unknown): Call {
+  const options = (argument ?? {}) as Call
+  checkOptions(operation, path, options, endingOptions)
+  return options.signal instanceof AbortSignal ? { signal: options.signal } : {}
+}
 
 /** @throws ZooKeeperError that names the option, or says that options are an object */
 export function checkOptions(
@@ -58,14 +81,21 @@ export function optionProblem(options: unknown, known: Options): string | undefi
   const names = Object.keys(known)
   if (options instanceof AbortSignal) return 'options are an object, such as { signal }'
   if (typeof options !== 'object' || options === null)
-    return `options are an object, such as { ${names[0]!} }`
+    return known[isOpen] && options !== null ? undefined : `options are an object, such as { ${names[0]!} }`
   for (const [name, value] of Object.entries(options)) {
     const kind = Object.hasOwn(known, name) ? known[name] : undefined
-    if (kind === undefined) return `there is no option ${name}; there are ${names.join(', ')}`
+    if (kind === undefined) {
+      if (known[isOpen] && !names.some((each) => !(each in options) && isMisspelling(name, each))) continue
+      return `there is no option ${name}; there are ${names.join(', ')}`
+    }
     if (value !== undefined && !kind.is(value)) return `${name} is ${kind.text}, not ${shown(value)}`
   }
   return undefined
 }
+
+/** Short names allow one slip only: two would make `path` a misspelling of `auth`. */
+const isMisspelling = (name: string, option: string): boolean =>
+  closest(name.replaceAll(/[-_]/g, ''), [option], option.length < 8 ? 1 : 2) !== undefined
 
 /** A value as people write it. Objects may have secrets. */
 export function shown(value: unknown): string {

@@ -1,14 +1,16 @@
-/** The options of `connect`, of which none is ignored. */
-import { flag, optionProblem, type OptionKind, type Options, signal } from './check-options.js'
+/** The options of `connect`, which are often part of a program's whole configuration. */
+import { amongOthers, flag, optionProblem, type OptionKind, signal } from './check-options.js'
 
 const object: OptionKind = {
   text: 'an object',
   is: (value) => typeof value === 'object' && value !== null && !Array.isArray(value),
 }
 
+/** Numbers from the environment are texts. */
 const wholeNumber = (unit: string): OptionKind => ({
   text: `a number of ${unit} from 1 to 2147483647`,
-  is: (value) => typeof value === 'number' && value >= 1 && value <= 0x7fff_ffff,
+  is: (value) =>
+    ['number', 'string'].includes(typeof value) && Number(value) >= 1 && Number(value) <= 0x7fff_ffff,
 })
 
 const isData = (value: unknown): boolean => typeof value === 'string' || value instanceof Uint8Array
@@ -31,17 +33,19 @@ const session: OptionKind = {
   },
 }
 
-const known: Options = {
+const known = amongOthers({
   signal,
   sessionTimeout: wholeNumber('milliseconds'),
   readOnly: flag,
   keepProcessAlive: flag,
   auth: identities,
-  sasl: object,
-  tls: object,
+  // Programs write `sasl: username && { username, password }`.
+  sasl: { ...object, is: (value) => !value || object.is(value) },
+  // True stands for Node's defaults.
+  tls: { ...object, is: (value) => value === true || object.is(value) },
   maxBuffer: wholeNumber('bytes'),
   session,
-}
+})
 
 /** The same options. @throws TypeError that names the one that can't be read */
 export function checkedOptions<Options>(options: Options): Options {

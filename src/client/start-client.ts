@@ -36,12 +36,12 @@ export async function startClient(
   const {
     signal,
     sessionTimeout = 10_000,
-    maxBuffer = 0xfffff,
     auth = [],
     readOnly = false,
     keepProcessAlive = false,
     session,
   } = options
+  const maxBuffer = Number(options.maxBuffer ?? 0xfffff)
   signal?.throwIfAborted()
   let hasConnected = false
   let welcome!: () => void
@@ -80,10 +80,10 @@ export async function startClient(
       watches: () => watched.paths(),
     },
     {
-      timeout: sessionTimeout,
+      timeout: Number(sessionTimeout),
       servers,
       maxBuffer,
-      readOnly,
+      readOnly: Boolean(readOnly),
       authentication,
       identities: auth.map(({ scheme, credentials }) => ({ scheme, credentials: Buffer.from(credentials) })),
       ...(session === undefined ? {} : { session }),

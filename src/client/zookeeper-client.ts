@@ -138,9 +138,7 @@ export class ZooKeeperClient implements RecipeClient {
     const request = creationOf(path, data, options, this.chroot)
     const create = (): Promise<Result> => this.send('create', path, request, options)
     const result = (await this.traced('create', path, () =>
-      options.parents === true
-        ? withParents(this.asking('create', options), request, path, create)
-        : create(),
+      options.parents ? withParents(this.asking('create', options), request, path, create) : create(),
     )) as ResultOf<'create2'>
     return { path: this.relative(result.path), stat: result.stat }
   }

@@ -40,7 +40,7 @@ export interface ConnectOptions extends OptionsOfAnyHost {
 export async function connect(servers: string, options: ConnectOptions = {}): Promise<Client> {
   const { addresses, chroot } = readServers(servers)
   const { sasl, tls } = checkedOptions(options)
-  const authentication = sasl && (await authenticationBy(sasl))
+  const authentication = sasl ? await authenticationBy(sasl) : undefined
   const target = { servers: addresses.length, chroot, authentication }
   return startClient(new SocketHost(addresses, tls), target, options)
 }

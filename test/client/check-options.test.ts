@@ -1,7 +1,7 @@
 /** Options that would be ignored are refused, since JavaScript has no compiler that finds them. */
 import test from 'ava'
 import type { Operation } from '../../src/client/client-types.js'
-import { connect } from '../../src/runtime/connect.js'
+import { type Client, connect } from '../../src/runtime/connect.js'
 import { startServer } from '../../src/runtime/embedded-server.js'
 
 test('a version or a signal without its name, and an unknown option, are refused', async (t) => {
@@ -36,7 +36,8 @@ test('a connection string and a timeout of the wrong type are refused at once', 
     [AbortSignal.timeout(9), /options are an object, such as { signal }/],
     [{ auth: {} }, /auth is a list, such as .* not an object/],
     [{ auth: [{ scheme: 'digest' }] }, /auth is a list/],
-    [{ tls: true }, /tls is an object, not true/],
+    [{ tls: 'on' }, /tls is an object, not "on"/],
+    [{ servers: 'a', session_timeout: 9 }, /there is no option session_timeout/],
     [{ session: { id: 7 } }, /session is { id, password }/],
   ]
   for (const [options, message] of wrong)
@@ -102,4 +103,67 @@ test('the password of a session stays out of logs', async (t) => {
   t.is(password.length, 16)
   for (const logged of [client, client.session, member]) t.notRegex(inspect(logged, { depth: 9 }), /password/)
   t.regex(inspect(client), /^Client \{ state: 'connected', session: 0x[\da-f]+ \}$/)
+})
+
+test('connect takes the whole configuration of a program', async (t) => {
+  await using server = await startServer()
+  const config = { servers: server.address, path: '/app', retries: 3, sessionTimeout: 8000 }
+  const fromEnvironment = { sessionTimeout: '8000', maxBuffer: '65536', sasl: '', readOnly: 0 }
+  for (const options of [config, fromEnvironment as never]) {
+    await using client = await connect(config.servers, options)
+    t.is(client.session.timeout, 8000)
+  }
+  // `map` passes the index as options.
+  for (const client of await Promise.all(
+    [server.address].map(connect as (servers: string) => Promise<Client>),
+  ))
+    await client.close()
+})
+
+test('release and leave take whatever a callback gets, and refuse a misspelled signal', async (t) => {
+  await using server = await startServer()
+  await using client = await connect(server.address)
+  const holders = [
+    () => client.lock('/held'),
+    () => client.lead('/held'),
+    () => client.semaphore('/leases', 1),
+    () => client.barrier('/start', 1),
+    () =>
+      client
+        .queue('/jobs')
+        .put('x')
+        .then(() => client.queue('/jobs').take()),
+  ]
+  const passed = ['SIGTERM', 0, null, [1], new Event('abort'), new Error('x'), { code: 0, signal: 'SIGINT' }]
+  for (const argument of passed) {
+    for (const hold of holders) {
+      const held = await hold()
+      await t.throwsAsync(held.release({ singal: 1 } as never), { message: /there is no option singal/ })
+      await Promise.resolve(argument).then(held.release.bind(held))
+      t.false(held.isHeld)
+    }
+    const member = await client.join('/group', 'one')
+    await t.throwsAsync(member.leave({ singal: 1 } as never), { message: /there is no option singal/ })
+    await Promise.resolve(argument).then(member.leave.bind(member))
+    t.is(await client.exists('/group/one'), null)
+  }
+})
+
+test('parts of multi, and the options of calls that wait, may have fields of the program', async (t) => {
+  await using server = await startServer()
+  await using client = await connect(server.address)
+  const context = { signal: new AbortController().signal, user: 'ann' }
+  const steps = [
+    { create: '/a', label: 'make a', check: true, version: 7, options: { signal: context.signal } },
+    { create: undefined, setData: '/a', data: 'x', date: 1, options: { undo: true } },
+    { check: '/a', version: 1, data: 'x' },
+  ]
+  t.is((await client.multi(steps as unknown as Operation[])).length, 3)
+  t.is((await client.states(context).next()).value, 'connected')
+  await client.queue('/jobs').put('x')
+  t.true((await client.queue('/jobs').take(context)).isHeld)
+  await (await client.topic('/news').subscribe(context)).return()
+  const event = client.watch('/a', context).next()
+  await client.setData('/a', 'y')
+  t.like((await event).value, { path: '/a' })
 })

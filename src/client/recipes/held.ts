@@ -1,5 +1,5 @@
 /** What a client holds while its session exists: a lock, a place, an item. */
-import { callOptions, checkOptions } from '../check-options.js'
+import { endingCall } from '../check-options.js'
 import type { Call, Lease, Session } from '../client-types.js'
 import { untilGone } from './until-gone.js'
 
@@ -27,8 +27,11 @@ export class Held {
   }
 
   /** Resolves when another client can have it, at the latest when its session is gone. Does nothing after the first call. */
-  async release(call: Call = {}): Promise<void> {
-    checkOptions('release', undefined, call, callOptions)
+  release(): Promise<void>
+  /** The signal ends the wait, and the release runs on. */
+  release(call?: Call): Promise<void>
+  async release(argument?: unknown): Promise<void> {
+    const call = endingCall('release', undefined, argument)
     this.releasing.abort()
     await untilGone(this.remove(), this.session, call)
   }

@@ -1,5 +1,5 @@
 /** A lock that Curator's `InterProcessMutex` and kazoo's `Lock` can share (LOCK-10 to LOCK-50). */
-import { callOptions, checkOptions } from '../check-options.js'
+import { callOptions, checkOptions, type Options } from '../check-options.js'
 import type { Call, Data, Operation, Results } from '../client-types.js'
 import { orNull } from '../result-of.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
@@ -73,7 +73,7 @@ export interface LockedCall extends Call {
   readonly lock?: Lock | undefined
 }
 
-export const lockedOptions = {
+export const lockedOptions: Options = {
   lock: { text: 'what lock or lead has resolved to', is: (value: unknown) => value instanceof Lock },
   ...callOptions,
 }

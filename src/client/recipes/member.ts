@@ -1,5 +1,5 @@
 /** Membership in a group, kept over sessions (MEMBERSHIP-10 to MEMBERSHIP-33). */
-import { callOptions, checkOptions } from '../check-options.js'
+import { callOptions, checkOptions, endingCall } from '../check-options.js'
 import type { Call, Data, Session, Stat } from '../client-types.js'
 import { onAbort, orAborted } from '../or-aborted.js'
 import { bytesOf } from '../requests-of-api.js'
@@ -106,8 +106,11 @@ export class Member {
    * MEMBERSHIP-20: resolves when the client is no longer listed, at the latest when its session is gone. Does nothing after the first
    * call.
    */
-  async leave(call: Call = {}): Promise<void> {
-    checkOptions('leave', this.path, call, callOptions)
+  leave(): Promise<void>
+  /** The signal ends the wait, and the member leaves all the same. */
+  leave(call?: Call): Promise<void>
+  async leave(argument?: unknown): Promise<void> {
+    const call = endingCall('leave', this.path, argument)
     if (this.leaving.signal.aborted) return
     this.leaving.abort()
     this.stopListening()

@@ -1,6 +1,6 @@
 /** A queue whose items are handled by one client at a time, until one has finished them (QUEUE-10 to QUEUE-24). */
 import type { Call, Data, Session } from '../client-types.js'
-import { callOptions, checkOptions } from '../check-options.js'
+import { callOptions, checkOptions, waitOptions } from '../check-options.js'
 import { type Effect, ZooKeeperError } from '../zookeeper-error.js'
 import { childOf } from './contenders.js'
 import type { FreeItem } from './free-items.js'
@@ -60,7 +60,7 @@ export class Queue {
 
   /** Waits for an item that nobody handles, the oldest first. */
   async take(call: Call = {}): Promise<Item> {
-    checkOptions('take', this.folder, call, callOptions)
+    checkOptions('take', this.folder, call, waitOptions)
     const { signal } = call
     const { client } = this
     for (;;) {

@@ -1,6 +1,6 @@
 /** Events that each reader sees, from the time when it began to read (TOPIC-10 to TOPIC-24). */
 import type { Call, Data, Session } from '../client-types.js'
-import { callOptions, checkOptions } from '../check-options.js'
+import { checkOptions, waitOptions } from '../check-options.js'
 import { onAbort } from '../or-aborted.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { childOf } from './contenders.js'
@@ -45,7 +45,7 @@ export class Topic {
    * some, and ends with the client.
    */
   async subscribe(call: Call = {}): Promise<AsyncGenerator<Buffer | null, void>> {
-    checkOptions('subscribe', this.folder, call, callOptions)
+    checkOptions('subscribe', this.folder, call, waitOptions)
     const { signal } = call
     const reader = new Reader(this.client, this.folder, this.newId)
     await reader.join(call)
