@@ -11,6 +11,8 @@ export interface Asked {
   /** As the application gave it, without the chroot. */
   readonly path?: string | undefined
   readonly request: Request
+  /** LOCK-23: the write creates a mark, so a second copy of it has no effect. */
+  readonly isMarked?: boolean | undefined
   readonly done: (outcome: Reply | ZooKeeperError) => void
 }
 
@@ -43,12 +45,16 @@ const longestXid = 0x7fff_ffff
 
 const isRead = ({ request }: Asked): boolean => reads.has(request.op)
 
+const isRepeatable = (asked: Asked): boolean => isRead(asked) || asked.isMarked === true
+
 /** CLIENT-72: whether a read-only server answers it, too. */
 export const isForEveryServer = (asked: Asked): boolean => isRead(asked) && asked.request.op !== 'sync'
 
 export class RequestQueue {
   private readonly waiting = new Set<Asked>()
   private readonly sent = new Fifo<Sent>()
+  /** Marked writes that may have taken effect on an earlier connection, with the newest zxid before their first copy. */
+  private readonly repeated = new WeakMap<Asked, bigint>()
   /** CLIENT-37: the last one, over all connections. */
   private xid = 0
 
@@ -61,21 +67,29 @@ export class RequestQueue {
     return this.waiting.delete(asked)
   }
 
-  /** Sends what waits and is due, in its order (CLIENT-30). @param write returns why a request can't be sent */
+  /**
+   * Sends what waits and is due, in its order (CLIENT-30).
+   * @param holdsMarked whether a marked write waits, and all requests behind it
+   * @param write returns why a request can't be sent
+   * @returns whether a marked write was held back
+   */
   send(
     now: number,
     seen: bigint,
     isDue: (asked: Asked) => boolean,
+    holdsMarked: () => boolean,
     write: (xid: number, request: Request) => string | undefined,
-  ): void {
+  ): boolean {
     for (const asked of this.waiting) {
       if (!isDue(asked)) continue
+      if (asked.isMarked && holdsMarked()) return true
       this.waiting.delete(asked)
       this.xid = (this.xid % longestXid) + 1
       const hint = write(this.xid, asked.request)
       if (hint === undefined) this.sent.push({ asked, xid: this.xid, sentAt: now, seen })
-      else asked.done(new ZooKeeperError('BadArguments', asked.operation, { path: asked.path, hint }))
+      else asked.done(failure('BadArguments', asked, this.repeated.has(asked) ? 'unknown' : 'none', hint))
     }
+    return false
   }
 
   /** The request that the next answer belongs to; undefined if it has another xid (CLIENT-35). */
@@ -90,11 +104,11 @@ export class RequestQueue {
   /** CLIENT-32, CLIENT-33: the connection has ended. */
   lose(): void {
     const [sent, waiting] = [this.takeSent(), this.takeWaiting()]
-    const reads = sent.map(({ asked }) => asked).filter(isRead)
-    for (const asked of [...reads, ...waiting]) this.waiting.add(asked)
+    const again = sent.map(({ asked }) => asked).filter(isRepeatable)
+    for (const asked of [...again, ...waiting]) this.waiting.add(asked)
     for (const { asked, seen } of sent) {
-      if (isRead(asked)) continue
-      asked.done(lostBy(failure('ConnectionLoss', asked, 'unknown'), { request: asked.request, seen }))
+      if (!isRepeatable(asked)) asked.done(unanswered(asked, seen))
+      else if (asked.isMarked && !this.repeated.has(asked)) this.repeated.set(asked, seen)
     }
   }
 
@@ -103,23 +117,25 @@ export class RequestQueue {
     for (const asked of this.waiting) {
       if (isRead(asked)) continue
       this.waiting.delete(asked)
-      const { request } = asked
-      asked.done(lostBy(failure('SessionExpired', asked, 'none'), { request, seen: undefined }))
+      const seen = this.repeated.get(asked)
+      if (seen !== undefined) asked.done(unanswered(asked, seen))
+      else asked.done(lostBy(failure('SessionExpired', asked, 'none'), { request: asked.request, seen }))
     }
   }
 
   /** CLIENT-18, CLIENT-50: the client is closed. @param refusal why the server refuses its identity */
   failAll(code: 'SessionExpired' | 'AuthFailed', refusal?: string): void {
     const [sent, waiting] = [this.takeSent(), this.takeWaiting()]
-    for (const { asked } of sent) {
-      // A server handles nothing after an identity that it refuses.
-      const isUnknown = code !== 'AuthFailed' && !isRead(asked)
+    const fail = (asked: Asked, isUnknown: boolean, hint: string | undefined): void =>
       asked.done(
-        isUnknown ? failure('ConnectionLoss', asked, 'unknown') : failure(code, asked, 'none', refusal),
+        isUnknown || this.repeated.has(asked)
+          ? failure('ConnectionLoss', asked, 'unknown')
+          : failure(code, asked, 'none', hint),
       )
-    }
-    const hint = code === 'SessionExpired' ? 'the client is closed' : refusal
-    for (const asked of waiting) asked.done(failure(code, asked, 'none', hint))
+    // A server handles nothing after an identity that it refuses.
+    for (const { asked } of sent) fail(asked, code !== 'AuthFailed' && !isRead(asked), refusal)
+    for (const asked of waiting)
+      fail(asked, false, code === 'SessionExpired' ? 'the client is closed' : refusal)
   }
 
   private takeSent(): readonly Sent[] {
@@ -135,8 +151,11 @@ export class RequestQueue {
   }
 }
 
+const unanswered = (asked: Asked, seen: bigint): ZooKeeperError =>
+  lostBy(failure('ConnectionLoss', asked, 'unknown'), { request: asked.request, seen })
+
 function failure(
-  code: 'ConnectionLoss' | 'SessionExpired' | 'AuthFailed',
+  code: ZooKeeperError['code'],
   { operation, path }: Asked,
   effect: 'none' | 'unknown',
   hint?: string,

@@ -22,7 +22,7 @@ export async function resultOf(
 
 function replyTo(
   connection: SessionConnection,
-  { operation, path, request }: Omit<Asked, 'done'>,
+  { operation, path, request, isMarked }: Omit<Asked, 'done'>,
   signal: AbortSignal | undefined,
 ): Promise<Reply> {
   return new Promise((resolve, reject) => {
@@ -32,7 +32,7 @@ function replyTo(
       if (outcome instanceof ZooKeeperError) reject(outcome)
       else resolve(outcome)
     }
-    const asked: Asked = { operation, path, request, done }
+    const asked: Asked = { operation, path, request, isMarked, done }
     if (signal !== undefined)
       ended = onAbort(signal, () => {
         connection.cancel(asked)

@@ -62,6 +62,8 @@ export class SessionConnection implements SessionContext, LoginHost {
   private traffic = new KeepAlive(0)
   /** When the newest of the answered requests was sent. */
   private answeredSince = 0
+  /** Whether a marked write waits for the answer to a ping. */
+  private awaitsLease = false
   private readonly login: ServerLogin
   private readonly search: WritableSearch
   private readonly limit: LengthLimit
@@ -154,6 +156,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.isOpen = false
     const isWelcome = !machine.matches(this.state, 'greeting') && !this.login.isPending
     this.login.forget()
+    this.awaitsLease = false
     if (!isWelcome) this.failure = `${this.host.server ?? 'a server'}: ${why}`
     const wasConnected = this.isConnected || this.isReadOnly
     this.step({ type: 'LOST' })
@@ -227,13 +230,26 @@ export class SessionConnection implements SessionContext, LoginHost {
   private sendSome(isDue: (asked: Asked) => boolean): void {
     if (this.login.isPending) return
     const now = this.host.now()
-    this.requests.send(now, this.lastZxid, isDue, (xid, request) => {
+    const isHeld = this.requests.send(now, this.lastZxid, isDue, this.hasNoLease, (xid, request) => {
       writeRequest(this.writer, xid, request)
       const frame = this.writer.take()
       const hint = this.limit.refuses(request, frame.length - 4)
       if (hint === undefined) this.send(frame, now)
       return hint
     })
+    if (!isHeld || this.awaitsLease) return
+    this.awaitsLease = true
+    this.ping()
+  }
+
+  /** COUNTER-13: after a pause the session may have ended. A marked write would then be lost together with its mark. */
+  private readonly hasNoLease = (): boolean => this.isConnected && !this.lease.isValid
+
+  private readPing(): void {
+    this.renewLease(this.traffic.answered())
+    if (!this.awaitsLease) return
+    this.awaitsLease = false
+    this.sendWaiting()
   }
 
   failWrites(): void {
@@ -329,7 +345,7 @@ export class SessionConnection implements SessionContext, LoginHost {
     if (xid === saslXid) return this.login.answered(err, reader)
     if (xid === Xid.auth) return err === 0 ? undefined : this.refused()
     if (zxid > this.lastZxid) this.lastZxid = zxid
-    if (xid === Xid.ping) return this.renewLease(this.traffic.answered())
+    if (xid === Xid.ping) return this.readPing()
     if (xid < 0) return
     const { oldest } = this.requests
     if (oldest?.xid !== xid) return this.giveUp() // CLIENT-35

@@ -38,7 +38,7 @@ import { withParents } from './create-parents.js'
 import { deleteTree } from './delete-tree.js'
 import { withJson } from './json.js'
 import { hadNoEffect } from './lost-writes.js'
-import type { RecipeClient } from './recipes/recipe-client.js'
+import { isMarked, type MarkedCall, type RecipeClient } from './recipes/recipe-client.js'
 import { canChangeEphemerals } from './own-ephemerals.js'
 import { partOf } from './parts-of-multi.js'
 import { absolute, aclOf, bytesOf, creationOf, relative } from './requests-of-api.js'
@@ -280,10 +280,11 @@ export class ZooKeeperClient implements RecipeClient {
     operation: string,
     path: string | undefined,
     request: Asked,
-    { signal }: Call,
+    call: MarkedCall,
   ): Promise<ResultOf<Asked['op']>> {
     const { connection, holding, ephemerals } = this.shared
-    const send = (): Promise<Result> => resultOf(connection, { operation, path, request }, signal)
+    const send = (): Promise<Result> =>
+      resultOf(connection, { operation, path, request, isMarked: call[isMarked] }, call.signal)
     const result = holding(canChangeEphemerals(request) ? ephemerals.around(request, send) : send())
     return result as Promise<ResultOf<Asked['op']>>
   }

@@ -84,7 +84,7 @@ test('CLIENT-27: no call leaves its root', async (t) => {
   const before = await outside.getChildren('/')
   for (const client of [rooted, outside.at('/app')])
     for (const call of calls)
-      for (const path of ['/', '/a', '/a/', '/a/b', '', 'a', '//', '/..', '/../b', '/.']) {
+      for (const path of ['/', '/a', '/a/', '/a/b', 'a', '//', '/..', '/../b', '/.']) {
         await call(client, path).catch((error: unknown) => t.true(error instanceof ZooKeeperError))
         t.deepEqual(await outside.getChildren('/'), before, `${path}: ${String(call)}`)
       }

@@ -5,7 +5,6 @@
 import test from 'ava'
 import type { Call } from '../../src/client/client-types.js'
 import { Lock } from '../../src/client/recipes/lock.js'
-import { MarkedWrites } from '../../src/client/recipes/marked-writes.js'
 import type { Client } from '../../src/client/recipes/client.js'
 import { drawSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
@@ -57,8 +56,7 @@ async function careless(client: Client, folder: string, { signal }: Call) {
     const ahead = children[children.indexOf(own.path.slice(folder.length + 1)) - 1]
     if (ahead !== undefined)
       for await (const znode of client.watchData(`${folder}/${ahead}`, { signal })) if (znode === null) break
-    const writes = new MarkedWrites(client, folder, () => String(own.stat.czxid))
-    return new Lock(client, own.path, own.stat.czxid, writes, () => client.delete(own.path))
+    return new Lock(client, own.path, own.stat.czxid, () => client.delete(own.path))
   } catch (error) {
     await client.delete(own.path)
     throw error

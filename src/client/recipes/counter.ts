@@ -106,7 +106,7 @@ export class Counter {
   /** @returns whether it took effect; if not, it was lost, or somebody else was faster */
   private async write(writes: MarkedWrites, changes: readonly Operation[], call: Call): Promise<boolean> {
     try {
-      return (await writes.write(changes, call)) !== null
+      return await writes.write(changes, call)
     } catch (error) {
       const isOwn = error instanceof ZooKeeperError && (error.path ?? this.path) === this.path
       if (isOwn && ['BadVersion', 'NoNode'].includes(error.code)) return false

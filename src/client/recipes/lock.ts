@@ -7,22 +7,26 @@ import { contend } from './contend.js'
 import { childOf, type ContenderKind, contendersIn, isReader, lastAhead, nameEnds } from './contenders.js'
 import { Held } from './held.js'
 import { lostResults } from './lost-results.js'
-import { MarkedWrites } from './marked-writes.js'
 import type { OwnZnode } from './own-znode.js'
-import type { RecipeClient } from './recipe-client.js'
+import { isMarked, type MarkedCall, type RecipeClient } from './recipe-client.js'
+import { tryDelete } from './try-delete.js'
 
 /** A lock that the client holds (LOCK-21, LOCK-24, LOCK-30). */
 export class Lock extends Held {
-  /** @param writes those that are made through the lock */
+  private writes = 0
+  /** One for each write whose mark may exist. It resolves when the mark is gone. */
+  private readonly marks: Set<Promise<void>>
+
   constructor(
     private readonly client: RecipeClient,
     private readonly znode: string,
     /** LOCK-20: greater than that of each earlier holder. */
     readonly token: bigint,
-    private readonly writes: MarkedWrites,
     remove: () => Promise<void>,
   ) {
-    super(client.session, () => writes.end(remove))
+    const marks = new Set<Promise<void>>()
+    super(client.session, async () => void (await Promise.all([remove(), ...marks])))
+    this.marks = marks
   }
 
   /** @hidden The check of LOCK-23, for a client that may have another root. */
@@ -35,31 +39,63 @@ export class Lock extends Held {
 
   /**
    * LOCK-23: like the client's `multi`, but once, even if its answer is lost, and without effect if the lock is lost. It then rejects with
-   * NoNode. Calls at the same time are sent one after the other.
+   * NoNode.
    */
   async multi<const Operations extends readonly Operation[]>(
     operations: Operations,
     call: Call = {},
   ): Promise<Results<Operations>> {
     checkOptions('multi', undefined, call, callOptions)
-    const fenced = [{ check: this.znode }, ...operations]
-    return this.writes.inTurn(async () => {
-      for (;;) {
-        const written = await this.writes.write(fenced, call)
-        if (written === null) continue
-        const results =
-          'results' in written
-            ? written.results.slice(1, -1)
-            : await lostResults(this.client, operations, written.zxid, call)
-        return results as unknown as Results<Operations>
-      }
-    }, call)
+    const mark = `${this.znode.slice(0, this.znode.lastIndexOf('/'))}/_mark-${this.token.toString(36)}-${this.writes++}`
+    const written = this.write(mark, operations, call)
+    // The deletion is sent before the program's next call, so the program never lists the mark.
+    const unmarked = written
+      .then(
+        () => this.unmark(mark),
+        (error: unknown) => (isRefusal(error) ? undefined : this.unmark(mark)),
+      )
+      .finally(() => this.marks.delete(unmarked))
+    this.marks.add(unmarked)
+    return (await written) as Results<Operations>
+  }
+
+  /** CLIENT-30: nothing is awaited before the request, or later calls would overtake it. */
+  private async write(
+    mark: string,
+    operations: readonly Operation[],
+    { signal }: Call,
+  ): Promise<readonly unknown[]> {
+    const { client, znode } = this
+    const fenced = [{ create: mark, options: { ephemeral: true } }, { check: znode }, ...operations]
+    const marked: MarkedCall = { signal, [isMarked]: true }
+    try {
+      return (await client.multi(fenced, marked)).slice(2)
+    } catch (error) {
+      if (!(error instanceof ZooKeeperError)) throw error
+      const isOfMark = error.path === mark
+      if (isOfMark && error.code === 'NodeExists') return lostResults(client, operations, mark, { signal })
+      // Either the folder is gone, or the session has ended before the write.
+      if ((isOfMark && error.code === 'NoNode') || (await client.hadNoEffect(error, { signal })))
+        throw new ZooKeeperError('NoNode', 'multi: check', { path: znode })
+      throw error
+    }
+  }
+
+  private async unmark(mark: string): Promise<void> {
+    const { client, session } = this
+    try {
+      while (!(await tryDelete(client, mark, session)));
+    } catch {
+      // The mark ends with the session.
+    }
   }
 
   override toJSON(): object {
     return { ...super.toJSON(), token: String(this.token) }
   }
 }
+
+const isRefusal = (error: unknown): boolean => error instanceof ZooKeeperError && error.effect === 'none'
 
 interface LockContender {
   readonly kind: ContenderKind
@@ -114,13 +150,9 @@ function contendForLock(
     const place = await queueUp(client, folder, own, signal, waits)
     if (place === null) return null
     const { path, token } = place
-    const writes = new MarkedWrites(client, marksBeside(folder), newId, folder)
-    return new Lock(client, path, token, writes, () => own.remove(path))
+    return new Lock(client, path, token, () => own.remove(path))
   })
 }
-
-/** LOCK-23: Curator lists each child of the lock's folder as a client that holds the lock or waits. */
-const marksBeside = (folder: string): string => (folder === '/' ? folder : `${folder}-marks`)
 
 async function queueUp(
   client: RecipeClient,

@@ -5,17 +5,18 @@ import { childOf } from './contenders.js'
 import type { RecipeClient } from './recipe-client.js'
 import { bySequence } from './sequence.js'
 
-/** @param zxid that of the transaction. Throws, with the effect `done`, if somebody has changed a znode since, so that its result is lost. */
+/** @param mark the znode that the transaction has created for this. Throws, with the effect `done`, if somebody has changed a znode since, so that its result is lost. */
 export async function lostResults(
   client: RecipeClient,
   operations: readonly Operation[],
-  zxid: bigint,
+  mark: string,
   call: Call,
 ): Promise<readonly (CreatedTogether | Stat | null)[]> {
   const lost = (path: string): never => {
     const hint = 'it took effect, but its answer is lost, and the znode has been changed since'
     throw new ZooKeeperError('ConnectionLoss', 'multi', { path, effect: 'done', hint })
   }
+  const zxid = (await client.exists(mark, call))?.czxid ?? lost(mark)
   const changed = operations.map(({ setData }) => setData)
   const created = new Map<string, string[]>()
   const results: (CreatedTogether | Stat | null)[] = []

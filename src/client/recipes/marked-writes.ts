@@ -1,7 +1,7 @@
 /** Writes that take effect once, even if an answer is lost (COUNTER-11 to COUNTER-13). */
-import type { Call, CreatedTogether, Data, Operation, Stat } from '../client-types.js'
+import type { Call, Data, Operation } from '../client-types.js'
 import { orAborted } from '../or-aborted.js'
-import { hasCode, ZooKeeperError } from '../zookeeper-error.js'
+import { ZooKeeperError } from '../zookeeper-error.js'
 import { childOf } from './contenders.js'
 import { createFolder } from './create-folder.js'
 import type { RecipeClient } from './recipe-client.js'
@@ -16,11 +16,6 @@ interface Mark {
   turn: bigint
 }
 
-/** A write that took effect: its results, with the mark's as the last, or its zxid if the answer was lost. */
-export type Written =
-  | { readonly results: readonly (CreatedTogether | Stat | null)[] }
-  | { readonly zxid: bigint }
-
 /** A call that may depend on a lock (LOCK-23). */
 interface FencedCall extends Call {
   readonly lock?: { checkFrom(client: RecipeClient): { readonly check: string } } | undefined
@@ -34,25 +29,21 @@ export class MarkedWrites {
   /** How many znodes it has created. */
   added = 0
 
-  /**
-   * @param folder where the mark is
-   * @param spare where the mark is if the client may not create znodes in `folder`
-   */
+  /** @param folder where the mark is */
   constructor(
     private readonly client: RecipeClient,
-    private folder: string,
+    private readonly folder: string,
     private readonly newId: () => string,
-    private readonly spare = folder,
   ) {}
 
   /** Runs a task that writes when the earlier ones have ended. The signal ends the wait, too. */
   inTurn<Result>(task: () => Promise<Result>, { signal }: Call = {}): Promise<Result> {
-    this.tasks++
-    const run = (): Promise<Result> => {
+    const run = async (): Promise<Result> => {
       signal?.throwIfAborted()
       return task()
     }
-    const result = this.last.then(run).finally(() => this.tasks--)
+    // Without earlier tasks it begins at once, before a release of its lock that is called next.
+    const result = (this.tasks++ === 0 ? run() : this.last.then(run)).finally(() => this.tasks--)
     this.last = result.catch(() => {})
     return orAborted(result, signal)
   }
@@ -74,14 +65,6 @@ export class MarkedWrites {
     }
   }
 
-  /** Ends what the writes belong to, after them. Later ones must fail by themselves. */
-  end(remove: () => Promise<void>): Promise<void> {
-    return this.inTurn(async () => {
-      void this.drop()
-      await remove()
-    })
-  }
-
   /** Creates a sequential znode in the folder, once, and only under the lock if there is one. If it rejects, `effect` says whether the znode may be there. */
   async add(prefix: string, data: Data, { lock, signal }: FencedCall): Promise<void> {
     const call = { signal }
@@ -90,7 +73,7 @@ export class MarkedWrites {
     return this.inTurn(async () => {
       for (;;) {
         try {
-          if ((await this.write(fence === undefined ? [create] : [fence, create], call)) !== null)
+          if (await this.write(fence === undefined ? [create] : [fence, create], call))
             return void this.added++
         } catch (error) {
           if (!(error instanceof ZooKeeperError) || error.code !== 'NoNode') throw error
@@ -101,8 +84,8 @@ export class MarkedWrites {
     }, call)
   }
 
-  /** @returns null if the write had no effect, and can be repeated. Throws the server's refusal, or an error with the effect `unknown`. */
-  async write(operations: readonly Operation[], call: Call): Promise<Written | null> {
+  /** @returns whether the write took effect; if not, it can be repeated. Throws the server's refusal, or an error with the effect `unknown`. */
+  async write(operations: readonly Operation[], call: Call): Promise<boolean> {
     // After a pause the session may have ended. Then the write would be lost, and its mark with it.
     if (!this.client.session.lease.isValid) await this.client.sync(this.folder, call)
     const mark = this.markOf(this.client.session.id)
@@ -110,39 +93,26 @@ export class MarkedWrites {
     const change: Operation = mark.exists
       ? { setData: mark.path, data }
       : { create: mark.path, data, options: { ephemeral: true } }
-    let written: Written | null
     try {
-      written = { results: await this.client.multi([...operations, change], call) }
+      await this.client.multi([...operations, change], call)
     } catch (error) {
       if (error instanceof ZooKeeperError && error.effect === 'none') {
-        if (await this.client.hadNoEffect(error, call)) return null // never sent, and its session has ended
+        if (await this.client.hadNoEffect(error, call)) return false // never sent, and its session has ended
         if (error.path !== mark.path) throw error
         this.mark = undefined
-        if (!mark.exists) await this.makeRoom(error, call)
-        else if (error.code !== 'NoNode') throw error
-        return null
+        if (error.code !== 'NoNode') throw error
+        if (!mark.exists) await createFolder(this.client, this.folder, call.signal)
+        return false
       }
-      written = await this.writtenWith(mark, error, call)
+      if (!(await this.tookEffect(mark, error, call))) return false
     }
-    if (written === null) return null
     mark.exists = true
     mark.turn = 1n - mark.turn
-    return written
-  }
-
-  /** After a mark could not be created. Throws the refusal if it can't be anywhere. */
-  private async makeRoom(refusal: ZooKeeperError, { signal }: Call): Promise<void> {
-    try {
-      if (refusal.code !== 'NoNode') throw refusal
-      await createFolder(this.client, this.folder, signal)
-    } catch (error) {
-      if (!hasCode(error, 'NoAuth') || this.folder === this.spare) throw error
-      this.folder = this.spare
-    }
+    return true
   }
 
   /** COUNTER-12, COUNTER-13, COUNTER-15: throws the error if nobody can tell any more. */
-  private async writtenWith(mark: Mark, error: unknown, call: Call): Promise<Written | null> {
+  private async tookEffect(mark: Mark, error: unknown, call: Call): Promise<boolean> {
     const { client } = this
     const { session } = client
     const isLost = error instanceof ZooKeeperError && error.code === 'ConnectionLoss'
@@ -151,13 +121,13 @@ export class MarkedWrites {
       const either = { signal: AbortSignal.any(signals) }
       try {
         await client.sync(mark.path, either) // CLIENT-36
-        const { data, stat } = await client.getData(mark.path, either)
-        return data.readBigInt64BE() === mark.turn ? { zxid: stat.mzxid } : null
+        const { data } = await client.getData(mark.path, either)
+        return data.readBigInt64BE() === mark.turn
       } catch (failure) {
-        if (failure instanceof ZooKeeperError && failure.code === 'NoNode') return null
+        if (failure instanceof ZooKeeperError && failure.code === 'NoNode') return false
       }
     }
-    if (await client.hadNoEffect(error, call)) return null
+    if (await client.hadNoEffect(error, call)) return false
     // The write may have created it.
     mark.exists = true
     void this.drop()

@@ -13,6 +13,13 @@ import type {
   Znode,
 } from '../client-types.js'
 
+/** LOCK-23: an option of `multi` for a write that creates a mark. After a lost connection it is sent again in its place. */
+export const isMarked = Symbol('isMarked')
+
+export interface MarkedCall extends Call {
+  readonly [isMarked]?: true
+}
+
 export interface RecipeClient {
   /** The znode below which all paths are; empty for the root. */
   readonly chroot: string

@@ -75,7 +75,7 @@ export class Holders {
   /** By their numbers, which are never so many here that they begin again. */
   private contenders(): readonly Contender[] {
     return [...this.committed.tree]
-      .filter(([path]) => path.startsWith(`${this.folder}/`))
+      .filter(([path]) => path.startsWith(`${this.folder}/`) && !path.includes('/_mark-'))
       .map(([path, { ephemeralOwner, czxid }]) => ({ path, owner: ephemeralOwner, token: czxid }))
       .sort((a, b) => numberOf(a) - numberOf(b))
   }

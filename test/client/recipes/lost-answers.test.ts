@@ -2,13 +2,7 @@
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 import test from 'ava'
-import {
-  type Client,
-  connect,
-  type ConnectOptions,
-  Perms,
-  ZooKeeperError,
-} from '../../../src/runtime/connect.js'
+import { type Client, connect, type ConnectOptions, ZooKeeperError } from '../../../src/runtime/connect.js'
 import { type EmbeddedServer, startServer } from '../../../src/runtime/embedded-server.js'
 import { Relay } from '../relay.js'
 
@@ -44,7 +38,7 @@ test('LOCK-23: a write through a lock takes effect once and has its results, tho
   await using other = await connect(server.address)
   await using lossy = await lossyClient(server)
   const { client } = lossy
-  for (const path of ['/value', '/old', '/lock-marks']) await other.create(path)
+  for (const path of ['/value', '/old']) await other.create(path)
   const lock = await client.lock('/lock')
   const isThere = async (path: string) => (await other.exists(path)) !== null
   const job = { create: '/job-', options: { sequential: true } } as const
@@ -52,14 +46,13 @@ test('LOCK-23: a write through a lock takes effect once and has its results, tho
     () => lock.multi([job, { setData: '/value', data: 'new' }, job, { delete: '/old' }, { create: '/new' }]),
     () => isThere('/new'),
   )
-  t.deepEqual([first[0].path, first[2].path, first[4].path], ['/job-0000000004', '/job-0000000005', '/new'])
+  t.deepEqual([first[0].path, first[2].path, first[4].path], ['/job-0000000003', '/job-0000000004', '/new'])
   t.deepEqual([first[1], first[3]], [(await other.exists('/value'))!, null])
-  // The mark exists now.
   const [created, more] = await lossy.losingAnswer(
     () => Promise.all([lock.multi([job]), lock.multi([{ setData: '/value', data: 'newer' }])]),
-    () => isThere('/job-0000000007'),
+    () => isThere('/job-0000000006'),
   )
-  t.is(created[0].path, '/job-0000000007')
+  t.is(created[0].path, '/job-0000000006')
   t.is(more[0].version, 2)
   t.is((await other.getChildren('/')).children.filter((name) => name.startsWith('job-')).length, 3)
   await lock.release()
@@ -70,7 +63,7 @@ test('LOCK-23: a result that somebody has overwritten is lost, and the write is 
   await using server = await startServer()
   await using other = await connect(server.address)
   await using lossy = await lossyClient(server)
-  for (const path of ['/value', '/lock-marks']) await other.create(path)
+  await other.create('/value')
   const lock = await lossy.client.lock('/lock')
   const isOverwritten = async () => {
     const { data } = await other.getData('/value')
@@ -88,7 +81,7 @@ for (const isLost of [true, false])
     await using relay = await Relay.to(server.port)
     await using client = await connect(relay.address)
     await using other = await connect(server.address)
-    for (const path of ['/value', '/jobs', '/lock-marks']) await other.create(path)
+    for (const path of ['/value', '/jobs']) await other.create(path)
     const jobs = async (): Promise<number> =>
       (await other.getChildren('/jobs')).children.filter((name) => name.startsWith('item-')).length
     const lock = await client.lock('/lock')
@@ -117,28 +110,29 @@ test('refused writes leave no marks, and a release waits for the writes before i
   for (let count = 0; count < 5; count++)
     await t.throwsAsync(lock.multi([{ delete: '/nothing' }]), { message: /NoNode/ })
   const writes = ['/a', '/b', '/c'].map((create) => lock.multi([{ create }]))
-  await writes[0]
-  t.is((await client.getChildren('/lock-marks')).children.length, 1)
   await lock.release()
   t.is((await Promise.all(writes)).length, 3)
-  await client.sync()
-  for (const folder of ['/lock', '/lock-marks']) t.deepEqual((await client.getChildren(folder)).children, [])
+  await client.delete('/lock')
   const late = (await t.throwsAsync(lock.multi([{ create: '/d' }]), { instanceOf: ZooKeeperError }))!
   t.deepEqual([late.code, late.effect], ['NoNode', 'none'])
 })
 
-test('LOCK-23: a client that may create znodes only in the lock’s folder has its mark there', async (t) => {
+test('LOCK-23: writes through a lock leave no znode, beside the lock or in its folder', async (t) => {
   await using server = await startServer()
   await using client = await connect(server.address)
-  for (const path of ['/lock', '/value', '/shared', '/shared-marks']) await client.create(path)
-  const readable = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }]
-  for (const path of ['/', '/shared-marks']) await client.setACL(path, readable)
-  for (const folder of ['/lock', '/shared']) {
-    await using lock = await client.lock(folder)
-    for (const data of ['one', 'two']) await lock.multi([{ setData: '/value', data }])
-    t.is((await client.getChildren(folder)).children.length, 2)
+  await client.create('/jobs/a', '', { parents: true })
+  for (const take of ['lock', 'readLock', 'writeLock', 'lead'] as const) {
+    const lock = await client[take]('/jobs/a')
+    await lock.multi([{ setData: '/jobs/a', data: take }])
+    t.is((await client.getChildren('/jobs/a')).children.length, 1)
+    const giveUp = new AbortController()
+    const aborted = lock.multi([{ setData: '/jobs/a', data: '' }], { signal: giveUp.signal })
+    giveUp.abort()
+    await t.throwsAsync(aborted, { any: true })
+    await lock.release()
+    t.deepEqual((await client.getChildren('/jobs/a')).children, [])
+    t.deepEqual((await client.getChildren('/jobs')).children, ['a'])
   }
-  t.is((await client.exists('/value'))!.version, 4)
 })
 
 /** Its thread stops for longer than its session lives, and then writes at once. */
