@@ -9,20 +9,51 @@ const entryBytes = 12
 /** The hash of a password with its colon. */
 const hashBytes = 29
 
+/** Every server takes requests of this length. */
+const alwaysTaken = 1024
+const mostLosses = 3
+/** Milliseconds after which one more attempt is made: the network may have been the cause, or the servers have a new limit. */
+const suspicionLasts = 10_000
+const mostWatchBytes = 128 * 1024
+
 export class LengthLimit {
+  /** How many bytes of paths one request may have that sets watches again. */
+  watchBytes: number
+  /** CLIENT-28: of each lost connection, the length of the longest unanswered request. Only the shortest few are kept, sorted. */
+  private losses: readonly number[] = []
+  private lostAt = 0
   private readonly names: number
   private readonly longest: number
 
   constructor({ identities, maxBuffer }: Pick<SessionOptions, 'identities' | 'maxBuffer'>) {
     this.names = bytesOfNames(identities)
     this.longest = maxBuffer
+    this.watchBytes = Math.min(mostWatchBytes, maxBuffer / 2)
+  }
+
+  /** The server or the network has ended a connection. @param length of the longest request without an answer */
+  lost(length: number, now: number): void {
+    if (length <= alwaysTaken) return
+    this.losses = [...this.losses, length].sort((a, b) => a - b).slice(0, mostLosses)
+    this.lostAt = now
+  }
+
+  /** The same before the answer to a request that sets watches. */
+  lostWatches(): void {
+    this.watchBytes = Math.max(alwaysTaken / 2, this.watchBytes / 2)
+  }
+
+  answered(length: number): void {
+    if (length >= (this.losses[0] ?? Infinity)) this.losses = this.losses.filter((lost) => lost > length)
   }
 
   /** Why a request of some bytes can't be sent; undefined if it can. */
-  refuses(request: Request, length: number): string | undefined {
+  refuses(request: Request, length: number, now: number): string | undefined {
     const { longest } = this
     if (length > longest)
       return `it has ${length} bytes, and servers take ${longest} (jute.maxbuffer, here maxBuffer)`
+    if (length >= (this.losses[mostLosses - 1] ?? Infinity) && now < this.lostAt + suspicionLasts)
+      return `it has ${length} bytes, and ${mostLosses} connections have ended at requests that were no longer. The servers' jute.maxbuffer is probably lower: send less or raise it, and pass it to connect as maxBuffer`
     const stored = length + bytesAdded(request, this.names)
     if (stored > 2 * longest)
       return `servers store the client's names in each list of permissions, ${stored} bytes together, and can load only ${2 * longest} (twice jute.maxbuffer, here maxBuffer): divide it`

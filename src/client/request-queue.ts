@@ -20,6 +20,8 @@ interface Sent {
   readonly asked: Asked
   readonly xid: number
   readonly sentAt: number
+  /** In bytes. */
+  readonly length: number
   /** The newest zxid that the client had seen then. */
   readonly seen: bigint
 }
@@ -70,7 +72,7 @@ export class RequestQueue {
   /**
    * Sends what waits and is due, in its order (CLIENT-30).
    * @param holdsMarked whether a marked write waits, and all requests behind it
-   * @param write returns why a request can't be sent
+   * @param write returns the request's length, or why it can't be sent
    * @returns whether a marked write was held back
    */
   send(
@@ -78,16 +80,17 @@ export class RequestQueue {
     seen: bigint,
     isDue: (asked: Asked) => boolean,
     holdsMarked: () => boolean,
-    write: (xid: number, request: Request) => string | undefined,
+    write: (xid: number, request: Request) => number | string,
   ): boolean {
     for (const asked of this.waiting) {
       if (!isDue(asked)) continue
       if (asked.isMarked && holdsMarked()) return true
       this.waiting.delete(asked)
       this.xid = (this.xid % longestXid) + 1
-      const hint = write(this.xid, asked.request)
-      if (hint === undefined) this.sent.push({ asked, xid: this.xid, sentAt: now, seen })
-      else asked.done(failure('BadArguments', asked, this.repeated.has(asked) ? 'unknown' : 'none', hint))
+      const written = write(this.xid, asked.request)
+      if (typeof written === 'number')
+        this.sent.push({ asked, xid: this.xid, sentAt: now, length: written, seen })
+      else asked.done(failure('BadArguments', asked, this.repeated.has(asked) ? 'unknown' : 'none', written))
     }
     return false
   }
@@ -95,6 +98,13 @@ export class RequestQueue {
   /** The request that the next answer belongs to; undefined if it has another xid (CLIENT-35). */
   get oldest(): Sent | undefined {
     return this.sent.peek()
+  }
+
+  /** The length of the longest request without an answer. */
+  get longest(): number {
+    let longest = 0
+    for (let at = 0; at < this.sent.length; at++) longest = Math.max(longest, this.sent.at(at)!.length)
+    return longest
   }
 
   answer(reply: Reply): void {

@@ -64,6 +64,8 @@ export class SessionConnection implements SessionContext, LoginHost {
   private answeredSince = 0
   /** Whether a marked write waits for the answer to a ping. */
   private awaitsLease = false
+  /** How many requests that set watches again have no answer. */
+  private watchRequests = 0
   private readonly login: ServerLogin
   private readonly search: WritableSearch
   private readonly limit: LengthLimit
@@ -153,6 +155,10 @@ export class SessionConnection implements SessionContext, LoginHost {
 
   /** The connection has ended. @param why for people */
   lost(why = closedSilently): void {
+    // CLIENT-28: a connection that the client has given up says nothing about the server's limit.
+    if (this.isOpen && this.watchRequests > 0) this.limit.lostWatches()
+    else if (this.isOpen) this.limit.lost(this.requests.longest, this.host.now())
+    this.watchRequests = 0
     this.isOpen = false
     const isWelcome = !machine.matches(this.state, 'greeting') && !this.login.isPending
     this.login.forget()
@@ -208,8 +214,9 @@ export class SessionConnection implements SessionContext, LoginHost {
     if (this.login.isPending) return this.login.begin(this.host.server)
     for (const { scheme, credentials } of this.options.identities)
       this.write(Xid.auth, { op: 'auth', authType: 0, scheme, auth: credentials })
-    for (const request of setWatches(this.events.watches(), this.lastZxid))
-      this.write(Xid.setWatches, request)
+    const requests = setWatches(this.events.watches(), this.lastZxid, this.limit.watchBytes)
+    this.watchRequests = requests.length
+    for (const request of requests) this.write(Xid.setWatches, request)
   }
 
   sendWaiting(): void {
@@ -233,9 +240,10 @@ export class SessionConnection implements SessionContext, LoginHost {
     const isHeld = this.requests.send(now, this.lastZxid, isDue, this.hasNoLease, (xid, request) => {
       writeRequest(this.writer, xid, request)
       const frame = this.writer.take()
-      const hint = this.limit.refuses(request, frame.length - 4)
+      const length = frame.length - 4
+      const hint = this.limit.refuses(request, length, now)
       if (hint === undefined) this.send(frame, now)
-      return hint
+      return hint ?? length
     })
     if (!isHeld || this.awaitsLease) return
     this.awaitsLease = true
@@ -346,9 +354,11 @@ export class SessionConnection implements SessionContext, LoginHost {
     if (xid === Xid.auth) return err === 0 ? undefined : this.refused()
     if (zxid > this.lastZxid) this.lastZxid = zxid
     if (xid === Xid.ping) return this.readPing()
+    if (xid === Xid.setWatches) this.watchRequests--
     if (xid < 0) return
     const { oldest } = this.requests
     if (oldest?.xid !== xid) return this.giveUp() // CLIENT-35
+    this.limit.answered(oldest.length)
     if (endings.has(err) && !this.isOnlyForReads()) this.lease.end('SessionExpired', 'the session has ended')
     else this.renewLease(oldest.sentAt)
     const { op } = oldest.asked.request

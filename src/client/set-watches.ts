@@ -7,14 +7,16 @@ export interface WatchedLists {
   readonly recursive: readonly string[]
 }
 
-/** What a frame may have of paths, in bytes. */
-const longestList = 128 * 1024
 const none: readonly string[] = []
 
-/** @param relativeZxid the last one that the client has seen */
+/**
+ * @param relativeZxid the last one that the client has seen
+ * @param longestList how many bytes of paths a frame may have
+ */
 export function setWatches(
   { persistent, recursive }: WatchedLists,
   relativeZxid: bigint,
+  longestList: number,
 ): readonly Request[] {
   const request = (
     persistentWatches: readonly string[],
@@ -26,13 +28,13 @@ export function setWatches(
     ...{ persistentWatches, persistentRecursiveWatches },
   })
   return [
-    ...inPieces(persistent).map((paths) => request(paths, none)),
-    ...inPieces(recursive).map((paths) => request(none, paths)),
+    ...inPieces(persistent, longestList).map((paths) => request(paths, none)),
+    ...inPieces(recursive, longestList).map((paths) => request(none, paths)),
   ]
 }
 
 /** Lists that fit into a frame each; none for no paths. */
-function inPieces(paths: readonly string[]): readonly (readonly string[])[] {
+function inPieces(paths: readonly string[], longestList: number): readonly (readonly string[])[] {
   const pieces: string[][] = []
   let size = longestList
   for (const path of paths) {

@@ -23,6 +23,8 @@ type Send = (path: string, request: Request) => Promise<unknown>
 
 class Watched {
   readonly listeners = new Map<Listener, WatchMode>()
+  /** Whether the server has yet to answer the first request for the path. */
+  isNew = false
 
   /**
    * @param mode at the server: recursive once any listener has needed it
@@ -45,7 +47,9 @@ export class WatchedPaths {
   /** CLIENT-41 */
   paths(): WatchedLists {
     const lists = { persistent: [] as string[], recursive: [] as string[] }
-    for (const [path, watched] of this.table) lists[modeOf(watched)].push(path)
+    // The request for a new path is sent again by itself, and can fail alone if it is too long (CLIENT-28).
+    for (const [path, watched] of this.table)
+      if (!(watched instanceof Watched && watched.isNew)) lists[modeOf(watched)].push(path)
     return lists
   }
 
@@ -54,6 +58,7 @@ export class WatchedPaths {
     let watched = this.at(path)
     if (watched === undefined) {
       watched = new Watched(mode, this.ask(path, mode))
+      watched.isNew = true
       this.table.set(path, watched)
     } else if (mode === 'recursive' && watched.mode !== mode) {
       watched.mode = mode
@@ -64,6 +69,7 @@ export class WatchedPaths {
     watched.listeners.set(listener, mode)
     try {
       await watched.added
+      watched.isNew = false
     } catch (error) {
       if (this.table.get(path) === watched) this.table.delete(path)
       throw error
