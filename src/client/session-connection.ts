@@ -2,29 +2,20 @@
  * Keeps a client's session over many connections: handshakes, pings, requests, and watches that are set again. Without I/O: the host opens
  * connections, sends bytes and keeps time.
  */
-import { ErrorCode, type Request, Xid } from '../../spec/vocabulary/index.js'
+import { ErrorCode, Xid } from '../../spec/vocabulary/index.js'
 import { compile } from '../machine/compile.js'
-import {
-  FrameSplitter,
-  JuteReader,
-  JuteWriter,
-  readReplyHeader,
-  readResult,
-  readWatcherEvent,
-  writeRequest,
-} from '../wire/index.js'
+import { FrameSplitter, JuteReader, readReplyHeader, readResult, readWatcherEvent } from '../wire/index.js'
 import type { ClientEvents, ClientHost, SessionOptions } from './client-host.js'
 import { clientConnectionMachine, type SessionContext, type SessionEvent } from './connection-machine.js'
 import { KeepAlive } from './keep-alive.js'
 import { LateTimer } from './late-timer.js'
 import { type Asked, isForEveryServer, RequestQueue } from './request-queue.js'
-import { LengthLimit } from './length-limit.js'
+import { RequestWriter } from './request-writer.js'
 import { type LoginHost, saslXid, ServerLogin } from './server-login.js'
 import { closedSilently, notYet, otherProtocol } from './server-problems.js'
 import { SessionHandshake } from './session-handshake.js'
 import { longestWait, SessionLease } from './session-lease.js'
 import { SessionOutage } from './session-outage.js'
-import { setWatches } from './set-watches.js'
 import { WritableSearch } from './writable-search.js'
 import { ZooKeeperError } from './zookeeper-error.js'
 
@@ -43,7 +34,7 @@ export class SessionConnection implements SessionContext, LoginHost {
   /** CLIENT-25 */
   readonly outage: SessionOutage
   private readonly requests = new RequestQueue()
-  private readonly writer = new JuteWriter()
+  private readonly writer: RequestWriter
   private readonly reader = new JuteReader(Buffer.alloc(0))
   private state = machine.initial
   private splitter = new FrameSplitter(longestFrame)
@@ -64,11 +55,8 @@ export class SessionConnection implements SessionContext, LoginHost {
   private answeredSince = 0
   /** Whether a marked write waits for the answer to a ping. */
   private awaitsLease = false
-  /** How many requests that set watches again have no answer. */
-  private watchRequests = 0
   private readonly login: ServerLogin
   private readonly search: WritableSearch
-  private readonly limit: LengthLimit
 
   constructor(
     private readonly host: ClientHost,
@@ -82,7 +70,10 @@ export class SessionConnection implements SessionContext, LoginHost {
     this.outage = new SessionOutage(host)
     this.search = new WritableSearch(host, () => this.giveUp())
     this.login = new ServerLogin(options.authentication, this)
-    this.limit = new LengthLimit(options)
+    this.writer = new RequestWriter(options, (frame, now = host.now()) => {
+      this.traffic.sent(now)
+      host.send(frame)
+    })
   }
 
   get session(): SessionHandshake['session'] {
@@ -135,8 +126,7 @@ export class SessionConnection implements SessionContext, LoginHost {
   /** The TCP connection is open. */
   opened(): void {
     this.isAccepted = true
-    this.handshake.write(this.writer, this.lastZxid, this.failures)
-    this.host.send(this.writer.take())
+    this.writer.writeHandshake(this.handshake, this.lastZxid, this.failures)
     this.traffic = new KeepAlive(this.host.now())
   }
 
@@ -156,9 +146,7 @@ export class SessionConnection implements SessionContext, LoginHost {
   /** The connection has ended. @param why for people */
   lost(why = closedSilently): void {
     // CLIENT-28: a connection that the client has given up says nothing about the server's limit.
-    if (this.isOpen && this.watchRequests > 0) this.limit.lostWatches()
-    else if (this.isOpen) this.limit.lost(this.requests.longest, this.host.now())
-    this.watchRequests = 0
+    if (this.isOpen) this.writer.lost(this.requests.longest, this.host.now())
     this.isOpen = false
     const isWelcome = !machine.matches(this.state, 'greeting') && !this.login.isPending
     this.login.forget()
@@ -213,10 +201,8 @@ export class SessionConnection implements SessionContext, LoginHost {
   setWatches(): void {
     if (this.login.isPending) return this.login.begin(this.host.server)
     for (const { scheme, credentials } of this.options.identities)
-      this.write(Xid.auth, { op: 'auth', authType: 0, scheme, auth: credentials })
-    const requests = setWatches(this.events.watches(), this.lastZxid, this.limit.watchBytes)
-    this.watchRequests = requests.length
-    for (const request of requests) this.write(Xid.setWatches, request)
+      this.writer.write(Xid.auth, { op: 'auth', authType: 0, scheme, auth: credentials })
+    this.writer.writeWatches(this.events.watches(), this.lastZxid)
   }
 
   sendWaiting(): void {
@@ -226,7 +212,7 @@ export class SessionConnection implements SessionContext, LoginHost {
   ping(): void {
     if (this.login.isPending) return // CLIENT-19
     this.traffic.pinged(this.host.now())
-    this.write(Xid.ping, { op: 'ping' })
+    this.writer.write(Xid.ping, { op: 'ping' })
   }
 
   /** CLIENT-72 */
@@ -237,14 +223,9 @@ export class SessionConnection implements SessionContext, LoginHost {
   private sendSome(isDue: (asked: Asked) => boolean): void {
     if (this.login.isPending) return
     const now = this.host.now()
-    const isHeld = this.requests.send(now, this.lastZxid, isDue, this.hasNoLease, (xid, request) => {
-      writeRequest(this.writer, xid, request)
-      const frame = this.writer.take()
-      const length = frame.length - 4
-      const hint = this.limit.refuses(request, length, now)
-      if (hint === undefined) this.send(frame, now)
-      return hint ?? length
-    })
+    const isHeld = this.requests.send(now, this.lastZxid, isDue, this.hasNoLease, (xid, request) =>
+      this.writer.writeAsked(xid, request, now),
+    )
     if (!isHeld || this.awaitsLease) return
     this.awaitsLease = true
     this.ping()
@@ -305,7 +286,7 @@ export class SessionConnection implements SessionContext, LoginHost {
   // From the login (CLIENT-19)
 
   sendToken(token: Uint8Array): void {
-    this.write(saslXid, { op: 'sasl', token })
+    this.writer.write(saslXid, { op: 'sasl', token })
   }
 
   proved(): void {
@@ -354,27 +335,17 @@ export class SessionConnection implements SessionContext, LoginHost {
     if (xid === Xid.auth) return err === 0 ? undefined : this.refused()
     if (zxid > this.lastZxid) this.lastZxid = zxid
     if (xid === Xid.ping) return this.readPing()
-    if (xid === Xid.setWatches) this.watchRequests--
+    if (xid === Xid.setWatches) this.writer.answeredWatches()
     if (xid < 0) return
     const { oldest } = this.requests
     if (oldest?.xid !== xid) return this.giveUp() // CLIENT-35
-    this.limit.answered(oldest.length)
+    this.writer.answered(oldest.length)
     if (endings.has(err) && !this.isOnlyForReads()) this.lease.end('SessionExpired', 'the session has ended')
     else this.renewLease(oldest.sentAt)
     const { op } = oldest.asked.request
     // A failed multi has its errors in the record (WIRE-34).
     const result = err === ErrorCode.Ok ? { result: readResult(op, reader) } : {}
     this.requests.answer({ xid, zxid, err, ...result })
-  }
-
-  private write(xid: number, request: Request): void {
-    writeRequest(this.writer, xid, request)
-    this.send(this.writer.take())
-  }
-
-  private send(frame: Uint8Array, now = this.host.now()): void {
-    this.traffic.sent(now)
-    this.host.send(frame)
   }
 
   /** CLIENT-20, CLIENT-21, CLIENT-26. @param standstill how long the client didn't run before */
