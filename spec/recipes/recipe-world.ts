@@ -8,6 +8,8 @@ export interface RecipeClient<Context> {
   readonly context: Context
   /** Whether the session has ended at the service, and the client doesn't know it yet. */
   readonly isOver: boolean
+  /** Present if an operator has deleted the client's znode, and the client doesn't know it yet. */
+  readonly isDeleted?: true
   /** How many writes the client's server may be behind. */
   readonly lag: number
   /** What it waits for: a read, and its answer in short. */
@@ -36,6 +38,8 @@ export type RecipeStep =
   | { readonly kind: 'reconnect'; readonly client: number }
   /** The session ends, and the client learns of it. */
   | { readonly kind: 'expire' | 'learn'; readonly client: number }
+  /** An operator deletes the client's znode, and the client notices it. */
+  | { readonly kind: 'delete' | 'notice'; readonly client: number }
   /** The client abandons its session for a new one; for `restart`, its whole process starts anew. */
   | { readonly kind: 'abandon' | 'restart'; readonly client: number }
   /** Abandoned sessions end. */
@@ -64,10 +68,12 @@ export function stepsOfClient<Context>(
   asked: Request | null,
   hasPersistentWatch = false,
 ): readonly RecipeStep[] {
-  const { isOver, lag, read } = clients[client]!
+  const { isOver, isDeleted, lag, read } = clients[client]!
   // A server answers nothing in a session that has ended.
   if (isOver) return [{ kind: 'learn', client }]
   const expire = { kind: 'expire', client } as const
+  // The notification comes before every later answer.
+  if (isDeleted) return [{ kind: 'notice', client }, expire]
   if (asked === null) return [expire]
   const lags = Array.from({ length: lag + 1 }, (_, behind) => behind)
   if (asked === 'change')
@@ -88,6 +94,19 @@ export function stepsOfClient<Context>(
     expire,
   ]
 }
+
+/** An operator can delete the znode of a client that is in the state in which it watches it. */
+export function stepsOfOperator<Context>(
+  { clients, znodes: [now = []] }: RecipeWorld<Context>,
+  client: number,
+  watchesOwnIn: string | undefined,
+): readonly RecipeStep[] {
+  const canDelete = clients[client]!.value === watchesOwnIn && now.some((znode) => isOwnedBy(znode, client))
+  return canDelete ? [{ kind: 'delete', client }] : []
+}
+
+const isOwnedBy = ({ isEphemeral, client, isFormer }: Znode, at: number): boolean =>
+  isEphemeral && client === at && !isFormer
 
 type Read = Extract<
   Request,
@@ -128,24 +147,28 @@ export function serve<Context>(
     clients: from.clients.with(at, { ...from.clients[at]!, ...change }),
   })
   switch (step.kind) {
-    case 'expire': {
-      const left = now.filter(
-        ({ isEphemeral, client, isFormer }) => !isEphemeral || client !== at || isFormer,
-      )
-      return { world: of({ isOver: true }, after(world, left)), answer: null }
+    case 'expire':
+      return { world: of({ isOver: true }, noticed(withoutOwn(world, at), at)), answer: null }
+    case 'delete':
+      return { world: of({ isDeleted: true }, withoutOwn(world, at)), answer: null }
+    case 'notice': {
+      // The server that notifies has applied the deletion (WATCHER-40).
+      const before = znodes.findIndex((each) => each.some((znode) => isOwnedBy(znode, at)))
+      const lag = Math.min(world.clients[at]!.lag, before === -1 ? Infinity : before - 1)
+      return { world: of({ lag }, noticed(world, at)), answer: { type: 'DELETED' } }
     }
     case 'reconnect':
       return { world: of({ read: watchedFromNow(world, at) }), answer: { type: 'RECONNECTED' } }
     case 'learn':
     case 'abandon':
       return {
-        world: of({ isOver: false, read: watchedFromNow(world, at) }, inNextSession(world, at)),
+        world: of({ isOver: false, read: watchedFromNow(world, at) }, inNextSession(noticed(world, at), at)),
         answer: { type: 'ENDED' },
       }
     case 'restart':
       // The new process has seen nothing yet, and doesn't know the id of the last one.
       return {
-        world: of({ isOver: false, lag: znodes.length - 1 }, forgotten(world, at, true)),
+        world: of({ isOver: false, lag: znodes.length - 1 }, forgotten(noticed(world, at), at, true)),
         answer: null,
       }
     case 'read': {
@@ -217,6 +240,18 @@ const after = <Context>(world: RecipeWorld<Context>, znodes: Znodes): RecipeWorl
   clients: world.clients.map((client) => ({ ...client, lag: client.lag + 1 })),
   znodes: [znodes, ...world.znodes],
 })
+
+const withoutOwn = <Context>(world: RecipeWorld<Context>, at: number): RecipeWorld<Context> =>
+  after(
+    world,
+    world.znodes[0]!.filter((znode) => !isOwnedBy(znode, at)),
+  )
+
+/** The world when no notification of a deletion is on its way to a client. */
+function noticed<Context>(world: RecipeWorld<Context>, at: number): RecipeWorld<Context> {
+  const { isDeleted, ...client } = world.clients[at]!
+  return isDeleted ? { ...world, clients: world.clients.with(at, client) } : world
+}
 
 const inNextSession = <Context>(world: RecipeWorld<Context>, at: number): RecipeWorld<Context> => ({
   ...world,

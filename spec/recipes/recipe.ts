@@ -29,6 +29,8 @@ export interface Recipe<Context = unknown> {
   readonly znodes?: Readonly<Record<string, Data>>
   /** Whether clients wait with a persistent watch, which misses changes while the connection is lost (WATCHER-64). */
   readonly hasPersistentWatch?: boolean
+  /** The state in which a client watches its own znode, and hears `DELETED` if an operator deletes it. */
+  readonly watchesOwnIn?: string
   /** What the application writes through the recipe while the machine is in a state; null for nothing. */
   readonly writes?: {
     readonly in: string
@@ -123,3 +125,7 @@ export const clientsIn = <Context>(
   { clients }: RecipeWorld<Context>,
   state: string,
 ): readonly RecipeClient<Context>[] => clients.filter(({ value }) => isIn(value, state))
+
+/** Whether the client has lost its session or its znode, and doesn't know it yet. */
+export const isUnaware = ({ isOver, isDeleted }: RecipeClient<unknown>): boolean =>
+  isOver || isDeleted === true

@@ -55,6 +55,8 @@ export type Answer =
   | { readonly type: 'CHANGED' }
   /** The client has lost its connection, and has a new one. A persistent watch doesn't report what it has missed. */
   | { readonly type: 'RECONNECTED' }
+  /** Somebody else has deleted the znode that the client holds something by, and watches. */
+  | { readonly type: 'DELETED' }
   /** The session has ended, and the client is in a new one. */
   | { readonly type: 'ENDED' }
 

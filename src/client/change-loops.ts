@@ -1,13 +1,17 @@
 /** The client's loops: over the events of watched znodes, over the newest values of one, and over the client's states. */
+import { EventType } from '../../spec/vocabulary/index.js'
 import { checkOptions, waitOptions } from './check-options.js'
 import type { Call, ClientState, WatchEvent, Znode } from './client-types.js'
 import { EventLoop, type WatchOptions } from './event-loop.js'
 import { Latest } from './latest.js'
 import type { LoopHost, Reader } from './loop-host.js'
+import { onAbort } from './or-aborted.js'
+import { absolute } from './requests-of-api.js'
+import { orNull, resultOf } from './result-of.js'
 import { type Shared, stateOf } from './shared-session.js'
 import { childrenSource, dataSource, ValueLoop } from './value-loop.js'
 import { Waits } from './waits.js'
-import type { WatchedPaths } from './watched-paths.js'
+import type { Heard, WatchedPaths } from './watched-paths.js'
 
 export class ChangeLoops implements LoopHost {
   readonly waits: Waits
@@ -58,6 +62,37 @@ export class ChangeLoops implements LoopHost {
   /** The names of its children. */
   children(path: string, call: Call): AsyncGenerator<readonly string[] | null, void> {
     return new ValueLoop(this, path, call, childrenSource)
+  }
+
+  /** LOCK-25: watches an ephemeral znode until its session ends. No loop does that, since loops keep the process alive. */
+  onDeleted(path: string, action: () => void): () => void {
+    const { connection, watched, ending } = this.shared
+    const request = { op: 'exists', path: absolute(path, this.chroot, 'watch'), watch: false } as const
+    let isWatching = true
+    const stop = (): void => {
+      isWatching = false
+      stopListening()
+      watched.remove(request.path, heard)
+    }
+    const deleted = (): void => {
+      if (!isWatching) return
+      stop()
+      action()
+    }
+    const look = async (): Promise<void> => {
+      const found = await orNull(resultOf(connection, { operation: 'watch', path, request }))
+      // Another session may have created a znode with the same name since.
+      if (found === null || ('stat' in found && found.stat.ephemeralOwner !== connection.session.id))
+        deleted()
+    }
+    const heard = (event: Heard): void => {
+      if (event === null) look().catch(() => {})
+      else if (event.type === EventType.NodeDeleted) deleted()
+    }
+    const stopListening = onAbort(ending.signal, stop)
+    // Without the right to read, or after the client is closed, the lease alone ends what the client holds.
+    Promise.all([watched.add(request.path, 'persistent', heard), look()]).catch(() => {})
+    return stop
   }
 
   get watched(): WatchedPaths {

@@ -233,6 +233,11 @@ export class ZooKeeperClient implements RecipeClient {
     return hadNoEffect(this.asking('multi', { signal }), error)
   }
 
+  /** @hidden */
+  onDeleted(path: string, action: () => void): () => void {
+    return this.loops.onDeleted(path, action)
+  }
+
   /** The znode now, null if there is none, then its newest value after each change. Ends when the client is closed. */
   watchData(path: string, call = noOptions): AsyncGenerator<Znode | null, void> {
     return this.loops.data(path, call)

@@ -139,6 +139,7 @@ export const lockMachine = setup({
       on: {
         RELEASE: { target: 'leaving.deleting', meta: { rule: 'LOCK-30' } },
         ENDED: { target: 'idle', actions: 'forget', meta: { rule: 'LOCK-21' } },
+        DELETED: { target: 'idle', actions: 'forget', meta: { rule: 'LOCK-25' } },
       },
     },
     leaving: {

@@ -3,6 +3,7 @@ import { statement } from '../../notation/invariant.js'
 import {
   clientsIn,
   isIn,
+  isUnaware,
   oneZnodeEach,
   type Recipe,
   type RecipeInvariant,
@@ -26,6 +27,7 @@ export const lockRecipe: Recipe<LockContext> = {
   machine: lockMachine,
   calls: { ...calls, TRY: 'wants the lock if it is free' },
   znodes: { '/report': zero },
+  watchesOwnIn: 'holding',
   // LOCK-23
   writes: {
     in: 'holding',
@@ -43,12 +45,21 @@ export const lockRecipe: Recipe<LockContext> = {
       },
     },
     statement(
+      'LOCK-47',
+      'a client that has heard of the deletion of its znode is no holder',
+      ({ clients }, _, step) => step.kind !== 'notice' || !isIn(clients[step.client]!.value, 'holding'),
+    ),
+    statement(
       'LOCK-41',
       'a holder whose session lives has no znode before its own that excludes it',
       (world) =>
-        world.clients.every(({ value, isOver, context }, at) => {
+        world.clients.every((client, at) => {
           const { own, ahead } = placeIn(childrenOf(znodesIn(world), '/lock', at))
-          return !isIn(value, 'holding') || isOver || (own === context.own && ahead === null)
+          return (
+            !isIn(client.value, 'holding') ||
+            isUnaware(client) ||
+            (own === client.context.own && ahead === null)
+          )
         }),
     ),
     statement('LOCK-42', 'a client that neither has nor wants the lock has no znode', (world) =>
@@ -69,7 +80,7 @@ export const lockRecipe: Recipe<LockContext> = {
     rule: 'LOCK-44',
     name: 'some client can get the lock',
     holds: (world) =>
-      clientsIn(world, 'holding').some(({ isOver }) => !isOver) ||
+      clientsIn(world, 'holding').some((client) => !isUnaware(client)) ||
       world.clients.every(({ value }) => value === 'idle'),
   },
 }

@@ -70,6 +70,7 @@ export const membershipMachine = setup({
     listed: {
       on: {
         ENDED: { target: 'joining', meta: { rule: 'MEMBERSHIP-13' } },
+        DELETED: { target: 'joining', meta: { rule: 'MEMBERSHIP-15' } },
         LEAVE: { target: 'leaving', meta: { rule: 'MEMBERSHIP-20' } },
         SET: { guard: 'hasFirst', target: 'changing', actions: 'takeNew', meta: { rule: 'MEMBERSHIP-14' } },
       },
@@ -78,6 +79,7 @@ export const membershipMachine = setup({
       initial: 'looking',
       on: {
         ENDED: { target: 'joining', meta: { rule: 'MEMBERSHIP-14' } },
+        DELETED: { target: 'joining', meta: { rule: 'MEMBERSHIP-15' } },
         LEAVE: { target: 'leaving', meta: { rule: 'MEMBERSHIP-20' } },
       },
       states: {

@@ -1,6 +1,6 @@
 /** Members of a group that want the same name, as a process does that starts anew, and what holds for them. */
 import { statement } from '../../notation/invariant.js'
-import { clientsIn, isIn, type Recipe, znodesIn } from '../recipe.js'
+import { clientsIn, isIn, isUnaware, type Recipe, znodesIn } from '../recipe.js'
 import type { RecipeWorld } from '../recipe-world.js'
 import { type MemberContext, membershipMachine } from './membership-machine.js'
 
@@ -14,10 +14,11 @@ export const membershipRecipe: Recipe<MemberContext> = {
   name: 'membership',
   machine: membershipMachine,
   calls: { JOIN: 'wants to be a member', LEAVE: 'wants to leave', SET: 'changes its data' },
+  watchesOwnIn: 'listed',
   invariants: [
     statement('MEMBERSHIP-30', 'a member whose session lives has a znode of that session', (world) =>
       world.clients.every(
-        ({ value, isOver }, at) => !isIn(value, 'listed') || isOver || ownerIn(world) === at,
+        (client, at) => !isIn(client.value, 'listed') || isUnaware(client) || ownerIn(world) === at,
       ),
     ),
     statement('MEMBERSHIP-31', 'a client that has left has no znode of its session', (world) =>
@@ -35,14 +36,14 @@ export const membershipRecipe: Recipe<MemberContext> = {
     }),
     statement('MEMBERSHIP-35', 'a member whose session lives shows its newest data', (world) =>
       clientsIn(world, 'listed').every(
-        ({ isOver, context }) => isOver || znodesIn(world)[0]?.data === context.data,
+        (client) => isUnaware(client) || znodesIn(world)[0]?.data === client.context.data,
       ),
     ),
   ],
   goal: {
     rule: 'MEMBERSHIP-33',
     name: 'some client can become a member',
-    holds: (world) => clientsIn(world, 'listed').some(({ isOver }) => !isOver),
+    holds: (world) => clientsIn(world, 'listed').some((client) => !isUnaware(client)),
     calls: ['JOIN'],
   },
 }

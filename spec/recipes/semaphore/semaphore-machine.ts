@@ -80,6 +80,7 @@ export const semaphoreMachine = setup({
       on: {
         RELEASE: { target: 'leaving.deleting', meta: { rule: 'SEMAPHORE-20' } },
         ENDED: { target: 'idle', actions: 'forget', meta: { rule: 'SEMAPHORE-14' } },
+        DELETED: { target: 'idle', actions: 'forget', meta: { rule: 'SEMAPHORE-16' } },
       },
     },
     leaving: {

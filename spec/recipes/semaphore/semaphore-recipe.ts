@@ -1,17 +1,18 @@
 /** Clients of a semaphore, and what holds for them. */
 import { statement } from '../../notation/invariant.js'
-import { clientsIn, oneZnodeEach, type Recipe, hasZnode } from '../recipe.js'
+import { clientsIn, isUnaware, oneZnodeEach, type Recipe, hasZnode } from '../recipe.js'
 import { leases, type SemaphoreContext, semaphoreMachine } from './semaphore-machine.js'
 
 export const semaphoreRecipe: Recipe<SemaphoreContext> = {
   name: 'semaphore',
   machine: semaphoreMachine,
   calls: { ACQUIRE: 'wants a lease', RELEASE: 'no longer wants a lease' },
+  watchesOwnIn: 'holding',
   invariants: [
     statement(
       'SEMAPHORE-30',
       'no more clients whose sessions live have a lease than there are leases',
-      (world) => clientsIn(world, 'holding').filter(({ isOver }) => !isOver).length <= leases,
+      (world) => clientsIn(world, 'holding').filter((client) => !isUnaware(client)).length <= leases,
     ),
     oneZnodeEach('SEMAPHORE-33', '/leases/'),
     statement('SEMAPHORE-31', 'a client that neither has nor wants a lease has no znode', (world) =>
@@ -22,7 +23,7 @@ export const semaphoreRecipe: Recipe<SemaphoreContext> = {
     rule: 'SEMAPHORE-32',
     name: 'each client can get a lease while there is one',
     holds: (world) => {
-      const holding = clientsIn(world, 'holding').filter(({ isOver }) => !isOver)
+      const holding = clientsIn(world, 'holding').filter((client) => !isUnaware(client))
       return (
         holding.length >= leases || world.clients.every(({ value }) => ['idle', 'holding'].includes(value))
       )

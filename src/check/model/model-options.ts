@@ -11,7 +11,7 @@ export interface BoundOption {
   readonly reduces?: true
   /** Whether 0 sets no limit. */
   readonly zeroIsAny?: true
-  /** Whether the switch demands what the spec doesn't promise. It adds no states, so no search turns it on. */
+  /** Whether the switch demands what the spec doesn't promise, or drops one of its assumptions. No search turns it on. */
   readonly demands?: true
   /** Whether the bound counts faults. These are tried first, since most mistakes need one. */
   readonly fault?: true

@@ -33,7 +33,7 @@ export async function enterBarrier(
       else {
         const gate = seen.open ?? `gate-${endOf(seen.group.at(-1)!)}`
         if (seen.open !== undefined || (await tryOpen(client, folder, gate, seen.group, signal)))
-          return new Held(client.session, () => leave(client, folder, own, name, gate))
+          return new Held(client, childOf(folder, name), () => leave(client, folder, own, name, gate))
       }
     }
   })

@@ -1,22 +1,41 @@
 /** What a client holds while its session exists: a lock, a place, an item. */
 import { endingCall } from '../check-options.js'
 import type { Call, Lease, Session } from '../client-types.js'
+import { ZooKeeperError } from '../zookeeper-error.js'
+import type { RecipeClient } from './recipe-client.js'
 import { untilGone } from './until-gone.js'
 
 export class Held {
+  /** @hidden */
+  protected readonly session: Session
+  /** @hidden */
+  protected readonly stopWatching: () => void
   private readonly lease: Lease
   private readonly releasing = new AbortController()
   private either: AbortSignal | undefined
+  private isDeleted = false
 
-  /** @param remove lets others have it; it can be called twice */
+  /**
+   * @param znode the ephemeral znode by which the client holds it
+   * @param remove lets others have it; it can be called twice
+   */
   constructor(
-    protected readonly session: Session,
-    private readonly remove: () => Promise<void>,
+    client: RecipeClient,
+    znode: string,
+    private readonly remove: (isDeleted: boolean) => Promise<void>,
   ) {
-    this.lease = session.lease
+    this.session = client.session
+    this.lease = this.session.lease
+    // LOCK-25, LOCK-47, SEMAPHORE-16, QUEUE-25
+    this.stopWatching = client.onDeleted(znode, () => {
+      this.isDeleted = true
+      this.releasing.abort(
+        new ZooKeeperError('NoNode', 'hold', { path: znode, hint: 'somebody has deleted the znode' }),
+      )
+    })
   }
 
-  /** Aborts before another client can have it: when it is released, and before the session can end (CLIENT-22). */
+  /** Aborts before another client can have it: when it is released, and before the session can end (CLIENT-22). It also aborts when somebody deletes its znode. */
   get signal(): AbortSignal {
     return (this.either ??= AbortSignal.any([this.lease.signal, this.releasing.signal]))
   }
@@ -33,7 +52,9 @@ export class Held {
   async release(argument?: unknown): Promise<void> {
     const call = endingCall('release', undefined, argument)
     this.releasing.abort()
-    await untilGone(this.remove(), this.session, call)
+    const removal = this.remove(this.isDeleted)
+    this.stopWatching()
+    await untilGone(removal, this.session, call)
   }
 
   /** For logs and messages. */

@@ -25,7 +25,7 @@ export class Lock extends Held {
     remove: () => Promise<void>,
   ) {
     const marks = new Set<Promise<void>>()
-    super(client.session, async () => void (await Promise.all([remove(), ...marks])))
+    super(client, znode, async () => void (await Promise.all([remove(), ...marks])))
     this.marks = marks
   }
 

@@ -47,10 +47,14 @@ export class Member {
       try {
         await orAborted(removals.get(client) ?? Promise.resolve(), any)
         await this.beListed(any)
-        // MEMBERSHIP-13
-        this.stopListening = onAbort(session.signal, () => {
-          if (!leaving.signal.aborted) void this.enter().catch(() => {})
-        })
+        // MEMBERSHIP-13, MEMBERSHIP-15
+        const stops = [
+          onAbort(session.signal, () => this.enterAgain()),
+          client.onDeleted(this.path, () => this.enterAgain()),
+        ]
+        this.stopListening = () => stops.forEach((stop) => stop())
+        // `leave` may have been called since the last answer.
+        if (leaving.signal.aborted) this.stopListening()
         return
       } catch (error) {
         const isOver = leaving.signal.aborted || signal?.aborted === true || client.state === 'closed'
@@ -62,6 +66,11 @@ export class Member {
     }
   }
 
+  private enterAgain(): void {
+    this.stopListening()
+    if (!this.leaving.signal.aborted) this.enter().catch(() => {})
+  }
+
   /** MEMBERSHIP-14: changes the data, in later sessions too. Resolves when others can see it. */
   async setData(data: Data, call: Call = {}): Promise<void> {
     const { client, path, leaving } = this
@@ -69,22 +78,25 @@ export class Member {
     bytesOf(data, 'setData', path)
     const former = this.data
     this.data = data
-    const first = client.session.id
+    const first = { session: client.session.id, entered: this.entered }
     for (;;) {
       call.signal?.throwIfAborted()
       if (leaving.signal.aborted) throw this.refusal('the member has left')
       const signals = [client.session.signal, leaving.signal]
       const any = { signal: AbortSignal.any(call.signal === undefined ? signals : [...signals, call.signal]) }
+      const { entered } = this
       try {
-        await orAborted(this.entered, any.signal)
-        // In a later session the znode was created with the new data.
-        if (client.session.id === first) await this.write(any)
+        await orAborted(entered, any.signal)
+        // If it has joined again since, the znode was created with the new data.
+        if (client.session.id === first.session && entered === first.entered) await this.write(any)
         return
       } catch (error) {
         const isOver = call.signal?.aborted === true || client.state === 'closed'
         const isRefused = error instanceof ZooKeeperError && error.effect === 'none'
         const isLost = error instanceof ZooKeeperError && !isRefused
-        if (any.signal.aborted ? !isOver : isLost) continue
+        // MEMBERSHIP-15: the notification of a deletion comes before the answer that shows it.
+        const isJoining = this.entered !== entered
+        if (any.signal.aborted ? !isOver : isLost || isJoining) continue
         if (isRefused && this.data === data) this.data = former
         throw error
       }

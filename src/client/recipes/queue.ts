@@ -1,7 +1,7 @@
 /** A queue whose items are handled by one client at a time, until one has finished them (QUEUE-10 to QUEUE-24). */
 import type { Call, Data, Session } from '../client-types.js'
 import { callOptions, checkOptions, waitOptions } from '../check-options.js'
-import { type Effect, ZooKeeperError } from '../zookeeper-error.js'
+import { type Effect, hasCode, ZooKeeperError } from '../zookeeper-error.js'
 import { childOf } from './contenders.js'
 import type { FreeItem } from './free-items.js'
 import { Held } from './held.js'
@@ -18,10 +18,13 @@ export class Item extends Held {
     readonly data: Buffer,
   ) {
     const { session } = client
-    super(session, () => giveBack(client, paths.claim, session))
+    // QUEUE-25: a claim with the same name may be another client's by now.
+    super(client, paths.claim, async (isDeleted) =>
+      isDeleted ? undefined : giveBack(client, paths.claim, session),
+    )
   }
 
-  /** QUEUE-22: removes the item from the queue. Rejects if the session has ended: then another client handles it, too. */
+  /** QUEUE-22: removes the item from the queue. Rejects if the session has ended, or somebody has deleted the claim: then another client handles it, too. */
   async finish(call: Call = {}): Promise<void> {
     checkOptions('finish', this.paths.item, call, callOptions)
     const { client, paths } = this
@@ -30,18 +33,22 @@ export class Item extends Held {
     let effect: Effect = 'none'
     while (this.isHeld) {
       try {
-        await client.multi([{ delete: paths.item }, { delete: paths.claim }], { signal })
+        const finished = client.multi([{ delete: paths.item }, { delete: paths.claim }], { signal })
+        // The client's own deletion of the claim is no loss.
+        this.stopWatching()
+        await finished
         return
       } catch (error) {
         if (gone.aborted && call.signal?.aborted !== true) break
         if (!(error instanceof ZooKeeperError)) throw error
-        if (error.code === 'NoNode') return // A lost answer was to a write that took effect.
+        if (error.code === 'NoNode' && error.path !== paths.claim) return // A lost answer was to a write that took effect.
         if (error.effect === 'none') throw error
         effect = 'unknown'
       }
     }
     const hint = 'another client may handle the item'
-    throw new ZooKeeperError('SessionExpired', 'finish', { path: paths.item, effect, hint })
+    const code = hasCode(this.signal.reason, 'NoNode') ? 'NoNode' : 'SessionExpired'
+    throw new ZooKeeperError(code, 'finish', { path: paths.item, effect, hint })
   }
 }
 

@@ -1,8 +1,8 @@
 /** Events that each reader sees, from the time when it began to read (TOPIC-10 to TOPIC-24). */
 import type { Call, Data, Session } from '../client-types.js'
 import { checkOptions, waitOptions } from '../check-options.js'
-import { onAbort } from '../or-aborted.js'
-import { ZooKeeperError } from '../zookeeper-error.js'
+import { onAbort, orAborted } from '../or-aborted.js'
+import { hasCode, ZooKeeperError } from '../zookeeper-error.js'
 import { childOf } from './contenders.js'
 import { createFolder } from './create-folder.js'
 import { type LockedCall, lockedOptions } from './lock.js'
@@ -119,7 +119,9 @@ class Reader {
         try {
           yield* this.follow(this.untilEnd(signal))
         } catch (error) {
-          if (signal?.aborted || !this.session.signal.aborted) throw error
+          // Somebody has deleted the reader's place, or an event that it has not read.
+          if (hasCode(error, 'NoNode')) await orAborted(this.leave(), signal)
+          else if (signal?.aborted || !this.session.signal.aborted) throw error
         }
         if (this.client.state === 'closed') return
         await this.join({ signal }) // TOPIC-24
@@ -161,7 +163,7 @@ class Reader {
       } catch (error) {
         if (!(error instanceof ZooKeeperError)) throw error
         if (error.code === 'NodeExists') break // A lost answer was to a write that took effect.
-        if (error.code === 'NoNode') await createFolder(client, this.folder, signal)
+        if (error.code === 'NoNode' && former === undefined) await createFolder(client, this.folder, signal)
         else if (error.effect === 'none') throw error
       }
     }

@@ -32,3 +32,17 @@ test('LOCK-41: a client also holds the lock in a state that a variant adds withi
     t.not(broken(lost, lost, { kind: 'expire abandoned' }), null, value)
   }
 })
+
+test('LOCK-25, SEMAPHORE-16, MEMBERSHIP-15: all rules hold if an operator deletes znodes, unless a client ignores it', async (t) => {
+  const recipes = [
+    ['lock', 'holding', 'LOCK-47', { calls: 1 }],
+    ['semaphore', 'holding', 'SEMAPHORE-30', { lag: 0 }],
+    ['membership', 'listed', 'MEMBERSHIP-30', { sets: true, abandoned: 0 }],
+  ] as const
+  for (const [name, state, rule, bounds] of recipes) {
+    const deleting = { ...bounds, deletions: true }
+    t.is((await explore(modelOf(name, deleting))).verdict, 'holds', name)
+    const ignoring = patch({ states: { [state]: { on: { DELETED: state } } } })
+    t.is(await brokenBy(name, rule, ignoring, deleting), rule)
+  }
+})

@@ -46,6 +46,7 @@ export class AskingClient {
   /** Ends the session, and begins the next one (CLIENT-17). */
   endSession(): void {
     const { ending } = this
+    this.onDeletion.clear()
     this.ending = new AbortController()
     this.session = this.newSession(this.session.id + 1n)
     const [reads, writes] = [true, false].map((want) =>
@@ -107,7 +108,24 @@ export class AskingClient {
     return { czxid: BigInt(created), mzxid: BigInt(version), version: Number(version), ephemeralOwner }
   }
 
+  private readonly onDeletion = new Set<() => void>()
+
+  /** The client hears that an operator has deleted its znode. */
+  noticeDeletion(): void {
+    const actions = [...this.onDeletion]
+    if (actions.length === 0) return
+    this.onDeletion.clear()
+    // The machines leave out a read that is under way then: its answer comes after the notification, and shows the deletion.
+    if (this.asked !== null && isRead(this.asked)) this.answer(null)
+    for (const action of actions) action()
+  }
+
   // What recipes call
+
+  onDeleted(_path: string, action: () => void): () => void {
+    this.onDeletion.add(action)
+    return () => void this.onDeletion.delete(action)
+  }
 
   /** CLIENT-39 is no part of the machines. */
   hadNoEffect(): Promise<boolean> {

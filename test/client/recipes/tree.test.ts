@@ -102,11 +102,14 @@ test('MEMBERSHIP-14: a member changes its data in place, and keeps it in later s
     if (members.get('me')?.toString() === 'newest' && znode?.ephemeralOwner !== id) break
   }
   await t.throwsAsync(member.setData(7 as never), { message: /data is a string/ })
+  // MEMBERSHIP-12: while the name is another's, the member waits, and doesn't write there.
+  await reader.multi([{ delete: '/group/me' }, { create: '/group/me', data: 'another' }])
+  const changing = member.setData('x')
+  await client.sync()
+  t.is((await client.getData('/group/me')).data.toString(), 'another')
   await reader.delete('/group/me')
-  await t.throwsAsync(member.setData('x'), { message: /NoNode/ })
-  await reader.create('/group/me', 'another')
-  await t.throwsAsync(member.setData('x'), { message: /another session has one/ })
-  await reader.delete('/group/me')
+  await changing
+  t.is((await client.getData('/group/me')).data.toString(), 'x')
   await member.leave()
   await t.throwsAsync(member.setData('late'), { message: /the member has left/ })
   t.is(await reader.exists('/group/me'), null)

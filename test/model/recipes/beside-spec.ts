@@ -9,6 +9,7 @@ import {
   type RecipeStep,
   serve,
   stepsOfClient,
+  stepsOfOperator,
 } from '../../../spec/recipes/recipe-world.js'
 import { compilePure } from '../../../src/machine/compile-pure.js'
 import { Random } from '../../../src/random/random.js'
@@ -58,6 +59,7 @@ export async function besideSpec<Context>(
         return [
           ...(mayCall ? taken.map((call) => ({ kind: 'call', client: at, call }) as const) : []),
           ...stepsOfClient(world, at, requests(client), recipe.hasPersistentWatch),
+          ...stepsOfOperator(world, at, recipe.watchesOwnIn),
         ]
       })
       if (all.length === 0) break
@@ -91,7 +93,8 @@ export async function besideSpec<Context>(
       } else if (step.kind === 'learn') {
         code[at]!.endSession()
         programs[at]!.ended?.()
-      } else if (served.answer !== null) code[at]!.answer(code[at]!.outcomeOf(served.answer, before.next))
+      } else if (step.kind === 'notice') code[at]!.noticeDeletion()
+      else if (served.answer !== null) code[at]!.answer(code[at]!.outcomeOf(served.answer, before.next))
       await setImmediate()
       for (const { broken } of recipe.invariants) t.is(broken(world, before, step), null, about)
       for (const [each, specClient] of world.clients.entries()) {

@@ -14,6 +14,7 @@ function lockProgram(client: AskingClient): Program<LockContext> {
     call(name) {
       if (name !== 'RELEASE') {
         giveUp = new AbortController()
+        lock = undefined
         const contender = { kind: 'lock', data: '', newId: client.newId } as const
         const take = name === 'TRY' ? tryLock : acquireLock
         take(client as unknown as RecipeClient, '/lock', contender, giveUp).then(
@@ -26,15 +27,19 @@ function lockProgram(client: AskingClient): Program<LockContext> {
     },
     ended: () => (lock = undefined),
     compare(t, { value, context }, about) {
-      t.is(lock?.token, value === 'holding' ? BigInt(numberOf(context.own!)) : undefined, about)
+      t.is(
+        lock?.isHeld ? lock.token : undefined,
+        value === 'holding' ? BigInt(numberOf(context.own!)) : undefined,
+        about,
+      )
     },
   }
 }
 
-test('LOCK-10 to LOCK-46: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
+test('LOCK-10 to LOCK-47: the code asks for what the machine’s state says, and the invariants hold', async (t) => {
   const rules = await besideSpec(t, lockRecipe, { seeds: 150, steps: 60, clients: 3 }, lockProgram)
   t.deepEqual(
     rules,
-    [10, 11, 12, 13, 14, 21, 30, 31, 32].map((rule) => `LOCK-${rule}`),
+    [10, 11, 12, 13, 14, 21, 25, 30, 31, 32].map((rule) => `LOCK-${rule}`),
   )
 })

@@ -20,6 +20,6 @@ test('MEMBERSHIP-10 to MEMBERSHIP-35: the code asks for what the machine’s sta
   })
   t.deepEqual(
     rules,
-    [10, 11, 12, 13, 14, 20, 21].map((rule) => `MEMBERSHIP-${rule}`),
+    [10, 11, 12, 13, 14, 15, 20, 21].map((rule) => `MEMBERSHIP-${rule}`),
   )
 })

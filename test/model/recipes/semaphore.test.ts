@@ -14,6 +14,7 @@ function leaseProgram(client: AskingClient): Program<SemaphoreContext> {
     call(name) {
       if (name === 'ACQUIRE') {
         giveUp = new AbortController()
+        held = undefined
         const recipeClient = client as unknown as RecipeClient
         waitForLease(recipeClient, '/leases', leases, client.newId, giveUp).then(
           (lease) => (held = lease),
@@ -25,7 +26,7 @@ function leaseProgram(client: AskingClient): Program<SemaphoreContext> {
     },
     ended: () => (held = undefined),
     compare(t, { value }, about) {
-      t.is(held !== undefined, value === 'holding', about)
+      t.is(held?.isHeld === true, value === 'holding', about)
     },
   }
 }
@@ -34,6 +35,6 @@ test('SEMAPHORE-10 to SEMAPHORE-33: the code asks for what the machine’s state
   const rules = await besideSpec(t, semaphoreRecipe, { seeds: 150, steps: 60, clients: 3 }, leaseProgram)
   t.deepEqual(
     rules,
-    [10, 11, 12, 13, 14, 20, 21].map((rule) => `SEMAPHORE-${rule}`),
+    [10, 11, 12, 13, 14, 16, 20, 21].map((rule) => `SEMAPHORE-${rule}`),
   )
 })

@@ -71,6 +71,17 @@ export const ofClients: readonly Reason[] = [
     because: 'it concerns durations, and the machine has no clock',
   },
   {
+    rules: ['CLIENT-27', 'CLIENT-28'],
+    forms: ['machine'],
+    because: "the machine's requests have no paths and no lengths",
+  },
+  {
+    rules: ['QUEUE-25'],
+    forms: ['machine'],
+    because:
+      "the lock's machine has the same step (LOCK-25), and the queue's model assumes that nobody else deletes a claim",
+  },
+  {
     rules: ['CLIENT-36', 'CLIENT-37', 'CLIENT-38', 'CLIENT-39'],
     forms: ['machine'],
     because: 'it concerns single requests and their bytes, and the machine only has their order',

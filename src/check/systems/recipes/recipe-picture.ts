@@ -137,6 +137,8 @@ function answerText(answer: Answer): string {
       return answer.children.length === 0 ? 'none' : answer.children.join(', ')
     case 'CHANGED':
       return 'it has changed'
+    case 'DELETED':
+      return 'your znode is deleted'
     case 'ENDED':
       return 'the session has ended'
     default:
@@ -158,12 +160,15 @@ function exchangeOf({ before, step, asked }: Taken): Exchange | null {
   switch (step.kind) {
     case 'expire':
       return only(said('the session has ended', true))
+    case 'delete':
+      return null
     case 'abandon':
     case 'restart':
       return { client, request: said('a new session'), answer: said('done') }
     case 'reconnect':
       return { client, request: said('a new connection'), answer: said('done') }
     case 'learn':
+    case 'notice':
     case 'notify':
       return only(said(answerText(answer!)))
     case 'write':
@@ -194,6 +199,7 @@ export function byWhom(step: RecipeStep): NonNullable<Told['by']> {
     case 'read':
       return step.lag === 0 ? 'client' : 'service'
     case 'notify':
+    case 'notice':
     case 'learn':
     case 'expire abandoned':
       return 'service'

@@ -9,6 +9,7 @@ import {
   type RecipeWorld,
   serve,
   stepsOfClient,
+  stepsOfOperator,
 } from '../../../../spec/recipes/recipe-world.js'
 import type { Answer, Request } from '../../../../spec/recipes/request.js'
 import { varied, type Variant } from '../../../../spec/variants/variant.js'
@@ -34,6 +35,8 @@ export interface RecipeBounds {
   readonly losses: number
   /** How many sessions clients abandon, which then live on for a while. */
   readonly abandoned: number
+  /** Whether an operator deletes znodes of clients; by default nobody does. */
+  readonly deletions?: boolean
   /** Whether sessions end and answers get lost at all; by default they do. */
   readonly faults?: boolean
   /** Whether states that differ only in the names of clients are one. */
@@ -138,6 +141,7 @@ export function recipeModel<Context>(
       ...stepsOfClient(state, at, requests(client), recipe.hasPersistentWatch).filter(
         (step) => !('lag' in step) || step.lag <= lag,
       ),
+      ...(bounds.deletions === true ? stepsOfOperator(state, at, recipe.watchesOwnIn) : []),
       ...(abandoned > 0 && !client.isOver
         ? (['abandon', 'restart'] as const).map((kind) => ({ kind, client: at }))
         : []),
@@ -167,8 +171,9 @@ export function recipeModel<Context>(
     const taken = machine.step(client.value, client.context, answer)
     if (taken === null) {
       // These answer no request, so a machine may ignore them.
-      const broken =
-        answer.type === 'ENDED' || answer.type === 'RECONNECTED' ? [] : [unhandled(client.value, answer)]
+      const broken = ['ENDED', 'RECONNECTED', 'DELETED'].includes(answer.type)
+        ? []
+        : [unhandled(client.value, answer)]
       return { after: { ...served, broken }, rules: [] }
     }
     const { value, context, transition } = taken
@@ -249,7 +254,7 @@ export function recipeModel<Context>(
             isFault: (step) =>
               step.kind === 'call'
                 ? !goal.calls?.includes(step.call)
-                : ['expire', 'reconnect', 'abandon', 'restart', 'write'].includes(step.kind) ||
+                : ['expire', 'delete', 'reconnect', 'abandon', 'restart', 'write'].includes(step.kind) ||
                   (step.kind === 'change' && step.fate !== 'done'),
           },
         }),

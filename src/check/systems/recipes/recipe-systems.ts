@@ -74,6 +74,13 @@ const optionOf = <Context>({ about, invariant }: Extra<Context>): BoundOption =>
   ...(invariant === undefined ? {} : { demands: true }),
 })
 
+const deletions = {
+  default: false,
+  about: 'an operator deletes the znodes of holders and members',
+  // The invariants of a variant may assume that only clients delete their znodes.
+  demands: true,
+} satisfies BoundOption
+
 function system<Context>(
   recipe: Recipe<Context>,
   about: string,
@@ -81,7 +88,8 @@ function system<Context>(
   extra?: Extra<Context>,
 ): RecipeSystem {
   const name = recipe.name as RecipeName
-  const options = recipeBoundOptions(own)
+  const common = recipeBoundOptions(own)
+  const options = recipe.watchesOwnIn === undefined ? common : { ...common, deletions }
   return {
     name,
     about,

@@ -47,6 +47,10 @@ export function stepText(
       return `${name} loses its session, and doesn't know it yet`
     case 'learn':
       return `${name} learns that its session has ended`
+    case 'delete':
+      return `an operator deletes the znode of ${name}, which doesn't know it yet`
+    case 'notice':
+      return `${name} learns that its znode is deleted`
     case 'abandon':
       return `${name} abandons its session for a new one`
     case 'restart':
