@@ -1,6 +1,6 @@
 /** The compiler types the results of `multi` by their place, and refuses what would be ignored. */
 import test from 'ava'
-import type { Client, CreatedTogether, Operation, Stat } from '../../src/runtime/connect.js'
+import type { Client, CreatedTogether, Effect, Operation, Stat } from '../../src/runtime/connect.js'
 import { connect } from '../../src/runtime/connect.js'
 import { startServer } from '../../src/runtime/embedded-server.js'
 
@@ -29,4 +29,23 @@ export function refused(client: Client): readonly unknown[] {
     // @ts-expect-error: two operations in one part
     client.multi([{ create: '/a', delete: '/b' }]),
   ]
+}
+
+/** Programs tell the parts apart by `!== undefined`. A union that `'create' in part` narrows would refuse that. */
+export function pathOf(part: Operation): string {
+  if (part.create !== undefined) return part.create
+  if (part.setData !== undefined) return part.setData
+  return part.delete !== undefined ? part.delete : part.check
+}
+
+/** Programs name each effect. A type for which `done` is optional in a record would refuse this switch. */
+export function adviceOn(effect: Effect): string {
+  switch (effect) {
+    case 'none':
+      return 'repeat it'
+    case 'unknown':
+      return 'look first'
+    case 'done':
+      return 'read the result'
+  }
 }
