@@ -1,13 +1,11 @@
 /** A monotonic clock that counts the time in which the machine sleeps, like Linux's CLOCK_BOOTTIME. Node's own one stands still. */
+import * as real from './real-time.js'
 
 /** Smaller differences between the two clocks come from corrections of the time of day. */
 const shortestSleep = 1000
 
 /** @returns a function with the milliseconds since any time */
-export function bootClock(
-  steady = (): number => performance.now(),
-  timeOfDay = (): number => Date.now(),
-): () => number {
+export function bootClock(steady = real.elapsed, timeOfDay = real.timeOfDay): () => number {
   let [asleep, difference] = [0, timeOfDay() - steady()]
   return () => {
     const now = steady()

@@ -8,6 +8,7 @@ import { checkAccess } from '../server/config/check-access.js'
 import { defaultConfig } from '../server/config/config.js'
 import { setKey } from '../server/config/read-config.js'
 import type { RunningServer } from '../server/server.js'
+import { runFakedTicks } from './real-time.js'
 import { ScratchFolder } from './scratch-folder.js'
 import { startServer as startRunning } from './server.js'
 
@@ -74,7 +75,11 @@ export async function startServer(options: EmbeddedServerOptions = {}): Promise<
       ...(logger === undefined ? {} : { logger }),
     })
   }
-  const forget = (): void => temporary?.remove()
+  const stopTicks = runFakedTicks()
+  const forget = (): void => {
+    stopTicks()
+    temporary?.remove()
+  }
   try {
     return new Embedded(await run(port, config.secureClientPort), host, dataDir, run, forget)
   } catch (error) {

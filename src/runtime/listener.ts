@@ -7,6 +7,7 @@ import type { Resolve } from './listening.js'
 import { MovablePort } from './movable-port.js'
 import { separateWrites, writeFrames } from './tls/frame-records.js'
 import type { SecureClients } from './tls/secure-clients.js'
+import { clearTimeout, setImmediate, setTimeout } from './real-time.js'
 
 /** Bytes that may wait in a socket before its connection counts as full. */
 const highWaterMark = 256 * 1024

@@ -9,6 +9,7 @@ import type { Runtime } from '../client/start-client.js'
 import type { TracedCall } from '../client/shared-session.js'
 import { bootClock } from './boot-clock.js'
 import { serverFault } from './tls/server-fault.js'
+import { clearInterval, clearTimeout, nextTick, setInterval, setTimeout, type Timer } from './real-time.js'
 
 /** Milliseconds that a server has for the answer to `isro`. */
 const longestAnswer = 1000
@@ -70,7 +71,7 @@ export class SocketHost implements Runtime {
     if (socket.writableCorked === 0) {
       // Requests of one moment leave together.
       socket.cork()
-      process.nextTick(() => socket.uncork())
+      nextTick(() => socket.uncork())
     }
     socket.write(bytes)
   }
@@ -121,7 +122,7 @@ export class SocketHost implements Runtime {
 /** Sockets and timers don't keep the process alive; what the application waits for does. */
 function holdProcess(): Runtime['holding'] {
   const longest = 2 ** 31 - 1
-  let [count, timer] = [0, undefined as NodeJS.Timeout | undefined]
+  let [count, timer] = [0, undefined as Timer | undefined]
   const letGo = (): void => {
     if (--count === 0) clearInterval(timer)
   }

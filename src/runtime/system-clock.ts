@@ -1,25 +1,29 @@
 /** This machine's clock and timers. */
 import type { Cancel, Clock } from '../platform/clock.js'
+import * as real from './real-time.js'
 
 /** 20 days. A timer of Node's with a delay above 2^31 - 1, which is less than 25 days, would fire at once. */
 const longestDelay = 20 * 24 * 3_600_000
 
 export class SystemClock implements Clock {
-  private readonly origin = Date.now() - performance.now()
+  private readonly origin = real.timeOfDay() - real.elapsed()
 
-  /** @param given milliseconds since 1970 instead of the machine's clock, also for sessions, for tests */
-  constructor(private readonly given?: () => number) {}
+  /** Tests replace the machine's time. @param given milliseconds since 1970, also for sessions */
+  constructor(
+    private readonly given?: () => number,
+    private readonly intervals: real.Timers = real,
+  ) {}
 
   now(): number {
-    return this.given === undefined ? Date.now() : this.given()
+    return this.given === undefined ? real.timeOfDay() : this.given()
   }
 
   steady(): number {
-    return this.given === undefined ? Math.floor(this.origin + performance.now()) : this.given()
+    return this.given === undefined ? Math.floor(this.origin + real.elapsed()) : this.given()
   }
 
   elapsed(): number {
-    return performance.now()
+    return real.elapsed()
   }
 
   stoodStill(): number {
@@ -27,15 +31,15 @@ export class SystemClock implements Clock {
   }
 
   soon(action: () => void): void {
-    setImmediate(action)
+    real.setImmediate(action)
   }
 
   every(interval: number, action: () => void): Cancel {
     if (interval <= longestDelay) {
-      const timer = setInterval(action, interval)
-      return () => clearInterval(timer)
+      const timer = this.intervals.setInterval(action, interval)
+      return () => this.intervals.clearInterval(timer)
     }
-    return everyLong(interval, action)
+    return everyLong(this.intervals, interval, action)
   }
 }
 
@@ -47,20 +51,22 @@ let stalls: { beatAt: number; total: number } | undefined
 
 function stoodStill(): number {
   if (stalls === undefined) {
-    const begun = (stalls = { beatAt: performance.now(), total: 0 })
-    setInterval(() => {
-      begun.total = stoodStill()
-      begun.beatAt = performance.now()
-    }, beat).unref()
+    const begun = (stalls = { beatAt: real.elapsed(), total: 0 })
+    real
+      .setInterval(() => {
+        begun.total = stoodStill()
+        begun.beatAt = real.elapsed()
+      }, beat)
+      .unref()
   }
-  const late = performance.now() - stalls.beatAt - beat
+  const late = real.elapsed() - stalls.beatAt - beat
   return stalls.total + (late > beat ? late : 0)
 }
 
 /** An interval that is too long for one timer, split into several. */
-function everyLong(interval: number, action: () => void): Cancel {
+function everyLong({ setTimeout, clearTimeout }: real.Timers, interval: number, action: () => void): Cancel {
   let left = interval
-  let timer: NodeJS.Timeout
+  let timer: real.Timer
   const stretch = () => {
     const delay = Math.min(left, longestDelay)
     left -= delay

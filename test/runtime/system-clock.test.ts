@@ -1,6 +1,7 @@
 /** Timers of any length: Node's fire at once above 2^31 - 1 ms, which is less than 25 days. */
 import { mock } from 'node:test'
 import test from 'ava'
+import type { Timers } from '../../src/runtime/real-time.js'
 import { SystemClock } from '../../src/runtime/system-clock.js'
 
 const hour = 3_600_000
@@ -11,7 +12,7 @@ test.afterEach.always(() => mock.timers.reset())
 for (const hours of [1, 596, 597, 720, 8760]) {
   test.serial(`an interval of ${hours} hours fires every ${hours} hours, and not earlier`, (t) => {
     let count = 0
-    const cancel = new SystemClock().every(hours * hour, () => count++)
+    const cancel = new SystemClock(undefined, globalThis as Timers).every(hours * hour, () => count++)
     for (let turn = 0; turn < 3; turn++) {
       for (let passed = 1; passed < hours; passed++) mock.timers.tick(hour)
       mock.timers.tick(hour - 1)
@@ -27,7 +28,7 @@ for (const hours of [1, 596, 597, 720, 8760]) {
 
 test.serial('an interval that its own action cancels does not fire again', (t) => {
   let count = 0
-  const cancel = new SystemClock().every(700 * hour, () => {
+  const cancel = new SystemClock(undefined, globalThis as Timers).every(700 * hour, () => {
     count++
     cancel()
   })

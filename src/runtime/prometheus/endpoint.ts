@@ -8,6 +8,7 @@ import { contentType, prometheusText } from '../../server/metrics/prometheus-tex
 import { RecentQuantiles } from '../../server/metrics/recent-quantiles.js'
 import { createHttpServer } from '../create-http-server.js'
 import { listenOn, portOf } from '../listening.js'
+import { elapsed } from '../real-time.js'
 
 const path = '/metrics'
 /** Milliseconds that a client may take for its request, or without reading. */
@@ -26,7 +27,7 @@ export async function openMetricsEndpoint(
   logger: Logger,
   read: () => readonly Family[],
 ): Promise<MetricsEndpoint> {
-  const recent = new RecentQuantiles(() => performance.now())
+  const recent = new RecentQuantiles(elapsed)
   const answer = (request: IncomingMessage, response: ServerResponse): void => {
     const refusal = refusalOf(request)
     if (refusal !== undefined) {

@@ -9,8 +9,9 @@ import { type Family, gauge, type Sample } from '../../server/metrics/family.js'
 import { Keyed } from '../../server/metrics/metric-group.js'
 import { Summary } from '../../server/metrics/summary.js'
 import { processInfo } from '../process-info.js'
+import { timeOfDay } from '../real-time.js'
 
-const startedAt = Date.now() / 1000 - process.uptime()
+const startedAt = timeOfDay() / 1000 - process.uptime()
 
 interface Collection extends PerformanceEntry {
   readonly detail: { readonly kind: number }

@@ -6,6 +6,7 @@ import { permitsNames } from '../../tls/name-constraints.js'
 import { hasDemandedPolicy, policyIds } from '../../tls/policies.js'
 import { subjectName } from '../../tls/subject-name.js'
 import { keyProblem } from './key-strength.js'
+import { timeOfDay } from '../real-time.js'
 
 /** The side that shows the certificate. */
 export type CertifiedUse = 'client' | 'server'
@@ -63,7 +64,7 @@ const isRenewal = ({ issuer, subject }: CertificateFields): boolean => sameBytes
 
 /** Whether a certificate is valid now. */
 export function datesProblem({ validFrom, validTo }: X509Certificate): string | undefined {
-  const now = Date.now()
+  const now = timeOfDay()
   // With a date that can't be read, both comparisons are false.
   if (!(Date.parse(validTo) >= now)) return `expired on ${validTo}`
   return Date.parse(validFrom) <= now ? undefined : `is valid only from ${validFrom}`

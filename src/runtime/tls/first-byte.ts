@@ -1,6 +1,7 @@
 /** Looks at the first bytes of a connection: they show whether a client speaks TLS. */
 import type { Socket } from 'node:net'
 import { isTls } from '../../wire/foreign-protocol.js'
+import { clearTimeout, setTimeout } from '../real-time.js'
 
 /** As {@link firstBytes}, for ports that accept both TLS and plain text. */
 export async function firstByte(socket: Socket, timeout: number): Promise<'tls' | 'plain' | undefined> {

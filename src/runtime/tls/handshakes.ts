@@ -7,6 +7,7 @@ import { subjectName } from '../../tls/subject-name.js'
 import { firstBytes } from './first-byte.js'
 import { handshakeFault } from './handshake-fault.js'
 import type { TlsContext } from './tls-context.js'
+import { setTimeout } from '../real-time.js'
 
 /** A client, for log lines. */
 export interface Refused {

@@ -4,6 +4,7 @@ import { certificateFields } from '../../tls/certificate-fields.js'
 import { type RevocationList, revocationList } from '../../tls/revocation-list.js'
 import { distinguishedName, subjectName } from '../../tls/subject-name.js'
 import { mayRevoke } from './chain-problem.js'
+import { timeOfDay } from '../real-time.js'
 
 export class Revocations {
   private readonly lists: readonly RevocationList[]
@@ -18,7 +19,7 @@ export class Revocations {
   /** Why the certificates of an authority can't be checked; undefined if they can. */
   lackOf(authority: X509Certificate, lists = this.listsOf(authority)): string | undefined {
     const name = subjectName(authority.raw)
-    const now = Date.now()
+    const now = timeOfDay()
     if (lists.some(({ from, until }) => from <= now && until >= now)) return undefined
     const [latest] = lists.toSorted((one, other) => other.until - one.until)
     if (latest === undefined) return `there is no revocation list of ${name}`

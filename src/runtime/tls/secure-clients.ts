@@ -8,13 +8,14 @@ import { certifiedIdentities } from '../../tls/certified-identities.js'
 import { firstByte } from './first-byte.js'
 import { Handshakes } from './handshakes.js'
 import { TlsContext } from './tls-context.js'
+import { clearInterval, elapsed, setInterval, type Timer } from '../real-time.js'
 
 export class SecureClients {
   private readonly handshakes: Handshakes
   /** Connections that may still turn out to be plain text. */
   private readonly silent = new Set<Socket>()
   private readonly refusals: RepeatLimit
-  private readonly timer: NodeJS.Timeout
+  private readonly timer: Timer
   private readonly unwatch: (() => void) | undefined
 
   private constructor(
@@ -35,14 +36,9 @@ export class SecureClients {
           identities: certificate === undefined ? [] : certifiedIdentities(certificate.raw, x509SuperUser),
         }),
       refused: (client, reason) =>
-        this.refusals.write(
-          kindOf(reason),
-          performance.now(),
-          { ...client },
-          `TLS connection refused: ${reason}`,
-        ),
+        this.refusals.write(kindOf(reason), elapsed(), { ...client }, `TLS connection refused: ${reason}`),
     })
-    this.timer = setInterval(() => this.refusals.tick(performance.now()), 1000).unref()
+    this.timer = setInterval(() => this.refusals.tick(elapsed()), 1000).unref()
     if (clientCertReload) this.unwatch = context.watch()
   }
 
