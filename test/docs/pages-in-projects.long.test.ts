@@ -59,6 +59,33 @@ export { address }
   t.is(project.run(resolve('node_modules/typescript-7/bin/tsc'), ...flags.split(' '), 'typed.ts'), 'passed')
 })
 
+/** A test that crashes and restarts a server while the fake clock stands in 1970. */
+const underFakes = (fake: string) => `${fake}
+const { connect } = require('zoospec/client')
+const { startServer } = require('zoospec/server')
+test('in real time', async () => {
+  const server = await startServer({ config: { 'snapshot.compression.method': 'snappy' } })
+  const client = await connect(server.address)
+  await server.kill()
+  await server.start()
+  await client.create('/a', Buffer.from('a'))
+  expect(Number((await client.exists('/a')).ctime)).toBeGreaterThan(1e12)
+  await client.close()
+  await server.stop()
+}, 60_000)`
+
+test('docs/testing.md: its examples pass in Jest and Vitest, and so do tests that fake timers before the import', (t) => {
+  const project = projectOf(t, readFileSync('docs/testing.md', 'utf8'))
+  const write = (name: string, text: string) => writeFileSync(join(project.folder, name), text)
+  write('package.json', '{}')
+  write('early-jest.test.js', underFakes('jest.useFakeTimers({ now: 0 })'))
+  write('legacy-jest.test.js', underFakes('jest.useFakeTimers({ legacyFakeTimers: true })'))
+  t.is(project.run(resolve('node_modules/jest/bin/jest.js'), '--runInBand', 'jest.test'), 'passed')
+  const early = underFakes("import { expect, test, vi } from 'vitest'\nvi.useFakeTimers({ now: 0 })")
+  write('early-vitest.test.mjs', early.replaceAll('require(', 'await import('))
+  t.is(project.run(resolve('node_modules/vitest/vitest.mjs'), 'run', 'vitest.test'), 'passed')
+})
+
 test('docs/testing-a-server.md: its example passes', (t) => {
   const project = projectOf(t, readFileSync('docs/testing-a-server.md', 'utf8'))
   t.is(project.run('--test', 'conformance.test.mjs'), 'passed')

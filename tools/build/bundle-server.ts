@@ -1,12 +1,13 @@
 /**
  * Writes all modules of `zoospec serve` into one file, which Node loads in a third of the time. `src/cli/serve/load-serve.ts` says
- * when it is used.
+ * when it is used. Also writes `zoospec/server` and `zoospec/client` in CommonJS, because Jest doesn't load ES modules by default.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { build, type Plugin } from 'esbuild'
 import { bundle } from '../../src/cli/serve/load-serve.js'
 import { root } from '../checkout.js'
+import { commonJs } from './common-js.js'
 
 const built = join(root, 'dist/src')
 const out = dirname(bundle)
@@ -72,3 +73,10 @@ const { outputFiles } = await build({
 })
 writeFileSync(bundle, outputFiles[0]!.contents)
 process.stdout.write(`${bundle}: ${Math.round(outputFiles[0]!.contents.length / 1000)} kB\n`)
+
+await build({
+  ...commonJs,
+  entryPoints: ['embedded-server.js', 'connect.js'].map((name) => join(built, 'runtime', name)),
+  outdir: join(built, 'runtime'),
+  outExtension: { '.js': '.cjs' },
+})

@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build } from 'esbuild'
 import { root } from '../checkout.js'
+import { commonJs } from './common-js.js'
 import { typesInOne } from './pack-client-types.js'
 
 const source = join(root, 'tools/build/pack-client')
@@ -66,6 +67,7 @@ try {
     external: ['xstate', 'koffi'],
     logLevel: 'warning',
   })
+  await build({ ...commonJs, entryPoints: [`${entry}.js`], outfile: join(folder, 'index.cjs') })
   const types = withoutRules(typesInOne(`${entry}.d.ts`))
   for (const name of ['index.d.ts', 'index.d.cts']) writeFileSync(join(folder, name), types)
   copyFileSync(join(root, 'LICENSE'), join(folder, 'LICENSE'))

@@ -42,13 +42,14 @@ test('the client’s package is small, needs only xstate, and runs nothing when 
     'CHANGELOG.md',
     'LICENSE',
     'README.md',
+    'index.cjs',
     'index.d.cts',
     'index.d.ts',
     'index.js',
     'package.json',
   ]
   t.deepEqual(readdirSync(installed).toSorted(), files)
-  t.true(files.reduce((sum, name) => sum + textOf(name).length, 0) < 400_000)
+  t.true(files.reduce((sum, name) => sum + textOf(name).length, 0) < 650_000)
   t.regex(textOf('CHANGELOG.md'), new RegExp(`^## ${manifest['version'] as string}$`, 'm'))
 })
 
@@ -90,6 +91,15 @@ for (const [name, bundled] of [['required', false] as const, ['bundled', true] a
     })
     t.is(stdout, 'Kerberos needs the package koffi; install it with npm install koffi\n')
   })
+
+test('Jest loads it with its defaults', (t) => {
+  const loads =
+    "test('loads', () => expect(require('zoospec-client').connect('')).rejects.toThrow(TypeError))"
+  writeFileSync(join(folder, 'loads.test.js'), loads)
+  const jest = [resolve('node_modules/jest/bin/jest.js'), '--config', '{}', 'loads']
+  const { status, stderr } = spawnSync(process.execPath, jest, { encoding: 'utf8', cwd: folder })
+  t.is(status, 0, stderr)
+})
 
 test('GitHub accepts the workflow that publishes it', (t) => {
   const { validateWorkflow } = createRequire(import.meta.url)('@action-validator/core') as {

@@ -1,0 +1,15 @@
+/** esbuild's options for a CommonJS bundle that Jest can load with its defaults. Packages stay outside. */
+import type { BuildOptions } from 'esbuild'
+
+export const commonJs = {
+  bundle: true,
+  platform: 'node',
+  format: 'cjs',
+  target: 'node20',
+  packages: 'external',
+  // Jest rejects `import()` too.
+  supported: { 'dynamic-import': false },
+  // The modules pass their URL only to `createRequire`, which also accepts a path.
+  define: { 'import.meta.url': '__filename' },
+  logLevel: 'warning',
+} as const satisfies BuildOptions
