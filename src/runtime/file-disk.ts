@@ -67,8 +67,9 @@ export class FileDisk implements Disk {
       syncAt(file, 'r+')
     } catch (error) {
       // A backup needs no more than to read.
-      if (!['EROFS', 'EACCES'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error
-      syncAt(file, 'r')
+      const { code = '', syscall } = error as NodeJS.ErrnoException
+      if (syscall !== 'open' || !['EROFS', 'EACCES', 'EPERM'].includes(code)) throw error
+      syncReadOnly(file)
     }
   }
 
@@ -81,12 +82,17 @@ export class FileDisk implements Disk {
   }
 
   syncFolder(folder: string): void {
-    syncAt(folder, 'r')
+    syncReadOnly(folder)
   }
 
   lock(folder: string): Promise<Claim> {
     return lockFolder(folder)
   }
+}
+
+/** Windows syncs only what is open for writing, and Node can't open a folder that way. There, names depend on the journal of NTFS. */
+function syncReadOnly(path: string): void {
+  if (process.platform !== 'win32') syncAt(path, 'r')
 }
 
 function syncAt(path: string, flags: 'r' | 'r+'): void {

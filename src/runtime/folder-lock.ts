@@ -3,30 +3,42 @@
  * others, so two starting servers can't both succeed.
  */
 import { randomBytes } from 'node:crypto'
-import { closeSync, existsSync, openSync, readdirSync, rmSync } from 'node:fs'
+import {
+  closeSync,
+  existsSync,
+  openSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { connect, createServer, type Server } from 'node:net'
-import { join } from 'node:path'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
 import type { Claim } from '../storage/disk.js'
 
 const claimName = /^server-(\d+)-[0-9a-f]+\.lock$/
-/** The longest path that a socket may have on every system. */
-const longestPath = 100
+/** The bytes of a folder's path that leave room for any claim's name. macOS allows 103 for a socket, and Node cuts off the rest. */
+const longestFolder = 70
 const descriptors = '/proc/self/fd'
 
 export async function lockFolder(folder: string): Promise<Claim> {
-  const fd = openSync(folder, 'r')
+  const own = `server-${process.pid}-${randomName()}.lock`
+  const sockets = socketsIn(folder)
+  let server: Server | undefined
+  const unlock = () => {
+    server?.close()
+    rmSync(join(folder, own), { force: true })
+  }
   try {
-    const pathOf = (name: string) => socketPath(folder, fd, name)
-    const own = `server-${process.pid}-${randomBytes(4).toString('hex')}.lock`
-    const server = await listen(pathOf(own))
-    const unlock = () => {
-      server.close()
-      rmSync(join(folder, own), { force: true })
-    }
+    server = await listen(sockets.prefix + own)
+    if (process.platform === 'win32') writeFileSync(join(folder, own), '')
     for (const name of readdirSync(folder)) {
       const [, pid] = claimName.exec(name) ?? []
       if (pid === undefined || name === own) continue
-      if (await isHeld(pathOf(name))) {
+      if (await isHeld(sockets.prefix + name)) {
         unlock()
         return { kind: 'taken', by: `process ${pid}, which listens on ${join(folder, name)}` }
       }
@@ -34,15 +46,27 @@ export async function lockFolder(folder: string): Promise<Claim> {
     }
     return { kind: 'held', unlock }
   } finally {
-    closeSync(fd)
+    sockets.close?.()
   }
 }
 
-/** A path that is short enough for a socket: through the folder's descriptor, where its own is too long. */
-function socketPath(folder: string, fd: number, name: string): string {
-  const path = join(folder, name)
-  if (Buffer.byteLength(path) <= longestPath || !existsSync(descriptors)) return path
-  return `${descriptors}/${fd}/${name}`
+const randomName = (): string => randomBytes(4).toString('hex')
+const isShort = (folder: string): boolean => Buffer.byteLength(folder) <= longestFolder
+
+/** The prefix that makes a claim's name the address of its socket, until `close`. */
+function socketsIn(folder: string): { readonly prefix: string; close?(): void } {
+  // Windows has named pipes instead, and an empty file names each. The folder's id keeps a copy of that file from counting.
+  if (process.platform === 'win32')
+    return { prefix: `\\\\.\\pipe\\zoospec-${statSync(folder, { bigint: true }).ino}-` }
+  if (isShort(folder)) return { prefix: `${folder}/` }
+  if (existsSync(descriptors)) {
+    const fd = openSync(folder, 'r')
+    return { prefix: `${descriptors}/${fd}/`, close: () => closeSync(fd) }
+  }
+  const name = `zoospec-${randomName()}`
+  const link = join(isShort(join(tmpdir(), name)) ? tmpdir() : '/tmp', name)
+  symlinkSync(resolve(folder), link)
+  return { prefix: `${link}/`, close: () => unlinkSync(link) }
 }
 
 function listen(path: string): Promise<Server> {
@@ -62,7 +86,8 @@ function isHeld(path: string): Promise<boolean> {
       resolve(true)
     })
     socket.on('error', (error: NodeJS.ErrnoException) => {
-      resolve(error.code !== 'ECONNREFUSED' && error.code !== 'ENOENT')
+      // macOS reports ENOTSOCK for a plain file, such as a claim from Windows.
+      resolve(!['ECONNREFUSED', 'ENOENT', 'ENOTSOCK'].includes(error.code ?? ''))
     })
   })
 }
