@@ -1,6 +1,7 @@
 /** Arguments of a command, its help, and the usage error. */
 import { nearest } from '../text/nearest-name.js'
 import { shippedFile } from './arguments/shipped-file.js'
+import { InputError } from '../check/model/input-error.js'
 
 /** A wrong command line: the mistake, and the help of its verb. */
 export class UsageError extends Error {
@@ -83,4 +84,10 @@ export function formatHelp(usage: string, about: string, flags: Readonly<Record<
   const width = Math.max(...rows.map(([flag]) => flag.length))
   const lines = rows.map(([flag, text]) => `  ${flag.padEnd(width)}  ${text}`)
   return `usage: zoospec ${usage}\n\n${about}\n\n${lines.join('\n')}\n`
+}
+
+/** Throws an {@link InputError} on Windows. @param what the verb or flag that starts commands */
+export function requireShell(what: string): void {
+  if (process.platform === 'win32')
+    throw new InputError(`${what} needs sh and process groups, which Windows lacks; run it in WSL`)
 }

@@ -1,6 +1,6 @@
 /** `zoospec ensemble` as a process: it serves and reports its leader, and a client keeps its session when the leader is killed. */
 import test from 'ava'
-import { spawn } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { CreateMode, ErrorCode } from '../../spec/vocabulary/index.js'
@@ -91,3 +91,35 @@ test.serial('ensemble: no server outlives the command when nobody reads its outp
   t.false(existsSync(folder))
   t.is(await firstOfFreePorts(1, Number(port)), Number(port))
 })
+
+test.serial(
+  'ensemble: the admin servers listen from --admin-port on, and not on the ports of clients',
+  async (t) => {
+    const first = await firstOfFreePorts(4, 20_000 + (process.pid % 10_000))
+    const args = (admin: number) => [
+      command,
+      'ensemble',
+      '2',
+      `--client-port=${first}`,
+      `--admin-port=${admin}`,
+    ]
+    const { status, stderr } = spawnSync(process.execPath, args(first + 1), {
+      encoding: 'utf8',
+      timeout: 30_000,
+    })
+    t.is(status, 2)
+    t.regex(stderr, /^--admin-port \d+ overlaps --client-port \d+; expected ports that are at least 2 apart/)
+    const child = spawn(process.execPath, args(first + 2))
+    t.teardown(() => void child.kill('SIGKILL'))
+    let said = ''
+    for await (const bytes of child.stdout) {
+      if (child.killed || !/ leads, .* follows/.test((said += String(bytes)))) continue
+      for (const sid of [1, 2]) {
+        const answer = await fetch(`http://127.0.0.1:${first + 1 + sid}/commands/configuration`)
+        t.like(await answer.json(), { server_id: sid })
+      }
+      child.kill()
+    }
+    t.true(said.includes(`watch them at http://127.0.0.1:${first + 2}/`), said)
+  },
+)

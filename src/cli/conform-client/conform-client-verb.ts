@@ -9,7 +9,7 @@ import { waiversOf } from '../conform/waivers-argument.js'
 import { printReport, tryReportFiles } from '../conform/write-report.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
-import { parseArguments, UsageError } from '../usage.js'
+import { parseArguments, requireShell, UsageError } from '../usage.js'
 import { conformClientFlags, conformClientHelp } from './conform-client-help.js'
 
 const adapters = fileURLToPath(new URL('../../../../adapters', import.meta.url))
@@ -42,6 +42,7 @@ export async function conformClientWith(args: readonly string[], output: Output)
   if (flags.has('seed') && random.milliseconds === 0)
     throw new UsageError('--seed is for random programs: add --minutes M', conformClientHelp)
   const waivers = waiversOf(flags, conformClientHelp)
+  requireShell('conform client')
   let done = 0
   let programs = 0
   const count = (): string =>

@@ -13,7 +13,7 @@ import { formatShard, ownOf } from '../../shards/shard.js'
 import type { Result } from '../../conform/suite/result.js'
 import { partOf } from '../part/part-flags.js'
 import { earlierSchedules, findingsOf, groupsOf, recordOf } from './conform-part.js'
-import { type Flags, parseArguments, UsageError } from '../usage.js'
+import { type Flags, parseArguments, requireShell, UsageError } from '../usage.js'
 import { waiversOf } from '../conform/waivers-argument.js'
 import { wholeNumber } from '../arguments/whole-number.js'
 
@@ -29,6 +29,7 @@ export async function conformPeerWith(args: readonly string[], output: Output): 
   const command = flags.get('launch')
   if (typeof command !== 'string')
     throw new UsageError("conform peer needs --launch 'COMMAND', which starts your server", conformPeerHelp)
+  requireShell('conform peer')
   try {
     const isReal = Object.keys(realFlags).some((name) => flags.has(name))
     return await (isReal

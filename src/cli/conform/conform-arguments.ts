@@ -11,7 +11,7 @@ import { textFlag } from '../arguments/text-flag.js'
 import { chosenCases } from './chosen-cases.js'
 import { configuredOf } from './configured-argument.js'
 import { conformFlags, conformHelp } from './conform-help.js'
-import { type Flags, parseArguments, UsageError } from '../usage.js'
+import { type Flags, parseArguments, requireShell, UsageError } from '../usage.js'
 import { waiversOf } from './waivers-argument.js'
 import { wholeNumber } from '../arguments/whole-number.js'
 
@@ -50,6 +50,7 @@ export function conformArguments(args: readonly string[]): ConformArguments {
       "zoospec conform needs a server: HOST:PORT, or --launch 'COMMAND' to start one",
       conformHelp,
     )
+  if (launch !== undefined) requireShell('conform --launch')
   const whole = (name: string, usual: number, most = 9999) =>
     wholeNumber(flags, name, conformHelp, { usual, most })
   const seed = whole('seed', Math.floor(Math.random() * 1e6), 1e9)
@@ -104,6 +105,7 @@ function controlOf(flags: Flags, addresses: readonly Address[]): Pick<SuiteOptio
       `--exec-${vague[0]} has to name the server: expected {server}, {host} or {port} in "${vague[1]}"`,
       conformHelp,
     )
+  requireShell('conform --exec-kill')
   return { control: commandedTarget(commands, addresses) }
 }
 

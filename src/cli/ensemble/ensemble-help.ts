@@ -7,6 +7,10 @@ export const ensembleFlags = {
     about:
       "the first server's port for clients; the others use the next ones (default: free ports from 2181 on)",
   },
+  'admin-port': {
+    value: 'N',
+    about: "the first server's admin port; the others use the next ones (default: free ports from 8080 on)",
+  },
   'data-dir': {
     value: 'D',
     about: 'the folder for the servers’ data (default: a temporary one, removed at the end)',
@@ -19,7 +23,7 @@ export const ensembleFlags = {
 } satisfies Record<string, Flag>
 
 export const ensembleHelp = formatHelp(
-  'ensemble [N] [--client-port N] [--data-dir D] [--tick-time MS] [--kill-leader-every TIME]',
+  'ensemble [N] [--client-port N] [--admin-port N] [--data-dir D] [--tick-time MS] [--kill-leader-every TIME]',
   'Runs N servers (default 3, at most 9) as processes on the loopback address until SIGTERM or SIGINT, and reports which of them leads.',
   ensembleFlags,
 )

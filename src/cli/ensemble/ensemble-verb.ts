@@ -5,7 +5,7 @@ import { LocalEnsemble, type MemberMode } from '../../runtime/local-ensemble.js'
 import { ScratchFolder } from '../../runtime/scratch-folder.js'
 import { ensembleFlags, ensembleHelp } from './ensemble-help.js'
 import { type Output, terminal } from '../terminal/output.js'
-import { parseArguments, UsageError } from '../usage.js'
+import { type Flags, parseArguments, requireShell, UsageError } from '../usage.js'
 import { readWhole, wholeNumber } from '../arguments/whole-number.js'
 
 const most = 9
@@ -13,14 +13,13 @@ const most = 9
 export async function ensemble(args: readonly string[], output: Output = terminal()): Promise<number> {
   const { positional, flags } = parseArguments(args, ensembleFlags, 1, ensembleHelp)
   const size = readWhole(positional[0] ?? '3', 'N', ensembleHelp, { most })
-  const usual = flags.has('client-port') ? 0 : await firstOfFreePorts(size, 2181)
-  const clientPort = wholeNumber(flags, 'client-port', ensembleHelp, { usual, most: 65_535 - size })
+  requireShell('zoospec ensemble')
+  const { clientPort, adminPort } = await firstPorts(flags, size)
   const tickTime = wholeNumber(flags, 'tick-time', ensembleHelp, { usual: 1000, least: 10, most: 60_000 })
   const killEvery = millisecondsOf(flags.get('kill-leader-every'))
   const given = flags.get('data-dir')
   const temporary = typeof given === 'string' ? undefined : new ScratchFolder('ensemble')
   const folder = temporary?.path ?? resolve(String(given))
-  const adminPort = await firstOfFreePorts(size, 8080)
   const servers = await LocalEnsemble.make({ size, clientPort, adminPort, tickTime, folder })
   // The process can end early, for example in `zoospec ensemble | head -1`.
   const killAll = () => servers.killAll()
@@ -32,6 +31,26 @@ export async function ensemble(args: readonly string[], output: Output = termina
     process.off('exit', killAll)
     temporary?.remove()
   }
+}
+
+/** The first of `size` consecutive ports of each kind. Ports without a flag are free ones, apart from those of the other kind. */
+async function firstPorts(flags: Flags, size: number): Promise<{ clientPort: number; adminPort: number }> {
+  const [client = 0, admin = 0] = ['client-port', 'admin-port'].map((name) =>
+    wholeNumber(flags, name, ensembleHelp, { usual: 0, most: 65_536 - size }),
+  )
+  const overlap = (one: number, other: number) => Math.abs(one - other) < size
+  const free = async (from: number, other: number) => {
+    const first = await firstOfFreePorts(size, from)
+    return overlap(first, other) ? firstOfFreePorts(size, other + size) : first
+  }
+  const clientPort = client || (await free(2181, admin))
+  const adminPort = admin || (await free(8080, clientPort))
+  if (overlap(clientPort, adminPort))
+    throw new UsageError(
+      `--admin-port ${admin} overlaps --client-port ${client}; expected ports that are at least ${size} apart`,
+      ensembleHelp,
+    )
+  return { clientPort, adminPort }
 }
 
 async function run(
