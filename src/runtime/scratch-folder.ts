@@ -36,5 +36,6 @@ function removeAndEnd(signal: NodeJS.Signals): void {
   // Other listeners decide whether the process ends.
   if (process.listenerCount(signal) > 1) return
   removeAll()
-  process.kill(process.pid, signal)
+  // Windows reports a closed console as SIGHUP, but can't send that signal.
+  process.kill(process.pid, process.platform === 'win32' ? 'SIGTERM' : signal)
 }

@@ -29,6 +29,7 @@ test('alone it opens the first page, on this machine only', async (t) => {
   t.regex(await textAt(url, ''), /How ZooKeeper works/)
   t.is((await fetch(new URL('../package.json', url))).status, 404)
   t.is((await fetch(new URL('%2e%2e/%2e%2e/package.json', url))).status, 404)
+  t.is((await fetch(new URL('..%5c..%5cpackage.json', url))).status, 404)
 })
 
 test('another site whose name leads here reads nothing', async (t) => {

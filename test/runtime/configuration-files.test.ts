@@ -6,7 +6,8 @@ import test, { type ExecutionContext } from 'ava'
 import { type Logger, silent } from '../../src/platform/logger.js'
 import { ConfigurationFolder } from '../../src/runtime/configuration-files.js'
 import { readSid } from '../../src/runtime/member.js'
-import { readConfigText, withDynamicFile } from '../../src/server/config/dynamic-config.js'
+import { dynamicFileOf, readConfigText, withDynamicFile } from '../../src/server/config/dynamic-config.js'
+import { parseProperties } from '../../src/server/config/properties.js'
 import { parseMember } from '../../src/server/config/members.js'
 import { readConfig } from '../../src/server/config/read-config.js'
 import { StorageError } from '../../src/storage/errors.js'
@@ -193,4 +194,9 @@ test('SESSION-12: a server’s own number fits into a byte; other servers may ha
   }
   t.is(sid('1'), 1n)
   t.throws(() => sid('256'), { message: /myid holds 256; expected 0 to 255/ })
+})
+
+test('zoo.cfg keeps the backslashes in the path of its list of servers', (t) => {
+  const file = 'C:\\new\\zoo.cfg.dynamic.1'
+  t.is(dynamicFileOf(parseProperties(withDynamicFile('', file)), 'zoo.cfg'), file)
 })

@@ -40,8 +40,9 @@ export function checkWritableFolder(flags: Flags, name: string, help: string): v
   const folder = flags.get(name)
   if (typeof folder !== 'string') return
   let there = resolve(folder)
-  while (!existsSync(there)) there = dirname(there)
-  if (!statSync(there).isDirectory())
+  // On Windows the root may be missing too: a drive that doesn't exist.
+  while (!existsSync(there) && there !== dirname(there)) there = dirname(there)
+  if (statSync(there, { throwIfNoEntry: false })?.isDirectory() === false)
     throw new UsageError(`--${name}: ${there} is a file; expected a folder, or a new name for one`, help)
   try {
     accessSync(there, constants.W_OK)

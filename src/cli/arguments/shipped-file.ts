@@ -7,7 +7,7 @@ const root = fileURLToPath(new URL('../../../../', import.meta.url))
 
 /** The name unchanged if the working folder has this file or the package lacks it. */
 export function shippedFile(name: string): string {
-  if (!/^(docs|spec)\//.test(name) || existsSync(name)) return name
+  if (!/^(docs|spec)[/\\]/.test(name) || existsSync(name)) return name
   const path = join(root, name)
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true ? relative('', path) : name
 }

@@ -81,10 +81,12 @@ function openBrowser(address: string): void {
   const isDesktop =
     platform !== 'linux' || env['DISPLAY'] !== undefined || env['WAYLAND_DISPLAY'] !== undefined
   if (!isDesktop || process.stdout.isTTY !== true) return
-  const [command, ...before] = { darwin: ['open'], win32: ['cmd', '/c', 'start', '""'] }[
-    platform as string
-  ] ?? ['xdg-open']
-  spawn(command!, [...before, address], { stdio: 'ignore', detached: true })
+  // Without quotes, cmd would end the command at an `&` of the address. `start` takes its first quoted word for a title.
+  const [command, ...args] =
+    platform === 'win32'
+      ? ['cmd', '/c', 'start', '""', `"${address}"`]
+      : [platform === 'darwin' ? 'open' : 'xdg-open', address]
+  spawn(command, args, { stdio: 'ignore', detached: true, windowsVerbatimArguments: true })
     .on('error', () => {})
     .unref()
 }

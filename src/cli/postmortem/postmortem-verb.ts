@@ -1,6 +1,6 @@
 /** `zoospec postmortem`: of files, or of running servers. */
 import { existsSync } from 'node:fs'
-import { basename } from 'node:path'
+import { basename, sep } from 'node:path'
 import { saving } from '../../postmortem/advice.js'
 import type { Reading } from '../../postmortem/files/server-files.js'
 import { postmortem } from '../../postmortem/postmortem.js'
@@ -76,9 +76,9 @@ async function ofFiles(
   const scratch: ScratchFolder[] = []
   const newScratch = () => scratch[scratch.push(new ScratchFolder('postmortem')) - 1]!.path
   // The files of a single archive are shown as they are named inside.
-  const inside = positional.length === 1 ? `${basename(positional[0]!)}/` : ''
+  const inside = positional.length === 1 ? basename(positional[0]!) + sep : ''
   const shown = (text: string) =>
-    scratch.reduce((all, folder) => all.replaceAll(`${folder.path}/${inside}`, ''), text)
+    scratch.reduce((all, folder) => all.replaceAll(folder.path + sep + inside, ''), text)
   try {
     const reading = readingWith(output)
     const warn = (problem: string) => void output.aside.write(`${shown(problem)}\n`)

@@ -53,7 +53,8 @@ export function counterexampleFiles(
 export function requestFrom(request: ModelRequest, folder: string): ModelRequest {
   const near = (path: string) => {
     const found = relative(resolve(folder), resolve(path)).split(sep).join('/')
-    return found.startsWith('.') ? found : `./${found}`
+    // On Windows no relative path leads to another drive.
+    return found.startsWith('.') || isAbsolute(found) ? found : `./${found}`
   }
   return withPaths(request, near)
 }

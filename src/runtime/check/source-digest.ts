@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { dirname, join, relative, resolve } from 'node:path'
+import { dirname, join, relative, resolve, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Digests } from '../../check/engine/checkpoint-format.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
@@ -13,6 +13,9 @@ import { decodeText } from '../../text/decode-text.js'
 
 const imports = /(?:\bfrom|\bimport)\s*\(?\s*['"](\.{1,2}\/[^'"]+)['"]/g
 
+/** The parts of one run may come from different systems. */
+const withSlashes = (path: string): string => path.replaceAll(sep, '/')
+
 /** The digests of the files of a variant or a model, by path from the working folder. */
 export function digestsOf({ model, variant }: ModelRequest): Digests {
   const digests: Record<string, string> = {}
@@ -20,7 +23,7 @@ export function digestsOf({ model, variant }: ModelRequest): Digests {
     (path) => resolve(path),
   )
   for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
-    const name = relative('', path)
+    const name = withSlashes(relative('', path))
     if (Object.hasOwn(digests, name)) continue
     const text = existsSync(path) ? decodeText(readFileSync(path), name) : null
     digests[name] = text === null ? 'missing' : createHash('sha256').update(text).digest('hex')
@@ -40,7 +43,10 @@ function ownDigest(): string {
 /** The digests of files that a command line names. */
 export function digestOfFiles(paths: readonly string[]): Digests {
   return Object.fromEntries(
-    paths.map((path) => [relative('', path), createHash('sha256').update(readFileSync(path)).digest('hex')]),
+    paths.map((path) => [
+      withSlashes(relative('', path)),
+      createHash('sha256').update(readFileSync(path)).digest('hex'),
+    ]),
   )
 }
 
@@ -49,9 +55,9 @@ export function digestOfFolders(folders: readonly string[]): string {
   const hash = createHash('sha256')
   for (const folder of folders) {
     const root = fileURLToPath(new URL(`../../../${folder}/`, import.meta.url))
-    const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((name) =>
-      name.endsWith('.js'),
-    )
+    const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
+      .filter((name) => name.endsWith('.js'))
+      .map(withSlashes)
     for (const name of files.sort()) hash.update(name).update(readFileSync(join(root, name)))
   }
   return hash.digest('hex')

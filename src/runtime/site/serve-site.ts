@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { extname, join, normalize } from 'node:path'
+import { extname, join, posix } from 'node:path'
 import { InputError } from '../../check/model/input-error.js'
 
 export interface ServedSite {
@@ -63,11 +63,11 @@ export async function serveSite(
   }
 }
 
-/** Within the folder, whatever is asked for. */
+/** A path within the folder, with slashes on every system. */
 function pathOf(url: string): string {
   const { pathname } = new URL(url, 'http://localhost')
-  const path = normalize(decode(pathname)).replace(/^([/\\]|\.\.[/\\])+/, '')
-  return path === '' || path === '.' ? 'index.html' : path
+  const path = posix.normalize(`/${decode(pathname).replaceAll('\\', '/')}`).slice(1)
+  return path === '' ? 'index.html' : path
 }
 
 function decode(path: string): string {

@@ -68,7 +68,7 @@ export function withDynamicFile(zooCfg: string, file: string, own?: Member): str
     if (!isGone) kept.push(line)
   })
   const end = /\r\n|\n|\r/.exec(zooCfg)?.[0] ?? '\n'
-  return `${kept.join('').trimEnd()}${end}dynamicConfigFile=${file}${end}`.trimStart()
+  return `${kept.join('').trimEnd()}${end}dynamicConfigFile=${file.replaceAll('\\', '\\\\')}${end}`.trimStart()
 }
 
 /** The version that a file's name ends with, in hexadecimal; 0 where it has none. */
