@@ -6,6 +6,7 @@ import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { connectClient } from '../../src/runtime/client-socket.js'
 import { parseArguments, UsageError } from '../../src/cli/usage.js'
+import { onPosix } from '../support/skips.js'
 
 const command = resolve('dist/src/cli/main.js')
 
@@ -97,29 +98,32 @@ test('flags: --flag value, --flag=value, and other arguments', (t) => {
   t.throws(() => parseArguments(['--json=1'], flags, 0, ''), { instanceOf: UsageError })
 })
 
-test('serve: names its data folder, serves, and leaves with 0 on SIGTERM, with everything kept', async (t) => {
-  const data = folder(t)
-  const first = await serve(t, '--client-port', '0', '--data-dir', data)
-  t.true(first.lines.some((line) => JSON.stringify(line).includes(`"data":"${data}"`)))
-  const client = await connectClient({ port: first.port })
-  const acl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
-  await client.request({ op: 'create', path: '/kept', data: Buffer.from('x'), acl, flags: 0 })
-  first.child.kill('SIGTERM')
-  await client.closed
-  t.is(await first.exit, 0)
-  t.deepEqual(
-    first.lines.slice(-4).map(({ msg }) => msg),
-    ['signal received', 'stopping', 'closing the connections of all clients', 'stopped'],
-  )
-  const second = await serve(t, '--client-port', '0', '--data-dir', data)
-  const again = await connectClient({ port: second.port })
-  const reply = await again.request({ op: 'getData', path: '/kept', watch: false })
-  t.true(reply.result?.op === 'getData' && Buffer.from(reply.result.data!).toString() === 'x')
-  second.child.kill('SIGINT')
-  t.is(await second.exit, 0)
-})
+onPosix(test)(
+  'serve: names its data folder, serves, and leaves with 0 on SIGTERM, with everything kept',
+  async (t) => {
+    const data = folder(t)
+    const first = await serve(t, '--client-port', '0', '--data-dir', data)
+    t.true(first.lines.some((line) => JSON.stringify(line).includes(`"data":"${data}"`)))
+    const client = await connectClient({ port: first.port })
+    const acl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
+    await client.request({ op: 'create', path: '/kept', data: Buffer.from('x'), acl, flags: 0 })
+    first.child.kill('SIGTERM')
+    await client.closed
+    t.is(await first.exit, 0)
+    t.deepEqual(
+      first.lines.slice(-4).map(({ msg }) => msg),
+      ['signal received', 'stopping', 'closing the connections of all clients', 'stopped'],
+    )
+    const second = await serve(t, '--client-port', '0', '--data-dir', data)
+    const again = await connectClient({ port: second.port })
+    const reply = await again.request({ op: 'getData', path: '/kept', watch: false })
+    t.true(reply.result?.op === 'getData' && Buffer.from(reply.result.data!).toString() === 'x')
+    second.child.kill('SIGINT')
+    t.is(await second.exit, 0)
+  },
+)
 
-test('serve: flags override zoo.cfg, and its ignored lines are warned about', async (t) => {
+onPosix(test)('serve: flags override zoo.cfg, and its ignored lines are warned about', async (t) => {
   const data = folder(t)
   const file = join(data, 'zoo.cfg')
   writeFileSync(
@@ -133,7 +137,7 @@ test('serve: flags override zoo.cfg, and its ignored lines are warned about', as
   t.is(await exit, 0)
 })
 
-test('serve: a signal at the moment of `serving` stops it cleanly', (t) => {
+onPosix(test)('serve: a signal at the moment of `serving` stops it cleanly', (t) => {
   const signals = `import fs from 'node:fs'
     const { writeSync } = fs
     fs.writeSync = (file, text, ...rest) => {
@@ -176,30 +180,33 @@ test('serve: an error is one line and exit code 1', async (t) => {
   t.regex(taken.stdout, /EADDRINUSE.*the port is in use/)
 })
 
-test('serve --trace writes a trace that trace check accepts; a modified one is rejected', async (t) => {
-  const data = folder(t)
-  const file = join(data, 'trace.ndjson')
-  const { child, port, exit } = await serve(t, '--client-port', '0', '--data-dir', data, '--trace', file)
-  const client = await connectClient({ port })
-  const acl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
-  await client.request({ op: 'create', path: '/a', data: null, acl, flags: 0 })
-  await client.request({ op: 'exists', path: '/a', watch: false })
-  await client.close()
-  child.kill()
-  await exit
-  const accepted = zoospec('trace', 'check', file)
-  t.is(accepted.status, 0, accepted.stdout)
-  t.regex(accepted.stdout, /^accepted: \d+ events/)
-  const text = readFileSync(file, 'utf8')
-  t.true(text.includes('"numChildren":0'))
-  writeFileSync(file, text.replace('"numChildren":0', '"numChildren":7'))
-  const rejected = zoospec('trace', 'check', file)
-  t.is(rejected.status, 1, rejected.stdout)
-  t.regex(rejected.stdout, /^rejected at event \d+/)
-  t.is(zoospec('trace', 'check', join(data, 'missing')).status, 2)
-})
+onPosix(test)(
+  'serve --trace writes a trace that trace check accepts; a modified one is rejected',
+  async (t) => {
+    const data = folder(t)
+    const file = join(data, 'trace.ndjson')
+    const { child, port, exit } = await serve(t, '--client-port', '0', '--data-dir', data, '--trace', file)
+    const client = await connectClient({ port })
+    const acl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
+    await client.request({ op: 'create', path: '/a', data: null, acl, flags: 0 })
+    await client.request({ op: 'exists', path: '/a', watch: false })
+    await client.close()
+    child.kill()
+    await exit
+    const accepted = zoospec('trace', 'check', file)
+    t.is(accepted.status, 0, accepted.stdout)
+    t.regex(accepted.stdout, /^accepted: \d+ events/)
+    const text = readFileSync(file, 'utf8')
+    t.true(text.includes('"numChildren":0'))
+    writeFileSync(file, text.replace('"numChildren":0', '"numChildren":7'))
+    const rejected = zoospec('trace', 'check', file)
+    t.is(rejected.status, 1, rejected.stdout)
+    t.regex(rejected.stdout, /^rejected at event \d+/)
+    t.is(zoospec('trace', 'check', join(data, 'missing')).status, 2)
+  },
+)
 
-test('a reader that has read enough ends the command quietly', (t) => {
+onPosix(test)('a reader that has read enough ends the command quietly', (t) => {
   const path = JSON.stringify(command)
   for (const verb of ['configuration', 'check --help', '--help']) {
     const data = folder(t)

@@ -4,6 +4,7 @@ import test from 'ava'
 import { completionOf, completionScript } from '../../src/cli/completion.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { verbs } from '../../src/cli/verbs.js'
+import { onPosix } from '../support/skips.js'
 
 /** What bash completes the last word to. */
 async function offered(...words: readonly string[]): Promise<readonly string[]> {
@@ -14,14 +15,14 @@ COMP_WORDS=(zoospec "$@"); COMP_CWORD=$#; _zoospec; printf '%s\\n' "\${COMPREPLY
     .split('\n')
 }
 
-test('the first word is a verb, the second may belong to it', async (t) => {
+onPosix(test)('the first word is a verb, the second may belong to it', async (t) => {
   t.deepEqual(await offered('che'), ['check'])
   t.true((await offered('')).includes('trace'))
   t.deepEqual(await offered('trace', ''), ['check'])
   t.deepEqual(await offered('conform', 'pe'), ['peer'])
 })
 
-test("behind a verb come its own flags, a model's bounds too; else files", async (t) => {
+onPosix(test)("behind a verb come its own flags, a model's bounds too; else files", async (t) => {
   t.deepEqual(await offered('check', '--trans'), ['--transactions'])
   t.true((await offered('conform', 'peer', '--')).includes('--launch'))
   t.deepEqual(await offered('replay', 'docs/'), [''])

@@ -19,6 +19,7 @@ import { walk } from '../../src/runtime/check/walk-space.js'
 import type { Merged } from '../../src/shards/merge-parts.js'
 import type { PartReport } from '../../src/shards/part-report.js'
 import { noPaint } from '../../src/text/colors.js'
+import { onPosix } from '../support/skips.js'
 
 type Verb = (args: readonly string[], output: never) => Promise<number>
 
@@ -131,7 +132,7 @@ test('an interrupted part is unfinished, with the models that it has not begun',
   t.regex(text, /part 1\/1 was stopped: 0 of \d+ models ran/)
 })
 
-test('a part that a batch system ends reports its walks', async (t) => {
+onPosix(test)('a part that a batch system ends reports its walks', async (t) => {
   t.timeout(60_000)
   const folder = scratch(t)
   const args = ['check', '--walk', '--model', 'election', '--states', '1000000000', '--workers', '1']
@@ -146,16 +147,23 @@ test('a part that a batch system ends reports its walks', async (t) => {
   t.true(Object.keys(report.walked!['election']!).length > 0)
 })
 
-test('commands that show a finding again can be pasted, whatever the folder is called', async (t) => {
-  const folder = join(scratch(t), "Tom's parts")
-  mkdirSync(folder)
-  const again = 'npx zoospec simulate --schedule {dir}/simulation-4.json --log'
-  writeFileSync(join(folder, 'a.json'), partWith({ findings: [{ key: 'A-1', text: 'A-1', again }] }))
-  const { text } = await run(merge as Verb, folder)
-  const [, words = ''] = /again: npx zoospec (.*)/.exec(text) ?? []
-  const printed = execFileSync('sh', ['-c', `printf '%s\\n' ${words}`], { encoding: 'utf8' })
-  t.deepEqual(printed.split('\n').slice(0, 3), ['simulate', '--schedule', join(folder, 'simulation-4.json')])
-})
+onPosix(test)(
+  'commands that show a finding again can be pasted, whatever the folder is called',
+  async (t) => {
+    const folder = join(scratch(t), "Tom's parts")
+    mkdirSync(folder)
+    const again = 'npx zoospec simulate --schedule {dir}/simulation-4.json --log'
+    writeFileSync(join(folder, 'a.json'), partWith({ findings: [{ key: 'A-1', text: 'A-1', again }] }))
+    const { text } = await run(merge as Verb, folder)
+    const [, words = ''] = /again: npx zoospec (.*)/.exec(text) ?? []
+    const printed = execFileSync('sh', ['-c', `printf '%s\\n' ${words}`], { encoding: 'utf8' })
+    t.deepEqual(printed.split('\n').slice(0, 3), [
+      'simulate',
+      '--schedule',
+      join(folder, 'simulation-4.json'),
+    ])
+  },
+)
 
 test('only damaged reports of parts are in the way', async (t) => {
   const folder = scratch(t)

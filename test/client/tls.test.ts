@@ -8,6 +8,7 @@ import { connect } from '../../src/runtime/connect.js'
 import { startServer } from '../../src/runtime/embedded-server.js'
 import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
 import { Relay } from './relay.js'
+import { withOpenSsl } from '../support/skips.js'
 
 /** A key, and a certificate for it that nobody else has signed. */
 function makeCertificate(): { readonly key: Buffer; readonly cert: Buffer } {
@@ -24,22 +25,25 @@ function makeCertificate(): { readonly key: Buffer; readonly cert: Buffer } {
   }
 }
 
-test('CLIENT-75: a client with the server’s certificate connects by TLS; without it, it says what is wrong', async (t) => {
-  const { key, cert } = makeCertificate()
-  await using server = await startServer()
-  await using relay = await Relay.to(server.port, createServer({ key, cert }))
-  await using client = await connect(relay.address, { tls: { ca: cert } })
-  await client.create('/a', 'x'.repeat(100_000))
-  t.is((await client.getData('/a')).data.length, 100_000)
-  relay.cut()
-  t.not(await client.exists('/a'), null)
+withOpenSsl(test)(
+  'CLIENT-75: a client with the server’s certificate connects by TLS; without it, it says what is wrong',
+  async (t) => {
+    const { key, cert } = makeCertificate()
+    await using server = await startServer()
+    await using relay = await Relay.to(server.port, createServer({ key, cert }))
+    await using client = await connect(relay.address, { tls: { ca: cert } })
+    await client.create('/a', 'x'.repeat(100_000))
+    t.is((await client.getData('/a')).data.length, 100_000)
+    relay.cut()
+    t.not(await client.exists('/a'), null)
 
-  const fails = async (options: Parameters<typeof connect>[1], message: RegExp) =>
-    t.throwsAsync(connect(relay.address, { ...options, signal: AbortSignal.timeout(500) }), {
-      any: true,
-      name: 'TimeoutError',
-      message,
-    })
-  await fails({ tls: {} }, new RegExp(`; ${relay.address}: .*self-signed certificate`))
-  await fails({}, new RegExp(`; ${relay.address}: `))
-})
+    const fails = async (options: Parameters<typeof connect>[1], message: RegExp) =>
+      t.throwsAsync(connect(relay.address, { ...options, signal: AbortSignal.timeout(500) }), {
+        any: true,
+        name: 'TimeoutError',
+        message,
+      })
+    await fails({ tls: {} }, new RegExp(`; ${relay.address}: .*self-signed certificate`))
+    await fails({}, new RegExp(`; ${relay.address}: `))
+  },
+)

@@ -9,7 +9,7 @@ import type { IPodSpec } from 'kubernetes-models/v1/PodSpec'
 import { parse } from 'yaml'
 import { freePort, freePorts } from '../../src/runtime/free-ports.js'
 import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
-import { ifInstalled } from '../support/skips.js'
+import { ifInstalled, onPosix } from '../support/skips.js'
 
 const page = readFileSync('docs/running.md', 'utf8')
 
@@ -84,7 +84,7 @@ function serve(t: ExecutionContext, variables: Readonly<Record<string, string>>)
   return server
 }
 
-test('the Containerfile has ten lines, whose commands start a server and find it healthy', async (t) => {
+onPosix(test)('the Containerfile has ten lines, whose commands start a server and find it healthy', async (t) => {
   t.is(block('dockerfile').trim().split('\n').length, 10)
   const folder = scratch(t)
   const port = await freePort()

@@ -8,6 +8,7 @@ import test, { type ExecutionContext } from 'ava'
 import { Job } from 'kubernetes-models/batch/v1'
 import { parse } from 'yaml'
 import { folder } from '../server/keys/keyed-server.js'
+import { onPosix } from '../support/skips.js'
 
 const page = readFileSync('docs/several-machines.md', 'utf8')
 
@@ -44,14 +45,14 @@ function runCluster(t: ExecutionContext, programs: Readonly<Record<string, strin
   return { place, code: spawnSync('sh', ['-c', script], { cwd: place, env, timeout: 20_000 }).status }
 }
 
-test('no job starts if the port of its Redis server is taken', (t) => {
+onPosix(test)('no job starts if the port of its Redis server is taken', (t) => {
   const taken = { 'redis-server': 'touch started; exit 1', sbatch: 'touch submitted' }
   const { place, code } = runCluster(t, taken)
   t.is(code, 1)
   t.false(existsSync(join(place, 'submitted')))
 })
 
-test('the script ends its own Redis server, and fails if it is ended itself', async (t) => {
+onPosix(test)('the script ends its own Redis server, and fails if it is ended itself', async (t) => {
   const redis = 'echo $$ > pid; touch started; exec sleep 30'
   for (const [sbatch, expected] of [
     ['exit 3', 3],

@@ -6,6 +6,7 @@ import test from 'ava'
 import { connect } from '../../src/runtime/connect.js'
 import { startServer } from '../../src/runtime/embedded-server.js'
 import { Relay } from '../client/relay.js'
+import { onPosix } from '../support/skips.js'
 
 class Program {
   private output = ''
@@ -39,7 +40,7 @@ const outages: Readonly<Record<string, (relay: Relay) => void>> = {
 const longestEnd = 25_000
 
 for (const [outage, begin] of Object.entries(outages)) {
-  test(`the manual's program ends by SIGTERM while ${outage}`, async (t) => {
+  onPosix(test)(`the manual's program ends by SIGTERM while ${outage}`, async (t) => {
     await using server = await startServer()
     await using relay = await Relay.to(server.port)
     const [, text = ''] = /^```js file=shutdown.mjs\n([^]*?)^```$/m.exec(
@@ -54,7 +55,7 @@ for (const [outage, begin] of Object.entries(outages)) {
     t.true(Date.now() - from < longestEnd)
   })
 
-  test(`the processes of the example share the work, and end by SIGTERM while ${outage}`, async (t) => {
+  onPosix(test)(`the processes of the example share the work, and end by SIGTERM while ${outage}`, async (t) => {
     await using server = await startServer()
     await using relay = await Relay.to(server.port)
     await using client = await connect(server.address)

@@ -3,8 +3,9 @@ import { existsSync } from 'node:fs'
 import test from 'ava'
 import { LaunchedTarget } from '../../src/runtime/launched-target.js'
 import { until } from '../support/members.js'
+import { onPosix } from '../support/skips.js'
 
-test.serial('servers that were removed can’t be started anew, and leave no folder', async (t) => {
+onPosix(test.serial)('servers that were removed can’t be started anew, and leave no folder', async (t) => {
   const target = await LaunchedTarget.launch('echo {config}; sleep 9')
   await until('the command prints its zoo.cfg', () => target.outputOf(1).includes('zoo.cfg'))
   const config = target.outputOf(1).trim()

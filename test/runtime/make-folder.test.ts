@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { makeFolder } from '../../src/runtime/make-folder.js'
 import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
+import { skipUnless } from '../support/skips.js'
 
 test('a folder is created with those above it, and stays if it exists', (t) => {
   const scratch = new ScratchFolder('make-folder')
@@ -17,7 +18,11 @@ test('a folder is created with those above it, and stays if it exists', (t) => {
   t.throws(() => makeFolder(join(folder, 'file')), { code: 'EEXIST' })
 })
 
-test('a folder where nothing can be created is refused at once', (t) => {
+skipUnless(
+  process.platform === 'linux',
+  'needs /proc of Linux',
+  test,
+)('a folder where nothing can be created is refused at once', (t) => {
   const module = new URL('../../src/runtime/make-folder.js', import.meta.url).href
   const script = `import(${JSON.stringify(module)}).then(({ makeFolder }) => makeFolder('/proc/zoospec/version-2'))`
   // In a process of its own: a call that never returns would stop the tests.
@@ -26,5 +31,5 @@ test('a folder where nothing can be created is refused at once', (t) => {
     timeout: 20_000,
   })
   t.is(status, 1)
-  t.regex(stderr, process.platform === 'linux' ? /ENOENT.*mkdir '\/proc\/zoospec'/ : /mkdir/)
+  t.regex(stderr, /ENOENT.*mkdir '\/proc\/zoospec'/)
 })

@@ -4,6 +4,7 @@ import { connect, createServer, type Socket } from 'node:net'
 import test, { type ExecutionContext } from 'ava'
 import { freePorts } from '../../src/runtime/free-ports.js'
 import { SocketListener } from '../../src/runtime/listener.js'
+import { withSecondAddress } from '../support/skips.js'
 
 async function reach(host: string, port: number): Promise<Socket> {
   const socket = connect({ host, port })
@@ -41,7 +42,7 @@ test('new clients connect to the new port, and connections from before stay', as
   t.true(await isAnswered())
 })
 
-test('the same port moves to another address', async (t) => {
+withSecondAddress(test)('the same port moves to another address', async (t) => {
   const { listener, from, isAnswered } = await connected(t)
   await listener.move(from, '127.0.0.2')
   ;(await reach('127.0.0.2', from)).destroy()

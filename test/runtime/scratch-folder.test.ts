@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import test from 'ava'
 import { startServer } from '../../src/runtime/embedded-server.js'
+import { onPosix } from '../support/skips.js'
 
 const ends = ['exit', 'SIGINT', 'SIGTERM'] as const
 const listeners = () => ends.map((end) => process.listenerCount(end))
@@ -26,7 +27,7 @@ test('servers that run one after another, or together, listen once for the end o
 })
 
 for (const signal of ['SIGINT', 'SIGTERM'] as const)
-  test(`a process that ${signal} ends leaves no folder, and reports the signal`, async (t) => {
+  onPosix(test)(`a process that ${signal} ends leaves no folder, and reports the signal`, async (t) => {
     const module = new URL('../../src/runtime/scratch-folder.js', import.meta.url).href
     const program = `const { ScratchFolder } = await import('${module}')
       console.log(new ScratchFolder('ended').path)

@@ -72,7 +72,7 @@ test('a link to version-2 is no new dataDir', async (t) => {
   await fill(dataDir, [['a']])
   const file = await backUpStopped({ dataDir, dataLogDir: null, logger: silent }, temporaryFolder(t))
   const link = join(temporaryFolder(t), 'data')
-  symlinkSync(join(dataDir, 'version-2'), link)
+  symlinkSync(join(dataDir, 'version-2'), link, 'junction')
   await t.throwsAsync(restore([file, link, '--new']), { message: /Did you mean/ })
 })
 

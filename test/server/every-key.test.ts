@@ -12,7 +12,7 @@ import { storageKeys } from './keys/storage-keys.js'
 import { throttleKeys } from './keys/throttle-keys.js'
 import { tlsKeys } from './keys/tls-keys.js'
 import { znodeKeys } from './keys/znode-keys.js'
-import { skipUnless } from '../support/skips.js'
+import { skipUnless, withOpenSsl, withSecondAddress } from '../support/skips.js'
 
 const effects: Effects = {
   ...storageKeys,
@@ -30,6 +30,15 @@ const effects: Effects = {
 test('every documented key is tested here', (t) => {
   t.deepEqual(Object.keys(effects).sort(), offeredKeys.map(({ key }) => key).sort())
 })
-const canSee = (key: string) => key !== 'clientTcpKeepAlive' || process.platform === 'linux'
+
+function declareFor(key: string): typeof test {
+  if (/Address$|httpHost$/.test(key)) return withSecondAddress(test)
+  if (key.startsWith('ssl.trustStore.password')) return withOpenSsl(test)
+  return skipUnless(
+    key !== 'clientTcpKeepAlive' || process.platform === 'linux',
+    'needs /proc of Linux',
+    test,
+  )
+}
 for (const [key, shows] of Object.entries(effects))
-  skipUnless(canSee(key), 'needs /proc of Linux', test)(`zoo.cfg: ${key} has its documented effect`, shows)
+  declareFor(key)(`zoo.cfg: ${key} has its documented effect`, shows)

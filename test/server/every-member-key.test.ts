@@ -17,7 +17,7 @@ import { fixedConfiguration, Members, until } from '../support/members.js'
 import { peerSecurityEffects } from './keys/peer-security-keys.js'
 import { sslEffects } from './keys/ssl-keys.js'
 import { electionKeys } from './keys/election-keys.js'
-import { ifInstalled } from '../support/skips.js'
+import { ifInstalled, withSecondAddress } from '../support/skips.js'
 
 const configOf = (line: string) => readConfig(`dataDir=/d\n${line}`, 'zoo.cfg').config
 
@@ -220,5 +220,5 @@ for (const [key, shows] of Object.entries(all))
   ifInstalled(
     isKdcInstalled || !key.includes('kerberos'),
     'krb5-kdc, krb5-user',
-    test,
+    key === 'quorumListenOnAllIPs' ? withSecondAddress(test) : test,
   )(`zoo.cfg: ${key} has its documented effect`, shows)

@@ -1,4 +1,4 @@
-/** The workflow that publishes the site, as far as it can be tested without GitHub. */
+/** The workflows that publish the site and run the quick tests, as far as they can be tested without GitHub. */
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import test from 'ava'
@@ -14,11 +14,18 @@ interface Workflow {
 
 const text = readFileSync('.github/workflows/publish-site.yml', 'utf8')
 
-test('GitHub accepts the workflow that publishes the site', (t) => {
+const testing = readFileSync('.github/workflows/test.yml', 'utf8')
+
+test('GitHub accepts the workflows that publish the site and run the quick tests', (t) => {
   const { validateWorkflow } = createRequire(import.meta.url)('@action-validator/core') as {
     validateWorkflow(text: string): { readonly errors: readonly unknown[] }
   }
-  t.deepEqual(validateWorkflow(text).errors, [])
+  for (const each of [text, testing]) t.deepEqual(validateWorkflow(each).errors, [])
+})
+
+test('the quick tests run on three systems', (t) => {
+  for (const part of ['ubuntu-', 'macos-', 'windows-', 'run: npm test\n'])
+    t.true(testing.includes(part), part)
 })
 
 test('the workflow uses GitHub’s own actions, each at a fixed commit, and publishes what npm run site writes', (t) => {

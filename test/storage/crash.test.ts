@@ -74,7 +74,10 @@ test(`killed at random moments, ${rounds} times, a server keeps every acknowledg
   t.teardown(() => rmSync(dataDir, { recursive: true, force: true }))
   const file = join(dataDir, 'zoo.cfg')
   // Snapshots and purges happen under load too.
-  writeFileSync(file, `dataDir=${dataDir}\nclientPortAddress=127.0.0.1\nsnapCount=500\npreAllocSize=256\n`)
+  writeFileSync(
+    file,
+    `dataDir=${dataDir.replaceAll('\\', '/')}\nclientPortAddress=127.0.0.1\nsnapCount=500\npreAllocSize=256\n`,
+  )
   const acknowledged = new Map<string, string>()
   for (let round = 0; round < rounds; round++) {
     const { child, port } = await start(file)
@@ -94,5 +97,6 @@ test(`killed at random moments, ${rounds} times, a server keeps every acknowledg
   t.deepEqual(await missing(port, acknowledged), [])
   const ended = new Promise<number | null>((done) => child.on('close', done))
   child.kill('SIGTERM')
-  t.is(await ended, 0)
+  // Windows has no signals: it kills the process.
+  t.is(await ended, process.platform === 'win32' ? null : 0)
 })

@@ -45,7 +45,7 @@ test('snapshots below dataLogDir are refused', async (t) => {
 test('two names of one folder are one folder', async (t) => {
   const dataDir = temporaryFolder(t)
   const other = join(temporaryFolder(t), 'link')
-  symlinkSync(dataDir, other)
+  symlinkSync(dataDir, other, 'junction')
   await fill(dataDir, [['a']])
   const server = await start(dataDir, { dataLogDir: other })
   t.deepEqual(pathsOf(server), ['/a'])

@@ -3,7 +3,7 @@
  * process, also if it still runs half a minute after its tests: a failed test can leave a server open.
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
-import { relative } from 'node:path'
+import { relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import test, { registerCompletionHandler } from 'ava'
 
@@ -25,7 +25,7 @@ if (times !== undefined) {
   process.on('exit', () => {
     const { user, system } = process.cpuUsage()
     const milliseconds = Math.round((user + system) / 1000) + timeOfChildren()
-    const file = relative('', fileURLToPath(test.meta.file))
+    const file = relative('', fileURLToPath(test.meta.file)).replaceAll(sep, '/')
     appendFileSync(times, `${milliseconds}\t${file}\t${Math.round(performance.now())}\n`)
   })
 }

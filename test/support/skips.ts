@@ -20,6 +20,16 @@ export const skipUnless = <Declare>(canRun: boolean, reason: string, declare: De
 export const ifInstalled = <Declare>(isInstalled: boolean, packages: string, declare: Declare): Declare =>
   skipUnless(isInstalled, notInstalled(packages), declare)
 
+export const onPosix = <Declare>(declare: Declare): Declare =>
+  skipUnless(process.platform !== 'win32', 'needs sh or signals, which Windows lacks', declare)
+
+export const withSecondAddress = <Declare>(declare: Declare): Declare =>
+  skipUnless(process.platform !== 'darwin', 'needs 127.0.0.2, which macOS lacks', declare)
+
+/** Windows has no openssl, and that of macOS is LibreSSL, with other flags and defaults. */
+export const withOpenSsl = <Declare>(declare: Declare): Declare =>
+  skipUnless(process.platform === 'linux', 'needs the openssl of Linux', declare)
+
 export const atNight = <Declare>(declare: Declare): Declare =>
   skipUnless(isNight, 'runs only in npm run test:night', declare)
 

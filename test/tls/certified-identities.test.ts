@@ -4,6 +4,7 @@ import { X509Certificate } from 'node:crypto'
 import test from 'ava'
 import { certifiedIdentities } from '../../src/tls/certified-identities.js'
 import { openSslCipher } from '../../src/tls/cipher-names.js'
+import { withOpenSsl } from '../support/skips.js'
 
 /** A certificate with this subject, in OpenSSL's notation. */
 function certificateOf(subject: string): Buffer {
@@ -22,11 +23,11 @@ const subjects: Readonly<Record<string, string>> = {
 }
 
 for (const [subject, id] of Object.entries(subjects))
-  test(`TLS-30: the subject ${subject} is ${id}`, (t) => {
+  withOpenSsl(test)(`TLS-30: the subject ${subject} is ${id}`, (t) => {
     t.deepEqual(certifiedIdentities(certificateOf(subject), null), [{ scheme: 'x509', id }])
   })
 
-test('TLS-31: the super user’s certificate also proves the identity super', (t) => {
+withOpenSsl(test)('TLS-31: the super user’s certificate also proves the identity super', (t) => {
   const certificate = certificateOf('/CN=root')
   const own = { scheme: 'x509', id: 'CN=root' }
   t.deepEqual(certifiedIdentities(certificate, 'CN=root'), [{ scheme: 'super', id: '' }, own])

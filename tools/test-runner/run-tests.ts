@@ -5,13 +5,13 @@
  * `--computing` runs only the files that reach no socket and no other process, and `--communicating` only the others.
  * `--all-installed` fails the run if a test was skipped for a missing package.
  * `--times` lists the processor time of all files, each of which then has a process of its own.
- * Other arguments go to ava.
+ * `NAME=VALUE` sets a variable, which npm's shell on Windows can't. Other arguments go to ava.
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, sep } from 'node:path'
 import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
 import { numbered } from '../../src/text/format-numbers.js'
@@ -25,7 +25,12 @@ const own = ['--long', '--night', '--times', '--computing', '--communicating', '
 const has = (flag: (typeof own)[number]): boolean => process.argv.includes(flag)
 const night = has('--night')
 const long = night || has('--long')
-const given = process.argv.slice(2).filter((argument) => !own.some((flag) => flag === argument))
+const given: string[] = []
+for (const argument of process.argv.slice(2)) {
+  const [, name, value] = /^([A-Z_]+)=(.*)$/.exec(argument) ?? []
+  if (name !== undefined) process.env[name] = value
+  else if (!own.some((flag) => flag === argument)) given.push(argument)
+}
 const selected = given.some((argument) => !argument.startsWith('-'))
 const seed = chooseSeed(process.env['SEED'])
 
@@ -37,7 +42,7 @@ const setOf = (file: string): 'quick' | 'long' | 'night' => {
 const sourceOf = sourceReader()
 const allFiles = readdirSync('dist/test', { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.test.js'))
-  .map((file) => join('dist/test', file))
+  .map((file) => `dist/test/${file.replaceAll(sep, '/')}`)
 
 /** The long tests, or the quick ones; at night all. */
 function chosenTests(): readonly string[] {

@@ -3,7 +3,8 @@
  * stay among themselves, because they would make the others exceed their timeouts.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+// These paths become specifiers of modules, which have slashes on Windows too.
+import { dirname, join, relative } from 'node:path/posix'
 
 /** `ava.config.js` has this folder too. */
 export const sharedFolder = 'dist/test/together'

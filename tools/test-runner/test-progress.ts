@@ -30,11 +30,12 @@ export class TestProgress {
   line(line: string): void {
     const plain = stripVTControlCharacters(line)
     if (plain.startsWith('  - [skip] ')) return void this.skipped.push(plain)
-    if (!plain.startsWith('  ✔ ')) {
+    // ava has other marks for terminals without Unicode, such as the console of Windows.
+    if (!/^ {2}[✔√] /.test(plain)) {
       // Logs of passed tests.
       if (this.isAfterPass && /^ {4}/.test(plain)) return
       this.isAfterPass = false
-      if (plain.startsWith('  ✘ [fail]: ')) this.failed++
+      if (/^ {2}[✘×] \[fail\]: /.test(plain)) this.failed++
       // Without the lines of passed tests, their separators would be a run of empty lines.
       const empty = line.trim() === ''
       if (!(empty && this.empty)) this.above(`${line}\n`)

@@ -44,7 +44,7 @@ test("the compiler marks what is wrong in a variant's file, and nothing in one t
   t.teardown(() => rmSync(path, { recursive: true, force: true }))
   writeFileSync(join(path, 'package.json'), '{ "type": "module" }')
   mkdirSync(join(path, 'node_modules'))
-  symlinkSync(resolve('.'), join(path, 'node_modules/zoospec'))
+  symlinkSync(resolve('.'), join(path, 'node_modules/zoospec'), 'junction')
   for (const [name, text] of Object.entries(files)) writeFileSync(join(path, name), text)
   const options = '--noEmit --strict --module nodenext --target es2023 --skipLibCheck --pretty false'.split(
     ' ',

@@ -2,15 +2,16 @@
 import test from 'ava'
 import { launches } from '../peer/run-verb.js'
 import { conformClient } from './run-verb.js'
+import { onPosix } from '../../support/skips.js'
 
-test('an adapter that ends is reported with what it printed', async (t) => {
+onPosix(test)('an adapter that ends is reported with what it printed', async (t) => {
   const { code, text } = await conformClient('echo "no such module" >&2; exit 3; {servers}')
   t.is(code, 2)
   t.regex(text, /the first call .* fails: the client's process ends with exit code 3: no such module\n/)
   t.regex(text, /app calls \{"id":1,"op":"create","path":"\/a","data":"one","ephemeral":false\}/)
 })
 
-test('a line that is no answer is shown, with its number', async (t) => {
+onPosix(test)('a line that is no answer is shown, with its number', async (t) => {
   const lines = [
     ['connecting', 'is no JSON: connecting'],
     ['{"id":7,"result":1}', 'answers call 7, which was not made: {"id":7,"result":1}'],
@@ -25,7 +26,7 @@ test('a line that is no answer is shown, with its number', async (t) => {
   }
 })
 
-test('an adapter that never answers is reported with its call', async (t) => {
+onPosix(test)('an adapter that never answers is reported with its call', async (t) => {
   const { code, text } = await conformClient('cat >/dev/null; {servers}', '--patience', '1')
   t.is(code, 2)
   t.regex(text, /fails: waited 1 s in vain until call 1 is answered\n {2}app calls \{"id":1,/)
@@ -36,7 +37,7 @@ test('a command without {servers}, or a text that no case has, is an error', asy
   await t.throwsAsync(conformClient('{servers}', '--only', 'NOSUCH-1'), { message: /no case has "NOSUCH-1"/ })
 })
 
-test('a client that forgets its session is found', async (t) => {
+onPosix(test)('a client that forgets its session is found', async (t) => {
   const command = `${launches('test/conform/client/mistaken-client.js')} 'forgets its session' {servers}`
   const { code, text } = await conformClient(command, '--only', 'CLIENT-13, CLIENT-14')
   t.is(code, 1, text)

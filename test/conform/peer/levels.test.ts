@@ -2,6 +2,7 @@
 import test from 'ava'
 import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-verb.js'
 import { allPeerCases, casesOfLevel, peerLevels } from '../../../src/conform/peer/cases/index.js'
+import { onPosix } from '../../support/skips.js'
 
 test('the levels share all cases among them', (t) => {
   const names = peerLevels.flatMap((level) => casesOfLevel(level).map(({ name }) => name))
@@ -9,7 +10,7 @@ test('the levels share all cases among them', (t) => {
   t.true(casesOfLevel('leader').some(({ name }) => name.includes('passes on the writes that it got by SNAP')))
 })
 
-test('another level, or a text that a level lacks, is an error that names them', async (t) => {
+onPosix(test)('another level, or a text that a level lacks, is an error that names them', async (t) => {
   const run = (...flags: readonly string[]): Promise<number> =>
     conformPeerWith(['--launch', 'true', ...flags], undefined as never)
   await t.throwsAsync(run('--level', 'core'), {
@@ -20,7 +21,7 @@ test('another level, or a text that a level lacks, is an error that names them',
   })
 })
 
-test('too few --ports, and --walk without its seed or with cases, are errors', async (t) => {
+onPosix(test)('too few --ports, and --walk without its seed or with cases, are errors', async (t) => {
   const refuses = (message: RegExp, ...flags: readonly string[]) =>
     t.throwsAsync(conformPeerWith(['--launch', 'true', ...flags], undefined as never), { message })
   for (const range of ['21000-21013', '21000', '65530-65560', '0-20'])

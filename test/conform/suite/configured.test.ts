@@ -7,6 +7,7 @@ import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { startServer } from '../../../src/runtime/embedded-server.js'
 import { OwnEnsemble } from '../../support/own-ensemble.js'
 import { runConform } from './run-conform.js'
+import { onPosix } from '../../support/skips.js'
 
 /** Runs the cases that have a text in them on a server of that configuration. */
 async function judged(
@@ -72,7 +73,7 @@ test('WIRE-18: the configured maxClientCnxns replaces the measured one', async (
   t.is(await connectionsOf({ maxClientCnxns: 0 }), Infinity)
 })
 
-test('a server that the suite starts gets the stated configuration', async (t) => {
+onPosix(test)('a server that the suite starts gets the stated configuration', async (t) => {
   const main = fileURLToPath(new URL('../../../src/cli/main.js', import.meta.url))
   const launch = ['--launch', `"${process.execPath}" "${main}" serve {config} --log-level warn`]
   const superUser = `DigestAuthenticationProvider.superDigest=${superDigest}`

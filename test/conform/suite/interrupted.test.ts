@@ -7,10 +7,11 @@ import test from 'ava'
 import { connectClient } from '../../../src/runtime/client-socket.js'
 import { startServer } from '../../../src/runtime/embedded-server.js'
 import { runConform } from './run-conform.js'
+import { onPosix } from '../../support/skips.js'
 
 const main = fileURLToPath(new URL('../../../src/cli/main.js', import.meta.url))
 
-test('the suite cleans up after Ctrl-C, and the next run after a killed one', async (t) => {
+onPosix(test)('the suite cleans up after Ctrl-C, and the next run after a killed one', async (t) => {
   const server = await startServer({ config: { maxClientCnxns: 0, tickTime: 100 } })
   const client = await connectClient({ port: server.port })
   const alive = setInterval(() => void client.ping(), 300)

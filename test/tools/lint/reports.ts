@@ -18,7 +18,7 @@ export function reports(files: ReadonlyMap<string, string>): (path: string) => s
   try {
     for (const path of ['.oxlintrc.json', 'tsconfig.json', 'package.json', 'tools/lint'])
       cpSync(path, join(checkout, path), { recursive: true })
-    symlinkSync(resolve('node_modules'), join(checkout, 'node_modules'))
+    symlinkSync(resolve('node_modules'), join(checkout, 'node_modules'), 'junction')
     for (const [path, text] of files) {
       mkdirSync(dirname(join(checkout, path)), { recursive: true })
       writeFileSync(join(checkout, path), text)
@@ -28,7 +28,7 @@ export function reports(files: ReadonlyMap<string, string>): (path: string) => s
     const { diagnostics } = JSON.parse(stdout) as { diagnostics: readonly Diagnostic[] }
     return (path) =>
       diagnostics
-        .filter(({ filename, severity }) => filename === path && severity === 'error')
+        .filter(({ filename, severity }) => filename.replaceAll('\\', '/') === path && severity === 'error')
         .map(({ code, message, help = '' }) => `${code}: ${message} ${help}`)
   } finally {
     rmSync(checkout, { recursive: true, force: true })

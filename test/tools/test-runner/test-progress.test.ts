@@ -38,6 +38,13 @@ test('where the output is kept: what failed and the end, and a count now and the
   )
 })
 
+test('results are counted with ava’s marks for the console of Windows too', (t) => {
+  const progress = new TestProgress({ isTTY: false, write: () => true }, () => 0)
+  for (const line of lines) progress.line(line.replace('✔', '√').replace('✘', '×'))
+  progress.end()
+  t.like(progress, { passed: 3, failed: 1 })
+})
+
 test('on a terminal: a line that is written over, and taken away before anything else', (t) => {
   const clear = '\r\u001b[2K'
   const text = printed(true, 1000)
