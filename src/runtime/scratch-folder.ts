@@ -29,7 +29,13 @@ function watchProcess(change: 'on' | 'off'): void {
 }
 
 function removeAll(): void {
-  for (const folder of there) folder.remove()
+  for (const folder of there) {
+    try {
+      folder.remove()
+    } catch {
+      // Windows may refuse while a server has its log open. That must not change how the process ends.
+    }
+  }
 }
 
 function removeAndEnd(signal: NodeJS.Signals): void {

@@ -93,6 +93,19 @@ imitating('Windows: the copy of a folder in use is free', async (t) => {
   t.regex((await serve(t, windows, home, copy)).log, serves)
 })
 
+imitating('Windows: a temporary folder that can’t be deleted doesn’t fail the process at its end', (t) => {
+  const program = `import fs from 'node:fs'
+    await (await import('zoospec/server')).startServer()
+    fs.rmSync = () => { throw new Error('ENOTEMPTY') }
+    process.getBuiltinModule('node:module').syncBuiltinESMExports()
+    process.exit(0)`
+  const env = { ...process.env, TMPDIR: temporaryFolder(t) }
+  t.like(spawnSync(process.execPath, ['--input-type=module', '-e', program], { env, encoding: 'utf8' }), {
+    status: 0,
+    stderr: '',
+  })
+})
+
 imitating('Windows: verbs that need sh say so before they start anything', (t) => {
   const cwd = temporaryFolder(t)
   const touch = 'touch started; : {servers} {server}'
