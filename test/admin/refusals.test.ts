@@ -6,11 +6,12 @@ import { adminFor, ask } from '../support/admin.js'
 import { authority, stranger } from '../support/secured-server.js'
 import type { LogLine } from '../support/server.js'
 import { run, until } from '../server/keys/keyed-server.js'
+import { withSlashes } from '../support/with-slashes.js'
 
 const own = authority.issue('admin')
 const secure = [
-  `ssl.quorum.keyStore.location=${own}`,
-  `ssl.quorum.trustStore.location=${authority.trusted}`,
+  `ssl.quorum.keyStore.location=${withSlashes(own)}`,
+  `ssl.quorum.trustStore.location=${withSlashes(authority.trusted)}`,
   'admin.forceHttps=true',
 ]
 

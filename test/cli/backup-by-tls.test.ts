@@ -8,6 +8,7 @@ import { run } from '../server/keys/keyed-server.js'
 import { adminFor } from '../support/admin.js'
 import { Authority } from '../support/certificates.js'
 import { temporaryFolder } from '../support/data-directory.js'
+import { withSlashes } from '../support/with-slashes.js'
 
 const silent = { write() {} }
 
@@ -15,8 +16,8 @@ test('a backup and a restoration show a certificate, and trust the authority tha
   const folder = temporaryFolder(t)
   const authority = new Authority(folder)
   const { server } = await run(t, [
-    `ssl.quorum.keyStore.location=${authority.issue('server')}`,
-    `ssl.quorum.trustStore.location=${authority.trusted}`,
+    `ssl.quorum.keyStore.location=${withSlashes(authority.issue('server'))}`,
+    `ssl.quorum.trustStore.location=${withSlashes(authority.trusted)}`,
     ...['admin.forceHttps=true', 'admin.needClientAuth=true', 'admin.rateLimiterIntervalInMS=0'],
   ])
   const address = `127.0.0.1:${await adminFor(t, server)}`

@@ -71,7 +71,7 @@ test('flags give bounds to the models that have them, and say how to explore', a
         depth: 30,
         states: 1000,
         maxViolations: 3,
-        checkpoint: '/tmp/kept/lease',
+        checkpoint: join('/tmp/kept/lease'),
         resume: true,
       },
     },
@@ -262,7 +262,7 @@ export const variant = defineVariant({ id: 'change', title, forbidden: [], bound
   t.is(await run('--resume'), 0)
   writeFileSync(beside, `export const title = 'another change'\n`)
   const error = await t.throwsAsync(run('--resume'), { name: 'CheckpointError', instanceOf: InputError })
-  t.regex(error.message, /kept\/wire is of other contents of \S*beside\.ts: .*begin anew: without --resume/)
+  t.regex(error.message, /kept.wire is of other contents of \S*beside\.ts: .*begin anew: without --resume/)
   t.is(await run(), 0)
 })
 

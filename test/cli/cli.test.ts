@@ -7,6 +7,7 @@ import test, { type ExecutionContext } from 'ava'
 import { connectClient } from '../../src/runtime/client-socket.js'
 import { parseArguments, UsageError } from '../../src/cli/usage.js'
 import { onPosix } from '../support/skips.js'
+import { withSlashes } from '../support/with-slashes.js'
 
 const command = resolve('dist/src/cli/main.js')
 
@@ -159,7 +160,7 @@ onPosix(test)('serve: a signal at the moment of `serving` stops it cleanly', (t)
 test('serve: an address that is not one of this machine is named with its line', (t) => {
   const data = folder(t)
   const file = join(data, 'zoo.cfg')
-  writeFileSync(file, `dataDir=${data}\nclientPortAddress=no.such.host.invalid\n`)
+  writeFileSync(file, `dataDir=${withSlashes(data)}\nclientPortAddress=no.such.host.invalid\n`)
   const { status, stderr, stdout } = zoospec('serve', file)
   t.is(status, 1)
   t.true(`${stdout}${stderr}`.includes(`${file}:2: clientPortAddress must be an address of this machine`))

@@ -5,6 +5,7 @@ import test from 'ava'
 import { configuration } from '../../src/cli/configuration/configuration-verb.js'
 import { folder } from '../server/keys/keyed-server.js'
 import { secured } from '../support/secured-server.js'
+import { withSlashes } from '../support/with-slashes.js'
 
 async function check(file: string) {
   let text = ''
@@ -50,7 +51,7 @@ test('the check reports ignored access control lists, and reads the line of a me
   const place = folder(t)
   const file = join(place, 'zoo.cfg')
   const members = ['initLimit=5', 'syncLimit=2', 'server.1=a:1:2;2181', 'server.2=b:1:2;;2281']
-  writeFileSync(file, [`dataDir=${place}`, 'skipACL=yes', ...members].join('\n'))
+  writeFileSync(file, [`dataDir=${withSlashes(place)}`, 'skipACL=yes', ...members].join('\n'))
   const [code, unnumbered] = await check(file)
   t.is(code, 0)
   t.regex(

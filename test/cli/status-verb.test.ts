@@ -11,6 +11,7 @@ import { freePort, freePorts } from '../../src/runtime/free-ports.js'
 import { startServer } from '../../src/runtime/server.js'
 import { configOf, folder } from '../server/keys/keyed-server.js'
 import { ann, authority, ownKeyStore, stranger } from '../support/secured-server.js'
+import { withSlashes } from '../support/with-slashes.js'
 
 /** The exit code of `zoospec status`, and what it prints. */
 async function ask(args: readonly string[], environment: Readonly<Record<string, string>> = {}) {
@@ -23,7 +24,7 @@ async function ask(args: readonly string[], environment: Readonly<Record<string,
 /** A server that was started with a `zoo.cfg`. @returns the file */
 async function serve(t: ExecutionContext, lines: readonly string[], hasAdmin = false): Promise<string> {
   const place = folder(t)
-  const all = [`dataDir=${place}`, 'preAllocSize=64', 'clientPortAddress=127.0.0.1', ...lines]
+  const all = [`dataDir=${withSlashes(place)}`, 'preAllocSize=64', 'clientPortAddress=127.0.0.1', ...lines]
   const file = join(place, 'zoo.cfg')
   writeFileSync(file, all.join('\n'))
   const config = configOf(all)
@@ -38,8 +39,8 @@ async function serve(t: ExecutionContext, lines: readonly string[], hasAdmin = f
 const tlsOnly = (port: number, keyStore = ownKeyStore): readonly string[] => [
   `secureClientPort=${port}`,
   'secureClientPortAddress=127.0.0.1',
-  `ssl.keyStore.location=${keyStore}`,
-  `ssl.trustStore.location=${authority.trusted}`,
+  `ssl.keyStore.location=${withSlashes(keyStore)}`,
+  `ssl.trustStore.location=${withSlashes(authority.trusted)}`,
 ]
 
 test('a port for TLS that demands certificates is alive, and ready with one', async (t) => {
@@ -62,9 +63,12 @@ test('a port for TLS that demands certificates is alive, and ready with one', as
 test('the certificate can be named in java.env, as for the server', async (t) => {
   const port = await freePort()
   const file = await serve(t, tlsOnly(port))
-  writeFileSync(file, `dataDir=${folder(t)}\nsecureClientPort=${port}\nadmin.enableServer=false`)
+  writeFileSync(file, `dataDir=${withSlashes(folder(t))}\nsecureClientPort=${port}\nadmin.enableServer=false`)
   t.is((await ask([file]))[0], 1)
-  const options = [`keyStore.location=${ownKeyStore}`, `trustStore.location=${authority.trusted}`]
+  const options = [
+    `keyStore.location=${withSlashes(ownKeyStore)}`,
+    `trustStore.location=${withSlashes(authority.trusted)}`,
+  ]
   const flags = options.map((option) => `-Dzookeeper.ssl.${option}`).join(' ')
   writeFileSync(join(file, '../java.env'), `export SERVER_JVMFLAGS="${flags}"\n`)
   t.deepEqual(await ask([file]), [0, 'standalone\n'])
@@ -103,7 +107,7 @@ test("where the server doesn't accept its own certificate, its admin server tell
 
   // The port of another server's admin server says nothing of this one.
   await serve(t, [`clientPort=${await freePort()}`, `admin.serverPort=${other}`], true)
-  writeFileSync(file, [`dataDir=${folder(t)}`, ...lines(other!)].join('\n'))
+  writeFileSync(file, [`dataDir=${withSlashes(folder(t))}`, ...lines(other!)].join('\n'))
   t.is((await ask([file]))[0], 1)
 })
 
@@ -133,7 +137,7 @@ test('another address and a port in the line of a member are found in zoo.cfg', 
   const place = folder(t)
   const file = join(place, 'zoo.cfg')
   const lines = (client: string) =>
-    `dataDir=${place}\ninitLimit=5\nsyncLimit=2\nserver.1=a:1:2;3\nserver.2=b:1:2;${client}\nadmin.enableServer=false`
+    `dataDir=${withSlashes(place)}\ninitLimit=5\nsyncLimit=2\nserver.1=a:1:2;3\nserver.2=b:1:2;${client}\nadmin.enableServer=false`
   writeFileSync(file, lines(`[::1]:${port}`))
   t.regex((await ask([file]))[1], /myid can't be read/)
   writeFileSync(join(place, 'myid'), '2\n')
@@ -149,7 +153,7 @@ test('a member with a port for TLS only is asked there, whether its number can b
   const file = join(place, 'zoo.cfg')
   const members = (client: string) =>
     `initLimit=5\nsyncLimit=2\nserver.1=a:1:2${client}\nserver.2=b:1:2\nadmin.enableServer=false`
-  const keys = [`dataDir=${place}`, ...tlsOnly(port)].join('\n')
+  const keys = [`dataDir=${withSlashes(place)}`, ...tlsOnly(port)].join('\n')
   writeFileSync(file, `${keys}\n${members('')}`)
   t.deepEqual(await ask([file]), [0, 'standalone\n'])
   writeFileSync(join(place, 'myid'), '1\n')
@@ -168,7 +172,7 @@ test('a port that a reconfig has moved is found in the data directory', async (t
   const file = join(place, 'zoo.cfg')
   const members = (client: number) =>
     `server.1=a:1:2:participant;127.0.0.1:${client}\nserver.2=b:1:2:participant`
-  const keys = `dataDir=${place}\ninitLimit=5\nsyncLimit=2\nreconfigEnabled=true\nadmin.enableServer=false\n`
+  const keys = `dataDir=${withSlashes(place)}\ninitLimit=5\nsyncLimit=2\nreconfigEnabled=true\nadmin.enableServer=false\n`
   writeFileSync(file, `${keys}${members(1)}`)
   writeFileSync(join(place, 'myid'), '1\n')
   t.is((await ask([file]))[0], 2)
@@ -220,7 +224,7 @@ test('a member whose line a reconfig has removed is found by its admin server', 
   const [port, admin] = await freePorts(2)
   const file = await serve(t, [`clientPort=${port}`, `admin.serverPort=${admin}`], true)
   const dataDir = join(file, '..')
-  const keys = `dataDir=${dataDir}\nadmin.serverPort=${admin}\ninitLimit=5\nsyncLimit=2`
+  const keys = `dataDir=${withSlashes(dataDir)}\nadmin.serverPort=${admin}\ninitLimit=5\nsyncLimit=2`
   writeFileSync(file, `${keys}\nserver.1=a:1:2;3\nserver.2=b:1:2;3`)
   writeFileSync(join(dataDir, 'myid'), '4\n')
   t.deepEqual(await ask([file]), [0, 'standalone\n'])

@@ -11,6 +11,8 @@ import { parseProperties } from '../../src/server/config/properties.js'
 import { parseMember } from '../../src/server/config/members.js'
 import { readConfig } from '../../src/server/config/read-config.js'
 import { StorageError } from '../../src/storage/errors.js'
+import { withSlashes } from '../support/with-slashes.js'
+import { skipUnless } from '../support/skips.js'
 
 const member = (sid: number, client = '') => `server.${sid}=a${sid}:1:2:participant${client}`
 const configuration = (version: number, ...sids: number[]) =>
@@ -93,8 +95,8 @@ test('RECONFIGURATION-22: where zoo.cfg can’t be changed, the next start finds
   files.dropSeen()
   t.is(server.warnings.length, 1)
   t.regex(
-    server.warnings[0]!,
-    /zoo\.cfg can't be changed \(EISDIR.*\), so the ensemble's servers are kept in .*\/ensemble\.active, .*; let this server write to /,
+    withSlashes(server.warnings[0]!),
+    /zoo\.cfg can't be changed \((EISDIR|EPERM).*\), so the ensemble's servers are kept in .*\/ensemble\.active, .*; let this server write to /,
   )
   t.is(readFileSync(server.file, 'utf8'), 'dataDir=/d\n')
   const next = server.start()
@@ -129,7 +131,7 @@ test('RECONFIGURATION-22: a configuration with other voters that can’t be writ
   server.close(join(server.dataDir, 'ensemble'), 'next', 'active')
   const files = server.start()
   const problem =
-    /ensemble\.\w+: the ensemble's configuration can't be written \(EISDIR.*\)\. Let this server write to /
+    /ensemble\.\w+: the ensemble's configuration can't be written \((EISDIR|EPERM).*\)\. Let this server write to /
   t.regex(
     t.throws(() => files.keepSeen(configuration(2, 1, 2, 3)), { instanceOf: StorageError }).message,
     problem,
@@ -148,7 +150,11 @@ test('RECONFIGURATION-22: a configuration with other voters that can’t be writ
   t.regex(server.errors[0]!, /after a restart this server has the one from before$/)
 })
 
-test('a zoo.cfg that only this server may read stays so', (t) => {
+skipUnless(
+  process.platform !== 'win32',
+  'Windows has no modes of files',
+  test,
+)('a zoo.cfg that only this server may read stays so', (t) => {
   const path = folder(t)
   const file = join(path, 'zoo.cfg')
   writeFileSync(file, 'ssl.keyStore.password=secret\n', { mode: 0o600 })
@@ -162,7 +168,7 @@ test('a zoo.cfg that only this server may read stays so', (t) => {
 test('a server that the configuration doesn’t list any more is told how to return', (t) => {
   const path = folder(t)
   const file = join(path, 'zoo.cfg')
-  writeFileSync(file, `dataDir=${path}\ninitLimit=5\nsyncLimit=5\n${member(1)}\n${member(2)}\n`)
+  writeFileSync(file, `dataDir=${withSlashes(path)}\ninitLimit=5\nsyncLimit=5\n${member(1)}\n${member(2)}\n`)
   writeFileSync(join(path, 'myid'), '2\n')
   const read = () => readConfig(readFileSync(file, 'utf8'), file, (other) => readFileSync(other, 'utf8'))
   const sid = () => {
@@ -185,7 +191,7 @@ test('a server that the configuration doesn’t list any more is told how to ret
 test('SESSION-12: a server’s own number fits into a byte; other servers may have greater ones', (t) => {
   const path = folder(t)
   const { ensemble } = readConfig(
-    `dataDir=${path}\ninitLimit=5\nsyncLimit=5\n${member(1)}\n${member(256)}\n`,
+    `dataDir=${withSlashes(path)}\ninitLimit=5\nsyncLimit=5\n${member(1)}\n${member(256)}\n`,
     'zoo.cfg',
   )
   const sid = (text: string) => {

@@ -3,12 +3,13 @@ import { join } from 'node:path'
 import test from 'ava'
 import { serverSettings } from '../../src/cli/serve/server-settings.js'
 import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
+import { withSlashes } from '../support/with-slashes.js'
 
 test('a JAAS file can refer to every option -DNAME=VALUE of Java, of which the last one counts', (t) => {
   const folder = new ScratchFolder('java-properties')
   t.teardown(() => folder.remove())
   const file = join(folder.path, 'zoo.cfg')
-  writeFileSync(file, `dataDir=${folder.path}\n`)
+  writeFileSync(file, `dataDir=${withSlashes(folder.path)}\n`)
   writeFileSync(join(folder.path, 'java.env'), 'export JVMFLAGS="$JVMFLAGS -Dzk.password=third"')
   const { config } = serverSettings(file, {
     SERVER_JVMFLAGS: '-Xmx1g -Dzk.password=first "-Djava.security.krb5.conf=/etc/krb5.conf"',

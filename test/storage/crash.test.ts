@@ -11,6 +11,7 @@ import type { Client } from '../../src/client/recording-client.js'
 import { Random } from '../../src/random/random.js'
 import { connectClient } from '../../src/runtime/client-socket.js'
 import { seed } from '../support/runs.js'
+import { withSlashes } from '../support/with-slashes.js'
 
 const rounds = Number(process.env['CRASH_ROUNDS'] ?? 4)
 const acl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
@@ -76,7 +77,7 @@ test(`killed at random moments, ${rounds} times, a server keeps every acknowledg
   // Snapshots and purges happen under load too.
   writeFileSync(
     file,
-    `dataDir=${dataDir.replaceAll('\\', '/')}\nclientPortAddress=127.0.0.1\nsnapCount=500\npreAllocSize=256\n`,
+    `dataDir=${withSlashes(dataDir)}\nclientPortAddress=127.0.0.1\nsnapCount=500\npreAllocSize=256\n`,
   )
   const acknowledged = new Map<string, string>()
   for (let round = 0; round < rounds; round++) {

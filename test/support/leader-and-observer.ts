@@ -15,6 +15,7 @@ import type { EnsembleServer } from '../../src/server/ensemble/ensemble-server.j
 import type { Tracer } from '../../src/trace/trace-event.js'
 import { until } from './members.js'
 import type { LogLine } from './server.js'
+import { withSlashes } from './with-slashes.js'
 
 type Sid = 1 | 2
 
@@ -63,7 +64,7 @@ export class LeaderAndObserver {
       `${server(2)}:observer`,
       ...this.settings,
     ].join('\n')
-    const { config, ensemble } = readConfig(text, 'zoo.cfg')
+    const { config, ensemble } = readConfig(withSlashes(text), 'zoo.cfg')
     const log = (level: LogLine['level']) => (fields: LogLine['fields'], message: string) => {
       this.lines.push({ level, fields, message })
     }

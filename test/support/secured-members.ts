@@ -8,6 +8,7 @@ import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
 import { readConfig } from '../../src/server/config/read-config.js'
 import type { EnsembleServer } from '../../src/server/ensemble/ensemble-server.js'
 import { Authority } from './certificates.js'
+import { withSlashes } from './with-slashes.js'
 
 /** Certificates and passwords of an ensemble. */
 export class Secrets {
@@ -78,7 +79,10 @@ export class SecuredMembers {
       'syncLimit=10',
       `dataDir=${join(this.folder, String(sid))}`,
     ]
-    const { config, ensemble } = readConfig([...members, ...limits, ...settings].join('\n'), 'zoo.cfg')
+    const { config, ensemble } = readConfig(
+      withSlashes([...members, ...limits, ...settings].join('\n')),
+      'zoo.cfg',
+    )
     const lines: string[] = []
     this.lines.set(sid, lines)
     const log = (_: unknown, message: string) => void lines.push(message)

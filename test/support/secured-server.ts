@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { connect, type ConnectionOptions } from 'node:tls'
 import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
 import { Authority } from './certificates.js'
+import { withSlashes } from './with-slashes.js'
 
 const folder = new ScratchFolder('certificates')
 process.once('exit', () => folder.remove())
@@ -19,8 +20,8 @@ export const stranger = new Authority(certificates, 'others').issue('bob')
 export const secured: readonly string[] = [
   'secureClientPort=0',
   'secureClientPortAddress=127.0.0.1',
-  `ssl.keyStore.location=${ownKeyStore}`,
-  `ssl.trustStore.location=${authority.trusted}`,
+  `ssl.keyStore.location=${withSlashes(ownKeyStore)}`,
+  `ssl.trustStore.location=${withSlashes(authority.trusted)}`,
 ]
 
 /** The options of a client with a certificate, or without one. */

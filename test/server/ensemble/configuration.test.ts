@@ -133,7 +133,7 @@ test('BROADCAST-100: configurations are kept as Apache keeps them, and found by 
   t.is(readFileSync(`${file}.dynamic.100000000`, 'utf8'), three.join('\n'))
   t.is(
     readFileSync(file, 'utf8'),
-    `# ours\ndataDir=/d\ninitLimit=5\nsyncLimit=5\ndynamicConfigFile=${file}.dynamic.100000000\n`,
+    `# ours\ndataDir=/d\ninitLimit=5\nsyncLimit=5\ndynamicConfigFile=${file.replaceAll('\\', '\\\\')}.dynamic.100000000\n`,
   )
   t.is(start().version, 0x1_0000_0000n)
   const refused = (cfg: string, dynamic: string) =>

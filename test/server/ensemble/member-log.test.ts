@@ -14,6 +14,7 @@ import { readConfig } from '../../../src/server/config/read-config.js'
 import { LimitedLogger } from '../../../src/server/limited-logger.js'
 import { StallNotice } from '../../../src/server/stall-notice.js'
 import { Members, until } from '../../support/members.js'
+import { withSlashes } from '../../support/with-slashes.js'
 
 class Lines implements Logger {
   readonly all: string[] = []
@@ -109,7 +110,7 @@ test('an address that is not this machine’s is an error with its line, and an 
   const [client, quorum, election, other, nobody] = await freePorts(5)
   const start = (host: string) => {
     const text = [
-      `dataDir=${dataDir}\nclientPort=${client}\nclientPortAddress=127.0.0.1\ninitLimit=5\nsyncLimit=5`,
+      `dataDir=${withSlashes(dataDir)}\nclientPort=${client}\nclientPortAddress=127.0.0.1\ninitLimit=5\nsyncLimit=5`,
       `server.1=${host}:${quorum}:${election}\nserver.2=127.0.0.1:${other}:${nobody}`,
     ].join('\n')
     const { config, ensemble } = readConfig(text, 'zoo.cfg')

@@ -11,10 +11,11 @@ import { openElection } from '../../../src/server/ensemble/election-service.js'
 import { majority } from '../../broadcast/majority.js'
 import type { Effects } from './keyed-server.js'
 import { fixedConfiguration } from '../../support/members.js'
+import { withSlashes } from '../../support/with-slashes.js'
 
 const read = (lines: readonly string[]) => {
   const usual = ['dataDir=/d', 'initLimit=5', 'syncLimit=5', 'server.1=a:1:2', 'server.2=b:1:2']
-  return readConfig([...usual, ...lines].join('\n'), 'zoo.cfg')
+  return readConfig(withSlashes([...usual, ...lines].join('\n')), 'zoo.cfg')
 }
 
 const turn = () => new Promise((resolve) => setImmediate(resolve))

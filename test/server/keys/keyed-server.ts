@@ -12,6 +12,7 @@ import { startServer } from '../../../src/runtime/server.js'
 import { readConfig } from '../../../src/server/config/read-config.js'
 import type { RunningServer } from '../../../src/server/server.js'
 import type { LogLine } from '../../support/server.js'
+import { withSlashes } from '../../support/with-slashes.js'
 
 export interface Running {
   readonly server: RunningServer
@@ -27,7 +28,8 @@ export function folder(t: ExecutionContext): string {
   return path
 }
 
-export const configOf = (lines: readonly string[]) => readConfig(lines.join('\n'), 'zoo.cfg').config
+export const configOf = (lines: readonly string[]) =>
+  readConfig(withSlashes(lines.join('\n')), 'zoo.cfg').config
 
 /** A server that read these lines, on a free port of 127.0.0.1, and a client of it. */
 export async function run(
