@@ -1,4 +1,7 @@
-/** esbuild's options for a CommonJS bundle that Jest can load with its defaults. Packages stay outside. */
+/**
+ * esbuild's options for a CommonJS bundle that Jest can load with its defaults. Packages stay outside. Bundlers and Node's own
+ * `require` get the ES modules instead, by the conditions `module` and `module-sync`.
+ */
 import type { BuildOptions } from 'esbuild'
 
 export const commonJs = {
