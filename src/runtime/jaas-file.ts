@@ -48,7 +48,8 @@ export function pathOf(named: string, propertyOf: PropertyOf): string {
   if (scheme.toLowerCase() !== 'file')
     throw new ConfigError(`${place}; expected a path, or a URL such as file:/etc/zookeeper/jaas.conf`)
   // In file://etc/jaas.conf, Java takes the host for a folder.
-  const path = rest.replace(/^\/\/localhost(?=\/)/i, '')
+  const local = rest.replace(/^\/\/localhost(?=\/)/i, '')
+  const path = process.platform === 'win32' ? local.replace(/^\/+(?=[a-z]:)/i, '') : local
   const decoded = decodedPath(path)
   return existsSync(decoded) || !existsSync(path) ? decoded : path
 }

@@ -1,5 +1,5 @@
 /** Where the server of a `zoo.cfg`, or of a container's variables, can be asked. */
-import { join, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import type { ConnectionOptions } from 'node:tls'
 import { addressText } from '../../platform/connect-first.js'
 import { silent } from '../../platform/logger.js'
@@ -14,6 +14,7 @@ import type { Environment } from '../../server/config/environment.js'
 import type { ReadConfig } from '../../server/config/read-config.js'
 import type { TlsSettings } from '../../tls/tls-settings.js'
 import { serverSettings } from '../serve/server-settings.js'
+import { foldersOf } from '../../storage/folders.js'
 
 export interface ConfiguredServer {
   /** `unknown`: why the settings don't name it. */
@@ -34,7 +35,7 @@ export async function configuredServer(
   return {
     port: await clientPort(read, file),
     admin: await adminOf(config),
-    dataDir: join(resolve(config.dataDir), 'version-2'),
+    dataDir: foldersOf(resolve(config.dataDir), null).snapshots,
   }
 }
 
