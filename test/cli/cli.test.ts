@@ -163,7 +163,11 @@ test('serve: an address that is not one of this machine is named with its line',
   writeFileSync(file, `dataDir=${withSlashes(data)}\nclientPortAddress=no.such.host.invalid\n`)
   const { status, stderr, stdout } = zoospec('serve', file)
   t.is(status, 1)
-  t.true(`${stdout}${stderr}`.includes(`${file}:2: clientPortAddress must be an address of this machine`))
+  t.true(
+    `${stdout}${stderr}`.includes(
+      `${JSON.stringify(file).slice(1, -1)}:2: clientPortAddress must be an address of this machine`,
+    ),
+  )
 })
 
 test('serve: an error is one line and exit code 1', async (t) => {

@@ -14,7 +14,7 @@ import { simulate } from '../../src/cli/simulate/simulate-verb.js'
 import { traces } from '../../src/cli/traces/traces-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { type Asked, kept, smallEngine } from '../support/small-engine.js'
-import { skipUnless } from '../support/skips.js'
+import { onPosix, skipUnless } from '../support/skips.js'
 
 const never = new AbortController().signal
 
@@ -24,7 +24,7 @@ function folder(t: ExecutionContext): string {
   return path
 }
 
-test('a file that can’t be written is refused before the run', async (t) => {
+onPosix(test)('a file that can’t be written is refused before the run', async (t) => {
   const there = folder(t)
   const missing = join(there, 'missing', 'out')
   const launched = ['--launch', 'false']
@@ -83,7 +83,7 @@ test('a report that can’t be written any more is told of', (t) => {
   const gone = join(folder(t), 'gone')
   const output = kept()
   t.false(writeOrReport(join(gone, 'report'), 'text', output))
-  t.regex(output.said(), /gone\/report is not written: ENOENT/)
+  t.regex(output.said(), /gone.report is not written: ENOENT/)
   mkdirSync(gone)
   t.true(writeOrReport(join(gone, 'report'), 'text', output))
   t.true(existsSync(join(gone, 'report')))

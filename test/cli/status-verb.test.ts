@@ -241,5 +241,5 @@ test('an address that no server can have is refused, with what is expected', asy
   await t.throwsAsync(ask(['a:2181,b:2181']), { message: /there is no file a:2181,b:2181; expected/ })
   await t.throwsAsync(ask(['zoo.cgf']), { message: /there is no file zoo.cgf; expected/ })
   await t.throwsAsync(ask(['2181', '--key', ann]), { message: /--key needs --cert/ })
-  await t.throwsAsync(ask(['2181', '--cert', '/nowhere']), { message: /\/nowhere/ })
+  await t.throwsAsync(ask(['2181', '--cert', '/nowhere']), { message: /nowhere/ })
 })

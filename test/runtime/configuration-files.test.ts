@@ -104,7 +104,7 @@ test('RECONFIGURATION-22: where zoo.cfg can’t be changed, the next start finds
   t.is(next.seen(), undefined)
   t.regex(
     server.warnings.at(-1)!,
-    /^the ensemble's servers are those of .*; to start with the latter, remove .*\/ensemble\.active$/,
+    /^the ensemble's servers are those of .*; to start with the latter, remove .*ensemble\.active$/,
   )
   next.keepActive(readConfigText(configuration(4, 1, 3), 'test'))
   t.deepEqual(readdirSync(server.dataDir), [], 'zoo.cfg has it again')
@@ -184,7 +184,7 @@ test('a server that the configuration doesn’t list any more is told how to ret
   t.deepEqual(readdirSync(path).sort(), ['myid', 'zoo.cfg', 'zoo.cfg.bak', 'zoo.cfg.dynamic.2a'])
   t.is(
     t.throws(sid).message,
-    `${path}/myid holds 2, but ${file}.dynamic.2a lists only the servers 1, 3: a reconfig has removed server 2, or not added it yet. To use it again, replace the line dynamicConfigFile in its zoo.cfg by the lines of these servers and server.2=HOST:PORT:PORT:observer, start it, and make it a participant by reconfig`,
+    `${join(path, 'myid')} holds 2, but ${file}.dynamic.2a lists only the servers 1, 3: a reconfig has removed server 2, or not added it yet. To use it again, replace the line dynamicConfigFile in its zoo.cfg by the lines of these servers and server.2=HOST:PORT:PORT:observer, start it, and make it a participant by reconfig`,
   )
 })
 

@@ -10,6 +10,7 @@ import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
 import { isConfigured, linesOfJavaOptions, readEnvironment } from '../../src/server/config/environment.js'
 import { readConfig } from '../../src/server/config/read-config.js'
 import { until } from '../support/members.js'
+import { withSlashes } from '../support/with-slashes.js'
 
 const noFile = (file: string): string => {
   throw new Error(`${file} is not there`)
@@ -189,7 +190,7 @@ test('`zoospec serve` starts a member from variables only', async (t) => {
     env: {
       ...{
         PATH: process.env['PATH'],
-        ZOO_DATA_DIR: dataDir,
+        ZOO_DATA_DIR: withSlashes(dataDir),
         ZOO_MY_ID: '7',
         ZOO_STANDALONE_ENABLED: 'false',
       },

@@ -6,6 +6,7 @@ import type { ExecutionContext } from 'ava'
 import { connectClient } from '../../src/runtime/client-socket.js'
 import { startServer, type StartOptions } from '../../src/runtime/server.js'
 import type { RunningServer } from '../../src/server/server.js'
+import { inFolder } from '../../src/storage/disk.js'
 import { StorageError } from '../../src/storage/errors.js'
 import { type FileKind, sorted } from '../../src/storage/names.js'
 
@@ -63,10 +64,10 @@ export async function fill(
   }
 }
 
-/** The paths of a folder's files of one kind, oldest first. */
+/** The paths of a folder's files of one kind, as the server writes them, oldest first. */
 export function filesOf(kind: FileKind, dataDir: string): string[] {
-  const version = join(dataDir, 'version-2')
-  return sorted(kind, readdirSync(version)).map(({ name }) => join(version, name))
+  const version = inFolder(dataDir, 'version-2')
+  return sorted(kind, readdirSync(version)).map(({ name }) => inFolder(version, name))
 }
 
 /** The paths of clients' znodes. */

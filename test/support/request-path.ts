@@ -7,6 +7,7 @@ import { DataTree } from '../../src/tree/data-tree.js'
 import { Preparer } from '../../src/tree/prepare.js'
 import { WatchTable } from '../../src/watcher/watchers-by-path.js'
 import { JuteWriter } from '../../src/wire/index.js'
+import { withSlashes } from './with-slashes.js'
 
 export interface RequestPath {
   /** The names of the functions that ran, by source file. */
@@ -104,11 +105,11 @@ function watchCalls(): { readonly calls: ReadonlyMap<string, readonly string[]>;
 }
 
 const source = new RegExp(
-  `${join(import.meta.dirname, '..', '..', '..')}/(?:dist/)?((?:src|spec)/[^:?]+)\\.[jt]s`,
+  `${withSlashes(join(import.meta.dirname, '..', '..', '..'))}/(?:dist/)?((?:src|spec)/[^:?]+)\\.[jt]s`,
 )
 
 /** The source file that a URL or a line of a stack names. ava maps stacks to the sources. */
 function sourceIn(text: string): string | undefined {
-  const file = source.exec(text)?.[1]
+  const file = source.exec(withSlashes(text))?.[1]
   return file === undefined ? undefined : `${file}.ts`
 }
