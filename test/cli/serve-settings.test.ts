@@ -12,6 +12,7 @@ import { freePorts } from '../../src/runtime/free-ports.js'
 import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
 import { startServer } from '../../src/runtime/server.js'
 import { silent } from '../../src/platform/logger.js'
+import { withSlashes } from '../support/with-slashes.js'
 
 const program = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
 
@@ -25,7 +26,7 @@ function filesOf(t: ExecutionContext, files: Readonly<Record<string, string>>): 
   t.teardown(() => folder.remove())
   mkdirSync(join(folder.path, 'conf'))
   for (const [name, text] of Object.entries(files))
-    writeFileSync(join(folder.path, 'conf', name), text.replaceAll('DIR', folder.path))
+    writeFileSync(join(folder.path, 'conf', name), text.replaceAll('DIR', withSlashes(folder.path)))
   return folder
 }
 
@@ -158,7 +159,7 @@ test('variables with reconfigEnabled become a zoo.cfg in ZOO_CONF_DIR', async (t
   const [client, quorum, election] = await freePorts(3)
   const files = filesOf(t, {})
   const variables = {
-    ...{ ZOO_CONF_DIR: join(files.path, 'conf/new'), ZOO_DATA_DIR: join(files.path, 'data') },
+    ...{ ZOO_CONF_DIR: join(files.path, 'conf/new'), ZOO_DATA_DIR: withSlashes(join(files.path, 'data')) },
     ...{ ZOO_STANDALONE_ENABLED: 'false', ZOO_CFG_EXTRA: 'reconfigEnabled=true' },
     ZOO_SERVERS: `server.1=127.0.0.1:${quorum}:${election};127.0.0.1:${client}`,
   }
