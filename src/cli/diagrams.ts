@@ -2,9 +2,9 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { draw, diagramName, formats, type Format } from '../diagram/draw.js'
-import { drawChanged } from '../diagram/kept-drawings.js'
+import { drawChanged } from '../diagram/io/kept-drawings.js'
 import { machines } from '../diagram/machines.js'
-import { findRoot } from '../rules/read-rules.js'
+import { findRoot } from '../base/io/read-rules.js'
 import { checkWritableFolder } from './arguments/output-files.js'
 import { type Flag, formatHelp, parseArguments, UsageError } from './usage.js'
 

@@ -2,9 +2,9 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { InputError } from '../check/model/input-error.js'
-import { findRules, suggestionFor } from '../rules/find-rules.js'
-import { formatFound } from '../rules/format-rules.js'
-import type { SpecIndex } from '../rules/spec-index.js'
+import { findRules, suggestionFor } from '../base/rules/find-rules.js'
+import { formatFound } from '../base/rules/format-rules.js'
+import type { SpecIndex } from '../base/rules/spec-index.js'
 import { terminal, type Output } from './terminal/output.js'
 import { formatHelp, parseArguments, UsageError } from './usage.js'
 

@@ -3,7 +3,7 @@
 import { InputError } from '../check/model/input-error.js'
 import { runCommand } from './run-command.js'
 import { UsageError } from './usage.js'
-import { EncodingError } from '../text/decode-text.js'
+import { EncodingError } from '../base/text/decode-text.js'
 
 /** `zoospec ... | head` ends without an error. */
 function leaveWhenUnread(error: NodeJS.ErrnoException): void {

@@ -1,6 +1,6 @@
 /** Runs a command line: finds the verb, or prints help. */
 import { readFileSync } from 'node:fs'
-import { nearest } from '../text/nearest-name.js'
+import { nearest } from '../base/text/nearest-name.js'
 import { UsageError } from './usage.js'
 import { findVerb, overview, verbs } from './verbs.js'
 

@@ -1,5 +1,5 @@
 /** Arguments of a command, its help, and the usage error. */
-import { nearest } from '../text/nearest-name.js'
+import { nearest } from '../base/text/nearest-name.js'
 import { shippedFile } from './arguments/shipped-file.js'
 import { InputError } from '../check/model/input-error.js'
 

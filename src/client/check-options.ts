@@ -1,5 +1,5 @@
 /** Refuses options that would be ignored or misread without a word: JavaScript has no compiler that finds them. */
-import { closest } from '../text/nearest-name.js'
+import { closest } from '../base/text/nearest-name.js'
 import type { Call } from './client-types.js'
 import { ZooKeeperError } from './zookeeper-error.js'
 

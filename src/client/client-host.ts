@@ -1,9 +1,9 @@
 /** What a client's connection needs, and what it reports. */
 import type { Notification, SessionId } from '../../spec/vocabulary/index.js'
-import type { SaslExchange } from '../sasl/exchange.js'
-import type { LeaseClock } from './session-lease.js'
-import type { WatchedLists } from './set-watches.js'
-import type { SearchHost } from './writable-search.js'
+import type { SaslExchange } from '../base/sasl/exchange.js'
+import type { LeaseClock } from './session/session-lease.js'
+import type { WatchedLists } from './watches/set-watches.js'
+import type { SearchHost } from './session/writable-search.js'
 
 /** What runs a client: sockets, a clock, chance. */
 export interface ClientHost extends LeaseClock, SearchHost {

@@ -1,5 +1,5 @@
 /** Reads the servers of a client: `a:2181,b:2181/chroot`, with IPv6 addresses in brackets, also after `zk://` or `zookeeper://`. */
-import { pathProblem } from '../tree/paths.js'
+import { pathProblem } from '../core/tree/paths.js'
 
 export interface ServerAddress {
   readonly host: string

@@ -4,7 +4,7 @@
 import type { Ask } from './ask.js'
 import { forEachOf } from './for-each-of.js'
 import { freshStat } from './fresh-stat.js'
-import { wasNeverSent } from './lost-writes.js'
+import { wasNeverSent } from './session/lost-writes.js'
 import { orNull } from './result-of.js'
 import { hasCode, ZooKeeperError } from './zookeeper-error.js'
 

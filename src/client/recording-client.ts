@@ -15,7 +15,7 @@ import {
   unreadField,
   writeConnectRequest,
   writeRequest,
-} from '../wire/index.js'
+} from '../core/wire/index.js'
 import {
   type ClientEvent,
   type ClientEventType,

@@ -1,6 +1,6 @@
 /** Turns calls of the API into requests, and refuses what no server takes. */
 import { CreateMode, openAcl } from '../../spec/vocabulary/index.js'
-import { pathProblem } from '../tree/paths.js'
+import { pathProblem } from '../core/tree/paths.js'
 import type { Acl, Creation, Data } from './client-types.js'
 import { checkOptions, creationOptions, type Options } from './check-options.js'
 import { ZooKeeperError } from './zookeeper-error.js'

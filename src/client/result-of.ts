@@ -2,8 +2,8 @@
 import { errorName, type Reply, type Request, type Result } from '../../spec/vocabulary/index.js'
 import { withJson } from './json.js'
 import { onAbort } from './or-aborted.js'
-import type { Asked } from './request-queue.js'
-import type { SessionConnection } from './session-connection.js'
+import type { Asked } from './session/request-queue.js'
+import type { SessionConnection } from './session/session-connection.js'
 import { hasCode, ZooKeeperError } from './zookeeper-error.js'
 
 /** Rejects with the signal's reason when it aborts; a request that was sent may take effect all the same. */

@@ -1,10 +1,10 @@
 /** The parts of a client, for all that have the same session. */
 import type { ClientState } from './client-types.js'
-import type { Latest } from './latest.js'
-import type { OwnEphemerals } from './own-ephemerals.js'
+import type { Latest } from './watches/latest.js'
+import type { OwnEphemerals } from './session/own-ephemerals.js'
 import type { SharedFolders } from './recipes/shared-folders.js'
-import type { SessionConnection } from './session-connection.js'
-import type { WatchedPaths } from './watched-paths.js'
+import type { SessionConnection } from './session/session-connection.js'
+import type { WatchedPaths } from './watches/watched-paths.js'
 
 /** What clients of one session share, whatever their root is. */
 export interface Shared {

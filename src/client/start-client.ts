@@ -1,13 +1,13 @@
 /** Makes a client of a host, and waits until its session is open. */
 import type { ConnectOptions } from './client-types.js'
-import type { Latest } from './latest.js'
+import type { Latest } from './watches/latest.js'
 import { orAborted } from './or-aborted.js'
 import { resultOf } from './result-of.js'
 import type { Authentication, ClientHost } from './client-host.js'
-import { SessionConnection } from './session-connection.js'
-import { WatchedPaths } from './watched-paths.js'
+import { SessionConnection } from './session/session-connection.js'
+import { WatchedPaths } from './watches/watched-paths.js'
 import { Client } from './recipes/client.js'
-import { OwnEphemerals } from './own-ephemerals.js'
+import { OwnEphemerals } from './session/own-ephemerals.js'
 import type { Shared } from './shared-session.js'
 import { ZooKeeperError } from './zookeeper-error.js'
 

@@ -25,7 +25,7 @@ import type {
   Znode,
 } from './client-types.js'
 import type { Ask } from './ask.js'
-import { ChangeLoops } from './change-loops.js'
+import { ChangeLoops } from './watches/change-loops.js'
 import {
   callOptions,
   checkOptions,
@@ -37,9 +37,9 @@ import {
 import { withParents } from './create-parents.js'
 import { deleteTree } from './delete-tree.js'
 import { withJson } from './json.js'
-import { hadNoEffect } from './lost-writes.js'
+import { hadNoEffect } from './session/lost-writes.js'
 import { isMarked, type MarkedCall, type RecipeClient } from './recipes/recipe-client.js'
-import { canChangeEphemerals } from './own-ephemerals.js'
+import { canChangeEphemerals } from './session/own-ephemerals.js'
 import { partOf } from './parts-of-multi.js'
 import { absolute, aclOf, bytesOf, creationOf, relative } from './requests-of-api.js'
 import { failureOf, orNull, resultOf } from './result-of.js'

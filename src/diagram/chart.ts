@@ -1,6 +1,6 @@
 /** The content of a diagram: a machine's states and transitions as plain data, in the machine's order. All formats are drawn from it. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
-import { rulesOf } from '../machine/compile.js'
+import { rulesOf } from '../core/machine/compile.js'
 
 /** A machine's content for a diagram. */
 export interface Chart {

@@ -28,14 +28,14 @@ import { treeMachine } from '../../spec/tree/tree-machine.js'
 import { watcherMachine } from '../../spec/watcher/watcher-machine.js'
 import { tlsMachine } from '../../spec/tls/tls-machine.js'
 import { wireMachine } from '../../spec/wire/wire-machine.js'
-import { leaderMachine as leaderMachineHere } from '../broadcast/leader-machine.js'
-import { learnerHandlerMachine as learnerHandlerMachineHere } from '../broadcast/learner-handler-machine.js'
-import { learnerMachine } from '../broadcast/learner-machine.js'
-import { credentialsMachine } from '../acl/credentials-machine.js'
-import { sessionLifeMachine } from '../session/session-life-machine.js'
-import { watchMachine } from '../watcher/watch-machine.js'
-import { electionMachine as electionMachineHere } from '../election/election-machine.js'
-import { clientConnectionMachine } from '../client/connection-machine.js'
+import { leaderMachine as leaderMachineHere } from '../core/broadcast/leader-machine.js'
+import { learnerHandlerMachine as learnerHandlerMachineHere } from '../core/broadcast/learner-handler-machine.js'
+import { learnerMachine } from '../core/broadcast/learner-machine.js'
+import { credentialsMachine } from '../core/acl/credentials-machine.js'
+import { sessionLifeMachine } from '../core/session/session-life-machine.js'
+import { watchMachine } from '../core/watcher/watch-machine.js'
+import { electionMachine as electionMachineHere } from '../core/election/election-machine.js'
+import { clientConnectionMachine } from '../client/session/connection-machine.js'
 import { connectionMachine } from '../server/connection/connection-machine.js'
 import { lifeMachine } from '../server/life/life-machine.js'
 import { memberMachine } from '../server/ensemble/member-machine.js'
@@ -55,7 +55,7 @@ const readOnlyMachine = readOnlyMachineOver({} as Submodels<unknown>, {} as Serv
 
 /** The subsystem of a file: its folder, or that of its recipe. Members of ensembles are drawn beside these. */
 export function subsystemOf(file: string): string {
-  const [, folder, inner] = file.split('/') as [string, string, string]
+  const [, folder, inner] = file.replace('src/core/', 'src/').split('/') as [string, string, string]
   if (inner === 'ensemble') return inner
   return folder === 'recipes' ? inner : folder
 }
@@ -92,15 +92,15 @@ export const machines: readonly RegisteredMachine[] = [
   machineOf('spec/recipes/queue/queue-machine.ts', queueMachine),
   machineOf('spec/recipes/topic/topic-machine.ts', topicMachine),
   machineOf('spec/recipes/value/value-machine.ts', valueMachine),
-  machineOf('src/broadcast/leader-machine.ts', leaderMachineHere),
-  machineOf('src/broadcast/learner-handler-machine.ts', learnerHandlerMachineHere),
-  machineOf('src/broadcast/learner-machine.ts', learnerMachine),
-  machineOf('src/acl/credentials-machine.ts', credentialsMachine),
-  machineOf('src/session/session-life-machine.ts', sessionLifeMachine),
-  machineOf('src/watcher/watch-machine.ts', watchMachine),
+  machineOf('src/core/broadcast/leader-machine.ts', leaderMachineHere),
+  machineOf('src/core/broadcast/learner-handler-machine.ts', learnerHandlerMachineHere),
+  machineOf('src/core/broadcast/learner-machine.ts', learnerMachine),
+  machineOf('src/core/acl/credentials-machine.ts', credentialsMachine),
+  machineOf('src/core/session/session-life-machine.ts', sessionLifeMachine),
+  machineOf('src/core/watcher/watch-machine.ts', watchMachine),
   machineOf('src/server/life/life-machine.ts', lifeMachine),
   machineOf('src/server/connection/connection-machine.ts', connectionMachine),
-  machineOf('src/election/election-machine.ts', electionMachineHere),
+  machineOf('src/core/election/election-machine.ts', electionMachineHere),
   machineOf('src/server/ensemble/member-machine.ts', memberMachine),
-  machineOf('src/client/connection-machine.ts', clientConnectionMachine),
+  machineOf('src/client/session/connection-machine.ts', clientConnectionMachine),
 ]

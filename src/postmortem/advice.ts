@@ -3,8 +3,8 @@
  * folder that has a transaction which the kept ones lack.
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
-import { shellWord } from '../text/shell-word.js'
-import { formatHex } from '../tree/zxid.js'
+import { shellWord } from '../base/text/shell-word.js'
+import { formatHex } from '../core/tree/zxid.js'
 import type { Scanned } from './files/scan-server.js'
 import type { History } from './history.js'
 import { knownBugs } from './known-bugs.js'

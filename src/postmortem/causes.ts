@@ -1,6 +1,6 @@
 /** Tells from the traces in files how servers came to lack a transaction, or to have one too many. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
-import { epochOf, formatHex } from '../tree/zxid.js'
+import { epochOf, formatHex } from '../core/tree/zxid.js'
 import type { Compared, ZnodeState } from './compare-servers.js'
 import type { Scanned } from './files/scan-server.js'
 import type { History } from './history.js'

@@ -1,9 +1,9 @@
 /** Compares the trees of all servers at one zxid. Two of them are in memory at a time. */
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
-import type { DataTree } from '../tree/data-tree.js'
-import { isDigested } from '../tree/digest/znode-digest.js'
-import { configPath } from '../tree/paths.js'
-import type { Znode } from '../tree/znode.js'
+import type { DataTree } from '../core/tree/data-tree.js'
+import { isDigested } from '../core/tree/digest/znode-digest.js'
+import { configPath } from '../core/tree/paths.js'
+import type { Znode } from '../core/tree/znode.js'
 import type { Scanned } from './files/scan-server.js'
 import { replay, type Replayed, type ReplayPlan } from './replay.js'
 

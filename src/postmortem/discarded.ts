@@ -1,7 +1,7 @@
 /** Transactions that servers logged and the history lacks. That is regular for a minority; what a quorum had was probably acknowledged. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
-import { newConfiguration } from '../tree/txn.js'
-import { epochOf, makeZxid } from '../tree/zxid.js'
+import { newConfiguration } from '../core/tree/txn.js'
+import { epochOf, makeZxid } from '../core/tree/zxid.js'
 import { transactionAt } from './files/read-transactions.js'
 import type { Scanned } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'

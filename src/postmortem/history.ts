@@ -3,7 +3,7 @@
  * epoch ends: at the transaction that servers logged right before the first one of the next.
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
-import { counterOf, epochOf, makeZxid } from '../tree/zxid.js'
+import { counterOf, epochOf, makeZxid } from '../core/tree/zxid.js'
 import type { Scanned } from './files/scan-server.js'
 import { byZxid, later, overlap, type Range } from './ranges.js'
 

@@ -1,8 +1,8 @@
 /** Faults that files show without a difference of the trees. */
-import { logsAfter, sorted } from '../storage/names.js'
-import { inFolder } from '../storage/disk.js'
-import { bytes } from '../text/format-numbers.js'
-import { epochOf, formatHex, makeZxid } from '../tree/zxid.js'
+import { logsAfter, sorted } from '../server/storage/names.js'
+import { inFolder } from '../server/storage/disk.js'
+import { bytes } from '../base/text/format-numbers.js'
+import { epochOf, formatHex, makeZxid } from '../core/tree/zxid.js'
 import { leaderThatCutItsOwn, type Traces } from './causes.js'
 import type { Discarded } from './discarded.js'
 import type { Scanned } from './files/scan-server.js'

@@ -1,6 +1,6 @@
 /** Ranges of zxids within one epoch, both ends included. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
-import { formatHex } from '../tree/zxid.js'
+import { formatHex } from '../core/tree/zxid.js'
 
 export interface Range {
   readonly first: Zxid

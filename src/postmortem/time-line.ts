@@ -1,7 +1,7 @@
 /** The course of an ensemble by epochs, from its transactions and from the servers' own logs. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
-import { numbered } from '../text/format-numbers.js'
-import { epochOf, formatHex } from '../tree/zxid.js'
+import { numbered } from '../base/text/format-numbers.js'
+import { epochOf, formatHex } from '../core/tree/zxid.js'
 import type { Traces } from './causes.js'
 import type { Discarded } from './discarded.js'
 import { formatRange, sizeOf } from './ranges.js'

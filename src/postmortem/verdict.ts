@@ -1,5 +1,5 @@
 /** The first sentence of a post-mortem, and what its files can't show. */
-import { numbered } from '../text/format-numbers.js'
+import { numbered } from '../base/text/format-numbers.js'
 import type { Comparison } from './compare-servers.js'
 import type { Scanned } from './files/scan-server.js'
 import type { Report } from './report.js'

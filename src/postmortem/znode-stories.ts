@@ -1,6 +1,6 @@
 /** Finds the transactions that changed some znodes, in all logs. */
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
-import type { MultiTxnPart, Transaction, Txn } from '../tree/txn.js'
+import type { MultiTxnPart, Transaction, Txn } from '../core/tree/txn.js'
 import { piecesOf, transactionsOf } from './files/read-transactions.js'
 import type { Run } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'

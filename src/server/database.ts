@@ -7,16 +7,16 @@ import {
   type Request,
   type WatcherEvent,
 } from '../../spec/vocabulary/index.js'
-import type { Access } from '../acl/access.js'
-import { clientInfoOf } from '../acl/schemes.js'
-import type { DataTree } from '../tree/data-tree.js'
-import type { Preparer } from '../tree/prepare.js'
-import { type Asker, read, type ReadRequest } from '../tree/evaluate-read.js'
-import { reapable, type ReapOptions } from '../tree/reap.js'
-import type { WatchTable } from '../watcher/watchers-by-path.js'
+import type { Access } from '../core/acl/access.js'
+import { clientInfoOf } from '../core/acl/schemes.js'
+import type { DataTree } from '../core/tree/data-tree.js'
+import type { Preparer } from '../core/tree/prepare.js'
+import { type Asker, read, type ReadRequest } from '../core/tree/evaluate-read.js'
+import { reapable, type ReapOptions } from '../core/tree/reap.js'
+import type { WatchTable } from '../core/watcher/watchers-by-path.js'
 import type { ConnectionNumber } from './effects.js'
-import { done, type Outcome, outcomeOf } from './outcome.js'
-import { WatchRequests } from './watch-requests.js'
+import { done, type Outcome, outcomeOf } from './requests/outcome.js'
+import { WatchRequests } from './requests/watch-requests.js'
 
 /** The identities that an `auth` request proves; undefined if there are none. `known`: those that its connection has. */
 export type Authenticator = (

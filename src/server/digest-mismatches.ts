@@ -1,9 +1,9 @@
 /** Counts and reports transactions after which a tree differs from that of the server that proposed or logged them. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
-import type { Logger } from '../platform/logger.js'
-import type { Crc32 } from '../tree/digest/crc32.js'
-import type { DigestCheck } from '../tree/digest/tree-digest.js'
-import { formatHex } from '../tree/zxid.js'
+import type { Logger } from '../base/platform/logger.js'
+import type { Crc32 } from '../core/tree/digest/crc32.js'
+import type { DigestCheck } from '../core/tree/digest/tree-digest.js'
+import { formatHex } from '../core/tree/zxid.js'
 
 export class DigestMismatches implements DigestCheck {
   mismatches = 0

@@ -1,7 +1,7 @@
-/** The server's outputs: connections, the log and the operator. The runtime or a simulation implements them. */
-import type { Transaction } from '../tree/txn.js'
+/** The server's outputs: connections, the log and the operator. `src/server/io` or a simulation implements them. */
+import type { Transaction } from '../core/tree/txn.js'
 
-/** A connection, numbered by the runtime, never reused. */
+/** A connection, numbered by its listener, never reused. */
 export type ConnectionNumber = number
 
 /** The connections' output. Results arrive later, as inputs of the core. */

@@ -1,6 +1,6 @@
 /** A logger that repeats a line at most once a minute, so that a lasting problem doesn't fill the disk. */
-import type { Clock } from '../platform/clock.js'
-import type { Log, Logger } from '../platform/logger.js'
+import type { Clock } from '../base/platform/clock.js'
+import type { Log, Logger } from '../base/platform/logger.js'
 import { RepeatLimit } from './repeat-limit.js'
 
 const period = 60_000

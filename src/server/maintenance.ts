@@ -1,6 +1,6 @@
 /** The regular work of every server: logs pauses of the process, deletes unused containers, and purges old files. */
-import type { Clock } from '../platform/clock.js'
-import type { Logger } from '../platform/logger.js'
+import type { Clock } from '../base/platform/clock.js'
+import type { Logger } from '../base/platform/logger.js'
 import type { ServerConfig } from './config/config.js'
 import { pauseMonitor } from './metrics/pause-monitor.js'
 import type { ServerMetrics } from './metrics/server-metrics.js'

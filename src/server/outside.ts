@@ -1,10 +1,10 @@
-/** The environment of a server. The runtime or a simulation implements it. */
+/** The environment of a server. `src/server/io` or a simulation implements it. */
 import type { Id } from '../../spec/vocabulary/index.js'
-import type { Clock } from '../platform/clock.js'
-import type { Compression } from '../platform/compression.js'
-import type { SaslMechanism } from '../sasl/exchange.js'
-import type { Disk } from '../storage/disk.js'
-import type { Hash } from './authenticate.js'
+import type { Clock } from '../base/platform/clock.js'
+import type { Compression } from '../base/platform/compression.js'
+import type { SaslMechanism } from '../base/sasl/exchange.js'
+import type { Disk } from './storage/disk.js'
+import type { Hash } from './requests/authenticate.js'
 import type { ConnectionNumber, Transport } from './effects.js'
 
 /** A connection's protection by TLS. */

@@ -1,5 +1,5 @@
 /** Limits how often the same line is logged. */
-import type { Log } from '../platform/logger.js'
+import type { Log } from '../base/platform/logger.js'
 
 /** The kind of a message: the same for other numbers and other quoted text. */
 export const kindOf = (message: string): string =>

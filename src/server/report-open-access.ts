@@ -1,5 +1,5 @@
 /** Logs at the start that a server doesn't check access control lists. */
-import type { Logger } from '../platform/logger.js'
+import type { Logger } from '../base/platform/logger.js'
 import type { ServerConfig } from './config/config.js'
 
 export function reportOpenAccess({ skipAcl }: ServerConfig, logger: Logger): void {

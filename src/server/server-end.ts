@@ -1,6 +1,6 @@
 /** The end of a server: its first failure, if there is one, and the promise that its caller waits for. */
-import type { Logger } from '../platform/logger.js'
-import { StorageError } from '../storage/errors.js'
+import type { Logger } from '../base/platform/logger.js'
+import { StorageError } from './storage/errors.js'
 
 export class ServerEnd {
   /** Rejects after a failure. */

@@ -1,5 +1,5 @@
 /** Actions that a server repeats until it stops. */
-import type { Cancel, Clock } from '../platform/clock.js'
+import type { Cancel, Clock } from '../base/platform/clock.js'
 
 export class ServerTimers {
   private readonly running: Cancel[] = []

@@ -11,12 +11,12 @@ import {
   type Request,
   type SessionId,
 } from '../../spec/vocabulary/index.js'
-import type { SaslStep } from '../sasl/exchange.js'
-import { passwordOf } from '../session/password.js'
-import type { TraceEvent, Tracer } from '../trace/trace-event.js'
+import type { SaslStep } from '../base/sasl/exchange.js'
+import { passwordOf } from '../core/session/password.js'
+import type { TraceEvent, Tracer } from './trace/trace-event.js'
 import type { Connection } from './connection/connection.js'
-import { newConfiguration, type Transaction, type Txn } from '../tree/txn.js'
-import type { TouchedSession } from '../wire/peer/quorum-message.js'
+import { newConfiguration, type Transaction, type Txn } from '../core/tree/txn.js'
+import type { TouchedSession } from '../core/wire/peer/quorum-message.js'
 import type { Origin } from './replication/replication.js'
 
 export class ServiceTrace {

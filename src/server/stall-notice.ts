@@ -1,6 +1,6 @@
 /** Logs when the process was paused, so that its delays aren't blamed on the disk or another server. */
-import type { Clock } from '../platform/clock.js'
-import type { Logger } from '../platform/logger.js'
+import type { Clock } from '../base/platform/clock.js'
+import type { Logger } from '../base/platform/logger.js'
 
 /** Milliseconds that are worth a line. */
 const worthALine = 2000

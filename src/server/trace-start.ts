@@ -2,9 +2,9 @@
 import type { SessionId } from '../../spec/vocabulary/index.js'
 import { demandedSchemes } from './config/check-access.js'
 import { acceptsTls, type ServerConfig, sessionTimeouts } from './config/config.js'
-import { passwordOf } from '../session/password.js'
-import type { Tracer } from '../trace/trace-event.js'
-import type { DataTree } from '../tree/data-tree.js'
+import { passwordOf } from '../core/session/password.js'
+import type { Tracer } from './trace/trace-event.js'
+import type { DataTree } from '../core/tree/data-tree.js'
 
 /** A member's part in its ensemble while it serves. */
 export interface ServingAs {

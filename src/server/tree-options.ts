@@ -1,8 +1,8 @@
 /** The options of a server's trees, from its configuration. */
-import type { Compression } from '../platform/compression.js'
-import type { Logger } from '../platform/logger.js'
-import type { TreeOptions } from '../tree/data-tree.js'
-import { crc32Of } from '../tree/digest/crc32.js'
+import type { Compression } from '../base/platform/compression.js'
+import type { Logger } from '../base/platform/logger.js'
+import type { TreeOptions } from '../core/tree/data-tree.js'
+import { crc32Of } from '../core/tree/digest/crc32.js'
 import type { ServerConfig } from './config/config.js'
 import { DigestMismatches } from './digest-mismatches.js'
 

@@ -2,8 +2,8 @@
  * A disk in memory. A crash may lose or tear unsynced data, a file's name is durable once its folder is synced, and the
  * simulation decides how long a sync takes.
  */
-import type { Random } from '../random/random.js'
-import type { Claim, Disk, ReadFile, WriteFile } from '../storage/disk.js'
+import type { Random } from '../base/random/random.js'
+import type { Claim, Disk, ReadFile, WriteFile } from '../server/storage/disk.js'
 import { type CrashKind, type DurableFile, emptyContent, SimulatedFile } from './simulated-file.js'
 
 export type DiskOperation = 'create' | 'append' | 'sync' | 'rename' | 'remove' | 'truncate' | 'syncFolder'

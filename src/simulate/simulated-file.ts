@@ -1,5 +1,5 @@
 /** A file of a simulated disk: its content, and what of it is durable. */
-import type { Random } from '../random/random.js'
+import type { Random } from '../base/random/random.js'
 
 interface Content {
   bytes: Buffer

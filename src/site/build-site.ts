@@ -1,7 +1,7 @@
 /** Builds the site's pages from the repository's files. A pure function: files in, files out. */
 import { escape } from '../diagram/svg.js'
-import type { SpecIndex } from '../rules/spec-index.js'
-import { chapters } from '../watch/chapters/index.js'
+import type { SpecIndex } from '../base/rules/spec-index.js'
+import { chapters } from './film/chapters/index.js'
 import { homePage } from './home-page.js'
 import { drawnInText, inlineDiagram } from './inline-diagram.js'
 import { machineFigures } from './machine-figures.js'

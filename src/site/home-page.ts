@@ -1,6 +1,6 @@
 /** The site's first page: the films, a door for each kind of reader, and links to the guides and rules. */
 import { escape } from '../diagram/svg.js'
-import type { SpecIndex } from '../rules/spec-index.js'
+import type { SpecIndex } from '../base/rules/spec-index.js'
 import type { Framed } from './page-frame.js'
 import { programPages, sitePages } from './site-pages.js'
 

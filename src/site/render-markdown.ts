@@ -1,7 +1,7 @@
 /** Renders a page of Markdown as HTML. Each rule is a section with its id as anchor, and each mentioned id links to its rule. */
 import { Marked, type Tokens } from 'marked'
 import { escape } from '../diagram/svg.js'
-import { readSpecPage } from '../rules/spec-page.js'
+import { readSpecPage } from '../base/rules/spec-page.js'
 import { plainText } from './plain-text.js'
 
 export interface Rendering {

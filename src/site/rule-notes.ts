@@ -1,6 +1,6 @@
 /** The notes below a rule: how real servers differ, and the code, tests and scenarios that carry the rule. */
 import { escape } from '../diagram/svg.js'
-import type { IndexedRule, Place, PlaceKind } from '../rules/spec-index.js'
+import type { IndexedRule, Place, PlaceKind } from '../base/rules/spec-index.js'
 import { scenarioLinks } from './scenario-links.js'
 import { sourceLink } from './site-links.js'
 

@@ -1,6 +1,6 @@
 /** The scenarios of a page, which play as films and as message flows. */
 import { escape } from '../diagram/svg.js'
-import type { SpecIndex } from '../rules/spec-index.js'
+import type { SpecIndex } from '../base/rules/spec-index.js'
 
 /** Scenarios that have servers or clients with messages. */
 const isPlayed = (path: string): boolean => /^spec\/[a-z]+\/scenarios\//.test(path)

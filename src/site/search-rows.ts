@@ -1,6 +1,6 @@
 /** The index of the search: terms, guides, films, rules, and rows of tables. */
-import type { SpecIndex } from '../rules/spec-index.js'
-import { chapters } from '../watch/chapters/index.js'
+import type { SpecIndex } from '../base/rules/spec-index.js'
+import { chapters } from './film/chapters/index.js'
 import { plainText } from './plain-text.js'
 import { rowAnchor, slug } from './render-markdown.js'
 import { programPages, sitePages } from './site-pages.js'

@@ -4,9 +4,9 @@ import test from 'ava'
 import { ErrorCode, openAcl, type Request } from '../../spec/vocabulary/index.js'
 import { backup } from '../../src/cli/backup/backup-verb.js'
 import { restore } from '../../src/cli/backup/restore-verb.js'
-import { silent } from '../../src/platform/logger.js'
-import { openAdmin } from '../../src/runtime/admin/open-admin.js'
-import { connectClient } from '../../src/runtime/client-socket.js'
+import { silent } from '../../src/base/platform/logger.js'
+import { openAdmin } from '../../src/server/io/admin/open-admin.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
 import { start, temporaryFolder } from '../support/data-directory.js'
 
 const create = (path: string): Request => ({ op: 'create', path, data: null, acl: openAcl, flags: 0 })

@@ -8,7 +8,7 @@ import test, { type ExecutionContext } from 'ava'
 import { checkWith } from '../../src/cli/check/check-verb.js'
 import { exitCodeOf } from '../../src/check/engine/verdict.js'
 import { UsageError } from '../../src/cli/usage.js'
-import { engine } from '../../src/runtime/check/engine.js'
+import { engine } from '../../src/check/io/engine.js'
 import { exampleFile } from '../support/example-variant.js'
 import { kept } from '../support/small-engine.js'
 

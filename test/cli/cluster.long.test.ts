@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
-import { freePort } from '../../src/runtime/free-ports.js'
+import { freePort } from '../../src/base/io/free-ports.js'
 import { hasRedis, startRedis } from '../support/redis.js'
 import { atNight, ifInstalled } from '../support/skips.js'
 

@@ -6,7 +6,7 @@ import test, { type ExecutionContext } from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'
 import { diffWith } from '../../src/cli/diff/diff-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
-import { engine } from '../../src/runtime/check/engine.js'
+import { engine } from '../../src/check/io/engine.js'
 import { kept, smallEngine } from '../support/small-engine.js'
 
 const never = new AbortController().signal

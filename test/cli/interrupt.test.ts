@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { once } from 'node:events'
 import test from 'ava'
 import { untilInterrupted } from '../../src/cli/terminal/interrupt.js'
-import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
+import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 
 test('the first Ctrl-C leaves the process to the verb, and its folders to those who have them', async (t) => {
   const ending = untilInterrupted(async (signal) => {

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { withProgressLines } from '../../src/cli/terminal/progress-lines.js'
-import { noPaint } from '../../src/text/colors.js'
+import { noPaint } from '../../src/base/text/colors.js'
 
 const said = async (isTTY: boolean): Promise<string> => {
   let text = ''

@@ -7,8 +7,8 @@ import { InputError } from '../../src/check/model/input-error.js'
 import type { Output } from '../../src/cli/terminal/output.js'
 import { replayWith } from '../../src/cli/replay/replay-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
-import { engine } from '../../src/runtime/check/engine.js'
-import { noPaint } from '../../src/text/colors.js'
+import { engine } from '../../src/check/io/engine.js'
+import { noPaint } from '../../src/base/text/colors.js'
 
 const file = 'docs/bugs/zookeeper-4785.txt'
 

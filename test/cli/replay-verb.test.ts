@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'
 import { replayWith } from '../../src/cli/replay/replay-verb.js'
-import { engine } from '../../src/runtime/check/engine.js'
+import { engine } from '../../src/check/io/engine.js'
 import { kept } from '../support/small-engine.js'
 
 const mistakes: readonly (readonly [what: string, right: string, wrong: string, message: RegExp])[] = [

@@ -96,7 +96,7 @@ test.serial('files that pages name are found from any folder', (t) => {
 })
 
 test('the log of a terminal has colours, and none with NO_COLOR', (t) => {
-  const logger = new URL('../../src/runtime/logger.js', import.meta.url).href
+  const logger = new URL('../../src/server/io/logger.js', import.meta.url).href
   const program = `process.stdout.isTTY = true
     const { consoleLogger } = await import('${logger}')
     const log = await consoleLogger('info')

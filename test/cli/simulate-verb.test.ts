@@ -7,7 +7,7 @@ import { simulate } from '../../src/cli/simulate/simulate-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { drawSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
 import { scheduleText } from '../../src/simulate/ensemble/schedule-file.js'
-import { paintFor } from '../../src/text/colors.js'
+import { paintFor } from '../../src/base/text/colors.js'
 
 /** What a run of the verb prints, and its exit code. */
 async function run(...args: readonly string[]): Promise<{ text: string; code: number }> {

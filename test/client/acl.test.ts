@@ -1,7 +1,7 @@
 /** The client's access control lists: who may do what with a znode that exists already. */
 import test from 'ava'
-import { connect, ZooKeeperError } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { connect, ZooKeeperError } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 
 const mine = [{ perms: 31, id: { scheme: 'auth', id: '' } }]
 const auth = [{ scheme: 'digest', credentials: 'ann:secret' }]

@@ -2,8 +2,8 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 import test from 'ava'
-import { connect, ZooKeeperError } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { connect, ZooKeeperError } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import { Relay } from './relay.js'
 
 const bytes = (hex: string): Buffer => Buffer.from(hex.replaceAll(' ', ''), 'hex')

@@ -3,11 +3,11 @@ import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import test from 'ava'
 import { EventType, type Request } from '../../spec/vocabulary/index.js'
-import { ChangeLoops } from '../../src/client/change-loops.js'
+import { ChangeLoops } from '../../src/client/watches/change-loops.js'
 import type { Call, Znode } from '../../src/client/client-types.js'
 import { orAborted } from '../../src/client/or-aborted.js'
 import type { Shared } from '../../src/client/shared-session.js'
-import { WatchedPaths } from '../../src/client/watched-paths.js'
+import { WatchedPaths } from '../../src/client/watches/watched-paths.js'
 import { ZooKeeperError } from '../../src/client/zookeeper-error.js'
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))

@@ -5,8 +5,8 @@ import { type AddressInfo, createServer } from 'node:net'
 import { setTimeout } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import test from 'ava'
-import { startServer } from '../../src/runtime/embedded-server.js'
-import { connect, ZooKeeperError } from '../../src/runtime/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
+import { connect, ZooKeeperError } from '../../src/client/io/connect.js'
 
 /** A signal's own reason, which is no Error of this realm. */
 const timeout = { any: true, name: 'TimeoutError' } as const
@@ -130,7 +130,7 @@ test('CLIENT-18: connect fails if the server refuses an identity', async (t) => 
 test('a client keeps a process alive only while someone waits for it', async (t) => {
   await using server = await startServer()
   const start = `
-    import { connect } from '${new URL('../../src/runtime/connect.js', import.meta.url).href}'
+    import { connect } from '${new URL('../../src/client/io/connect.js', import.meta.url).href}'
     const client = await connect('${server.address}')`
   const run = async (rest: string) =>
     (await promisify(execFile)(process.execPath, ['--input-type=module', '-e', start + rest])).stdout

@@ -1,8 +1,8 @@
 /** The servers of a client, as people write them. */
 import test from 'ava'
 import { readServers } from '../../src/client/connection-string.js'
-import { type Client, connect, ZooKeeperError } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { type Client, connect, ZooKeeperError } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 
 test('a connection string may begin with zk:// or zookeeper://', (t) => {
   const expected = readServers('a:2181,[::1]:2182/app')

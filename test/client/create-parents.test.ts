@@ -3,8 +3,8 @@ import { dirname } from 'node:path/posix'
 import test from 'ava'
 import { openAcl, type Request, type Result } from '../../spec/vocabulary/index.js'
 import { withParents } from '../../src/client/create-parents.js'
-import { connect, Perms, ZooKeeperError } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { connect, Perms, ZooKeeperError } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 
 const parents = true
 

@@ -2,8 +2,8 @@
 import test from 'ava'
 import type { Request, Result, Stat } from '../../spec/vocabulary/index.js'
 import { deleteTree } from '../../src/client/delete-tree.js'
-import { connect, ZooKeeperError } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { connect, ZooKeeperError } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 
 const recursive = true
 

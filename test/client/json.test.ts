@@ -1,8 +1,8 @@
 /** What the client gives to applications goes into JSON without a replacer, and compares like a plain object. */
 import { deepStrictEqual } from 'node:assert/strict'
 import test from 'ava'
-import { connect } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { connect } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 
 const parsed = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
 

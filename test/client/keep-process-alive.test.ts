@@ -2,11 +2,11 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import test from 'ava'
-import { connect } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { connect } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 
 const run = async (program: string) => {
-  const module = new URL('../../src/runtime/connect.js', import.meta.url).href
+  const module = new URL('../../src/client/io/connect.js', import.meta.url).href
   const script = `import { connect } from '${module}'\n${program}`
   return (await promisify(execFile)(process.execPath, ['--input-type=module', '-e', script])).stdout
 }

@@ -1,8 +1,8 @@
 /** CLIENT-38: no `multi` becomes a transaction that servers can't load again. CLIENT-28: no request ends connections for ever. */
 import { createServer } from 'node:net'
 import test from 'ava'
-import { type Client, connect } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { type Client, connect } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import { Relay } from './relay.js'
 
 test('a multi that is too long with the names of its client is refused, and its half is not', async (t) => {

@@ -1,8 +1,8 @@
 /** The compiler types the results of `multi` by their place, and refuses what would be ignored. */
 import test from 'ava'
-import type { Client, CreatedTogether, Effect, Operation, Stat } from '../../src/runtime/connect.js'
-import { connect } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import type { Client, CreatedTogether, Effect, Operation, Stat } from '../../src/client/io/connect.js'
+import { connect } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 
 test('each result of multi has the type of its part', async (t) => {
   await using server = await startServer()

@@ -2,9 +2,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { queryObjects } from 'node:v8'
 import test from 'ava'
-import { connect } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
-import { Random } from '../../src/random/random.js'
+import { connect } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
+import { Random } from '../../src/base/random/random.js'
 import { carelessUses, type Use } from '../interop/careless-uses.js'
 
 /** How often each is used. */

@@ -1,8 +1,8 @@
 /** No call waits for ZooKeeper without end: its signal ends it at every moment, and what gives something back ends with the session. */
 import test from 'ava'
-import type { Call, Client } from '../../src/runtime/connect.js'
-import { connect } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import type { Call, Client } from '../../src/client/io/connect.js'
+import { connect } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 
 const calls: Readonly<Record<string, (client: Client, call: Call) => Promise<unknown>>> = {
   exists: (client, call) => client.exists('/a', call),

@@ -1,8 +1,8 @@
 /** CLIENT-38: no client has more ephemeral znodes than its servers can delete in one transaction. */
 import test from 'ava'
-import { OwnEphemerals } from '../../src/client/own-ephemerals.js'
-import { connect, ZooKeeperError } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { OwnEphemerals } from '../../src/client/session/own-ephemerals.js'
+import { connect, ZooKeeperError } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 
 test('a client with too many ephemeral znodes is refused more of them, until it deletes some', async (t) => {
   await using server = await startServer()

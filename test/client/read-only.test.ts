@@ -1,9 +1,9 @@
 /** Clients that accept a server without a quorum. */
 import test from 'ava'
 import { ErrorCode, type Request } from '../../spec/vocabulary/index.js'
-import { connect } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
-import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
+import { connect } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
+import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { startWithoutQuorum } from '../support/lone-member.js'
 import { ScriptedServer } from './scripted-server.js'
 

@@ -2,9 +2,9 @@
 import test from 'ava'
 import type { Reconfiguration } from '../../src/client/client-types.js'
 import { readConfiguration } from '../../src/client/ensemble-configuration.js'
-import { connect } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
-import { freePorts } from '../../src/runtime/free-ports.js'
+import { connect } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
+import { freePorts } from '../../src/base/io/free-ports.js'
 import { OwnEnsemble } from '../support/own-ensemble.js'
 
 test('a server joins and leaves, and a loop shows each configuration', async (t) => {

@@ -2,9 +2,14 @@
 import test from 'ava'
 import { Client, type Link } from '../../src/client/recording-client.js'
 import { ConnectionClosed } from '../../src/client/recorded-events.js'
-import { connectClient, openClient } from '../../src/runtime/client-socket.js'
-import { JuteReader, JuteWriter, readConnectRequest, writeConnectResponse } from '../../src/wire/index.js'
-import { writeNotification, writeReply } from '../../src/wire/index.js'
+import { connectClient, openClient } from '../../src/client/io/client-socket.js'
+import {
+  JuteReader,
+  JuteWriter,
+  readConnectRequest,
+  writeConnectResponse,
+} from '../../src/core/wire/index.js'
+import { writeNotification, writeReply } from '../../src/core/wire/index.js'
 import { EventType } from '../../spec/vocabulary/index.js'
 import { serveFor } from '../support/server.js'
 

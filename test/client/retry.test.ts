@@ -1,9 +1,9 @@
 /** `client.retry` repeats what had no effect, and nothing else unless the application says so. */
 import test from 'ava'
 import type { Request, Result, Stat } from '../../spec/vocabulary/index.js'
-import { hadNoEffect, lostBy } from '../../src/client/lost-writes.js'
-import { type Call, connect, ZooKeeperError } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { hadNoEffect, lostBy } from '../../src/client/session/lost-writes.js'
+import { type Call, connect, ZooKeeperError } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import { Relay } from './relay.js'
 
 const unknown = () => new ZooKeeperError('ConnectionLoss', 'create', { path: '/a', effect: 'unknown' })

@@ -1,7 +1,7 @@
 /** CLIENT-19: the client authenticates by SASL on each of its connections. */
 import test, { type ExecutionContext } from 'ava'
-import { connect } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { connect } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import { digestModule, jaasFile } from '../support/sasl-login.js'
 
 async function serverFor(t: ExecutionContext, config: Readonly<Record<string, string>> = {}) {

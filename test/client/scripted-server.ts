@@ -1,7 +1,7 @@
 /** A server for tests of the client's core: it answers what the test says, on a clock that the test moves. */
 import { ErrorCode, type Request, type Result, Xid } from '../../spec/vocabulary/index.js'
 import type { ClientEvents, ClientHost, SessionOptions } from '../../src/client/client-host.js'
-import { SessionConnection } from '../../src/client/session-connection.js'
+import { SessionConnection } from '../../src/client/session/session-connection.js'
 import { ZooKeeperError } from '../../src/client/zookeeper-error.js'
 import {
   FrameSplitter,
@@ -13,7 +13,7 @@ import {
   writeConnectResponse,
   writeNotification,
   writeReply,
-} from '../../src/wire/index.js'
+} from '../../src/core/wire/index.js'
 
 interface Timer {
   readonly at: number

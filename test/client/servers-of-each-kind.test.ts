@@ -1,7 +1,7 @@
 /** The client does the same on zoospec's server and on Apache's. */
 import test from 'ava'
-import { connect, type Client } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { connect, type Client } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import { isApacheInstalled, startApache } from '../interop/apache.js'
 import { skipMissing } from '../support/skips.js'
 

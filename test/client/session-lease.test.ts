@@ -1,8 +1,8 @@
 /** How long a client relies on its session: never longer than the session lives. */
 import test from 'ava'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
-import { connect } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { connect } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import { Relay } from './relay.js'
 import { ScriptedServer } from './scripted-server.js'
 

@@ -1,6 +1,6 @@
 /** Generators by hand beside those of the language: the same calls get the same answers, in the same order. */
 import test from 'ava'
-import { SmallGenerator } from '../../src/client/small-generator.js'
+import { SmallGenerator } from '../../src/client/watches/small-generator.js'
 import { Waits } from '../../src/client/waits.js'
 
 type Script = (values: AsyncGenerator<number, void>, note: (text: string) => void) => Promise<unknown>

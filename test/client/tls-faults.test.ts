@@ -1,8 +1,8 @@
 /** A client whose TLS doesn't suit the server says what the server wants, and which option brings it. */
 import { readFileSync } from 'node:fs'
 import test from 'ava'
-import { connect, type ConnectOptions } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { connect, type ConnectOptions } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import { ann, authority, clientWith, secured } from '../support/secured-server.js'
 
 const config = Object.fromEntries(secured.map((line) => line.split('=') as [string, string]))

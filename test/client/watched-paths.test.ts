@@ -1,7 +1,7 @@
 /** The table of a client's watches, and what it asks the server for. */
 import test from 'ava'
 import { EventType, type Request } from '../../spec/vocabulary/index.js'
-import { WatchedPaths } from '../../src/client/watched-paths.js'
+import { WatchedPaths } from '../../src/client/watches/watched-paths.js'
 
 const event = (type: keyof typeof EventType, path: string) => ({ type: EventType[type], state: 3, path })
 

@@ -8,11 +8,11 @@ import { sequenceSvg } from '../../src/diagram/sequence/sequence-svg.js'
 import { formatSequence } from '../../src/diagram/sequence/sequence-text.js'
 import { type Sequence, sequenceOf } from '../../src/diagram/sequence/sequence.js'
 import { textWidth } from '../../src/diagram/text-width.js'
-import { Random } from '../../src/random/random.js'
-import { engine } from '../../src/runtime/check/engine.js'
-import { readCounterexampleFile } from '../../src/runtime/check/counterexample-files.js'
-import { retrace } from '../../src/runtime/check/retrace.js'
-import { noPaint } from '../../src/text/colors.js'
+import { Random } from '../../src/base/random/random.js'
+import { engine } from '../../src/check/io/engine.js'
+import { readCounterexampleFile } from '../../src/check/io/counterexample-files.js'
+import { retrace } from '../../src/check/io/retrace.js'
+import { noPaint } from '../../src/base/text/colors.js'
 
 /** Walks in which five servers find a leader message by message: nothing sends more at a time. */
 function electionWalk(seed: number): Sequence {

@@ -3,9 +3,9 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { createMachine } from 'xstate'
-import { drawChanged, indexName, keptIndex } from '../../src/diagram/kept-drawings.js'
+import { drawChanged, indexName, keptIndex } from '../../src/diagram/io/kept-drawings.js'
 import { machines } from '../../src/diagram/machines.js'
-import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
+import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 
 const lamp = (event: string) => ({
   ...machines[0]!,

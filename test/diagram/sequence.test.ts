@@ -1,7 +1,7 @@
 /** Counterexamples as sequence diagrams: messages go from the sending step to the receiving one, or are lost. */
 import test from 'ava'
-import { noPaint } from '../../src/text/colors.js'
-import { widthOf } from '../../src/text/wrap-lines.js'
+import { noPaint } from '../../src/base/text/colors.js'
+import { widthOf } from '../../src/base/text/wrap-lines.js'
 import { downTimes, sequenceOf } from '../../src/diagram/sequence/sequence.js'
 import { sequenceMermaid } from '../../src/diagram/sequence/sequence-mermaid.js'
 import { sequenceSvg } from '../../src/diagram/sequence/sequence-svg.js'

@@ -12,7 +12,7 @@ const load = async <Module>(file: string): Promise<Module> =>
 test('the pictures are drawn from the imports as they are: `npm run architecture` renews them', async (t) => {
   const { withPictures } = await load<{ withPictures(page: string, checkout: string): string }>('layer-picture.js')
   t.is(withPictures(page, checkout), page)
-  t.is(withPictures(page.replace(/b\d+ --> b\d+/g, ''), checkout), page)
+  t.is(withPictures(page.replace(/ {2}\w+ --> \w+/g, ''), checkout), page)
 })
 
 test('every layer is a folder, and every folder that the page names is there', async (t) => {

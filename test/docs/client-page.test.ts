@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import test from 'ava'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import { runPrograms } from './client-programs.js'
 
 for (const page of ['docs/client.md', 'docs/recipes.md'])

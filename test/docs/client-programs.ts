@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import type { ExecutionContext } from 'ava'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 
 const printed: Readonly<Record<string, RegExp>> = {
   'first.mjs': /^\/report-\d{10} is done in version 0\n$/,

@@ -4,7 +4,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import { emptyTree, evaluate } from '../../spec/tree/tree-model.js'
 import { ErrorCode, errorName } from '../../spec/vocabulary/index.js'
-import { readSpecPage } from '../../src/rules/spec-page.js'
+import { readSpecPage } from '../../src/base/rules/spec-page.js'
 import { initialClient, initialRequests, walk } from '../support/tree-walks.js'
 
 const rows = readSpecPage(readFileSync('spec/wire/README.md', 'utf8'))

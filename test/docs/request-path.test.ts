@@ -4,14 +4,14 @@ import { readFileSync } from 'node:fs'
 import { createConnection, type Socket } from 'node:net'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import {
   JuteReader,
   JuteWriter,
   readConnectResponse,
   writeConnectRequest,
   writeRequest,
-} from '../../src/wire/index.js'
+} from '../../src/core/wire/index.js'
 import { Members, until } from '../support/members.js'
 import { pathOf, type RequestPath } from '../support/request-path.js'
 

@@ -7,8 +7,8 @@ import test, { type ExecutionContext } from 'ava'
 import { Pod } from 'kubernetes-models/v1'
 import type { IPodSpec } from 'kubernetes-models/v1/PodSpec'
 import { parse } from 'yaml'
-import { freePort, freePorts } from '../../src/runtime/free-ports.js'
-import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
+import { freePort, freePorts } from '../../src/base/io/free-ports.js'
+import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { ifInstalled, onPosix } from '../support/skips.js'
 
 const page = readFileSync('docs/running.md', 'utf8')

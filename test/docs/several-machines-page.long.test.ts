@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { freePort } from '../../src/runtime/free-ports.js'
+import { freePort } from '../../src/base/io/free-ports.js'
 import { hasRedis } from '../support/redis.js'
 import { allJobsEnded, hasSlurm, startSlurm } from '../support/slurm.js'
 import { ifInstalled } from '../support/skips.js'

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import test, { type ExecutionContext } from 'ava'
-import { startServer } from '../../src/runtime/server.js'
+import { startServer } from '../../src/server/io/server.js'
 import { isApacheInstalled, startApache } from '../interop/apache.js'
 import { skipMissing } from '../support/skips.js'
 

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import test from 'ava'
 import { replayWith } from '../../src/cli/replay/replay-verb.js'
-import { engine } from '../../src/runtime/check/engine.js'
+import { engine } from '../../src/check/io/engine.js'
 import { kept } from '../support/small-engine.js'
 
 for (const file of ['broadcast-broadcast-74.json', 'trunc-into-snapshot.txt'])

@@ -1,9 +1,9 @@
 /** What Apache's servers do wrong when members change, without losing a write (docs/findings.md). */
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
-import { connectClient } from '../../src/runtime/client-socket.js'
-import { ask } from '../../src/runtime/four-letter-words.js'
-import { PacketType } from '../../src/wire/peer/quorum-packet.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
+import { ask } from '../../src/base/io/four-letter-words.js'
+import { PacketType } from '../../src/core/wire/peer/quorum-packet.js'
 import { open } from '../support/bench.js'
 import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'

@@ -9,7 +9,7 @@ import { ErrorCode, type Request, type WatcherEvent } from '../../spec/vocabular
 import { fire, forget, noWatches, watch, type Watches } from '../../spec/watcher/watcher-model.js'
 import type { Change } from '../../spec/tree/tree-types.js'
 import type { Client } from '../../src/client/recording-client.js'
-import { connectClient } from '../../src/runtime/client-socket.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { runs } from '../support/runs.js'
 import { skipMissing } from '../support/skips.js'

@@ -1,5 +1,5 @@
 /** Frames by hand, as the conformance suite writes them, to a server of this machine. */
-import { exchange, type Answer } from '../../src/runtime/exchange.js'
+import { exchange, type Answer } from '../../src/conform/io/exchange.js'
 
 export {
   ask,

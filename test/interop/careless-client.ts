@@ -5,8 +5,8 @@
 import { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { queryObjects } from 'node:v8'
-import { type Client, connect, ZooKeeperError } from '../../src/runtime/connect.js'
-import { Random } from '../../src/random/random.js'
+import { type Client, connect, ZooKeeperError } from '../../src/client/io/connect.js'
+import { Random } from '../../src/base/random/random.js'
 import { carelessUses as uses } from './careless-uses.js'
 import { sessionTimeout } from './recipes-on-trial.js'
 

@@ -5,8 +5,8 @@
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 import test from 'ava'
-import { type Client, connect, ZooKeeperError } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { type Client, connect, ZooKeeperError } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import { isApacheInstalled } from './apache.js'
 import { CarelessProcesses } from './careless-processes.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
@@ -91,7 +91,7 @@ test.serial(
   'CLIENT-26: a process that is busy for most of its session’s time keeps its connection',
   async (t) => {
     await using server = await startServer()
-    const module = new URL('../../src/runtime/connect.js', import.meta.url).href
+    const module = new URL('../../src/client/io/connect.js', import.meta.url).href
     const worker = new Worker(busy, { eval: true, workerData: { module, address: server.address } })
     const [states] = (await once(worker, 'message')) as [unknown]
     t.deepEqual(states, ['connected', 'closed'])

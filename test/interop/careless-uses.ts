@@ -1,6 +1,6 @@
 /** Uses of the client, one for each thing that it can do. */
-import type { Random } from '../../src/random/random.js'
-import type { Client } from '../../src/runtime/connect.js'
+import type { Random } from '../../src/base/random/random.js'
+import type { Client } from '../../src/client/io/connect.js'
 
 export type Use = (client: Client, call: { readonly signal: AbortSignal }, random: Random) => Promise<unknown>
 

@@ -1,6 +1,6 @@
 /** The version of the ensemble's configuration, which Apache's servers give it with `reconfigEnabled`, and what it is to a leader of ours. */
 import test from 'ava'
-import { connectClient } from '../../src/runtime/client-socket.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
 import { isApacheInstalled } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
 import { skipMissing } from '../support/skips.js'

@@ -1,8 +1,8 @@
 /** A network between two groups of servers that can lose packets and can be cut. Within a group, servers are connected directly. */
-import type { Member } from '../../src/runtime/ensemble-processes.js'
-import { cutNotifications, cutPackets, type ElectionPiece } from '../../src/runtime/peer-pieces.js'
-import { PeerProxies } from '../../src/runtime/peer-proxies.js'
-import type { QuorumPacket } from '../../src/wire/peer/quorum-packet.js'
+import type { Member } from '../../src/base/io/ensemble-processes.js'
+import { cutNotifications, cutPackets, type ElectionPiece } from '../../src/conform/io/peer-pieces.js'
+import { PeerProxies } from '../../src/conform/io/peer-proxies.js'
+import type { QuorumPacket } from '../../src/core/wire/peer/quorum-packet.js'
 
 export class DividedNetwork {
   private readonly quorum = new PeerProxies<QuorumPacket>({ cut: () => cutPackets(), patience: 3000 })

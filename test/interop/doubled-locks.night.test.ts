@@ -1,8 +1,8 @@
 /** CLIENT-36: locks whose `create` loses its answer. The client moves to another follower before the znode is committed. */
 import { resolve } from 'node:path'
 import test from 'ava'
-import { connect } from '../../src/runtime/connect.js'
-import { startTcpProxy } from '../../src/runtime/tcp-proxy.js'
+import { connect } from '../../src/client/io/connect.js'
+import { startTcpProxy } from '../../src/conform/io/tcp-proxy.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
 import { HeldWrites } from './held-writes.js'
 import { curatorCommand, python, run } from './stock.js'

@@ -3,7 +3,7 @@
  * what `enforce.auth.schemes` asks for.
  */
 import test from 'ava'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { ask, buffer, headerOf, hello, int, no, ping, talk } from './bytes.js'
 import { skipMissing } from '../support/skips.js'

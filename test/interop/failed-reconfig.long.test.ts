@@ -1,7 +1,7 @@
 /** A leader proposes other members to nobody, because the network fails. The others elect another leader, and it has to follow that one. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
-import { PacketType } from '../../src/wire/peer/quorum-packet.js'
+import { PacketType } from '../../src/core/wire/peer/quorum-packet.js'
 import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'
 import type { Kind } from './mixed-ensemble.js'

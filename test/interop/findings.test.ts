@@ -1,9 +1,9 @@
 /** Plays the scenarios of docs/findings.md on whole ensembles: Apache's servers show the findings, and zoospec's lose nothing. */
 import { readFileSync } from 'node:fs'
 import test from 'ava'
-import { type Played, playScenario } from '../../src/conform/real/play-scenario.js'
-import { readCounterexampleFile } from '../../src/runtime/check/counterexample-files.js'
-import { spaceOf } from '../../src/runtime/check/requested-space.js'
+import { type Played, playScenario } from '../../src/conform/real/io/play-scenario.js'
+import { readCounterexampleFile } from '../../src/check/io/counterexample-files.js'
+import { spaceOf } from '../../src/check/io/requested-space.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
 import { atNight, ifInstalled } from '../support/skips.js'
 

@@ -2,7 +2,7 @@
 import test from 'ava'
 import { CreateMode } from '../../spec/vocabulary/index.js'
 import type { Client } from '../../src/client/recording-client.js'
-import { connectClient } from '../../src/runtime/client-socket.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
 import { open } from '../support/bench.js'
 import { isApacheInstalled } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'

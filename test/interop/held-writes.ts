@@ -6,8 +6,8 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { ProxiedEnsemble } from '../../src/runtime/proxied-ensemble.js'
-import { PacketType } from '../../src/wire/peer/quorum-packet.js'
+import { ProxiedEnsemble } from '../../src/conform/io/proxied-ensemble.js'
+import { PacketType } from '../../src/core/wire/peer/quorum-packet.js'
 
 const running = [1, 2, 3]
 const patience = 30_000

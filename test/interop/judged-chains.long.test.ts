@@ -1,7 +1,7 @@
-/** Which certificates Java accepts: `test/runtime/tls/judged-chains.test.ts` holds this server to the same table. */
+/** Which certificates Java accepts: `test/server/io/tls/judged-chains.test.ts` holds this server to the same table. */
 import { existsSync } from 'node:fs'
 import test from 'ava'
-import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
+import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { judgedChains } from '../support/judged-chains.js'
 import { judgedDetails } from '../support/judged-details.js'
 import { namedHosts } from '../support/named-hosts.js'

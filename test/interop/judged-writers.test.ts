@@ -1,7 +1,7 @@
 /** The writers' judge notices lost, additional and reordered writes. */
 import test from 'ava'
-import { connectClient } from '../../src/runtime/client-socket.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import { JudgedWriters } from './judged-writers.js'
 
 const portOf = (address: string): number => Number(address.split(':')[1])

@@ -1,7 +1,7 @@
 /** Clients that create znodes on changing servers, and check that no acknowledged one is lost or out of order. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client, Hello } from '../../src/client/recording-client.js'
-import { connectClient, openClient } from '../../src/runtime/client-socket.js'
+import { connectClient, openClient } from '../../src/client/io/client-socket.js'
 import { open } from '../support/bench.js'
 
 interface Acknowledged {

@@ -1,8 +1,8 @@
 /** Other clients don't notice the marks of writes through a lock (LOCK-23). */
 import { resolve } from 'node:path'
 import test from 'ava'
-import { connect } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { connect } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import { curatorCommand, python, run } from './stock.js'
 import { ifInstalled } from '../support/skips.js'
 

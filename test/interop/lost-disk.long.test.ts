@@ -1,6 +1,6 @@
 /** ELECTION-22 among Apache's servers: who has lost its disk votes for nobody, and is sent the data, whichever server leads. */
 import test from 'ava'
-import { connectClient } from '../../src/runtime/client-socket.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
 import { open } from '../support/bench.js'
 import { isApacheInstalled, wholeTree } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import test from 'ava'
 import { CreateMode, type Request } from '../../spec/vocabulary/index.js'
-import { connectClient } from '../../src/runtime/client-socket.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { open } from '../support/bench.js'
 import { isApacheInstalled, wholeTree } from './apache.js'

@@ -1,8 +1,8 @@
 /** Requests as no client's library sends them, on Apache ZooKeeper and on this server: both answer the same, byte for byte. */
 import test from 'ava'
 import { OpCode } from '../../spec/vocabulary/index.js'
-import { Random } from '../../src/random/random.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { Random } from '../../src/base/random/random.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import { OddRequests } from '../support/odd-requests.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { ask, headerOf, hello, talk } from './bytes.js'

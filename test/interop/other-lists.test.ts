@@ -1,6 +1,6 @@
 /** Servers whose list of the ensemble is newer than the others': how an ensemble grows, and how a server moves, without a pause. */
 import test from 'ava'
-import { freePorts } from '../../src/runtime/free-ports.js'
+import { freePorts } from '../../src/base/io/free-ports.js'
 import { isApacheInstalled } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
 import { skipMissing } from '../support/skips.js'

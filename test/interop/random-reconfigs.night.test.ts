@@ -1,7 +1,7 @@
 /** Random changes of members, with servers that are killed meanwhile. No acknowledged write is lost or out of order. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
-import { Random } from '../../src/random/random.js'
+import { Random } from '../../src/base/random/random.js'
 import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'
 import { JudgedWriters } from './judged-writers.js'

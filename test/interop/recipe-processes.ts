@@ -2,7 +2,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import { type Client, connect } from '../../src/runtime/connect.js'
+import { type Client, connect } from '../../src/client/io/connect.js'
 import { LossyProxy } from './lossy-proxy.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
 import { type WorkerReport } from './recipe-worker.js'

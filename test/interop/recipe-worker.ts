@@ -1,6 +1,6 @@
 /** A process that takes turns at all recipes: `SERVERS NAME`. It ends its turns on the first message, and its session on the second. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { connect, ZooKeeperError } from '../../src/runtime/connect.js'
+import { connect, ZooKeeperError } from '../../src/client/io/connect.js'
 import { type Fact, microseconds, sessionTimeout, trials, type Worker } from './recipes-on-trial.js'
 import { isNight } from '../support/runs.js'
 

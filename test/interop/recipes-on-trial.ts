@@ -3,7 +3,7 @@
  * needs one entry here.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Client, Lock } from '../../src/runtime/connect.js'
+import type { Client, Lock } from '../../src/client/io/connect.js'
 
 export type Held = Pick<Lock, 'isHeld' | 'release'>
 

@@ -1,8 +1,8 @@
 /** What a server answers to right and wrong SASL exchanges: this one and, where it is installed, Apache ZooKeeper. */
 import test, { type ExecutionContext } from 'ava'
 import { ErrorCode, type Request } from '../../spec/vocabulary/index.js'
-import { connectClient } from '../../src/runtime/client-socket.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import { digestModule, jaasFile, login } from '../support/sasl-login.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { ifInstalled } from '../support/skips.js'

@@ -2,10 +2,10 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { statusOf } from '../../src/runtime/four-letter-words.js'
-import { freePort } from '../../src/runtime/free-ports.js'
-import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
-import { execCommand, ServerProcess } from '../../src/runtime/server-process.js'
+import { statusOf } from '../../src/base/io/four-letter-words.js'
+import { freePort } from '../../src/base/io/free-ports.js'
+import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
+import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
 import { isKdcInstalled, startKdc } from '../support/kdc.js'
 import { digestModule, jaasFile } from '../support/sasl-login.js'
 import { isApacheInstalled, startApache } from './apache.js'
@@ -48,7 +48,7 @@ const own = (port: number, sasl: object) => [
   process.execPath,
   '--input-type=module',
   '-e',
-  `const { connect } = await import(${JSON.stringify(resolve('dist/src/runtime/connect.js'))})
+  `const { connect } = await import(${JSON.stringify(resolve('dist/src/client/io/connect.js'))})
    const signal = AbortSignal.timeout(10_000)
    const client = await connect('localhost:${port}', { signal, sasl: ${JSON.stringify(sasl)} })
    await client.create('/own', '', { acl: [{ perms: 31, id: { scheme: 'auth', id: '' } }] })

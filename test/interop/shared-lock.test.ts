@@ -1,8 +1,8 @@
 /** zoospec's client takes turns with kazoo and with Curator at one lock. */
 import { resolve } from 'node:path'
 import test from 'ava'
-import { connect } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { connect } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import { curatorCommand, python, run } from './stock.js'
 import { ifInstalled, skipMissing } from '../support/skips.js'
 

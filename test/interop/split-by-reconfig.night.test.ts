@@ -1,7 +1,7 @@
 /** A `reconfig` and a partition between servers 1 and 2 and the others: both sides of Apache's servers elect a leader. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
-import { PacketType } from '../../src/wire/peer/quorum-packet.js'
+import { PacketType } from '../../src/core/wire/peer/quorum-packet.js'
 import { isApacheInstalled } from './apache.js'
 import type { Change } from './changing-ensemble.js'
 import type { Kind } from './mixed-ensemble.js'

@@ -1,8 +1,8 @@
 /** Two ways in which a `reconfig` makes two ensembles of Apache's servers. Servers 1 and 2 are one of them. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ExecutionContext } from 'ava'
-import { connectClient } from '../../src/runtime/client-socket.js'
-import { PacketType } from '../../src/wire/peer/quorum-packet.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
+import { PacketType } from '../../src/core/wire/peer/quorum-packet.js'
 import { open } from '../support/bench.js'
 import { ChangingEnsemble, type Change } from './changing-ensemble.js'
 import type { Kind } from './mixed-ensemble.js'

@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { service } from '../../spec/service/standard-service.js'
-import { startServer, type StartOptions } from '../../src/runtime/server.js'
+import { startServer, type StartOptions } from '../../src/server/io/server.js'
 import type { RunningServer } from '../../src/server/server.js'
-import { validateTrace } from '../../src/conform/traces/validate-trace.js'
-import { lineTracer } from '../../src/trace/trace-codec.js'
-import { explain } from '../../src/conform/traces/format-rejection.js'
+import { validateTrace } from '../../src/compare/traces/validate-trace.js'
+import { lineTracer } from '../../src/server/trace/trace-codec.js'
+import { explain } from '../../src/compare/traces/format-rejection.js'
 
 /** Options that halve the time of a Java program that runs briefly. */
 const briefJava = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'] as const

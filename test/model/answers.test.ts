@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { answersMachine, newAnswers } from '../../spec/answers/answers-machine.js'
 import type { AnswersEvent, Kind } from '../../spec/answers/answers-machine.js'
 import type { Request } from '../../spec/vocabulary/index.js'
-import { compilePure } from '../../src/machine/compile-pure.js'
+import { compilePure } from '../../src/core/machine/compile-pure.js'
 import { Replicas } from '../support/replicas.js'
 
 const requests: Readonly<Record<Kind, Request>> = {

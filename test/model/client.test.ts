@@ -2,8 +2,8 @@
 import test from 'ava'
 import { clientMachine, type ClientEvents, newClient } from '../../spec/client/client-machine.js'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
-import { compilePure, type PureState } from '../../src/machine/compile-pure.js'
-import { Random } from '../../src/random/random.js'
+import { compilePure, type PureState } from '../../src/core/machine/compile-pure.js'
+import { Random } from '../../src/base/random/random.js'
 import { ScriptedServer } from '../client/scripted-server.js'
 
 const machine = compilePure(clientMachine)

@@ -9,8 +9,8 @@ import { electionMachine as specMachine } from '../../spec/election/election-mac
 import { stepElection } from '../../spec/election/step-election.js'
 import { majority } from '../../spec/quorum/quorum.js'
 import { transitionsOf } from '../../src/check/coverage/transitions-of.js'
-import { electionMachine } from '../../src/election/election-machine.js'
-import { peerStates } from '../../src/wire/peer/notification.js'
+import { electionMachine } from '../../src/core/election/election-machine.js'
+import { peerStates } from '../../src/core/wire/peer/notification.js'
 import { runs } from '../support/runs.js'
 import {
   aimedProgram,

@@ -2,13 +2,13 @@
 import test from 'ava'
 import { initialTransition, transition } from 'xstate'
 import { restorationMachine, type RestorationEvent } from '../../spec/restoration/restoration-machine.js'
-import type { Clock } from '../../src/platform/clock.js'
-import type { BackupError } from '../../src/server/backup.js'
+import type { Clock } from '../../src/base/platform/clock.js'
+import type { BackupError } from '../../src/server/backup/backup.js'
 import { defaultConfig } from '../../src/server/config/config.js'
 import { type BackedUp, MemberBackup } from '../../src/server/ensemble/member-backup.js'
 import type { MemberData } from '../../src/server/ensemble/member-data.js'
-import { DataTree } from '../../src/tree/data-tree.js'
-import { makeZxid } from '../../src/tree/zxid.js'
+import { DataTree } from '../../src/core/tree/data-tree.js'
+import { makeZxid } from '../../src/core/tree/zxid.js'
 
 type Serves = Extract<RestorationEvent, { type: 'SERVES' | 'ENDED' }>
 

@@ -2,11 +2,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { OpCode, openAcl } from '../../spec/vocabulary/index.js'
-import { FileDisk } from '../../src/runtime/file-disk.js'
-import { leaveFiles } from '../../src/storage/left-files.js'
-import { DataTree } from '../../src/tree/data-tree.js'
-import type { Transaction, Txn } from '../../src/tree/txn.js'
-import { epochOf, makeZxid } from '../../src/tree/zxid.js'
+import { FileDisk } from '../../src/server/io/disk/file-disk.js'
+import { leaveFiles } from '../../src/server/storage/left-files.js'
+import { DataTree } from '../../src/core/tree/data-tree.js'
+import type { Transaction, Txn } from '../../src/core/tree/txn.js'
+import { epochOf, makeZxid } from '../../src/core/tree/zxid.js'
 
 export const session = 0x100_0000_0000_0001n
 

@@ -4,10 +4,10 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
-import { playScenario } from '../../src/conform/real/play-scenario.js'
-import { readCounterexampleFile } from '../../src/runtime/check/counterexample-files.js'
-import { spaceOf } from '../../src/runtime/check/requested-space.js'
-import { connectClient } from '../../src/runtime/client-socket.js'
+import { playScenario } from '../../src/conform/real/io/play-scenario.js'
+import { readCounterexampleFile } from '../../src/check/io/counterexample-files.js'
+import { spaceOf } from '../../src/check/io/requested-space.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
 import {
   ApacheRefuses,
   apacheCommand,

@@ -5,7 +5,7 @@ import { basename, join, resolve } from 'node:path'
 import { logParts } from '../../src/cli/log/log-files.js'
 import { readLine } from '../../src/postmortem/server-logs/read-line.js'
 import { emptyLog } from '../../src/postmortem/server-logs/server-log.js'
-import { zxidOf } from '../../src/storage/names.js'
+import { zxidOf } from '../../src/server/storage/names.js'
 
 export function packIncident(folder: string, archive: string): void {
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {

@@ -2,8 +2,8 @@
 import type { ExecutionContext } from 'ava'
 import { postmortemVerb } from '../../src/cli/postmortem/postmortem-verb.js'
 import type { Report } from '../../src/postmortem/report.js'
-import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
-import { noPaint } from '../../src/text/colors.js'
+import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
+import { noPaint } from '../../src/base/text/colors.js'
 
 export async function run(...args: readonly string[]): Promise<{ code: number; text: string }> {
   let text = ''

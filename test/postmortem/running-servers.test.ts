@@ -1,8 +1,8 @@
 /** `postmortem` with addresses: servers that agree under load, and those that don't. */
 import test from 'ava'
-import { connect } from '../../src/runtime/connect.js'
-import { startServer } from '../../src/runtime/embedded-server.js'
-import { freePort } from '../../src/runtime/free-ports.js'
+import { connect } from '../../src/client/io/connect.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
+import { freePort } from '../../src/base/io/free-ports.js'
 import { OwnEnsemble } from '../support/own-ensemble.js'
 import { run } from './run-postmortem.js'
 

@@ -1,9 +1,9 @@
 /** Copies of the disks of a simulated ensemble with faults, as an operator makes them: server by server and file by file, while it runs. */
-import { silent } from '../../src/platform/logger.js'
+import { silent } from '../../src/base/platform/logger.js'
 import type { ServerFiles } from '../../src/postmortem/files/server-files.js'
 import { readLine } from '../../src/postmortem/server-logs/read-line.js'
 import { emptyLog, type ServerLog } from '../../src/postmortem/server-logs/server-log.js'
-import { Random } from '../../src/random/random.js'
+import { Random } from '../../src/base/random/random.js'
 import { applyFault, healAll } from '../../src/simulate/ensemble/apply-fault.js'
 import { copyFilesRegularly } from '../../src/simulate/ensemble/copy-files.js'
 import type { Schedule } from '../../src/simulate/ensemble/fault.js'
@@ -11,7 +11,7 @@ import { recover } from '../../src/simulate/ensemble/run-schedule.js'
 import { SimulatedEnsemble } from '../../src/simulate/ensemble/simulated-ensemble.js'
 import type { SimulatedMember } from '../../src/simulate/ensemble/simulated-member.js'
 import { SimulatedDisk } from '../../src/simulate/simulated-disk.js'
-import { lastDropped } from '../../src/storage/names.js'
+import { lastDropped } from '../../src/server/storage/names.js'
 
 const folder = '/data/version-2'
 

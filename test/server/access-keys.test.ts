@@ -1,6 +1,6 @@
 /** Restrictions of access in `zoo.cfg` are enforced, or the server doesn't start. */
 import test from 'ava'
-import { startServer } from '../../src/runtime/embedded-server.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
 import type { ServerConfig } from '../../src/server/config/config.js'
 import { takeClientAddress } from '../../src/server/config/client-addresses.js'
 import { ConfigError, readConfig } from '../../src/server/config/read-config.js'

@@ -1,7 +1,7 @@
 /** The audit log has Apache's records, one line each, whatever a path contains. */
 import test from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
-import { connectClient } from '../../src/runtime/client-socket.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
 import { formatRecord } from '../../src/server/audit/audit-record.js'
 import { defaultConfig } from '../../src/server/config/config.js'
 import { create, until } from './keys/keyed-server.js'

@@ -7,9 +7,9 @@ import { logParts } from '../../src/cli/log/log-files.js'
 import { snapshotDiff } from '../../src/cli/snapshot/diff-verb.js'
 import { verifySnapshot } from '../../src/cli/snapshot/verify-snapshot.js'
 import type { Client } from '../../src/client/recording-client.js'
-import { connectClient } from '../../src/runtime/client-socket.js'
-import type { BackupError } from '../../src/server/backup.js'
-import { digestOf } from '../../src/tree/digest/sum.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
+import type { BackupError } from '../../src/server/backup/backup.js'
+import { digestOf } from '../../src/core/tree/digest/sum.js'
 import { filesOf, start, temporaryFolder } from '../support/data-directory.js'
 
 const create = (path: string, flags = 0): Request => ({

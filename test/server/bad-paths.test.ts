@@ -1,8 +1,8 @@
 /** Invalid paths over sockets get the right error and change nothing. */
 import test from 'ava'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
-import { connectClient } from '../../src/runtime/client-socket.js'
-import { JuteWriter } from '../../src/wire/index.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
+import { JuteWriter } from '../../src/core/wire/index.js'
 import { asked, withAnotherClient, hex, open } from '../support/bad-input.js'
 
 const noPaths: readonly [what: string, path: string | Buffer, created?: number][] = [

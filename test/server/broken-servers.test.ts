@@ -1,7 +1,7 @@
 /** Servers with one mistake in their code: an assertion stops each before it acknowledges. `lost-order.test.ts` has those of the log and of truncation. */
 import test, { type ExecutionContext } from 'ava'
 import type { SimulatedMember } from '../../src/simulate/ensemble/simulated-member.js'
-import { counterOf } from '../../src/tree/zxid.js'
+import { counterOf } from '../../src/core/tree/zxid.js'
 import { importMutated } from '../../tools/mutants/import-mutated.js'
 import { mutants } from '../../tools/mutants/list/index.js'
 import { type Bench, open } from '../support/bench.js'

@@ -2,7 +2,7 @@
 import test from 'ava'
 import { demandedSchemes } from '../../src/server/config/check-access.js'
 import { ConfigError } from '../../src/server/config/config-error.js'
-import { isConfigured, readEnvironment } from '../../src/server/config/environment.js'
+import { isConfigured, readEnvironment } from '../../src/server/config/environment/environment.js'
 
 const noFile = (file: string): string => {
   throw new Error(`${file} is not there`)

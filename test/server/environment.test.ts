@@ -4,10 +4,14 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import test from 'ava'
-import { statusOf } from '../../src/runtime/four-letter-words.js'
-import { freePorts } from '../../src/runtime/free-ports.js'
-import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
-import { isConfigured, linesOfJavaOptions, readEnvironment } from '../../src/server/config/environment.js'
+import { statusOf } from '../../src/base/io/four-letter-words.js'
+import { freePorts } from '../../src/base/io/free-ports.js'
+import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
+import {
+  isConfigured,
+  linesOfJavaOptions,
+  readEnvironment,
+} from '../../src/server/config/environment/environment.js'
 import { readConfig } from '../../src/server/config/read-config.js'
 import { until } from '../support/members.js'
 import { withSlashes } from '../support/with-slashes.js'

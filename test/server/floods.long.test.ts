@@ -1,7 +1,7 @@
 /** Overload over sockets: replies that nobody reads, and a thousand connections at once. */
 import test from 'ava'
 import type { Client } from '../../src/client/recording-client.js'
-import { connectClient } from '../../src/runtime/client-socket.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
 import { withAnotherClient, moment, open } from '../support/bad-input.js'
 
 test('WIRE-81: a client that never reads costs bounded memory, and gets everything once it reads', async (t) => {

@@ -1,6 +1,6 @@
 /** Clients of other protocols are named in the log, on the port for plain text and on the one for TLS. */
 import test from 'ava'
-import { foreignProtocol } from '../../src/wire/foreign-protocol.js'
+import { foreignProtocol } from '../../src/core/wire/foreign-protocol.js'
 import { secured } from '../support/secured-server.js'
 import { run, say, until } from './keys/keyed-server.js'
 

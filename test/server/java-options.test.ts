@@ -1,7 +1,11 @@
 /** Settings in `SERVER_JVMFLAGS`, `JVMFLAGS` and the scripts `java.env` and `zookeeper-env.sh`, as Apache's scripts pass them on. */
 import test from 'ava'
 import { ConfigError } from '../../src/server/config/config-error.js'
-import { type Environment, linesOfJavaOptions, sourceScripts } from '../../src/server/config/java-options.js'
+import {
+  type Environment,
+  linesOfJavaOptions,
+  sourceScripts,
+} from '../../src/server/config/environment/java-options.js'
 import { readConfig } from '../../src/server/config/read-config.js'
 
 /** The options that count, as lines of `zoo.cfg`. */

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { serverSettings } from '../../src/cli/serve/server-settings.js'
-import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
+import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { withSlashes } from '../support/with-slashes.js'
 
 test('a JAAS file can refer to every option -DNAME=VALUE of Java, of which the last one counts', (t) => {

@@ -1,18 +1,18 @@
 /** A server that has lost the order of its transactions stops before it promises anything. No input leads here: only a mistake in the code. */
 import test from 'ava'
-import { Acknowledgements } from '../../src/broadcast/acknowledgements.js'
-import { Proposals } from '../../src/broadcast/proposals.js'
-import { silent } from '../../src/platform/logger.js'
-import { outsideOf } from '../../src/runtime/server.js'
+import { Acknowledgements } from '../../src/core/broadcast/acknowledgements.js'
+import { Proposals } from '../../src/core/broadcast/proposals.js'
+import { silent } from '../../src/base/platform/logger.js'
+import { outsideOf } from '../../src/server/io/server.js'
 import { defaultConfig } from '../../src/server/config/config.js'
 import { MemberData } from '../../src/server/ensemble/member-data.js'
 import { DiskMetrics } from '../../src/server/metrics/disk-metrics.js'
-import type { Disk, WriteFile } from '../../src/storage/disk.js'
-import { EpochFiles } from '../../src/storage/epoch-files.js'
-import { foldersOf, makeFolders } from '../../src/storage/folders.js'
-import { installSnapshot } from '../../src/storage/install-snapshot.js'
-import type { LogWriter } from '../../src/storage/log-writer.js'
-import type { Transaction } from '../../src/tree/txn.js'
+import type { Disk, WriteFile } from '../../src/server/storage/disk.js'
+import { EpochFiles } from '../../src/server/storage/epoch-files.js'
+import { foldersOf, makeFolders } from '../../src/server/storage/folders.js'
+import { installSnapshot } from '../../src/server/storage/snapshot/install-snapshot.js'
+import type { LogWriter } from '../../src/server/storage/log/log-writer.js'
+import type { Transaction } from '../../src/core/tree/txn.js'
 import { importMutated } from '../../tools/mutants/import-mutated.js'
 import { mutants } from '../../tools/mutants/list/index.js'
 import { Bench, open } from '../support/bench.js'
@@ -124,7 +124,7 @@ test('BROADCAST-41: a truncated log that keeps a later transaction serves nobody
 
 test('SERVICE-70: a log that counts what came during a sync reports nothing as durable', async (t) => {
   const broken = await mutated<{ LogWriter: typeof LogWriter }>(
-    'dist/src/storage/log-writer.js',
+    'dist/src/server/storage/log/log-writer.js',
     'sync-counts-what-came-meanwhile',
   )
   const folder = temporaryFolder(t)

@@ -1,7 +1,11 @@
 /** Lists of servers in variables and in odd lines: each is understood, or refused by name. No server starts alone by mistake. */
 import test from 'ava'
 import { ConfigError } from '../../src/server/config/config-error.js'
-import { isConfigured, notesOnUnusedServers, readEnvironment } from '../../src/server/config/environment.js'
+import {
+  isConfigured,
+  notesOnUnusedServers,
+  readEnvironment,
+} from '../../src/server/config/environment/environment.js'
 import { memberText } from '../../src/server/config/members.js'
 import { readConfig } from '../../src/server/config/read-config.js'
 

@@ -1,7 +1,7 @@
 /** The core with a log and a transport that the test controls. */
 import test from 'ava'
 import { OpCode, type Request } from '../../spec/vocabulary/index.js'
-import { JuteWriter, writeRequest } from '../../src/wire/index.js'
+import { JuteWriter, writeRequest } from '../../src/core/wire/index.js'
 import type { Pending } from '../../src/server/pipeline/session-order.js'
 import { LocalReplication } from '../../src/server/replication/local-replication.js'
 import type { Decision } from '../../src/server/replication/replication.js'

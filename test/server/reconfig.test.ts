@@ -6,7 +6,7 @@ import { readConfigText } from '../../src/server/config/dynamic-config.js'
 import { type EnsembleConfig, verifierOf } from '../../src/server/config/ensemble-config.js'
 import { LocalReplication } from '../../src/server/replication/local-replication.js'
 import type { Reconfiguration } from '../../src/server/replication/reconfiguration.js'
-import { JuteReader, readReplyHeader, readResult, readWatcherEvent } from '../../src/wire/index.js'
+import { JuteReader, readReplyHeader, readResult, readWatcherEvent } from '../../src/core/wire/index.js'
 import { Bench } from '../support/bench.js'
 import { type Asked, type Places, reconfigOf, requests, requestsToOne } from '../support/reconfig-requests.js'
 

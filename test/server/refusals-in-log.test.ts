@@ -1,9 +1,9 @@
 /** The log tells who was refused or disconnected, of which session, and why; not more often than somebody can read. */
 import test, { type ExecutionContext } from 'ava'
 import { ConnectionClosed } from '../../src/client/recorded-events.js'
-import { connectClient } from '../../src/runtime/client-socket.js'
-import { passwordOf } from '../../src/session/password.js'
-import { formatHex } from '../../src/tree/zxid.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
+import { passwordOf } from '../../src/core/session/password.js'
+import { formatHex } from '../../src/core/tree/zxid.js'
 import { defaultConfig } from '../../src/server/config/config.js'
 import { run, until } from './keys/keyed-server.js'
 import { type LogLine, serveFor } from '../support/server.js'

@@ -3,7 +3,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import { passwordOf } from '../../spec/session/password.js'
 import { CreateMode, ErrorCode, OpCode, type Request } from '../../spec/vocabulary/index.js'
-import { MarshallingError } from '../../src/wire/index.js'
+import { MarshallingError } from '../../src/core/wire/index.js'
 import { open } from '../support/bench.js'
 import { epoch, Replicas } from '../support/replicas.js'
 

@@ -2,9 +2,9 @@
 import test from 'ava'
 import fc from 'fast-check'
 import { epochStride, restoredZxid as specified } from '../../spec/restoration/stopped-servers.js'
-import { BackupError } from '../../src/server/backup.js'
-import { restoredZxid, type StoppedState } from '../../src/server/restored-zxid.js'
-import { counterOf, epochOf, makeZxid } from '../../src/tree/zxid.js'
+import { BackupError } from '../../src/server/backup/backup.js'
+import { restoredZxid, type StoppedState } from '../../src/server/backup/restored-zxid.js'
+import { counterOf, epochOf, makeZxid } from '../../src/core/tree/zxid.js'
 import { runs } from '../support/runs.js'
 
 /** Epochs near each other, and near the places where the choice changes. */

@@ -2,15 +2,15 @@
 import test, { type ExecutionContext } from 'ava'
 import { service } from '../../spec/service/standard-service.js'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
-import { validateTrace } from '../../src/conform/traces/validate-trace.js'
-import { explain } from '../../src/conform/traces/format-rejection.js'
-import { connectClient } from '../../src/runtime/client-socket.js'
-import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
-import { outsideOf } from '../../src/runtime/server.js'
-import { type SaslMechanism, SaslError } from '../../src/sasl/exchange.js'
+import { validateTrace } from '../../src/compare/traces/validate-trace.js'
+import { explain } from '../../src/compare/traces/format-rejection.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
+import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
+import { outsideOf } from '../../src/server/io/server.js'
+import { type SaslMechanism, SaslError } from '../../src/base/sasl/exchange.js'
 import { defaultConfig, type ServerConfig } from '../../src/server/config/config.js'
 import { Server } from '../../src/server/server.js'
-import { lineTracer } from '../../src/trace/trace-codec.js'
+import { lineTracer } from '../../src/server/trace/trace-codec.js'
 
 /** Takes a while for each token: a user's name proves it, and any other text fails. */
 const slow: SaslMechanism = () => ({

@@ -1,15 +1,15 @@
 /** A restoration in the folder of a stopped server that ends between any two of its steps. */
 import test from 'ava'
-import { silent } from '../../src/platform/logger.js'
+import { silent } from '../../src/base/platform/logger.js'
 import type { SimulatedDisk } from '../../src/simulate/simulated-disk.js'
-import type { Disk } from '../../src/storage/disk.js'
-import { EpochFiles } from '../../src/storage/epoch-files.js'
-import type { Folders } from '../../src/storage/folders.js'
-import { lastZxidIn } from '../../src/storage/last-zxid.js'
+import type { Disk } from '../../src/server/storage/disk.js'
+import { EpochFiles } from '../../src/server/storage/epoch-files.js'
+import type { Folders } from '../../src/server/storage/folders.js'
+import { lastZxidIn } from '../../src/server/storage/last-zxid.js'
 import { defaultConfig } from '../../src/server/config/config.js'
 import { treeOptions } from '../../src/server/tree-options.js'
-import { restoreStoppedServer } from '../../src/server/stopped-restoration.js'
-import { epochOf } from '../../src/tree/zxid.js'
+import { restoreStoppedServer } from '../../src/server/backup/stopped-restoration.js'
+import { epochOf } from '../../src/core/tree/zxid.js'
 import { copyOf, CrashingDisk, crashEverywhere, writeDurably } from '../support/crashing-disk.js'
 import {
   diskWith,

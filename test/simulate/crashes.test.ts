@@ -4,12 +4,12 @@
  */
 import test from 'ava'
 import type { Client } from '../../src/client/recording-client.js'
-import { Random } from '../../src/random/random.js'
+import { Random } from '../../src/base/random/random.js'
 import type { CrashKind } from '../../src/simulate/simulated-file.js'
 import { firstSeed, runs } from '../support/runs.js'
 import { Simulation } from '../support/simulation/simulation.js'
 import type { Server } from '../../src/server/server.js'
-import { StorageError } from '../../src/storage/errors.js'
+import { StorageError } from '../../src/server/storage/errors.js'
 
 const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 const only = process.env['SIMULATED_SEED']

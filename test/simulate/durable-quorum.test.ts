@@ -4,8 +4,8 @@ import { OpCode } from '../../spec/vocabulary/index.js'
 import { DurableQuorum } from '../../src/simulate/ensemble/judge/durable-quorum.js'
 import { Violation } from '../../src/simulate/ensemble/judge/violation.js'
 import { SimulatedDisk } from '../../src/simulate/simulated-disk.js'
-import { logHeader, writeRecord } from '../../src/storage/log-format.js'
-import { JuteWriter } from '../../src/wire/index.js'
+import { logHeader, writeRecord } from '../../src/server/storage/log/log-format.js'
+import { JuteWriter } from '../../src/core/wire/index.js'
 
 const folder = '/data/version-2'
 

@@ -1,6 +1,6 @@
 /** The simulated network reports the end of every connection. */
 import test from 'ava'
-import { Random } from '../../src/random/random.js'
+import { Random } from '../../src/base/random/random.js'
 import { EventQueue } from '../../src/simulate/ensemble/event-queue.js'
 import { SimulatedNetwork } from '../../src/simulate/ensemble/network.js'
 

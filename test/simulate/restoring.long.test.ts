@@ -1,6 +1,6 @@
 /** Restorations with drawn faults. */
 import test from 'ava'
-import { Random } from '../../src/random/random.js'
+import { Random } from '../../src/base/random/random.js'
 import type { Fault, Timed } from '../../src/simulate/ensemble/fault.js'
 import { demandSound, restoreWith } from '../support/simulation/restored-ensemble.js'
 

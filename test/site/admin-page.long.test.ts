@@ -1,6 +1,6 @@
 /** The page of a running server in a browser: drawn live, usable by everybody, and what clients wrote stays text. */
 import { openAcl } from '../../spec/vocabulary/index.js'
-import { connectClient } from '../../src/runtime/client-socket.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
 import { adminFor } from '../support/admin.js'
 import { serveFor } from '../support/server.js'
 import { readerTests } from './reader.js'

@@ -1,7 +1,7 @@
 /** The explorer, the elections and the traces, used by clicks and keys. */
 import { readFileSync } from 'node:fs'
 import { readScenario } from '../../src/check/files/counterexample-scenario.js'
-import { variantModules } from '../../src/runtime/site/variant-modules.js'
+import { variantModules } from '../../src/site/io/variant-modules.js'
 import { readerTests } from './reader.js'
 
 const throwing = variantModules('test/site/throwing-variant.ts')

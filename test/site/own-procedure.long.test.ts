@@ -1,5 +1,5 @@
 /** A procedure of operators in the explorer. */
-import { procedureModule } from '../../src/runtime/site/variant-modules.js'
+import { procedureModule } from '../../src/site/io/variant-modules.js'
 import { readerTests } from './reader.js'
 
 const file = 'spec/reconfiguration/procedures/one-to-three-at-once.txt'

@@ -1,5 +1,5 @@
 /** A recipe of one's own in the explorer. */
-import { variantModules } from '../../src/runtime/site/variant-modules.js'
+import { variantModules } from '../../src/site/io/variant-modules.js'
 import { readerTests } from './reader.js'
 
 const file = 'docs/examples/own-lock.js'

@@ -1,8 +1,8 @@
 /** The site's files by themselves: each rule has its anchor, and no link leads nowhere. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
-import type { SpecIndex } from '../../src/rules/spec-index.js'
-import { chapters } from '../../src/watch/chapters/index.js'
+import type { SpecIndex } from '../../src/base/rules/spec-index.js'
+import { chapters } from '../../src/site/film/chapters/index.js'
 
 const site = 'dist/site/'
 const pages = new Map(

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import test, { type ExecutionContext } from 'ava'
 import { type Browser, chromium, type Page } from 'playwright-core'
-import { type ServedSite, serveSite } from '../../src/runtime/site/serve-site.js'
+import { type ServedSite, serveSite } from '../../src/site/io/serve-site.js'
 import { skipMissing } from '../support/skips.js'
 
 // The shell needs half the time of the whole browser.

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
 import { recipeSystems } from '../../src/check/systems/recipes/recipe-systems.js'
-import { variantModules } from '../../src/runtime/site/variant-modules.js'
+import { variantModules } from '../../src/site/io/variant-modules.js'
 import { readerTests } from './reader.js'
 import { rotate } from '../support/skips.js'
 

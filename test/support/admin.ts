@@ -3,8 +3,8 @@ import { request as requestHttp } from 'node:http'
 import { request as requestHttps } from 'node:https'
 import type { SecureContextOptions } from 'node:tls'
 import type { ExecutionContext } from 'ava'
-import { type Logger, silent } from '../../src/platform/logger.js'
-import { openAdmin } from '../../src/runtime/admin/open-admin.js'
+import { type Logger, silent } from '../../src/base/platform/logger.js'
+import { openAdmin } from '../../src/server/io/admin/open-admin.js'
 import type { RunningServer } from '../../src/server/server.js'
 
 export interface Answer {

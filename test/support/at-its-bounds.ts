@@ -1,6 +1,6 @@
 /** An engine that checks a variant only at its own bounds, without larger ones. */
 import type { ModelOption } from '../../src/check/model/model-options.js'
-import { type Engine, engine } from '../../src/runtime/check/engine.js'
+import { type Engine, engine } from '../../src/check/io/engine.js'
 
 export const atItsBounds: Engine = { ...engine, models: engine.models.map(withFixedBounds) }
 

@@ -1,8 +1,8 @@
 /** Helpers for tests of bad input: a server with a second client that must still be served, and hand-made frames. */
 import type { ExecutionContext } from 'ava'
-import type { StartOptions } from '../../src/runtime/server.js'
-import { connectClient } from '../../src/runtime/client-socket.js'
-import { JuteWriter } from '../../src/wire/index.js'
+import type { StartOptions } from '../../src/server/io/server.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
+import { JuteWriter } from '../../src/core/wire/index.js'
 import { type LogLine, serveFor } from './server.js'
 
 export const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]

@@ -1,9 +1,9 @@
 /** Simulates an ensemble until a server reports an error. For `importMutated`, which gives each test its own copy of all classes. */
-import { silent } from '../../src/platform/logger.js'
+import { silent } from '../../src/base/platform/logger.js'
 import { LeaderLink } from '../../src/server/ensemble/leader-link.js'
 import { Violation } from '../../src/simulate/ensemble/judge/violation.js'
 import { SimulatedEnsemble } from '../../src/simulate/ensemble/simulated-ensemble.js'
-import type { LearnerMessage } from '../../src/wire/peer/quorum-message.js'
+import type { LearnerMessage } from '../../src/core/wire/peer/quorum-message.js'
 
 export class BrokenEnsemble extends SimulatedEnsemble {
   /** Errors of the servers themselves: why they stopped, or left a role. */

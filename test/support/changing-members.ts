@@ -1,9 +1,9 @@
 /** Simulated servers of an ensemble whose members change, with their clients. Time passes only while a test waits. */
 import type { Reply, Request } from '../../spec/vocabulary/index.js'
-import { MemberValidator } from '../../src/conform/traces/member-validator.js'
+import { MemberValidator } from '../../src/compare/traces/member-validator.js'
 import { Client, type Hello } from '../../src/client/recording-client.js'
-import type { Logger } from '../../src/platform/logger.js'
-import { Random } from '../../src/random/random.js'
+import type { Logger } from '../../src/base/platform/logger.js'
+import { Random } from '../../src/base/random/random.js'
 import type { ServerConfig } from '../../src/server/config/config.js'
 import { readConfigText } from '../../src/server/config/dynamic-config.js'
 import { configText, type EnsembleConfig } from '../../src/server/config/ensemble-config.js'
@@ -13,7 +13,7 @@ import { Violation } from '../../src/simulate/ensemble/judge/violation.js'
 import { EventQueue } from '../../src/simulate/ensemble/event-queue.js'
 import { SimulatedNetwork } from '../../src/simulate/ensemble/network.js'
 import { type Crash, SimulatedMember } from '../../src/simulate/ensemble/simulated-member.js'
-import type { TraceEvent } from '../../src/trace/trace-event.js'
+import type { TraceEvent } from '../../src/server/trace/trace-event.js'
 import { reconfigOf } from './reconfig-requests.js'
 
 const clientPort = 2181

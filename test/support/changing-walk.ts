@@ -1,8 +1,8 @@
 /** Random changes of an ensemble's members while clients write, servers crash and the network fails. */
 import { CreateMode } from '../../spec/vocabulary/index.js'
 import type { Client } from '../../src/client/recording-client.js'
-import type { Logger } from '../../src/platform/logger.js'
-import { Random } from '../../src/random/random.js'
+import type { Logger } from '../../src/base/platform/logger.js'
+import { Random } from '../../src/base/random/random.js'
 import { open } from './bench.js'
 import { ChangingMembers, line } from './changing-members.js'
 import { reconfigOf } from './reconfig-requests.js'

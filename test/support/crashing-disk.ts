@@ -1,7 +1,7 @@
 /** A simulated disk whose machine crashes before any chosen change; syncs complete at once. */
-import { Random } from '../../src/random/random.js'
+import { Random } from '../../src/base/random/random.js'
 import type { SimulatedDisk } from '../../src/simulate/simulated-disk.js'
-import type { Claim, Disk, ReadFile, WriteFile } from '../../src/storage/disk.js'
+import type { Claim, Disk, ReadFile, WriteFile } from '../../src/server/storage/disk.js'
 
 class PowerLoss extends Error {}
 

@@ -3,12 +3,12 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
-import { connectClient } from '../../src/runtime/client-socket.js'
-import { startServer, type StartOptions } from '../../src/runtime/server.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
+import { startServer, type StartOptions } from '../../src/server/io/server.js'
 import type { RunningServer } from '../../src/server/server.js'
-import { inFolder } from '../../src/storage/disk.js'
-import { StorageError } from '../../src/storage/errors.js'
-import { type FileKind, sorted } from '../../src/storage/names.js'
+import { inFolder } from '../../src/server/storage/disk.js'
+import { StorageError } from '../../src/server/storage/errors.js'
+import { type FileKind, sorted } from '../../src/server/storage/names.js'
 
 const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 

@@ -1,5 +1,5 @@
 /** A listener that waits for events of a connection between servers. */
-import type { LinkListener } from '../../src/platform/peer-network.js'
+import type { LinkListener } from '../../src/base/platform/peer-network.js'
 
 export class Ear implements LinkListener {
   bytes = ''

@@ -2,7 +2,7 @@
 import type { Bounds } from '../../src/check/systems/ensemble-bounds.js'
 import type { Machines, Stepper } from '../../spec/ensemble/ensemble-server.js'
 import { networkModel } from '../../src/check/spaces/network-model.js'
-import { Random } from '../../src/random/random.js'
+import { Random } from '../../src/base/random/random.js'
 import { ensembleOf } from '../../src/check/systems/ensemble-system.js'
 
 /** Walks the ensemble of some machines. */

@@ -1,6 +1,6 @@
 /** The faulty server has exactly the chosen mistakes. */
 import test from 'ava'
-import { connectClient } from '../../src/runtime/client-socket.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
 import { type Faults, mistakes, startFaultyServer } from './faulty-server.js'
 
 async function askedOf(faults: Faults) {

@@ -8,9 +8,9 @@
 import { type AddressInfo, createConnection, createServer, type Server, type Socket } from 'node:net'
 import type { Request } from '../../spec/vocabulary/index.js'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
-import { type EmbeddedServer, startServer } from '../../src/runtime/embedded-server.js'
-import { resetSocket } from '../../src/runtime/reset-socket.js'
-import { defaultMaxBuffer, JuteWriter, requestNames, writeReply } from '../../src/wire/index.js'
+import { type EmbeddedServer, startServer } from '../../src/server/io/embedded-server.js'
+import { resetSocket } from '../../src/base/io/reset-socket.js'
+import { defaultMaxBuffer, JuteWriter, requestNames, writeReply } from '../../src/core/wire/index.js'
 
 export type Operation = Request['op']
 

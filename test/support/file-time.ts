@@ -12,7 +12,7 @@ process.title = relative('dist/test', fileURLToPath(test.meta.file))
 
 const patience = 30_000
 registerCompletionHandler(() => {
-  // Node loops forever at its end if it can't close a socket (src/runtime/reset-socket.ts), and ava would wait for it.
+  // Node loops forever at its end if it can't close a socket (src/base/io/reset-socket.ts), and ava would wait for it.
   process.once('beforeExit', () => process.exit())
   setTimeout(() => {
     process.stderr.write(`${test.meta.file} left something open, and is ended\n`)

@@ -5,10 +5,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Acl, OpCode } from '../../spec/vocabulary/index.js'
-import { adler32 } from '../../src/storage/adler32.js'
-import { logHeader, writeRecord } from '../../src/storage/log-format.js'
-import type { Txn } from '../../src/tree/txn.js'
-import { JuteWriter } from '../../src/wire/index.js'
+import { adler32 } from '../../src/server/storage/adler32.js'
+import { logHeader, writeRecord } from '../../src/server/storage/log/log-format.js'
+import type { Txn } from '../../src/core/tree/txn.js'
+import { JuteWriter } from '../../src/core/wire/index.js'
 import { buffer, int, long } from '../interop/bytes.js'
 
 export const ofAnn: readonly Acl[] = [

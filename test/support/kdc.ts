@@ -4,8 +4,8 @@ import { existsSync, writeFileSync } from 'node:fs'
 import { createConnection } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { freePort } from '../../src/runtime/free-ports.js'
-import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
+import { freePort } from '../../src/base/io/free-ports.js'
+import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 
 export const isKdcInstalled = ['/usr/sbin/krb5kdc', '/usr/sbin/kadmin.local', '/usr/bin/kinit'].every(
   (path) => existsSync(path),

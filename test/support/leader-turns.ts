@@ -1,7 +1,7 @@
 /** A leader's trace events: server 2 of three leads, and its followers' connections are numbered by their sids. */
-import type { LeaderEvent } from '../../src/broadcast/leader-event.js'
+import type { LeaderEvent } from '../../src/core/broadcast/leader-event.js'
 import type { MemberTrace } from '../../src/server/ensemble/member-trace.js'
-import type { LeaderMessage } from '../../src/wire/peer/quorum-message.js'
+import type { LeaderMessage } from '../../src/core/wire/peer/quorum-message.js'
 import { startOf, threeServers, transactionOf } from './member-events.js'
 
 /** The first zxid of the leader's epoch, 2. The leader starts with one transaction of epoch 1. */

@@ -1,9 +1,9 @@
 /** The scenarios of local sessions, which need a member of an ensemble. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { findRoot } from '../../src/rules/read-rules.js'
+import { findRoot } from '../../src/base/io/read-rules.js'
 import { firstDifference, runScenario } from './scenario/run-scenario.js'
-import { parseScenario } from '../../src/scenario/scenario-file.js'
+import { parseScenario } from '../../src/compare/scenario/scenario-file.js'
 import { PortWorld } from './scenario/port-world.js'
 
 const folder = join(findRoot(), 'spec/session/scenarios')

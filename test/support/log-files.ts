@@ -1,7 +1,7 @@
 /** Bytes of transaction logs: the positions of records, and logs for tests. */
-import { logHeader, logHeaderSize, recordAt, writeRecord } from '../../src/storage/log-format.js'
-import type { Transaction } from '../../src/tree/txn.js'
-import { JuteWriter } from '../../src/wire/index.js'
+import { logHeader, logHeaderSize, recordAt, writeRecord } from '../../src/server/storage/log/log-format.js'
+import type { Transaction } from '../../src/core/tree/txn.js'
+import { JuteWriter } from '../../src/core/wire/index.js'
 
 /** The start of each record of a log, and the end of the last. */
 export function recordStarts(bytes: Buffer): number[] {

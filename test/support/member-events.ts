@@ -2,9 +2,9 @@
 import type { EnsembleConfig } from '../../src/server/config/ensemble-config.js'
 import type { Member } from '../../src/server/config/members.js'
 import type { LearnerStart } from '../../src/server/ensemble/member-trace.js'
-import type { Vote } from '../../src/election/vote.js'
-import type { Transaction } from '../../src/tree/txn.js'
-import type { Notification, PeerState } from '../../src/wire/peer/notification.js'
+import type { Vote } from '../../src/core/election/vote.js'
+import type { Transaction } from '../../src/core/tree/txn.js'
+import type { Notification, PeerState } from '../../src/core/wire/peer/notification.js'
 
 const member: Member = {
   quorum: [],

@@ -1,6 +1,6 @@
 /** Requests that no client library sends, generated and hand-written: odd paths, lists, flags, versions and truncated records. */
 import { OpCode } from '../../spec/vocabulary/index.js'
-import type { Random } from '../../src/random/random.js'
+import type { Random } from '../../src/base/random/random.js'
 import { ask, buffer, frame, int, long, no } from '../../src/conform/suite/bytes/by-hand.js'
 
 export interface OddRequest {

@@ -1,8 +1,8 @@
 /** A server in this process on its own simulated machine: a crash is a power failure, which loses everything that was not synced. */
-import type { ServerControl } from '../../src/conform/suite/server-control.js'
-import { silent } from '../../src/platform/logger.js'
-import { Random } from '../../src/random/random.js'
-import { outsideOf } from '../../src/runtime/server.js'
+import type { ServerControl } from '../../src/conform/suite/target/server-control.js'
+import { silent } from '../../src/base/platform/logger.js'
+import { Random } from '../../src/base/random/random.js'
+import { outsideOf } from '../../src/server/io/server.js'
 import { defaultConfig, type ServerConfig } from '../../src/server/config/config.js'
 import { type RunningServer, Server } from '../../src/server/server.js'
 import { SimulatedDisk } from '../../src/simulate/simulated-disk.js'

@@ -1,7 +1,7 @@
 /** Checks operators' procedures in tests. */
 import { readFileSync } from 'node:fs'
 import { procedureSpace } from '../../src/check/systems/lists/procedure-space.js'
-import { check, requestOf } from '../../src/runtime/check/explore-space.js'
+import { check, requestOf } from '../../src/check/io/explore-space.js'
 
 export const folder = 'spec/reconfiguration/procedures'
 

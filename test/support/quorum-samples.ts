@@ -1,6 +1,6 @@
 /** Packets of the quorum port, each hand-written next to its value; and a stream that can be cut anywhere. */
-import type { LeaderMessage, LearnerMessage } from '../../src/wire/peer/quorum-message.js'
-import { type QuorumPacket, QuorumPacketStream } from '../../src/wire/peer/quorum-packet.js'
+import type { LeaderMessage, LearnerMessage } from '../../src/core/wire/peer/quorum-message.js'
+import { type QuorumPacket, QuorumPacketStream } from '../../src/core/wire/peer/quorum-packet.js'
 import { buffer, int, long } from '../interop/bytes.js'
 
 export const limit = 1 << 20

@@ -2,10 +2,10 @@
  * A leader and learners without a network. The test decides when the leader gets what learners forward, and when its proposals
  * are committed everywhere. The broadcast in between has its own tests.
  */
-import type { Forwarded } from '../../src/broadcast/learner-event.js'
+import type { Forwarded } from '../../src/core/broadcast/learner-event.js'
 import { LeaderReplication } from '../../src/server/replication/leader-replication.js'
 import { LearnerReplication } from '../../src/server/replication/learner-replication.js'
-import type { Transaction } from '../../src/tree/txn.js'
+import type { Transaction } from '../../src/core/tree/txn.js'
 import type { ServerConfig } from '../../src/server/config/config.js'
 import { Bench } from './bench.js'
 

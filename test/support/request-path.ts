@@ -2,11 +2,11 @@
 import { Session, type Profiler } from 'node:inspector'
 import { Socket } from 'node:net'
 import { join } from 'node:path'
-import { LogWriter } from '../../src/storage/log-writer.js'
-import { DataTree } from '../../src/tree/data-tree.js'
-import { Preparer } from '../../src/tree/prepare.js'
-import { WatchTable } from '../../src/watcher/watchers-by-path.js'
-import { JuteWriter } from '../../src/wire/index.js'
+import { LogWriter } from '../../src/server/storage/log/log-writer.js'
+import { DataTree } from '../../src/core/tree/data-tree.js'
+import { Preparer } from '../../src/core/tree/prepare.js'
+import { WatchTable } from '../../src/core/watcher/watchers-by-path.js'
+import { JuteWriter } from '../../src/core/wire/index.js'
 import { withSlashes } from './with-slashes.js'
 
 export interface RequestPath {
@@ -18,11 +18,11 @@ export interface RequestPath {
 
 /** What a write leads to, each with its file. */
 const milestones: readonly (readonly [object, string, string?])[] = [
-  [Preparer.prototype, 'prepare', 'src/tree/prepare.ts'],
-  [LogWriter.prototype, 'append', 'src/storage/log-writer.ts'],
-  [DataTree.prototype, 'apply', 'src/tree/data-tree.ts'],
-  [WatchTable.prototype, 'fire', 'src/watcher/watchers-by-path.ts'],
-  [JuteWriter.prototype, 'beginFrame', 'src/wire/jute-writer.ts'],
+  [Preparer.prototype, 'prepare', 'src/core/tree/prepare.ts'],
+  [LogWriter.prototype, 'append', 'src/server/storage/log/log-writer.ts'],
+  [DataTree.prototype, 'apply', 'src/core/tree/data-tree.ts'],
+  [WatchTable.prototype, 'fire', 'src/core/watcher/watchers-by-path.ts'],
+  [JuteWriter.prototype, 'beginFrame', 'src/core/wire/jute-writer.ts'],
   [Socket.prototype, 'write'],
 ]
 

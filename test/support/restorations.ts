@@ -7,7 +7,7 @@ import {
   restoration,
   type RestorationBounds,
 } from '../../src/check/systems/restoration/restoration-system.js'
-import { check } from '../../src/runtime/check/explore-space.js'
+import { check } from '../../src/check/io/explore-space.js'
 
 export const { when } = named<RestorationContext, RestorationEvent>()
 

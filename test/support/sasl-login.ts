@@ -2,9 +2,9 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Client } from '../../src/client/recording-client.js'
-import { nodeDigestTools } from '../../src/runtime/digest-tools.js'
-import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
-import { clientService, DigestMd5Client } from '../../src/sasl/digest-md5.js'
+import { nodeDigestTools } from '../../src/base/io/digest-tools.js'
+import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
+import { clientService, DigestMd5Client } from '../../src/base/sasl/digest-md5.js'
 
 /** @returns the errors of the replies, or `no token` for one that ends the exchange too early */
 export async function login(

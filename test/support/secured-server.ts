@@ -1,7 +1,7 @@
 /** Servers and clients with certificates, for tests of TLS. */
 import { readFileSync } from 'node:fs'
 import { connect, type ConnectionOptions } from 'node:tls'
-import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
+import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { Authority } from './certificates.js'
 import { withSlashes } from './with-slashes.js'
 

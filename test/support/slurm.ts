@@ -6,7 +6,7 @@ import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ExecutionContext } from 'ava'
-import { freePorts } from '../../src/runtime/free-ports.js'
+import { freePorts } from '../../src/base/io/free-ports.js'
 
 export const hasSlurm = ['munged', 'slurmctld', 'slurmd'].every((name) => existsSync(join('/usr/sbin', name)))
 

@@ -1,5 +1,5 @@
 /** A simple engine for tests of the verbs: it explores the lease model breadth first, in one thread. */
-import type { CheckOptions, Engine } from '../../src/runtime/check/engine.js'
+import type { CheckOptions, Engine } from '../../src/check/io/engine.js'
 import type { Counterexample, ModelRequest } from '../../src/check/model/counterexample.js'
 import type { Model } from '../../src/check/model/model.js'
 import type { ModelOption } from '../../src/check/model/model-options.js'
@@ -7,7 +7,7 @@ import { ModelWalk } from '../../src/check/replay/model-walk.js'
 import { canonical } from '../../src/check/values/canonical.js'
 import type { CheckResult } from '../../src/check/engine/check-result.js'
 import type { Output } from '../../src/cli/terminal/output.js'
-import { noPaint } from '../../src/text/colors.js'
+import { noPaint } from '../../src/base/text/colors.js'
 import { model } from './lease-model.js'
 import { counterexampleOf } from './lease-paths.js'
 

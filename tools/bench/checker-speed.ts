@@ -5,8 +5,8 @@
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { check, requestOf } from '../../src/runtime/check/explore-space.js'
-import { walk } from '../../src/runtime/check/walk-space.js'
+import { check, requestOf } from '../../src/check/io/explore-space.js'
+import { walk } from '../../src/check/io/walk-space.js'
 import { comparedWithSpin, measured } from './checker-systems.js'
 import { hasSpin, runSpin } from './spin-speed.js'
 

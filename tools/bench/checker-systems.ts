@@ -1,6 +1,6 @@
 /** The systems that `npm run bench:check` measures, in a module of their own because a run's threads import it. */
 import { networkSpace } from '../../src/check/spaces/network-space.js'
-import { sourceOf } from '../../src/runtime/check/requested-space.js'
+import { sourceOf } from '../../src/check/io/requested-space.js'
 import type { Space, SpaceSource } from '../../src/check/model/space.js'
 import { links, type LinksBounds } from './links.js'
 import { smallElection } from './small-election.js'

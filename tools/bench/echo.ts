@@ -1,6 +1,6 @@
 /** A server that answers each frame with its xid and 16 more bytes. It shows the generators' own limit. */
 import { createServer } from 'node:net'
-import { FrameSplitter } from '../../src/wire/index.js'
+import { FrameSplitter } from '../../src/core/wire/index.js'
 
 const reply = Buffer.alloc(24)
 reply.writeInt32BE(20, 0)

@@ -1,8 +1,8 @@
 /** Three servers of the same kind, each a process, on the same disk and with the same `zoo.cfg`. */
 import { readFileSync } from 'node:fs'
-import { ensembleProcesses, freeMembers, type Member } from '../../src/runtime/ensemble-processes.js'
-import { statusOf } from '../../src/runtime/four-letter-words.js'
-import { execCommand, type ServerProcess } from '../../src/runtime/server-process.js'
+import { ensembleProcesses, freeMembers, type Member } from '../../src/base/io/ensemble-processes.js'
+import { statusOf } from '../../src/base/io/four-letter-words.js'
+import { execCommand, type ServerProcess } from '../../src/base/io/server-process.js'
 import { apache, type ContenderName, residentAfterCollection, zoospec } from './contenders.js'
 
 /** Timeout in milliseconds for each step. */

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { connectClient } from '../../src/runtime/client-socket.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
 import type { ContenderName } from './contenders.js'
 import { EnsembleContender, pause } from './ensemble-contender.js'
 import { generate, type Measured } from './run-generators.js'

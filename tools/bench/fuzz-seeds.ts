@@ -1,6 +1,6 @@
 /** A valid record of each operation and transaction, as seeds for mutations. */
 import { OpCode, type Request } from '../../spec/vocabulary/index.js'
-import type { MultiTxnPart, Transaction, Txn } from '../../src/tree/txn.js'
+import type { MultiTxnPart, Transaction, Txn } from '../../src/core/tree/txn.js'
 
 const acl = [
   { perms: 31, id: { scheme: 'world', id: 'anyone' } },

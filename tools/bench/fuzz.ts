@@ -2,14 +2,14 @@
  * Feeds mutated records and noise to the decoders. A decoder must return a value or throw a MarshallingError, within the
  * record's bounds (WIRE-11, WIRE-12, WIRE-16, WIRE-40 to WIRE-42).
  */
-import { FrameError, FrameSplitter } from '../../src/wire/frames.js'
-import { readConnectRequest, writeConnectRequest } from '../../src/wire/handshake.js'
-import { JuteReader } from '../../src/wire/jute-reader.js'
-import { JuteWriter } from '../../src/wire/jute-writer.js'
-import { MarshallingError } from '../../src/wire/marshalling-error.js'
-import { readRequest, requestNames, writeRequest } from '../../src/wire/requests.js'
-import { readTransaction, writeTransaction } from '../../src/wire/transactions.js'
-import { Random } from '../../src/random/random.js'
+import { FrameError, FrameSplitter } from '../../src/core/wire/frames.js'
+import { readConnectRequest, writeConnectRequest } from '../../src/core/wire/handshake.js'
+import { JuteReader } from '../../src/core/wire/jute-reader.js'
+import { JuteWriter } from '../../src/core/wire/jute-writer.js'
+import { MarshallingError } from '../../src/core/wire/marshalling-error.js'
+import { readRequest, requestNames, writeRequest } from '../../src/core/wire/requests.js'
+import { readTransaction, writeTransaction } from '../../src/core/wire/transactions.js'
+import { Random } from '../../src/base/random/random.js'
 import { seedRequests, seedTransactions } from './fuzz-seeds.js'
 
 /** The counts of a run. */

@@ -1,5 +1,5 @@
 /** Opens idle sessions with watches, a few at a time, and keeps them. */
-import { connectClient } from '../../src/runtime/client-socket.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { root } from './loads.js'
 import type { Order } from './messages.js'

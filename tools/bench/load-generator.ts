@@ -1,7 +1,7 @@
 /** A load generator in its own process: raw sockets and prepared frames. It checks every reply's xid and error. */
 import { connect, type Socket } from 'node:net'
 import { connect as connectByTls } from 'node:tls'
-import { FrameSplitter, JuteWriter, writeConnectRequest, writeRequest } from '../../src/wire/index.js'
+import { FrameSplitter, JuteWriter, writeConnectRequest, writeRequest } from '../../src/core/wire/index.js'
 import { Histogram } from './histogram.js'
 import { idleSessions } from './idle-sessions.js'
 import type { Order, Report } from './messages.js'

@@ -5,7 +5,7 @@
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { connectClient } from '../../src/runtime/client-socket.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
 import { type Contender, type ContenderName, startContender, startEcho } from './contenders.js'
 import { generate, type Measured, whileIdle } from './run-generators.js'
 import { dataSize, type Load, root, startup } from './loads.js'

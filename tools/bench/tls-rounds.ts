@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { freePort } from '../../src/runtime/free-ports.js'
+import { freePort } from '../../src/base/io/free-ports.js'
 import { Authority } from '../../test/support/certificates.js'
 import { startContender } from './contenders.js'
 import { median } from './histogram.js'

@@ -1,6 +1,6 @@
 /** The bytes of a load. Frames are created once and only get new numbers, so that the generator uses little time. */
 import type { Request } from '../../spec/vocabulary/index.js'
-import { JuteWriter, writeRequest } from '../../src/wire/index.js'
+import { JuteWriter, writeRequest } from '../../src/core/wire/index.js'
 import { dataSize, type LoadRequest, root } from './loads.js'
 
 const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]

@@ -76,7 +76,7 @@ process.stdout.write(`${bundle}: ${Math.round(outputFiles[0]!.contents.length / 
 
 await build({
   ...commonJs,
-  entryPoints: ['embedded-server.js', 'connect.js'].map((name) => join(built, 'runtime', name)),
-  outdir: join(built, 'runtime'),
+  entryPoints: ['server/io/embedded-server.js', 'client/io/connect.js'].map((name) => join(built, name)),
+  outdir: built,
   outExtension: { '.js': '.cjs' },
 })

@@ -12,7 +12,7 @@ import { commonJs } from './common-js.js'
 import { typesInOne } from './pack-client-types.js'
 
 const source = join(root, 'tools/build/pack-client')
-const entry = join(root, 'dist/src/runtime/connect')
+const entry = join(root, 'dist/src/client/io/connect')
 
 interface Manifest {
   readonly license: string

@@ -14,7 +14,7 @@ import {
 } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { build } from 'esbuild'
-import type { SpecIndex } from '../../src/rules/spec-index.js'
+import type { SpecIndex } from '../../src/base/rules/spec-index.js'
 import { buildSite } from '../../src/site/build-site.js'
 import { root } from '../checkout.js'
 
@@ -41,7 +41,7 @@ for (const [name, text] of files) {
   mkdirSync(dirname(join(out, name)), { recursive: true })
   writeFileSync(join(out, name), text)
 }
-for (const picture of ['docs/watch.gif', 'docs/preview.png', 'src/browser/icon.svg'])
+for (const picture of ['docs/watch.gif', 'docs/preview.png', 'src/site/browser/icon.svg'])
   copyFileSync(join(root, picture), join(out, basename(picture)))
 
 const entries = [
@@ -56,8 +56,8 @@ const entries = [
   'site.css',
 ]
 await build({
-  entryPoints: entries.map((name) => join(root, 'src/browser', name)),
-  tsconfig: join(root, 'src/browser/tsconfig.json'),
+  entryPoints: entries.map((name) => join(root, 'src/site/browser', name)),
+  tsconfig: join(root, 'src/site/browser/tsconfig.json'),
   bundle: true,
   minify: true,
   splitting: true,
@@ -70,7 +70,7 @@ await build({
     {
       name: 'pages of spec/ are fetched',
       setup({ onResolve }) {
-        const path = join(root, 'src/browser/trace/fetched-pages.ts')
+        const path = join(root, 'src/site/browser/trace/fetched-pages.ts')
         onResolve({ filter: /\/read-rules\.js$/ }, () => ({ path }))
       },
     },

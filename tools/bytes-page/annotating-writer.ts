@@ -1,5 +1,5 @@
 /** A jute writer that records each field: its bytes, its type and its value. For pages, not for servers. */
-import { JuteWriter } from '../../src/wire/jute-writer.js'
+import { JuteWriter } from '../../src/core/wire/jute-writer.js'
 
 /** A written field. */
 export interface WrittenField {

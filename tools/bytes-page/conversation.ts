@@ -3,8 +3,8 @@
  * `spec/wire/bytes.md` shows it, and tests compare it with running servers.
  */
 import { type Acl, ErrorCode, EventType, type Stat } from '../../spec/vocabulary/index.js'
-import { writeConnectRequest, writeConnectResponse } from '../../src/wire/handshake.js'
-import { writeNotification, writeReply } from '../../src/wire/replies.js'
+import { writeConnectRequest, writeConnectResponse } from '../../src/core/wire/handshake.js'
+import { writeNotification, writeReply } from '../../src/core/wire/replies.js'
 import { type Exchange, reply, replyHeader, request } from './frame.js'
 
 /** Fields with other values on another server or another day. */

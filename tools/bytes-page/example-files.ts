@@ -1,13 +1,13 @@
 /** A short log, and a snapshot of what its first two transactions have made, with the names of their fields. */
 import { type Acl, ErrorCode, OpCode } from '../../spec/vocabulary/index.js'
-import { logHeader, writeRecord } from '../../src/storage/log-format.js'
-import { writeSnapshot } from '../../src/storage/snapshot-format.js'
-import { DataTree } from '../../src/tree/data-tree.js'
-import { crc32Of } from '../../src/tree/digest/crc32.js'
-import { digestVersion } from '../../src/tree/digest/znode-digest.js'
-import { halvesOf } from '../../src/tree/digest/sum.js'
-import type { Transaction, Txn } from '../../src/tree/txn.js'
-import { JuteWriter } from '../../src/wire/index.js'
+import { logHeader, writeRecord } from '../../src/server/storage/log/log-format.js'
+import { writeSnapshot } from '../../src/server/storage/snapshot/snapshot-format.js'
+import { DataTree } from '../../src/core/tree/data-tree.js'
+import { crc32Of } from '../../src/core/tree/digest/crc32.js'
+import { digestVersion } from '../../src/core/tree/digest/znode-digest.js'
+import { halvesOf } from '../../src/core/tree/digest/sum.js'
+import type { Transaction, Txn } from '../../src/core/tree/txn.js'
+import { JuteWriter } from '../../src/core/wire/index.js'
 import type { FieldName } from './read-fields.js'
 
 /** Bytes that belong together, with the names of their fields. */

@@ -1,8 +1,8 @@
 /** A frame of the page: the function that writes it, and the names of its fields. */
 import { ErrorCode, type Request, type Result } from '../../spec/vocabulary/index.js'
-import type { JuteWriter } from '../../src/wire/jute-writer.js'
-import { writeReply } from '../../src/wire/replies.js'
-import { writeRequest } from '../../src/wire/requests.js'
+import type { JuteWriter } from '../../src/core/wire/jute-writer.js'
+import { writeReply } from '../../src/core/wire/replies.js'
+import { writeRequest } from '../../src/core/wire/requests.js'
 
 /** One frame. */
 export interface ConversationFrame {

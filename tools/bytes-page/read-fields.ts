@@ -1,5 +1,5 @@
 /** Finds the fields of a file's bytes by their types, without the code that has written them. */
-import { JuteReader } from '../../src/wire/index.js'
+import { JuteReader } from '../../src/core/wire/index.js'
 import type { WrittenField } from './annotating-writer.js'
 import type { NamedField } from './bytes-page.js'
 

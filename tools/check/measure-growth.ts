@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util'
 import { boundsAbove } from '../../src/check/larger-bounds/raise-bounds.js'
 import { measuredGrowth, measuredStates } from '../../src/check/larger-bounds/measured-growth.js'
 import { systems } from '../../src/check/systems/systems-table.js'
-import { engine } from '../../src/runtime/check/engine.js'
+import { engine } from '../../src/check/io/engine.js'
 import { root } from '../checkout.js'
 import { defaultsOf } from '../../src/check/model/model-options.js'
 

@@ -2,8 +2,8 @@
 import type { CheckResult } from '../../src/check/engine/check-result.js'
 import { boundsAbove, type RaisedBounds } from '../../src/check/larger-bounds/raise-bounds.js'
 import { defaultsOf, type ModelOption } from '../../src/check/model/model-options.js'
-import { check } from '../../src/runtime/check/explore-space.js'
-import { spaceOf } from '../../src/runtime/check/requested-space.js'
+import { check } from '../../src/check/io/explore-space.js'
+import { spaceOf } from '../../src/check/io/requested-space.js'
 
 export const raisedAlone = (model: ModelOption): readonly RaisedBounds[] =>
   boundsAbove(defaultsOf(model), model)

@@ -1,7 +1,7 @@
 /** The committed diagrams: all files of `docs/` that `npm run diagrams` writes, with their content. */
 import { allStates, chartOf } from '../../src/diagram/chart.js'
 import { type DiagramFile, diagramName } from '../../src/diagram/draw.js'
-import { drawChanged, indexName, keptIndex } from '../../src/diagram/kept-drawings.js'
+import { drawChanged, indexName, keptIndex } from '../../src/diagram/io/kept-drawings.js'
 import { drawFlows } from './message-flows.js'
 import { drawPosters } from '../../src/diagram/poster/posters.js'
 import { machines, type RegisteredMachine } from '../../src/diagram/machines.js'

@@ -8,9 +8,9 @@ import { sequenceMermaid } from '../../src/diagram/sequence/sequence-mermaid.js'
 import { sequenceSvg } from '../../src/diagram/sequence/sequence-svg.js'
 import { sequenceOf, type Sequence } from '../../src/diagram/sequence/sequence.js'
 import { type Played, playEnsemble } from '../../src/check/scenario/play-ensemble.js'
-import { findRoot } from '../../src/rules/read-rules.js'
-import { parseScenario } from '../../src/scenario/scenario-file.js'
-import { decodeText } from '../../src/text/decode-text.js'
+import { findRoot } from '../../src/base/io/read-rules.js'
+import { parseScenario } from '../../src/compare/scenario/scenario-file.js'
+import { decodeText } from '../../src/base/text/decode-text.js'
 
 const scenarios = join('spec', 'ensemble', 'scenarios')
 

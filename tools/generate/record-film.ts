@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { decode } from 'fast-png'
 import gifenc from 'gifenc'
 import { chromium } from 'playwright-core'
-import { serveSite } from '../../src/runtime/site/serve-site.js'
+import { serveSite } from '../../src/site/io/serve-site.js'
 import { root } from '../checkout.js'
 
 /** Seconds of the film between two frames. */

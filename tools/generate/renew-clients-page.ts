@@ -1,6 +1,6 @@
 /** `npm run clients-page`: tests the client libraries, and renews the page that compares them. */
 import { readFileSync, writeFileSync } from 'node:fs'
-import { ScratchFolder } from '../../src/runtime/scratch-folder.js'
+import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { clientsPage, type Tested, testedOn } from '../clients/clients-page.js'
 import { judgeLibrary } from '../clients/judge-library.js'
 import { libraries } from '../clients/libraries.js'

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { committedFiles } from './committed-diagrams.js'
-import { decodeText } from '../../src/text/decode-text.js'
+import { decodeText } from '../../src/base/text/decode-text.js'
 
 const docs = 'docs'
 const readPage = (path: string): string | undefined => {

@@ -10,9 +10,9 @@ import { counterexampleFrom } from '../../src/check/replay/model-walk.js'
 import { replay } from '../../src/check/replay/replay-counterexample.js'
 import { sequenceSvg } from '../../src/diagram/sequence/sequence-svg.js'
 import { sequenceOf } from '../../src/diagram/sequence/sequence.js'
-import { readCounterexampleFile, requestFrom } from '../../src/runtime/check/counterexample-files.js'
-import { engine } from '../../src/runtime/check/engine.js'
-import { retrace } from '../../src/runtime/check/retrace.js'
+import { readCounterexampleFile, requestFrom } from '../../src/check/io/counterexample-files.js'
+import { engine } from '../../src/check/io/engine.js'
+import { retrace } from '../../src/check/io/retrace.js'
 import { bugFolder, findingFolder, root, walkFolder } from '../checkout.js'
 
 /** The same path in current words. Throws an Error if a step is no longer allowed. */

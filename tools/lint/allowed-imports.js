@@ -12,18 +12,24 @@ const machines = matching(
   'The implementation never imports a spec machine; only spec/vocabulary is shared.',
 )
 const unshipped = matching(/\/(test|tools)\//, 'Nothing that ships imports a test or a tool.')
-const runtime = matching(/\/runtime\//, 'Cores do not know who runs them.')
+const ownIo = matching(/\/io\//, 'Cores do not know who runs them.')
+/** Code that drives real servers may wait and compute paths anywhere. */
+const filesAndSockets = matching(
+  /^(node:)?(child_process|cluster|dgram|dns|fs|http|https|http2|net|os|readline|tls|worker_threads)\b/,
+  outside,
+)
 
 const forbidden = {
   spec: [
     matching(/^(?!\.{1,2}\/|xstate$|xstate\/)/, 'spec/ imports xstate and nothing else.'),
     matching(/\/(src|tools|test)\//, 'spec/ never imports the implementation.'),
   ],
-  core: [machines, io, unshipped, runtime],
-  client: [machines, io, unshipped, runtime],
-  checker: [io, unshipped, runtime],
-  runtime: [machines, unshipped],
-  'runtime of the checker': [unshipped],
+  core: [machines, io, unshipped, ownIo],
+  client: [machines, io, unshipped, ownIo],
+  checker: [io, unshipped, ownIo],
+  both: [filesAndSockets, unshipped],
+  'io of the implementation': [machines, unshipped],
+  io: [unshipped],
 }
 
 export const allowedImports = {

@@ -3,8 +3,9 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { SourceMap, type SourceMapPayload } from 'node:module'
 import { join } from 'node:path'
 import { Instrumenter } from '@stryker-mutator/instrumenter'
-import { Random } from '../../src/random/random.js'
+import { Random } from '../../src/base/random/random.js'
 import { root } from '../checkout.js'
+import { pathOfCore } from '../test-runner/folder-coverage.js'
 import type { Mutant } from './mutant.js'
 
 type Logger = ConstructorParameters<typeof Instrumenter>[0]
@@ -13,11 +14,11 @@ const silent = new Proxy({} as Logger, { get: () => () => false })
 /** Strings are mostly messages, which the spec leaves open. An emptied name of a state or event fails at the first step. */
 const excludedMutations = ['StringLiteral']
 
-/** @returns all mutants of `src/<folder>`, in the order of files and lines */
+/** @returns all mutants of a core folder, in the order of files and lines */
 export async function generateMutants(folder: string): Promise<readonly Mutant[]> {
-  const files = readdirSync(join(root, 'src', folder), { recursive: true, encoding: 'utf8' })
+  const files = readdirSync(join(root, 'src', pathOfCore(folder)), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts'))
-    .map((name) => `src/${folder}/${name}`)
+    .map((name) => `src/${pathOfCore(folder)}/${name}`)
     .sort()
   return (await Promise.all(files.map(mutateFile))).flat()
 }

@@ -7,7 +7,7 @@
 export interface Mutant {
   /** Short, unique, and descriptive: `delete-ignores-version`. */
   readonly id: string
-  /** The source file, relative to the checkout: `src/tree/prepare.ts`. */
+  /** The source file, relative to the checkout: `src/core/tree/prepare.ts`. */
   readonly file: string
   /** Text that occurs exactly once in the built file, which has no types. */
   readonly find: string

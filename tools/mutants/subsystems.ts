@@ -1,4 +1,5 @@
 /** Assigns mutants to subsystems, and names the tests of each subsystem. */
+import { pathOfCore } from '../test-runner/folder-coverage.js'
 import type { Mutant } from './mutant.js'
 
 /** Each of these has a model test. */
@@ -11,7 +12,7 @@ export const isModelled = (subsystem: string): boolean => modelled.some((name) =
  * first rule of a modelled subsystem decides.
  */
 export function subsystemOf({ file, rules }: Mutant): string {
-  const folder = file.split('/')[1]!
+  const folder = file.replace(/^src\/(core\/|server\/(?=storage))?/, '').split('/')[0]!
   if (folder !== 'server' && folder !== 'tree') return folder
   return rules.map((rule) => rule.split('-')[0]!.toLowerCase()).find(isModelled) ?? folder
 }
@@ -20,7 +21,10 @@ export const modelTestOf = (subsystem: string): string => `dist/test/model/${sub
 
 /** The tree and the storage have no model test of their name. These tests use them most. */
 const usersOf: Readonly<Record<string, readonly string[]>> = {
-  tree: ['{model/tree,scenario/scenarios}', '{server/backup,storage/recovery,storage/snapshot-stream}'],
+  tree: [
+    '{model/tree,compare/scenario/scenarios}',
+    '{server/backup,server/storage/recovery,server/storage/snapshot-stream}',
+  ],
   storage: [
     '{simulate/crashes,server/backup,server/stopped-restoration,server/ensemble/dropped,cli/stopped-folders}',
   ],
@@ -28,7 +32,7 @@ const usersOf: Readonly<Record<string, readonly string[]>> = {
 
 /** The sets of quick tests that judge a folder's generated mutants, apart from its model test. */
 export const quickTestsOf = (folder: string): readonly (readonly string[])[] =>
-  [`${folder}/**/*`, ...(usersOf[folder] ?? [])].map((files) => [
+  [`${pathOfCore(folder)}/**/*`, ...(usersOf[folder] ?? [])].map((files) => [
     `dist/test/${files}.test.js`,
     '!dist/test/**/*.{long,night}.test.js',
   ])

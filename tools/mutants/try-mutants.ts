@@ -64,14 +64,14 @@ async function chooseMutants(): Promise<readonly Mutant[]> {
   const chosen: Mutant[] = []
   for (const folder of folders) {
     const all = (await generateMutants(folder)).filter(isChosen)
-    console.error(`src/${folder} has ${all.length} mutants`)
+    console.error(`${folder} has ${all.length} mutants`)
     chosen.push(...sampleMutants(all, generated, seed))
   }
   return chosen
 }
 
-const scenarios = ['dist/test/scenario/scenarios.test.js']
-const comparison = ['dist/test/{model,scenario}/**/*.test.js', '!dist/test/**/*.{long,night}.test.js']
+const scenarios = ['dist/test/compare/scenario/scenarios.test.js']
+const comparison = ['dist/test/{model,compare/scenario}/**/*.test.js', '!dist/test/**/*.{long,night}.test.js']
 
 /** The sets of test files that judge a mutant, the likeliest first. */
 function testsFor(mutant: Mutant): readonly (readonly string[])[] {

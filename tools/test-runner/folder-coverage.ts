@@ -10,6 +10,9 @@ const measures = ['lines', 'branches'] as const
 
 export const coreFolders = ['election', 'broadcast', 'session', 'watcher', 'acl', 'tree', 'storage']
 
+/** The path of a core folder below `src` and `test`. */
+export const pathOfCore = (name: string): string => `${name === 'storage' ? 'server' : 'core'}/${name}`
+
 /**
  * @param files by their paths from the checkout
  * @returns a table for people, and a line for each floor that is missed
@@ -24,9 +27,9 @@ export function judgeCoverage(files: Readonly<Record<string, FileCoverage>>): {
     // A folder without files has moved, and must not pass unmeasured.
     return Math.floor((1000 * sum('covered')) / Math.max(1, sum('total'))) / 10
   }
-  const core = coreFolders.map((name) => `src/${name}`)
+  const core = coreFolders.map((name) => `src/${pathOfCore(name)}`)
   const row = (name: string, cells: readonly string[]) =>
-    name.padEnd(16) + cells.map((cell) => cell.padStart(10)).join('')
+    name.padEnd(20) + cells.map((cell) => cell.padStart(10)).join('')
   const rows = [...core, 'src', 'spec'].map((folder) =>
     row(
       folder,

@@ -1,6 +1,6 @@
 /** The output of `npm test` apart from failures: its progress, the slowest files and its last lines. */
 import { stripVTControlCharacters } from 'node:util'
-import { duration, numbered } from '../../src/text/format-numbers.js'
+import { duration, numbered } from '../../src/base/text/format-numbers.js'
 import { countReasons, failsGate } from './skip-reasons.js'
 
 interface Terminal {

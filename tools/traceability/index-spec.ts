@@ -1,9 +1,9 @@
 /** Builds the spec's index: the pages, the machines' transitions, and every line that names a rule. */
 import { transitionsOf } from '../../src/check/coverage/transitions-of.js'
 import { machines } from '../../src/diagram/machines.js'
-import { readSpecPage, type TableRow } from '../../src/rules/spec-page.js'
+import { readSpecPage, type TableRow } from '../../src/base/rules/spec-page.js'
 import { subsystemOf } from '../../src/diagram/machines.js'
-import type { IndexedRule, IndexedTransition, Place, SpecIndex } from '../../src/rules/spec-index.js'
+import type { IndexedRule, IndexedTransition, Place, SpecIndex } from '../../src/base/rules/spec-index.js'
 import { type Explained, forms, inPageOrder, type SourceFile, type Traceability } from './rule-forms.js'
 
 /** Known deviations of a server: lines `RULE: deviation` in a file of waivers. */

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import type { SourceFile } from './rule-forms.js'
-import { decodeText } from '../../src/text/decode-text.js'
+import { decodeText } from '../../src/base/text/decode-text.js'
 
 /** Every hand-written text file of `spec/`, `src/`, `tools/`, `test/` and `docs/`. */
 export function readCheckout(checkout: string): SourceFile[] {

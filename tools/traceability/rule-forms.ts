@@ -2,7 +2,7 @@
  * Finds the forms of each rule by its id: the prose that defines it, and the machines, code, tests and scenarios that name it.
  * Pure: files in, findings out.
  */
-import { readSpecPage } from '../../src/rules/spec-page.js'
+import { readSpecPage } from '../../src/base/rules/spec-page.js'
 
 /** A file's path, relative to the checkout, and its text. */
 export interface SourceFile {
@@ -52,8 +52,7 @@ const families = [
 const seenOutside: ReadonlySet<string> = new Set(['TREE', 'SESSION', 'WATCHER', 'ACL', 'WIRE', 'SERVICE'])
 
 /** The server's files. Code that compares, simulates, tests or displays doesn't implement rules. */
-const server =
-  /^src\/(acl|broadcast|client|election|machine|platform|quorum|runtime(?!\/(check|site)\/)|sasl|server|session|storage|tls|tree|watcher|wire)\/.*\.ts$/
+const server = /^src\/(base\/(io|platform|sasl|tls)|client|core|server(?!\/(admin|trace)\/))\/.*\.ts$/
 
 /** Reads the files of a checkout. Ids with an unknown prefix are ignored. */
 export function traceRules(files: readonly SourceFile[]): Traceability {

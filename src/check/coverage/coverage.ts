@@ -1,6 +1,6 @@
 /** Counts how often a run took each transition, and whether a variant's changes made a difference. */
 import type { AnyStateMachine } from 'xstate'
-import type { Transition } from '../../machine/structure.js'
+import type { Transition } from '../../core/machine/structure.js'
 import { type DefinedTransition, transitionsOf, doTheSame, placeOf } from './transitions-of.js'
 
 /** A transition, and how a run took it. */

@@ -1,9 +1,9 @@
 /** The spec's machines as models run them: compiled, with each transition counted. A variant's machine is also compared with the spec's. */
 import type { AnyStateMachine } from 'xstate'
 import { varied, type Variant } from '../../../spec/variants/variant.js'
-import { compilePure } from '../../machine/compile-pure.js'
-import { type Steady, steadyByXstate, stepOf, withOneState } from '../../machine/compile-steady.js'
-import type { Transition } from '../../machine/structure.js'
+import { compilePure } from '../../core/machine/compile-pure.js'
+import { type Steady, steadyByXstate, stepOf, withOneState } from '../../core/machine/compile-steady.js'
+import type { Transition } from '../../core/machine/structure.js'
 import type { Coverage } from './coverage.js'
 import { frozen } from './frozen.js'
 import { failingIn, isSameOutcome, type Pure, PureSteps } from './pure-steps.js'

@@ -1,8 +1,8 @@
 /** Checks that the guards and actions of a variant are pure functions: each step is repeated, and must have the same outcome. */
 import type { AnyStateMachine, ContextFrom, EventFrom } from 'xstate'
-import { compilePure, type PureMachine, type PureStep } from '../../machine/compile-pure.js'
-import { isSameValue } from '../../machine/same-value.js'
-import type { Transition } from '../../machine/structure.js'
+import { compilePure, type PureMachine, type PureStep } from '../../core/machine/compile-pure.js'
+import { isSameValue } from '../../core/machine/same-value.js'
+import type { Transition } from '../../core/machine/structure.js'
 
 /** A guard or an action of a variant that throws, changes its arguments, or is not a function of them. */
 export class MachineFailure extends Error {

@@ -1,6 +1,6 @@
 /** A machine's transitions with their places, which identify them in two versions of the machine. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
-import { type Reference, rulesOf, type Transition } from '../../machine/structure.js'
+import { type Reference, rulesOf, type Transition } from '../../core/machine/structure.js'
 
 export interface DefinedTransition {
   readonly definition: Transition

@@ -1,6 +1,6 @@
 /** Compares two versions of a machine: states, transitions, guards and actions. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
-import { nothing } from '../../text/changed-part.js'
+import { nothing } from '../../base/text/changed-part.js'
 import { chartOf, type ChartState, type ChartTransition } from '../../diagram/chart.js'
 import { compareFunctions, type ReplacedFunction } from './compare-functions.js'
 import type { Captured } from './function-source.js'

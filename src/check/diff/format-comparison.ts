@@ -1,7 +1,7 @@
 /** Formats the verdicts on two versions: for each model, one below the other. */
-import { amount, duration } from '../../text/format-numbers.js'
-import type { Look } from '../../text/colors.js'
-import { padTo } from '../../text/wrap-lines.js'
+import { amount, duration } from '../../base/text/format-numbers.js'
+import type { Look } from '../../base/text/colors.js'
+import { padTo } from '../../base/text/wrap-lines.js'
 import type { CheckResult } from '../engine/check-result.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import { formatCovered } from '../report/format-covered.js'

@@ -1,8 +1,8 @@
 /** Formats the differences of two versions: `+` added, `-` removed, `~` changed. */
 import { formatTransition } from '../../diagram/label.js'
 import type { ChartTransition } from '../../diagram/chart.js'
-import { wrapWords } from '../../text/wrap-lines.js'
-import type { Look, Paint } from '../../text/colors.js'
+import { wrapWords } from '../../base/text/wrap-lines.js'
+import type { Look, Paint } from '../../base/text/colors.js'
 import type { ReplacedFunction } from './compare-functions.js'
 import type { FieldChange, MachineDiff, StateDiff, TransitionDiff } from './compare-machines.js'
 import { linesOf, sameSource, sourceOf } from './function-source.js'

@@ -1,6 +1,6 @@
 /**
  * The format of a checkpoint: a JSON manifest that names the files of its generation, with tables as words and states as words
- * and lines. The runtime reads and writes the files.
+ * and lines. `src/check/io` reads and writes the files.
  */
 import type { Covered } from '../coverage/coverage.js'
 import type { ModelRequest } from '../model/counterexample.js'

@@ -2,14 +2,14 @@
  * Leads random walks to the steps that earlier runs took seldom. A step is a transition with the kinds of faults before it.
  * Three of four walks begin like one that took a rare step, and all choose rare steps more often.
  */
-import type { Random } from '../../random/random.js'
+import type { Random } from '../../base/random/random.js'
 import {
   addWalked,
   mostRare,
   shorterWay,
   type WalkedStep,
   type WalkedSteps,
-} from '../../shards/walked-steps.js'
+} from '../../base/shards/walked-steps.js'
 import { formatTransition } from '../coverage/format-transition.js'
 import type { Space } from '../model/space.js'
 

@@ -2,7 +2,7 @@
 import type { Violation } from '../model/counterexample.js'
 import { brokenIn, deadlock, thrown, type BrokenPath } from '../model/findings.js'
 import { hashText } from '../values/fingerprint.js'
-import { Random } from '../../random/random.js'
+import { Random } from '../../base/random/random.js'
 import type { Space } from '../model/space.js'
 import type { RareSteps } from './rare-steps.js'
 

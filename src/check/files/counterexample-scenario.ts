@@ -16,7 +16,12 @@
  *     ----
  *     the values that break it
  */
-import { parseScenario, formatScenario, ScenarioError, type Block } from '../../scenario/scenario-file.js'
+import {
+  parseScenario,
+  formatScenario,
+  ScenarioError,
+  type Block,
+} from '../../compare/scenario/scenario-file.js'
 import { formatPart } from '../model/changes.js'
 import {
   type Counterexample,

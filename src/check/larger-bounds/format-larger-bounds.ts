@@ -1,7 +1,7 @@
 /** Formats larger bounds: the next ones, the result of each, and the largest. */
 import type { CheckResult } from '../engine/check-result.js'
-import { amount, duration } from '../../text/format-numbers.js'
-import type { Look } from '../../text/colors.js'
+import { amount, duration } from '../../base/text/format-numbers.js'
+import type { Look } from '../../base/text/colors.js'
 import type { Estimated, Explored } from './bounds-search.js'
 import { type Bounds, flagsBeyond } from './raise-bounds.js'
 import type { Ahead, Beyond, Difference } from './reached-bounds.js'

@@ -1,5 +1,5 @@
 /** What a step changed: the differences between what `show` returns before and after it. */
-import { formatValue } from '../../text/changed-part.js'
+import { formatValue } from '../../base/text/changed-part.js'
 import type { ToldMessage } from './model.js'
 import { isValue, type ShownChange, type ShownPart, type ShownState, type ShownValue } from './shown.js'
 

@@ -1,5 +1,5 @@
 /** Invalid input: a file, a name or a bound. The command prints the message and exits with 2. */
-import { nearest } from '../../text/nearest-name.js'
+import { nearest } from '../../base/text/nearest-name.js'
 
 export class InputError extends Error {
   override readonly name: string = 'InputError'

@@ -1,5 +1,5 @@
 /** The changes of a step as lines, for scenario files, the terminal and comparisons. */
-import { formatChange } from '../../text/changed-part.js'
+import { formatChange } from '../../base/text/changed-part.js'
 import type { PathStep } from './counterexample.js'
 import type { ToldMessage } from './model.js'
 import type { ShownChange } from './shown.js'

@@ -4,7 +4,7 @@ import { patch } from '../../../spec/variants/patch.js'
 import type { NewTransition, StatePatch, TransitionPatch } from '../../../spec/variants/state-patch.js'
 import type { Change } from '../../../spec/variants/variant.js'
 import { actionName, guardName } from '../../diagram/chart.js'
-import { rulesOf } from '../../machine/compile.js'
+import { rulesOf } from '../../core/machine/compile.js'
 
 /** A transition, as its definition has it. */
 export interface Site {

@@ -1,7 +1,7 @@
 /** Formats the result of mutation testing: killed mutants by machine and kind, then the survivors with their reasons. */
-import { amount, duration } from '../../text/format-numbers.js'
-import { wrapWords } from '../../text/wrap-lines.js'
-import type { Look } from '../../text/colors.js'
+import { amount, duration } from '../../base/text/format-numbers.js'
+import { wrapWords } from '../../base/text/wrap-lines.js'
+import type { Look } from '../../base/text/colors.js'
 import { operators } from './mutants.js'
 import type { MutantRow, MutationReport } from './run-mutants.js'
 

@@ -5,10 +5,10 @@ import type { ToldMessage } from '../model/model.js'
 import type { ShownChange, ShownState } from '../model/shown.js'
 import { byPart, sentBy } from '../model/step-lines.js'
 import { isComparison } from '../model/comparison.js'
-import { changeWords } from '../../text/changed-part.js'
-import { colored, type ColoredWord, wrapPhrases } from '../../text/colored-words.js'
-import { padTo, widthOf, wrapWords } from '../../text/wrap-lines.js'
-import type { Look } from '../../text/colors.js'
+import { changeWords } from '../../base/text/changed-part.js'
+import { colored, type ColoredWord, wrapPhrases } from '../../base/text/colored-words.js'
+import { padTo, widthOf, wrapWords } from '../../base/text/wrap-lines.js'
+import type { Look } from '../../base/text/colors.js'
 
 /** The whole counterexample. */
 export function formatCounterexample(counterexample: Counterexample, look: Look): string {

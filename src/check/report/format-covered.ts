@@ -1,7 +1,7 @@
 /** The summary's lines about transitions: those that a variant changes, or those that were never taken. */
 import type { Covered, TransitionCount } from '../coverage/coverage.js'
 import { formatTransition } from '../coverage/format-transition.js'
-import { amount } from '../../text/format-numbers.js'
+import { amount } from '../../base/text/format-numbers.js'
 
 /** The most transitions that are named. */
 const most = 5

@@ -1,8 +1,8 @@
 /** Formats a replay for the terminal: its steps, where they differ from the recorded ones, and what they violate. */
 import { type Counterexample, nothingBroken, type Opening, type Violation } from '../model/counterexample.js'
 import type { Replay } from '../replay/replay-counterexample.js'
-import type { Look } from '../../text/colors.js'
-import { wrapWords } from '../../text/wrap-lines.js'
+import type { Look } from '../../base/text/colors.js'
+import { wrapWords } from '../../base/text/wrap-lines.js'
 import { formatRequest, formatState, formatSteps, formatViolation } from './format-counterexample.js'
 
 /** @param opening the first steps, which are shown as one */

@@ -5,10 +5,10 @@ import { formatRequest } from './format-counterexample.js'
 import { formatCovered } from './format-covered.js'
 import { formatAhead, formatBeyond, formatDifference } from '../larger-bounds/format-larger-bounds.js'
 import type { LargerBounds } from '../larger-bounds/reached-bounds.js'
-import { wrapWords } from '../../text/wrap-lines.js'
-import { amount, bytes, formatProbability, duration } from '../../text/format-numbers.js'
+import { wrapWords } from '../../base/text/wrap-lines.js'
+import { amount, bytes, formatProbability, duration } from '../../base/text/format-numbers.js'
 import type { Elsewhere } from '../model/model-options.js'
-import type { Look } from '../../text/colors.js'
+import type { Look } from '../../base/text/colors.js'
 
 /** Additions to a result. The field names are those of `--json`. */
 export interface Beside extends LargerBounds {

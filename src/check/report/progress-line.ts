@@ -1,7 +1,7 @@
 /** Shows the progress of a run: one line that is overwritten on a terminal, or a line now and then in a file. */
 import type { Progress } from '../engine/check-result.js'
-import { amount, bytes } from '../../text/format-numbers.js'
-import { cutTo } from '../../text/wrap-lines.js'
+import { amount, bytes } from '../../base/text/format-numbers.js'
+import { cutTo } from '../../base/text/wrap-lines.js'
 
 /** `1,234,567 states, 456,789 distinct, 12,345 queued, depth 23, 210,000/s, 812 MiB, about 30,000 to come`. */
 export function formatProgress({

@@ -5,7 +5,7 @@ import { formatMembers, formatTxns } from '../../../spec/ensemble/format-ensembl
 import type { World } from '../../../spec/ensemble/ensemble-world.js'
 import { showServer } from '../../../spec/ensemble/show-ensemble.js'
 import { serverName } from '../../../spec/quorum/server-name.js'
-import { formatValue } from '../../text/changed-part.js'
+import { formatValue } from '../../base/text/changed-part.js'
 import { changesBetween as changesOfParts } from '../model/changes.js'
 import type { NetworkState } from '../model/network.js'
 

@@ -13,7 +13,7 @@ import type {
 import { isSameVote } from '../../../spec/election/vote.js'
 import { formatServer, formatVote, tellNotified } from '../../../spec/election/format-election.js'
 import { hierarchical, majority, type QuorumSystem, type Sid, weighted } from '../../../spec/quorum/quorum.js'
-import { type Scenario, ScenarioError } from '../../scenario/scenario-file.js'
+import { type Scenario, ScenarioError } from '../../compare/scenario/scenario-file.js'
 import type { PathStep } from '../model/counterexample.js'
 import type { ToldMessage } from '../model/model.js'
 import type { NetworkAction, NetworkState } from '../model/network.js'

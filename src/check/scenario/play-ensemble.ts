@@ -1,6 +1,6 @@
 /** Plays a scenario of the ensemble on the spec, and prints what the machines did below each command. */
 import type { Variant } from '../../../spec/variants/variant.js'
-import type { Scenario } from '../../scenario/scenario-file.js'
+import type { Scenario } from '../../compare/scenario/scenario-file.js'
 import type { PathStep } from '../model/counterexample.js'
 import { brokenIn } from '../model/findings.js'
 import { InputError } from '../model/input-error.js'

@@ -9,7 +9,7 @@ import {
   stepsOf,
 } from '../../../spec/client/client-world.js'
 import type { Variant } from '../../../spec/variants/variant.js'
-import type { PureMachine } from '../../machine/compile-pure.js'
+import type { PureMachine } from '../../core/machine/compile-pure.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
 import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'

@@ -26,7 +26,7 @@ import {
 import { cameTo, composedStages } from './ensemble-stages.js'
 import { machinesOf } from './ensemble-system.js'
 import { variedQuorums } from './varied-quorums.js'
-import { electionStep } from '../../conform/traces/compiled-election.js'
+import { electionStep } from '../../compare/traces/compiled-election.js'
 
 export type ComposedSystem = Network<ComposedLocal, ComposedEvent, Message, BudgetedWorld, Seen, ComposedView>
 

@@ -24,7 +24,7 @@ import type { Network, Step } from '../model/network.js'
 import { votersOf } from '../../../spec/quorum/quorum.js'
 import { variedQuorums } from './varied-quorums.js'
 import { type BoundedElectionWorld, boundedElection, type ElectionBounds } from './bounded-election.js'
-import { electionStep } from '../../conform/traces/compiled-election.js'
+import { electionStep } from '../../compare/traces/compiled-election.js'
 
 export type ElectionSystem = Network<
   ElectionLocal,

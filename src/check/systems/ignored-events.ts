@@ -1,7 +1,7 @@
 /** Finds events that a variant's machine ignores and the spec's takes. What clients and the network do happens all the same. */
 import type { AnyStateMachine } from 'xstate'
 import type { Variant } from '../../../spec/variants/variant.js'
-import { compilePure } from '../../machine/compile-pure.js'
+import { compilePure } from '../../core/machine/compile-pure.js'
 
 /** The spec's machine in the states that it has; null without a change of it. */
 export function specBeside<Machine extends AnyStateMachine>(machine: Machine, variant: Variant | undefined) {

@@ -11,7 +11,7 @@ import {
 } from '../../../spec/session/session-machine.js'
 import type { Session, Sessions, SessionSettings } from '../../../spec/session/session-model.js'
 import { varied, type Variant } from '../../../spec/variants/variant.js'
-import type { PureMachine, PureState } from '../../machine/compile-pure.js'
+import type { PureMachine, PureState } from '../../core/machine/compile-pure.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
 import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'

@@ -20,7 +20,7 @@ import type { Evaluation, Reaping, Settings, Tree } from '../../../spec/tree/tre
 import type { Variant } from '../../../spec/variants/variant.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
-import type { PureMachine } from '../../machine/compile-pure.js'
+import type { PureMachine } from '../../core/machine/compile-pure.js'
 import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'
 import type { Model, TracedEvent } from '../model/model.js'
 import { brokenOf, comparison, statement, type Broken, type Statement, violationsOf } from './statements.js'

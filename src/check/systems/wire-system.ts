@@ -2,7 +2,7 @@
 import type { Variant } from '../../../spec/variants/variant.js'
 import { wireInvariants } from '../../../spec/wire/wire-invariants.js'
 import { wireMachine, type WireContext, type WireEvents } from '../../../spec/wire/wire-machine.js'
-import type { PureMachine } from '../../machine/compile-pure.js'
+import type { PureMachine } from '../../core/machine/compile-pure.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
 import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'

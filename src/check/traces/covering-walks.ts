@@ -1,5 +1,5 @@
 /** Makes walks that take every kind of step found, and continue at random. */
-import { Random } from '../../random/random.js'
+import { Random } from '../../base/random/random.js'
 import type { Space, Path } from '../model/space.js'
 
 export interface WalkOptions {

@@ -2,9 +2,9 @@
 import { statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { InputError } from '../../check/model/input-error.js'
-import type { Disk } from '../../storage/disk.js'
-import { folderWith } from '../../storage/named-folder.js'
-import { type FileKind, sorted, versionFolder } from '../../storage/names.js'
+import type { Disk } from '../../server/storage/disk.js'
+import { folderWith } from '../../server/storage/named-folder.js'
+import { type FileKind, sorted, versionFolder } from '../../server/storage/names.js'
 
 /** Oldest first; none if the folder has no such file. Throws {@link InputError}. */
 export function dataFilesAt(disk: Disk, kind: FileKind, path: string): readonly string[] {

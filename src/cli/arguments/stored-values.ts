@@ -1,5 +1,5 @@
 /** Values that logs and snapshots have, on the command line: zxids, sessions, paths, and how data are shown. */
-import { pathProblem } from '../../tree/paths.js'
+import { pathProblem } from '../../core/tree/paths.js'
 import { type Flags, UsageError } from '../usage.js'
 
 /** A zxid or a session's id, in hexadecimal with `0x` or in decimal. */

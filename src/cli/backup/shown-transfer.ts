@@ -1,6 +1,6 @@
 /** Shows how far a backup or a restoration over HTTP is. */
-import type { Transfer } from '../../runtime/admin-client.js'
-import { bytes as amountOf } from '../../text/format-numbers.js'
+import type { Transfer } from '../../server/io/admin-client/admin-client.js'
+import { bytes as amountOf } from '../../base/text/format-numbers.js'
 import { type Output, progress } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
 

@@ -1,9 +1,9 @@
 /** `zoospec check --cluster URL`: explores one model together with other processes. */
 import { join } from 'node:path'
 import type { ModelRequest } from '../../check/model/counterexample.js'
-import { amount } from '../../text/format-numbers.js'
-import type * as ClusterModule from '../../runtime/cluster/check-in-cluster.js'
-import type { Engine } from '../../runtime/check/engine.js'
+import { amount } from '../../base/text/format-numbers.js'
+import type * as ClusterModule from '../../check/io/cluster/check-in-cluster.js'
+import type { Engine } from '../../check/io/engine.js'
 import type { Part } from '../part/part-flags.js'
 import { type Output, progress } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
@@ -15,7 +15,7 @@ import { exitCodeOf } from '../../check/engine/verdict.js'
 const others = ['walk', 'workers', 'raise-bounds', 'rungs', 'resume', 'report']
 
 /** Loaded on demand: other explorations need no Redis client. */
-const cluster = (): Promise<typeof ClusterModule> => import('../../runtime/cluster/check-in-cluster.js')
+const cluster = (): Promise<typeof ClusterModule> => import('../../check/io/cluster/check-in-cluster.js')
 
 /** The only plan, its only request, and this process's part. Throws a {@link UsageError} if the flags don't go together. */
 export function clusterPlan(

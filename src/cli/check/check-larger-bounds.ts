@@ -10,8 +10,8 @@ import {
   findDifference,
   findViolation,
   searchAbove,
-} from '../../runtime/check/search-larger-bounds.js'
-import type { Engine } from '../../runtime/check/engine.js'
+} from '../../check/io/search-larger-bounds.js'
+import type { Engine } from '../../check/io/engine.js'
 import type { CheckPlan } from './check-plan.js'
 import type { Output } from '../terminal/output.js'
 

@@ -1,7 +1,7 @@
 /** Turns the command line of `zoospec check` into models, bounds and options. */
 import { availableParallelism } from 'node:os'
 import type { Variant } from '../../../spec/variants/variant.js'
-import type { CheckOptions } from '../../runtime/check/engine.js'
+import type { CheckOptions } from '../../check/io/engine.js'
 import { smallestFirst } from '../../check/larger-bounds/state-growth.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import type { ModelOption } from '../../check/model/model-options.js'

@@ -1,10 +1,10 @@
 /** `zoospec check`: explores models one after the other, and prints verdicts and counterexamples. */
 import { join } from 'node:path'
-import { besideSpec } from '../../runtime/check/beside-spec.js'
+import { besideSpec } from '../../check/io/beside-spec.js'
 import type { Variant } from '../../../spec/variants/variant.js'
-import { engine, type Engine } from '../../runtime/check/engine.js'
+import { engine, type Engine } from '../../check/io/engine.js'
 import type { Counterexample, ModelRequest } from '../../check/model/counterexample.js'
-import { duration } from '../../text/format-numbers.js'
+import { duration } from '../../base/text/format-numbers.js'
 import { progressLine } from '../../check/report/progress-line.js'
 import { neverTests } from '../../check/variants/changed-events.js'
 import { halfQuorums } from '../../check/variants/half-quorums.js'

@@ -1,5 +1,5 @@
 /** Reads which steps earlier random walks took, for `check --walk --after`. */
-import type { WalkedSteps } from '../../shards/walked-steps.js'
+import type { WalkedSteps } from '../../base/shards/walked-steps.js'
 import { readMerged } from '../part/merged-report.js'
 import { type Flags, UsageError } from '../usage.js'
 

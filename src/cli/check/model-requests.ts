@@ -16,8 +16,8 @@ import {
 import { procedures } from '../../check/systems/lists/procedure-space.js'
 import { neverTests } from '../../check/variants/changed-events.js'
 import { faultsFor } from '../../check/variants/changed-timeouts.js'
-import { isModelFile } from '../../runtime/check/counterexample-files.js'
-import { loadVariant } from '../../runtime/check/variant-file.js'
+import { isModelFile } from '../../check/io/counterexample-files.js'
+import { loadVariant } from '../../check/io/variant-file.js'
 import { type Flags, UsageError } from '../usage.js'
 import { readWhole } from '../arguments/whole-number.js'
 

@@ -1,7 +1,7 @@
 /** The variants in the folder that `--variant` names. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { decodeText } from '../../text/decode-text.js'
+import { decodeText } from '../../base/text/decode-text.js'
 import { type Flags, UsageError } from '../usage.js'
 
 const exportsVariant = /\bexport\s+(?:const|let|var)\s+variant\b|\bexport\s*\{[^}]*\bvariant\b/

@@ -6,9 +6,9 @@ import { withEveryStep } from '../../check/replay/opening.js'
 import { formatCounterexample } from '../../check/report/format-counterexample.js'
 import { sequenceOf } from '../../diagram/sequence/sequence.js'
 import { formatSequence } from '../../diagram/sequence/sequence-text.js'
-import { counterexampleFiles } from '../../runtime/check/counterexample-files.js'
-import type { Engine } from '../../runtime/check/engine.js'
-import { retrace, type Retraced } from '../../runtime/check/retrace.js'
+import { counterexampleFiles } from '../../check/io/counterexample-files.js'
+import type { Engine } from '../../check/io/engine.js'
+import { retrace, type Retraced } from '../../check/io/retrace.js'
 import type { Output } from '../terminal/output.js'
 
 export interface SavedViolations {

@@ -1,16 +1,16 @@
 /** Reads everything that a server reads of its settings, and reports what its log would. */
 import { resolve } from 'node:path'
-import { clientSasl } from '../../runtime/client-sasl.js'
-import { readSid } from '../../runtime/member.js'
-import { TlsContext } from '../../runtime/tls/tls-context.js'
+import { clientSasl } from '../../server/io/client-sasl.js'
+import { readSid } from '../../server/io/member.js'
+import { TlsContext } from '../../server/io/tls/tls-context.js'
 import { checkTls, takeClientAddress } from '../../server/config/client-addresses.js'
 import { acceptsTls, type ServerConfig } from '../../server/config/config.js'
 import { ConfigError } from '../../server/config/config-error.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
-import type { Environment } from '../../server/config/environment.js'
+import type { Environment } from '../../server/config/environment/environment.js'
 import type { ReadConfig } from '../../server/config/read-config.js'
 import { reportOpenAccess } from '../../server/report-open-access.js'
-import { TlsError } from '../../tls/tls-error.js'
+import { TlsError } from '../../base/tls/tls-error.js'
 import { serverSettings } from '../serve/server-settings.js'
 
 export interface Checked {

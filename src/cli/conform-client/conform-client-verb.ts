@@ -1,6 +1,6 @@
 /** `zoospec conform client`: reports which rules a client library violates. */
 import { fileURLToPath } from 'node:url'
-import { AdapterFault } from '../../conform/client/adapter.js'
+import { AdapterFault } from '../../conform/client/io/adapter.js'
 import { allClientCases } from '../../conform/client/cases/index.js'
 import { runClientPrograms } from '../../conform/client/random/run-programs.js'
 import { runClientSuite } from '../../conform/client/run-client-suite.js'

@@ -1,8 +1,8 @@
 /** `zoospec conform peer --shard I/N`: plays a part of the cases and schedules. */
 import type { Result } from '../../conform/suite/result.js'
 import { levelOf, type Waivers, waiverOf } from '../../conform/suite/verdict.js'
-import { digestOfFiles, digestOfFolders } from '../../runtime/check/source-digest.js'
-import type { PartFinding } from '../../shards/part-report.js'
+import { digestOfFiles, digestOfFolders } from '../../check/io/source-digest.js'
+import type { PartFinding } from '../../base/shards/part-report.js'
 import { readMerged } from '../part/merged-report.js'
 import type { Part } from '../part/part-flags.js'
 import { PartRecord, sharedRun } from '../part/part-record.js'
@@ -47,7 +47,7 @@ export function recordOf(
 ): PartRecord {
   const waivers = flags.get('waive')
   const files = {
-    'zoospec itself': digestOfFolders(['spec', 'src/conform']),
+    'zoospec itself': digestOfFolders(['spec', 'src/compare', 'src/conform']),
     ...digestOfFiles([waivers, flags.get('after')].filter((file) => typeof file === 'string')),
   }
   return new PartRecord(part, sharedRun('conform peer', flags, files, chosen), planned, 'cases and schedules')

@@ -9,7 +9,7 @@ import { conformPeerFlags, conformPeerHelp, realFlags } from './conform-peer-hel
 import { conformReal } from './conform-real.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { printReport, tryReportFiles } from '../conform/write-report.js'
-import { formatShard, ownOf } from '../../shards/shard.js'
+import { formatShard, ownOf } from '../../base/shards/shard.js'
 import type { Result } from '../../conform/suite/result.js'
 import { partOf } from '../part/part-flags.js'
 import { earlierSchedules, findingsOf, groupsOf, recordOf } from './conform-part.js'

@@ -1,5 +1,5 @@
 /** Reads `--configured KEY=VALUE,...`, the server's configuration. Throws `UsageError`. */
-import { type Configured, configuredKeys } from '../../conform/suite/configured.js'
+import { type Configured, configuredKeys } from '../../conform/suite/target/configured.js'
 import { type Flags, UsageError } from '../usage.js'
 
 export interface ConfiguredArgument {

@@ -1,7 +1,7 @@
 /** Flags and help of `zoospec conform`. */
-import { configuredKeys } from '../../conform/suite/configured.js'
-import { releases } from '../../conform/suite/releases.js'
-import { features } from '../../conform/suite/target.js'
+import { configuredKeys } from '../../conform/suite/target/configured.js'
+import { releases } from '../../conform/suite/target/releases.js'
+import { features } from '../../conform/suite/target/target.js'
 import { reportFlags } from './write-report.js'
 import { type Flag, formatHelp } from '../usage.js'
 

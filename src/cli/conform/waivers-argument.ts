@@ -1,9 +1,9 @@
 /** Reads `--waive FILE`: accepted deviations, one rule a line. */
 import { readFileSync } from 'node:fs'
-import { rules } from '../../rules/read-rules.js'
+import { rules } from '../../base/io/read-rules.js'
 import type { Waivers } from '../../conform/suite/verdict.js'
 import { type Flags, UsageError } from '../usage.js'
-import { decodeText } from '../../text/decode-text.js'
+import { decodeText } from '../../base/text/decode-text.js'
 
 /** Throws {@link UsageError} for a file that can't be read, or a line that names no rule. */
 export function waiversOf(flags: Flags, help: string): Waivers {

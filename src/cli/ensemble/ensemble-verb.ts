@@ -1,8 +1,8 @@
 /** `zoospec ensemble`: runs servers as processes on this machine, and reports which of them leads. */
 import { resolve } from 'node:path'
-import { firstOfFreePorts } from '../../runtime/free-ports.js'
-import { LocalEnsemble, type MemberMode } from '../../runtime/local-ensemble.js'
-import { ScratchFolder } from '../../runtime/scratch-folder.js'
+import { firstOfFreePorts } from '../../base/io/free-ports.js'
+import { LocalEnsemble, type MemberMode } from './local-ensemble.js'
+import { ScratchFolder } from '../../base/io/scratch-folder.js'
 import { ensembleFlags, ensembleHelp } from './ensemble-help.js'
 import { type Output, terminal } from '../terminal/output.js'
 import { type Flags, parseArguments, requireShell, UsageError } from '../usage.js'

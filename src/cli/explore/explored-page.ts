@@ -4,10 +4,10 @@ import { basename, dirname, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { didYouMean, InputError } from '../../check/model/input-error.js'
 import { systems } from '../../check/systems/systems-table.js'
-import { isModelFile, readCounterexampleFile } from '../../runtime/check/counterexample-files.js'
-import { decodeEvent } from '../../trace/trace-codec.js'
-import { isPostmortem } from '../../watch/opened/postmortem-story.js'
-import { decodeText } from '../../text/decode-text.js'
+import { isModelFile, readCounterexampleFile } from '../../check/io/counterexample-files.js'
+import { decodeEvent } from '../../server/trace/trace-codec.js'
+import { isPostmortem } from '../../site/film/opened/postmortem-story.js'
+import { decodeText } from '../../base/text/decode-text.js'
 
 export interface OpenedPage {
   /** With what stands behind its `#`. */

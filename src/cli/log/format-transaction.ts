@@ -1,10 +1,10 @@
 /** A logged transaction as a line for people, and as JSON. */
 import { ErrorCode, OpCode } from '../../../spec/vocabulary/index.js'
-import { numbered } from '../../text/format-numbers.js'
-import { utcTime } from '../../text/utc-time.js'
-import { digestOf } from '../../tree/digest/sum.js'
-import type { MultiTxnPart, Transaction, Txn } from '../../tree/txn.js'
-import { formatHex } from '../../tree/zxid.js'
+import { numbered } from '../../base/text/format-numbers.js'
+import { utcTime } from '../../base/text/utc-time.js'
+import { digestOf } from '../../core/tree/digest/sum.js'
+import type { MultiTxnPart, Transaction, Txn } from '../../core/tree/txn.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import type { ShowData } from '../arguments/stored-values.js'
 
 const errorNames = new Map<number, string>(Object.entries(ErrorCode).map(([name, code]) => [code, name]))

@@ -1,8 +1,8 @@
 /** Finds transaction logs, and reads them record by record. */
 import { InputError } from '../../check/model/input-error.js'
-import { FileDisk } from '../../runtime/file-disk.js'
-import { LogReader } from '../../storage/log-reader.js'
-import type { Transaction } from '../../tree/txn.js'
+import { FileDisk } from '../../server/io/disk/file-disk.js'
+import { LogReader } from '../../server/storage/log/log-reader.js'
+import type { Transaction } from '../../core/tree/txn.js'
 import { dataFilesAt } from '../arguments/data-files.js'
 
 export const disk = new FileDisk()

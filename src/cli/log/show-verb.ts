@@ -1,5 +1,5 @@
 /** `zoospec log show`: prints transactions. */
-import type { Transaction } from '../../tree/txn.js'
+import type { Transaction } from '../../core/tree/txn.js'
 import { dataForm, idOf, isWithin, pathOf } from '../arguments/stored-values.js'
 import { type LongOutput, standardOutput } from '../terminal/long-output.js'
 import { type Flags, parseArguments, UsageError } from '../usage.js'

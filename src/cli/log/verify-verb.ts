@@ -1,7 +1,7 @@
 /** `zoospec log verify`: checks every record of logs, and that they continue each other. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
-import { numbered } from '../../text/format-numbers.js'
-import { followsOnDisk, formatHex } from '../../tree/zxid.js'
+import { numbered } from '../../base/text/format-numbers.js'
+import { followsOnDisk, formatHex } from '../../core/tree/zxid.js'
 import { type LongOutput, standardOutput } from '../terminal/long-output.js'
 import { parseArguments, UsageError } from '../usage.js'
 import { logParts, logsAt } from './log-files.js'

@@ -1,7 +1,7 @@
 /** `zoospec merge`: makes one verdict of the parts of a run. */
 import { join } from 'node:path'
-import { formatMerged } from '../../shards/format-merged.js'
-import { type Merged, mergeParts } from '../../shards/merge-parts.js'
+import { formatMerged } from '../../base/shards/format-merged.js'
+import { type Merged, mergeParts } from '../../base/shards/merge-parts.js'
 import { checkWritable, writeOrReport } from '../arguments/output-files.js'
 import { type Output, terminal } from '../terminal/output.js'
 import { parseArguments, UsageError } from '../usage.js'

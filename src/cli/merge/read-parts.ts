@@ -2,16 +2,16 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { InputError } from '../../check/model/input-error.js'
-import { differenceOf } from '../../shards/merge-parts.js'
+import { differenceOf } from '../../base/shards/merge-parts.js'
 import {
   isNamedLikePart,
   isPartReport,
   partFormat,
   type PartFinding,
   type PartReport,
-} from '../../shards/part-report.js'
-import { decodeText } from '../../text/decode-text.js'
-import { shellWord } from '../../text/shell-word.js'
+} from '../../base/shards/part-report.js'
+import { decodeText } from '../../base/text/decode-text.js'
+import { shellWord } from '../../base/text/shell-word.js'
 
 /** Throws an {@link InputError} if there are none, if one is damaged, or if they are of different runs. */
 export function readParts(folder: string): readonly PartReport[] {

@@ -1,8 +1,8 @@
 /** Reads the report of earlier runs that `--after` names. */
 import { readFileSync } from 'node:fs'
 import { InputError } from '../../check/model/input-error.js'
-import { type Merged, mergedFormat } from '../../shards/merge-parts.js'
-import { decodeText } from '../../text/decode-text.js'
+import { type Merged, mergedFormat } from '../../base/shards/merge-parts.js'
+import { decodeText } from '../../base/text/decode-text.js'
 import { requireFile } from '../arguments/input-file.js'
 
 /** Throws an {@link InputError} for another file. @param command the verb, and a flag that the earlier runs need to have */

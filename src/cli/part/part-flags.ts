@@ -1,5 +1,5 @@
 /** The flags of verbs whose work several machines can share. */
-import { readShard, type Shard } from '../../shards/shard.js'
+import { readShard, type Shard } from '../../base/shards/shard.js'
 import { checkWritableFolder } from '../arguments/output-files.js'
 import { type Flag, type Flags, UsageError } from '../usage.js'
 

@@ -8,7 +8,7 @@ import {
   type PartReport,
   type PartResults,
   type SharedRun,
-} from '../../shards/part-report.js'
+} from '../../base/shards/part-report.js'
 import type { Flags } from '../usage.js'
 import type { Part } from './part-flags.js'
 

@@ -1,10 +1,10 @@
 /** Asks running servers who leads, which members they have, and whether their trees agree. It only reads. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Stat } from '../../../spec/vocabulary/index.js'
-import { ask, statusOf } from '../../runtime/four-letter-words.js'
-import { numbered } from '../../text/format-numbers.js'
-import { configPath } from '../../tree/paths.js'
-import { epochOf, formatHex } from '../../tree/zxid.js'
+import { ask, statusOf } from '../../base/io/four-letter-words.js'
+import { numbered } from '../../base/text/format-numbers.js'
+import { configPath } from '../../core/tree/paths.js'
+import { epochOf, formatHex } from '../../core/tree/zxid.js'
 import { type Address, RunningTree } from './running-tree.js'
 
 export interface Asked {

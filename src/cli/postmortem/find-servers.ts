@@ -4,9 +4,9 @@ import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { InputError } from '../../check/model/input-error.js'
 import type { ServerFiles } from '../../postmortem/files/server-files.js'
 import { inOrder } from '../../postmortem/server-names.js'
-import { FileDisk } from '../../runtime/file-disk.js'
-import { lastDropped, sorted, versionFolder } from '../../storage/names.js'
-import { decodeLeniently } from '../../text/decode-text.js'
+import { FileDisk } from '../../server/io/disk/file-disk.js'
+import { lastDropped, sorted, versionFolder } from '../../server/storage/names.js'
+import { decodeLeniently } from '../../base/text/decode-text.js'
 
 export interface FoundServer extends ServerFiles {
   /** Its own logs that lie beside its data. */

@@ -3,10 +3,10 @@ import type { ZnodeState } from '../../postmortem/compare-servers.js'
 import { contains, formatRange, sizeOf } from '../../postmortem/ranges.js'
 import type { Cause, Difference, Epoch, Report, StoryLine, ZnodeStory } from '../../postmortem/report.js'
 import { doing, named } from '../../postmortem/server-names.js'
-import type { Paint } from '../../text/colors.js'
-import { amount, numbered } from '../../text/format-numbers.js'
-import { utcTime } from '../../text/utc-time.js'
-import { formatHex } from '../../tree/zxid.js'
+import type { Paint } from '../../base/text/colors.js'
+import { amount, numbered } from '../../base/text/format-numbers.js'
+import { utcTime } from '../../base/text/utc-time.js'
+import { formatHex } from '../../core/tree/zxid.js'
 
 export interface Showing {
   readonly paint: Paint

@@ -6,7 +6,7 @@ import { InputError } from '../../check/model/input-error.js'
 import type { Reading, ServerFiles } from '../../postmortem/files/server-files.js'
 import { readLine } from '../../postmortem/server-logs/read-line.js'
 import { emptyLog, type ServerLog } from '../../postmortem/server-logs/server-log.js'
-import { reasonOf } from '../../storage/errors.js'
+import { reasonOf } from '../../server/storage/errors.js'
 import type { FoundServer } from './find-servers.js'
 
 /** @param given values of `--log` @param warn called for a log beside the data that can't be read */

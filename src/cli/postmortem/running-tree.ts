@@ -2,7 +2,7 @@
 import type { Reply, Request, Stat } from '../../../spec/vocabulary/index.js'
 import type { Client } from '../../client/recording-client.js'
 import { inTime, withLimit } from '../../conform/suite/with-limit.js'
-import { openClient } from '../../runtime/client-socket.js'
+import { openClient } from '../../client/io/client-socket.js'
 import type { AddressArgument } from '../arguments/address-argument.js'
 
 export interface Address extends AddressArgument {

@@ -1,8 +1,8 @@
 /** `zoospec replay --on-servers`: makes simulated servers follow a counterexample. */
 import type { Counterexample } from '../../check/model/counterexample.js'
-import { followCounterexample } from '../../check/on-servers/follow-counterexample.js'
-import { followedJson, formatFollowed } from '../../check/on-servers/format-followed.js'
-import { spaceOf } from '../../runtime/check/requested-space.js'
+import { followCounterexample } from '../../simulate/on-servers/follow-counterexample.js'
+import { followedJson, formatFollowed } from '../../simulate/on-servers/format-followed.js'
+import { spaceOf } from '../../check/io/requested-space.js'
 import type { Output } from '../terminal/output.js'
 import { logLines } from '../terminal/server-log.js'
 import type { Arguments } from '../usage.js'

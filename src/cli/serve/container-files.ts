@@ -1,13 +1,17 @@
 /** The files beside a server's settings: `zoo.cfg` and the scripts of its folder, and `myid`, as container images write it. */
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import type { Logger } from '../../platform/logger.js'
-import { makeFolder } from '../../runtime/make-folder.js'
+import type { Logger } from '../../base/platform/logger.js'
+import { makeFolder } from '../../base/io/make-folder.js'
 import { ConfigError } from '../../server/config/config-error.js'
-import { ownNumber } from '../../server/config/container-variables.js'
+import { ownNumber } from '../../server/config/environment/container-variables.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
-import { type Environment, type SourcedEnvironment, sourceScripts } from '../../server/config/java-options.js'
-import { decodeText, EncodingError } from '../../text/decode-text.js'
+import {
+  type Environment,
+  type SourcedEnvironment,
+  sourceScripts,
+} from '../../server/config/environment/java-options.js'
+import { decodeText, EncodingError } from '../../base/text/decode-text.js'
 
 /** `zoo.cfg` in the folder `ZOO_CONF_DIR`, or `ZOOCFGDIR` as Apache's scripts name it, if there is one. */
 export function mountedFile({ ZOO_CONF_DIR, ZOOCFGDIR }: Environment): string | undefined {

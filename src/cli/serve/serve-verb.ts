@@ -1,21 +1,21 @@
 /** `zoospec serve`: runs a server from `zoo.cfg` and flags until SIGTERM or SIGINT. */
 import { resolve } from 'node:path'
-import { consoleLogger, type LogLevel } from '../../runtime/logger.js'
-import { startServer } from '../../runtime/server.js'
-import type { OwnServer } from '../../runtime/admin/own-server.js'
-import { readSid, startMember } from '../../runtime/member.js'
-import { outliveReaders } from '../../runtime/log-stream.js'
-import { boundYoungGeneration, keepYoungGeneration } from '../../runtime/young-generation.js'
-import { auditStop, startAudited } from '../../runtime/server-audit.js'
-import { openTrace } from '../../runtime/trace-file.js'
+import { consoleLogger, type LogLevel } from '../../server/io/logger.js'
+import { startServer } from '../../server/io/server.js'
+import type { OwnServer } from '../../server/io/admin/own-server.js'
+import { readSid, startMember } from '../../server/io/member.js'
+import { outliveReaders } from '../../server/io/log-stream.js'
+import { boundYoungGeneration, keepYoungGeneration } from '../../server/io/young-generation.js'
+import { auditStop, startAudited } from '../../server/io/server-audit.js'
+import { openTrace } from '../../server/io/trace-file.js'
 import type { ServerConfig } from '../../server/config/config.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 import { checkTls, takeClientAddress } from '../../server/config/client-addresses.js'
 import { ConfigError, type ReadConfig, setKey } from '../../server/config/read-config.js'
-import type { Logger } from '../../platform/logger.js'
-import { StorageError } from '../../storage/errors.js'
+import type { Logger } from '../../base/platform/logger.js'
+import { StorageError } from '../../server/storage/errors.js'
 import { mountedFile, readText, writeMyid, writeZooCfg } from './container-files.js'
-import { TlsError } from '../../tls/tls-error.js'
+import { TlsError } from '../../base/tls/tls-error.js'
 import { serveFlags, serveHelp } from './serve-help.js'
 import { serverSettings } from './server-settings.js'
 import { type Arguments, parseArguments, UsageError } from '../usage.js'
@@ -110,7 +110,7 @@ async function untilStopped(
 
 /** Loaded after the start, so that clients are served sooner. */
 async function adminOf(server: OwnServer, config: ServerConfig, logger: Logger, file: string | undefined) {
-  const { openAdmin } = await import('../../runtime/admin/open-admin.js')
+  const { openAdmin } = await import('../../server/io/admin/open-admin.js')
   return openAdmin(server, config, logger, file === undefined ? null : readText(file))
 }
 

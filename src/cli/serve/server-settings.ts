@@ -5,12 +5,12 @@ import {
   readDefaults,
   type ReadEnvironment,
   readEnvironment,
-} from '../../server/config/environment.js'
+} from '../../server/config/environment/environment.js'
 import {
   type Environment,
   linesOfJavaOptions,
   propertiesOfJavaOptions,
-} from '../../server/config/java-options.js'
+} from '../../server/config/environment/java-options.js'
 import { type ReadConfig, readConfig } from '../../server/config/read-config.js'
 import { readText, withScripts } from './container-files.js'
 

@@ -1,8 +1,8 @@
 /** `zoospec simulate --shard I/N`: runs a part of the seeds, and reports what it found to `zoospec merge`. */
 import { join } from 'node:path'
-import { digestOfFiles, digestOfFolders } from '../../runtime/check/source-digest.js'
-import type { PartFinding } from '../../shards/part-report.js'
-import { formatShard, isOwn } from '../../shards/shard.js'
+import { digestOfFiles, digestOfFolders } from '../../check/io/source-digest.js'
+import type { PartFinding } from '../../base/shards/part-report.js'
+import { formatShard, isOwn } from '../../base/shards/shard.js'
 import type { Size } from '../../simulate/ensemble/draw-schedule.js'
 import type { Schedule } from '../../simulate/ensemble/fault.js'
 import type { RunResult } from '../../simulate/ensemble/run-schedule.js'

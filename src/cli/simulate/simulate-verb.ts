@@ -18,8 +18,8 @@ import { simulateFlags, simulateHelp } from './simulate-help.js'
 import { simulatePart } from './simulate-part.js'
 import { type Flags, parseArguments, UsageError } from '../usage.js'
 import { wholeNumber } from '../arguments/whole-number.js'
-import { encodeEvent } from '../../trace/trace-codec.js'
-import { decodeText, EncodingError } from '../../text/decode-text.js'
+import { encodeEvent } from '../../server/trace/trace-codec.js'
+import { decodeText, EncodingError } from '../../base/text/decode-text.js'
 
 export async function simulate(args: readonly string[], output: Output = terminal()): Promise<number> {
   const { flags } = parseArguments(args, simulateFlags, 0, simulateHelp)

@@ -1,5 +1,5 @@
 /** `zoospec snapshot diff`: compares two snapshots znode by znode, or by subtrees. */
-import { amount } from '../../text/format-numbers.js'
+import { amount } from '../../base/text/format-numbers.js'
 import { isWithin, pathOf } from '../arguments/stored-values.js'
 import { wholeNumber } from '../arguments/whole-number.js'
 import { type LongOutput, standardOutput } from '../terminal/long-output.js'

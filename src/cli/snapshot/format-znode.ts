@@ -1,8 +1,8 @@
 /** A znode of a snapshot as a line for people, and as JSON. */
-import { formatHex } from '../../tree/zxid.js'
-import type { StoredZnode } from '../../tree/znode.js'
+import { formatHex } from '../../core/tree/zxid.js'
+import type { StoredZnode } from '../../core/tree/znode.js'
 import type { ShowData } from '../arguments/stored-values.js'
-import { utcTime } from '../../text/utc-time.js'
+import { utcTime } from '../../base/text/utc-time.js'
 
 /** The root's path in snapshots is empty. */
 export const shownPath = (path: string): string => (path === '' ? '/' : path)

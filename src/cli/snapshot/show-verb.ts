@@ -1,7 +1,7 @@
 /** `zoospec snapshot show`: sizes of a snapshot, or all of its znodes. */
-import { amount, numbered } from '../../text/format-numbers.js'
-import { formatHex } from '../../tree/zxid.js'
-import type { StoredZnode } from '../../tree/znode.js'
+import { amount, numbered } from '../../base/text/format-numbers.js'
+import { formatHex } from '../../core/tree/zxid.js'
+import type { StoredZnode } from '../../core/tree/znode.js'
 import { dataForm, isWithin, pathOf } from '../arguments/stored-values.js'
 import { wholeNumber } from '../arguments/whole-number.js'
 import { type LongOutput, standardOutput } from '../terminal/long-output.js'

@@ -1,5 +1,5 @@
 /** Counts znodes and bytes of data by subtree, and finds the largest znodes. */
-import type { StoredZnode } from '../../tree/znode.js'
+import type { StoredZnode } from '../../core/tree/znode.js'
 
 export interface Size {
   znodes: number

@@ -1,11 +1,11 @@
 /** Checks a whole snapshot: checksums, parents, owners and the digest of the tree. */
-import { nodeCompression } from '../../runtime/node-compression.js'
-import { crc32Of } from '../../tree/digest/crc32.js'
-import { digestOf, Sum } from '../../tree/digest/sum.js'
-import { digestVersion, isDigested, znodeDigest } from '../../tree/digest/znode-digest.js'
-import { formatHex } from '../../tree/zxid.js'
-import { parentOf } from '../../tree/paths.js'
-import type { StoredZnode } from '../../tree/znode.js'
+import { nodeCompression } from '../../server/io/disk/node-compression.js'
+import { crc32Of } from '../../core/tree/digest/crc32.js'
+import { digestOf, Sum } from '../../core/tree/digest/sum.js'
+import { digestVersion, isDigested, znodeDigest } from '../../core/tree/digest/znode-digest.js'
+import { formatHex } from '../../core/tree/zxid.js'
+import { parentOf } from '../../core/tree/paths.js'
+import type { StoredZnode } from '../../core/tree/znode.js'
 import { scanSnapshot, type ScannedSnapshot } from './snapshot-file.js'
 
 export interface VerifiedSnapshot {

@@ -1,7 +1,7 @@
 /** `zoospec snapshot verify`: checks whole snapshots. */
 import { InputError } from '../../check/model/input-error.js'
-import { numbered } from '../../text/format-numbers.js'
-import { formatHex } from '../../tree/zxid.js'
+import { numbered } from '../../base/text/format-numbers.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import { type LongOutput, standardOutput } from '../terminal/long-output.js'
 import { parseArguments, UsageError } from '../usage.js'
 import { snapshotsAt } from './snapshot-file.js'

@@ -1,9 +1,9 @@
 /** Remembers the znodes of a snapshot in a few bytes each, to compare another snapshot with them. */
 import type { Acl } from '../../../spec/vocabulary/index.js'
-import { nodeCompression } from '../../runtime/node-compression.js'
-import { crc32Of } from '../../tree/digest/crc32.js'
-import { znodeDigest } from '../../tree/digest/znode-digest.js'
-import type { StoredZnode } from '../../tree/znode.js'
+import { nodeCompression } from '../../server/io/disk/node-compression.js'
+import { crc32Of } from '../../core/tree/digest/crc32.js'
+import { znodeDigest } from '../../core/tree/digest/znode-digest.js'
+import type { StoredZnode } from '../../core/tree/znode.js'
 
 const crc32 = crc32Of(nodeCompression)
 

@@ -1,10 +1,10 @@
 /** `zoospec status`: asks a server whether it serves clients, for probes. */
 import { existsSync, readFileSync } from 'node:fs'
 import type { ConnectionOptions } from 'node:tls'
-import type { Finding } from '../../runtime/probe/finding.js'
-import { probePort } from '../../runtime/probe/probe-port.js'
+import type { Finding } from '../../server/io/probe/finding.js'
+import { probePort } from '../../server/io/probe/probe-port.js'
 import { ConfigError } from '../../server/config/config-error.js'
-import { type Environment, isConfigured } from '../../server/config/environment.js'
+import { type Environment, isConfigured } from '../../server/config/environment/environment.js'
 import { addressOf } from '../arguments/address-argument.js'
 import { wholeNumber } from '../arguments/whole-number.js'
 import { mountedFile } from '../serve/container-files.js'
@@ -50,7 +50,7 @@ async function find(
   timeout: number,
 ): Promise<Finding> {
   if (named !== undefined && /^https?:\/\//.test(named)) {
-    const { probeAdmin } = await import('../../runtime/probe/probe-admin.js')
+    const { probeAdmin } = await import('../../server/io/probe/probe-admin.js')
     return probeAdmin(commandsAt(named), tls ?? {}, timeout)
   }
   const file = named === undefined ? mountedFile(environment) : existsSync(named) ? named : undefined
@@ -74,7 +74,7 @@ async function findConfigured(
       : await probePort(tls === undefined ? port : { ...port, tls }, timeout)
   const left = Math.floor(end - performance.now())
   if (finding.kind === 'mode' || admin === undefined || left <= 0) return finding
-  const { probeAdmin, dataDirBehind } = await import('../../runtime/probe/probe-admin.js')
+  const { probeAdmin, dataDirBehind } = await import('../../server/io/probe/probe-admin.js')
   // Another server may have the admin port.
   if ((await dataDirBehind(admin.commands, admin.tls, left)) !== dataDir) return finding
   return probeAdmin(admin.commands, admin.tls, left)

@@ -7,7 +7,7 @@ export async function untilInterrupted(
   signals: readonly Signal[] = ['SIGINT'],
 ): Promise<number> {
   const stop = new AbortController()
-  // The listener stays after the first Ctrl-C: without one, others would end the process (src/runtime/scratch-folder.ts).
+  // The listener stays after the first Ctrl-C: without one, others would end the process (src/base/io/scratch-folder.ts).
   const interrupt = () => (stop.signal.aborted ? process.exit(130) : stop.abort())
   for (const signal of signals) process.on(signal, interrupt)
   try {

@@ -1,5 +1,5 @@
 /** A verb's output: the terminal with its width and colours, or a test's list. */
-import { paintFor, type Look } from '../../text/colors.js'
+import { paintFor, type Look } from '../../base/text/colors.js'
 import type { ProgressSink } from '../../check/report/progress-line.js'
 
 export interface Output {

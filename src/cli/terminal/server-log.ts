@@ -1,5 +1,5 @@
 /** Prints the log of simulated servers. */
-import type { Logger } from '../../platform/logger.js'
+import type { Logger } from '../../base/platform/logger.js'
 import type { Output } from './output.js'
 
 export function logLines(output: Output): (sid: bigint) => Logger {

@@ -3,11 +3,11 @@ import { createReadStream } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
 import { service } from '../../../spec/service/standard-service.js'
-import { traceCheckWith } from '../../conform/traces/check-trace.js'
+import { traceCheckWith } from '../../compare/traces/check-trace.js'
 import { requireFile } from '../arguments/input-file.js'
 import { traceCheckFlags, traceCheckHelp } from './trace-check-help.js'
 import { parseArguments, UsageError } from '../usage.js'
-import { decodePieces } from '../../text/decode-text.js'
+import { decodePieces } from '../../base/text/decode-text.js'
 
 export async function traceCheck(args: readonly string[]): Promise<number> {
   const { positional, flags } = parseArguments(args, traceCheckFlags, 1, traceCheckHelp)

@@ -4,7 +4,7 @@ import { callOptions, checkOptions, type OptionKind, shown } from '../check-opti
 import { readConfiguration, reconfigOf } from '../ensemble-configuration.js'
 import { ZooKeeperClient } from '../zookeeper-client.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
-import { configPath } from '../../tree/paths.js'
+import { configPath } from '../../core/tree/paths.js'
 import { enterBarrier } from './barrier.js'
 import { childOf } from './contenders.js'
 import { Counter } from './counter.js'

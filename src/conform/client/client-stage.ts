@@ -6,18 +6,18 @@ import {
   ErrorCode,
   type Request,
 } from '../../../spec/vocabulary/index.js'
-import { connectClient } from '../../runtime/client-socket.js'
-import { type Client as OtherClient, connect } from '../../runtime/connect.js'
-import type { EmbeddedServer } from '../../runtime/embedded-server.js'
-import { freePort } from '../../runtime/free-ports.js'
+import { connectClient } from '../../client/io/client-socket.js'
+import { type Client as OtherClient, connect } from '../../client/io/connect.js'
+import type { EmbeddedServer } from '../../server/io/embedded-server.js'
+import { freePort } from '../../base/io/free-ports.js'
 import { waitUntil } from '../peer/wait-until.js'
-import type { ProxiedMessage } from '../proxy/proxied-message.js'
-import { DeviationError } from '../suite/deviation.js'
+import type { ProxiedMessage } from '../../compare/traffic/proxied-message.js'
+import { DeviationError } from '../suite/judge/deviation.js'
 import { SkippedCase } from '../suite/played-cases.js'
 import type { Choice } from '../suite/result.js'
-import { Adapter, type Answer, type Call, errorOf, type Settings } from './adapter.js'
-import { CaseServers } from './case-servers.js'
-import { type DoorConnection, type DoorLog, FrontDoor, type Seen } from './front-door.js'
+import { Adapter, type Answer, type Call, errorOf, type Settings } from './io/adapter.js'
+import { CaseServers } from './io/case-servers.js'
+import { type DoorConnection, type DoorLog, FrontDoor, type Seen } from './io/front-door.js'
 
 export interface ClientStageOptions {
   /** The shell command that starts the adapter, with `{servers}` in place of the addresses. */

@@ -2,7 +2,7 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { resultOf, type RunOptions, runPlayedCases } from '../suite/played-cases.js'
 import type { Result } from '../suite/result.js'
-import { AdapterFault } from './adapter.js'
+import { AdapterFault } from './io/adapter.js'
 import type { ClientCase } from './client-case.js'
 import { ClientStage, type ClientStageOptions } from './client-stage.js'
 import { clipped, shortened } from './transcript.js'

@@ -1,5 +1,5 @@
 /** Elects a scripted member, or the server under test, as the leader. */
-import type { Notification } from '../../wire/peer/notification.js'
+import type { Notification } from '../../core/wire/peer/notification.js'
 import type { LearnerConnection } from './learner-connection.js'
 import type { ScriptedMember } from './scripted-member.js'
 import type { Vote } from './scripted-voter.js'

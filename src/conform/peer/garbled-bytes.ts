@@ -1,5 +1,5 @@
 /** Bytes of the server under test that are no message. No case can continue after them, so they end the run. */
-import { DeviationError } from '../suite/deviation.js'
+import { DeviationError } from '../suite/judge/deviation.js'
 
 /** Milliseconds between the parts of a message. */
 const longestPause = 1000

@@ -1,6 +1,6 @@
 /** Steps of scripted learners while the server under test leads. */
-import { epochOf, formatHex, makeZxid } from '../../tree/zxid.js'
-import type { Transaction } from '../../tree/txn.js'
+import { epochOf, formatHex, makeZxid } from '../../core/tree/zxid.js'
+import type { Transaction } from '../../core/tree/txn.js'
 import { electServer, dropLeader } from './electing.js'
 import type { LeaderConnection } from './leader-connection.js'
 import type { LearnerOptions } from './scripted-member.js'

@@ -1,6 +1,6 @@
 /** The ports that the user has chosen for all members, shared by the cases that run at the same time. */
-import { portsPerMember } from '../../runtime/ensemble-processes.js'
-import { isFree } from '../../runtime/free-ports.js'
+import { portsPerMember } from '../../base/io/ensemble-processes.js'
+import { isFree } from '../../base/io/free-ports.js'
 import { UnusableTarget } from '../suite/suite-root.js'
 import { waitUntil } from './wait-until.js'
 

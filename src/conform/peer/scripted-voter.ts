@@ -2,16 +2,22 @@
  * The election port of a scripted member: sends the notifications of a case and records those of the server under test. Of two connections
  * between the same servers, the one that the greater sid has opened stays (ELECTION-70).
  */
-import { ignoreEvents } from '../../platform/connect-first.js'
-import type { Link, LinkListener, PeerAddress, PeerNetwork, PeerPort } from '../../platform/peer-network.js'
-import { ElectionStream } from '../../wire/peer/election-stream.js'
+import { ignoreEvents } from '../../base/platform/connect-first.js'
+import type {
+  Link,
+  LinkListener,
+  PeerAddress,
+  PeerNetwork,
+  PeerPort,
+} from '../../base/platform/peer-network.js'
+import { ElectionStream } from '../../core/wire/peer/election-stream.js'
 import {
   type InitialMessage,
   initialMessageBytes,
   readInitialMessage,
-} from '../../wire/peer/initial-message.js'
-import { type Notification, notificationBytes, readNotification } from '../../wire/peer/notification.js'
-import { DeviationError } from '../suite/deviation.js'
+} from '../../core/wire/peer/initial-message.js'
+import { type Notification, notificationBytes, readNotification } from '../../core/wire/peer/notification.js'
+import { DeviationError } from '../suite/judge/deviation.js'
 import { garbledBytes, StallWatch } from './garbled-bytes.js'
 import type { ConnectionOptions } from './packet-connection.js'
 import { describeVote } from './transcript.js'

@@ -1,7 +1,7 @@
 /** Reads the history of the server under test, through clients and from its vote. */
-import { formatHex, makeZxid } from '../../tree/zxid.js'
-import type { Transaction } from '../../tree/txn.js'
-import type { Notification } from '../../wire/peer/notification.js'
+import { formatHex, makeZxid } from '../../core/tree/zxid.js'
+import type { Transaction } from '../../core/tree/txn.js'
+import type { Notification } from '../../core/wire/peer/notification.js'
 import type { LearnerConnection } from './learner-connection.js'
 import type { Stage } from './stage.js'
 import { nameOfWrite } from './transactions.js'

@@ -1,8 +1,8 @@
 /** Steps of a scripted leader with the server under test, from FOLLOWERINFO to UPTODATE. */
-import { formatHex, makeZxid } from '../../tree/zxid.js'
-import type { Transaction } from '../../tree/txn.js'
-import type { LearnerMessage } from '../../wire/peer/quorum-message.js'
-import { DeviationError } from '../suite/deviation.js'
+import { formatHex, makeZxid } from '../../core/tree/zxid.js'
+import type { Transaction } from '../../core/tree/txn.js'
+import type { LearnerMessage } from '../../core/wire/peer/quorum-message.js'
+import { DeviationError } from '../suite/judge/deviation.js'
 import { joinLeader } from './electing.js'
 import type { LearnerConnection } from './learner-connection.js'
 import type { Stage } from './stage.js'

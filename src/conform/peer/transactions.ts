@@ -1,9 +1,9 @@
 /** Creates transactions for scripted members. */
 import { OpCode, openAcl, type Zxid } from '../../../spec/vocabulary/index.js'
-import { counterOf, epochOf, makeZxid } from '../../tree/zxid.js'
-import type { DataTree } from '../../tree/data-tree.js'
-import type { Transaction } from '../../tree/txn.js'
-import type { LearnerMessage } from '../../wire/peer/quorum-message.js'
+import { counterOf, epochOf, makeZxid } from '../../core/tree/zxid.js'
+import type { DataTree } from '../../core/tree/data-tree.js'
+import type { Transaction } from '../../core/tree/txn.js'
+import type { LearnerMessage } from '../../core/wire/peer/quorum-message.js'
 
 const time = 1_600_000_000_000
 const noSession = 0n

@@ -1,6 +1,6 @@
 /** Records the packets between the server under test and scripted members, one line each. */
-import type { Notification } from '../../wire/peer/notification.js'
-import { formatHex } from '../../tree/zxid.js'
+import type { Notification } from '../../core/wire/peer/notification.js'
+import { formatHex } from '../../core/tree/zxid.js'
 
 export class Transcript {
   readonly lines: string[] = []

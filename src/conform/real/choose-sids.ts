@@ -3,7 +3,7 @@
  * the greater id wins a real election.
  */
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
-import type { WalkedStep, WorldDoes } from '../../check/on-servers/walked-path.js'
+import type { WalkedStep, WorldDoes } from '../../simulate/on-servers/walked-path.js'
 
 /** @returns the id of each server, in order; 1, 2, ... where that will do */
 export function chooseSids(path: readonly WalkedStep[]): readonly number[] {

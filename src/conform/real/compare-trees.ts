@@ -1,6 +1,6 @@
 /** Reads the tree of each server and compares them. */
 import type { Client } from '../../client/recording-client.js'
-import { connectClient } from '../../runtime/client-socket.js'
+import { connectClient } from '../../client/io/client-socket.js'
 import { withLimit } from '../suite/with-limit.js'
 
 /** Data, Stat and ACL of each znode, as text, by its path. */

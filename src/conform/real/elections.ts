@@ -3,7 +3,7 @@
  * connect to is the leader that they found.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { ProxiedEnsemble } from '../../runtime/proxied-ensemble.js'
+import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
 import { waitUntil } from '../peer/wait-until.js'
 import { type HeldPackets, pairsOf } from './held-packets.js'
 

@@ -2,8 +2,8 @@
  * Checks real servers after a scenario: all serve, and all have the same tree, with every acknowledged write and without ephemerals of
  * ended sessions. Then it crashes all of them and checks again.
  */
-import type { BrokenRule } from '../../check/on-servers/follow-path.js'
-import type { ProxiedEnsemble } from '../../runtime/proxied-ensemble.js'
+import type { BrokenRule } from '../../simulate/on-servers/follow-path.js'
+import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
 import { differenceOf, readTree, type Tree } from './compare-trees.js'
 import { leadersOfOneEpoch } from './two-leaders.js'
 import { untilServing } from './until-serving.js'

@@ -1,7 +1,7 @@
 /** Packets between real servers, held back until a step of the scenario delivers them. Pings are not held back. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { ProxiedEnsemble } from '../../runtime/proxied-ensemble.js'
-import { PacketType, type QuorumPacket } from '../../wire/peer/quorum-packet.js'
+import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
+import { PacketType, type QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
 import { holdsWithin } from '../peer/wait-until.js'
 import { messageOf, type SharedHistory, describeMessage, type Write } from './shared-zxids.js'
 

@@ -6,12 +6,19 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Txn } from '../../../spec/broadcast/broadcast-types.js'
 import type { Notification } from '../../../spec/election/election-types.js'
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
-import { type Expected, kindOf, type Match, none, other, same } from '../../check/on-servers/follow-action.js'
-import type { BrokenRule, LedServers } from '../../check/on-servers/follow-path.js'
-import { isLate, type WalkedStep, type WorldDoes } from '../../check/on-servers/walked-path.js'
-import type { Leaving } from '../../runtime/peer-proxies.js'
-import type { ProxiedEnsemble } from '../../runtime/proxied-ensemble.js'
-import { PacketType, type QuorumPacket } from '../../wire/peer/quorum-packet.js'
+import {
+  type Expected,
+  kindOf,
+  type Match,
+  none,
+  other,
+  same,
+} from '../../simulate/on-servers/follow-action.js'
+import type { BrokenRule, LedServers } from '../../simulate/on-servers/follow-path.js'
+import { isLate, type WalkedStep, type WorldDoes } from '../../simulate/on-servers/walked-path.js'
+import type { Leaving } from '../io/peer-proxies.js'
+import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
+import { PacketType, type QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
 import { holdsWithin } from '../peer/wait-until.js'
 import { checkFinalState } from './final-state.js'
 import { Elections } from './elections.js'

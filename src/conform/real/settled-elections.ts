@@ -4,7 +4,7 @@
  */
 import { isQuorum } from '../../../spec/broadcast/ensemble-quorums.js'
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
-import type { WalkedStep, WorldDoes } from '../../check/on-servers/walked-path.js'
+import type { WalkedStep, WorldDoes } from '../../simulate/on-servers/walked-path.js'
 
 export type Election = Extract<WorldDoes, { readonly do: 'elect' | 'join' }>
 

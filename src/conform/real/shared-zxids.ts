@@ -3,10 +3,10 @@
  * last write up to it.
  */
 import type { Packet, Txn } from '../../../spec/broadcast/broadcast-types.js'
-import { readLeaderMessage } from '../../wire/peer/leader-message-bytes.js'
-import { readLearnerMessage } from '../../wire/peer/learner-message-bytes.js'
-import type { QuorumMessage } from '../../wire/peer/quorum-message.js'
-import { PacketType, type QuorumPacket } from '../../wire/peer/quorum-packet.js'
+import { readLeaderMessage } from '../../core/wire/peer/leader-message-bytes.js'
+import { readLearnerMessage } from '../../core/wire/peer/learner-message-bytes.js'
+import type { QuorumMessage } from '../../core/wire/peer/quorum-message.js'
+import { PacketType, type QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
 
 /** The number and zxid of a write of the scenario. */
 export interface Write {

@@ -1,7 +1,7 @@
 /** Checks whether two servers led in the same epoch, from their packets to learners (BROADCAST-70). */
-import type { BrokenRule } from '../../check/on-servers/follow-path.js'
-import { epochOf } from '../../tree/zxid.js'
-import { PacketType, type QuorumPacket } from '../../wire/peer/quorum-packet.js'
+import type { BrokenRule } from '../../simulate/on-servers/follow-path.js'
+import { epochOf } from '../../core/tree/zxid.js'
+import { PacketType, type QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
 
 /** All packets between the servers of an ensemble, the oldest first. */
 interface PassedPackets {

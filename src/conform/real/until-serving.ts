@@ -1,9 +1,9 @@
 /** Waits until all reachable servers of an ensemble serve, and restarts those that have ended. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { BrokenRule } from '../../check/on-servers/follow-path.js'
-import type { ServerStatus } from '../../runtime/four-letter-words.js'
-import type { ProxiedEnsemble } from '../../runtime/proxied-ensemble.js'
-import { epochOf } from '../../tree/zxid.js'
+import type { BrokenRule } from '../../simulate/on-servers/follow-path.js'
+import type { ServerStatus } from '../../base/io/four-letter-words.js'
+import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
+import { epochOf } from '../../core/tree/zxid.js'
 
 /** Milliseconds in which processes start, on a machine that is busy with them. */
 const starting = 120_000

@@ -3,9 +3,9 @@
  * elect a leader before the rest is back.
  */
 import { isQuorum } from '../../../spec/broadcast/ensemble-quorums.js'
-import type { BrokenRule } from '../../check/on-servers/follow-path.js'
-import type { WalkedStep } from '../../check/on-servers/walked-path.js'
-import type { ProxiedEnsemble } from '../../runtime/proxied-ensemble.js'
+import type { BrokenRule } from '../../simulate/on-servers/follow-path.js'
+import type { WalkedStep } from '../../simulate/on-servers/walked-path.js'
+import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
 import { untilServing } from './until-serving.js'
 import type { Writers } from './writers.js'
 

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { openAcl } from '../../../spec/vocabulary/index.js'
 import type { Client } from '../../client/recording-client.js'
-import { connectClient } from '../../runtime/client-socket.js'
+import { connectClient } from '../../client/io/client-socket.js'
 import { withLimit } from '../suite/with-limit.js'
 
 /** Milliseconds: longer than any scenario. */

@@ -11,11 +11,11 @@ import {
 import type { Asked, ConnectionId, ServiceOutput } from '../../../spec/service/service-events.js'
 import type { Client } from '../../client/recording-client.js'
 import { type ClientEvent, UnreadableAnswer } from '../../client/recorded-events.js'
-import { malformedFrame } from '../../scenario/malformed-frame.js'
-import { formatHex } from '../../tree/zxid.js'
+import { malformedFrame } from '../../compare/scenario/malformed-frame.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import { explainSilence } from './ask-within.js'
-import { DeviationError } from './deviation.js'
-import { stillOpen } from './still-open.js'
+import { DeviationError } from './judge/deviation.js'
+import { stillOpen } from './judge/still-open.js'
 import { inTime } from './with-limit.js'
 
 /** A sent request with its xid and its reply, which is undefined if the connection ended without one. */

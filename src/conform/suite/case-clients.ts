@@ -5,9 +5,9 @@ import { passwordOf } from '../../../spec/session/password.js'
 import type { Client } from '../../client/recording-client.js'
 import type { ConnectTo } from './case.js'
 import { CaseClient, isProbeXid } from './case-client.js'
-import { DeviationError } from './deviation.js'
-import type { SessionIds } from './session-ids.js'
-import type { ParallelSpec } from './parallel-spec.js'
+import { DeviationError } from './judge/deviation.js'
+import type { SessionIds } from './judge/session-ids.js'
+import type { ParallelSpec } from './judge/parallel-spec.js'
 import { withLimit } from './with-limit.js'
 
 export interface CaseClientsOptions {

@@ -1,5 +1,5 @@
 /**
- * Parses files of conformance cases. A case is a heading, `# RULE-1, RULE-2: what it tests`, and lines of `src/scenario/scenario-command.ts`:
+ * Parses files of conformance cases. A case is a heading, `# RULE-1, RULE-2: what it tests`, and lines of `src/compare/scenario/scenario-command.ts`:
  *
  *     # TREE-34: a delete of another version fails
  *     source: link to the bug report, if there is one
@@ -24,9 +24,9 @@
  *   data and the Stat of `/x` are undefined afterwards.
  * - `destructive: why` below the heading marks a case that may stop a target or damage its data.
  */
-import { CommandError, parseCommand } from '../../scenario/scenario-command.js'
+import { CommandError, parseCommand } from '../../compare/scenario/scenario-command.js'
 import type { Case, CaseCommand, Step } from './case.js'
-import { serverActions } from './server-control.js'
+import { serverActions } from './target/server-control.js'
 
 /** An unreadable file of cases, with the line and the reason. */
 export class CaseFileError extends Error {

@@ -1,5 +1,5 @@
 /** Groups failed cases by cause, because one mistake can fail hundreds. */
-import { type Deviation, notReached } from './deviation.js'
+import { type Deviation, notReached } from './judge/deviation.js'
 import type { Result } from './result.js'
 import { waiverOf, type Waivers } from './verdict.js'
 

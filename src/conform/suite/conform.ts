@@ -3,21 +3,21 @@
  * @module
  */
 import type { Case } from './case.js'
-import { readCases } from './read-cases.js'
+import { readCases } from './io/read-cases.js'
 import { runSuite, type SuiteOptions, type SuiteRun } from './run-suite.js'
-import type { Address } from './target.js'
+import type { Address } from './target/target.js'
 import { type Verdict, verdictOf, type Waivers } from './verdict.js'
 
 export type { Case } from './case.js'
-export type { Deviation } from './deviation.js'
-export type { Release } from './releases.js'
-export type { ServerAction as Deed, ServerControl } from './server-control.js'
+export type { Deviation } from './judge/deviation.js'
+export type { Release } from './target/releases.js'
+export type { ServerAction as Deed, ServerControl } from './target/server-control.js'
 export type { Result } from './result.js'
-export type { Address, Feature, Target } from './target.js'
+export type { Address, Feature, Target } from './target/target.js'
 export type { SuiteOptions, SuiteRun } from './run-suite.js'
 export type { Verdict, Waivers } from './verdict.js'
 export { parseCases } from './case-file.js'
-export { readCases } from './read-cases.js'
+export { readCases } from './io/read-cases.js'
 export { UnusableTarget } from './suite-root.js'
 export { Interrupted } from './visit-target.js'
 

@@ -1,7 +1,7 @@
 /** The cases for a server in development: a handshake, then creating, reading, changing and deleting znodes. */
 import { type Case, serversOf } from './case.js'
-import { featuresOf } from './features-of.js'
-import type { Feature } from './target.js'
+import { featuresOf } from './target/features-of.js'
+import type { Feature } from './target/target.js'
 
 const core: ReadonlySet<Feature> = new Set([
   ...(['create', 'delete', 'exists', 'getData', 'setData', 'getChildren', 'ping'] as const),

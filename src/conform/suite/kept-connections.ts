@@ -1,7 +1,7 @@
 /** WIRE-18: measures how many connections a target accepts from this machine (`maxClientCnxns`). */
-import type { SessionIds } from './session-ids.js'
+import type { SessionIds } from './judge/session-ids.js'
 import { connect, disconnect } from './suite-sessions.js'
-import type { Address } from './target.js'
+import type { Address } from './target/target.js'
 
 /** The limit if `maxClientCnxns` is known, without the suite's own connection. */
 export const availableConnections = (most: number): number => (most === 0 ? Infinity : Math.max(1, most - 1))

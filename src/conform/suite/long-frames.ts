@@ -1,8 +1,8 @@
 /** WIRE-16: tests whether a target accepts longer frames than the default (`jute.maxbuffer`). */
-import { exchange } from '../../runtime/exchange.js'
-import { defaultMaxBuffer } from '../../wire/index.js'
+import { exchange } from '../io/exchange.js'
+import { defaultMaxBuffer } from '../../core/wire/index.js'
 import { hello, int } from './bytes/by-hand.js'
-import type { Address } from './target.js'
+import type { Address } from './target/target.js'
 
 /** A valid `ping` that is one byte longer than the default limit. */
 export async function acceptsLongFrames(address: Address, patience: number): Promise<boolean> {

@@ -2,13 +2,13 @@
  * Runs random programs of several clients as cases. fast-check shortens those that fail, and the result can be pasted into a file of cases.
  */
 import fc from 'fast-check'
-import { parseRequest } from '../../scenario/scenario-command.js'
+import { parseRequest } from '../../compare/scenario/scenario-command.js'
 import type { Case } from './case.js'
 import { parseCases } from './case-file.js'
-import { featuresOfRequest } from './features-of.js'
+import { featuresOfRequest } from './target/features-of.js'
 import { request } from './random-requests.js'
 import type { Result } from './result.js'
-import type { Target } from './target.js'
+import type { Target } from './target/target.js'
 import type { Waivers } from './verdict.js'
 import type { Visit } from './visit-target.js'
 

@@ -1,6 +1,6 @@
 /** The result of a case. */
 import type { Case } from './case.js'
-import type { Deviation } from './deviation.js'
+import type { Deviation } from './judge/deviation.js'
 
 export interface Result {
   readonly case: Case

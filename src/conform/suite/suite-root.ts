@@ -15,12 +15,12 @@ import {
 import { parentOf } from '../../../spec/tree/paths.js'
 import type { Znode } from '../../../spec/tree/tree-types.js'
 import type { Client } from '../../client/recording-client.js'
-import { formatError } from '../traces/format-event.js'
+import { formatError } from '../../compare/traces/format-event.js'
 import { askWithin, missingOperation } from './ask-within.js'
 import { quotas } from './case-paths.js'
-import type { InitialState } from './parallel-spec.js'
-import type { ReadZnode, Subtree } from './read-subtree.js'
-import type { Feature, Target } from './target.js'
+import type { InitialState } from './judge/parallel-spec.js'
+import type { ReadZnode, Subtree } from './judge/read-subtree.js'
+import type { Feature, Target } from './target/target.js'
 
 /** A target that refuses what every case needs, so that no rule can be tested. */
 export class UnusableTarget extends Error {

@@ -1,6 +1,6 @@
 /** Whether a target is conformant: violations of MUST rules count, deviations from SHOULD rules don't. */
-import type { Level } from '../../rules/spec-page.js'
-import { rules } from '../../rules/read-rules.js'
+import type { Level } from '../../base/rules/spec-page.js'
+import { rules } from '../../base/io/read-rules.js'
 import type { Result } from './result.js'
 
 /** `incomplete`: nothing is broken, and nothing was tried either. */

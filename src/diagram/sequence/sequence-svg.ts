@@ -1,7 +1,7 @@
 /** A sequence diagram as SVG: time goes down, and messages go from the sending step to the receiving one. */
 import { escape, num } from '../svg.js'
 import { type Line, textWidth, wrapText } from '../text-width.js'
-import { formatChange } from '../../text/changed-part.js'
+import { formatChange } from '../../base/text/changed-part.js'
 import { type Label, labelHeight, labelsOf, levelsOf, partOf } from './sequence-labels.js'
 import {
   downTimes,

@@ -1,6 +1,6 @@
 /** A sequence diagram for the terminal: lifelines, a row for each step, arrows where messages arrive, and the steps' text beside them. */
-import { padTo, wholeOrFirst, wrapWords } from '../../text/wrap-lines.js'
-import type { Look } from '../../text/colors.js'
+import { padTo, wholeOrFirst, wrapWords } from '../../base/text/wrap-lines.js'
+import type { Look } from '../../base/text/colors.js'
 import { downTimes, type Sequence, type SequenceMessage, type SequenceStep } from './sequence.js'
 
 /** The characters of a row with their kinds, so that colours are added last and don't count as width. */

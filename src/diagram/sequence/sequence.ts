@@ -3,7 +3,7 @@
  * The text, Mermaid and SVG diagrams are drawn from it.
  */
 
-import type { Changed } from '../../text/changed-part.js'
+import type { Changed } from '../../base/text/changed-part.js'
 
 export interface Sequence {
   readonly lifelines: readonly string[]

@@ -1,7 +1,7 @@
 /** Reads transactions again, from the places that the scan has found. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
-import { LogReader } from '../../storage/log-reader.js'
-import type { Transaction } from '../../tree/txn.js'
+import { LogReader } from '../../server/storage/log/log-reader.js'
+import type { Transaction } from '../../core/tree/txn.js'
 import { contains, earlier, type Range } from '../ranges.js'
 import type { Run } from './scan-server.js'
 import type { Reading } from './server-files.js'

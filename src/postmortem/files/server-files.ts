@@ -1,6 +1,6 @@
 /** The files that one server has left, and how they are read. Nothing here writes. */
-import type { Compression } from '../../platform/compression.js'
-import type { Disk } from '../../storage/disk.js'
+import type { Compression } from '../../base/platform/compression.js'
+import type { Disk } from '../../server/storage/disk.js'
 import type { ServerLog } from '../server-logs/server-log.js'
 
 export interface ServerFiles {

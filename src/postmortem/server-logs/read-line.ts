@@ -1,5 +1,5 @@
 /** Reads the lines of Apache's logs from 3.4 on, of zoospec's, and of both audit logs. */
-import { epochOf } from '../../tree/zxid.js'
+import { epochOf } from '../../core/tree/zxid.js'
 import type { Happening, ServerLog, SyncWay } from './server-log.js'
 
 type Pattern = readonly [RegExp, (found: readonly string[]) => Happening]

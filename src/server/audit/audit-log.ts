@@ -1,9 +1,9 @@
 /** Logs who changed what (`audit.enable`), with Apache's text, by a logger of its own. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
-import type { Access } from '../../acl/access.js'
-import type { Logger } from '../../platform/logger.js'
-import { formatHex } from '../../tree/zxid.js'
-import type { Outcome } from '../outcome.js'
+import type { Access } from '../../core/acl/access.js'
+import type { Logger } from '../../base/platform/logger.js'
+import { formatHex } from '../../core/tree/zxid.js'
+import type { Outcome } from '../requests/outcome.js'
 import type { Pending } from '../pipeline/session-order.js'
 import { type AuditRecord, formatRecord } from './audit-record.js'
 import { auditedRequest } from './audited-request.js'

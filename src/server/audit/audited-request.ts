@@ -7,8 +7,8 @@ import {
   Perms,
   type Request,
 } from '../../../spec/vocabulary/index.js'
-import { configPath } from '../../tree/paths.js'
-import type { Outcome } from '../outcome.js'
+import { configPath } from '../../core/tree/paths.js'
+import type { Outcome } from '../requests/outcome.js'
 import type { AuditRecord } from './audit-record.js'
 
 type Audited = Pick<AuditRecord, 'operation' | 'znode' | 'znode_type' | 'acl' | 'result'>

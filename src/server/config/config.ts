@@ -1,7 +1,7 @@
 /** All settings of a server, by the tables of their keys. */
-import { memberSettings } from './member-settings.js'
-import { serverSettings } from './server-settings.js'
-import type { Setting } from './setting.js'
+import { memberSettings } from './settings/member-settings.js'
+import { serverSettings } from './settings/server-settings.js'
+import type { Setting } from './settings/setting.js'
 
 const settings = { ...serverSettings, ...memberSettings }
 

@@ -1,5 +1,5 @@
 /** The ensemble that a `zoo.cfg` describes: its members and quorums. */
-import { QuorumVerifier } from '../../quorum/quorum-verifier.js'
+import { QuorumVerifier } from '../../core/quorum/quorum-verifier.js'
 import { type Member, memberText } from './members.js'
 
 export interface EnsembleConfig {

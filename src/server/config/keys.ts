@@ -1,8 +1,8 @@
 /** The keys of `zoo.cfg`, for the parser, its errors and `docs/configuration.md`. */
 import type { ServerConfig } from './config.js'
-import { memberSettings } from './member-settings.js'
-import { serverSettings } from './server-settings.js'
-import type { DescribedKey } from './setting.js'
+import { memberSettings } from './settings/member-settings.js'
+import { serverSettings } from './settings/server-settings.js'
+import type { DescribedKey } from './settings/setting.js'
 
 /** A key that zoospec offers. */
 export interface OfferedKey extends DescribedKey {

@@ -1,5 +1,5 @@
 /** Detects mistyped keys in a `zoo.cfg`. Apache takes them for system properties, and starts without the setting. */
-import { closest } from '../../text/nearest-name.js'
+import { closest } from '../../base/text/nearest-name.js'
 import { memberKeys, offeredKeys } from './keys.js'
 import { knownKeys } from './known-keys.js'
 import { refusedKeys } from './refused-keys.js'

@@ -3,7 +3,7 @@
  * WIRE-90). Carries the handshake rules of `spec/session` and `spec/wire`.
  */
 import { setup } from 'xstate'
-import { hostMethodsOf } from '../../machine/methods-of.js'
+import { hostMethodsOf } from '../../core/machine/methods-of.js'
 
 /** The guards and actions of the machine, for any of a server's connections. */
 export interface ConnectionHost<Connection> {

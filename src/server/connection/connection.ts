@@ -1,10 +1,10 @@
 /** A client's connection: its state, session and output. */
-import { Credentials } from '../../acl/credentials.js'
+import { Credentials } from '../../core/acl/credentials.js'
 import type { ConnectRequest, Id, SessionId, Zxid } from '../../../spec/vocabulary/index.js'
-import { compile } from '../../machine/compile.js'
-import { formatHex } from '../../tree/zxid.js'
+import { compile } from '../../core/machine/compile.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import type { ConnectionNumber, Transport } from '../effects.js'
-import type { FrameSplitter, JuteWriter } from '../../wire/index.js'
+import type { FrameSplitter, JuteWriter } from '../../core/wire/index.js'
 import { Latency } from '../stats.js'
 import {
   type ConnectionEvent,

@@ -1,7 +1,7 @@
 /** Warns that this server can't follow its leader, because it has accepted a later epoch (BROADCAST-26, RESTORATION-46). */
-import type { Clock } from '../../platform/clock.js'
-import type { Logger } from '../../platform/logger.js'
-import { epochOf, formatHex } from '../../tree/zxid.js'
+import type { Clock } from '../../base/platform/clock.js'
+import type { Logger } from '../../base/platform/logger.js'
+import { epochOf, formatHex } from '../../core/tree/zxid.js'
 import type { ServerConfig } from '../config/config.js'
 import { RepeatLimit } from '../repeat-limit.js'
 import type { MemberData } from './member-data.js'

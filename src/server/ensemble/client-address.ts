@@ -1,6 +1,6 @@
 /** Where clients connect to a member, by plain text or by TLS. The port moves when the active configuration has another address for it. */
-import { addressText, reasonOf } from '../../platform/connect-first.js'
-import type { Logger } from '../../platform/logger.js'
+import { addressText, reasonOf } from '../../base/platform/connect-first.js'
+import type { Logger } from '../../base/platform/logger.js'
 import { clientText, type ClientAddress as Configured, isEverywhere, type Member } from '../config/members.js'
 import type { ServerConfig } from '../config/config.js'
 import type { Listener, PortKind } from '../outside.js'

@@ -2,8 +2,8 @@
  * The ensemble's configuration as one server knows it (BROADCAST-100 to 105): the active one, and the one that a leader has
  * proposed since.
  */
-import type { Logger } from '../../platform/logger.js'
-import { StorageError } from '../../storage/errors.js'
+import type { Logger } from '../../base/platform/logger.js'
+import { StorageError } from '../storage/errors.js'
 import { ConfigError } from '../config/config-error.js'
 import { readConfigText } from '../config/dynamic-config.js'
 import { configText, type EnsembleConfig, hasSameVotes } from '../config/ensemble-config.js'

@@ -1,8 +1,8 @@
 /** A member's election port. It moves when the ensemble's configuration has another address for this member. */
-import type { ElectionConnections } from '../../election/election-connections.js'
-import { type Clock, pause } from '../../platform/clock.js'
-import type { Logger } from '../../platform/logger.js'
-import type { PeerNetwork } from '../../platform/peer-network.js'
+import type { ElectionConnections } from '../../core/election/election-connections.js'
+import { type Clock, pause } from '../../base/platform/clock.js'
+import type { Logger } from '../../base/platform/logger.js'
+import type { PeerNetwork } from '../../base/platform/peer-network.js'
 import { ConfigError } from '../config/config-error.js'
 import { type Member, memberText } from '../config/members.js'
 import { openPorts } from './own-ports.js'

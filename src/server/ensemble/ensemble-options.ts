@@ -1,6 +1,6 @@
 /** The settings and the environment of a member of an ensemble. */
-import type { Logger } from '../../platform/logger.js'
-import type { PeerNetwork } from '../../platform/peer-network.js'
+import type { Logger } from '../../base/platform/logger.js'
+import type { PeerNetwork } from '../../base/platform/peer-network.js'
 import type { ServerConfig } from '../config/config.js'
 import type { Outside } from '../outside.js'
 import type { Configuration } from './configuration.js'

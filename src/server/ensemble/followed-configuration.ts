@@ -1,6 +1,6 @@
 /** What follows a member's configuration while it runs: its elections, `/zookeeper/config` and its client port. */
-import type { DataTree } from '../../tree/data-tree.js'
-import { configPath } from '../../tree/paths.js'
+import type { DataTree } from '../../core/tree/data-tree.js'
+import { configPath } from '../../core/tree/paths.js'
 import type { ClientPorts } from '../client-ports.js'
 import { ClientAddress } from './client-address.js'
 import type { EnsembleOptions, EnsembleOutside } from './ensemble-options.js'

@@ -1,8 +1,8 @@
 /** A leader's part in changes of the ensemble's configuration, and whether it can lead by the new one. */
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
-import type { Leader } from '../../broadcast/leader.js'
-import { StorageError } from '../../storage/errors.js'
-import { makeZxid } from '../../tree/zxid.js'
+import type { Leader } from '../../core/broadcast/leader.js'
+import { StorageError } from '../storage/errors.js'
+import { makeZxid } from '../../core/tree/zxid.js'
 import { configText, type EnsembleConfig, verifierOf } from '../config/ensemble-config.js'
 import type { Reconfiguration } from '../replication/reconfiguration.js'
 import type { Configuration } from './configuration.js'

@@ -1,7 +1,7 @@
 /** What a leader measures: its learners, the sizes of its proposals, and how soon servers acknowledge them. */
-import type { Leader } from '../../broadcast/leader.js'
-import type { Choice } from '../../broadcast/synchronize.js'
-import type { Transaction } from '../../tree/txn.js'
+import type { Leader } from '../../core/broadcast/leader.js'
+import type { Choice } from '../../core/broadcast/synchronize.js'
+import type { Transaction } from '../../core/tree/txn.js'
 import { AckSample } from '../metrics/ack-sample.js'
 import { type Family, gauge } from '../metrics/family.js'
 import { Sizes } from '../stats.js'

@@ -1,6 +1,6 @@
 /** A member's search for a leader: when it begins, with which vote, and how long it takes. */
-import { type Cancel, pause } from '../../platform/clock.js'
-import { formatHex } from '../../tree/zxid.js'
+import { type Cancel, pause } from '../../base/platform/clock.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import type { Availability } from '../metrics/availability.js'
 import type { ElectionService, EnsembleOptions, EnsembleOutside } from './ensemble-options.js'
 import { AheadOfLeader } from './ahead-of-leader.js'

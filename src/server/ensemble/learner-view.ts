@@ -1,7 +1,7 @@
 /** A learner as its leader shows it, with the counters of its connection. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
-import type { Link } from '../../platform/peer-network.js'
-import type { LeaderMessage, LearnerMessage } from '../../wire/peer/quorum-message.js'
+import type { Link } from '../../base/platform/peer-network.js'
+import type { LeaderMessage, LearnerMessage } from '../../core/wire/peer/quorum-message.js'
 
 export interface LearnerView {
   readonly sid: bigint

@@ -3,12 +3,12 @@
  * others take them over. What it reports then is that of spec/restoration.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
-import type { DataTree } from '../../tree/data-tree.js'
-import { sorted } from '../../storage/names.js'
-import { epochOf, formatHex, lastCounter, lastEpoch, makeZxid } from '../../tree/zxid.js'
-import type { Clock } from '../../platform/clock.js'
-import { BackupError } from '../backup.js'
-import type { BackupHost } from '../backup-service.js'
+import type { DataTree } from '../../core/tree/data-tree.js'
+import { sorted } from '../storage/names.js'
+import { epochOf, formatHex, lastCounter, lastEpoch, makeZxid } from '../../core/tree/zxid.js'
+import type { Clock } from '../../base/platform/clock.js'
+import { BackupError } from '../backup/backup.js'
+import type { BackupHost } from '../backup/backup-service.js'
 import type { ServerConfig } from '../config/config.js'
 import type { MemberData } from './member-data.js'
 import type { Role } from './role.js'

@@ -1,7 +1,7 @@
 /** Serves a member's clients: by the core of its role, by one that only reads, or by none while there is no leader. */
-import type { SessionIds } from '../../session/session-ids.js'
-import type { Tracer } from '../../trace/trace-event.js'
-import { makeZxid } from '../../tree/zxid.js'
+import type { SessionIds } from '../../core/session/session-ids.js'
+import type { Tracer } from '../trace/trace-event.js'
+import { makeZxid } from '../../core/tree/zxid.js'
 import { type ClientPorts, openClientPorts, openPortsOf } from '../client-ports.js'
 import type { ServerCore } from '../core.js'
 import type { Availability } from '../metrics/availability.js'

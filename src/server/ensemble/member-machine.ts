@@ -1,6 +1,6 @@
 /** The state machine of a member of an ensemble: it looks for a leader, leads or learns, and looks again. */
 import { setup } from 'xstate'
-import { methodsOf } from '../../machine/methods-of.js'
+import { methodsOf } from '../../core/machine/methods-of.js'
 
 /** The guards and actions of the machine. */
 export interface MemberContext {

@@ -1,8 +1,8 @@
 /** What a member's roles need from the ensemble's configuration. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
-import type { Quorums } from '../../broadcast/quorums.js'
-import { ofOneLine } from '../../election/known-addresses.js'
-import type { QuorumVerifier } from '../../quorum/quorum-verifier.js'
+import type { Quorums } from '../../core/broadcast/quorums.js'
+import { ofOneLine } from '../../core/election/known-addresses.js'
+import type { QuorumVerifier } from '../../core/quorum/quorum-verifier.js'
 import { configText, type EnsembleConfig, verifierOf } from '../config/ensemble-config.js'
 import { memberText } from '../config/members.js'
 import type { Configuration } from './configuration.js'

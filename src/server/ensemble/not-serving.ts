@@ -1,9 +1,9 @@
 /** Handles clients of a member without a leader: answers four-letter words. Other connections wait a moment for the next leader, or are closed. */
-import type { Logger } from '../../platform/logger.js'
+import type { Logger } from '../../base/platform/logger.js'
 import type { ServerConfig } from '../config/config.js'
 import type { ConnectionNumber } from '../effects.js'
 import { isAllowed, notAllowed, wordOf } from '../four-letter/commands.js'
-import { strangerIn } from '../../wire/foreign-protocol.js'
+import { strangerIn } from '../../core/wire/foreign-protocol.js'
 import type { Inbound, Listener, Secured } from '../outside.js'
 import { kindOf, RepeatLimit } from '../repeat-limit.js'
 

@@ -1,7 +1,13 @@
 /** Opens a member's quorum or election port on each of its addresses. */
-import { addressText, reasonOf } from '../../platform/connect-first.js'
-import type { Logger } from '../../platform/logger.js'
-import type { Link, LinkListener, PeerAddress, PeerNetwork, PeerPort } from '../../platform/peer-network.js'
+import { addressText, reasonOf } from '../../base/platform/connect-first.js'
+import type { Logger } from '../../base/platform/logger.js'
+import type {
+  Link,
+  LinkListener,
+  PeerAddress,
+  PeerNetwork,
+  PeerPort,
+} from '../../base/platform/peer-network.js'
 import { ConfigError } from '../config/config-error.js'
 
 export interface OwnPorts {

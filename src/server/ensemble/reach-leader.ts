@@ -1,13 +1,13 @@
 /** Connects a learner to the elected leader, which may not listen yet. */
-import { type Clock, pause } from '../../platform/clock.js'
-import { addressText, reasonOf, ignoreEvents } from '../../platform/connect-first.js'
+import { type Clock, pause } from '../../base/platform/clock.js'
+import { addressText, reasonOf, ignoreEvents } from '../../base/platform/connect-first.js'
 import {
   type Link,
   type LinkListener,
   type PeerAddress,
   type PeerNetwork,
   PeerRefusal,
-} from '../../platform/peer-network.js'
+} from '../../base/platform/peer-network.js'
 
 /**
  * Milliseconds between two attempts. The leader decides at about the same time as this server, and clients wait for both

@@ -1,10 +1,10 @@
 /** The interface that leader and learner services share. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
-import type { Leaving } from '../../broadcast/leaving.js'
-import type { Quorums } from '../../broadcast/quorums.js'
-import type { Clock } from '../../platform/clock.js'
-import type { Logger } from '../../platform/logger.js'
-import type { Transaction } from '../../tree/txn.js'
+import type { Leaving } from '../../core/broadcast/leaving.js'
+import type { Quorums } from '../../core/broadcast/quorums.js'
+import type { Clock } from '../../base/platform/clock.js'
+import type { Logger } from '../../base/platform/logger.js'
+import type { Transaction } from '../../core/tree/txn.js'
 import type { ServerConfig } from '../config/config.js'
 import type { ServerCore } from '../core.js'
 import type { Family } from '../metrics/family.js'
@@ -17,7 +17,7 @@ import type { Configuration } from './configuration.js'
 import type { LearnerView } from './learner-view.js'
 import type { MemberData } from './member-data.js'
 import type { MemberTrace } from './member-trace.js'
-import type { PeerAddress, PeerNetwork } from '../../platform/peer-network.js'
+import type { PeerAddress, PeerNetwork } from '../../base/platform/peer-network.js'
 
 /** The ensemble as a role needs it. */
 export interface Membership {

@@ -1,7 +1,7 @@
 /** The four-letter words. The output has the fields and the format of Apache 3.8, for tools that parse it. */
 import type { Inspection } from './inspection.js'
 import type { ServerConfig } from '../config/config.js'
-import { formatHex } from '../../tree/zxid.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import { describeConnection, describeServer, javaDate, readOnlyMode } from './format-answer.js'
 
 /** How a word is answered; `argument` is the 8 bytes that follow `stmk`. */

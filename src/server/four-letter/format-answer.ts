@@ -1,5 +1,5 @@
 /** Formats the answers to four-letter words as Apache does. */
-import { formatHex } from '../../tree/zxid.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import type { ConnectionView, Inspection } from './inspection.js'
 
 /** The mode of a server without a quorum that serves reads. */

@@ -1,6 +1,6 @@
 /** The data that four-letter words can read from a server. */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
-import type { ZxidDigest } from '../../tree/digest/tree-digest.js'
+import type { ZxidDigest } from '../../core/tree/digest/tree-digest.js'
 import type { Family } from '../metrics/family.js'
 
 /** A connection in the answers to `stat` and `cons`. Times and latencies in milliseconds. */

@@ -1,6 +1,6 @@
 /** Follows one proposal a second to each server's acknowledgement, which shows who slows an ensemble down. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
-import type { TxnHeader } from '../../tree/txn.js'
+import type { TxnHeader } from '../../core/tree/txn.js'
 
 /** Milliseconds between two samples. */
 const interval = 1000

@@ -1,6 +1,6 @@
 /** Metrics that are read from the state of a serving server. */
-import type { SessionTracker } from '../../session/session-tracker.js'
-import type { DataTree } from '../../tree/data-tree.js'
+import type { SessionTracker } from '../../core/session/session-tracker.js'
+import type { DataTree } from '../../core/tree/data-tree.js'
 import type { ServerCore } from '../core.js'
 import type { Database } from '../database.js'
 import type { ProcessInfo } from '../outside.js'

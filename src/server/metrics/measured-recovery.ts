@@ -1,6 +1,6 @@
 /** Loads a data directory and measures how long that takes. */
-import type { Clock } from '../../platform/clock.js'
-import { recover, type Recovered, type RecoveryOptions } from '../../storage/recovery.js'
+import type { Clock } from '../../base/platform/clock.js'
+import { recover, type Recovered, type RecoveryOptions } from '../storage/recovery.js'
 import type { DiskMetrics } from './disk-metrics.js'
 
 export function measuredRecovery(

@@ -1,6 +1,6 @@
 /** Measures and logs how late the event loop is (`jvm.pause.monitor`): all requests waited for as long. */
-import type { Clock } from '../../platform/clock.js'
-import type { Logger } from '../../platform/logger.js'
+import type { Clock } from '../../base/platform/clock.js'
+import type { Logger } from '../../base/platform/logger.js'
 import type { ServerConfig } from '../config/config.js'
 import type { Summary } from './summary.js'
 

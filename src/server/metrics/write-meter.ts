@@ -1,6 +1,6 @@
 /** Measures each transaction that is applied to the tree, and the watches that it fires. */
 import { EventType } from '../../../spec/vocabulary/index.js'
-import type { MultiTxnPart, Transaction, Txn } from '../../tree/txn.js'
+import type { MultiTxnPart, Transaction, Txn } from '../../core/tree/txn.js'
 import type { ClientMetrics } from './client-metrics.js'
 import { NamespaceSizes } from './namespace-sizes.js'
 import type { Summary } from './summary.js'

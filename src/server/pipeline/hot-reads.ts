@@ -3,9 +3,9 @@
  * `Database.read`.
  */
 import { ErrorCode, OpCode, Perms, type Id } from '../../../spec/vocabulary/index.js'
-import type { Znode } from '../../tree/znode.js'
-import type { JuteReader, JuteWriter } from '../../wire/index.js'
-import { writeDataOf, writeStatOf } from '../../wire/znode-bytes.js'
+import type { Znode } from '../../core/tree/znode.js'
+import type { JuteReader, JuteWriter } from '../../core/wire/index.js'
+import { writeDataOf, writeStatOf } from '../../core/wire/znode-bytes.js'
 import type { ConnectionNumber } from '../effects.js'
 import type { Database } from '../database.js'
 

@@ -3,7 +3,7 @@
  * writes of their session.
  */
 import type { Reply } from '../../../spec/vocabulary/index.js'
-import type { Transaction } from '../../tree/txn.js'
+import type { Transaction } from '../../core/tree/txn.js'
 import type { Connection } from '../connection/connection.js'
 import type { Write } from './write.js'
 

@@ -1,10 +1,16 @@
 /** Parses requests that a learner forwards for its clients. */
 import type { Request, SessionId } from '../../../spec/vocabulary/index.js'
-import { JuteReader, MarshallingError, NullPathError, readRequest, requestNames } from '../../wire/index.js'
-import type { LearnerMessage } from '../../wire/peer/quorum-message.js'
-import { malformedOutcome, type MalformedOutcome } from '../malformed.js'
+import {
+  JuteReader,
+  MarshallingError,
+  NullPathError,
+  readRequest,
+  requestNames,
+} from '../../core/wire/index.js'
+import type { LearnerMessage } from '../../core/wire/peer/quorum-message.js'
+import { malformedOutcome, type MalformedOutcome } from '../requests/malformed.js'
 import type { Write } from '../pipeline/write.js'
-import { Kind, kindOf } from '../request-kinds.js'
+import { Kind, kindOf } from '../requests/request-kinds.js'
 
 type Forwarded = Extract<LearnerMessage, { type: 'REQUEST' }>
 

@@ -3,15 +3,15 @@
  * BROADCAST-51).
  */
 import { OpCode, type SessionId, type Zxid } from '../../../spec/vocabulary/index.js'
-import type { WriteRequest } from '../../tree/prepare.js'
-import type { Transaction } from '../../tree/txn.js'
-import type { LearnerMessage } from '../../wire/peer/quorum-message.js'
+import type { WriteRequest } from '../../core/tree/prepare.js'
+import type { Transaction } from '../../core/tree/txn.js'
+import type { LearnerMessage } from '../../core/wire/peer/quorum-message.js'
 import type { Client, Pending } from '../pipeline/session-order.js'
 import { forwardedSession, forwardedWrite } from './forwarded-request.js'
 import { Proposer, type ProposerParts } from './proposer.js'
 import type { Committed, Decision, Origin, OwnOrigin, Replication } from './replication.js'
 
-/** The leader's functions for the replication (`src/broadcast`). */
+/** The leader's functions for the replication (`src/core/broadcast`). */
 export interface Proposing {
   /** Proposes the result of `build`, which is not called if there is no next zxid or this server no longer leads. */
   propose(build: (zxid: Zxid) => Transaction): void

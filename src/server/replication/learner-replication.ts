@@ -3,8 +3,8 @@
  * transactions.
  */
 import { OpCode, type SessionId } from '../../../spec/vocabulary/index.js'
-import type { Forwarded } from '../../broadcast/learner-event.js'
-import type { Transaction } from '../../tree/txn.js'
+import type { Forwarded } from '../../core/broadcast/learner-event.js'
+import type { Transaction } from '../../core/tree/txn.js'
 import type { Client, Pending } from '../pipeline/session-order.js'
 import { sessionRecord } from './forwarded-request.js'
 import type { Committed, Decision, Origin, OwnOrigin, Replication } from './replication.js'

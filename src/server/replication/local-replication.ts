@@ -3,8 +3,8 @@
  * the next one.
  */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
-import type { WriteRequest } from '../../tree/prepare.js'
-import type { Transaction } from '../../tree/txn.js'
+import type { WriteRequest } from '../../core/tree/prepare.js'
+import type { Transaction } from '../../core/tree/txn.js'
 import type { Journal } from '../effects.js'
 import type { Client, Pending } from '../pipeline/session-order.js'
 import { Proposer, type ProposerParts } from './proposer.js'

@@ -1,9 +1,9 @@
 /** Creates the transactions of writes, on the server that orders them. */
 import { ErrorCode, OpCode, type Request, type SessionId, type Zxid } from '../../../spec/vocabulary/index.js'
-import type { SessionTracker } from '../../session/session-tracker.js'
-import type { Asker } from '../../tree/evaluate-read.js'
-import type { Place, WriteRequest } from '../../tree/prepare.js'
-import type { Transaction, Txn } from '../../tree/txn.js'
+import type { SessionTracker } from '../../core/session/session-tracker.js'
+import type { Asker } from '../../core/tree/evaluate-read.js'
+import type { Place, WriteRequest } from '../../core/tree/prepare.js'
+import type { Transaction, Txn } from '../../core/tree/txn.js'
 import { configText, type EnsembleConfig } from '../config/ensemble-config.js'
 import type { ReconfigRequest } from '../config/next-configuration.js'
 import type { Database } from '../database.js'

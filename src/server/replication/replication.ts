@@ -3,8 +3,8 @@
  * it.
  */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
-import type { WriteRequest } from '../../tree/prepare.js'
-import type { Transaction } from '../../tree/txn.js'
+import type { WriteRequest } from '../../core/tree/prepare.js'
+import type { Transaction } from '../../core/tree/txn.js'
 import type { Client, Pending } from '../pipeline/session-order.js'
 
 /** The reason for a transaction, and the request that waits for it. */

@@ -1,6 +1,6 @@
 /** The client port of a simulated server. */
-import { ignoreEvents } from '../../platform/connect-first.js'
-import type { Link, LinkListener, PeerNetwork, PeerPort } from '../../platform/peer-network.js'
+import { ignoreEvents } from '../../base/platform/connect-first.js'
+import type { Link, LinkListener, PeerNetwork, PeerPort } from '../../base/platform/peer-network.js'
 import type { ConnectionNumber } from '../../server/effects.js'
 import type { Inbound, Listener } from '../../server/outside.js'
 

@@ -1,5 +1,5 @@
 /** A connection of the simulated network, with the bytes in flight. */
-import type { Link, LinkListener } from '../../platform/peer-network.js'
+import type { Link, LinkListener } from '../../base/platform/peer-network.js'
 import type { EventQueue } from './event-queue.js'
 
 /** Bytes that the systems at both ends hold for a program that does not read. */

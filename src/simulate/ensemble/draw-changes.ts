@@ -1,5 +1,5 @@
 /** Draws changes of an ensemble's members. They have a stream of their own, so other faults of a seed stay the same. */
-import { Random } from '../../random/random.js'
+import { Random } from '../../base/random/random.js'
 import type { Fault, Timed } from './fault.js'
 
 export interface Members {

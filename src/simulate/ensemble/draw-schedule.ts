@@ -1,5 +1,5 @@
 /** Draws a schedule of faults from a seed. */
-import { Random } from '../../random/random.js'
+import { Random } from '../../base/random/random.js'
 import { calm, drawChanges, withChanges } from './draw-changes.js'
 import type { Fault, Schedule, Timed } from './fault.js'
 

@@ -1,7 +1,7 @@
 /** What a simulation does with its clients, of whatever kind. */
 import type { ConnectResponse, SessionId } from '../../../spec/vocabulary/index.js'
-import type { Link, LinkListener, PeerNetwork } from '../../platform/peer-network.js'
-import type { Random } from '../../random/random.js'
+import type { Link, LinkListener, PeerNetwork } from '../../base/platform/peer-network.js'
+import type { Random } from '../../base/random/random.js'
 import { clientPort } from './config-file.js'
 import type { EventQueue } from './event-queue.js'
 import type { ClientHistory } from './judge/client-history.js'

@@ -1,5 +1,5 @@
 /** The clock of a simulated machine, which may drift and whose wall clock may be set. */
-import type { Cancel, Clock } from '../../platform/clock.js'
+import type { Cancel, Clock } from '../../base/platform/clock.js'
 import type { EventQueue } from './event-queue.js'
 
 /** Every simulation starts at this time, in milliseconds since 1970. */

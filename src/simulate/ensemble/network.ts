@@ -2,8 +2,14 @@
  * The network between simulated machines. Bytes arrive in order, in pieces and late. A cut delays one direction until it heals,
  * and a dead machine doesn't close its connections.
  */
-import type { Link, LinkListener, PeerAddress, PeerNetwork, PeerPort } from '../../platform/peer-network.js'
-import type { Random } from '../../random/random.js'
+import type {
+  Link,
+  LinkListener,
+  PeerAddress,
+  PeerNetwork,
+  PeerPort,
+} from '../../base/platform/peer-network.js'
+import type { Random } from '../../base/random/random.js'
 import type { EventQueue } from './event-queue.js'
 import { Connection, type End, type Wires } from './connection.js'
 

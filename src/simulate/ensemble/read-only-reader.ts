@@ -7,7 +7,7 @@ import {
   type Zxid,
 } from '../../../spec/vocabulary/index.js'
 import { Client } from '../../client/recording-client.js'
-import { formatHex } from '../../tree/zxid.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import { type ClientMachine, connectToAny } from './ensemble-client.js'
 import type { SpecOrder } from './judge/spec-order.js'
 import { Violation } from './judge/violation.js'

@@ -1,5 +1,5 @@
 /** Runs a schedule: load with faults, then without, then the final checks. */
-import { formatHex } from '../../tree/zxid.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import { isDeepStrictEqual } from 'node:util'
 import { nodesOf } from '../../server/trace-start.js'
 import { applyFault, healAll } from './apply-fault.js'

@@ -1,6 +1,6 @@
 /** Runs one seed after the other. Half of the runs draw a new schedule; the others vary one that reached new steps. */
-import { Random } from '../../random/random.js'
-import { isOwn, type Shard } from '../../shards/shard.js'
+import { Random } from '../../base/random/random.js'
+import { isOwn, type Shard } from '../../base/shards/shard.js'
 import { drawSchedule, type Size } from './draw-schedule.js'
 import type { Fault, Schedule } from './fault.js'
 import { type RunOptions, type RunResult, runSchedule } from './run-schedule.js'

@@ -5,7 +5,7 @@
 import type { ConnectResponse, Request, SessionId } from '../../../spec/vocabulary/index.js'
 import { Client } from '../../client/recording-client.js'
 import type { ClientEvent } from '../../client/recorded-events.js'
-import type { Link } from '../../platform/peer-network.js'
+import type { Link } from '../../base/platform/peer-network.js'
 import { connectToAny, type EnsembleClient, type EnsembleClientOptions } from './ensemble-client.js'
 import type { ClientHistory } from './judge/client-history.js'
 import type { SetWatches } from './judge/client-watches.js'

@@ -8,7 +8,7 @@ import {
   type SessionId,
   WatcherType,
 } from '../../../spec/vocabulary/index.js'
-import type { Random } from '../../random/random.js'
+import type { Random } from '../../base/random/random.js'
 
 /** Full access for the owner, read access for others. */
 const own = [

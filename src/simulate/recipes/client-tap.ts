@@ -1,8 +1,8 @@
 /** Reads what a client and its servers send, so that the same checks judge it as every simulated client. */
 import type { ConnectRequest, ConnectResponse, Request } from '../../../spec/vocabulary/index.js'
 import { Xid } from '../../../spec/vocabulary/index.js'
-import { ConnectionReader } from '../../conform/proxy/connection-reader.js'
-import type { ProxiedMessage, Side } from '../../conform/proxy/proxied-message.js'
+import { ConnectionReader } from '../../compare/traffic/connection-reader.js'
+import type { ProxiedMessage, Side } from '../../compare/traffic/proxied-message.js'
 import type { EnsembleClientOptions } from '../ensemble/ensemble-client.js'
 import type { ClientHistory } from '../ensemble/judge/client-history.js'
 import type { SetWatches } from '../ensemble/judge/client-watches.js'

@@ -1,7 +1,7 @@
 /** A znode that clients write through a lock (LOCK-23). It has the token of its last writer. */
 import type { Lock } from '../../client/recipes/lock.js'
 import { ZooKeeperError } from '../../client/zookeeper-error.js'
-import { formatHex } from '../../tree/zxid.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import { Violation } from '../ensemble/judge/violation.js'
 import type { Committed, User } from './recipe-workload.js'
 

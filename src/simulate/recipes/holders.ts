@@ -1,6 +1,6 @@
 /** The clients that have a lock, as they think, against the folder's znodes. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
-import { formatHex } from '../../tree/zxid.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import { Violation } from '../ensemble/judge/violation.js'
 import type { Committed } from './recipe-workload.js'
 

@@ -1,5 +1,5 @@
 /** Clients lead a group in turn, and all of them see who leads. */
-import { formatHex } from '../../tree/zxid.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import { Violation } from '../ensemble/judge/violation.js'
 import { Holders } from './holders.js'
 import type { Committed, RecipeWorkload, User } from './recipe-workload.js'

@@ -2,7 +2,7 @@
 import type { Call } from '../../client/client-types.js'
 import type { Client } from '../../client/recipes/client.js'
 import type { Lock } from '../../client/recipes/lock.js'
-import { formatHex } from '../../tree/zxid.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import { FencedValue } from './fenced-value.js'
 import { Holders } from './holders.js'
 import type { Committed, RecipeWorkload, User } from './recipe-workload.js'

@@ -1,8 +1,8 @@
 /** Runs a client in a simulated process, which can be stopped for a while, or killed. */
-import type { SessionConnection } from '../../client/session-connection.js'
+import type { SessionConnection } from '../../client/session/session-connection.js'
 import type { Runtime } from '../../client/start-client.js'
-import type { Cancel } from '../../platform/clock.js'
-import type { Link, LinkListener } from '../../platform/peer-network.js'
+import type { Cancel } from '../../base/platform/clock.js'
+import type { Link, LinkListener } from '../../base/platform/peer-network.js'
 import { type ClientMachine, connectToAny } from '../ensemble/ensemble-client.js'
 
 export interface ProcessHostOptions extends ClientMachine {

@@ -2,7 +2,7 @@
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import type { Tree } from '../../../spec/tree/tree-types.js'
 import type { Client } from '../../client/recipes/client.js'
-import type { Random } from '../../random/random.js'
+import type { Random } from '../../base/random/random.js'
 
 /** The state of the committed writes, whatever single servers and clients have seen of it. */
 export interface Committed {

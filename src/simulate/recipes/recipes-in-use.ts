@@ -1,6 +1,6 @@
 /** The recipes of a run, with their clients. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
-import { formatHex } from '../../tree/zxid.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import type { EnsembleClient, EnsembleClientOptions } from '../ensemble/ensemble-client.js'
 import type { EventQueue } from '../ensemble/event-queue.js'
 import type { SpecOrder } from '../ensemble/judge/spec-order.js'

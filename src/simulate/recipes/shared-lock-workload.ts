@@ -1,5 +1,5 @@
 /** Clients share a lock to read, and have it alone to write. */
-import { formatHex } from '../../tree/zxid.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import { FencedValue } from './fenced-value.js'
 import { Holders } from './holders.js'
 import type { Committed, RecipeWorkload, User } from './recipe-workload.js'

@@ -1,5 +1,5 @@
 /** The final checks of a steered ensemble: all servers serve and have every acknowledged write, also after a power failure. */
-import { formatHex } from '../../tree/zxid.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import { Violation } from '../ensemble/judge/violation.js'
 import { compareTrees, recover } from '../ensemble/run-schedule.js'
 import type { SteeredClient } from './steered-client.js'

@@ -1,7 +1,7 @@
 /** Creates a disk with epochs, a snapshot and a log of earlier epochs. */
-import { leaveFiles } from '../../storage/left-files.js'
-import { DataTree } from '../../tree/data-tree.js'
-import type { Transaction } from '../../tree/txn.js'
+import { leaveFiles } from '../../server/storage/left-files.js'
+import { DataTree } from '../../core/tree/data-tree.js'
+import type { Transaction } from '../../core/tree/txn.js'
 import { SimulatedDisk } from '../simulated-disk.js'
 
 const folder = '/data/version-2'

@@ -1,9 +1,9 @@
 /** Holds the packets and closed connections between servers until a step delivers them. The leader's pings pass. */
-import type { Link, LinkListener, PeerNetwork } from '../../platform/peer-network.js'
-import { readLeaderMessage } from '../../wire/peer/leader-message-bytes.js'
-import { readLearnerMessage } from '../../wire/peer/learner-message-bytes.js'
-import type { QuorumMessage } from '../../wire/peer/quorum-message.js'
-import { QuorumPacketStream } from '../../wire/peer/quorum-packet.js'
+import type { Link, LinkListener, PeerNetwork } from '../../base/platform/peer-network.js'
+import { readLeaderMessage } from '../../core/wire/peer/leader-message-bytes.js'
+import { readLearnerMessage } from '../../core/wire/peer/learner-message-bytes.js'
+import type { QuorumMessage } from '../../core/wire/peer/quorum-message.js'
+import { QuorumPacketStream } from '../../core/wire/peer/quorum-packet.js'
 
 /** A packet or the end of a connection, in transit. */
 export interface Held {

@@ -1,9 +1,9 @@
 /** Elections of a steered ensemble, message by message. Notifications are never lost. */
-import { Election } from '../../election/election.js'
+import { Election } from '../../core/election/election.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 import { electionOptions } from '../../server/ensemble/election-service.js'
 import type { ElectionService } from '../../server/ensemble/ensemble-options.js'
-import type { ElectionInput, SentNotification } from '../../election/election-steps.js'
+import type { ElectionInput, SentNotification } from '../../core/election/election-steps.js'
 
 /** Milliseconds: longer than any of an election's waits. */
 const longest = 120_000

@@ -1,6 +1,6 @@
 /** A client whose only write is the creation of its session. */
 import { Client } from '../../client/recording-client.js'
-import type { PeerNetwork } from '../../platform/peer-network.js'
+import type { PeerNetwork } from '../../base/platform/peer-network.js'
 import { clientPort } from '../ensemble/config-file.js'
 
 /** Milliseconds: longer than any scenario. */

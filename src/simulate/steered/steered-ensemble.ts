@@ -2,11 +2,11 @@
  * An ensemble of real servers in which packets, syncs and elections wait for a step that triggers them. `letGo` lets it run
  * freely.
  */
-import { formatHex } from '../../tree/zxid.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
-import type { Logger } from '../../platform/logger.js'
-import type { SessionEntry } from '../../storage/snapshot-format.js'
-import type { Transaction } from '../../tree/txn.js'
+import type { Logger } from '../../base/platform/logger.js'
+import type { SessionEntry } from '../../server/storage/snapshot/snapshot-format.js'
+import type { Transaction } from '../../core/tree/txn.js'
 import { DurableQuorum } from '../ensemble/judge/durable-quorum.js'
 import { Violation } from '../ensemble/judge/violation.js'
 import { SimulatedEnsemble } from '../ensemble/simulated-ensemble.js'

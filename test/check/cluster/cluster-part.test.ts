@@ -3,8 +3,8 @@ import test from 'ava'
 import { BackwardSearch, type Ints, shallowerOf } from '../../../src/check/cluster/backward-search.js'
 import { ClusterPart } from '../../../src/check/cluster/cluster-part.js'
 import type { ModelRequest } from '../../../src/check/model/counterexample.js'
-import { check } from '../../../src/runtime/check/explore-space.js'
-import { spaceOf } from '../../../src/runtime/check/requested-space.js'
+import { check } from '../../../src/check/io/explore-space.js'
+import { spaceOf } from '../../../src/check/io/requested-space.js'
 
 const thread = { heapIsFull: () => false, now: () => performance.now() }
 

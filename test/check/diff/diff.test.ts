@@ -10,7 +10,7 @@ import {
   type Change,
   type StatePatch,
 } from '../../../spec/variants/index.js'
-import { capturedBy } from '../../../src/runtime/check/captured-values.js'
+import { capturedBy } from '../../../src/check/io/captured-values.js'
 import { compareMachines } from '../../../src/check/diff/compare-machines.js'
 import { mergedChart } from '../../../src/check/diff/merged-chart.js'
 import { diffFiles } from '../../../src/check/diff/diff-pictures.js'
@@ -18,11 +18,11 @@ import { compareRules } from '../../../src/check/diff/rule-diff.js'
 import { sameSource, sourceOf } from '../../../src/check/diff/function-source.js'
 import { formatDiff } from '../../../src/check/diff/format-diff.js'
 import { differingFiles, type Version } from '../../../src/check/diff/spec-version.js'
-import { loadVersion } from '../../../src/runtime/check/load-version.js'
+import { loadVersion } from '../../../src/check/io/load-version.js'
 import { named } from '../../../spec/notation/named.js'
 import { variantFile } from '../../../tools/checkout.js'
 import { knownBugs } from '../../../tools/check/known-bugs.js'
-import { noPaint } from '../../../src/text/colors.js'
+import { noPaint } from '../../../src/base/text/colors.js'
 import { allStates, allTransitions } from '../../../src/diagram/chart.js'
 import { formatTransition } from '../../../src/diagram/label.js'
 

@@ -5,7 +5,7 @@ import * as fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { longSystem } from '../systems/long-run.js'
 import { sourceOf, type System } from '../systems/spaces.js'
 

@@ -5,7 +5,7 @@ import { type AloneResult, exploreAlone } from '../../../src/check/engine/explor
 import type { Space } from '../../../src/check/model/space.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { systems } from '../../../src/check/systems/systems-table.js'
 import { alternatingBit } from '../systems/alternating-bit.js'
 import { twoPhase } from '../systems/two-phase.js'

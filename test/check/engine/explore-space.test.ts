@@ -1,6 +1,6 @@
 /** Explores well-known systems, and compares the number of states and the violations. */
 import test from 'ava'
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import { dieHard } from '../systems/die-hard.js'
 import { philosophers } from '../systems/philosophers.js'

@@ -1,6 +1,6 @@
 /** States that can't reach the goal. */
 import test from 'ava'
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import type { Model } from '../../../src/check/model/model.js'
 import { networkModel } from '../../../src/check/spaces/network-model.js'

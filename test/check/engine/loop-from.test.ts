@@ -6,8 +6,8 @@ import type { Model } from '../../../src/check/model/model.js'
 import { formatCounterexample } from '../../../src/check/report/format-counterexample.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import { sequenceOf } from '../../../src/diagram/sequence/sequence.js'
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
-import { noPaint } from '../../../src/text/colors.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import { noPaint } from '../../../src/base/text/colors.js'
 
 type Ball = 'held' | 'left' | 'right' | 'out'
 

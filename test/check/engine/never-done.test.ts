@@ -6,7 +6,7 @@ import { exploreAlone } from '../../../src/check/engine/explore-alone.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import { replay } from '../../../src/check/replay/replay-counterexample.js'
 import { systems } from '../../../src/check/systems/systems-table.js'
-import { check } from '../../../src/runtime/check/explore-space.js'
+import { check } from '../../../src/check/io/explore-space.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
 
 const { does } = named<Record<string, unknown>, { type: string }>()

@@ -4,10 +4,10 @@ import { links } from '../../../tools/bench/links.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import { networkModel } from '../../../src/check/spaces/network-model.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
-import { requestOf } from '../../../src/runtime/check/explore-space.js'
-import { spaceOf } from '../../../src/runtime/check/requested-space.js'
-import { walk } from '../../../src/runtime/check/walk-space.js'
-import { addWalked, type WalkedSteps } from '../../../src/shards/walked-steps.js'
+import { requestOf } from '../../../src/check/io/explore-space.js'
+import { spaceOf } from '../../../src/check/io/requested-space.js'
+import { walk } from '../../../src/check/io/walk-space.js'
+import { addWalked, type WalkedSteps } from '../../../src/base/shards/walked-steps.js'
 
 const bounds = { servers: 3, transactions: 2, crashes: 2, partitions: 1, epochs: 3 }
 const request = { model: 'ensemble', bounds }

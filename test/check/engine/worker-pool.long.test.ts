@@ -1,7 +1,7 @@
 /** Several workers find the same as one. */
 import test from 'ava'
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
-import { walk } from '../../../src/runtime/check/walk-space.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import { walk } from '../../../src/check/io/walk-space.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import { sourceOf, type System } from '../systems/spaces.js'
 import { twoPhase } from '../systems/two-phase.js'

@@ -8,7 +8,7 @@ import {
   counterexampleFiles,
   readCounterexampleFile,
   requestFrom,
-} from '../../../src/runtime/check/counterexample-files.js'
+} from '../../../src/check/io/counterexample-files.js'
 import { readJson, writeJson } from '../../../src/check/files/counterexample-json.js'
 import { lineOfStep, readScenario, writeScenario } from '../../../src/check/files/counterexample-scenario.js'
 import { isSameState } from '../../../src/check/replay/same-step.js'

@@ -4,9 +4,9 @@ import type { Covered } from '../../../src/check/coverage/coverage.js'
 import { boundsToWalk, byDemand } from '../../../src/check/larger-bounds/demanded-bounds.js'
 import { boundsAbove } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
-import type { CheckOptions, Engine } from '../../../src/runtime/check/engine.js'
-import { engine } from '../../../src/runtime/check/engine.js'
-import { findViolation } from '../../../src/runtime/check/search-larger-bounds.js'
+import type { CheckOptions, Engine } from '../../../src/check/io/engine.js'
+import { engine } from '../../../src/check/io/engine.js'
+import { findViolation } from '../../../src/check/io/search-larger-bounds.js'
 import { smallEngine } from '../../support/small-engine.js'
 
 const modelNamed = (name: string) => engine.models.find((model) => model.name === name)!

@@ -6,9 +6,9 @@ import { join } from 'node:path'
 import type { CheckResult } from '../../../src/check/engine/check-result.js'
 import type { Counterexample } from '../../../src/check/model/counterexample.js'
 import { formatCounterexample } from '../../../src/check/report/format-counterexample.js'
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
-import { walk } from '../../../src/runtime/check/walk-space.js'
-import { noPaint } from '../../../src/text/colors.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import { walk } from '../../../src/check/io/walk-space.js'
+import { noPaint } from '../../../src/base/text/colors.js'
 import { makeWrongSpace, wrongSpace } from './wrong-space.js'
 
 const request = requestOf('ensemble')

@@ -3,8 +3,8 @@ import test from 'ava'
 import type { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import { replay } from '../../../src/check/replay/replay-counterexample.js'
 import { isSameState } from '../../../src/check/replay/same-step.js'
-import { readCounterexampleFile } from '../../../src/runtime/check/counterexample-files.js'
-import { engine } from '../../../src/runtime/check/engine.js'
+import { readCounterexampleFile } from '../../../src/check/io/counterexample-files.js'
+import { engine } from '../../../src/check/io/engine.js'
 import { keptCounterexamples } from '../../support/kept-counterexamples.js'
 
 for (const file of keptCounterexamples()) {

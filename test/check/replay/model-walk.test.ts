@@ -7,7 +7,7 @@ import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import { readScenario, writeScenario } from '../../../src/check/files/counterexample-scenario.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import { replay } from '../../../src/check/replay/replay-counterexample.js'
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { alternatingBit } from '../systems/alternating-bit.js'
 
 const network = alternatingBit(2, 2, 'deaf')

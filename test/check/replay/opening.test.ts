@@ -2,9 +2,9 @@
 import test from 'ava'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import { openingOf } from '../../../src/check/replay/opening.js'
-import { readCounterexampleFile } from '../../../src/runtime/check/counterexample-files.js'
-import { engine } from '../../../src/runtime/check/engine.js'
-import { retrace } from '../../../src/runtime/check/retrace.js'
+import { readCounterexampleFile } from '../../../src/check/io/counterexample-files.js'
+import { engine } from '../../../src/check/io/engine.js'
+import { retrace } from '../../../src/check/io/retrace.js'
 import { keptCounterexamples } from '../../support/kept-counterexamples.js'
 import { model } from '../../support/lease-model.js'
 

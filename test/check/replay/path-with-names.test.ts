@@ -1,7 +1,7 @@
 /** With symmetry, a counterexample still uses one name for a connection in all steps. */
 import test from 'ava'
-import { engine } from '../../../src/runtime/check/engine.js'
-import { retrace } from '../../../src/runtime/check/retrace.js'
+import { engine } from '../../../src/check/io/engine.js'
+import { retrace } from '../../../src/check/io/retrace.js'
 import { fileURLToPath } from 'node:url'
 
 const variant = fileURLToPath(new URL('../changes/watches-outlive.js', import.meta.url))

@@ -1,7 +1,7 @@
 /** Replays on a changed spec: refused steps, different steps, and the violation at the end. */
 import test from 'ava'
 import type { Model } from '../../../src/check/model/model.js'
-import { noPaint } from '../../../src/text/colors.js'
+import { noPaint } from '../../../src/base/text/colors.js'
 import { judgeReplay, replay } from '../../../src/check/replay/replay-counterexample.js'
 import { formatReplay } from '../../../src/check/report/format-replay.js'
 import { ModelWalk, isRefusal } from '../../../src/check/replay/model-walk.js'

@@ -1,9 +1,9 @@
 /** The output of a run: counterexample, summary and progress. */
 import test from 'ava'
-import { formatChange } from '../../../src/text/changed-part.js'
+import { formatChange } from '../../../src/base/text/changed-part.js'
 import { formatCounterexample } from '../../../src/check/report/format-counterexample.js'
-import { widthOf, wrapWords } from '../../../src/text/wrap-lines.js'
-import { noPaint, paintFor } from '../../../src/text/colors.js'
+import { widthOf, wrapWords } from '../../../src/base/text/wrap-lines.js'
+import { noPaint, paintFor } from '../../../src/base/text/colors.js'
 import { progressLine } from '../../../src/check/report/progress-line.js'
 import { summaryJson, formatResult } from '../../../src/check/report/format-result.js'
 import type { CheckResult } from '../../../src/check/engine/check-result.js'

@@ -2,7 +2,7 @@
 import test, { type ExecutionContext } from 'ava'
 import fc from 'fast-check'
 import { canonical } from '../../../src/check/values/canonical.js'
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import { networkModel } from '../../../src/check/spaces/network-model.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'

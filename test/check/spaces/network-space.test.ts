@@ -1,7 +1,7 @@
 /** The fast form of a network has the same states and steps as the plain one. */
 import test from 'ava'
 import { links, type LinksBounds } from '../../../tools/bench/links.js'
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import { networkModel } from '../../../src/check/spaces/network-model.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'

@@ -7,11 +7,11 @@ import {
   broadcastNetwork,
   defaultBroadcastBounds,
 } from '../../../src/check/systems/broadcast/broadcast-network.js'
-import { check } from '../../../src/runtime/check/explore-space.js'
+import { check } from '../../../src/check/io/explore-space.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import { broadcast } from '../../../src/check/systems/broadcast-system.js'
 import { machinesOf } from '../../../src/check/systems/ensemble-system.js'
-import { loadVariant } from '../../../src/runtime/check/variant-file.js'
+import { loadVariant } from '../../../src/check/io/variant-file.js'
 import { watched } from '../../support/ensemble-walks.js'
 
 const request = { model: 'broadcast', bounds: {} }

@@ -10,7 +10,7 @@ import { broadcast } from '../../../src/check/systems/broadcast-system.js'
 import { composed } from '../../../src/check/systems/composed-system.js'
 import { electionSystem } from '../../../src/check/systems/election-system.js'
 import { ensemble } from '../../../src/check/systems/ensemble-system.js'
-import { Random } from '../../../src/random/random.js'
+import { Random } from '../../../src/base/random/random.js'
 
 /** All that is told on random walks of a model: its steps, what they change and send, and its states. */
 function toldBy<State, Action>(model: Model<State, Action>): readonly string[] {

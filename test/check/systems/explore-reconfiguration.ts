@@ -2,7 +2,7 @@
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { CheckResult } from '../../../src/check/engine/check-result.js'
 import { systemNamed } from '../../../src/check/systems/systems-table.js'
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
 
 export function exploreReconfiguration(
   bounds: Readonly<Record<string, number | boolean>>,

@@ -1,5 +1,5 @@
 /** Explores a model in a test, and returns its first violation. */
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import type { Model } from '../../../src/check/model/model.js'
 import { spaceOfModel } from '../../../src/check/systems/recipes/recipe-space.js'
 import type { AnyModel } from '../../../src/check/model/space.js'

@@ -1,5 +1,5 @@
 /** A program that tests kill: it writes checkpoints into a given directory as often as possible. */
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { sourceOf, type System } from './spaces.js'
 
 /** Some seconds of work. */

@@ -1,7 +1,7 @@
 /** Prompt steps hide no mistake: random small procedures have the same verdict message by message. */
 import test from 'ava'
 import { verdictOf } from '../../support/procedures.js'
-import { Random } from '../../../src/random/random.js'
+import { Random } from '../../../src/base/random/random.js'
 
 const all = [1, 2, 3]
 

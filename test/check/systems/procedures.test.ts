@@ -4,7 +4,7 @@ import { members } from '../../../src/check/systems/lists/members-system.js'
 import { withPromptSteps } from '../../../src/check/systems/lists/prompt-steps.js'
 import { procedureSpace } from '../../../src/check/systems/lists/procedure-space.js'
 import { readProcedure } from '../../../src/check/systems/lists/read-procedure.js'
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { shipped, verdictOf } from '../../support/procedures.js'
 import { explore } from './explore-system.js'
 

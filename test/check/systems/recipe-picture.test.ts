@@ -3,7 +3,7 @@ import test from 'ava'
 import type { RecipeStep } from '../../../spec/recipes/recipe-world.js'
 import type { RecipePicture } from '../../../src/check/model/recipe-picture.js'
 import { recipeSystems } from '../../../src/check/systems/recipes/recipe-systems.js'
-import { Random } from '../../../src/random/random.js'
+import { Random } from '../../../src/base/random/random.js'
 
 const modelOf = (name: string) => {
   const { bounds, make } = recipeSystems.find((each) => each.name === name)!

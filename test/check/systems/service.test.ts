@@ -14,7 +14,7 @@ import { service } from '../../../src/check/systems/service-system.js'
 import { attempts, eventsOf } from '../../../src/check/systems/service/service-actions.js'
 import { decode } from '../../../src/check/systems/service/decode-service.js'
 import { viewOf } from '../../../src/check/systems/service/plain-state.js'
-import { steady, steadyByXstate } from '../../../src/machine/compile-steady.js'
+import { steady, steadyByXstate } from '../../../src/core/machine/compile-steady.js'
 import { explore, firstBroken, variantOf } from './explore-system.js'
 import { rotate } from '../../support/skips.js'
 

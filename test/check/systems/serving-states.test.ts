@@ -6,7 +6,7 @@ import type { LeaderContext, LeaderEvent } from '../../../spec/broadcast/leader-
 import { named } from '../../../spec/notation/named.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import { ensemble } from '../../../src/check/systems/ensemble-system.js'
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
 
 async function found(machines: Variant['machines']): Promise<string> {
   const variant: Variant = { id: 'serving', title: 'a change', forbidden: [], bounds: {}, machines }

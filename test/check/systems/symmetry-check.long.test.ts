@@ -12,7 +12,7 @@ import type { LeaderContext, LeaderEvent } from '../../../spec/broadcast/leader-
 import { addAck } from '../../../spec/broadcast/leader-actions.js'
 import { named } from '../../../spec/notation/named.js'
 import { systems } from '../../../src/check/systems/systems-table.js'
-import { check } from '../../../src/runtime/check/explore-space.js'
+import { check } from '../../../src/check/io/explore-space.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
 
 const follower = named<FollowerContext, FollowerEvent>()

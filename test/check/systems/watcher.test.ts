@@ -4,7 +4,7 @@ import { add, patch } from '../../../spec/variants/patch.js'
 import { formatCounterexample } from '../../../src/check/report/format-counterexample.js'
 import { subsystems } from '../../../src/check/systems/subsystems.js'
 import { watcher } from '../../../src/check/systems/watcher-system.js'
-import { noPaint } from '../../../src/text/colors.js'
+import { noPaint } from '../../../src/base/text/colors.js'
 import { exampleVariant } from '../../support/example-variant.js'
 import { explore, firstBroken, variantOf } from './explore-system.js'
 

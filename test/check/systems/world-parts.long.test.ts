@@ -10,7 +10,7 @@ import {
 } from '../../../src/check/systems/broadcast/broadcast-network.js'
 import { composed } from '../../../src/check/systems/composed-system.js'
 import { ensemble, machinesOf } from '../../../src/check/systems/ensemble-system.js'
-import { Random } from '../../../src/random/random.js'
+import { Random } from '../../../src/base/random/random.js'
 
 const faults = { transactions: 2, forwarded: 1, crashes: 2, partitions: 1, snapshots: 1, errors: 1 }
 

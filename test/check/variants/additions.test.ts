@@ -10,7 +10,7 @@ import { add, bring, chain } from '../../../spec/variants/index.js'
 import type { Packet } from '../../../spec/broadcast/broadcast-types.js'
 import { ensemble } from '../../../src/check/systems/ensemble-system.js'
 import { checkWith } from '../../../src/cli/check/check-verb.js'
-import { engine } from '../../../src/runtime/check/engine.js'
+import { engine } from '../../../src/check/io/engine.js'
 import { kept } from '../../support/small-engine.js'
 
 const never = new AbortController().signal

@@ -14,8 +14,8 @@ import { systems } from '../../../src/check/systems/systems-table.js'
 import { checkWith } from '../../../src/cli/check/check-verb.js'
 import { diffWith } from '../../../src/cli/diff/diff-verb.js'
 import { replayWith } from '../../../src/cli/replay/replay-verb.js'
-import { engine } from '../../../src/runtime/check/engine.js'
-import { check } from '../../../src/runtime/check/explore-space.js'
+import { engine } from '../../../src/check/io/engine.js'
+import { check } from '../../../src/check/io/explore-space.js'
 import { kept } from '../../support/small-engine.js'
 
 const never = new AbortController().signal

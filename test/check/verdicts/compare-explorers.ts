@@ -1,7 +1,7 @@
 /** Compares the checker with the simple explorer: the same states at each depth, and the same violation after as many steps. */
 import type { Variant } from '../../../spec/variants/variant.js'
-import { Random } from '../../../src/random/random.js'
-import { check } from '../../../src/runtime/check/explore-space.js'
+import { Random } from '../../../src/base/random/random.js'
+import { check } from '../../../src/check/io/explore-space.js'
 import type { CheckResult } from '../../../src/check/engine/check-result.js'
 import type { Space } from '../../../src/check/model/space.js'
 import { explore, keyOf, type SimpleSystem, type SimpleResult } from './simple-explorer.js'

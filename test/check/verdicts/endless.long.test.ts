@@ -1,8 +1,8 @@
 /** Variants that would run for ever: a function that never returns, and variables that grow without end. */
 import test from 'ava'
 import { fileURLToPath } from 'node:url'
-import { check } from '../../../src/runtime/check/explore-space.js'
-import { sourceOf } from '../../../src/runtime/check/requested-space.js'
+import { check } from '../../../src/check/io/explore-space.js'
+import { sourceOf } from '../../../src/check/io/requested-space.js'
 import { boundsOf } from './compared-models.js'
 
 const bounds = boundsOf('ensemble', { servers: 2, epochs: 1, crashes: 0 })

@@ -3,7 +3,7 @@ import test from 'ava'
 import { bring, chain, patch, provide } from '../../../spec/variants/index.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { type WireContext, wireMachine } from '../../../spec/wire/wire-machine.js'
-import { check } from '../../../src/runtime/check/explore-space.js'
+import { check } from '../../../src/check/io/explore-space.js'
 import { boundsOf, type Bounds, spaceOf } from './compared-models.js'
 
 const oneWatch = { connections: 1, paths: 1, watches: 1 }

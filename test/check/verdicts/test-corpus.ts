@@ -1,6 +1,6 @@
 /** The corpus of protocol changes, and a test for each. */
 import test from 'ava'
-import { check } from '../../../src/runtime/check/explore-space.js'
+import { check } from '../../../src/check/io/explore-space.js'
 import { answered } from './corpus/answers.js'
 import { type Case, variantOf } from './corpus/case.js'
 import { clients } from './corpus/clients.js'

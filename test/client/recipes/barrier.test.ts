@@ -2,8 +2,8 @@
 import test from 'ava'
 import { enterBarrier } from '../../../src/client/recipes/barrier.js'
 import type { RecipeClient } from '../../../src/client/recipes/recipe-client.js'
-import { connect } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { connect } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 
 test('BARRIER-11, BARRIER-21: clients get in and out together, three times', async (t) => {
   await using server = await startServer()

@@ -1,8 +1,8 @@
 /** CLIENT-30, CLIENT-62: random programs make calls of all recipes without waiting, and they take effect in their order. */
 import test from 'ava'
 import fc from 'fast-check'
-import { type Client, connect, type Held, ZooKeeperError } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { type Client, connect, type Held, ZooKeeperError } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 import { Relay } from '../relay.js'
 
 const entry = (data: string) => ({ create: '/log/n-', data, options: { sequential: true } })

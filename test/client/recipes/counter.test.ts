@@ -1,7 +1,7 @@
 /** Clients that add to a counter on a server. */
 import test from 'ava'
-import { connect, ZooKeeperError } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { connect, ZooKeeperError } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 
 test('COUNTER-10, COUNTER-20: additions of several clients all count', async (t) => {
   await using server = await startServer()

@@ -1,8 +1,8 @@
 /** An operator deletes the znode by which a client holds something. */
 import { once } from 'node:events'
 import test from 'ava'
-import { type Client, connect, type Held } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { type Client, connect, type Held } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 import { Relay } from '../relay.js'
 
 async function deleteChild(operator: Client, folder: string, name = /^_c_.*\d{10}$|^claim-/): Promise<void> {

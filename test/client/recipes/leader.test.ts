@@ -1,7 +1,7 @@
 /** Clients that elect a leader on a server. */
 import test from 'ava'
-import { connect } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { connect } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 
 test('LOCK-50, LOCK-51: everybody learns who leads, and the next one takes over', async (t) => {
   await using server = await startServer()

@@ -1,8 +1,8 @@
 /** Clients that share a lock on a server. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
-import { connect, ZooKeeperError } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { connect, ZooKeeperError } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 
 test('LOCK-12, LOCK-20: clients hold a lock in turn, with growing tokens', async (t) => {
   await using server = await startServer()

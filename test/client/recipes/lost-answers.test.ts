@@ -2,8 +2,8 @@
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 import test from 'ava'
-import { type Client, connect, type ConnectOptions, ZooKeeperError } from '../../../src/runtime/connect.js'
-import { type EmbeddedServer, startServer } from '../../../src/runtime/embedded-server.js'
+import { type Client, connect, type ConnectOptions, ZooKeeperError } from '../../../src/client/io/connect.js'
+import { type EmbeddedServer, startServer } from '../../../src/server/io/embedded-server.js'
 import { Relay } from '../relay.js'
 
 interface Lossy extends AsyncDisposable {
@@ -150,7 +150,7 @@ const pausing = `
 
 test('LOCK-23, COUNTER-13: after a pause longer than the session, no write is left unsure', async (t) => {
   await using server = await startServer({ config: { tickTime: 200 } })
-  const module = new URL('../../../src/runtime/connect.js', import.meta.url).href
+  const module = new URL('../../../src/client/io/connect.js', import.meta.url).href
   const worker = new Worker(pausing, { eval: true, workerData: { module, address: server.address } })
   const [outcomes] = (await once(worker, 'message')) as [unknown]
   t.deepEqual(outcomes, [

@@ -1,7 +1,7 @@
 /** COUNTER-11: marks stay few, however careless an application is. */
 import test from 'ava'
-import { connect } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { connect } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 
 const marksIn = (children: readonly string[]): number =>
   children.filter((name) => name.startsWith('_c_')).length

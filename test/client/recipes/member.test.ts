@@ -1,7 +1,7 @@
 /** Clients that belong to a group on a server. */
 import test from 'ava'
-import { connect } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { connect } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 
 test('a client joins under a name once', async (t) => {
   await using server = await startServer()

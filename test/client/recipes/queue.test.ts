@@ -1,8 +1,8 @@
 /** Clients of a queue on a server. */
 import { channel } from 'node:diagnostics_channel'
 import test from 'ava'
-import { connect, ZooKeeperError } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { connect, ZooKeeperError } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 
 test('QUEUE-20, QUEUE-22: each item is handled once, in its order', async (t) => {
   await using server = await startServer()

@@ -1,7 +1,7 @@
 /** Clients that share the leases of a semaphore on a server. */
 import test from 'ava'
-import { connect } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { connect } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 
 test('SEMAPHORE-11, SEMAPHORE-12, SEMAPHORE-20: two clients have a lease, and the third waits for one', async (t) => {
   await using server = await startServer()

@@ -1,7 +1,7 @@
 /** Clients that read and write under a lock on a server. */
 import test from 'ava'
-import { connect } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { connect } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 
 test('LOCK-15: readers share a lock, and a writer has it alone', async (t) => {
   await using server = await startServer()

@@ -1,7 +1,7 @@
 /** Clients that publish events on a server, and readers. */
 import test from 'ava'
-import { connect } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { connect } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 
 test('TOPIC-21, TOPIC-22: readers see each event since they joined, in order', async (t) => {
   await using server = await startServer()

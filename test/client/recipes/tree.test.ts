@@ -1,7 +1,7 @@
 /** Znodes that are kept up to date in memory. */
 import test from 'ava'
-import { type Client, connect, type Tree, ZooKeeperError } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { type Client, connect, type Tree, ZooKeeperError } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 
 /** What a tree has, once it has caught up with a change that is made now. */
 async function settled(tree: Tree, writer: Client): Promise<Record<string, string>> {

@@ -1,7 +1,7 @@
 /** Locks that a client takes only if they are free, and the list of those who have or want them. */
 import test from 'ava'
-import { type Client, connect, ZooKeeperError } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { type Client, connect, ZooKeeperError } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 
 test('LOCK-32: tryLock takes a free lock, and leaves nothing behind if it is taken', async (t) => {
   await using server = await startServer()

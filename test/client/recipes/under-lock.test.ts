@@ -1,7 +1,7 @@
 /** LOCK-23: a leader that puts jobs into a queue, publishes and counts, as long as it leads. */
 import test from 'ava'
-import { connect, ZooKeeperError } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { connect, ZooKeeperError } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 
 test('queues, topics and counters change only under the lock that a call names', async (t) => {
   await using server = await startServer()

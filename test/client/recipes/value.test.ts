@@ -1,7 +1,7 @@
 /** Clients that set a value on a server, and one that shows it. */
 import test from 'ava'
-import { connect } from '../../../src/runtime/connect.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { connect } from '../../../src/client/io/connect.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 
 test('VALUE-10 to VALUE-13, VALUE-20 to VALUE-22: a loop shows no older value again, and ends at the newest', async (t) => {
   await using server = await startServer()

@@ -2,7 +2,7 @@
 import test from 'ava'
 import { choicesOf, type Result, skipped } from '../../../src/conform/suite/result.js'
 import { formatReport } from '../../../src/conform/suite/report/terminal-report.js'
-import { noPaint } from '../../../src/text/colors.js'
+import { noPaint } from '../../../src/base/text/colors.js'
 
 const lost = { rule: 'CLIENT-81', text: 'reads fail with ConnectionLoss' }
 const dropped = { rule: 'CLIENT-82', text: 'watches end with the connection' }

@@ -1,7 +1,7 @@
 /** `conform client` on released libraries: it finds their known faults, and no others. */
 import { existsSync } from 'node:fs'
 import test from 'ava'
-import { ScratchFolder } from '../../../src/runtime/scratch-folder.js'
+import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
 import { judgeLibrary } from '../../../tools/clients/judge-library.js'
 import { libraries } from '../../../tools/clients/libraries.js'
 import { atNight, ifInstalled, rotate } from '../../support/skips.js'

@@ -1,15 +1,15 @@
 /** `zoospec/client` with a mistake, for the cases that have to find it: `node mistaken-client.js MISTAKE HOST:PORT`. */
 import { ErrorCode, type Reply, type Request, Xid } from '../../../spec/vocabulary/index.js'
-import { KeepAlive } from '../../../src/client/keep-alive.js'
-import { LateTimer } from '../../../src/client/late-timer.js'
-import { RequestQueue } from '../../../src/client/request-queue.js'
-import { ServerLogin } from '../../../src/client/server-login.js'
-import { SessionConnection } from '../../../src/client/session-connection.js'
-import { SessionHandshake } from '../../../src/client/session-handshake.js'
-import { WatchedPaths } from '../../../src/client/watched-paths.js'
-import { WritableSearch } from '../../../src/client/writable-search.js'
-import { SocketHost } from '../../../src/runtime/socket-host.js'
-import { FrameSplitter } from '../../../src/wire/index.js'
+import { KeepAlive } from '../../../src/client/session/keep-alive.js'
+import { LateTimer } from '../../../src/client/session/late-timer.js'
+import { RequestQueue } from '../../../src/client/session/request-queue.js'
+import { ServerLogin } from '../../../src/client/session/server-login.js'
+import { SessionConnection } from '../../../src/client/session/session-connection.js'
+import { SessionHandshake } from '../../../src/client/session/session-handshake.js'
+import { WatchedPaths } from '../../../src/client/watches/watched-paths.js'
+import { WritableSearch } from '../../../src/client/session/writable-search.js'
+import { SocketHost } from '../../../src/client/io/socket-host.js'
+import { FrameSplitter } from '../../../src/core/wire/index.js'
 
 /** An object with its private members. */
 interface Inner {

@@ -1,6 +1,6 @@
 /** Runs `zoospec conform client`. */
 import { conformClientWith } from '../../../src/cli/conform-client/conform-client-verb.js'
-import { noPaint } from '../../../src/text/colors.js'
+import { noPaint } from '../../../src/base/text/colors.js'
 
 /** Its exit code, and all that it printed. */
 export async function conformClient(

@@ -1,7 +1,7 @@
 /** A faulty server that closes the election connections of smaller sids, and doesn't connect back. */
 import { serve } from '../../../src/cli/serve/serve-verb.js'
-import { ElectionConnections } from '../../../src/election/election-connections.js'
-import type { Link } from '../../../src/platform/peer-network.js'
+import { ElectionConnections } from '../../../src/core/election/election-connections.js'
+import type { Link } from '../../../src/base/platform/peer-network.js'
 
 Reflect.set(ElectionConnections.prototype, 'connectBack', (_to: bigint, _peer: unknown, link: Link) =>
   link.close(),

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { runSchedules } from '../../../src/conform/peer/schedules/run-schedules.js'
 import { UnusableTarget } from '../../../src/conform/suite/suite-root.js'
-import { ScratchFolder } from '../../../src/runtime/scratch-folder.js'
+import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
 import { conformPeer, launches } from './run-verb.js'
 import { rotate } from '../../support/skips.js'
 

@@ -1,6 +1,6 @@
 /** A faulty server whose process ends when it should truncate its log, or when it should write its epoch as a leader. */
-import { LeaderRole } from '../../../src/broadcast/leader-role.js'
-import { LearnerRole } from '../../../src/broadcast/learner-role.js'
+import { LeaderRole } from '../../../src/core/broadcast/leader-role.js'
+import { LearnerRole } from '../../../src/core/broadcast/learner-role.js'
 import { serve } from '../../../src/cli/serve/serve-verb.js'
 
 const [moment, ...args] = process.argv.slice(2)

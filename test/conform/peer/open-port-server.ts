@@ -3,9 +3,9 @@
  * wait until it leads (`waits`); BROADCAST-65 allows both. While it follows, it closes them.
  */
 import { serve } from '../../../src/cli/serve/serve-verb.js'
-import { Election } from '../../../src/election/election.js'
-import type { Link, LinkListener, PeerPort } from '../../../src/platform/peer-network.js'
-import { SocketPeerNetwork } from '../../../src/runtime/socket-peer-network.js'
+import { Election } from '../../../src/core/election/election.js'
+import type { Link, LinkListener, PeerPort } from '../../../src/base/platform/peer-network.js'
+import { SocketPeerNetwork } from '../../../src/server/io/peers/socket-peer-network.js'
 import { EnsembleServer } from '../../../src/server/ensemble/ensemble-server.js'
 import type { EnsembleOptions } from '../../../src/server/ensemble/ensemble-options.js'
 

@@ -1,7 +1,7 @@
 /** Runs `zoospec conform peer` on servers of this build. */
 import { fileURLToPath } from 'node:url'
 import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-verb.js'
-import { noPaint } from '../../../src/text/colors.js'
+import { noPaint } from '../../../src/base/text/colors.js'
 
 /** A command that runs one of this build's files as a server. */
 export function launches(file: string): string {

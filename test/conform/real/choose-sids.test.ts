@@ -1,5 +1,5 @@
 import test from 'ava'
-import type { WalkedStep } from '../../../src/check/on-servers/walked-path.js'
+import type { WalkedStep } from '../../../src/simulate/on-servers/walked-path.js'
 import { chooseSids } from '../../../src/conform/real/choose-sids.js'
 
 /** An election among servers with these last transactions. */

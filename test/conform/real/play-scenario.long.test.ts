@@ -3,11 +3,11 @@ import test from 'ava'
 import { InputError } from '../../../src/check/model/input-error.js'
 import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-verb.js'
 import type { Output } from '../../../src/cli/terminal/output.js'
-import { playScenario } from '../../../src/conform/real/play-scenario.js'
-import { readCounterexampleFile } from '../../../src/runtime/check/counterexample-files.js'
-import { spaceOf } from '../../../src/runtime/check/requested-space.js'
+import { playScenario } from '../../../src/conform/real/io/play-scenario.js'
+import { readCounterexampleFile } from '../../../src/check/io/counterexample-files.js'
+import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { UsageError } from '../../../src/cli/usage.js'
-import { noPaint } from '../../../src/text/colors.js'
+import { noPaint } from '../../../src/base/text/colors.js'
 
 const own = `exec "${process.execPath}" "${process.cwd()}/dist/src/cli/main.js" serve {config}`
 

@@ -1,9 +1,9 @@
 import test from 'ava'
-import { type EnsembleWalk, type WalkedStep, walkPath } from '../../../src/check/on-servers/walked-path.js'
+import { type EnsembleWalk, type WalkedStep, walkPath } from '../../../src/simulate/on-servers/walked-path.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import { settledElections } from '../../../src/conform/real/settled-elections.js'
-import { readCounterexampleFile } from '../../../src/runtime/check/counterexample-files.js'
-import { spaceOf } from '../../../src/runtime/check/requested-space.js'
+import { readCounterexampleFile } from '../../../src/check/io/counterexample-files.js'
+import { spaceOf } from '../../../src/check/io/requested-space.js'
 
 test('the first servers elect a leader, and later ones find it', async (t) => {
   const scenario = readCounterexampleFile('docs/findings/acknowledged-write-lost-with-elections.txt')

@@ -1,6 +1,6 @@
 import test from 'ava'
 import { leadersOfOneEpoch } from '../../../src/conform/real/two-leaders.js'
-import { PacketType } from '../../../src/wire/peer/quorum-packet.js'
+import { PacketType } from '../../../src/core/wire/peer/quorum-packet.js'
 
 type Passed = Parameters<typeof leadersOfOneEpoch>[0]
 

@@ -1,9 +1,9 @@
 import test from 'ava'
-import { type EnsembleWalk, walkPath } from '../../../src/check/on-servers/walked-path.js'
+import { type EnsembleWalk, walkPath } from '../../../src/simulate/on-servers/walked-path.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import { serversWithLastWrite } from '../../../src/conform/real/worst-end.js'
-import { readCounterexampleFile } from '../../../src/runtime/check/counterexample-files.js'
-import { spaceOf } from '../../../src/runtime/check/requested-space.js'
+import { readCounterexampleFile } from '../../../src/check/io/counterexample-files.js'
+import { spaceOf } from '../../../src/check/io/requested-space.js'
 
 async function holdersOf(file: string): Promise<readonly number[]> {
   const scenario = readCounterexampleFile(file)

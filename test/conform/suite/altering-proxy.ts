@@ -1,7 +1,7 @@
 /** A proxy that alters a server's replies, which simulates a faulty server. */
 import { createConnection, createServer, type AddressInfo } from 'node:net'
 
-import { resetSocket } from '../../../src/runtime/reset-socket.js'
+import { resetSocket } from '../../../src/base/io/reset-socket.js'
 /**
  * A reply's frame without its length: xid, zxid, err, record. It is altered in place; `false` drops it, and `reset` resets the connection
  * instead.

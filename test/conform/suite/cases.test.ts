@@ -3,14 +3,14 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test from 'ava'
-import { rules } from '../../../src/rules/read-rules.js'
+import { rules } from '../../../src/base/io/read-rules.js'
 import { serverActionsOf, serversOf } from '../../../src/conform/suite/case.js'
-import { superDigest } from '../../../src/conform/suite/configured.js'
-import { readCases } from '../../../src/conform/suite/read-cases.js'
+import { superDigest } from '../../../src/conform/suite/target/configured.js'
+import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import type { Result } from '../../../src/conform/suite/result.js'
 import { undecided } from './undecided-rules.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
-import { startServer } from '../../../src/runtime/server.js'
+import { startServer } from '../../../src/server/io/server.js'
 
 /** Cases for a single server that can run concurrently. */
 const cases = readCases().filter((each) => serversOf(each) === 1 && serverActionsOf(each).length === 0)

@@ -5,13 +5,13 @@ import { join } from 'node:path'
 import test from 'ava'
 import { waiversOf } from '../../../src/cli/conform/waivers-argument.js'
 import { causesOf } from '../../../src/conform/suite/causes.js'
-import type { Deviation } from '../../../src/conform/suite/deviation.js'
+import type { Deviation } from '../../../src/conform/suite/judge/deviation.js'
 import { formatReport } from '../../../src/conform/suite/report/terminal-report.js'
 import { jsonReport } from '../../../src/conform/suite/report/json-report.js'
 import type { Result } from '../../../src/conform/suite/result.js'
 import type { Waivers } from '../../../src/conform/suite/verdict.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
-import { noPaint } from '../../../src/text/colors.js'
+import { noPaint } from '../../../src/base/text/colors.js'
 
 const cases = parseCases(
   ['TREE-41', 'TREE-49', 'TREE-59', 'WATCHER-30']

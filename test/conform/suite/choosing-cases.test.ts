@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test from 'ava'
 import { chosenCases } from '../../../src/cli/conform/chosen-cases.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 import { startFaultyServer } from '../../support/faulty-server.js'
 import { runConform } from './run-conform.js'
 

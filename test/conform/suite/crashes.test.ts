@@ -4,10 +4,10 @@ import { serversOf } from '../../../src/conform/suite/case.js'
 import { crashCases } from '../../../src/conform/suite/crashes/crash-cases.js'
 import type { Result } from '../../../src/conform/suite/result.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
-import { requireEqual } from '../../../src/conform/suite/read-subtree.js'
+import { requireEqual } from '../../../src/conform/suite/judge/read-subtree.js'
 import { connect } from '../../../src/conform/suite/suite-sessions.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
-import { parseRequest } from '../../../src/scenario/scenario-command.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
+import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
 import { OwnMachine } from '../../support/own-machine.js'
 
 const cases = crashCases().filter((each) => serversOf(each) === 1)

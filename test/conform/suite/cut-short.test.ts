@@ -1,6 +1,6 @@
 /** A reset connection may lose earlier replies: the suite repeats the case, and it fails only if that always happens. */
 import test, { type ExecutionContext } from 'ava'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 import { startAlteringProxy } from './altering-proxy.js'
 import { runConform } from './run-conform.js'
 

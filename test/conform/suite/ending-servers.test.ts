@@ -1,10 +1,10 @@
 /** Servers that end during a case: the report names the case, and the others are played. */
 import test from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
-import { readCases } from '../../../src/conform/suite/read-cases.js'
+import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { Interrupted } from '../../../src/conform/suite/visit-target.js'
-import { connectClient } from '../../../src/runtime/client-socket.js'
+import { connectClient } from '../../../src/client/io/client-socket.js'
 import { startFaultyServer } from '../../support/faulty-server.js'
 import { runConformUntil } from './run-conform.js'
 

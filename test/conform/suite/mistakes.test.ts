@@ -5,14 +5,17 @@ import { service } from '../../../spec/service/standard-service.js'
 import { defaultSettings } from '../../../spec/tree/default-settings.js'
 import { UnreadableAnswer } from '../../../src/client/recorded-events.js'
 import { wrongFrame } from '../../../src/conform/suite/bytes/wrong-bytes.js'
-import { missingNotification, unexpectedNotification } from '../../../src/conform/suite/wrong-notification.js'
+import {
+  missingNotification,
+  unexpectedNotification,
+} from '../../../src/conform/suite/judge/wrong-notification.js'
 import type { CaseClient } from '../../../src/conform/suite/case-client.js'
-import { DeviationError } from '../../../src/conform/suite/deviation.js'
-import { unexpectedOutput } from '../../../src/conform/suite/judge-output.js'
-import { ParallelSpec } from '../../../src/conform/suite/parallel-spec.js'
-import { stillOpen } from '../../../src/conform/suite/still-open.js'
-import { unreadable, wrongField } from '../../../src/conform/suite/wrong-output.js'
-import { MarshallingError } from '../../../src/wire/index.js'
+import { DeviationError } from '../../../src/conform/suite/judge/deviation.js'
+import { unexpectedOutput } from '../../../src/conform/suite/judge/judge-output.js'
+import { ParallelSpec } from '../../../src/conform/suite/judge/parallel-spec.js'
+import { stillOpen } from '../../../src/conform/suite/judge/still-open.js'
+import { unreadable, wrongField } from '../../../src/conform/suite/judge/wrong-output.js'
+import { MarshallingError } from '../../../src/core/wire/index.js'
 
 const welcome = `00000000${'.'.repeat(24)}00000010${'.'.repeat(32)}00`
 const header = (xid: number, err: number) => {

@@ -1,17 +1,17 @@
 /** The suite on zoospec's server with single mistakes in its code: the report names the rule that each violates. */
 import test from 'ava'
 import { causesOf } from '../../../src/conform/suite/causes.js'
-import { readCases } from '../../../src/conform/suite/read-cases.js'
+import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { mutants } from '../../../tools/mutants/list/index.js'
 import { importMutated } from '../../../tools/mutants/import-mutated.js'
-import type * as embedded from '../../../src/runtime/embedded-server.js'
+import type * as embedded from '../../../src/server/io/embedded-server.js'
 
 /** The report of a faulty server for the cases with some words in their names, the most frequent cause first. */
 async function namedBy(mistake: string, words: string): Promise<readonly string[]> {
   const mutant = mutants.find(({ id }) => id === mistake)!
   const { startServer } = (await importMutated(
-    'dist/src/runtime/embedded-server.js',
+    'dist/src/server/io/embedded-server.js',
     mutant,
   )) as typeof embedded
   const server = await startServer({

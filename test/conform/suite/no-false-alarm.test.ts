@@ -1,9 +1,9 @@
 /** Behaviour that the rules allow and the suite must not report. */
 import test from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
-import { readCases } from '../../../src/conform/suite/read-cases.js'
+import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 import { startFaultyServer } from '../../support/faulty-server.js'
 
 test('WIRE-31: a notification may come before the reply to an earlier auth', async (t) => {

@@ -1,8 +1,8 @@
 /** The suite finds the case that ended the target when several were running. */
 import test from 'ava'
 import { UnusableTarget } from '../../../src/conform/suite/suite-root.js'
-import { Outages } from '../../../src/conform/suite/outages.js'
-import type { Failure, TargetServers } from '../../../src/conform/suite/target-servers.js'
+import { Outages } from '../../../src/conform/suite/target/outages.js'
+import type { Failure, TargetServers } from '../../../src/conform/suite/target/target-servers.js'
 
 /** Servers that have ended at each check and are restarted. */
 const ending = {

@@ -1,7 +1,7 @@
 /** Runs `zoospec conform` in this process, for tests. */
 import { conformWith } from '../../../src/cli/conform/conform-verb.js'
 import type { Output } from '../../../src/cli/terminal/output.js'
-import { noPaint } from '../../../src/text/colors.js'
+import { noPaint } from '../../../src/base/text/colors.js'
 
 /** The exit code and the report, or the error message if there is no report. */
 export const runConform = (...args: string[]) => runConformUntil(undefined, ...args)

@@ -1,6 +1,6 @@
 /** Servers with a wrong clock. */
 import test from 'ava'
-import { startServer } from '../../../src/runtime/embedded-server.js'
+import { startServer } from '../../../src/server/io/embedded-server.js'
 import { type Alter, startAlteringProxy } from './altering-proxy.js'
 import { runConform } from './run-conform.js'
 

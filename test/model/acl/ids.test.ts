@@ -2,9 +2,9 @@
 import test from 'ava'
 import { isBlock, isInBlock } from '../../../spec/acl/addresses.js'
 import { digestOf } from '../../../spec/acl/acl-model.js'
-import { schemesOf } from '../../../src/acl/schemes.js'
-import { nodeHash } from '../../../src/runtime/hash.js'
-import { authenticator } from '../../../src/server/authenticate.js'
+import { schemesOf } from '../../../src/core/acl/schemes.js'
+import { nodeHash } from '../../../src/server/io/hash.js'
+import { authenticator } from '../../../src/server/requests/authenticate.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
 
 /** Ids, and whether a client from 127.0.0.1 matches; undefined for ids that are invalid in an ACL. */

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { fromTransition } from 'xstate'
 import { adjacencyMapToArray, getAdjacencyMap } from 'xstate/graph'
-import { isSameValue } from '../../../src/machine/same-value.js'
+import { isSameValue } from '../../../src/core/machine/same-value.js'
 
 /** A state of the spec's machine, with the state of the rules that only the prose has. It never changes. */
 export interface Model<Input, Self> {

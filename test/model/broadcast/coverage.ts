@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { learnerHandlerMachine as specHandler } from '../../../spec/broadcast/learner-handler-machine.js'
 import type { LearnerHandlerEvent } from '../../../spec/broadcast/learner-handler-machine.js'
-import { learnerHandlerMachine } from '../../../src/broadcast/learner-handler-machine.js'
-import { compilePure } from '../../../src/machine/compile-pure.js'
-import { rulesOf, type Transition } from '../../../src/machine/structure.js'
+import { learnerHandlerMachine } from '../../../src/core/broadcast/learner-handler-machine.js'
+import { compilePure } from '../../../src/core/machine/compile-pure.js'
+import { rulesOf, type Transition } from '../../../src/core/machine/structure.js'
 import { TransitionCoverage } from '../support/transition-coverage.js'
 
 const handler = compilePure(specHandler)

@@ -3,8 +3,8 @@ import fc from 'fast-check'
 import type { Disk, Ensemble, Store, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { restore } from '../../../spec/broadcast/store.js'
 import { lastCounter, makeZxid, type Sid, type Zxid } from '../../../spec/broadcast/zxid.js'
-import type { MemoryServer } from '../../broadcast/memory-server.js'
-import { abstract } from '../../broadcast/transactions.js'
+import type { MemoryServer } from '../../core/broadcast/memory-server.js'
+import { abstract } from '../../core/broadcast/transactions.js'
 
 /** Short limits let a few commands reach a timeout. They differ from each other, and from the two ticks of RECONFIGURATION-35. */
 export const limits = { tickTime: 2000, initLimit: 4, syncLimit: 3 }

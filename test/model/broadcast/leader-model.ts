@@ -14,7 +14,7 @@ import {
 import { mayCommit } from '../../../spec/broadcast/leader-members.js'
 import { areEnoughFor, willVote } from '../../../spec/broadcast/members.js'
 import { makeZxid, type Sid, type Zxid } from '../../../spec/broadcast/zxid.js'
-import { SpecLeader } from '../../../src/conform/traces/spec-leader.js'
+import { SpecLeader } from '../../../src/compare/traces/spec-leader.js'
 import type { Model } from './comparison.js'
 import { limits, loadStore } from './disks.js'
 import { emptyTrace, type LeaderInput, type LeaderSetup, sortTrace } from './leader-inputs.js'

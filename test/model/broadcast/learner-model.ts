@@ -13,7 +13,7 @@ import {
 } from '../../../spec/broadcast/follower-actions.js'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { counterOf } from '../../../spec/broadcast/zxid.js'
-import { compilePure } from '../../../src/machine/compile-pure.js'
+import { compilePure } from '../../../src/core/machine/compile-pure.js'
 import type { Model } from './comparison.js'
 import { limits, loadStore } from './disks.js'
 

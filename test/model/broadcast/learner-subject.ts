@@ -1,9 +1,9 @@
 /** The implementation's learner in the model test: it takes the model's inputs, and reports its effects in the spec's terms. */
 import type { Ensemble, LearnerPacket, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { activate, isVoter, see } from '../../../spec/broadcast/members.js'
-import type { LearnerMessage } from '../../../src/wire/peer/quorum-message.js'
-import { LearnerRig } from '../../broadcast/learner-rig.js'
-import { concrete, parseMembers } from '../../broadcast/transactions.js'
+import type { LearnerMessage } from '../../../src/core/wire/peer/quorum-message.js'
+import { LearnerRig } from '../../core/broadcast/learner-rig.js'
+import { concrete, parseMembers } from '../../core/broadcast/transactions.js'
 import type { Subject } from './comparison.js'
 import { Clock, limits, observeMemory } from './disks.js'
 import { emptyTrace, leader, type LearnerInput, type LearnerSetup, own } from './learner-model.js'

@@ -4,13 +4,13 @@
  */
 import assert from 'node:assert/strict'
 import { makeZxid, type Sid } from '../../../spec/broadcast/zxid.js'
-import { transactionOf } from '../../../src/check/on-servers/spec-packets.js'
+import { transactionOf } from '../../../src/simulate/on-servers/spec-packets.js'
 import type { Schedule } from '../../../src/simulate/ensemble/fault.js'
 import type { Violation } from '../../../src/simulate/ensemble/judge/violation.js'
 import { runSchedule } from '../../../src/simulate/ensemble/run-schedule.js'
 import { judgeAftermath } from '../../../src/simulate/steered/final-state.js'
 import { SteeredEnsemble } from '../../../src/simulate/steered/steered-ensemble.js'
-import { sorted } from '../../../src/storage/names.js'
+import { sorted } from '../../../src/server/storage/names.js'
 import { txnAt } from './disks.js'
 
 /** A server has the first `length` transactions of epoch 1, in its snapshot or in its log. */

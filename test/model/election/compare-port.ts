@@ -1,7 +1,7 @@
 /** Runs commands on a server's election connections and on the model of their rules, and compares what they do. */
 import assert from 'node:assert/strict'
-import { ElectionConnections, type KnownPeers } from '../../../src/election/election-connections.js'
-import { type Log, silent } from '../../../src/platform/logger.js'
+import { ElectionConnections, type KnownPeers } from '../../../src/core/election/election-connections.js'
+import { type Log, silent } from '../../../src/base/platform/logger.js'
 import { assertSameTrace } from './compare-votes.js'
 import {
   firstPeers,

@@ -4,11 +4,15 @@ import type { Heard, Notification, Server, ServerState, Vote } from '../../../sp
 import type { StepElection } from '../../../spec/election/step-election.js'
 import { isJoining, serverOf } from '../../../spec/election/vote.js'
 import { isQuorumOfAll, votersOf, weightOf } from '../../../spec/quorum/quorum.js'
-import { Election } from '../../../src/election/election.js'
-import type { ElectionOptions } from '../../../src/election/election-options.js'
-import type { ElectionEffect, ElectionInput, SentNotification } from '../../../src/election/election-steps.js'
-import type { Vote as BigVote } from '../../../src/election/vote.js'
-import type { PeerState } from '../../../src/wire/peer/notification.js'
+import { Election } from '../../../src/core/election/election.js'
+import type { ElectionOptions } from '../../../src/core/election/election-options.js'
+import type {
+  ElectionEffect,
+  ElectionInput,
+  SentNotification,
+} from '../../../src/core/election/election-steps.js'
+import type { Vote as BigVote } from '../../../src/core/election/vote.js'
+import type { PeerState } from '../../../src/core/wire/peer/notification.js'
 import type { Command, Program } from './commands.js'
 import { type Observation, type Reached, SpecServer, type Standing } from './spec-server.js'
 

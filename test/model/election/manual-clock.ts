@@ -1,5 +1,5 @@
 /** A clock that moves only when a test advances it. */
-import type { Cancel, Clock } from '../../../src/platform/clock.js'
+import type { Cancel, Clock } from '../../../src/base/platform/clock.js'
 
 interface Timer {
   due: number

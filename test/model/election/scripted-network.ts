@@ -1,5 +1,5 @@
 /** A network in memory whose other servers are played by a test. It records what the server under test does. */
-import type { Link, LinkListener, PeerAddress, PeerNetwork } from '../../../src/platform/peer-network.js'
+import type { Link, LinkListener, PeerAddress, PeerNetwork } from '../../../src/base/platform/peer-network.js'
 
 export class ScriptedLink implements Link {
   readonly peer = 'pipe'

@@ -4,8 +4,8 @@ import type { ElectionEvent, Ensemble, Heard, Send, Vote } from '../../../spec/e
 import { type ElectionState, type StepElection, stopped } from '../../../spec/election/step-election.js'
 import { serverOf } from '../../../spec/election/vote.js'
 import { isQuorumOfAll } from '../../../spec/quorum/quorum.js'
-import { electionStep } from '../../../src/conform/traces/compiled-election.js'
-import { compilePure } from '../../../src/machine/compile-pure.js'
+import { electionStep } from '../../../src/compare/traces/compiled-election.js'
+import { compilePure } from '../../../src/core/machine/compile-pure.js'
 import type { Command, Program } from './commands.js'
 
 /** An entry of a trace. */

@@ -11,8 +11,8 @@ import {
   stepsOfClient,
   stepsOfOperator,
 } from '../../../spec/recipes/recipe-world.js'
-import { compilePure } from '../../../src/machine/compile-pure.js'
-import { Random } from '../../../src/random/random.js'
+import { compilePure } from '../../../src/core/machine/compile-pure.js'
+import { Random } from '../../../src/base/random/random.js'
 import { AskingClient } from '../../client/recipes/asking-client.js'
 
 /** One client's program: what it does when its application calls, and what it shows. */

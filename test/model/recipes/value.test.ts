@@ -4,7 +4,7 @@ import { valueRecipe } from '../../../spec/recipes/value/value-recipe.js'
 import type { RecipeClient } from '../../../src/client/recipes/recipe-client.js'
 import { Tree } from '../../../src/client/recipes/tree.js'
 import type { Shared } from '../../../src/client/shared-session.js'
-import type { Heard } from '../../../src/client/watched-paths.js'
+import type { Heard } from '../../../src/client/watches/watched-paths.js'
 import type { AskingClient } from '../../client/recipes/asking-client.js'
 import { besideSpec, type Program } from './beside-spec.js'
 

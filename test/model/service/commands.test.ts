@@ -4,7 +4,7 @@
  */
 import test from 'ava'
 import fc from 'fast-check'
-import { Coverage, transitionsOf } from '../../../src/conform/traces/rule-coverage.js'
+import { Coverage, transitionsOf } from '../../../src/compare/traces/rule-coverage.js'
 import { service } from '../../../spec/service/standard-service.js'
 import { runs } from '../../support/runs.js'
 import { beyond } from './beyond.js'

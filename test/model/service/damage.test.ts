@@ -1,11 +1,11 @@
 /** Traces of a real server with one damaged event: the validator finds the event and the violated rule. */
 import test from 'ava'
 import { service } from '../../../spec/service/standard-service.js'
-import { validateTrace } from '../../../src/conform/traces/validate-trace.js'
-import { decodeEvent, encodeEvent } from '../../../src/trace/trace-codec.js'
-import type { TraceEvent } from '../../../src/trace/trace-event.js'
-import { explain, formatRule } from '../../../src/conform/traces/format-rejection.js'
-import { parseCommand } from '../../../src/scenario/scenario-command.js'
+import { validateTrace } from '../../../src/compare/traces/validate-trace.js'
+import { decodeEvent, encodeEvent } from '../../../src/server/trace/trace-codec.js'
+import type { TraceEvent } from '../../../src/server/trace/trace-event.js'
+import { explain, formatRule } from '../../../src/compare/traces/format-rejection.js'
+import { parseCommand } from '../../../src/compare/scenario/scenario-command.js'
 import { ServerWorld } from '../../support/scenario/server-world.js'
 
 const blocks = [

@@ -8,7 +8,7 @@ import type { ServiceEvent } from '../../../spec/service/service-events.js'
 import type { ServiceMachine, ServiceSnapshot } from '../../../spec/service/service-machine.js'
 import { service } from '../../../spec/service/standard-service.js'
 import type { Service } from '../../../spec/service/service-state.js'
-import { parseRequest } from '../../../src/scenario/scenario-command.js'
+import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
 import { sampleBy, seed } from '../../support/runs.js'
 import { scenarioStart } from '../../support/scenario/scenario-settings.js'
 

@@ -1,8 +1,8 @@
 /** Traces of the server under random load are accepted. */
 import test from 'ava'
 import { service } from '../../../spec/service/standard-service.js'
-import { validateTrace } from '../../../src/conform/traces/validate-trace.js'
-import { explain } from '../../../src/conform/traces/format-rejection.js'
+import { validateTrace } from '../../../src/compare/traces/validate-trace.js'
+import { explain } from '../../../src/compare/traces/format-rejection.js'
 import { traceOfLoad } from './load.js'
 
 const seeds = [1, 2, 3, 4]

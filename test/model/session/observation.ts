@@ -1,6 +1,6 @@
 /** What the model test of sessions compares after each step, as lines of text. */
 import { type ConnectResponse, errorName, type SessionId } from '../../../spec/vocabulary/index.js'
-import { formatHex } from '../../../src/tree/zxid.js'
+import { formatHex } from '../../../src/core/tree/zxid.js'
 
 export interface Observation {
   /** The transactions that the leader has ordered in this step. */

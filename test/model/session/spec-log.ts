@@ -1,6 +1,6 @@
 /** The leader's order of transactions in the model of sessions, and their way to the servers. */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
-import { makeZxid } from '../../../src/tree/zxid.js'
+import { makeZxid } from '../../../src/core/tree/zxid.js'
 import { formatTransaction } from './observation.js'
 import type { SpecServer } from './spec-server.js'
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { passwordOf } from '../../../spec/session/password.js'
 import { ErrorCode, type SessionId } from '../../../spec/vocabulary/index.js'
-import { formatHex } from '../../../src/tree/zxid.js'
+import { formatHex } from '../../../src/core/tree/zxid.js'
 import { formatReply, formatResponse } from './observation.js'
 import { creatorOf } from './spec-session.js'
 

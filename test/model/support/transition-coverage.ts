@@ -1,7 +1,7 @@
 /** Records the transitions that a model test takes, so that the test can assert that it took all of them. */
 import type { AnyStateMachine } from 'xstate'
 import { transitionsOf } from '../../../src/check/coverage/transitions-of.js'
-import { type Transition, transitionWatch } from '../../../src/machine/structure.js'
+import { type Transition, transitionWatch } from '../../../src/core/machine/structure.js'
 
 export class TransitionCoverage {
   private readonly taken = new Set<Transition>()

@@ -1,7 +1,7 @@
 /** Members of an ensemble change while it serves clients. */
 import test from 'ava'
 import { CreateMode, ErrorCode, type Request } from '../../../spec/vocabulary/index.js'
-import { StorageError } from '../../../src/storage/errors.js'
+import { StorageError } from '../../../src/server/storage/errors.js'
 import { open } from '../../support/bench.js'
 import { ChangingMembers, line } from '../../support/changing-members.js'
 import { reconfigOf } from '../../support/reconfig-requests.js'

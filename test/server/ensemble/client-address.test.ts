@@ -1,6 +1,6 @@
 /** Which client address a member has when its ensemble's configuration changes. */
 import test from 'ava'
-import { type Logger, silent } from '../../../src/platform/logger.js'
+import { type Logger, silent } from '../../../src/base/platform/logger.js'
 import { readConfigText } from '../../../src/server/config/dynamic-config.js'
 import { ClientAddress } from '../../../src/server/ensemble/client-address.js'
 import { Configuration } from '../../../src/server/ensemble/configuration.js'

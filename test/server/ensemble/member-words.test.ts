@@ -1,6 +1,6 @@
 /** The four-letter words of a leader and an observer. `test/interop/member-monitoring.test.ts` compares them with Apache's. */
 import test from 'ava'
-import { ask } from '../../../src/runtime/four-letter-words.js'
+import { ask } from '../../../src/base/io/four-letter-words.js'
 import { LeaderAndObserver } from '../../support/leader-and-observer.js'
 
 test('mntr, srvr and conf report learners, proposals and members', async (t) => {

@@ -1,6 +1,6 @@
 /** Client connections while a member doesn't serve. */
 import test from 'ava'
-import { silent } from '../../../src/platform/logger.js'
+import { silent } from '../../../src/base/platform/logger.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
 import type { Inbound } from '../../../src/server/outside.js'
 import { NotServing } from '../../../src/server/ensemble/not-serving.js'

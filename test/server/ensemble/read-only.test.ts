@@ -1,10 +1,10 @@
 /** Members without a leader serve reads. */
 import test, { type ExecutionContext } from 'ava'
 import { CreateMode, ErrorCode, type Request } from '../../../spec/vocabulary/index.js'
-import { silent } from '../../../src/platform/logger.js'
-import { connectClient } from '../../../src/runtime/client-socket.js'
-import { ask } from '../../../src/runtime/four-letter-words.js'
-import { SystemClock } from '../../../src/runtime/system-clock.js'
+import { silent } from '../../../src/base/platform/logger.js'
+import { connectClient } from '../../../src/client/io/client-socket.js'
+import { ask } from '../../../src/base/io/four-letter-words.js'
+import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { open } from '../../support/bench.js'
 import { Members, until } from '../../support/members.js'
 

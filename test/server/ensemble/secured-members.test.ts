@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { openAcl } from '../../../spec/vocabulary/index.js'
-import { connectClient } from '../../../src/runtime/client-socket.js'
+import { connectClient } from '../../../src/client/io/client-socket.js'
 import { Authority } from '../../support/certificates.js'
 import { until } from '../../support/members.js'
 import { SecuredMembers } from '../../support/secured-members.js'

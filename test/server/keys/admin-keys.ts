@@ -4,7 +4,7 @@ import { createConnection } from 'node:net'
 import type { ExecutionContext } from 'ava'
 import { adminFor, ask } from '../../support/admin.js'
 import { Authority } from '../../support/certificates.js'
-import { freePort } from '../../../src/runtime/free-ports.js'
+import { freePort } from '../../../src/base/io/free-ports.js'
 import { configOf, create, type Effects, folder, run } from './keyed-server.js'
 
 /** The admin server's port; 0 if it is off. */

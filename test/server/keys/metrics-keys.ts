@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ExecutionContext } from 'ava'
 import { ConfigError } from '../../../src/server/config/config-error.js'
-import { freePort } from '../../../src/runtime/free-ports.js'
+import { freePort } from '../../../src/base/io/free-ports.js'
 import { configOf, type Effects, run, type Running, until } from './keyed-server.js'
 
 const provider = 'metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'

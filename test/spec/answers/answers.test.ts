@@ -5,8 +5,8 @@ import { defineVariant, patch } from '../../../spec/variants/index.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { answers, type AnswersBounds } from '../../../src/check/systems/answers-system.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
-import { compilePure } from '../../../src/machine/compile-pure.js'
-import { check } from '../../../src/runtime/check/explore-space.js'
+import { compilePure } from '../../../src/core/machine/compile-pure.js'
+import { check } from '../../../src/check/io/explore-space.js'
 
 const explore = (bounds: Partial<AnswersBounds>, variant?: Variant) =>
   check(networkSpace(answers(bounds, variant)), { request: { model: 'answers', bounds: {} } })

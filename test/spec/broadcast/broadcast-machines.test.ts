@@ -7,7 +7,7 @@ import { leaderOf, type LeaderContext, type Learner } from '../../../spec/broadc
 import type { Effects } from '../../../spec/broadcast/broadcast-types.js'
 import { makeZxid } from '../../../spec/broadcast/zxid.js'
 import { serverMachine } from '../../../spec/ensemble/server-machine.js'
-import { compilePure } from '../../../src/machine/compile-pure.js'
+import { compilePure } from '../../../src/core/machine/compile-pure.js'
 import { storeOf, txn } from './store-of.js'
 
 const follower = compilePure(followerMachine)

@@ -6,7 +6,7 @@ import { followRound, joinRound } from '../../../spec/election/election-actions.
 import { type ElectionMachine, electionMachine } from '../../../spec/election/election-machine.js'
 import { boundedElection, type ElectionBounds } from '../../../src/check/systems/bounded-election.js'
 import type { ElectionContext, ElectionEvent, On } from '../../../spec/election/election-types.js'
-import { compiledElection } from '../../../src/conform/traces/compiled-election.js'
+import { compiledElection } from '../../../src/compare/traces/compiled-election.js'
 import { explore } from './explore-election.js'
 
 type Args = { readonly context: ElectionContext; readonly event: ElectionEvent }

@@ -7,7 +7,7 @@ import { electionMachine } from '../../../spec/election/election-machine.js'
 import { type ElectionState, stepElection, stopped } from '../../../spec/election/step-election.js'
 import type { ElectionEvent } from '../../../spec/election/election-types.js'
 import { serverOf } from '../../../spec/election/vote.js'
-import { compiledElection } from '../../../src/conform/traces/compiled-election.js'
+import { compiledElection } from '../../../src/compare/traces/compiled-election.js'
 
 const ensembles = [
   { quorums: [majority([1, 2, 3])], observers: [4] },

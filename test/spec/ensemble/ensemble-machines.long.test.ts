@@ -11,10 +11,10 @@ import {
   type ComposedBounds,
   defaultComposedBounds,
 } from '../../../src/check/systems/ensemble-bounds.js'
-import { check } from '../../../src/runtime/check/explore-space.js'
+import { check } from '../../../src/check/io/explore-space.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import { ensembleOf, machinesOf } from '../../../src/check/systems/ensemble-system.js'
-import { compiledElection } from '../../../src/conform/traces/compiled-election.js'
+import { compiledElection } from '../../../src/compare/traces/compiled-election.js'
 import { allTransitions, chartOf, type ChartTransition } from '../../../src/diagram/chart.js'
 import { walkEnsemble, watched } from '../../support/ensemble-walks.js'
 

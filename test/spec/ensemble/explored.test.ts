@@ -6,7 +6,7 @@ import type { Bounds } from '../../../src/check/systems/ensemble-bounds.js'
 import { patch } from '../../../spec/variants/patch.js'
 import { provide } from '../../../spec/variants/provide.js'
 import { defineVariant } from '../../../spec/variants/variant.js'
-import { check } from '../../../src/runtime/check/explore-space.js'
+import { check } from '../../../src/check/io/explore-space.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import { ensemble } from '../../../src/check/systems/ensemble-system.js'
 

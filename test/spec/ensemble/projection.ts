@@ -1,10 +1,10 @@
 /** What two networks of an ensemble have in common: what is on disk, and what the world knows; not who looks for whom. */
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
 import type { BudgetedWorld } from '../../../src/check/systems/ensemble-bounds.js'
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import type { Network } from '../../../src/check/model/network.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
-import { walk } from '../../../src/runtime/check/walk-space.js'
+import { walk } from '../../../src/check/io/walk-space.js'
 
 type Watched<Local> = Network<Local, never, never, BudgetedWorld, never, never>
 

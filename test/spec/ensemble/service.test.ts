@@ -10,7 +10,7 @@ import { passwordOf } from '../../../spec/session/password.js'
 import { networkModel } from '../../../src/check/spaces/network-model.js'
 import { ensemble } from '../../../src/check/systems/ensemble-system.js'
 import { defaultSettings } from '../../../spec/tree/default-settings.js'
-import { Random } from '../../../src/random/random.js'
+import { Random } from '../../../src/base/random/random.js'
 
 const now = 1_700_000_000_000
 

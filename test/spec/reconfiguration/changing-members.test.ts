@@ -10,7 +10,7 @@ import {
   reconfiguration,
   type ReconfigurationBounds,
 } from '../../../src/check/systems/reconfiguration/reconfiguration-system.js'
-import { check } from '../../../src/runtime/check/explore-space.js'
+import { check } from '../../../src/check/io/explore-space.js'
 
 const explore = (bounds: Partial<ReconfigurationBounds>, variant?: Variant, symmetry = true) =>
   check(networkSpace(reconfiguration(bounds, variant), { symmetry }), {

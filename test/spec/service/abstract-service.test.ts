@@ -6,7 +6,7 @@ import { service } from '../../../spec/service/standard-service.js'
 import { put, type Service } from '../../../spec/service/service-state.js'
 import { passwordOf } from '../../../spec/session/password.js'
 import { defaultSettings } from '../../../spec/tree/default-settings.js'
-import { parseRequest } from '../../../src/scenario/scenario-command.js'
+import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
 
 const now = 1_600_000_000_000
 

@@ -12,7 +12,7 @@ import {
   type Result,
   type Stat,
 } from '../../../spec/vocabulary/index.js'
-import { formatAcl, formatBytes, nameOf } from '../../../src/conform/traces/format-event.js'
+import { formatAcl, formatBytes, nameOf } from '../../../src/compare/traces/format-event.js'
 
 /** A session's name, by its id. */
 export type SessionNames = ReadonlyMap<bigint, string>

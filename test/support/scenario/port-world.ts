@@ -5,8 +5,8 @@
 import type { Request, Stat } from '../../../spec/vocabulary/index.js'
 import { passwordOf } from '../../../spec/session/password.js'
 import type { Client } from '../../../src/client/recording-client.js'
-import { connectClient, openClient } from '../../../src/runtime/client-socket.js'
-import type { Command } from '../../../src/scenario/scenario-command.js'
+import { connectClient, openClient } from '../../../src/client/io/client-socket.js'
+import type { Command } from '../../../src/compare/scenario/scenario-command.js'
 import { type WorldOutput, type World, performInTurns } from './scenario-world.js'
 
 /** The path of the `sync` with which the world waits for pending output. */

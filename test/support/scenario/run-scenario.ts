@@ -1,6 +1,6 @@
 /** Runs a scenario and compares the output of each block with the recorded one. */
-import { CommandError, parseCommand } from '../../../src/scenario/scenario-command.js'
-import { type Scenario, ScenarioError } from '../../../src/scenario/scenario-file.js'
+import { CommandError, parseCommand } from '../../../src/compare/scenario/scenario-command.js'
+import { type Scenario, ScenarioError } from '../../../src/compare/scenario/scenario-file.js'
 import { formatSeen } from './format-reply.js'
 import type { World } from './scenario-world.js'
 

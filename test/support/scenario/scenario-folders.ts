@@ -1,10 +1,10 @@
 /** Folders with scenarios of clients' commands. Scenarios of several servers have their own commands. */
-import type { Scenario } from '../../../src/scenario/scenario-file.js'
+import type { Scenario } from '../../../src/compare/scenario/scenario-file.js'
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { findRoot } from '../../../src/rules/read-rules.js'
+import { findRoot } from '../../../src/base/io/read-rules.js'
 
-/** Folders of `spec/` with scenarios that don't run on a service; `test/scenario` has a runner for each. */
+/** Folders of `spec/` with scenarios that don't run on a service; `test/compare/scenario` has a runner for each. */
 const others = ['election', 'ensemble', 'reconfiguration', 'restoration']
 
 /** The subsystem, and the folder of its scenarios. */

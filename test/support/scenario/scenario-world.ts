@@ -1,5 +1,5 @@
 /** The interface that a scenario runs on: the spec's service, or a real server behind sockets. */
-import type { Command } from '../../../src/scenario/scenario-command.js'
+import type { Command } from '../../../src/compare/scenario/scenario-command.js'
 import type { Seen, SessionNames } from './format-reply.js'
 
 /** An output and its client. Outputs of one client are in order. */

@@ -1,6 +1,6 @@
 /** A simulated ensemble that restores a backup while its servers fail. Every step is compared with the spec's machines. */
 import type { ExecutionContext } from 'ava'
-import type { BackupError } from '../../../src/server/backup.js'
+import type { BackupError } from '../../../src/server/backup/backup.js'
 import { applyFault, healAll } from '../../../src/simulate/ensemble/apply-fault.js'
 import type { Timed } from '../../../src/simulate/ensemble/fault.js'
 import { SimulatedEnsemble } from '../../../src/simulate/ensemble/simulated-ensemble.js'

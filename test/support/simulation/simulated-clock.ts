@@ -1,5 +1,5 @@
 /** A clock that only the simulation moves. */
-import type { Cancel, Clock } from '../../../src/platform/clock.js'
+import type { Cancel, Clock } from '../../../src/base/platform/clock.js'
 
 interface Timer {
   due: number

@@ -3,8 +3,8 @@
  */
 import { setImmediate as promisesSettled } from 'node:timers/promises'
 import type { Client } from '../../../src/client/recording-client.js'
-import { silent, type Logger } from '../../../src/platform/logger.js'
-import type { Random } from '../../../src/random/random.js'
+import { silent, type Logger } from '../../../src/base/platform/logger.js'
+import type { Random } from '../../../src/base/random/random.js'
 import { defaultConfig, type ServerConfig } from '../../../src/server/config/config.js'
 import { Server } from '../../../src/server/server.js'
 import { SimulatedClock } from './simulated-clock.js'

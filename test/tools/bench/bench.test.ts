@@ -6,7 +6,7 @@ import { rows, table } from '../../../tools/bench/report.js'
 import type { BenchOptions, Results } from '../../../tools/bench/rounds.js'
 import { requestOf, Traffic } from '../../../tools/bench/traffic.js'
 import { OpCode } from '../../../spec/vocabulary/index.js'
-import { FrameSplitter, JuteReader, readRequest } from '../../../src/wire/index.js'
+import { FrameSplitter, JuteReader, readRequest } from '../../../src/core/wire/index.js'
 
 test('percentiles and medians are exact, also of histograms put together', (t) => {
   const [a, b] = [new Histogram(), new Histogram()]

@@ -1,6 +1,6 @@
 /** The small election is the same for the checker and for Spin: else their speeds would not compare. */
 import test from 'ava'
-import { check, requestOf } from '../../../src/runtime/check/explore-space.js'
+import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { makeElection } from '../../../tools/bench/checker-systems.js'
 import { hasSpin, runSpin } from '../../../tools/bench/spin-speed.js'
 import { ifInstalled } from '../../support/skips.js'

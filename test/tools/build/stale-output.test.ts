@@ -16,9 +16,9 @@ test('what was compiled from a moved test goes, all else stays', (t) => {
       writeFileSync(join(checkout, file), '')
     }
   }
-  write('test/tree/new.test.ts', 'src/cli/main.ts')
+  write('test/core/tree/new.test.ts', 'src/cli/main.ts')
   const kept = [
-    'dist/test/tree/new.test.js',
+    'dist/test/core/tree/new.test.js',
     'dist/src/cli/main.js',
     'dist/src/cli/main.d.ts',
     'dist/site/pages.js',

@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { conversation, volatileFields } from '../../../tools/bytes-page/conversation.js'
 import { annotate, bytesPage, type NamedField } from '../../../tools/bytes-page/bytes-page.js'
-import { startServer } from '../../../src/runtime/server.js'
+import { startServer } from '../../../src/server/io/server.js'
 import { isApacheInstalled, startApache } from '../../interop/apache.js'
 import { skipMissing } from '../../support/skips.js'
 

@@ -5,9 +5,9 @@ import test from 'ava'
 import { knownBugs } from '../../../tools/check/known-bugs.js'
 import { bugFolder, root, table } from '../../../tools/checkout.js'
 import { recordedOf } from '../../../tools/check/known-bugs-page.js'
-import { check } from '../../../src/runtime/check/explore-space.js'
-import { readCounterexampleFile } from '../../../src/runtime/check/counterexample-files.js'
-import { spaceOf } from '../../../src/runtime/check/requested-space.js'
+import { check } from '../../../src/check/io/explore-space.js'
+import { readCounterexampleFile } from '../../../src/check/io/counterexample-files.js'
+import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { atNight, skip } from '../../support/skips.js'
 
 process.chdir(root)

@@ -5,13 +5,13 @@ import test from 'ava'
 import { knownBugs } from '../../../tools/check/known-bugs.js'
 import { bugFolder, root, table, variantFile } from '../../../tools/checkout.js'
 import { formatBounds, recordedOf } from '../../../tools/check/known-bugs-page.js'
-import { readCounterexampleFile } from '../../../src/runtime/check/counterexample-files.js'
+import { readCounterexampleFile } from '../../../src/check/io/counterexample-files.js'
 import { replayWith } from '../../../src/cli/replay/replay-verb.js'
-import { engine } from '../../../src/runtime/check/engine.js'
+import { engine } from '../../../src/check/io/engine.js'
 import { kept as keptOutput } from '../../support/small-engine.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
-import { spaceOf } from '../../../src/runtime/check/requested-space.js'
-import { loadVariant } from '../../../src/runtime/check/variant-file.js'
+import { spaceOf } from '../../../src/check/io/requested-space.js'
+import { loadVariant } from '../../../src/check/io/variant-file.js'
 
 process.chdir(root)
 const page = readFileSync(table, 'utf8')

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import test from 'ava'
 import { playEnsemble } from '../../../src/check/scenario/play-ensemble.js'
 import { drawFlows, flowOf } from '../../../tools/generate/message-flows.js'
-import { findRoot } from '../../../src/rules/read-rules.js'
-import { parseScenario } from '../../../src/scenario/scenario-file.js'
+import { findRoot } from '../../../src/base/io/read-rules.js'
+import { parseScenario } from '../../../src/compare/scenario/scenario-file.js'
 
 const pictures = [
   'broadcast',

@@ -4,11 +4,11 @@
  */
 import { join, resolve } from 'node:path'
 import { type Case, serverActionsOf, serversOf } from '../../../src/conform/suite/case.js'
-import { superDigest } from '../../../src/conform/suite/configured.js'
-import { readCases } from '../../../src/conform/suite/read-cases.js'
+import { superDigest } from '../../../src/conform/suite/target/configured.js'
+import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import type { Result } from '../../../src/conform/suite/result.js'
 import { runSuite, type SuiteOptions } from '../../../src/conform/suite/run-suite.js'
-import type { Address } from '../../../src/conform/suite/target.js'
+import type { Address } from '../../../src/conform/suite/target/target.js'
 import type * as ownEnsemble from '../../support/own-ensemble.js'
 import type * as ownMachine from '../../support/own-machine.js'
 

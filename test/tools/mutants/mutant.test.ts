@@ -70,10 +70,10 @@ test('a reason why clients see nothing counts for clients alone, and is wrong wh
 
 test('a mutant belongs to its folder, and in server and tree to the subsystem of its rule', (t) => {
   const of = (file: string, ...rules: string[]) => subsystemOf({ ...mutant, file, rules })
-  t.is(of('src/broadcast/commits.ts', 'SERVICE-n'), 'broadcast')
+  t.is(of('src/core/broadcast/commits.ts', 'SERVICE-n'), 'broadcast')
   t.is(of('src/server/core.ts', 'SERVICE-n', 'SESSION-n'), 'session')
-  t.is(of('src/tree/prepare.ts', 'TREE-n'), 'tree')
-  t.is(of('src/storage/recovery.ts', 'BROADCAST-n'), 'storage')
+  t.is(of('src/core/tree/prepare.ts', 'TREE-n'), 'tree')
+  t.is(of('src/server/storage/recovery.ts', 'BROADCAST-n'), 'storage')
 })
 
 test('the score of a model test counts each patch once, and accepts no excuse', (t) => {

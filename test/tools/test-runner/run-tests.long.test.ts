@@ -3,10 +3,16 @@ import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { ScratchFolder } from '../../../src/runtime/scratch-folder.js'
+import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
 
 const copied = [
-  ...['package.json', 'ava.config.js', 'dist/tools/checkout.js', 'dist/tools/test-runner', 'dist/src/text'],
+  ...[
+    'package.json',
+    'ava.config.js',
+    'dist/tools/checkout.js',
+    'dist/tools/test-runner',
+    'dist/src/base/text',
+  ],
   ...['file-time', 'yield-processor', 'seed-properties', 'runs', 'skips', 'take-turns', 'without-maps'].map(
     (name) => `dist/test/support/${name}.js`,
   ),

@@ -26,11 +26,11 @@ const files = [
   { path: 'spec/tree/tree-machine.ts', text: `meta: { rule: '${a}' }` },
   { path: 'spec/tree/scenarios/one.txt', text: `# ${a}` },
   { path: 'spec/tree/cases/one.txt', text: `# ${a}: a case` },
-  { path: 'src/tree/apply.ts', text: `// ${a}, ${b}` },
+  { path: 'src/core/tree/apply.ts', text: `// ${a}, ${b}` },
   { path: 'tools/mutants/list/tree.ts', text: `rules: ['${c}']` },
   { path: 'src/simulate/ensemble/judge/order.ts', text: `throw new Violation('${c}')` },
-  { path: 'src/runtime/check/load.ts', text: `// ${c}` },
-  { path: 'test/tree/apply.test.ts', text: `test('${a}: …')  test('LAMP-1')` },
+  { path: 'src/check/io/load.ts', text: `// ${c}` },
+  { path: 'test/core/tree/apply.test.ts', text: `test('${a}: …')  test('LAMP-1')` },
 ]
 
 test('a rule is traced to the files that name it, by form', (t) => {
@@ -45,8 +45,8 @@ test('a rule is traced to the files that name it, by form', (t) => {
     prose: 'spec/tree/README.md',
     files: {
       machine: ['spec/tree/tree-machine.ts'],
-      code: ['src/tree/apply.ts'],
-      test: ['test/tree/apply.test.ts'],
+      code: ['src/core/tree/apply.ts'],
+      test: ['test/core/tree/apply.test.ts'],
       scenario: ['spec/tree/scenarios/one.txt'],
       case: ['spec/tree/cases/one.txt'],
     },
@@ -69,11 +69,11 @@ test('a scenario is a test; a test may name a run of rules', (t) => {
   const scenario = { path: 'spec/tree/scenarios/two.txt', text: b }
   t.deepEqual(traceRules([...files, scenario]).rules.map((each) => holesOf(each))[1], ['machine', 'case'])
   const run = {
-    path: 'test/acl/a.test.ts',
+    path: 'test/core/acl/a.test.ts',
     text: `test('${rule('ACL', 9990)} to ${rule('ACL', 9995)}: all')`,
   }
   const traced = traceRules([...files, run])
-  t.deepEqual(traced.rules[2]?.files.test, ['test/acl/a.test.ts'])
+  t.deepEqual(traced.rules[2]?.files.test, ['test/core/acl/a.test.ts'])
 })
 
 test('a form that a rule lacks for a reason is no hole; a reason for what is there is stale', (t) => {

@@ -1,5 +1,5 @@
 /** The clients for Node.js, each used in its own style: with callbacks where it has callbacks. */
-import { connect } from '../../../src/runtime/connect.js'
+import { connect } from '../../../src/client/io/connect.js'
 import type { ClientName } from './client-loads.js'
 import { load } from './installed-clients.js'
 

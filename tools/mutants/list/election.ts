@@ -1,49 +1,49 @@
 /** Mistakes on the election port: bytes that are read too early, at the wrong place, or without a check. */
 import type { Mutant } from '../mutant.js'
 
-const tests = ['dist/test/wire/peer/election-bytes.test.js']
+const tests = ['dist/test/core/wire/peer/election-bytes.test.js']
 
 export const electionMutants: readonly Mutant[] = [
   {
     id: 'observers-news-begin-the-while-anew',
-    file: 'src/election/election.ts',
+    file: 'src/core/election/election.ts',
     find: 'if (voting.options.voters.has(from))',
     replace: 'if (from > 0n)',
     rules: ['ELECTION-62'],
-    tests: ['dist/test/election/hearing-observers.test.js'],
+    tests: ['dist/test/core/election/hearing-observers.test.js'],
   },
   {
     id: 'stranger-refused',
-    file: 'src/election/election-connections.ts',
+    file: 'src/core/election/election-connections.ts',
     find: 'const peer = this.peerOf(from);\n        peer.announced',
     replace:
       'if (!this.known.has(from))\n            return void this.refuse(link, "");\n        const peer = this.peerOf(from);\n        peer.announced',
     rules: ['ELECTION-62', 'ELECTION-71'],
-    tests: ['dist/test/election/election-connections.test.js'],
+    tests: ['dist/test/core/election/election-connections.test.js'],
   },
   {
     id: 'connects-back-as-configured',
-    file: 'src/election/election-connections.ts',
+    file: 'src/core/election/election-connections.ts',
     find: 'peer.announced = addresses.map((address) => seenFrom(link, address));',
     replace: '',
     rules: ['ELECTION-70'],
-    tests: ['dist/test/election/election-connections.test.js'],
+    tests: ['dist/test/core/election/election-connections.test.js'],
   },
   {
     id: 'deserted-leader-stays',
-    file: 'src/election/election.ts',
+    file: 'src/core/election/election.ts',
     find: "this.effects.push({ type: 'DESERTED' });",
     replace: ';',
     rules: ['ELECTION-48'],
-    tests: ['dist/test/election/deserted.test.js'],
+    tests: ['dist/test/core/election/deserted.test.js'],
   },
   {
     id: 'silence-on-the-election-port-kept',
-    file: 'src/election/election-connections.ts',
+    file: 'src/core/election/election-connections.ts',
     find: 'this.unused.add(link);\n        return this.listenTo',
     replace: 'return this.listenTo',
     rules: ['ELECTION-79'],
-    tests: ['dist/test/election/election-connections.test.js'],
+    tests: ['dist/test/core/election/election-connections.test.js'],
   },
   {
     id: 'observers-look-at-once',
@@ -55,7 +55,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     id: 'initial-message-read-before-it-is-whole',
-    file: 'src/wire/peer/initial-message.ts',
+    file: 'src/core/wire/peer/initial-message.ts',
     find: 'if (bytes.length < end)\n        return undefined;',
     replace: '',
     rules: ['ELECTION-71'],
@@ -63,7 +63,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     id: 'addresses-of-any-length',
-    file: 'src/wire/peer/initial-message.ts',
+    file: 'src/core/wire/peer/initial-message.ts',
     find: 'if (length < 1 || length > longestAddresses)',
     replace: 'if (length < 1)',
     rules: ['ELECTION-71'],
@@ -71,7 +71,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     id: 'empty-election-message-taken',
-    file: 'src/wire/peer/election-stream.ts',
+    file: 'src/core/wire/peer/election-stream.ts',
     find: 'if (frames.start === frames.end)',
     replace: 'if (frames.start > frames.end)',
     rules: ['ELECTION-72'],
@@ -79,7 +79,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     id: 'peer-epoch-of-the-round',
-    file: 'src/wire/peer/notification.ts',
+    file: 'src/core/wire/peer/notification.ts',
     find: 'peerEpoch: zxid >> 32n',
     replace: 'peerEpoch: vote.round',
     rules: ['ELECTION-74'],
@@ -87,7 +87,7 @@ export const electionMutants: readonly Mutant[] = [
   },
   {
     id: 'configuration-longer-than-its-message',
-    file: 'src/wire/peer/notification.ts',
+    file: 'src/core/wire/peer/notification.ts',
     find: 'if (length < 0 || length > most)',
     replace: 'if (length < 0)',
     rules: ['ELECTION-74'],
@@ -168,7 +168,7 @@ function core(
 ): Mutant[] {
   return mistakes.map(([id, file, find, replace, rule]) => ({
     id,
-    file: `src/election/${file}.ts`,
+    file: `src/core/election/${file}.ts`,
     find,
     replace,
     rules: [rule],

@@ -6,7 +6,7 @@ const tests = ['dist/test/server/local-sessions.test.js']
 export const localSessionMutants: readonly Mutant[] = [
   {
     id: 'leader-is-asked-for-local-session',
-    file: 'src/server/client-sessions.ts',
+    file: 'src/server/requests/client-sessions.ts',
     find: 'if (sessions.local?.has(request.sessionId) === true)',
     replace: 'if (false)',
     rules: ['SESSION-91'],
@@ -22,7 +22,7 @@ export const localSessionMutants: readonly Mutant[] = [
   },
   {
     id: 'closing-local-session-is-renewed',
-    file: 'src/session/session-tracker.ts',
+    file: 'src/core/session/session-tracker.ts',
     find: 'this.local.close(id);',
     replace: '',
     rules: ['SESSION-94'],
@@ -30,7 +30,7 @@ export const localSessionMutants: readonly Mutant[] = [
   },
   {
     id: 'any-unknown-session-writes',
-    file: 'src/session/session-tracker.ts',
+    file: 'src/core/session/session-tracker.ts',
     find: '|| BigInt.asUintN(64, id) >> 56n !== through',
     replace: '',
     rules: ['SESSION-95'],
@@ -38,7 +38,7 @@ export const localSessionMutants: readonly Mutant[] = [
   },
   {
     id: 'multi-makes-no-session-global',
-    file: 'src/tree/create-modes.ts',
+    file: 'src/core/tree/create-modes.ts',
     find: "return request.ops.some((op) => 'flags' in op && isEphemeralMode(op.flags));",
     replace: 'return false;',
     rules: ['SESSION-96'],
@@ -46,7 +46,7 @@ export const localSessionMutants: readonly Mutant[] = [
   },
   {
     id: 'request-before-its-session-is-global',
-    file: 'src/server/request-dispatch.ts',
+    file: 'src/server/requests/request-dispatch.ts',
     find: 'letOwn(pending, this.parts, this.context.now());',
     replace: 'queueMicrotask(() => letOwn(pending, this.parts, this.context.now()));',
     rules: ['SESSION-96'],
@@ -54,7 +54,7 @@ export const localSessionMutants: readonly Mutant[] = [
   },
   {
     id: 'global-session-loses-its-time',
-    file: 'src/server/let-own.ts',
+    file: 'src/server/requests/let-own.ts',
     find: 'sessions.touch(sessionId, connection.timeout, now);',
     replace: '',
     rules: ['SESSION-26', 'SESSION-96'],
@@ -62,7 +62,7 @@ export const localSessionMutants: readonly Mutant[] = [
   },
   {
     id: 'local-session-owns-ephemerals',
-    file: 'src/tree/operations.ts',
+    file: 'src/core/tree/operations.ts',
     find: 'if (ephemeral && by.ownerErr !== undefined)',
     replace: 'if (false)',
     rules: ['SESSION-97', 'SESSION-99'],
@@ -70,7 +70,7 @@ export const localSessionMutants: readonly Mutant[] = [
   },
   {
     id: 'session-dead-until-it-is-global',
-    file: 'src/session/session-tracker.ts',
+    file: 'src/core/session/session-tracker.ts',
     find: 'return state === open || state === admitted;',
     replace: 'return state === open;',
     rules: ['SESSION-98'],

@@ -28,7 +28,7 @@ export const lostOrderMutants: readonly Mutant[] = [
   },
   {
     id: 'proposal-does-not-count',
-    file: 'src/broadcast/proposals.ts',
+    file: 'src/core/broadcast/proposals.ts',
     find: 'this.lastProposed = transaction.header.zxid;',
     replace: '',
     rules: ['BROADCAST-51'],
@@ -36,7 +36,7 @@ export const lostOrderMutants: readonly Mutant[] = [
   },
   {
     id: 'committed-proposal-stays-outstanding',
-    file: 'src/broadcast/proposals.ts',
+    file: 'src/core/broadcast/proposals.ts',
     find: 'return this.outstanding.shift();',
     replace: 'return this.outstanding.peek();',
     rules: ['BROADCAST-54'],
@@ -44,7 +44,7 @@ export const lostOrderMutants: readonly Mutant[] = [
   },
   {
     id: 'proposal-in-the-committed-log',
-    file: 'src/broadcast/commits.ts',
+    file: 'src/core/broadcast/commits.ts',
     find: 'this.proposals.add(transaction);',
     replace: 'this.proposals.add(transaction);\n        this.options.committedLog.add(transaction);',
     rules: ['BROADCAST-54'],
@@ -52,7 +52,7 @@ export const lostOrderMutants: readonly Mutant[] = [
   },
   {
     id: 'leader-logs-again-at-the-commit',
-    file: 'src/broadcast/commits.ts',
+    file: 'src/core/broadcast/commits.ts',
     find: "this.want({ type: 'COMMIT', transaction });",
     replace:
       "this.want({ type: 'APPEND', transaction });\n        this.want({ type: 'COMMIT', transaction });",
@@ -77,15 +77,15 @@ export const lostOrderMutants: readonly Mutant[] = [
   },
   {
     id: 'earlier-epoch-taken-for-a-new-one',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: 'epoch > this.options.acceptedEpoch',
     replace: 'epoch !== this.options.acceptedEpoch',
     rules: ['BROADCAST-26', 'BROADCAST-79'],
-    tests: ['dist/test/broadcast/*.test.js'],
+    tests: ['dist/test/core/broadcast/*.test.js'],
   },
   {
     id: 'follower-logs-its-oldest-proposal',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: 'this.kept.keep(transaction);\n        this.log(transaction);',
     replace: 'this.kept.keep(transaction);\n        this.log(this.kept.oldest);',
     rules: ['BROADCAST-52'],
@@ -93,7 +93,7 @@ export const lostOrderMutants: readonly Mutant[] = [
   },
   {
     id: 'diff-applied-before-it-is-logged-too',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: "of this.kept.list(this.kept.committed))\n            this.effects.push({ type: 'APPEND', transaction }",
     replace:
       "of this.kept.list(this.kept.committed))\n            this.effects.push({ type: 'APPEND', transaction }, { type: 'COMMIT', transaction }",

@@ -1,12 +1,15 @@
 /** Mistakes on the quorum port: packets and snapshots that are read too early, too long, at the wrong place, or without a check. */
 import type { Mutant } from '../mutant.js'
 
-const tests = ['dist/test/wire/peer/quorum-*.test.js', 'dist/test/storage/snapshot-stream.test.js']
+const tests = [
+  'dist/test/core/wire/peer/quorum-*.test.js',
+  'dist/test/server/storage/snapshot-stream.test.js',
+]
 
 export const quorumPortMutants: readonly Mutant[] = [
   {
     id: 'packet-data-of-any-length',
-    file: 'src/wire/peer/quorum-packet.ts',
+    file: 'src/core/wire/peer/quorum-packet.ts',
     find: 'if (length < -1 || length > this.limit)',
     replace: 'if (length < -1)',
     rules: ['BROADCAST-91'],
@@ -14,7 +17,7 @@ export const quorumPortMutants: readonly Mutant[] = [
   },
   {
     id: 'identities-bounded-one-by-one',
-    file: 'src/wire/peer/quorum-packet.ts',
+    file: 'src/core/wire/peer/quorum-packet.ts',
     find: 'this.limit - (at + 4 - start)',
     replace: 'this.limit',
     rules: ['BROADCAST-91'],
@@ -22,7 +25,7 @@ export const quorumPortMutants: readonly Mutant[] = [
   },
   {
     id: 'identities-read-before-they-are-whole',
-    file: 'src/wire/peer/quorum-packet.ts',
+    file: 'src/core/wire/peer/quorum-packet.ts',
     find: 'if (size < identitiesEnd)\n            return this.wait(identitiesEnd);',
     replace: '',
     rules: ['BROADCAST-90'],
@@ -30,7 +33,7 @@ export const quorumPortMutants: readonly Mutant[] = [
   },
   {
     id: 'next-packet-waits-as-long-as-the-last',
-    file: 'src/wire/peer/quorum-packet.ts',
+    file: 'src/core/wire/peer/quorum-packet.ts',
     find: 'this.size -= count;\n        this.needed = headSize;',
     replace: 'this.size -= count;',
     rules: ['BROADCAST-90'],
@@ -38,7 +41,7 @@ export const quorumPortMutants: readonly Mutant[] = [
   },
   {
     id: 'rest-taken-and-kept',
-    file: 'src/wire/peer/quorum-packet.ts',
+    file: 'src/core/wire/peer/quorum-packet.ts',
     find: 'this.skip(rest.length);',
     replace: '',
     rules: ['BROADCAST-95'],
@@ -46,7 +49,7 @@ export const quorumPortMutants: readonly Mutant[] = [
   },
   {
     id: 'epoch-without-sign',
-    file: 'src/tree/zxid.ts',
+    file: 'src/core/tree/zxid.ts',
     find: 'Number(zxid >> 32n)',
     replace: 'Number(BigInt.asUintN(32, zxid >> 32n))',
     rules: ['BROADCAST-92'],
@@ -54,7 +57,7 @@ export const quorumPortMutants: readonly Mutant[] = [
   },
   {
     id: 'empty-configuration-as-none',
-    file: 'src/wire/peer/leader-message-bytes.ts',
+    file: 'src/core/wire/peer/leader-message-bytes.ts',
     find: 'config: data === null ? null : data.toString()',
     replace: 'config: data === null || data.length === 0 ? null : data.toString()',
     rules: ['BROADCAST-93'],
@@ -62,7 +65,7 @@ export const quorumPortMutants: readonly Mutant[] = [
   },
   {
     id: 'ping-answered-without-data',
-    file: 'src/wire/peer/learner-message-bytes.ts',
+    file: 'src/core/wire/peer/learner-message-bytes.ts',
     find: 'PacketType.PING, 0n, (data) =>',
     replace: 'PacketType.PING, 0n, message.touched.length === 0 ? undefined : (data) =>',
     rules: ['BROADCAST-94'],
@@ -70,7 +73,7 @@ export const quorumPortMutants: readonly Mutant[] = [
   },
   {
     id: 'sync-forwarded-as-a-packet-of-its-own',
-    file: 'src/wire/peer/learner-message-bytes.ts',
+    file: 'src/core/wire/peer/learner-message-bytes.ts',
     find: 'packetBytes(PacketType.REQUEST, noZxid, write, identities)',
     replace:
       'packetBytes(op === OpCode.sync ? PacketType.SYNC : PacketType.REQUEST, noZxid, write, identities)',
@@ -79,7 +82,7 @@ export const quorumPortMutants: readonly Mutant[] = [
   },
   {
     id: 'first-word-needs-its-newest-form',
-    file: 'src/wire/peer/learner-message-bytes.ts',
+    file: 'src/core/wire/peer/learner-message-bytes.ts',
     find: 'record.remaining >= 8 ? record.long() : 0n',
     replace: 'record.long()',
     rules: ['BROADCAST-94'],
@@ -87,7 +90,7 @@ export const quorumPortMutants: readonly Mutant[] = [
   },
   {
     id: 'snapshot-signature-not-looked-at',
-    file: 'src/storage/snapshot-stream.ts',
+    file: 'src/server/storage/snapshot/snapshot-stream.ts',
     find: 'if (found !== signature)',
     replace: 'if (found.length !== signature.length)',
     rules: ['BROADCAST-95'],
@@ -95,7 +98,7 @@ export const quorumPortMutants: readonly Mutant[] = [
   },
   {
     id: 'snapshot-whole-after-an-error',
-    file: 'src/storage/snapshot-stream.ts',
+    file: 'src/server/storage/snapshot/snapshot-stream.ts',
     find: 'this.failure = error;',
     replace: '',
     rules: ['BROADCAST-95'],
@@ -103,7 +106,7 @@ export const quorumPortMutants: readonly Mutant[] = [
   },
   {
     id: 'snapshot-without-a-root',
-    file: 'src/storage/snapshot-stream.ts',
+    file: 'src/server/storage/snapshot/snapshot-stream.ts',
     find: 'if (!this.hasRoot)',
     replace: 'if (false)',
     rules: ['BROADCAST-95'],
@@ -111,7 +114,7 @@ export const quorumPortMutants: readonly Mutant[] = [
   },
   {
     id: 'snapshot-of-its-last-change',
-    file: 'src/storage/snapshot-stream.ts',
+    file: 'src/server/storage/snapshot/snapshot-stream.ts',
     find: 'this.tree.lastProcessedZxid = this.zxid;',
     replace: '',
     rules: ['BROADCAST-95'],
@@ -119,7 +122,7 @@ export const quorumPortMutants: readonly Mutant[] = [
   },
   {
     id: 'snapshot-reads-its-bytes-again',
-    file: 'src/storage/snapshot-stream.ts',
+    file: 'src/server/storage/snapshot/snapshot-stream.ts',
     find: 'const left = this.bytes.subarray(this.at);',
     replace: 'const left = this.bytes;',
     rules: ['BROADCAST-95'],

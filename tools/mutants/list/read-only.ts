@@ -1,13 +1,13 @@
 /** Mistakes of a server without a quorum. */
 import type { Mutant } from '../mutant.js'
 
-const scenario = ['dist/test/scenario/scenarios.test.js']
+const scenario = ['dist/test/compare/scenario/scenarios.test.js']
 const members = ['dist/test/server/ensemble/read-only.test.js']
 
 export const readOnlyMutants: readonly Mutant[] = [
   {
     id: 'read-only-for-whoever-writes',
-    file: 'src/server/client-sessions.ts',
+    file: 'src/server/requests/client-sessions.ts',
     find: '(request.readOnly !== true || sessions.has(request.sessionId))',
     replace: 'sessions.has(request.sessionId)',
     rules: ['SESSION-48'],
@@ -15,7 +15,7 @@ export const readOnlyMutants: readonly Mutant[] = [
   },
   {
     id: 'ensembles-session-refused-read-only',
-    file: 'src/server/client-sessions.ts',
+    file: 'src/server/requests/client-sessions.ts',
     find: '(request.readOnly !== true || sessions.has(request.sessionId))',
     replace: 'request.readOnly !== true',
     rules: ['SESSION-49'],
@@ -23,7 +23,7 @@ export const readOnlyMutants: readonly Mutant[] = [
   },
   {
     id: 'sync-answered-read-only',
-    file: 'src/server/request-dispatch.ts',
+    file: 'src/server/requests/request-dispatch.ts',
     find: '(isWrite || type === OpCode.sync)',
     replace: 'isWrite',
     rules: ['SERVICE-82'],
@@ -31,7 +31,7 @@ export const readOnlyMutants: readonly Mutant[] = [
   },
   {
     id: 'own-session-outlives-its-closing',
-    file: 'src/server/replies.ts',
+    file: 'src/server/requests/replies.ts',
     find: 'if (pending.type === OpCode.closeSession)\n            this.endLocal(pending.sessionId);',
     replace: '',
     rules: ['SERVICE-84'],

@@ -6,7 +6,7 @@ import type { Mutant } from '../mutant.js'
 import { storageMutants } from './storage.js'
 import { zabMutants } from './zab.js'
 
-const tests = ['dist/test/check/on-servers/known-bugs.long.test.js']
+const tests = ['dist/test/simulate/on-servers/known-bugs.long.test.js']
 
 /** Mistakes of other lists, by their scenario. */
 const shared: Readonly<Record<string, string>> = {
@@ -52,7 +52,7 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   },
   {
     id: 'paper-broadcast-set',
-    file: 'src/broadcast/leader-role.ts',
+    file: 'src/core/broadcast/leader-role.ts',
     find: 'forward(learners, message) {\n        for (const learner of learners) {',
     replace:
       "forward(learners, message) {\n        for (const learner of learners) {\n            if (message.type === 'PROPOSAL' && learner.stage < stages.acked)\n                continue;",
@@ -60,7 +60,7 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   },
   {
     id: 'paper-commit-ld',
-    file: 'src/broadcast/leader-role.ts',
+    file: 'src/core/broadcast/leader-role.ts',
     find: 'forward(learners, message) {\n        for (const learner of learners) {',
     replace:
       "forward(learners, message) {\n        for (const learner of learners) {\n            if (message.type === 'COMMIT' && learner.stage !== stages.uptodate)\n                continue;",
@@ -68,7 +68,7 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   },
   {
     id: 'paper-redundant-proposal',
-    file: 'src/broadcast/leader-role.ts',
+    file: 'src/core/broadcast/leader-role.ts',
     find: 'ackOwn({ zxid }) {',
     replace:
       "ackOwn({ zxid }) {\n        for (const transaction of this.proposals.after(0n)) this.forward(this.learners.followers, { type: 'PROPOSAL', transaction });",
@@ -76,7 +76,7 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   },
   {
     id: 'trunc-past-committed-log',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: 'const transaction = this.kept.take();\n        if (transaction !== undefined)\n            this.commit(transaction);',
     replace:
       'const transaction = this.kept.take();\n        if (transaction !== undefined)\n            (this.truncateTo > 0n ? this.host : this).commit(transaction);',
@@ -92,7 +92,7 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   },
   {
     id: 'zookeeper-1653',
-    file: 'src/storage/epoch-files.ts',
+    file: 'src/server/storage/epoch-files.ts',
     find: "this.current = Math.max(this.read('current') ?? ofLog, ofLog);",
     replace:
       "this.current = this.read('current') ?? ofLog;\n        if (this.current < ofLog) throw new Error('the log is of a later epoch than currentEpoch');",
@@ -107,28 +107,28 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   },
   {
     id: 'zookeeper-4394',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: 'ackNewLeader() {',
     replace: 'ackNewLeader() {\n        while (this.kept.take() !== undefined);',
     rules: ['BROADCAST-46', 'BROADCAST-48'],
   },
   {
     id: 'zookeeper-4643',
-    file: 'src/broadcast/learner-machine.ts',
+    file: 'src/core/broadcast/learner-machine.ts',
     find: "entry: 'logCommitted',",
     replace: "entry: ['writeCurrentEpoch', 'logCommitted'],",
     rules: ['BROADCAST-46', 'BROADCAST-47'],
   },
   {
     id: 'zookeeper-4646',
-    file: 'src/broadcast/learner-machine.ts',
+    file: 'src/core/broadcast/learner-machine.ts',
     find: "target: 'loggingCommitted',\n                                actions: 'keepConfiguration',",
     replace: "target: 'writingEpoch', actions: ['keepConfiguration', 'logCommitted', 'commitLogged'],",
     rules: ['BROADCAST-46', 'BROADCAST-47'],
   },
   {
     id: 'zookeeper-4685',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: 'commitLogged() {',
     replace:
       "commitLogged() {\n        for (const { header } of this.kept.list(this.kept.committed)) this.send({ type: 'ACK', zxid: header.zxid });",
@@ -150,7 +150,7 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   },
   {
     id: 'zookeeper-4925',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: 'for (const transaction of this.kept.takeCommitted())\n            this.commit(transaction);\n    }\n    writeCurrentEpoch',
     replace:
       "for (const transaction of this.kept.takeCommitted())\n            this.effects.push({ type: 'COMMIT', transaction });\n    }\n    writeCurrentEpoch",

@@ -22,7 +22,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 'session-not-revalidated',
-    file: 'src/server/client-sessions.ts',
+    file: 'src/server/requests/client-sessions.ts',
     find: 'return replication.revalidate !== undefined && isPasswordRight(request);',
     replace: 'return false;',
     rules: ['SESSION-53'],
@@ -38,7 +38,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 'session-that-comes-to-the-leader-not-claimed',
-    file: 'src/server/client-sessions.ts',
+    file: 'src/server/requests/client-sessions.ts',
     find: 'this.parts.replication.renewed?.(connection.sessionId);',
     replace: '',
     rules: ['SESSION-50', 'SESSION-54'],
@@ -62,7 +62,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 'write-forwarded-without-its-record',
-    file: 'src/server/request-dispatch.ts',
+    file: 'src/server/requests/request-dispatch.ts',
     find: 'const record = isForwarded ? this.reader.copyRest() : noBytes;',
     replace: 'const record = noBytes;',
     rules: ['BROADCAST-50'],
@@ -70,7 +70,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 'renewed-session-unknown-here',
-    file: 'src/server/client-sessions.ts',
+    file: 'src/server/requests/client-sessions.ts',
     find: 'if (connection.isRevalidating)',
     replace: 'if (false)',
     rules: ['SESSION-53'],
@@ -78,7 +78,7 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     id: 'leader-applies-what-it-has-not-logged',
-    file: 'src/broadcast/commits.ts',
+    file: 'src/core/broadcast/commits.ts',
     find: "this.want({ type: 'APPEND', transaction });",
     replace: '',
     rules: ['SERVICE-26'],

@@ -1,12 +1,12 @@
 /** Mistakes of a leader and its learners: early acceptance, repeated counting, lost packets, wrong order. */
 import type { Mutant } from '../mutant.js'
 
-const tests = ['dist/test/broadcast/*.test.js']
+const tests = ['dist/test/core/broadcast/*.test.js']
 
 export const zabMutants: readonly Mutant[] = [
   {
     id: 'ack-before-fsync',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: 'this.acks.expect(transaction.header.zxid);',
     replace: "this.send({ type: 'ACK', zxid: transaction.header.zxid });",
     rules: ['BROADCAST-52'],
@@ -14,7 +14,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'sync-acks-all-that-waits',
-    file: 'src/broadcast/acknowledgements.ts',
+    file: 'src/core/broadcast/acknowledgements.ts',
     find: 'zxid !== undefined && zxid <= durable',
     replace: 'zxid !== undefined',
     rules: ['BROADCAST-52'],
@@ -22,7 +22,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'newleader-acked-before-the-epoch-is-written',
-    file: 'src/broadcast/learner-machine.ts',
+    file: 'src/core/broadcast/learner-machine.ts',
     find: "entry: 'writeCurrentEpoch',",
     replace: "entry: ['writeCurrentEpoch', 'ackNewLeader'],",
     rules: ['BROADCAST-47'],
@@ -30,7 +30,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'newleader-acked-without-its-history',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: 'return this.isOfEpoch(event) && !this.isObserver && this.kept.committed > 0;',
     replace: 'return false;',
     rules: ['BROADCAST-46'],
@@ -38,7 +38,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'epoch-accepted-before-it-is-written',
-    file: 'src/broadcast/learner-machine.ts',
+    file: 'src/core/broadcast/learner-machine.ts',
     find: "entry: 'writeAcceptedEpoch',",
     replace: "entry: ['writeAcceptedEpoch', 'ackEpoch'],",
     rules: ['BROADCAST-24'],
@@ -46,7 +46,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'leader-offers-an-epoch-that-it-has-not-written',
-    file: 'src/broadcast/leader-machine.ts',
+    file: 'src/core/broadcast/leader-machine.ts',
     find: "entry: 'writeAcceptedEpoch',",
     replace: "entry: ['writeAcceptedEpoch', 'offerEpoch'],",
     rules: ['BROADCAST-22'],
@@ -54,7 +54,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'epoch-accepted-twice-counts-twice',
-    file: 'src/broadcast/admission.ts',
+    file: 'src/core/broadcast/admission.ts',
     find: 'return message.currentEpoch === -1 || ',
     replace: 'return ',
     rules: ['BROADCAST-25', 'BROADCAST-28'],
@@ -62,7 +62,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'leader-leads-who-is-ahead',
-    file: 'src/broadcast/leader-role.ts',
+    file: 'src/core/broadcast/leader-role.ts',
     find: 'return currentEpoch > own ||',
     replace: 'return false ||',
     rules: ['BROADCAST-27'],
@@ -70,7 +70,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'trunc-ignored',
-    file: 'src/broadcast/learner-machine.ts',
+    file: 'src/core/broadcast/learner-machine.ts',
     find: "TRUNC: { target: 'truncating', actions: 'truncate',",
     replace: "TRUNC: { target: 'receiving', actions: 'beginDiff',",
     rules: ['BROADCAST-41'],
@@ -78,7 +78,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'trunc-into-snapshot-goes-on',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: 'return result.isTruncated &&',
     replace: 'return !result.isTruncated ||',
     rules: ['BROADCAST-41'],
@@ -86,7 +86,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'cut-over-a-hole-taken',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: 'result.lastZxid >= this.truncateTo ||',
     replace: 'true ||',
     rules: ['BROADCAST-43'],
@@ -94,7 +94,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'who-starts-over-tells-its-old-zxid',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: 'return this.isStartingOver ? 0n : this.options.lastZxid;',
     replace: 'return this.options.lastZxid;',
     rules: ['BROADCAST-41'],
@@ -102,7 +102,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'proposal-over-a-hole-taken',
-    file: 'src/broadcast/kept-proposals.ts',
+    file: 'src/core/broadcast/kept-proposals.ts',
     find: 'return follows(transaction.header.zxid, this.last);',
     replace: 'return transaction.header.zxid > this.last;',
     rules: ['BROADCAST-43'],
@@ -110,7 +110,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'commit-out-of-order-taken',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: 'return this.kept.nextCommit === zxid;',
     replace: 'return this.kept.nextCommit !== undefined;',
     rules: ['BROADCAST-44', 'BROADCAST-55'],
@@ -118,7 +118,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'diff-committed-in-memory-only',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: 'return this.isDiff && this.isNextCommit(event);',
     replace: 'return false;',
     rules: ['BROADCAST-44', 'BROADCAST-46'],
@@ -126,7 +126,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'synchronization-kept-in-memory',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: "this.leave('fromDisk');",
     replace: "this.leave('kept');",
     rules: ['BROADCAST-64'],
@@ -134,7 +134,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'newleader-of-any-epoch-taken',
-    file: 'src/broadcast/learner-role.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: 'return epoch === this.epoch;',
     replace: 'return true;',
     rules: ['BROADCAST-47'],
@@ -142,7 +142,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'learner-reads-while-it-waits-for-its-disk',
-    file: 'src/broadcast/hosted-learner.ts',
+    file: 'src/core/broadcast/hosted/hosted-learner.ts',
     find: 'if (!learner.isReading || ',
     replace: 'if (',
     rules: ['BROADCAST-67'],
@@ -150,7 +150,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'acks-inherited-by-the-next-connection',
-    file: 'src/broadcast/leader.ts',
+    file: 'src/core/broadcast/leader.ts',
     find: 'if (earlier !== undefined)\n',
     replace: 'learner.acknowledged = earlier?.acknowledged ?? 0n;\n        if (earlier !== undefined)\n',
     rules: ['BROADCAST-61'],
@@ -158,7 +158,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'acks-outlive-their-connection',
-    file: 'src/broadcast/proposals.ts',
+    file: 'src/core/broadcast/proposals.ts',
     find: 'for (const follower of followers)',
     replace:
       'this.everyone = new Set([...(this.everyone ?? []), ...followers]);\n        for (const follower of this.everyone)',
@@ -167,7 +167,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'observer-among-the-voters',
-    file: 'src/broadcast/learner-handler.ts',
+    file: 'src/core/broadcast/learner-handler.ts',
     find: 'return this.isVoter ? this.sid : undefined;',
     replace: 'return this.sid;',
     rules: ['BROADCAST-21', 'BROADCAST-68'],
@@ -175,7 +175,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'uptodate-before-a-quorum-has-newleader',
-    file: 'src/broadcast/leader-role.ts',
+    file: 'src/core/broadcast/leader-role.ts',
     find: 'return this.isNewLeaderAck(event) && this.synced.isQuorumWith(event.learner.voter);',
     replace: 'return this.isNewLeaderAck(event);',
     rules: ['BROADCAST-39'],
@@ -183,7 +183,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'leader-established-without-its-own-disk',
-    file: 'src/broadcast/leader-role.ts',
+    file: 'src/core/broadcast/leader-role.ts',
     find: 'addItselfSynced() {',
     replace: 'addItselfSynced() {\n        return;',
     rules: ['BROADCAST-30', 'BROADCAST-39'],
@@ -191,7 +191,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'own-ack-before-log',
-    file: 'src/broadcast/commits.ts',
+    file: 'src/core/broadcast/commits.ts',
     find: "this.want({ type: 'APPEND', transaction });",
     replace: "this.want({ type: 'APPEND', transaction });\n        this.proposals.ackOwn(zxid);",
     rules: ['BROADCAST-53'],
@@ -199,7 +199,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'ack-over-a-gap-counts',
-    file: 'src/broadcast/leader-role.ts',
+    file: 'src/core/broadcast/leader-role.ts',
     find: 'message.zxid === last + 1n',
     replace: 'message.zxid > last',
     rules: ['BROADCAST-52'],
@@ -207,7 +207,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'counter-end-ignored',
-    file: 'src/broadcast/leader-role.ts',
+    file: 'src/core/broadcast/leader-role.ts',
     find: 'counterOf(this.proposals.lastProposed) + 1n >=',
     replace: 'counterOf(this.proposals.lastProposed) >',
     rules: ['BROADCAST-51'],
@@ -215,7 +215,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'newleader-before-what-was-queued',
-    file: 'src/broadcast/learner-handler-machine.ts',
+    file: 'src/core/broadcast/learner-handler-machine.ts',
     find: "actions: ['sendQueue', 'sendNewLeader'],",
     replace: "actions: ['sendNewLeader', 'sendQueue'],",
     rules: ['BROADCAST-37'],
@@ -223,7 +223,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'proposals-during-a-snapshot-lost',
-    file: 'src/broadcast/learner-handler.ts',
+    file: 'src/core/broadcast/learner-handler.ts',
     find: 'this.queue.push(message);',
     replace: '',
     rules: ['BROADCAST-36'],
@@ -231,7 +231,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'outstanding-proposals-not-sent-to-who-comes-late',
-    file: 'src/broadcast/leader-role.ts',
+    file: 'src/core/broadcast/leader-role.ts',
     find: 'of this.proposals.after(choice.upTo)',
     replace: 'of []',
     rules: ['BROADCAST-36'],
@@ -239,7 +239,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'log-cut-across-epochs',
-    file: 'src/broadcast/synchronize.ts',
+    file: 'src/core/broadcast/synchronize.ts',
     find: '|| epochOf(next) !== epochOf(peer)',
     replace: '',
     rules: ['BROADCAST-33'],
@@ -247,7 +247,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'beginning-of-an-epoch-cut',
-    file: 'src/broadcast/synchronize.ts',
+    file: 'src/core/broadcast/synchronize.ts',
     find: 'peer > max && counterOf(peer) !== 0n',
     replace: 'peer > max',
     rules: ['BROADCAST-35'],
@@ -255,7 +255,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'committed-log-with-a-hole-before-it',
-    file: 'src/broadcast/synchronize.ts',
+    file: 'src/core/broadcast/synchronize.ts',
     find: 'return follows(first.header.zxid, last) ?',
     replace: 'return true ?',
     rules: ['BROADCAST-34'],
@@ -263,7 +263,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'sync-answered-before-its-turn',
-    file: 'src/broadcast/commits.ts',
+    file: 'src/core/broadcast/commits.ts',
     find: 'if (this.isIdle)',
     replace: 'if (true)',
     rules: ['BROADCAST-59'],
@@ -271,7 +271,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'leader-without-a-quorum-goes-on',
-    file: 'src/broadcast/leader-role.ts',
+    file: 'src/core/broadcast/leader-role.ts',
     find: 'if (!quorums.isQuorum(new Set(this.heard)) || !proposals.canCommitWith(learners.acknowledging(sid)))',
     replace: 'if (this.heard.length === 0)',
     rules: ['BROADCAST-62'],
@@ -279,7 +279,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'two-connections-of-one-server',
-    file: 'src/broadcast/learners.ts',
+    file: 'src/core/broadcast/learners.ts',
     find: 'other.sid === sid && other.id !== id',
     replace: 'other.sid === sid && other.id === sid',
     rules: ['BROADCAST-68'],
@@ -287,7 +287,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'slow-learner-kept',
-    file: 'src/broadcast/leader-role.ts',
+    file: 'src/core/broadcast/leader-role.ts',
     find: 'if (waiting > backlogLimit + learner.synchronizationSize)',
     replace: 'if (waiting > 1e12)',
     rules: ['BROADCAST-69'],

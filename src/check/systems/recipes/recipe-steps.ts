@@ -3,7 +3,7 @@
  * whatever was counted.
  */
 import type { RecipeStep } from '../../../../spec/recipes/recipe-world.js'
-import { isSameValue } from '../../../machine/same-value.js'
+import { isSameValue } from '../../../core/machine/same-value.js'
 import type { Covered, Taken } from '../../coverage/coverage.js'
 import type { AnyModel } from '../../model/space.js'
 import { kindOf } from '../../values/canonical.js'

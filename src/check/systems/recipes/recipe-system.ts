@@ -13,7 +13,7 @@ import {
 } from '../../../../spec/recipes/recipe-world.js'
 import type { Answer, Request } from '../../../../spec/recipes/request.js'
 import { varied, type Variant } from '../../../../spec/variants/variant.js'
-import type { PureMachine } from '../../../machine/compile-pure.js'
+import type { PureMachine } from '../../../core/machine/compile-pure.js'
 import { Coverage } from '../../coverage/coverage.js'
 import { coveredMachine } from '../../coverage/covered-steps.js'
 import type { Invariant, Model } from '../../model/model.js'

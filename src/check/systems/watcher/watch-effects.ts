@@ -1,10 +1,10 @@
 /** The effects of the watcher's machine, the spec's or a variant's. Each is computed once, and compared with the spec's. */
-import { isSameValue } from '../../../machine/same-value.js'
+import { isSameValue } from '../../../core/machine/same-value.js'
 import { initialTransition, transition } from 'xstate'
 import { type Modes, noModes } from '../../../../spec/watcher/watch-tables.js'
 import { type Effect, effectOf, notifications, tables } from '../../../../spec/watcher/watch-transitions.js'
 import { watcherMachine, type WatcherEvents } from '../../../../spec/watcher/watcher-machine.js'
-import type { Transition } from '../../../machine/structure.js'
+import type { Transition } from '../../../core/machine/structure.js'
 import { impure, MachineFailure } from '../../coverage/pure-steps.js'
 import type { Coverage } from '../../coverage/coverage.js'
 

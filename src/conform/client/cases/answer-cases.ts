@@ -1,8 +1,8 @@
 /** Cases of answers that a client can't expect: unknown numbers, wrong bytes, halves, and very long ones. */
-import { JuteWriter, writeNotification, writeReply } from '../../../wire/index.js'
+import { JuteWriter, writeNotification, writeReply } from '../../../core/wire/index.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'
-import { sessionTimeout } from '../front-door.js'
+import { sessionTimeout } from '../io/front-door.js'
 
 const read = { op: 'getData', path: '/a', watch: false } as const
 

@@ -1,9 +1,9 @@
 /** Cases of connections: which server the client tries, and when it gives one up. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
-import { formatHex } from '../../../tree/zxid.js'
-import { JuteWriter, writeConnectRequest } from '../../../wire/index.js'
+import { formatHex } from '../../../core/tree/zxid.js'
+import { JuteWriter, writeConnectRequest } from '../../../core/wire/index.js'
 import { clientCases } from '../client-case.js'
-import { sessionTimeout } from '../front-door.js'
+import { sessionTimeout } from '../io/front-door.js'
 
 const read = { op: 'getData', path: '/a', watch: false } as const
 

@@ -1,11 +1,11 @@
 /** Cases of a server without a quorum, for clients that accept one. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
-import { formatHex } from '../../../tree/zxid.js'
+import { formatHex } from '../../../core/tree/zxid.js'
 import { SkippedCase } from '../../suite/played-cases.js'
-import { errorOf } from '../adapter.js'
+import { errorOf } from '../io/adapter.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'
-import { type FrontDoor, sessionTimeout } from '../front-door.js'
+import { type FrontDoor, sessionTimeout } from '../io/front-door.js'
 
 const read = { op: 'exists', path: '/', watch: false } as const
 const write = { op: 'create', path: '/b', data: '', ephemeral: false } as const

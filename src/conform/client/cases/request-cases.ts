@@ -1,6 +1,6 @@
 /** Cases of requests: their order, and what becomes of those that the end of a connection leaves without an answer. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
-import { errorOf } from '../adapter.js'
+import { errorOf } from '../io/adapter.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'
 

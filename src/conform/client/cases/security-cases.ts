@@ -1,11 +1,11 @@
 /** Cases of refused identities, SASL and TLS. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { SkippedCase } from '../../suite/played-cases.js'
-import { errorOf } from '../adapter.js'
-import { certificates } from '../certificates.js'
+import { errorOf } from '../io/adapter.js'
+import { certificates } from '../io/certificates.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'
-import type { FrontDoor } from '../front-door.js'
+import type { FrontDoor } from '../io/front-door.js'
 
 const read = { op: 'getData', path: '/a', watch: false } as const
 

@@ -1,10 +1,10 @@
 /** Cases of sessions: how a client continues one on another connection, and what it reports when one ends. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
-import { formatHex } from '../../../tree/zxid.js'
+import { formatHex } from '../../../core/tree/zxid.js'
 import { SkippedCase } from '../../suite/played-cases.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'
-import { sessionTimeout } from '../front-door.js'
+import { sessionTimeout } from '../io/front-door.js'
 
 const read = { op: 'getData', path: '/a', watch: false } as const
 

@@ -1,7 +1,7 @@
 /** Cases of watches over several connections, and of the identities that come before them. */
-import type { Client } from '../../../runtime/connect.js'
-import { defaultMaxBuffer } from '../../../wire/index.js'
-import type { Call } from '../adapter.js'
+import type { Client } from '../../../client/io/connect.js'
+import { defaultMaxBuffer } from '../../../core/wire/index.js'
+import type { Call } from '../io/adapter.js'
 import { SkippedCase } from '../../suite/played-cases.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'

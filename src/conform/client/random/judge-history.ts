@@ -1,7 +1,7 @@
 /** Compares what the application was told with what its client sent and received. */
 import { ErrorCode, type Reply, type Request } from '../../../../spec/vocabulary/index.js'
-import { formatHex } from '../../../tree/zxid.js'
-import { type Answer, type Call, errorOf } from '../adapter.js'
+import { formatHex } from '../../../core/tree/zxid.js'
+import { type Answer, type Call, errorOf } from '../io/adapter.js'
 import type { ClientStage } from '../client-stage.js'
 
 /** A request, and its reply if that was not lost. */

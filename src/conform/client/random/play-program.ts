@@ -1,8 +1,8 @@
 /** Plays a random program on a client of two servers that share their data. */
-import { type Client, ZooKeeperError } from '../../../runtime/connect.js'
-import type { Call } from '../adapter.js'
+import { type Client, ZooKeeperError } from '../../../client/io/connect.js'
+import type { Call } from '../io/adapter.js'
 import type { ClientStage } from '../client-stage.js'
-import type { FrontDoor } from '../front-door.js'
+import type { FrontDoor } from '../io/front-door.js'
 import { judgeHistory, unfiredWatches } from './judge-history.js'
 import { type Fault, paths, type Step, type WriteOp } from './program.js'
 

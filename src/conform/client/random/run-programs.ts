@@ -1,6 +1,6 @@
 /** Plays random programs on a client until the time is up or one fails. fast-check shortens that one. */
 import fc from 'fast-check'
-import { numbered } from '../../../text/format-numbers.js'
+import { numbered } from '../../../base/text/format-numbers.js'
 import type { RandomOptions } from '../../suite/random-programs.js'
 import { choicesOf, type Result } from '../../suite/result.js'
 import type { ClientCase } from '../client-case.js'

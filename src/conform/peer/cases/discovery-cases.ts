@@ -1,5 +1,5 @@
 /** Cases of discovery: a follower's first packets, and the epochs that it accepts. */
-import { formatHex, makeZxid } from '../../../tree/zxid.js'
+import { formatHex, makeZxid } from '../../../core/tree/zxid.js'
 import { joinLeader, dropLeader } from '../electing.js'
 import { peerCases } from '../peer-case.js'
 import { expectVote, ownVote } from '../served.js'

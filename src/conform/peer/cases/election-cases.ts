@@ -1,6 +1,6 @@
 /** Cases of a server that is looking for a leader: its votes, and who gets them. With five servers, two that agree are no quorum. */
-import { makeZxid } from '../../../tree/zxid.js'
-import type { Notification } from '../../../wire/peer/notification.js'
+import { makeZxid } from '../../../core/tree/zxid.js'
+import type { Notification } from '../../../core/wire/peer/notification.js'
 import { electServer, expectLeading, firstVote } from '../electing.js'
 import { peerCases } from '../peer-case.js'
 import type { ScriptedMember } from '../scripted-member.js'

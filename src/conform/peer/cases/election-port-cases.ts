@@ -1,11 +1,11 @@
 /** Cases of the election port: connections and bytes. */
-import { notificationBytes } from '../../../wire/peer/notification.js'
+import { notificationBytes } from '../../../core/wire/peer/notification.js'
 import { firstVote, joinLeader } from '../electing.js'
 import { peerCases } from '../peer-case.js'
 import type { ScriptedVoter } from '../scripted-voter.js'
 import type { Stage } from '../stage.js'
 import { initLimit, syncLimit } from '../stage.js'
-import { makeZxid } from '../../../tree/zxid.js'
+import { makeZxid } from '../../../core/tree/zxid.js'
 import { waitUntil } from '../wait-until.js'
 
 /** A better vote than that of a new server, of a member in the server's round, as bytes. */

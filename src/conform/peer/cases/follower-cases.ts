@@ -1,5 +1,5 @@
 /** Cases of a follower in broadcast: what it logs, acknowledges, applies and forwards. */
-import { formatHex, makeZxid } from '../../../tree/zxid.js'
+import { formatHex, makeZxid } from '../../../core/tree/zxid.js'
 import { dropLeader } from '../electing.js'
 import { peerCases } from '../peer-case.js'
 import { expectServed, expectVisible, expectVote } from '../served.js'

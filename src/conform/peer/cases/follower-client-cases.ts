@@ -1,6 +1,6 @@
 /** Cases of a follower's clients: what it asks its leader, and may not answer alone. */
 import type { Client } from '../../../client/recording-client.js'
-import type { LeaderMessage } from '../../../wire/peer/quorum-message.js'
+import type { LeaderMessage } from '../../../core/wire/peer/quorum-message.js'
 import { succeeds } from '../../suite/with-limit.js'
 import type { LearnerConnection } from '../learner-connection.js'
 import { peerCases } from '../peer-case.js'

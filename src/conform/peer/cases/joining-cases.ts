@@ -1,5 +1,5 @@
 /** Cases of a server that joins an ensemble which already has a leader. */
-import { makeZxid } from '../../../tree/zxid.js'
+import { makeZxid } from '../../../core/tree/zxid.js'
 import { joinLeader, dropLeader, firstVote } from '../electing.js'
 import { peerCases } from '../peer-case.js'
 import type { Vote } from '../scripted-voter.js'

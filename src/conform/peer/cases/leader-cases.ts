@@ -1,5 +1,5 @@
 /** Cases of a leader in broadcast: what it proposes, when it commits, and when it steps down. */
-import { makeZxid } from '../../../tree/zxid.js'
+import { makeZxid } from '../../../core/tree/zxid.js'
 import type { LeaderConnection } from '../leader-connection.js'
 import { connectLearners, establishLeader, electWithHistory, startServing } from '../leading.js'
 import { peerCases } from '../peer-case.js'

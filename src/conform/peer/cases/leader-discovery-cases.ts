@@ -1,5 +1,5 @@
 /** Cases of a newly elected leader and its learners, until they are synchronized. */
-import { makeZxid } from '../../../tree/zxid.js'
+import { makeZxid } from '../../../core/tree/zxid.js'
 import { dropLeader, electServer, expectLeading, joinLeader } from '../electing.js'
 import { connectLearners, establishLeader, electWithHistory } from '../leading.js'
 import { peerCases } from '../peer-case.js'

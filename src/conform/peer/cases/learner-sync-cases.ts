@@ -1,5 +1,5 @@
 /** Cases of a leader that synchronizes learners with missing or surplus transactions. They compare the learner's resulting history. */
-import { makeZxid } from '../../../tree/zxid.js'
+import { makeZxid } from '../../../core/tree/zxid.js'
 import { connectLearners, expectSynchronized, electWithHistory } from '../leading.js'
 import { dropLeader } from '../electing.js'
 import { peerCases } from '../peer-case.js'

@@ -1,8 +1,8 @@
 /** Cases of clients after an election, before the epoch's first write: which zxid they are sent, and with which they are accepted. */
 import { OpCode, type Zxid } from '../../../../spec/vocabulary/index.js'
 import { passwordOf } from '../../../../spec/session/password.js'
-import { counterOf, formatHex, makeZxid } from '../../../tree/zxid.js'
-import type { Transaction } from '../../../tree/txn.js'
+import { counterOf, formatHex, makeZxid } from '../../../core/tree/zxid.js'
+import type { Transaction } from '../../../core/tree/txn.js'
 import { dropLeader } from '../electing.js'
 import { connectLearners, electWithHistory, establishLeader } from '../leading.js'
 import { longestSession } from '../longest-session.js'

@@ -1,5 +1,5 @@
 /** Cases of a follower that gets DIFF or SNAP: what it has on disk at each step, and when it starts to serve. */
-import { formatHex, makeZxid } from '../../../tree/zxid.js'
+import { formatHex, makeZxid } from '../../../core/tree/zxid.js'
 import { electServer, dropLeader, firstVote } from '../electing.js'
 import { expectSynchronized } from '../leading.js'
 import { peerCases } from '../peer-case.js'

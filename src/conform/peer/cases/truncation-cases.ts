@@ -1,6 +1,6 @@
 /** Cases of a follower that gets TRUNC. */
-import { makeZxid } from '../../../tree/zxid.js'
-import type { Transaction } from '../../../tree/txn.js'
+import { makeZxid } from '../../../core/tree/zxid.js'
+import type { Transaction } from '../../../core/tree/txn.js'
 import { electServer, dropLeader } from '../electing.js'
 import { expectSynchronized } from '../leading.js'
 import type { LearnerConnection } from '../learner-connection.js'

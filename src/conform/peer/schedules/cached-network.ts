@@ -1,7 +1,7 @@
 /** Caches the world's possible actions: the generator asks several times for each state, and successive states are similar. */
 import type { UnboundedEnsemble } from '../../../check/systems/ensemble-system.js'
 import { readOf, watched } from '../../../check/values/watched.js'
-import { isSameValue } from '../../../machine/same-value.js'
+import { isSameValue } from '../../../core/machine/same-value.js'
 
 type WorldSteps = UnboundedEnsemble['worldSteps']
 type World = Parameters<WorldSteps>[0]

@@ -3,7 +3,7 @@
  * situations that are rare if all are equally fast.
  */
 import type { WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
-import type { Random } from '../../../random/random.js'
+import type { Random } from '../../../base/random/random.js'
 import type { Action } from './turn.js'
 
 /** Weights of the world's actions, relative to {@link delivery}. */

@@ -1,9 +1,9 @@
 /** Checks that the real server sends the packets of the spec's server. */
-import { formatHex } from '../../../tree/zxid.js'
+import { formatHex } from '../../../core/tree/zxid.js'
 import type { LeaderPacket, LearnerPacket, Txn } from '../../../../spec/broadcast/broadcast-types.js'
 import type { Server } from '../../../../spec/ensemble/ensemble-server.js'
-import { nameOfMessage, nameOfPacket } from '../../../check/on-servers/spec-packets.js'
-import { DeviationError } from '../../suite/deviation.js'
+import { nameOfMessage, nameOfPacket } from '../../../simulate/on-servers/spec-packets.js'
+import { DeviationError } from '../../suite/judge/deviation.js'
 import type { LeaderConnection } from '../leader-connection.js'
 import type { LearnerConnection } from '../learner-connection.js'
 import { holdsWithin } from '../wait-until.js'

@@ -5,7 +5,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { lastLogged } from '../../../../spec/broadcast/store.js'
 import type { Server } from '../../../../spec/ensemble/ensemble-server.js'
-import { Random } from '../../../random/random.js'
+import { Random } from '../../../base/random/random.js'
 import {
   type InitialEnsemble,
   ensemblesByDisk,

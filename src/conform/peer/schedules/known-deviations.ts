@@ -1,7 +1,7 @@
 /** Finds the rule that a deviation violates: the rule of the known mistake that causes it, or the rule of the packet. */
-import { nameOfPacket } from '../../../check/on-servers/spec-packets.js'
-import type { Notification } from '../../../wire/peer/notification.js'
-import type { QuorumMessage } from '../../../wire/peer/quorum-message.js'
+import { nameOfPacket } from '../../../simulate/on-servers/spec-packets.js'
+import type { Notification } from '../../../core/wire/peer/notification.js'
+import type { QuorumMessage } from '../../../core/wire/peer/quorum-message.js'
 import { isSameHistory } from './same-history.js'
 import { type Divergence, voteOf } from './mistaken-servers.js'
 

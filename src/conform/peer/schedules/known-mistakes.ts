@@ -1,5 +1,5 @@
 /** Tracks which known mistakes the schedules so far would expose, and which schedules come close to the others. */
-import type { Random } from '../../../random/random.js'
+import type { Random } from '../../../base/random/random.js'
 import type { KnownMistake } from './mistaken-servers.js'
 import { questions } from './questions.js'
 import type { ScheduledEnsemble } from './schedule.js'

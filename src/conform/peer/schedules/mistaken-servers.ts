@@ -11,8 +11,8 @@ import { serverMachine } from '../../../../spec/ensemble/server-machine.js'
 import { varied, type Variant } from '../../../../spec/variants/variant.js'
 import type { UnboundedEnsemble } from '../../../check/systems/ensemble-system.js'
 import { shippedVariants } from '../../../check/variants/shipped-variants.js'
-import { compilePure } from '../../../machine/compile-pure.js'
-import { isSameValue } from '../../../machine/same-value.js'
+import { compilePure } from '../../../core/machine/compile-pure.js'
+import { isSameValue } from '../../../core/machine/same-value.js'
 
 /** How servers react to events: the spec's, or faulty ones. */
 export type ServerModel = Pick<UnboundedEnsemble, 'step' | 'events' | 'connections'>

@@ -1,7 +1,7 @@
 /** The questions at the end of a schedule that show a server's history: it loses its leader, is read, or crashes. */
 import type { Txn } from '../../../../spec/broadcast/broadcast-types.js'
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'
-import { isSameValue } from '../../../machine/same-value.js'
+import { isSameValue } from '../../../core/machine/same-value.js'
 import type { Question } from './turn.js'
 import { type ServerModel, canAffect, reactionOf, type FaultyServer, voteOf } from './mistaken-servers.js'
 

@@ -1,5 +1,5 @@
 /** Plays generated schedules on the server under test, and shortens those that find a deviation. */
-import { DeviationError } from '../../suite/deviation.js'
+import { DeviationError } from '../../suite/judge/deviation.js'
 import { headingOf, type RunOptions } from '../../suite/played-cases.js'
 import type { Result } from '../../suite/result.js'
 import { severalAtOnce } from '../../suite/several-at-once.js'

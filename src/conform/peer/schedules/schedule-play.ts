@@ -2,10 +2,10 @@
  * Plays a schedule on a real server. The server gets the packets, clients and crashes that the spec's server gets, and must send the same
  * packets and votes.
  */
-import { formatHex } from '../../../tree/zxid.js'
+import { formatHex } from '../../../core/tree/zxid.js'
 import type { Disk, LeaderPacket, LearnerPacket, Packet } from '../../../../spec/broadcast/broadcast-types.js'
-import { nameOfMessage, nameOfPacket } from '../../../check/on-servers/spec-packets.js'
-import { DeviationError } from '../../suite/deviation.js'
+import { nameOfMessage, nameOfPacket } from '../../../simulate/on-servers/spec-packets.js'
+import { DeviationError } from '../../suite/judge/deviation.js'
 import { firstVote, joinLeader } from '../electing.js'
 import { LeaderConnection } from '../leader-connection.js'
 import { LearnerConnection } from '../learner-connection.js'

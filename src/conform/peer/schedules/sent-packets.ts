@@ -1,7 +1,7 @@
 /** Sends the packets of the spec's servers to the real one. Each write creates a znode named after its zxid, so clients see which exist. */
 import type { LeaderPacket, LearnerPacket, Txn } from '../../../../spec/broadcast/broadcast-types.js'
 import { counterOf, epochOf } from '../../../../spec/broadcast/zxid.js'
-import type { Transaction } from '../../../tree/txn.js'
+import type { Transaction } from '../../../core/tree/txn.js'
 import type { LeaderConnection } from '../leader-connection.js'
 import type { LearnerConnection } from '../learner-connection.js'
 import { write } from '../transactions.js'

@@ -1,9 +1,9 @@
 /** Plays an exchange of bytes on a target and compares the response. */
-import { exchange } from '../../../runtime/exchange.js'
+import { exchange } from '../../io/exchange.js'
 import type { Case } from '../case.js'
 import type { Played } from '../play-case.js'
-import type { Address } from '../target.js'
-import { requestNames } from '../../../wire/index.js'
+import type { Address } from '../target/target.js'
+import { requestNames } from '../../../core/wire/index.js'
 import { any, headerOf, hello, ping } from './by-hand.js'
 import type { Exchange, Reply } from './exchange.js'
 import { type Due, wrongFrame } from './wrong-bytes.js'

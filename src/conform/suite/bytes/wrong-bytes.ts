@@ -1,10 +1,10 @@
 /** Names the first field in which a frame differs from the expected one. */
 import type { Request } from '../../../../spec/vocabulary/index.js'
-import { type JuteReader, readConnectResponse, readResult, unreadField } from '../../../wire/index.js'
-import { nothing } from '../../../text/changed-part.js'
-import { formatHex } from '../../../tree/zxid.js'
-import { formatError } from '../../traces/format-event.js'
-import { type Mistake, overtaking, wrongField } from '../wrong-output.js'
+import { type JuteReader, readConnectResponse, readResult, unreadField } from '../../../core/wire/index.js'
+import { nothing } from '../../../base/text/changed-part.js'
+import { formatHex } from '../../../core/tree/zxid.js'
+import { formatError } from '../../../compare/traces/format-event.js'
+import { type Mistake, overtaking, wrongField } from '../judge/wrong-output.js'
 
 /** The pattern of the expected frame. */
 export interface Due {

@@ -2,14 +2,14 @@
  * Plays a crash case: three clients write without waiting, a server is killed, and the clients reconnect to their sessions. The spec then
  * applies the surviving writes in the order of their zxids, and the trees must be equal. In an ensemble, each server is killed in turn.
  */
-import { parseRequest } from '../../../scenario/scenario-command.js'
+import { parseRequest } from '../../../compare/scenario/scenario-command.js'
 import { type CaseClients, newSession } from '../case-clients.js'
 import { placedRequest } from '../case-paths.js'
-import { DeviationError, deviationOf } from '../deviation.js'
-import { OutputComparison } from '../output-comparison.js'
+import { DeviationError, deviationOf } from '../judge/deviation.js'
+import { OutputComparison } from '../judge/output-comparison.js'
 import type { Played, PlayOptions } from '../play-case.js'
-import type { ParallelSpec } from '../parallel-spec.js'
-import { requireEqual, compareSubtrees, type Subtree } from '../read-subtree.js'
+import type { ParallelSpec } from '../judge/parallel-spec.js'
+import { requireEqual, compareSubtrees, type Subtree } from '../judge/read-subtree.js'
 import type { Crashes } from './crashes.js'
 import { effectiveWrites, type Written } from './taken-effect.js'
 import { Writers } from './writers.js'

@@ -1,10 +1,10 @@
 /** Finds out which pending writes took effect in a crash, and in which order. */
 import type { Reply, Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../../spec/service/service-events.js'
-import { formatHex } from '../../../tree/zxid.js'
+import { formatHex } from '../../../core/tree/zxid.js'
 import type { CaseClient } from '../case-client.js'
-import { DeviationError } from '../deviation.js'
-import type { Subtree } from '../read-subtree.js'
+import { DeviationError } from '../judge/deviation.js'
+import type { Subtree } from '../judge/read-subtree.js'
 
 /** A sent write with its reply, if one came. */
 export interface Written {

@@ -1,10 +1,10 @@
 /** Clients that write without waiting for replies, until their connections end. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Reply } from '../../../../spec/vocabulary/index.js'
-import { parseRequest } from '../../../scenario/scenario-command.js'
+import { parseRequest } from '../../../compare/scenario/scenario-command.js'
 import type { CaseClient } from '../case-client.js'
 import { placedRequest } from '../case-paths.js'
-import { DeviationError } from '../deviation.js'
+import { DeviationError } from '../judge/deviation.js'
 import type { PlayOptions } from '../play-case.js'
 import { withLimit } from '../with-limit.js'
 import type { Crashes } from './crashes.js'

@@ -1,5 +1,5 @@
 /** The first line of a report: the mistake that affects most cases. */
-import { numbered } from '../../../text/format-numbers.js'
+import { numbered } from '../../../base/text/format-numbers.js'
 import type { Cause } from '../causes.js'
 import type { Report } from './report.js'
 

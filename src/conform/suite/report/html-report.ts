@@ -1,13 +1,13 @@
 /** The report as one HTML file: deviations with their transcripts, state diagrams of the violated rules, all cases. */
-import { duration } from '../../../text/format-numbers.js'
-import { rules } from '../../../rules/read-rules.js'
+import { duration } from '../../../base/text/format-numbers.js'
+import { rules } from '../../../base/io/read-rules.js'
 import { type Cause, causesOf } from '../causes.js'
 import type { Result } from '../result.js'
 import { levelOf, waiverOf } from '../verdict.js'
 import { escapeMarkup as text } from './escape-markup.js'
 import { headlineOf } from './headline.js'
 import type { Report } from './report.js'
-import { picturesOfRules, type RulePicture } from './rule-pictures.js'
+import { picturesOfRules, type RulePicture } from '../io/rule-pictures.js'
 
 const style = `
 :root{color-scheme:light dark;--line:#8886;--bad:#b3261e;--good:#1a7f37;--soft:#8882}

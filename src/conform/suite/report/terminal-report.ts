@@ -1,7 +1,7 @@
 /** The report for the terminal: each mistake once, with one case that shows it, then the counts. */
-import type { Look, Paint } from '../../../text/colors.js'
-import { duration, numbered } from '../../../text/format-numbers.js'
-import { indentedText } from '../../../rules/read-rules.js'
+import type { Look, Paint } from '../../../base/text/colors.js'
+import { duration, numbered } from '../../../base/text/format-numbers.js'
+import { indentedText } from '../../../base/io/read-rules.js'
 import { type Cause, causesOf } from '../causes.js'
 import { choicesOf, type Result } from '../result.js'
 import { levelOf, unusedWaivers } from '../verdict.js'

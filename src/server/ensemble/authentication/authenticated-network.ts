@@ -1,8 +1,8 @@
 /** Servers prove who they are before they speak: a layer between an election or quorum port and the network. */
-import type { Cancel, Clock } from '../../../platform/clock.js'
-import { namesOf } from '../../../election/known-addresses.js'
-import { reasonOf } from '../../../platform/connect-first.js'
-import type { Logger } from '../../../platform/logger.js'
+import type { Cancel, Clock } from '../../../base/platform/clock.js'
+import { namesOf } from '../../../core/election/known-addresses.js'
+import { reasonOf } from '../../../base/platform/connect-first.js'
+import type { Logger } from '../../../base/platform/logger.js'
 import {
   type Link,
   type LinkListener,
@@ -10,10 +10,10 @@ import {
   type PeerNetwork,
   type PeerPort,
   PeerRefusal,
-} from '../../../platform/peer-network.js'
-import { type SaslExchange, type SaslMechanism, SaslError } from '../../../sasl/exchange.js'
-import { beginsAuthentication } from '../../../wire/peer/authentication-packet.js'
-import { readInitialMessage } from '../../../wire/peer/initial-message.js'
+} from '../../../base/platform/peer-network.js'
+import { type SaslExchange, type SaslMechanism, SaslError } from '../../../base/sasl/exchange.js'
+import { beginsAuthentication } from '../../../core/wire/peer/authentication-packet.js'
+import { readInitialMessage } from '../../../core/wire/peer/initial-message.js'
 import { DeferredListener } from './deferred-listener.js'
 import { demandIdentity, proveIdentity } from './exchange-in-packets.js'
 import { GreetingLink } from './greeting-link.js'

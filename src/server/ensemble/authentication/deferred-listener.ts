@@ -1,5 +1,5 @@
 /** Passes a connection's events on to its user, who comes after the authentication. */
-import type { LinkListener } from '../../../platform/peer-network.js'
+import type { LinkListener } from '../../../base/platform/peer-network.js'
 import { IncomingBytes } from './incoming-bytes.js'
 
 export class DeferredListener implements LinkListener {

@@ -1,11 +1,11 @@
 /** Both sides of a SASL exchange between servers, in packets (AUTHENTICATION-61). */
-import type { Link } from '../../../platform/peer-network.js'
-import { type SaslExchange, SaslError } from '../../../sasl/exchange.js'
+import type { Link } from '../../../base/platform/peer-network.js'
+import { type SaslExchange, SaslError } from '../../../base/sasl/exchange.js'
 import {
   type AuthenticationStatus,
   authenticationPacketBytes,
   readAuthenticationPacket,
-} from '../../../wire/peer/authentication-packet.js'
+} from '../../../core/wire/peer/authentication-packet.js'
 import type { IncomingBytes } from './incoming-bytes.js'
 
 const empty = new Uint8Array(0)

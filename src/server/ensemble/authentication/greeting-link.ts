@@ -1,5 +1,5 @@
 /** A connection whose first message leaves at once, and the others only after the authentication (AUTHENTICATION-62). */
-import type { Link } from '../../../platform/peer-network.js'
+import type { Link } from '../../../base/platform/peer-network.js'
 
 export class GreetingLink implements Link {
   private state: 'silent' | 'held' | 'open' = 'silent'

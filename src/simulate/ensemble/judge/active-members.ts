@@ -6,7 +6,7 @@ import {
   hasSameVotes,
   verifierOf,
 } from '../../../server/config/ensemble-config.js'
-import { newConfiguration, type Transaction } from '../../../tree/txn.js'
+import { newConfiguration, type Transaction } from '../../../core/tree/txn.js'
 import { Violation } from './violation.js'
 
 export class ActiveMembers {

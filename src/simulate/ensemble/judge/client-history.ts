@@ -11,8 +11,8 @@ import {
   type SessionId,
   type Zxid,
 } from '../../../../spec/vocabulary/index.js'
-import { isSameOutput } from '../../../conform/traces/compare-outputs.js'
-import { formatHex } from '../../../tree/zxid.js'
+import { isSameOutput } from '../../../compare/traces/compare-outputs.js'
+import { formatHex } from '../../../core/tree/zxid.js'
 import { inspect } from 'node:util'
 import { ClientWatches, type SetWatches } from './client-watches.js'
 import type { SpecOrder } from './spec-order.js'

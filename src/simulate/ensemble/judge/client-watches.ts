@@ -8,8 +8,8 @@ import {
   type Zxid,
 } from '../../../../spec/vocabulary/index.js'
 import { fire, noWatches, watch, type Watches } from '../../../../spec/watcher/watcher-model.js'
-import { nameOf } from '../../../conform/traces/format-event.js'
-import { formatHex } from '../../../tree/zxid.js'
+import { nameOf } from '../../../compare/traces/format-event.js'
+import { formatHex } from '../../../core/tree/zxid.js'
 import type { SpecOrder } from './spec-order.js'
 import { Violation } from './violation.js'
 

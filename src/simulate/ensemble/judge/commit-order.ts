@@ -1,8 +1,8 @@
 /** Checks that all servers commit the same transactions in the same order, and that a new leader has every committed one. */
 import { isDeepStrictEqual } from 'node:util'
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
-import { formatHex } from '../../../tree/zxid.js'
-import type { Transaction } from '../../../tree/txn.js'
+import { formatHex } from '../../../core/tree/zxid.js'
+import type { Transaction } from '../../../core/tree/txn.js'
 import type { EstablishedWith } from '../../../server/ensemble/role.js'
 import { Violation } from './violation.js'
 

@@ -3,9 +3,9 @@
  * broken promise shows at once, without a crash.
  */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
-import { logHeaderSize, recordAt } from '../../../storage/log-format.js'
-import { formatHex } from '../../../tree/zxid.js'
-import { zxidOf } from '../../../storage/names.js'
+import { logHeaderSize, recordAt } from '../../../server/storage/log/log-format.js'
+import { formatHex } from '../../../core/tree/zxid.js'
+import { zxidOf } from '../../../server/storage/names.js'
 import type { SimulatedDisk } from '../../simulated-disk.js'
 import type { DurableFile } from '../../simulated-file.js'
 import { Violation } from './violation.js'

@@ -1,7 +1,7 @@
 /** Checks a server's response to a connecting client. */
 import type { ConnectResponse, SessionId } from '../../../../spec/vocabulary/index.js'
 import { negotiate } from '../../../../spec/session/session-model.js'
-import { formatHex } from '../../../tree/zxid.js'
+import { formatHex } from '../../../core/tree/zxid.js'
 import type { SpecOrder } from './spec-order.js'
 import { Violation } from './violation.js'
 

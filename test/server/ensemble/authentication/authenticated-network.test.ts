@@ -1,17 +1,17 @@
 /** Servers that authenticate before they speak, on real sockets. */
 import test, { type ExecutionContext } from 'ava'
-import { silent } from '../../../../src/platform/logger.js'
-import type { Link, PeerAddress } from '../../../../src/platform/peer-network.js'
-import { nodeDigestTools } from '../../../../src/runtime/digest-tools.js'
-import { freePort } from '../../../../src/runtime/free-ports.js'
-import { SocketPeerNetwork } from '../../../../src/runtime/socket-peer-network.js'
-import { SystemClock } from '../../../../src/runtime/system-clock.js'
-import { DigestMd5Client, DigestMd5Server, quorumService } from '../../../../src/sasl/digest-md5.js'
+import { silent } from '../../../../src/base/platform/logger.js'
+import type { Link, PeerAddress } from '../../../../src/base/platform/peer-network.js'
+import { nodeDigestTools } from '../../../../src/base/io/digest-tools.js'
+import { freePort } from '../../../../src/base/io/free-ports.js'
+import { SocketPeerNetwork } from '../../../../src/server/io/peers/socket-peer-network.js'
+import { SystemClock } from '../../../../src/base/io/system-clock.js'
+import { DigestMd5Client, DigestMd5Server, quorumService } from '../../../../src/base/sasl/digest-md5.js'
 import {
   AuthenticatedNetwork,
   type AuthenticationOptions,
 } from '../../../../src/server/ensemble/authentication/authenticated-network.js'
-import { initialMessageBytes } from '../../../../src/wire/peer/initial-message.js'
+import { initialMessageBytes } from '../../../../src/core/wire/peer/initial-message.js'
 import { Ear } from '../../../support/ear.js'
 
 type Setup = Partial<AuthenticationOptions> & { readonly password?: string | undefined }

@@ -1,9 +1,0 @@
-/** The configuration that a transaction proposes (RECONFIGURATION-20). */
-import { OpCode } from '../../spec/vocabulary/index.js'
-import type { Transaction } from '../tree/txn.js'
-
-/** Its text; undefined for any other transaction. */
-export function configurationOf({ header, txn }: Transaction): string | undefined {
-  if (header.type !== OpCode.reconfig || txn.op !== 'setData' || txn.data === null) return undefined
-  return Buffer.from(txn.data).toString()
-}

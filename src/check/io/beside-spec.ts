@@ -1,0 +1,62 @@
+/** An engine that blames a variant only for what the unchanged spec doesn't do: each violation is replayed without the variant. */
+import type { CheckResult } from '../engine/check-result.js'
+import { verdictOf } from '../engine/verdict.js'
+import type { Counterexample } from '../model/counterexample.js'
+import { keyOf } from '../model/findings.js'
+import { replay } from '../replay/replay-counterexample.js'
+import type { Engine } from './engine.js'
+
+export function besideSpec(on: Engine): Engine {
+  return {
+    ...on,
+    async runCheck(request, options, onProgress, signal) {
+      // A run stops at the first violation, so it is repeated to find those of the variant behind the spec's.
+      for (let most = options.maxViolations; ;) {
+        const result = await on.runCheck(request, { ...options, maxViolations: most }, onProgress, signal)
+        if (request.variant === undefined || result.violations.length === 0) return result
+        const inSpec = await violationsOfSpec(on, result.violations)
+        if (inSpec.length === 0) return result
+        const isOver = result.exhausted || signal.aborted || result.violations.length < most
+        const next = options.maxViolations + inSpec.length
+        if (isOver || next === most) return withoutThose(result, inSpec)
+        most = next
+      }
+    },
+    async *walkEach(requests, options) {
+      for await (const walks of on.walkEach(requests, options)) {
+        const inSpec = await violationsOfSpec(
+          on,
+          walks.met.map(({ counterexample }) => counterexample),
+        )
+        yield { ...walks, met: walks.met.filter(({ counterexample }) => !inSpec.includes(counterexample)) }
+      }
+    },
+  }
+}
+
+async function violationsOfSpec(
+  on: Engine,
+  violations: readonly Counterexample[],
+): Promise<readonly Counterexample[]> {
+  const found: Counterexample[] = []
+  for (const each of violations) if (await isInSpec(on, each)) found.push(each)
+  return found
+}
+
+/** Whether the unchanged spec takes the same steps to the same violation. */
+async function isInSpec(on: Engine, counterexample: Counterexample): Promise<boolean> {
+  const { variant, ...bare } = counterexample.request
+  if (variant === undefined || counterexample.violation.kind === 'error') return false
+  const { steps, violation } = replay(counterexample, await on.replayable(bare))
+  return (
+    steps.length === counterexample.steps.length &&
+    violation !== null &&
+    keyOf(violation) === keyOf(counterexample.violation)
+  )
+}
+
+/** The spec's violations leave the verdict open: they can hide one of the variant. */
+function withoutThose(result: CheckResult, inSpec: readonly Counterexample[]): CheckResult {
+  const violations = result.violations.filter((each) => !inSpec.includes(each))
+  return { ...result, violations, inSpec, verdict: verdictOf(violations, false) }
+}

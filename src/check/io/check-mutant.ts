@@ -1,0 +1,62 @@
+/** Checks a mutant at small bounds, one after the other, until something is violated. */
+import type { Variant } from '../../../spec/variants/variant.js'
+import { check } from './explore-space.js'
+import { farBounds, usualBounds } from '../mutate/mutation-bounds.js'
+import { type System, systems } from '../systems/systems-table.js'
+import type { MutantVerdict } from '../mutate/run-mutants.js'
+import { defaultsOf } from '../model/model-options.js'
+
+/** The state limit for one set of bounds. */
+const most = 300_000
+
+/** The depth limit, far beyond that of the spec: a mutant may send messages without end. */
+const deepest = 150
+
+/** Time limits for one set of bounds: the usual ones, and those of one mutant alone. */
+const longest = 120_000
+const longestAlone = 1_800_000
+
+/** Checks the spec with a mutant in place. `states` and `seconds` are those of all its checks. */
+export async function checkMutant(variant: Variant, signal: AbortSignal, id: string): Promise<MutantVerdict> {
+  let states = 0
+  let seconds = 0
+  let isExercised = false
+  for (const { system, bounds, maxStates } of triesOf(id, Object.keys(variant.machines))) {
+    const all = { ...defaultsOf(system), ...bounds }
+    const space = system.make(all, variant)
+    const request = { model: system.name, bounds: all }
+    const ends = AbortSignal.any([
+      signal,
+      AbortSignal.timeout(maxStates === Infinity ? longestAlone : longest),
+    ])
+    const result = await check(space, { request, signal: ends, maxStates, maxDepth: deepest })
+    states += result.distinct
+    seconds += result.seconds
+    isExercised ||= result.verdict !== 'not exercised'
+    const [found] = result.violations
+    if (found !== undefined)
+      return { killedBy: found.violation.rule || found.violation.kind, isExercised: true, states, seconds }
+    if (signal.aborted) break
+  }
+  return { killedBy: null, isExercised, states, seconds }
+}
+
+interface Try {
+  readonly system: System
+  readonly bounds: Readonly<Record<string, number | boolean>>
+  readonly maxStates: number
+}
+
+/** The models and bounds for a mutant, in order. */
+function triesOf(id: string, changed: readonly string[]): readonly Try[] {
+  const far = farBounds(id)
+  const showing = systems.filter(({ machines }) => machines.some((machine) => changed.includes(machine)))
+  return [
+    ...showing.flatMap((system) =>
+      system.name === far?.system ? [{ system, bounds: far.bounds, maxStates: Infinity }] : [],
+    ),
+    ...showing.flatMap((system) =>
+      (usualBounds[system.name] ?? [{}]).map((bounds) => ({ system, bounds, maxStates: most })),
+    ),
+  ]
+}

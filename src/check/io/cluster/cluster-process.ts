@@ -1,0 +1,214 @@
+/** A process of a cluster: it takes part in the attempts that the coordinator begins, until the run is over. */
+import { randomUUID } from 'node:crypto'
+import { setImmediate } from 'node:timers/promises'
+import type { ClusterMessage, Mailboxes, Task } from '../../cluster/cluster-messages.js'
+import type { ClusterPart } from '../../cluster/cluster-part.js'
+import { InputError } from '../../model/input-error.js'
+import { standingIn } from '../checkpoint-files.js'
+import { memoryTaken } from '../memory.js'
+import { type Attempt, checkpointFolders, type OfStep, PartTasks, type ProcessOptions } from './part-tasks.js'
+
+/** How a run has ended. */
+export interface RunEnd {
+  readonly verdict: string
+  readonly code: number
+}
+
+type Of<Kind extends ClusterMessage['kind']> = Extract<ClusterMessage, { kind: Kind }>
+
+const progressEvery = 1000
+/** Another attempt has begun, or the run is over. */
+class Interrupted extends Error {}
+
+export class ClusterProcess {
+  private readonly id = randomUUID()
+  private begun: Of<'begin'> | null = null
+  private over: Of<'over'> | null = null
+  private failure: Error | null = null
+  /** Whether the attempt is over, because messages may be lost or the coordinator calls. */
+  private isCutOff = false
+  private run = ''
+  private readonly steps = new Map<number, OfStep[]>()
+  private wake: () => void = () => {}
+  private part: ClusterPart | undefined
+  /** Milliseconds since the last report of progress, and how many of them it waited. */
+  private reportedAt = performance.now()
+  private waited = 0
+  private waitedInAll = 0
+
+  constructor(
+    private readonly mail: Mailboxes,
+    private readonly options: ProcessOptions,
+  ) {}
+
+  /**
+   * Takes part until the coordinator ends the run. Throws an {@link InputError} if it is refused.
+   * @returns null if the signal interrupts it
+   */
+  async takePart(): Promise<RunEnd | null> {
+    const stop = await this.mail.receive(this.options.number, (message) => this.take(message))
+    const { signal } = this.options
+    const leave = () => this.wake()
+    signal?.addEventListener('abort', leave)
+    this.mail.onLoss(() => {
+      this.leaveAttempt()
+      this.sayHello('')
+    })
+    this.mail.onFailure((error) => {
+      this.failure = error
+      this.wake()
+    })
+    this.sayHello('')
+    try {
+      for (;;)
+        try {
+          while (this.begun === null) await this.woken()
+          await this.attempt(this.begun)
+        } catch (error) {
+          if (!(error instanceof Interrupted)) throw error
+          this.isCutOff = false
+          if (this.over !== null) return this.over
+          if (signal?.aborted) return null
+        }
+    } finally {
+      signal?.removeEventListener('abort', leave)
+      stop()
+    }
+  }
+
+  private take(message: ClusterMessage): void {
+    switch (message.kind) {
+      case 'join':
+        // What this attempt would still save could not be continued.
+        this.leaveAttempt()
+        this.sayHello(message.call)
+        break
+      case 'refused':
+        if (message.process === this.id) this.failure = new InputError(message.why)
+        break
+      case 'begin':
+        this.begun = message
+        this.run = message.run
+        this.steps.clear()
+        break
+      case 'over':
+        if (message.run === this.run) this.over = message
+        break
+      case 'task':
+      case 'states':
+      case 'ints':
+      case 'end':
+        if (message.run === this.run) {
+          const own = this.steps.get(message.step) ?? []
+          this.steps.set(message.step, own)
+          own.push(message)
+        }
+        break
+      default: // for the coordinator
+    }
+    this.wake()
+  }
+
+  private leaveAttempt(): void {
+    this.run = ''
+    this.begun = null
+    this.isCutOff = true
+    this.wake()
+  }
+
+  private sayHello(call: string): void {
+    const { number, identity } = this.options
+    const folders = checkpointFolders(this.options)
+    const saved = folders.flatMap((folder) => standingIn(folder)?.levels.length ?? [])
+    const standing = { identity, saves: folders.length > 0, saved }
+    this.mail.send('coordinator', { kind: 'hello', part: number, call, process: this.id, ...standing })
+  }
+
+  private async attempt({ processes, from }: Of<'begin'>): Promise<void> {
+    this.begun = null
+    if (processes[this.options.number] !== this.id)
+      throw new InputError(
+        `another process is part ${this.options.number + 1} of ${this.options.of} too; give each its own --shard`,
+      )
+    const tasks = await PartTasks.begin(this.options, from)
+    this.part = tasks.part
+    const waitedBefore = this.waitedInAll
+    const attempt: Attempt = {
+      ...{ run: this.run, mail: this.mail },
+      arrived: (step) => this.arrived(step),
+      woken: (milliseconds) => this.woken(milliseconds),
+      waited: () => this.waitedInAll - waitedBefore,
+      worked: async () => {
+        this.tellProgress()
+        await setImmediate()
+        this.checkInterruption()
+      },
+    }
+    for (let step = 0; ; step++) {
+      const task = await this.taskOf(step)
+      const result = await tasks.carryOut(task, step, attempt)
+      this.steps.delete(step)
+      const { generated, distinct } = tasks.part
+      this.mail.send('coordinator', {
+        kind: 'result',
+        run: this.run,
+        step,
+        part: this.options.number,
+        result: { left: 0, findings: [], generated, distinct, ...result },
+      })
+    }
+  }
+
+  private async taskOf(step: number): Promise<Task> {
+    for (;;) {
+      const found = this.steps.get(step)?.find((message) => message.kind === 'task')
+      if (found !== undefined) return found.task
+      await this.woken()
+    }
+  }
+
+  /** The messages of a step that were not looked at yet, but for its task. */
+  private arrived(step: number): readonly OfStep[] {
+    const messages = this.steps.get(step) ?? []
+    this.steps.set(step, [])
+    return messages
+  }
+
+  private tellProgress(): void {
+    const now = performance.now()
+    const span = now - this.reportedAt
+    if (span < progressEvery) return
+    const { generated, distinct } = this.part!
+    const waiting = this.waited / span
+    this.reportedAt = now
+    this.waited = 0
+    const progress = { generated, distinct, waiting, bytes: memoryTaken() }
+    this.mail.send('coordinator', { kind: 'progress', run: this.run, part: this.options.number, progress })
+    this.options.onProgress?.(progress)
+  }
+
+  /** Waits for a message, or for so many milliseconds. */
+  private async woken(milliseconds = progressEvery): Promise<void> {
+    this.checkInterruption()
+    const began = performance.now()
+    await new Promise<void>((resolve) => {
+      const timer = setTimeout(resolve, milliseconds)
+      this.wake = () => {
+        clearTimeout(timer)
+        resolve()
+      }
+    })
+    const waited = performance.now() - began
+    this.waited += waited
+    this.waitedInAll += waited
+    if (this.run !== '' && this.begun === null && this.over === null) this.tellProgress()
+    this.checkInterruption()
+  }
+
+  private checkInterruption(): void {
+    if (this.failure !== null) throw this.failure
+    const isBegunAgain = this.begun !== null && this.part !== undefined
+    if (this.isCutOff || isBegunAgain || this.over !== null || this.options.signal?.aborted)
+      throw new Interrupted()
+  }
+}

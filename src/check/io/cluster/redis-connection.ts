@@ -1,0 +1,73 @@
+/** Connects to the Redis server of a cluster, or explains why that can't be. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { Redis } from 'ioredis'
+import { InputError } from '../../model/input-error.js'
+import { parseRedisUrl, type RedisAddress } from './redis-url.js'
+
+/** Milliseconds that a server has for its first answer, and those in which it may refuse connections: it may be starting. */
+const [patience, startTime] = [15_000, 5000]
+
+/** Throws an {@link InputError} if no Redis server can be used at the URL. */
+export async function connectRedis(url: string): Promise<Redis> {
+  const address = parseRedisUrl(url)
+  const client = new Redis({
+    ...address,
+    maxRetriesPerRequest: null,
+    connectTimeout: patience,
+    retryStrategy: () => 500,
+  })
+  let why = address.tls === undefined ? 'no answer' : 'no answer. Is it one with TLS? Others have redis://'
+  const began = performance.now()
+  const isReady = await new Promise<boolean>((resolve) => {
+    client.once('ready', () => resolve(true))
+    client.on('error', ({ message }) => {
+      why = message
+      if (advice(message, address) !== undefined || performance.now() - began > startTime) resolve(false)
+    })
+    void sleep(patience, undefined, { ref: false }).then(() => resolve(false))
+  })
+  try {
+    if (!isReady) throw new Error(why)
+    // The client would use database 0 instead of one that doesn't exist.
+    await client.select(address.db)
+    requireVersion(await client.info('server'))
+    await requireKeptMessages(client)
+    return client
+  } catch (error) {
+    client.disconnect()
+    const { message } = error as Error
+    const place = `--cluster: the Redis server at ${placeOf(client)}`
+    if (error instanceof InputError) throw new InputError(`${place} ${message}`)
+    throw new InputError(`${place} ${advice(message, address) ?? `can't be used: ${message}`}`)
+  }
+}
+
+export const placeOf = ({ options: { host, port } }: Redis): string => `${host}:${port}`
+
+/** What a refusal means; undefined if waiting may help. */
+export function advice(message: string, { db, password }: RedisAddress): string | undefined {
+  if (/NOAUTH|WRONGPASS|invalid password|without any password/i.test(message))
+    return password === undefined
+      ? 'needs a password: redis://:PASSWORD@HOST:PORT'
+      : `doesn't accept this user and password: ${message}`
+  if (/DB index|SELECT is not allowed/i.test(message))
+    return `has no database ${db}; try another number, or none, after HOST:PORT/`
+  return /NOPERM/.test(message) ? `doesn't allow what is needed: ${message}` : undefined
+}
+
+/** XTRIM with MINID came with 6.2. Throws an {@link InputError}. @param info what the server tells about itself */
+export function requireVersion(info: string): void {
+  const [, version = '', major, minor] = /^redis_version:((\d+)\.(\d+)\S*)/m.exec(info) ?? []
+  if (version !== '' && Number(major) * 100 + Number(minor) < 602)
+    throw new InputError(`has version ${version}; expected 6.2 or newer`)
+}
+
+/** A server that evicts keys would lose messages, and states with them. */
+async function requireKeptMessages(client: Redis): Promise<void> {
+  const memory = await client.info('memory')
+  const [, policy = 'noeviction'] = /^maxmemory_policy:(\S+)/m.exec(memory) ?? []
+  if (policy !== 'noeviction' && !/^maxmemory:0\s/m.test(memory))
+    throw new InputError(
+      `deletes messages when its memory is full (maxmemory-policy ${policy}); expected maxmemory-policy noeviction`,
+    )
+}

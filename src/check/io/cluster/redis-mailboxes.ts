@@ -1,0 +1,170 @@
+/**
+ * Mailboxes in a Redis server: a stream for each receiver. Nothing needs to be durable: after a lost connection the processes go
+ * back to their last checkpoint.
+ */
+import { randomUUID } from 'node:crypto'
+import { deserialize, serialize } from 'node:v8'
+import type { Redis } from 'ioredis'
+import { compressSync, uncompressSync } from 'snappy'
+import type { ClusterMessage, Mailboxes, Receiver } from '../../cluster/cluster-messages.js'
+import { InputError } from '../../model/input-error.js'
+import { MailboxPlace, placeKey } from './mailbox-place.js'
+import { connectRedis, placeOf } from './redis-connection.js'
+
+const streamOf = (receiver: Receiver): string => `zoospec:${receiver}`
+const nameOf = (receiver: Receiver): string => `part ${receiver === 'coordinator' ? 1 : receiver + 1}`
+
+/** Messages that may wait for one receiver before senders pause. */
+const mostWaiting = 500
+/** Sends between two looks at how many wait. */
+const lookEvery = 32
+/** Seconds after which Redis forgets messages that nobody reads. */
+const forgottenAfter = 24 * 3600
+/** Milliseconds between two signs of life of a reader. */
+const signEvery = 1000
+
+/** Throws an {@link InputError} if no Redis server can be used at the URL. */
+export async function redisMailboxes(url: string): Promise<Mailboxes> {
+  const writer = await connectRedis(url)
+  const sender = randomUUID()
+  const own = new Set<Receiver>()
+  const readers: { readonly client: Redis; readonly place: MailboxPlace }[] = []
+  const crowded = new Map<Receiver, boolean>()
+  const counts = new Map<Receiver, number>()
+  const losses: (() => void)[] = []
+  const failures: ((error: Error) => void)[] = []
+  let bytes = 0
+  let isClosed = false
+  const lose = (): void => {
+    if (!isClosed) for (const lost of losses) lost()
+  }
+  const fail = (error: Error): void => {
+    // After a lost connection all begin again.
+    if (isClosed || isAboutConnection(error)) return
+    for (const each of failures) each(explained(error, writer))
+  }
+  // It is there again: what was sent meanwhile is of no use.
+  writer.on('ready', lose)
+
+  async function lookAt(to: Receiver): Promise<void> {
+    crowded.set(to, (await writer.xlen(streamOf(to))) > mostWaiting)
+  }
+
+  return {
+    send(to, message) {
+      const body = compressSync(serialize(message))
+      bytes += body.length
+      const count = (counts.get(to) ?? 0) + 1
+      counts.set(to, count)
+      writer.xadd(streamOf(to), '*', 'm', body, 'from', sender, 'count', count).catch(fail)
+      writer.expire(streamOf(to), forgottenAfter).catch(ignore)
+      if (count % lookEvery === 0 || crowded.get(to)) lookAt(to).catch(ignore)
+    },
+    async receive(as, take) {
+      const client = await connectRedis(url)
+      const place = new MailboxPlace(client, streamOf(as), nameOf(as))
+      readers.push({ client, place })
+      try {
+        await place.take()
+        await client.del(streamOf(as))
+      } catch (error) {
+        throw explained(error as Error, writer)
+      }
+      own.add(as)
+      let isStopped = false
+      const isOver = () => isStopped || isClosed
+      readAll({ client, place, stream: streamOf(as), take, isOver, lose }).catch(fail)
+      return () => {
+        isStopped = true
+      }
+    },
+    isCrowded() {
+      for (const [to, isFull] of crowded) if (isFull) lookAt(to).catch(ignore)
+      return [...crowded.values()].includes(true)
+    },
+    sent: () => bytes,
+    onLoss: (lost) => void losses.push(lost),
+    onFailure: (failed) => void failures.push(failed),
+    async absent(of) {
+      if (writer.status !== 'ready') return [`the Redis server at ${placeOf(writer)}`]
+      const parts = Array.from({ length: of }, (_, part) => part)
+      const found = await writer.mget(parts.map((part) => placeKey(streamOf(part))))
+      // Its own signs of life are late if it was stopped for a while.
+      return parts.filter((part) => found[part] === null && !own.has(part)).map(nameOf)
+    },
+    async close() {
+      isClosed = true
+      // Without a connection, commands would wait for the next one.
+      if (writer.status === 'ready') {
+        // Readers may be waiting for messages, so the writer's connection frees their places.
+        await Promise.all(readers.map(({ place }) => place.leave(writer))).catch(ignore)
+        await writer.quit().catch(ignore)
+      } else writer.disconnect()
+      for (const { client } of readers) client.disconnect()
+    },
+  }
+}
+
+interface Reading {
+  readonly client: Redis
+  readonly place: MailboxPlace
+  readonly stream: string
+  take(message: ClusterMessage): void
+  isOver(): boolean
+  lose(): void
+}
+
+async function readAll({ client, place, stream, take, isOver, lose }: Reading): Promise<void> {
+  let last = '0-0'
+  let signAt = performance.now()
+  /** The number of each sender's last message. */
+  const counts = new Map<string, number>()
+  let isCutOff = false
+  while (!isOver()) {
+    try {
+      if (isCutOff) {
+        // Messages may be lost, so the rest is of no use. This waits until the connection is there again.
+        last = '0-0'
+        counts.clear()
+        await client.del(stream)
+        isCutOff = false
+        lose()
+      }
+      if (performance.now() - signAt >= signEvery) {
+        await place.keep()
+        signAt = performance.now()
+      }
+      const found = await client.xreadBuffer('COUNT', 16, 'BLOCK', signEvery, 'STREAMS', stream, last)
+      const entries = found?.[0]?.[1] ?? []
+      for (const [id, fields] of entries) {
+        if (isOver()) return
+        last = id.toString()
+        const [sender, count] = [fields![3]!.toString(), Number(fields![5]!.toString())]
+        if (count !== (counts.get(sender) ?? count - 1) + 1) lose()
+        counts.set(sender, count)
+        take(deserialize(uncompressSync(fields![1]!) as Buffer) as ClusterMessage)
+      }
+      if (entries.length > 0) await client.xtrim(stream, 'MINID', last)
+    } catch (error) {
+      if (isOver()) return
+      if (!isAboutConnection(error)) throw error
+      isCutOff = true
+    }
+  }
+}
+
+/** What the server's refusal of a command means for the run. */
+function explained(error: Error, server: Redis): InputError {
+  if (error instanceof InputError) return error
+  const why = `--cluster: the Redis server at ${placeOf(server)} takes no more messages: ${error.message.replace(/\.$/, '')}`
+  const isFull = error.message.startsWith('OOM')
+  return new InputError(isFull ? `${why}. Raise its maxmemory: allow 100 MB for each process` : why)
+}
+
+const isAboutConnection = (error: unknown): boolean =>
+  error instanceof Error &&
+  !(error instanceof InputError) &&
+  /connection|ECONN|closed|EPIPE|ETIMEDOUT|UNBLOCKED|^LOADING/i.test(error.message)
+
+/** The connection is made again, and then all begin again. */
+function ignore(): void {}

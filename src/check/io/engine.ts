@@ -1,0 +1,162 @@
+/** The functions of the checker that the command line uses. Tests pass another {@link Engine}. */
+import type { ModelRequest } from '../model/counterexample.js'
+import { isModelFile } from './counterexample-files.js'
+import { optionsOfFile } from './file-options.js'
+import { check } from './explore-space.js'
+import { checkMutant } from './check-mutant.js'
+import { boundedWalks, type BoundedWalkOptions } from './bounded-walks.js'
+import type { CheckMutant } from '../mutate/run-mutants.js'
+import type { ModelOption } from '../model/model-options.js'
+import { ModelWalk } from '../replay/model-walk.js'
+import type { CheckResult, Progress } from '../engine/check-result.js'
+import type { Space } from '../model/space.js'
+import type { Shard } from '../../base/shards/shard.js'
+import type { WalkedSteps } from '../../base/shards/walked-steps.js'
+import { sourceOf, spaceOf } from './requested-space.js'
+import { memoryTaken } from './memory.js'
+import { systems } from '../systems/systems-table.js'
+import { type ThreadWalks, walk } from './walk-space.js'
+
+/** The options of a run. */
+export interface CheckOptions {
+  /** Seeded random walks instead of every state. */
+  readonly walk: boolean
+  readonly seed: number
+  /** Takes only a part of the walks. */
+  readonly shard?: Shard
+  /** What earlier walks took, by model; later ones prefer what is rare. */
+  readonly earlier?: Readonly<Record<string, WalkedSteps>>
+  /** Called with the steps that the walks of a model took. */
+  readonly onWalked?: (model: string, steps: WalkedSteps) => void
+  /** Worker threads. */
+  readonly workers: number
+  /** Where to keep a checkpoint. */
+  readonly checkpoint?: string | undefined
+  /** Whether to go on from the checkpoint. */
+  readonly resume: boolean
+  /** How many different violations to collect before stopping. */
+  readonly maxViolations: number
+  /** The longest path; absent: no limit. */
+  readonly depth?: number | undefined
+  /** The most distinct states, or in walks the most steps; absent: no limit. */
+  readonly states?: number | undefined
+  /** The most bytes that the process may take; absent: most of the machine's. */
+  readonly memoryLimit?: number | undefined
+}
+
+export interface Engine {
+  readonly models: readonly ModelOption[]
+  /** The bounds of a model that is named by a file; undefined if only the file knows them. */
+  optionsOfFile(model: string): Promise<ModelOption | undefined>
+  /** Explores a model. Aborting the signal ends it with `unfinished`. Throws an {@link InputError} for an invalid request. */
+  runCheck(
+    request: ModelRequest,
+    options: CheckOptions,
+    onProgress: (progress: Progress) => void,
+    signal: AbortSignal,
+  ): Promise<CheckResult>
+  /** Random walks at each bounds of a list, as the search of larger bounds takes them. */
+  walkEach(requests: readonly ModelRequest[], options: BoundedWalkOptions): AsyncIterable<ThreadWalks>
+  /** The model of a request, to be replayed. */
+  replayable(request: ModelRequest): Promise<ModelWalk>
+  /** The machines that `mutate` uses by default. */
+  readonly mutated: readonly string[]
+  /** Checks the spec with a mutant in place, at the bounds for mutants. */
+  readonly checkMutant: CheckMutant
+}
+
+/** The default length of a walk. */
+const usualDepth = 200
+/** Other threads join after this many distinct states. Most runs end before they would be ready. */
+const aloneUntil = 300_000
+/** The default number of steps in all walks. */
+const usualSteps = 2_000_000
+
+/** The engine of this package. */
+export const engine: Engine = {
+  models: systems,
+  async runCheck(request, options, onProgress, signal) {
+    // A model that can't be made is the asker's mistake: found out here, before threads are started.
+    const space = await spaceOf(request)
+    const run = options.walk ? walks : explore
+    const result = await run(space, request, options, onProgress, signal)
+    return { ...result, replaced: space.plain.replaced ?? [] }
+  },
+  optionsOfFile,
+  walkEach: boundedWalks,
+  async replayable(request) {
+    return new ModelWalk((await spaceOf(request)).plain)
+  },
+  mutated: ['election', 'leader', 'follower', 'server'],
+  checkMutant,
+}
+
+async function explore(
+  space: Space,
+  request: ModelRequest,
+  { workers, checkpoint, resume, maxViolations, depth, states, memoryLimit }: CheckOptions,
+  progress: (progress: Progress) => void,
+  signal: AbortSignal,
+): Promise<CheckResult> {
+  // What others have written may never end: in a thread, a second Ctrl-C still ends it.
+  const isForeign = request.variant !== undefined || isModelFile(request.model)
+  const source = sourceOf(request)
+  return check(isForeign ? source : space, {
+    request,
+    workers,
+    aloneUntil,
+    source: workers > 1 ? source : undefined,
+    maxViolations,
+    signal,
+    progress,
+    maxDepth: depth,
+    maxStates: states,
+    memoryLimit,
+    ...(checkpoint === undefined ? {} : { checkpoint: { directory: checkpoint } }),
+    resume: resume ? checkpoint : undefined,
+  })
+}
+
+async function walks(
+  space: Space,
+  request: ModelRequest,
+  options: CheckOptions,
+  onProgress: (progress: Progress) => void,
+  signal: AbortSignal,
+): Promise<CheckResult> {
+  const { workers, seed, shard, earlier, onWalked, maxViolations } = options
+  const { depth = usualDepth, states = usualSteps } = options
+  const isCounted = earlier !== undefined || onWalked !== undefined
+  const result = await walk(workers > 1 ? sourceOf(request) : space, {
+    request,
+    seed,
+    shard,
+    ...(isCounted ? { earlier: earlier?.[request.model] ?? {} } : {}),
+    walks: Math.ceil(states / depth),
+    depth,
+    workers,
+    maxViolations,
+    signal,
+    progress: ({ generated, ratePerSecond }) =>
+      onProgress({ ...unknown, memoryBytes: memoryTaken(), generated, ratePerSecond }),
+  })
+  onWalked?.(request.model, result.walked)
+  return {
+    ...unknown,
+    memoryBytes: memoryTaken(),
+    verdict: result.verdict,
+    generated: result.generated,
+    depth,
+    seconds: result.seconds,
+    exhausted: false,
+    bounds: [`${result.walks} random walks of ${depth} steps, seed ${seed}`],
+    stopped: result.verdict === 'unfinished' ? 'interrupted' : null,
+    reductions: [],
+    collision: 0,
+    violations: result.violations.map(({ counterexample }) => counterexample),
+    covered: result.covered,
+  }
+}
+
+/** What walks know nothing of. */
+const unknown = { distinct: 0, queue: 0, depth: 0, left: null, levels: [] }

@@ -1,0 +1,84 @@
+/** Explores a space level by level: the run behind `zoospec check`. */
+import { readCheckpoint } from './checkpoint-files.js'
+import type { Identity } from '../engine/checkpoint-format.js'
+import type { ModelRequest } from '../model/counterexample.js'
+import { localWorker, threadWorker } from './worker-pool.js'
+import type { ExplorerOptions } from '../engine/explorer.js'
+import { LateWorkers } from './late-workers.js'
+import { makeSpace } from './make-space.js'
+import { thisThread } from './memory.js'
+import type { ExploreOptions, CheckResult } from '../engine/check-result.js'
+import { Exploration } from './exploration.js'
+import { makeSharedCounters } from '../engine/shared-counters.js'
+import type { Space, SpaceSource } from '../model/space.js'
+import { digestsOf } from './source-digest.js'
+import { ExplorerWorker } from '../engine/worker.js'
+import { Visited } from '../engine/visited.js'
+
+/** The default size of the first table. */
+const firstRoom = 100_000
+
+/**
+ * Checks invariants, deadlocks and the goal of a space, and returns shortest counterexamples. Exceptions of the model
+ * are violations. Throws an Error for options that don't go together, and for a checkpoint of another model or other
+ * bounds. A space is explored in this thread and by workers in others; a source only in others.
+ */
+export async function check(given: Space | SpaceSource, options: ExploreOptions): Promise<CheckResult> {
+  const { workers = 1, aloneUntil = 0 } = options
+  const isHere = !('module' in given)
+  const source = isHere ? options.source : given
+  if (workers > 1 && source === undefined) throw new Error('several workers need the source of the space')
+  const space = isHere ? given : await makeSpace(given)
+  const settings = settingsOf(options)
+  const shared = makeSharedCounters(workers)
+  const isKept = options.checkpoint !== undefined || options.resume !== undefined
+  const identity = identityOf(space, settings, options.request, isKept)
+  const isShared = source !== undefined
+  const saved = options.resume === undefined ? null : readCheckpoint(options.resume, identity, isShared)
+  const visited = saved?.visited ?? Visited.make(options.room ?? firstRoom, isShared)
+  const thread = ({ buffer: table }: Visited, number: number) =>
+    threadWorker({ source: source!, table, options: settings, shared, number })
+  const first = isHere
+    ? localWorker(new ExplorerWorker(space, visited.buffer, settings, shared, 0, thisThread))
+    : thread(visited, 0)
+  const others = (table: Visited) => Array.from({ length: workers - 1 }, (_, at) => thread(table, at + 1))
+  const pool = [first, ...(aloneUntil === 0 ? others(visited) : [])]
+  const late = new LateWorkers(aloneUntil, aloneUntil === 0 ? () => [] : others)
+  return new Exploration(space, pool, late, visited, shared, settings, options, identity).run(saved)
+}
+
+/** A request for a space without a name, for tests. */
+export function requestOf(model: string): ModelRequest {
+  return { model, bounds: {} }
+}
+
+/** The identity of a space: name, slots and initial states. */
+function identityOf(
+  space: Space,
+  settings: ExplorerOptions,
+  request: ModelRequest,
+  isKept: boolean,
+): Identity {
+  const starts: string[] = []
+  try {
+    space.initial(() => starts.push(`${(space.high >>> 0).toString(16)}-${(space.low >>> 0).toString(16)}`))
+  } catch {
+    // The run meets the same error and reports it.
+  }
+  return {
+    request,
+    // Only a checkpoint needs them.
+    files: isKept ? digestsOf(request) : {},
+    space: `${space.plain.name}, ${space.slots} slots, from ${starts.join(' ')}`,
+    reductions: space.reductions,
+    fingerprintBits: settings.fingerprintBits,
+  }
+}
+
+function settingsOf(options: ExploreOptions): ExplorerOptions {
+  return {
+    fingerprintBits: options.fingerprintBits ?? 32,
+    maxStates: options.maxStates ?? Infinity,
+    maxViolations: options.maxViolations ?? 1,
+  }
+}

@@ -1,0 +1,44 @@
+/** Starts the other threads only after a while: a short run ends before they are ready. */
+import type { Visited } from '../engine/visited.js'
+import type { PoolWorker } from '../engine/worker.js'
+
+interface Started {
+  readonly worker: PoolWorker
+  /** The table at its start. */
+  readonly table: Visited
+}
+
+export class LateWorkers {
+  private started: readonly Started[] | null = null
+  private readonly ready: Started[] = []
+  private failure: unknown
+
+  /** @param after distinct states of the run at which the workers start @param start starts them with a table */
+  constructor(
+    private readonly after: number,
+    private readonly start: (table: Visited) => readonly PoolWorker[],
+  ) {}
+
+  /** The workers that are ready to join. Throws the error of one that failed. */
+  async joining(distinct: number, table: Visited): Promise<readonly PoolWorker[]> {
+    if (this.failure !== undefined) throw this.failure
+    if (this.started === null) {
+      if (distinct < this.after) return []
+      this.started = this.start(table).map((worker) => ({ worker, table }))
+      for (const each of this.started)
+        // Its first answer comes when it has made its space.
+        each.worker.covered().then(
+          () => this.ready.push(each),
+          (error: unknown) => (this.failure = error),
+        )
+    }
+    const ready = this.ready.splice(0)
+    for (const { worker, table: given } of ready)
+      if (given !== table) await worker.regrow(table.buffer, new Int32Array(0))
+    return ready.map(({ worker }) => worker)
+  }
+
+  async end(): Promise<void> {
+    await Promise.all((this.started ?? []).map(({ worker }) => worker.end()))
+  }
+}

@@ -1,0 +1,26 @@
+/** Loads a model of one's own: a module that exports `model`, a function from bounds to a model, or a `recipe`. */
+import type { ModelRequest } from '../model/counterexample.js'
+import { InputError } from '../model/input-error.js'
+import type { Model } from '../model/model.js'
+import { ownRecipeModel } from '../systems/recipes/own-recipe.js'
+import { importFile } from './source-file.js'
+
+const parts = ['name', 'processes', 'initial', 'actions', 'next', 'invariants', 'tell', 'show'] as const
+
+/** Throws an {@link InputError} for an invalid file. */
+export async function loadModel({ model: path, bounds }: ModelRequest): Promise<Model<unknown, unknown>> {
+  const exported = await importFile(path, 'model')
+  const { model: value, recipe } = exported as { readonly model?: unknown; readonly recipe?: unknown }
+  if (recipe !== undefined) return ownRecipeModel(path, recipe, bounds)
+  if (value === undefined) {
+    const names = Object.keys(exported)
+    const found = names.length === 0 ? '' : `; found exports ${names.join(', ')}`
+    throw new InputError(`${path}: expected export const model, or recipe${found}`)
+  }
+  const made: unknown =
+    typeof value === 'function' ? (value as (of: typeof bounds) => unknown)(bounds) : value
+  for (const part of parts)
+    if (typeof made !== 'object' || made === null || !(part in made))
+      throw new InputError(`${path}: the model has no ${part}; it needs ${parts.join(', ')}`)
+  return made as Model<unknown, unknown>
+}

@@ -1,0 +1,42 @@
+/** Makes the space of a request, in any thread. */
+import type { ModelRequest } from '../model/counterexample.js'
+import { isModelFile, isProcedureFile } from './counterexample-files.js'
+import { didYouMean, InputError } from '../model/input-error.js'
+import { loadModel } from './model-file.js'
+import { loadProcedure } from './procedure-file.js'
+import { spaceOfModel } from '../systems/recipes/recipe-space.js'
+import type { Space, SpaceSource } from '../model/space.js'
+import { loadVariant } from './variant-file.js'
+import { forGoal } from '../systems/variant-checks.js'
+import { systems } from '../systems/systems-table.js'
+
+/** Throws an {@link InputError} for an unknown model or bound, or an invalid file. */
+export async function spaceOf(argument: unknown): Promise<Space> {
+  const request = argument as ModelRequest
+  if (isModelFile(request.model)) {
+    if (request.variant !== undefined)
+      throw new InputError('a model from a file takes no variant: it has no machine')
+    if (isProcedureFile(request.model)) return loadProcedure(request)
+    return spaceOfModel(await loadModel(request))
+  }
+  const system = systems.find(({ name }) => name === request.model)
+  if (system === undefined) throw new InputError(`there is no model ${request.model}`)
+  const known = Object.keys(system.bounds)
+  const { goal, ...bounds } = request.bounds
+  const odd = Object.keys(bounds).find((name) => !known.includes(name))
+  if (odd !== undefined)
+    throw new InputError(
+      `the model ${system.name} has no bound ${odd}${didYouMean(odd, known)} (it has ${known.join(', ')})`,
+    )
+  const variant = request.variant === undefined ? undefined : await loadVariant(request.variant)
+  if (variant?.quorums !== undefined && system.onlyMajorities)
+    throw new InputError(
+      `in the model ${system.name} majorities decide, since its members change; it can't check the quorums of ${variant.id}`,
+    )
+  return system.make(bounds, forGoal(variant, goal))
+}
+
+/** The source from which other threads make the space. */
+export function sourceOf(request: ModelRequest): SpaceSource {
+  return { module: import.meta.url, export: 'spaceOf', argument: request }
+}

@@ -1,0 +1,34 @@
+/** Replays a counterexample to find the steps before the first request or fault, and every state. */
+import type { Counterexample } from '../model/counterexample.js'
+import type { ModelWalk } from '../replay/model-walk.js'
+import { openingOf, withEveryStep } from '../replay/opening.js'
+import { replay } from '../replay/replay-counterexample.js'
+import { tracePath, type TracedState } from '../traces/spec-trace.js'
+import type { Engine } from './engine.js'
+
+export interface Retraced {
+  readonly counterexample: Counterexample
+  /** The states of the path, for other tools. */
+  readonly trace: readonly TracedState[]
+}
+
+/** Adds the opening to a counterexample. It ends before the first step of a variant that differs from the spec. */
+export async function retrace(on: Pick<Engine, 'replayable'>, recorded: Counterexample): Promise<Retraced> {
+  const { request, steps } = recorded
+  const walk = await on.replayable(request)
+  walk.start(recorded.start)
+  const actions = steps.map(({ action }) => action)
+  const { variant, ...bare } = request
+  const until = variant === undefined ? undefined : firstOther(recorded, await on.replayable(bare))
+  const opening = openingOf(walk.plain, walk.state, actions, until)
+  const counterexample = withEveryStep(recorded)
+  return {
+    counterexample: opening === null ? counterexample : { ...counterexample, opening },
+    trace: tracePath(walk.plain, walk.state, actions),
+  }
+}
+
+function firstOther(recorded: Counterexample, spec: ModelWalk): number {
+  const { differs, diverged, steps } = replay(recorded, spec)
+  return Math.max(1, Math.min(differs ?? Infinity, diverged?.at ?? Infinity, steps.length + 1))
+}

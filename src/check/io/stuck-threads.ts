@@ -1,0 +1,106 @@
+/**
+ * Detects a function of a model that never returns. Such a thread doesn't answer, so the main thread watches its counters, and
+ * repeats the step itself with a time limit.
+ */
+import { Script } from 'node:vm'
+import type { Explored } from '../engine/explain-findings.js'
+import { pathTo } from '../engine/path-to-state.js'
+import { idle, type SharedCounters } from '../engine/shared-counters.js'
+import type { Counterexample } from '../model/counterexample.js'
+import { confirmed } from '../replay/confirmed.js'
+import { latest } from '../../core/machine/compile-pure.js'
+
+/** A process with a smaller share of a processor was kept waiting, by a busy machine or a pause. */
+const leastShare = 0.1
+/** After so many time limits without progress that is no excuse: a function can block, too. */
+const longestWait = 16
+
+/**
+ * Watches the threads of a run. @returns a function that stops watching
+ * @param explored is called when a thread seems stuck
+ * @param patience the time limit in milliseconds for a thread's progress, and for a function
+ */
+export function watchThreads(
+  { places, counts }: SharedCounters,
+  explored: () => Explored,
+  onStuck: (found: Counterexample) => void,
+  patience = 5000,
+): () => void {
+  const since = Array.from(places, () => ({ place: idle, count: 0, at: 0, wait: patience }))
+  const poll = (): void => {
+    const now = performance.now()
+    for (const [at, thread] of since.entries()) {
+      const [place, count] = [places[at]!, counts[at]!]
+      if (place === idle || place !== thread.place || count !== thread.count) {
+        Object.assign(thread, { place, count, at: now })
+        continue
+      }
+      if (now - thread.at < thread.wait) continue
+      const before = process.cpuUsage()
+      const found = neverReturning(explored(), place, patience)
+      const { user, system } = process.cpuUsage(before)
+      const hasRun = (user + system) / 1000 > leastShare * (performance.now() - now)
+      if (found !== null && (hasRun || thread.wait >= longestWait * patience)) return onStuck(found)
+      // It was only slow.
+      thread.wait *= 4
+    }
+  }
+  const timer = setInterval(poll, patience / 5)
+  return () => clearInterval(timer)
+}
+
+/** The function that never returns for the state at a place; null if all do. */
+function neverReturning(
+  { space, visited, narrow, request }: Explored,
+  place: number,
+  patience: number,
+): Counterexample | null {
+  const { plain } = space
+  const { start, end, codes } = pathTo(space, visited, place, narrow)
+  if (end === null) return null
+  const state = space.decode(end)
+  let asked: string | null = null
+  let invariants = 0
+  const ask = (): void => {
+    for (const action of plain.actions(state)) {
+      const after = plain.next(state, action)
+      for (const { rule, name, broken } of plain.invariants) {
+        asked = `invariant ${rule}, ${name}`
+        invariants++
+        broken(after)
+      }
+      asked = null
+    }
+  }
+  // With more time, what is only slow gets farther; what never returns is where it was.
+  const calls = [patience / 2, patience].map((milliseconds) => {
+    const before = latest.calls
+    invariants = 0
+    return endsWithin(milliseconds, ask) ? null : latest.calls - before + invariants
+  })
+  if (calls[1] === null || calls[0] !== calls[1]) return null
+  const { machine, event, value, name } = latest
+  const what = asked ?? (machine === '' ? 'a function' : `machine ${machine}, ${event} in ${value}: ${name}`)
+  const actions = codes.map((code) => space.action(code))
+  return confirmed(plain, request, space.decode(start), actions, {
+    kind: 'error',
+    rule: 'exception',
+    name: 'every function of a model must return',
+    found: `${what} has not returned within ${patience / 1000} seconds`,
+  })
+}
+
+const called = 'zoospecWatchedCall'
+
+/** Runs something, and breaks it off after so many milliseconds: whether that was not needed. What it throws is an end, too. */
+function endsWithin(milliseconds: number, run: () => void): boolean {
+  Reflect.set(globalThis, called, run)
+  try {
+    new Script(`${called}()`).runInThisContext({ timeout: milliseconds })
+    return true
+  } catch (error) {
+    return (error as { readonly code?: string }).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT'
+  } finally {
+    Reflect.deleteProperty(globalThis, called)
+  }
+}

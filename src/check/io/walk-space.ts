@@ -1,0 +1,223 @@
+/** Takes random walks through a space, and shortens what they find: the run behind `zoospec check --walk`. */
+import type { Counterexample, ModelRequest } from '../model/counterexample.js'
+import { rateMeter } from './memory.js'
+import { startThread } from './worker-pool.js'
+import { keyOf } from '../model/findings.js'
+import { makeSpace } from './make-space.js'
+import { minimize } from '../engine/minimize.js'
+import { confirmed } from '../replay/confirmed.js'
+import { type Verdict, verdictOfWalks } from '../engine/verdict.js'
+import { type Covered, coveredByAll } from '../coverage/coverage.js'
+import {
+  counterAt,
+  makeSharedCounters,
+  type SharedCounters,
+  stopAll,
+  total,
+} from '../engine/shared-counters.js'
+import type { Space, SpaceSource } from '../model/space.js'
+import type { Shard } from '../../base/shards/shard.js'
+import { addWalked, type WalkedSteps } from '../../base/shards/walked-steps.js'
+import { RareSteps } from '../engine/rare-steps.js'
+import { Walker } from '../engine/walker.js'
+
+/** What walks are asked for. */
+export interface WalkOptions {
+  readonly request: ModelRequest
+  /** A walk's way depends on this, its number and the model alone. */
+  readonly seed: number
+  /** How many walks. */
+  readonly walks: number
+  /** Steps of a walk. */
+  readonly depth: number
+  /** Threads (1). More than one need a `SpaceSource`. */
+  readonly workers?: number
+  /** The number of the first walk (0): to go on, or to take one again. */
+  readonly first?: number
+  /** Takes only a part of the walks (all). */
+  readonly shard?: Shard | undefined
+  /** Counts the steps, and prefers those that earlier walks took seldom; `{}` counts alone. */
+  readonly earlier?: WalkedSteps
+  /** Whether to stop as soon as a variant has made a difference (false). */
+  readonly untilExercised?: boolean
+  /** Different violations (rule and name) after which the walks stop (1). */
+  readonly maxViolations?: number
+  readonly signal?: AbortSignal
+  /** Called once a second. */
+  readonly progress?: (progress: WalkProgress) => void
+}
+
+/** How far the walks are. */
+export interface WalkProgress {
+  readonly walks: number
+  readonly generated: number
+  readonly ratePerSecond: number
+}
+
+/** What walks met. */
+export interface WalkResult {
+  readonly verdict: Exclude<Verdict, 'holds'>
+  readonly seed: number
+  /** Walks taken. */
+  readonly walks: number
+  readonly generated: number
+  readonly seconds: number
+  readonly violations: readonly MetByWalk[]
+  /** What was taken of the model's machines. */
+  readonly covered: Covered
+  /** Empty if steps were not counted. */
+  readonly walked: WalkedSteps
+}
+
+/** What a thread's walks came to. */
+export interface ThreadWalks {
+  readonly met: readonly MetByWalk[]
+  readonly covered: Covered
+  readonly walked: WalkedSteps
+}
+
+/** A violation, made short, and the walk that met it: with the seed enough to take it again. */
+export interface MetByWalk {
+  readonly walk: number
+  /** Steps of the walk before it was made short. */
+  readonly walked: number
+  readonly counterexample: Counterexample
+}
+
+/** Milliseconds between two looks at the signal. */
+const turn = 25
+
+/** What a thread that takes walks is started with: every `stride`th walk, from its own first. */
+export interface WalkStart {
+  readonly task: 'walk'
+  readonly source: SpaceSource
+  readonly options: PlainWalkOptions
+  readonly first: number
+  readonly stride: number
+  readonly thread: number
+  readonly shared: SharedCounters
+}
+
+type PlainWalkOptions = Omit<WalkOptions, 'signal' | 'progress'>
+
+/** What a thread is started with that takes some walks through one space after the other. */
+export interface BoundedWalksStart {
+  readonly task: 'walk each'
+  readonly tries: readonly { readonly source: SpaceSource; readonly request: ModelRequest }[]
+  readonly options: Omit<PlainWalkOptions, 'request'>
+  readonly shared: SharedCounters
+}
+
+/** Takes walks until they are done, enough is met, or the signal says so. What the model throws is a violation. */
+export async function walk(given: Space | SpaceSource, options: WalkOptions): Promise<WalkResult> {
+  const { signal, progress, workers = 1, seed, maxViolations = 1, ...others } = options
+  const started = performance.now()
+  const shared = makeSharedCounters(workers)
+  const stop = () => stopAll(shared)
+  if (signal?.aborted) stop()
+  signal?.addEventListener('abort', stop)
+  const rate = rateMeter()
+  const tellProgress = () => {
+    const generated = total(shared, 0)
+    progress?.({ walks: total(shared, 1), generated, ratePerSecond: rate(generated) })
+  }
+  const timer = progress && setInterval(tellProgress, 1000)
+  const plain = { ...others, seed, maxViolations }
+  try {
+    const threads = await Promise.all(shares(given, plain, workers, shared))
+    const violations = differentOf(threads.flatMap(({ met }) => met)).slice(0, maxViolations)
+    const counterexamples = violations.map(({ counterexample }) => counterexample)
+    return {
+      verdict: verdictOfWalks(counterexamples, signal?.aborted === true),
+      seed,
+      walks: total(shared, 1),
+      generated: total(shared, 0),
+      seconds: (performance.now() - started) / 1000,
+      violations,
+      covered: coveredByAll(threads.map(({ covered }) => covered)),
+      walked: addWalked(threads.map(({ walked }) => walked)),
+    }
+  } finally {
+    clearInterval(timer)
+    signal?.removeEventListener('abort', stop)
+  }
+}
+
+/** Each thread's walks. */
+function shares(
+  given: Space | SpaceSource,
+  options: PlainWalkOptions,
+  workers: number,
+  shared: SharedCounters,
+): Promise<ThreadWalks>[] {
+  const { shard = { number: 1, of: 1 } } = options
+  const first = (options.first ?? 0) + shard.number - 1
+  const start = { options, stride: workers * shard.of, shared }
+  if (workers === 1) {
+    const space = 'module' in given ? makeSpace(given) : Promise.resolve(given)
+    return [space.then((space) => takeWalks(space, { ...start, first, thread: 0 }))]
+  }
+  if (!('module' in given)) throw new Error('several workers need the source of the space')
+  return Array.from({ length: workers }, (_, thread) =>
+    walkInThread({ ...start, task: 'walk', source: given, first: first + thread * shard.of, thread }),
+  )
+}
+
+function walkInThread(start: WalkStart): Promise<ThreadWalks> {
+  const worker = startThread(start)
+  return new Promise((resolve, reject) => {
+    worker.on('message', (walks: ThreadWalks) => resolve(walks))
+    worker.on('error', reject)
+    worker.on('exit', () => reject(new Error('a thread of the walks ended')))
+  })
+}
+
+/** Takes a thread's share of the walks, here. */
+export async function takeWalks(
+  space: Space,
+  start: Omit<WalkStart, 'task' | 'source'>,
+): Promise<ThreadWalks> {
+  const { options, shared, stride, thread } = start
+  const { walks, first = 0, maxViolations = 1 } = options
+  const rare = options.earlier && new RareSteps(space, options.earlier)
+  const walker = new Walker(space, options.seed, rare)
+  const met = new Map<string, MetByWalk>()
+  let turnEnds = performance.now() + turn
+  for (let number = start.first; number < first + walks && shared.stop[0] === 0; number += stride) {
+    walkOnce(space, walker, number, options, met)
+    shared.counts[counterAt(thread, 0)] = walker.generated
+    shared.counts[counterAt(thread, 1)]!++
+    if (met.size >= maxViolations) stopAll(shared)
+    if (options.untilExercised && space.coverage().exercised) stopAll(shared)
+    if (performance.now() < turnEnds) continue
+    await new Promise<void>((resolve) => setImmediate(resolve))
+    turnEnds = performance.now() + turn
+  }
+  return { met: [...met.values()], covered: space.coverage(), walked: rare?.walked() ?? {} }
+}
+
+/** The first of those that break the same thing, by the number of the walk. */
+function differentOf(met: readonly MetByWalk[]): MetByWalk[] {
+  const different = new Map<string, MetByWalk>()
+  for (const one of met.toSorted((a, b) => a.walk - b.walk)) {
+    const key = keyOf(one.counterexample.violation)
+    if (!different.has(key)) different.set(key, one)
+  }
+  return [...different.values()]
+}
+
+/** Takes a walk, and keeps what it met unless the same was met before. */
+function walkOnce(
+  space: Space,
+  walker: Walker,
+  number: number,
+  { depth, request }: PlainWalkOptions,
+  met: Map<string, MetByWalk>,
+): void {
+  const walked = walker.walk(number, depth)
+  if (walked === null || met.has(keyOf(walked.violation))) return
+  const { start, codes, violation } = minimize(space, walked)
+  const actions = codes.map((code) => space.action(code))
+  const short = confirmed(space.plain, request, space.decode(start), actions, violation)
+  met.set(keyOf(violation), { walk: number, walked: walked.codes.length, counterexample: short })
+}

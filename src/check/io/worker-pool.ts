@@ -1,0 +1,161 @@
+/** The workers of a run, in this thread or in others, behind one interface. */
+import { Worker } from 'node:worker_threads'
+import { getHeapStatistics } from 'node:v8'
+import type { ExplorerOptions, Report } from '../engine/explorer.js'
+import type { SharedCounters } from '../engine/shared-counters.js'
+import type { SpaceSource } from '../model/space.js'
+import { ExplorerWorker, type PoolWorker } from '../engine/worker.js'
+
+/** What a thread of the pool begins a run with. */
+export interface PoolWorkerStart {
+  readonly source: SpaceSource
+  readonly table: ArrayBufferLike
+  readonly options: ExplorerOptions
+  readonly shared: SharedCounters
+  readonly number: number
+}
+
+/** A question to a worker in another thread, and its answer. */
+export type Question = { readonly ask: keyof ExplorerWorker; readonly with: readonly unknown[] }
+/** What an exploring thread is sent: a question, the next run, or that its run is over. */
+export type Order = Question | { readonly begin: PoolWorkerStart | null }
+export type Answer = { readonly value: unknown } | { readonly error: PlainError }
+type PlainError = Required<Pick<Error, 'name' | 'message' | 'stack'>>
+
+/** Milliseconds that the explorer of this thread runs before it lets signals and timers in. */
+const turn = 25
+
+export function answerOf(worker: ExplorerWorker, question: Question): unknown {
+  return Reflect.apply(worker[question.ask], worker, question.with)
+}
+
+/** A worker that turns each call into a question. */
+function poolWorker(ask: (question: Question) => Promise<unknown>, end: () => Promise<void>): PoolWorker {
+  const names = Object.getOwnPropertyNames(ExplorerWorker.prototype).filter(
+    (name) => name !== 'constructor',
+  ) as Question['ask'][]
+  const calls = names.map((name) => [name, (...args: unknown[]) => ask({ ask: name, with: args })])
+  return { ...Object.fromEntries(calls), end }
+}
+
+/** The worker in this thread. It begins after a moment, so that the others are asked at the same time. */
+export function localWorker(worker: ExplorerWorker): PoolWorker {
+  let turnEnds = performance.now() + turn
+  const soon = <T>(answer: () => T | Promise<T>): Promise<T> => Promise.resolve().then(answer)
+  async function explore(milliseconds: number): Promise<Report> {
+    const deadline = performance.now() + milliseconds
+    const findings: Report['findings'][number][] = []
+    for (;;) {
+      const report = worker.explore(turn)
+      findings.push(...report.findings)
+      if (performance.now() > turnEnds) {
+        await new Promise<void>((resolve) => setImmediate(resolve))
+        turnEnds = performance.now() + turn
+      }
+      if (report.status !== 'paused' || performance.now() > deadline) return { ...report, findings }
+    }
+  }
+  const ask = (question: Question) => soon(() => answerOf(worker, question))
+  return { ...poolWorker(ask, async () => {}), explore: (milliseconds) => soon(() => explore(milliseconds)) }
+}
+
+/** The thread of the last short run. Loading and compiling the checker anew takes longer than most runs at larger bounds. */
+let spare: ExplorerThread | undefined
+/** Milliseconds. A longer run may leave much memory behind. */
+const shortRun = 10_000
+
+/** A worker in a thread of its own. */
+export function threadWorker(start: PoolWorkerStart): PoolWorker {
+  const thread = spare?.isIdle === true ? spare : new ExplorerThread()
+  spare = undefined
+  thread.begin(start)
+  const began = performance.now()
+  let isEnded = false
+  const ask = (question: Question) => (isEnded ? Promise.reject(endedError()) : thread.ask(question))
+  return poolWorker(ask, async () => {
+    if (isEnded) return
+    isEnded = true
+    if (spare !== undefined || !thread.isIdle || performance.now() - began > shortRun) return thread.end()
+    thread.rest()
+    spare = thread
+  })
+}
+
+/** Starts a thread that may take as much heap as this one, unless it is told how many megabytes. */
+export function startThread(
+  workerData: unknown,
+  maxOldGenerationSizeMb = Math.floor(getHeapStatistics().heap_size_limit / 2 ** 20),
+): Worker {
+  return new Worker(new URL('./worker-thread.js', import.meta.url), {
+    workerData,
+    resourceLimits: { maxOldGenerationSizeMb },
+  })
+}
+
+interface Waiting {
+  resolve(value: unknown): void
+  reject(error: Error): void
+}
+
+const endedError = (): Error => new Error('a thread of the run ended')
+
+/** A thread that answers in the order in which it is asked; when it dies, what waits is rejected. */
+class ExplorerThread {
+  private readonly thread = startThread({ task: 'explore' })
+  private readonly waiting: Waiting[] = []
+  private dead: Error | null = null
+  /** After an error or a full heap it takes no other run. */
+  private isSpent = false
+
+  constructor() {
+    this.thread.on('message', (answer: Answer) => {
+      const { resolve, reject } = this.waiting.shift()!
+      this.isSpent ||= 'error' in answer || (answer.value as Report | undefined)?.status === 'heap'
+      if ('value' in answer) resolve(answer.value)
+      else reject(errorOf(answer.error))
+    })
+    this.thread.on('error', (error: Error & { readonly code?: string }) => {
+      const isFull = error.code === 'ERR_WORKER_OUT_OF_MEMORY'
+      this.die(isFull ? new RangeError('allocation failed in a thread') : error)
+    })
+    this.thread.on('exit', () => this.die(this.dead ?? endedError()))
+  }
+
+  get isIdle(): boolean {
+    return this.dead === null && !this.isSpent && this.waiting.length === 0
+  }
+
+  begin(start: PoolWorkerStart): void {
+    this.thread.ref()
+    this.thread.postMessage({ begin: start } satisfies Order)
+  }
+
+  ask(question: Question): Promise<unknown> {
+    if (this.dead !== null) return Promise.reject(this.dead)
+    return new Promise((resolve, reject) => {
+      this.waiting.push({ resolve, reject })
+      this.thread.postMessage(question)
+    })
+  }
+
+  /** Drops the states of its run, and lets the process end. */
+  rest(): void {
+    this.thread.postMessage({ begin: null } satisfies Order)
+    this.thread.unref()
+  }
+
+  async end(): Promise<void> {
+    await this.thread.terminate()
+  }
+
+  private die(error: Error): void {
+    this.dead = error
+    for (const { reject } of this.waiting.splice(0)) reject(error)
+  }
+}
+
+function errorOf({ name, message, stack }: PlainError): Error {
+  const error = name === 'RangeError' ? new RangeError(message) : new Error(message)
+  error.stack = stack
+  return error
+}

@@ -1,0 +1,46 @@
+/**
+ * A ZooKeeper client: `import { connect } from 'zoospec/client'`.
+ * @module
+ */
+import type { ConnectionOptions } from 'node:tls'
+import type { ConnectOptions as OptionsOfAnyHost } from '../client-types.js'
+import { checkedOptions } from '../connect-options.js'
+import { readServers } from '../connection-string.js'
+import { startClient } from '../start-client.js'
+import type { Client } from '../recipes/client.js'
+import { authenticationBy, type SaslOptions } from './client-authentication.js'
+import { SocketHost } from './socket-host.js'
+
+export type * from '../client-types.js'
+export type { SaslKerberos, SaslOptions, SaslPassword } from './client-authentication.js'
+export type { Held } from '../recipes/held.js'
+export type { Counter, SettingCall } from '../recipes/counter.js'
+export type { Lock, LockedCall } from '../recipes/lock.js'
+export type { Member } from '../recipes/member.js'
+export type { Item, Queue } from '../recipes/queue.js'
+export type { Topic } from '../recipes/topic.js'
+export type { Tree } from '../recipes/tree.js'
+export type { RecipeClient } from '../recipes/recipe-client.js'
+export { ZooKeeperError, type Effect, type ErrorDetails } from '../zookeeper-error.js'
+export { Perms } from '../../../spec/vocabulary/records.js'
+export type { Client, LockCall } from '../recipes/client.js'
+export type { Contender } from '../recipes/read-contenders.js'
+
+export interface ConnectOptions extends OptionsOfAnyHost {
+  /** Options of Node's `tls.connect`, such as `ca`, `cert` and `key`; no TLS by default. */
+  readonly tls?: ConnectionOptions
+  /** How the client authenticates by SASL: `{ username, password }`, or `{ serverPrincipal: 'zookeeper/HOST' }` for Kerberos. */
+  readonly sasl?: SaslOptions
+}
+
+/**
+ * Connects to one of several servers: `a:2181,b:2181/chroot`. Resolves when the session is open, and tries until the signal aborts.
+ * @throws TypeError if the servers or an option can't be read
+ */
+export async function connect(servers: string, options: ConnectOptions = {}): Promise<Client> {
+  const { addresses, chroot } = readServers(servers)
+  const { sasl, tls } = checkedOptions(options)
+  const authentication = sasl ? await authenticationBy(sasl) : undefined
+  const target = { servers: addresses.length, chroot, authentication }
+  return startClient(new SocketHost(addresses, tls), target, options)
+}

@@ -1,0 +1,149 @@
+/** Runs a client with the sockets and timers of this process. */
+import { randomUUID } from 'node:crypto'
+import { tracingChannel } from 'node:diagnostics_channel'
+import { createConnection, type Socket } from 'node:net'
+import { connect as connectByTls, type ConnectionOptions } from 'node:tls'
+import type { ServerAddress } from '../connection-string.js'
+import type { SessionConnection } from '../session/session-connection.js'
+import type { Runtime } from '../start-client.js'
+import type { TracedCall } from '../shared-session.js'
+import { bootClock } from './boot-clock.js'
+import { serverFault } from './server-fault.js'
+import {
+  clearInterval,
+  clearTimeout,
+  nextTick,
+  setInterval,
+  setTimeout,
+  type Timer,
+} from '../../base/io/real-time.js'
+
+/** Milliseconds that a server has for the answer to `isro`. */
+const longestAnswer = 1000
+
+const requests = tracingChannel<string, TracedCall>('zookeeper:request')
+
+function traced<T>(call: TracedCall, run: () => Promise<T>): Promise<T> {
+  return requests.hasSubscribers ? requests.tracePromise(run, call) : run()
+}
+
+export class SocketHost implements Runtime {
+  connection!: SessionConnection
+  readonly newId = randomUUID
+  readonly holding = holdProcess()
+  readonly traced = traced
+  readonly now = bootClock()
+  /** The address of the last attempt. */
+  server = ''
+  private socket: Socket | undefined
+  private readonly addresses: readonly ServerAddress[]
+  private turn = 0
+
+  /** CLIENT-10: in a random order. */
+  constructor(
+    addresses: readonly ServerAddress[],
+    private readonly tls: ConnectionOptions | undefined,
+  ) {
+    this.addresses = addresses
+      .map((address) => ({ address, place: Math.random() }))
+      .sort((a, b) => a.place - b.place)
+      .map(({ address }) => address)
+  }
+
+  open(): void {
+    const address = this.addresses[this.turn++ % this.addresses.length]!
+    this.server = address.host.includes(':')
+      ? `[${address.host}]:${address.port}`
+      : `${address.host}:${address.port}`
+    const socket = this.socketTo(address, () => ifCurrent(() => this.connection.opened()))
+    this.socket = socket
+    const ifCurrent = (action: () => void): void => {
+      if (this.socket === socket) action()
+    }
+    let failure: string | undefined
+    socket.on('data', (bytes) => ifCurrent(() => this.connection.received(bytes)))
+    // 'close' follows
+    socket.on('error', (error) => (failure = this.tls === undefined ? error.message : serverFault(error)))
+    socket.on('close', () =>
+      ifCurrent(() => {
+        this.socket = undefined
+        this.connection.lost(failure)
+      }),
+    )
+  }
+
+  send(bytes: Uint8Array): void {
+    const { socket } = this
+    if (socket === undefined) return
+    if (socket.writableCorked === 0) {
+      // Requests of one moment leave together.
+      socket.cork()
+      nextTick(() => socket.uncork())
+    }
+    socket.write(bytes)
+  }
+
+  close(): void {
+    const { socket } = this
+    this.socket = undefined
+    socket?.destroy()
+  }
+
+  /** CLIENT-73: a server that takes writes is the next one to connect to. */
+  askWritable(answered: (isWritable: boolean) => void): void {
+    const turn = this.turn++
+    let answer = ''
+    const socket = this.socketTo(this.addresses[turn % this.addresses.length]!, () => socket.write('isro'))
+    socket.setTimeout(longestAnswer, () => socket.destroy())
+    socket.on('data', (bytes) => (answer += bytes.toString('latin1')))
+    socket.on('error', () => {}) // 'close' follows
+    socket.on('close', () => {
+      const isWritable = answer.startsWith('rw')
+      if (isWritable) this.turn = turn
+      answered(isWritable)
+    })
+  }
+
+  after(ms: number, action: () => void): () => void {
+    const timer = setTimeout(action, ms).unref()
+    return () => clearTimeout(timer)
+  }
+
+  warn(message: string): void {
+    process.emitWarning(message, 'ZooKeeperWarning')
+  }
+
+  random(): number {
+    return Math.random()
+  }
+
+  private socketTo({ host, port }: ServerAddress, connected: () => void): Socket {
+    const socket =
+      this.tls === undefined
+        ? createConnection({ host, port, noDelay: true }, connected)
+        : connectByTls({ ...this.tls, host, port }, connected).setNoDelay(true) // CLIENT-75, CLIENT-76
+    return socket.unref()
+  }
+}
+
+/** Sockets and timers don't keep the process alive; what the application waits for does. */
+function holdProcess(): Runtime['holding'] {
+  const longest = 2 ** 31 - 1
+  let [count, timer] = [0, undefined as Timer | undefined]
+  const letGo = (): void => {
+    if (--count === 0) clearInterval(timer)
+  }
+  // Each waiting loop is held, so a wait has no functions of its own.
+  const done = <T>(value: T): T => {
+    letGo()
+    return value
+  }
+  const failed = (error: unknown): never => {
+    letGo()
+    throw error
+  }
+  return (promise) => {
+    if (count++ === 0) timer = setInterval(() => {}, longest)
+    return promise.then(done, failed)
+  }
+}

@@ -1,0 +1,42 @@
+/** When a client pings, and when it leaves a silent server (CLIENT-20, CLIENT-21, CLIENT-26). One for each connection. */
+import { Fifo } from '../../base/collections/fifo.js'
+
+export class KeepAlive {
+  private heardAt: number
+  private readonly pings = new Fifo<number>()
+
+  /** @param sentAt when the handshake was sent */
+  constructor(public sentAt: number) {
+    this.heardAt = sentAt
+  }
+
+  sent(now: number): void {
+    this.sentAt = now
+  }
+
+  heard(now: number): void {
+    this.heardAt = now
+  }
+
+  /** The client didn't run for so long, until now. */
+  paused(ms: number, now: number): void {
+    this.heardAt = Math.min(this.heardAt + ms, now)
+  }
+
+  pinged(now: number): void {
+    this.pings.push(now)
+  }
+
+  /** The server has answered a ping. @returns when it was sent; undefined if there was none */
+  answered(): number | undefined {
+    return this.pings.shift()
+  }
+
+  pingAt(timeout: number): number {
+    return this.sentAt + timeout / 3
+  }
+
+  leaveAt(timeout: number): number {
+    return this.heardAt + (timeout * 2) / 3
+  }
+}

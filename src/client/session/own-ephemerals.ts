@@ -1,0 +1,144 @@
+/**
+ * The paths of the session's ephemeral znodes (CLIENT-38). The session's end is one transaction that names them all, and a transaction that is
+ * longer than the servers' buffer stops them.
+ */
+import type { MultiResult, Request, Result } from '../../../spec/vocabulary/index.js'
+import { ZooKeeperError } from '../zookeeper-error.js'
+
+export interface EphemeralsHost {
+  /** The paths after every earlier creation, even if its answer was lost. */
+  read(): Promise<readonly string[]>
+  /** Reports to the people who run the application. */
+  warn(message: string): void
+}
+
+/** So many are rarely what somebody wants. */
+const manyEphemerals = 5000
+/** The part of the limit that may be unsure before the client asks. */
+const partUnsure = 4
+/** What a transaction has beside the paths. */
+const otherBytes = 256
+const digitsOfNumber = 10
+
+const isEphemeral = (flags: number): boolean => flags === 1 || flags === 3
+
+export class OwnEphemerals {
+  private paths = new Set<string>()
+  private bytes = 0
+  /** Of creations that are under way. */
+  private asked = 0
+  /** Of creations that may have taken effect: their answers were lost. */
+  private unsure = 0
+  private reviewAt = manyEphemerals
+  /** What answers said while the client reads its znodes, by path: whether it exists. */
+  private since: Map<string, boolean> | null = null
+
+  /** @param maxBuffer the servers' `jute.maxbuffer` */
+  constructor(
+    private readonly host: EphemeralsHost,
+    private readonly maxBuffer: number,
+  ) {}
+
+  /** Sends a request that may create or delete some. @throws ZooKeeperError if there would be too many */
+  async around(request: Request, send: () => Promise<Result>): Promise<Result> {
+    const size = sizeOfNew(request)
+    if (size > 0 && this.bytes + this.asked + this.unsure + size + otherBytes > this.maxBuffer) {
+      void this.review()
+      const hint = `this client has ${this.paths.size} ephemeral znodes, and servers can't end a session with more; delete some first`
+      throw new ZooKeeperError('TooManyEphemerals', request.op === 'multi' ? 'multi' : 'create', {
+        path: 'path' in request ? (request.path ?? undefined) : undefined,
+        hint,
+      })
+    }
+    this.asked += size
+    try {
+      const result = await send()
+      this.take(request, result)
+      return result
+    } catch (error) {
+      if (!(error instanceof ZooKeeperError) || error.effect === 'unknown') this.unsure += size
+      if (this.unsure > this.maxBuffer / partUnsure) void this.review()
+      throw error
+    } finally {
+      this.asked -= size
+    }
+  }
+
+  /** The session has ended, and they with it. */
+  clear(): void {
+    this.paths = new Set()
+    this.bytes = 0
+    this.unsure = 0
+    this.reviewAt = manyEphemerals
+    this.since?.clear()
+  }
+
+  private take(request: Request, result: Result): void {
+    const isMulti = request.op === 'multi' && result.op === 'multi'
+    const parts: readonly Request[] = isMulti ? request.ops : [request]
+    const results: readonly (MultiResult | Result)[] = isMulti ? result.results : [result]
+    results.forEach((answer, place) => {
+      const part = parts[place]!
+      if (answer.op === 'delete' && part.op === 'delete') this.remove(part.path)
+      const isCreated = 'flags' in part && isEphemeral(part.flags)
+      if (isCreated && 'path' in answer && answer.path !== null) this.add(answer.path)
+    })
+    if (this.paths.size >= this.reviewAt) void this.review()
+  }
+
+  private add(path: string): void {
+    this.since?.set(path, true)
+    if (this.paths.has(path)) return
+    this.paths.add(path)
+    this.bytes += sizeOf(path)
+  }
+
+  private remove(path: string): void {
+    this.since?.set(path, false)
+    if (this.paths.delete(path)) this.bytes -= sizeOf(path)
+  }
+
+  /** Counts again: others may have deleted some, and a continued session has some from before. */
+  async review(): Promise<void> {
+    if (this.since !== null) return
+    const since = new Map<string, boolean>()
+    this.since = since
+    const { unsure } = this
+    try {
+      const paths = await this.host.read()
+      const unsureSince = Math.max(0, this.unsure - unsure)
+      this.since = null
+      this.clear()
+      this.unsure = unsureSince
+      for (const path of paths) this.add(path)
+      // An answer that came after the list may have been taken before it.
+      for (const [path, exists] of since)
+        if (exists) this.add(path)
+        else this.remove(path)
+      this.reviewAt = 2 * Math.max(manyEphemerals, paths.length)
+      if (paths.length >= manyEphemerals)
+        this.host.warn(
+          `this ZooKeeper client has ${paths.length} ephemeral znodes, such as ${paths.at(-1)}. All of them end in one transaction, so their number is limited: delete those that are no longer needed`,
+        )
+    } catch {
+      // The next one that is created tries again.
+    } finally {
+      this.since = null
+    }
+  }
+}
+
+/** Whether a request can create or delete ephemeral znodes. */
+export const canChangeEphemerals = ({ op }: Request): boolean =>
+  op === 'create2' || op === 'delete' || op === 'multi'
+
+function sizeOfNew(request: Request): number {
+  if (request.op === 'multi')
+    return request.ops.reduce((sum, part) => sum + ('flags' in part ? sizeOfCreated(part) : 0), 0)
+  return request.op === 'create2' ? sizeOfCreated(request) : 0
+}
+
+const sizeOfCreated = ({ path, flags }: { readonly path: string; readonly flags: number }): number =>
+  isEphemeral(flags) ? sizeOf(path) + (flags === 3 ? digitsOfNumber : 0) : 0
+
+const sizeOf = (path: string): number => 4 + Buffer.byteLength(path)

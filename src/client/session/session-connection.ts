@@ -1,0 +1,385 @@
+/**
+ * Keeps a client's session over many connections: handshakes, pings, requests, and watches that are set again. Without I/O: the host opens
+ * connections, sends bytes and keeps time.
+ */
+import { ErrorCode, Xid } from '../../../spec/vocabulary/index.js'
+import { compile } from '../../core/machine/compile.js'
+import {
+  FrameSplitter,
+  JuteReader,
+  readReplyHeader,
+  readResult,
+  readWatcherEvent,
+} from '../../core/wire/index.js'
+import type { ClientEvents, ClientHost, SessionOptions } from '../client-host.js'
+import { clientConnectionMachine, type SessionContext, type SessionEvent } from './connection-machine.js'
+import { KeepAlive } from './keep-alive.js'
+import { LateTimer } from './late-timer.js'
+import { type Asked, isForEveryServer, RequestQueue } from './request-queue.js'
+import { RequestWriter } from './request-writer.js'
+import { type LoginHost, saslXid, ServerLogin } from './server-login.js'
+import { closedSilently, notYet, otherProtocol } from './server-problems.js'
+import { SessionHandshake } from './session-handshake.js'
+import { longestWait, SessionLease } from './session-lease.js'
+import { SessionOutage } from './session-outage.js'
+import { WritableSearch } from './writable-search.js'
+import { ZooKeeperError } from '../zookeeper-error.js'
+
+const machine = compile(clientConnectionMachine)
+/** Errors that tell of the session's end. */
+const endings: ReadonlySet<number> = new Set([ErrorCode.SessionExpired, ErrorCode.UnknownSession])
+/** Replies may be longer than requests (WIRE-16). */
+const longestFrame = 0x7fff_ffff
+/** It has about 40 bytes. Other protocols seem to announce a gigabyte. */
+const longestWelcome = 1024
+const longestPause = 1000
+
+export class SessionConnection implements SessionContext, LoginHost {
+  /** CLIENT-22 */
+  lease: SessionLease
+  /** CLIENT-25 */
+  readonly outage: SessionOutage
+  private readonly requests = new RequestQueue()
+  private readonly writer: RequestWriter
+  private readonly reader = new JuteReader(Buffer.alloc(0))
+  private state = machine.initial
+  private splitter = new FrameSplitter(longestFrame)
+  private lastZxid = 0n
+  private failures = 0
+  private readonly handshake: SessionHandshake
+  /** The one thing that the client does later: the next attempt, or a check of the connection. */
+  private readonly timer: LateTimer
+  /** Whether there is a connection that was not given up. */
+  private isOpen = false
+  /** Whether the server of this attempt has accepted the TCP connection. */
+  private isAccepted = false
+  /** Why the last attempt to connect has failed. */
+  failure: string | undefined
+  private endedBy: 'SessionExpired' | 'AuthFailed' = 'SessionExpired'
+  private traffic = new KeepAlive(0)
+  /** When the newest of the answered requests was sent. */
+  private answeredSince = 0
+  /** Whether a marked write waits for the answer to a ping. */
+  private awaitsLease = false
+  private readonly login: ServerLogin
+  private readonly search: WritableSearch
+
+  constructor(
+    private readonly host: ClientHost,
+    private readonly events: ClientEvents,
+    private readonly options: SessionOptions,
+  ) {
+    this.handshake = new SessionHandshake(options)
+    this.timer = new LateTimer(host)
+    this.lease = new SessionLease(host)
+    this.lease.end('ConnectionLoss', 'there is no session yet')
+    this.outage = new SessionOutage(host)
+    this.search = new WritableSearch(host, () => this.giveUp())
+    this.login = new ServerLogin(options.authentication, this)
+    this.writer = new RequestWriter(options, (frame, now = host.now()) => {
+      this.traffic.sent(now)
+      host.send(frame)
+    })
+  }
+
+  get session(): SessionHandshake['session'] {
+    return this.handshake.session
+  }
+
+  get isConnected(): boolean {
+    return machine.matches(this.state, 'connected')
+  }
+
+  /** The client has a server that only serves reads. */
+  get isReadOnly(): boolean {
+    return machine.matches(this.state, 'readOnly')
+  }
+
+  get isClosed(): boolean {
+    return machine.isFinal(this.state)
+  }
+
+  /** What is wrong with the last server, or with the one that is being tried; for people. */
+  get problem(): string | undefined {
+    if (this.failure !== undefined || !machine.matches(this.state, 'greeting')) return this.failure
+    return `${this.host.server ?? 'a server'}: ${notYet(this.isAccepted)}`
+  }
+
+  // From the application
+
+  start(): void {
+    this.step({ type: 'ATTEMPT' })
+  }
+
+  ask(asked: Asked): void {
+    this.requests.add(asked)
+    if (this.isConnected) this.sendWaiting()
+    else if (this.isReadOnly) this.sendReads()
+    else if (this.isClosed) this.requests.failAll(this.endedBy, this.failure)
+  }
+
+  /** @returns whether the request was not sent yet, and never will be */
+  cancel(asked: Asked): boolean {
+    return this.requests.remove(asked)
+  }
+
+  close(): void {
+    this.step({ type: 'CLOSE' })
+  }
+
+  // From the host
+
+  /** The TCP connection is open. */
+  opened(): void {
+    this.isAccepted = true
+    this.writer.writeHandshake(this.handshake, this.lastZxid, this.failures)
+    this.traffic = new KeepAlive(this.host.now())
+  }
+
+  received(bytes: Buffer): void {
+    this.traffic.heard(this.host.now())
+    try {
+      const { splitter } = this
+      splitter.push(bytes)
+      while (this.isOpen && splitter.next())
+        this.read(this.reader.reset(splitter.bytes, splitter.start, splitter.end))
+    } catch (error) {
+      // CLIENT-35
+      this.giveUp(otherProtocol(bytes) ?? `its answer can't be read: ${(error as Error).message}`)
+    }
+  }
+
+  /** The connection has ended. @param why for people */
+  lost(why = closedSilently): void {
+    // CLIENT-28: a connection that the client has given up says nothing about the server's limit.
+    if (this.isOpen) this.writer.lost(this.requests.longest, this.host.now())
+    this.isOpen = false
+    const isWelcome = !machine.matches(this.state, 'greeting') && !this.login.isPending
+    this.login.forget()
+    this.awaitsLease = false
+    if (!isWelcome) this.failure = `${this.host.server ?? 'a server'}: ${why}`
+    const wasConnected = this.isConnected || this.isReadOnly
+    this.step({ type: 'LOST' })
+    if (!wasConnected) return
+    this.outage.begin(this.traffic.sentAt, this.session.timeout)
+    this.events.disconnected()
+  }
+
+  // The machine's guards and actions
+
+  isOwn(): boolean {
+    return this.handshake.isOwn
+  }
+
+  isOnlyForReads(): boolean {
+    return this.handshake.welcome!.isReadOnly
+  }
+
+  greet(): void {
+    this.search.stop()
+    this.splitter = new FrameSplitter(longestWelcome)
+    this.handshake.begin()
+    this.login.forget()
+    this.isOpen = true
+    this.isAccepted = false
+    this.host.open()
+    // CLIENT-11
+    const share = Math.max(1000, this.session.timeout / this.options.servers)
+    this.timer.afterRunning(share, () => this.giveUp(`no answer within ${Math.round(share)} ms`))
+  }
+
+  takeSession(): void {
+    this.handshake.take()
+    this.outage.end()
+    this.failures = 0
+    this.renewLease(this.traffic.sentAt)
+    this.checkConnection()
+  }
+
+  /** CLIENT-70: the own session stays the one that the client asks for. */
+  takeReadOnly(): void {
+    this.failures = 0
+    this.search.start()
+    this.checkConnection()
+  }
+
+  /** Identities come first: without them a watch may fire unheard (WATCHER-39). */
+  setWatches(): void {
+    if (this.login.isPending) return this.login.begin(this.host.server)
+    for (const { scheme, credentials } of this.options.identities)
+      this.writer.write(Xid.auth, { op: 'auth', authType: 0, scheme, auth: credentials })
+    this.writer.writeWatches(this.events.watches(), this.lastZxid)
+  }
+
+  sendWaiting(): void {
+    this.sendSome(() => true)
+  }
+
+  ping(): void {
+    if (this.login.isPending) return // CLIENT-19
+    this.traffic.pinged(this.host.now())
+    this.writer.write(Xid.ping, { op: 'ping' })
+  }
+
+  /** CLIENT-72 */
+  sendReads(): void {
+    this.sendSome(isForEveryServer)
+  }
+
+  private sendSome(isDue: (asked: Asked) => boolean): void {
+    if (this.login.isPending) return
+    const now = this.host.now()
+    const isHeld = this.requests.send(now, this.lastZxid, isDue, this.hasNoLease, (xid, request) =>
+      this.writer.writeAsked(xid, request, now),
+    )
+    if (!isHeld || this.awaitsLease) return
+    this.awaitsLease = true
+    this.ping()
+  }
+
+  /** COUNTER-13: after a pause the session may have ended. A marked write would then be lost together with its mark. */
+  private readonly hasNoLease = (): boolean => this.isConnected && !this.lease.isValid
+
+  private readPing(): void {
+    this.renewLease(this.traffic.answered())
+    if (!this.awaitsLease) return
+    this.awaitsLease = false
+    this.sendWaiting()
+  }
+
+  failWrites(): void {
+    this.requests.lose()
+  }
+
+  /** What is asked from now on, also by those who hear of the end, belongs to the next session. */
+  reportEnd(): void {
+    this.lease.end('SessionExpired', 'the session has ended')
+    this.requests.expire()
+    this.events.expired()
+  }
+
+  forgetSession(): void {
+    this.handshake.forget()
+  }
+
+  /** CLIENT-12: after the first failure at once, then later and later. */
+  scheduleAttempt(): void {
+    const longest = Math.min(longestPause, 50 * 2 ** this.failures++)
+    this.timer.after(this.host.random() * longest, () => this.step({ type: 'ATTEMPT' }))
+  }
+
+  closeSession(): void {
+    this.lease.end('SessionExpired', 'the client is closed')
+    const done: Asked['done'] = (outcome) => {
+      if (!(outcome instanceof ZooKeeperError)) this.step({ type: 'ENDED' })
+    }
+    this.requests.add({ operation: 'close', request: { op: 'closeSession' }, done })
+    this.sendWaiting()
+    const share = Math.max(1000, this.session.timeout / this.options.servers)
+    this.timer.afterRunning(share, () => this.giveUp())
+  }
+
+  failAll(): void {
+    this.timer.cancel()
+    this.search.stop()
+    this.outage.end()
+    this.drop()
+    this.lease.end('SessionExpired', 'the client is closed')
+    this.requests.failAll(this.endedBy, this.failure)
+    this.events.closed()
+  }
+
+  // From the login (CLIENT-19)
+
+  sendToken(token: Uint8Array): void {
+    this.writer.write(saslXid, { op: 'sasl', token })
+  }
+
+  proved(): void {
+    this.checkConnection()
+    this.setWatches()
+    if (this.isReadOnly) this.sendReads()
+    else this.sendWaiting()
+  }
+
+  refused(why?: string): void {
+    this.endedBy = 'AuthFailed'
+    this.failure = why
+    this.step({ type: 'IDENTITY_REFUSED' })
+  }
+
+  private step(event: SessionEvent): void {
+    this.state = machine.step(this.state, this, event)
+  }
+
+  giveUp(why?: string): void {
+    this.drop()
+    this.lost(why)
+  }
+
+  private read(reader: JuteReader): void {
+    if (this.handshake.welcome === undefined) this.readWelcome(reader)
+    else this.readReply(reader)
+  }
+
+  private readWelcome(reader: JuteReader): void {
+    const answer = this.handshake.read(reader)
+    this.splitter.max = longestFrame
+    if (answer === 'useless') return this.giveUp()
+    if (answer === 'granted') {
+      this.step({ type: 'WELCOME' })
+      return this.events.connected()
+    }
+    this.drop()
+    this.step({ type: 'REFUSED' })
+  }
+
+  private readReply(reader: JuteReader): void {
+    const { xid, zxid, err } = readReplyHeader(reader)
+    if (xid === Xid.notification) return this.events.notified(readWatcherEvent(reader)) // CLIENT-43
+    if (xid === saslXid) return this.login.answered(err, reader)
+    if (xid === Xid.auth) return err === 0 ? undefined : this.refused()
+    if (zxid > this.lastZxid) this.lastZxid = zxid
+    if (xid === Xid.ping) return this.readPing()
+    if (xid === Xid.setWatches) this.writer.answeredWatches()
+    if (xid < 0) return
+    const { oldest } = this.requests
+    if (oldest?.xid !== xid) return this.giveUp() // CLIENT-35
+    this.writer.answered(oldest.length)
+    if (endings.has(err) && !this.isOnlyForReads()) this.lease.end('SessionExpired', 'the session has ended')
+    else this.renewLease(oldest.sentAt)
+    const { op } = oldest.asked.request
+    // A failed multi has its errors in the record (WIRE-34).
+    const result = err === ErrorCode.Ok ? { result: readResult(op, reader) } : {}
+    this.requests.answer({ xid, zxid, err, ...result })
+  }
+
+  /** CLIENT-20, CLIENT-21, CLIENT-26. @param standstill how long the client didn't run before */
+  private checkConnection(standstill = 0, isAgain = false): void {
+    const [now, { timeout }] = [this.host.now(), this.handshake.welcome!]
+    if (standstill > 0) {
+      this.traffic.paused(standstill, now)
+      this.step({ type: 'RESUMED' })
+    }
+    const leaveAt = this.traffic.leaveAt(timeout)
+    if (now >= leaveAt)
+      // What the server has sent may still have to be read.
+      return isAgain ? this.giveUp() : this.timer.after(1, (late) => this.checkConnection(late, true))
+    if (now >= this.traffic.pingAt(timeout)) this.ping()
+    const next = this.login.isPending ? leaveAt : Math.min(this.traffic.pingAt(timeout), leaveAt)
+    this.timer.after(Math.min(next - now, longestWait), (late) => this.checkConnection(late))
+  }
+
+  /** CLIENT-22: a request that was sent then has been answered. After a gap another lease begins. */
+  private renewLease(sentAt: number | undefined): void {
+    if (sentAt === undefined || this.isOnlyForReads()) return // CLIENT-72
+    this.answeredSince = Math.max(this.answeredSince, sentAt)
+    if (!this.lease.isValid) this.lease = new SessionLease(this.host)
+    this.lease.lastUntil(this.answeredSince + (this.session.timeout * 2) / 3)
+  }
+
+  private drop(): void {
+    this.isOpen = false
+    this.host.close()
+  }
+}

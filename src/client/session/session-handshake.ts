@@ -1,0 +1,83 @@
+/** The client's session, as its handshakes with servers make it: which one it asks for, and which one a server grants. */
+import type { SessionId } from '../../../spec/vocabulary/index.js'
+import {
+  type JuteReader,
+  type JuteWriter,
+  readConnectResponse,
+  writeConnectRequest,
+} from '../../core/wire/index.js'
+import type { SessionOptions } from '../client-host.js'
+
+const noPassword = new Uint8Array(16)
+
+interface ClientSession {
+  readonly id: SessionId
+  readonly password: Uint8Array
+  /** Milliseconds, as the last server has granted them. */
+  readonly timeout: number
+}
+
+/** A server's answer. */
+interface Welcome extends ClientSession {
+  /** The server has no quorum: it only serves reads. */
+  readonly isReadOnly: boolean
+}
+
+export class SessionHandshake {
+  session: ClientSession
+  /** The server's answer on this connection; undefined until it has come. */
+  welcome: Welcome | undefined
+  /** Whether the client asks for a session that only reads, beside its own. */
+  private asksForReads = false
+
+  constructor(private readonly options: SessionOptions) {
+    const { session, timeout } = options
+    this.session = { id: session?.id ?? 0n, password: session?.password ?? noPassword, timeout }
+  }
+
+  /** There is a new connection. */
+  begin(): void {
+    this.welcome = undefined
+  }
+
+  /** @param failures the attempts that have failed since the last connection */
+  write(writer: JuteWriter, lastZxidSeen: bigint, failures: number): void {
+    const { readOnly, servers, timeout } = this.options
+    const { id, password } = this.session
+    // CLIENT-71: every server has closed the connection, as a read-only one does if it can't renew the session.
+    this.asksForReads = readOnly && id !== 0n && failures % (servers + 1) === servers
+    writeConnectRequest(writer, {
+      protocolVersion: 0,
+      lastZxidSeen, // CLIENT-13
+      timeOut: timeout,
+      sessionId: this.asksForReads ? 0n : id,
+      passwd: this.asksForReads ? noPassword : password,
+      readOnly,
+    })
+  }
+
+  /** @returns whether the server grants a session, refuses the client's own, or has opened one that is of no use */
+  read(reader: JuteReader): 'granted' | 'refused' | 'useless' {
+    const { timeOut, sessionId, passwd, readOnly: isReadOnly = false } = readConnectResponse(reader)
+    this.welcome = { id: sessionId, password: Uint8Array.from(passwd), timeout: timeOut, isReadOnly }
+    if (timeOut <= 0) return 'refused'
+    // The new session has nothing, and ends by its timeout.
+    return this.asksForReads && !isReadOnly ? 'useless' : 'granted'
+  }
+
+  /** Whether the server has accepted the session that was asked for, or a new one was. */
+  get isOwn(): boolean {
+    return this.session.id === 0n || this.session.id === this.welcome!.id
+  }
+
+  /** The granted session is the client's from now on. */
+  take(): void {
+    const { id, password, timeout } = this.welcome!
+    this.session = { id, password, timeout }
+  }
+
+  /** The next server is asked for a new session. */
+  forget(): void {
+    this.session = { ...this.session, id: 0n, password: noPassword }
+  }
+}

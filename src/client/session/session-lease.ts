@@ -1,0 +1,49 @@
+/** A time in which the client's session exists for certain: it ends before the session can (CLIENT-22, CLIENT-23). */
+import type { Cancel } from '../../base/platform/clock.js'
+import type { Lease } from '../client-types.js'
+import { ZooKeeperError } from '../zookeeper-error.js'
+
+export interface LeaseClock {
+  /** Milliseconds since any time. It never goes back. */
+  now(): number
+  after(ms: number, action: () => void): Cancel
+}
+
+/** Timers stand still while the machine sleeps, so none is longer. */
+export const longestWait = 1000
+
+export class SessionLease implements Lease {
+  private readonly ending = new AbortController()
+  private until = Infinity
+  private cancelTimer: Cancel = () => {}
+
+  constructor(private readonly clock: LeaseClock) {}
+
+  get signal(): AbortSignal {
+    return this.ending.signal
+  }
+
+  /** CLIENT-23: compares the clock, since a paused process runs no timers. */
+  get isValid(): boolean {
+    if (this.clock.now() >= this.until) this.end('ConnectionLoss', 'the session may have ended')
+    return !this.signal.aborted
+  }
+
+  lastUntil(time: number): void {
+    const isSooner = time < this.until
+    this.until = time
+    if (isSooner) this.watch()
+  }
+
+  end(code: 'ConnectionLoss' | 'SessionExpired', why: string): void {
+    this.cancelTimer()
+    this.ending.abort(new ZooKeeperError(code, why))
+  }
+
+  private watch(): void {
+    this.cancelTimer()
+    if (!this.isValid) return
+    const wait = Math.min(this.until - this.clock.now(), longestWait)
+    this.cancelTimer = this.clock.after(wait, () => this.watch())
+  }
+}

@@ -1,0 +1,120 @@
+/**
+ * An async generator by hand: one that is written with `yield` takes 2 kB while it waits. Calls are answered one after the other, as in
+ * every generator.
+ */
+import { Fifo } from '../../base/collections/fifo.js'
+import type { Waits } from '../waits.js'
+import { ZooKeeperError } from '../zookeeper-error.js'
+
+type Answer<T> = IteratorResult<T, void>
+
+interface Later {
+  readonly calls: Fifo<() => void>
+  /** Whether {@link SmallGenerator.answerLater} is running: it would call itself for each of them. */
+  isRunning: boolean
+}
+
+export abstract class SmallGenerator<T> {
+  /** Resolves the promise of the call that is being answered. */
+  private resolve: ((answer: Answer<T> | Promise<never>) => void) | undefined = undefined
+  /** The calls after it. */
+  private later: Later | undefined = undefined
+
+  protected abstract readonly waits: Waits
+  protected abstract readonly isOver: boolean
+  /** Continues until {@link answer}, {@link end} or {@link fail}. */
+  protected abstract resume(): void
+  /** What other generators do in `finally`. */
+  protected abstract finish(): void
+
+  next(): Promise<Answer<T>> {
+    return this.call(() => (this.isOver ? this.end() : this.resume()))
+  }
+
+  return(value?: void | PromiseLike<void>): Promise<Answer<T>> {
+    return this.call(() => {
+      Promise.resolve(value).then(
+        (last) => this.end(last),
+        (error: unknown) => this.fail(error),
+      )
+    })
+  }
+
+  throw(error: unknown): Promise<Answer<T>> {
+    return this.call(() => this.fail(error))
+  }
+
+  [Symbol.asyncIterator](): this {
+    return this
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.return()
+  }
+
+  /** For `console.log`: the session's password stays out of logs. */
+  [Symbol.for('nodejs.util.inspect.custom')](): string {
+    return 'Object [AsyncGenerator] {}'
+  }
+
+  protected answer(answer: Answer<T>): void {
+    this.resolve!(answer)
+    this.answered()
+  }
+
+  protected end(value?: void): void {
+    if (!this.isOver) this.finish()
+    this.answer({ value, done: true })
+  }
+
+  protected fail(error: unknown): void {
+    if (!this.isOver) this.finish()
+    this.resolve!(this.failure(error))
+  }
+
+  private call(run: () => void): Promise<Answer<T>> {
+    return new Promise((resolve) => {
+      const begin = (): void => {
+        this.resolve = resolve
+        this.waits.begin()
+        run()
+      }
+      if (this.resolve === undefined && this.later === undefined) begin()
+      else (this.later ??= { calls: new Fifo(), isRunning: false }).calls.push(begin)
+    })
+  }
+
+  private answered(): void {
+    this.resolve = undefined
+    this.waits.end()
+    if (this.later?.isRunning === false) this.answerLater(this.later)
+  }
+
+  private answerLater(later: Later): void {
+    later.isRunning = true
+    while (this.resolve === undefined && later.calls.length > 0) later.calls.shift()!()
+    later.isRunning = false
+    if (later.calls.length === 0) this.later = undefined
+  }
+
+  /** Rejects, and adds to the error's stack who waits: V8 finds that only from a function that the caller's promise depends on. */
+  private async failure(error: unknown): Promise<never> {
+    if (error instanceof ZooKeeperError) {
+      await moments(2) // The caller's promise depends on this function from the first one on.
+      const callers = new Error().stack?.split('\n').filter((line) => line.startsWith('    at async ')) ?? []
+      const own = error.stack ?? ''
+      error.stack = [own, ...callers.filter((line) => !own.includes(line))].join('\n')
+    }
+    // Its promise rejects within two.
+    void moments(3).then(() => this.answered())
+    throw error
+  }
+}
+
+async function moments(count: number): Promise<void> {
+  for (let passed = 0; passed < count; passed++) await Promise.resolve()
+}
+
+// So that they have whatever the generators of this Node.js version have.
+const generators = Object.getPrototypeOf(async function* () {}) as { readonly prototype: object }
+Object.setPrototypeOf(SmallGenerator.prototype, generators.prototype)

@@ -1,0 +1,87 @@
+/** What the loops over the changes of a znode share: the watch, the signal, and the wait for a change. */
+import { checkOptions, type Options } from '../check-options.js'
+import type { Call } from '../client-types.js'
+import type { LoopHost } from './loop-host.js'
+import { onAbort, orAborted } from '../or-aborted.js'
+import { absolute } from '../requests-of-api.js'
+import { SmallGenerator } from './small-generator.js'
+import type { Waits } from '../waits.js'
+import type { Heard, WatchMode } from './watched-paths.js'
+
+/** `queued` waits for a turn to read, `waiting` for a change; both end with the signal. */
+type Stage = 'new' | 'suspended' | 'queued' | 'waiting' | 'busy' | 'over'
+
+export abstract class WatchLoop<T> extends SmallGenerator<T> {
+  protected stage: Stage = 'new'
+  private stopListening: (() => void) | undefined = undefined
+
+  constructor(
+    protected readonly client: LoopHost,
+    protected readonly path: string,
+    protected readonly options: Call,
+  ) {
+    super()
+  }
+
+  abstract heard(event: Heard): void
+
+  protected get waits(): Waits {
+    return this.client.waits
+  }
+
+  protected get isOver(): boolean {
+    return this.stage === 'over'
+  }
+
+  /** Refuses bad input before anything is sent. @returns whether the loop can begin */
+  protected canBegin(known: Options): boolean {
+    try {
+      checkOptions('watch', this.path, this.options, known)
+      this.options.signal?.throwIfAborted()
+      absolute(this.path, this.client.chroot, 'watch')
+      return true
+    } catch (error) {
+      this.fail(error)
+      return false
+    }
+  }
+
+  /** @returns false if the loop has ended with its signal or with the client */
+  protected canContinue(): boolean {
+    const { signal } = this.options
+    if (signal?.aborted === true) this.fail(signal.reason)
+    else if (this.client.isClosed) this.end()
+    else return true
+    return false
+  }
+
+  protected watch(mode: WatchMode): Promise<unknown> {
+    this.stage = 'busy'
+    return orAborted(this.client.watched.add(this.absolute, mode, this), this.options.signal)
+  }
+
+  protected wait(stage: 'queued' | 'waiting'): void {
+    this.stage = stage
+    const { signal } = this.options
+    if (signal === undefined) return
+    if (signal.aborted) this.fail(signal.reason)
+    else this.stopListening = onAbort(signal, () => this.fail(signal.reason))
+  }
+
+  protected wake(): void {
+    this.stage = 'busy'
+    this.stopListening?.()
+    this.stopListening = undefined
+  }
+
+  protected finish(): void {
+    const isWatching = this.stage !== 'new'
+    this.wake()
+    this.stage = 'over'
+    if (isWatching) this.client.watched.remove(this.absolute, this)
+  }
+
+  private get absolute(): string {
+    return absolute(this.path, this.client.chroot, 'watch')
+  }
+}

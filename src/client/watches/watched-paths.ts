@@ -1,0 +1,155 @@
+/** The watches of a client: one at the server for each path, however many parts of the application watch it (CLIENT-40). */
+import {
+  AddWatchMode,
+  EventType,
+  WatcherType,
+  type Notification,
+  type Request,
+} from '../../../spec/vocabulary/index.js'
+import { parentOf } from '../../core/tree/paths.js'
+import type { WatchedLists } from './set-watches.js'
+import { Turns } from './turns.js'
+
+/** A change; `null` after a reconnection, when some may have been missed (CLIENT-42), and when the client is closed. */
+export type Heard = Notification['event'] | null
+
+/** A function or, as one more function would be for each of 100,000 loops, an object. */
+export type Listener = ((event: Heard) => void) | { heard(event: Heard): void }
+
+export type WatchMode = 'persistent' | 'recursive'
+
+/** Sends a request for the watches themselves. */
+type Send = (path: string, request: Request) => Promise<unknown>
+
+class Watched {
+  readonly listeners = new Map<Listener, WatchMode>()
+  /** Whether the server has yet to answer the first request for the path. */
+  isNew = false
+
+  /**
+   * @param mode at the server: recursive once any listener has needed it
+   * @param added settles when the server has answered
+   */
+  constructor(
+    public mode: WatchMode,
+    public added: Promise<unknown>,
+  ) {}
+}
+
+export class WatchedPaths {
+  /** One persistent listener, once the server has answered, stands for itself: most paths have no other. */
+  private readonly table = new Map<string, Watched | Listener>()
+  /** Of the loops that read after changes. */
+  readonly turns = new Turns()
+
+  constructor(private readonly send: Send) {}
+
+  /** CLIENT-41 */
+  paths(): WatchedLists {
+    const lists = { persistent: [] as string[], recursive: [] as string[] }
+    // The request for a new path is sent again by itself, and can fail alone if it is too long (CLIENT-28).
+    for (const [path, watched] of this.table)
+      if (!(watched instanceof Watched && watched.isNew)) lists[modeOf(watched)].push(path)
+    return lists
+  }
+
+  /** Resolves when the server watches the path. @returns ends it */
+  async add(path: string, mode: WatchMode, listener: Listener): Promise<() => void> {
+    let watched = this.at(path)
+    if (watched === undefined) {
+      watched = new Watched(mode, this.ask(path, mode))
+      watched.isNew = true
+      this.table.set(path, watched)
+    } else if (mode === 'recursive' && watched.mode !== mode) {
+      watched.mode = mode
+      watched.added = this.ask(path, mode)
+      // From 3.9 on the server still has the other one, too. Earlier ones refuse this.
+      this.drop(path, WatcherType.persistent)
+    }
+    watched.listeners.set(listener, mode)
+    try {
+      await watched.added
+      watched.isNew = false
+    } catch (error) {
+      if (this.table.get(path) === watched) this.table.delete(path)
+      throw error
+    }
+    const isAlone = watched.listeners.size === 1 && watched.listeners.get(listener) === 'persistent'
+    if (isAlone && watched.mode === 'persistent' && this.table.get(path) === watched)
+      this.table.set(path, listener)
+    return () => this.remove(path, listener)
+  }
+
+  notify(event: Notification['event']): void {
+    const { path, type } = event
+    this.tell(path, 'persistent', event)
+    // WATCHER-34: recursive watches don't hear of lists of children.
+    if (type === EventType.NodeChildrenChanged) return
+    for (const above of ancestorsOf(path)) this.tell(above, 'recursive', event)
+    const parent = parentOf(path) || '/'
+    const isListChanged = type === EventType.NodeCreated || type === EventType.NodeDeleted
+    if (!isListChanged || path === '/') return
+    const above = this.table.get(parent)
+    if (above !== undefined && modeOf(above) === 'recursive')
+      this.tell(parent, 'persistent', { ...event, type: EventType.NodeChildrenChanged, path: parent })
+  }
+
+  /** Something may have been missed. */
+  missed(): void {
+    for (const watched of this.table.values())
+      if (watched instanceof Watched)
+        for (const listener of [...watched.listeners.keys()]) hear(listener, null)
+      else hear(watched, null)
+  }
+
+  private tell(path: string, mode: WatchMode, event: Notification['event']): void {
+    const watched = this.table.get(path)
+    if (watched instanceof Watched) {
+      for (const [listener, wanted] of [...watched.listeners]) if (wanted === mode) hear(listener, event)
+    } else if (watched !== undefined && mode === 'persistent') hear(watched, event)
+  }
+
+  /** The record of a path, made again if a listener stands for itself. */
+  private at(path: string): Watched | undefined {
+    const watched = this.table.get(path)
+    if (watched === undefined || watched instanceof Watched) return watched
+    const whole = new Watched('persistent', Promise.resolve())
+    whole.listeners.set(watched, 'persistent')
+    this.table.set(path, whole)
+    return whole
+  }
+
+  private ask(path: string, mode: WatchMode): Promise<unknown> {
+    const flag = mode === 'persistent' ? AddWatchMode.persistent : AddWatchMode.persistentRecursive
+    return this.send(path, { op: 'addWatch', path, mode: flag })
+  }
+
+  /** Ends what `add` began. */
+  remove(path: string, listener: Listener): void {
+    const watched = this.table.get(path)
+    if (watched instanceof Watched) {
+      if (!watched.listeners.delete(listener) || watched.listeners.size > 0) return
+    } else if (watched !== listener) return
+    this.table.delete(path)
+    this.drop(path, WatcherType.any)
+  }
+
+  /** If the server has no such watch any more, there is nothing left to remove. */
+  private drop(path: string, type: number): void {
+    this.send(path, { op: 'removeWatches', path, type }).catch(() => {})
+  }
+}
+
+const modeOf = (watched: Watched | Listener): WatchMode =>
+  watched instanceof Watched ? watched.mode : 'persistent'
+
+function hear(listener: Listener, event: Heard): void {
+  if (typeof listener === 'function') listener(event)
+  else listener.heard(event)
+}
+
+/** The path itself, and every path above it. */
+function* ancestorsOf(path: string): Generator<string> {
+  for (let end = path.length; end > 0; end = path.lastIndexOf('/', end - 1)) yield path.slice(0, end)
+  if (path !== '/') yield '/'
+}

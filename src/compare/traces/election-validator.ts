@@ -1,0 +1,117 @@
+/** Replays a server's elections on the spec's machine and compares state, vote, round and notifications after every turn. */
+import { isSameValue } from '../../core/machine/same-value.js'
+import { electionMachine } from '../../../spec/election/election-machine.js'
+import { isVoter } from '../../../spec/election/election-guards.js'
+import { type ElectionState, type ElectionStep, stopped } from '../../../spec/election/step-election.js'
+import type { ElectionEvent, Send, Server } from '../../../spec/election/election-types.js'
+import { serverOf } from '../../../spec/election/vote.js'
+import { hierarchical, majority } from '../../../spec/quorum/quorum.js'
+import type { TraceEvent } from '../../server/trace/trace-event.js'
+import { compiledElection } from './compiled-election.js'
+import type { EnsembleInput } from './ensemble-input.js'
+import { formatValue } from './format-event.js'
+import type { Rejection } from './rejection.js'
+import type { Coverage } from './rule-coverage.js'
+
+/** The default rule of a violation. */
+const general = 'ELECTION-15'
+const stepElection = compiledElection(electionMachine)
+
+export class ElectionValidator {
+  private spec: ElectionState | undefined
+
+  constructor(private readonly coverage?: Coverage) {}
+
+  accept(event: TraceEvent): Rejection | undefined {
+    const { input } = event
+    if (input.type === 'ENSEMBLE') {
+      this.spec = stopped(serverIn(input))
+      return undefined
+    }
+    const { spec } = this
+    if (spec === undefined) return reject(event, general, 'the trace has no ENSEMBLE event')
+    if (input.type === 'RECONFIGURED') {
+      this.spec = reconfigured(spec, serverIn(input))
+      return undefined
+    }
+    const step =
+      input.type === 'NAMED'
+        ? followNamed(spec, input['leader'] as number)
+        : stepElection(spec, plain(input) as ElectionEvent)
+    if (step === null)
+      return reject(
+        event,
+        general,
+        `${input.type} is not allowed in state ${spec.value}`,
+        allowedIn(spec.value),
+      )
+    this.coverage?.recordTurn('election', input.type, step.rules.slice(0, 1), step.rules.slice(1))
+    this.spec = { value: step.value, context: step.context }
+    const rule = step.rules.at(-1) ?? general
+    const found = { state: event.after, ...event.vars }
+    const { vote, round } = step.context
+    const due = { state: step.value, vote, round, sent: step.sends.map(sendOf) }
+    for (const part of ['state', 'vote', 'round', 'sent'] as const) {
+      const [is, expected] = [plain(found[part as keyof typeof found]), due[part]]
+      if (isSameValue(is, expected)) continue
+      return reject(event, rule, `${part} ${formatValue(is)} after ${input.type} in ${spec.value}`, [
+        `${part} ${formatValue(expected)}`,
+      ])
+    }
+    return undefined
+  }
+}
+
+function serverIn(input: TraceEvent['input']): Server {
+  const { member, next, ...active } = input as unknown as EnsembleInput
+  const lists = next === undefined ? [active] : [active, next]
+  const quorums = lists.map(({ voters, groups }) =>
+    groups.length === 0 ? majority(voters) : hierarchical(groups),
+  )
+  return serverOf(member, { quorums, observers: lists.flatMap(({ observers }) => observers) })
+}
+
+/** ELECTION-77: a looking server begins a round with the new members. */
+function reconfigured({ value, context }: ElectionState, server: Server): ElectionState {
+  return value.startsWith('looking')
+    ? { value: 'stopped', context: { ...context, server, vote: context.last } }
+    : { value, context: { ...context, server } }
+}
+
+/** RECONFIGURATION-32: the last leader has named the next one, which needs no votes. */
+function followNamed({ context }: ElectionState, leader: number): ElectionStep {
+  const { server, vote, own } = context
+  const { zxid, peerEpoch } = vote ?? own
+  const role = isVoter(context) ? 'following' : 'observing'
+  return {
+    value: leader === server.sid ? 'leading' : role,
+    context: { ...context, vote: { leader, zxid, peerEpoch }, last: null, received: [], established: [] },
+    sends: [],
+    rules: ['RECONFIGURATION-32'],
+  }
+}
+
+/** The spec counts with plain numbers. */
+function plain(value: unknown): unknown {
+  if (typeof value === 'bigint') return Number(value)
+  if (Array.isArray(value)) return value.map(plain)
+  if (typeof value !== 'object' || value === null) return value
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, plain(inner)]))
+}
+
+const sendOf = ({ to, notification: { state, vote, round } }: Send) => ({ to, state, vote, round })
+
+function allowedIn(value: string): readonly string[] {
+  const path = value.split('.')
+  let node = electionMachine.root
+  const events = new Set<string>()
+  for (const key of ['', ...path]) {
+    if (key !== '') node = node.states[key] as typeof node
+    for (const type of node.transitions.keys()) events.add(String(type))
+  }
+  return [...events]
+}
+
+function reject(event: TraceEvent, rule: string, why: string, allowed: readonly string[] = []): Rejection {
+  return { event, rule, why: `election of server ${event.instance}: ${why}`, allowed }
+}

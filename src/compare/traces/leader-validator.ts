@@ -1,0 +1,293 @@
+/**
+ * Replays the turns of one leadership on the spec's leader: its learners' packets must be allowed, and each learner must get the expected
+ * packets in order. A leader may close a connection at any time, but must not use it afterwards.
+ */
+import type { LeaderPacket, Txn } from '../../../spec/broadcast/broadcast-types.js'
+import { type LeaderEvent, learnerOf } from '../../../spec/broadcast/leader-context.js'
+import { makeZxid, type Sid } from '../../../spec/broadcast/zxid.js'
+import type { TraceEvent } from '../../server/trace/trace-event.js'
+import type { EnsembleInput, MemberList } from './ensemble-input.js'
+import { formatValue } from './format-event.js'
+import { reconfigOf } from './leader-members.js'
+import { chooseAsSent } from './held-packets.js'
+import { isSamePacket, packetText, type SentPacket } from './leader-packets.js'
+import { olderLog } from './older-log.js'
+import { Rejected, type Rejection } from './rejection.js'
+import type { Coverage } from './rule-coverage.js'
+import { beginLeader, type LeaderBegins, type LeaderTurn, type SpecLeader } from './spec-leader.js'
+
+/** The default rule of a violation. */
+const general = 'BROADCAST-67'
+
+type Input = TraceEvent['input'] & {
+  readonly learner?: number
+  readonly zxid?: bigint
+  readonly members?: MemberList
+}
+
+/** Unanswered SYNC and REVALIDATE requests, which must each get one reply (BROADCAST-59). */
+type Question = 'SYNC' | 'REVALIDATE'
+
+export class LeaderValidator {
+  private readonly spec: SpecLeader
+  /** The learners' sids by connection, because several observers may have the same sid. */
+  private readonly sids = new Map<number, Sid>()
+  private readonly unanswered = new Map<number, Record<Question, number>>()
+  private rule = general
+  /** Connections that the spec's leader closes in the current turn. */
+  private ending: readonly Sid[] = []
+
+  /** @param begins the input of the BEGIN event @param ensemble what the trace's last election said of it */
+  constructor(
+    begins: TraceEvent['input'],
+    ensemble: EnsembleInput,
+    private readonly coverage?: Coverage,
+  ) {
+    this.spec = beginLeader(begins as unknown as LeaderBegins, ensemble)
+  }
+
+  accept(event: TraceEvent): Rejection | undefined {
+    this.rule = general
+    try {
+      this.turn(event, event.input as Input)
+      return undefined
+    } catch (error) {
+      if (!(error instanceof Rejected)) throw error
+      return leaderRejection(event, error.message, error.rule, error.allowed)
+    }
+  }
+
+  private turn({ before, after, vars }: TraceEvent, input: Input): void {
+    const { spec } = this
+    const { sent = [], closed = [] } = (vars ?? {}) as {
+      readonly sent?: readonly SentPacket[]
+      readonly closed?: readonly number[]
+    }
+    const { learner } = input
+    const isFirst = input.type === 'FOLLOWERINFO' || input.type === 'OBSERVERINFO'
+    for (const connection of closed) if (connection !== learner || isFirst) this.lose(connection)
+    if (isFirst) this.addLearner(input as unknown as LearnerInfo)
+    const isClosed = learner !== undefined && closed.includes(learner)
+    const due: LeaderPackets = new Map()
+    for (const [connection, sid] of this.sids)
+      chooseAsSent(
+        spec,
+        sid,
+        sent.filter(({ to }) => to === connection),
+      )
+    const { committedLog } = spec.context.database
+    if (input.type === 'ACKEPOCH') this.useLog([...this.olderLog(input, sent), ...committedLog])
+    for (const each of this.eventsOf(input, before !== after && after === 'left')) {
+      const turn = spec.take(each)
+      if (turn !== null) this.expect(turn, due)
+      else if (isClosed) this.rule = general
+      else if (!this.isKnownAck(each))
+        this.reject(`${formatValue(input)} is not allowed in state ${spec.value}`, [this.formatStages()])
+    }
+    if (input.type === 'ACKEPOCH') this.useLog(committedLog)
+    this.checkClosed(closed)
+    if (isClosed) this.lose(learner)
+    if (after !== spec.value) this.reject(`${input.type} leads to state ${String(after)}`, [spec.value])
+    this.compare(input, sent, due)
+    // A learner's requests may be answered in the turn that closes its connection.
+    for (const connection of input.type === 'CLOSED' ? [learner!] : closed) this.unanswered.delete(connection)
+    this.shorten()
+  }
+
+  /** The spec's events for a turn of the server: usually one; none if time passes or the server forwards a request. */
+  private eventsOf(input: Input, hasLeft: boolean): readonly LeaderEvent[] {
+    const { spec } = this
+    const { learner = -1, zxid } = input
+    const from = this.sids.get(learner)
+    switch (input.type) {
+      case 'LEAD':
+        return [{ type: 'LEAD' }]
+      case 'ACCEPTED_EPOCH_WRITTEN':
+      case 'CURRENT_EPOCH_WRITTEN':
+        return spec.value === 'left' ? [] : [{ type: 'WRITE' }] // it gave up while it wrote to disk
+      case 'PROPOSE':
+        if (spec.value === 'left') return []
+        if (input.members !== undefined) return [reconfigOf(spec.context, input.members)]
+        return [{ type: 'CLIENT', request: spec.context.lastProposed + 1 }]
+      case 'LOGGED':
+        return spec.context.toLog.filter((txn) => txn.zxid <= Number(zxid)).map(() => ({ type: 'LOG' }))
+      case 'HALF_TICK':
+      case 'GIVE_UP':
+        return hasLeft ? [{ type: 'GIVE_UP' }] : []
+      case 'LOG_FAILED':
+        return hasLeft ? [{ type: spec.can('DISK_ERROR') ? 'DISK_ERROR' : 'GIVE_UP' }] : []
+      case 'CLOSED':
+        this.lose(learner)
+        return []
+    }
+    // A connection without a known sid.
+    if (from === undefined) return []
+    switch (input.type) {
+      case 'SNAPSHOT_SENT':
+        return [{ type: 'SYNCHRONIZED', to: from, fuzzy: [] }]
+      case 'FOLLOWERINFO':
+      case 'OBSERVERINFO':
+        return [{ type: input.type, from, acceptedEpoch: input.acceptedEpoch as number }]
+      case 'ACKEPOCH':
+        return [
+          { type: 'ACKEPOCH', from, currentEpoch: input.currentEpoch as number, lastZxid: Number(zxid) },
+        ]
+      case 'ACK':
+        return [{ type: 'ACK', from, zxid: Number(zxid) }]
+      case 'SYNC':
+      case 'REVALIDATE':
+        this.questionsOf(learner)[input.type]++
+        return [{ type: 'REVALIDATE', from }]
+      case 'PING':
+        return [{ type: 'PING', from }]
+      default: // REQUEST: its proposal has its own turn
+        return []
+    }
+  }
+
+  private olderLog(input: Input, sent: readonly SentPacket[]): readonly Txn[] {
+    const { context } = this.spec
+    return olderLog(context.database.committedLog, sent, (connection) =>
+      connection === input.learner
+        ? Number(input.zxid)
+        : learnerOf(context, this.sids.get(connection) ?? NaN)?.lastZxid,
+    )
+  }
+
+  private useLog(committedLog: readonly Txn[]): void {
+    const { spec } = this
+    const { database } = spec.context
+    spec.context = { ...spec.context, database: { ...database, committedLog } }
+  }
+
+  private expect({ sends, closes, transitions }: LeaderTurn, due: LeaderPackets): void {
+    this.reached(transitions)
+    for (const { to, packet } of sends) {
+      const packets = due.get(to)
+      if (packets === undefined) due.set(to, [packet])
+      else packets.push(packet)
+    }
+    for (const gone of closes) due.delete(gone)
+    this.ending = closes
+  }
+
+  /** The server has closed the connections that the spec closes, and all connections when its role ends. */
+  private checkClosed(closed: readonly number[]): void {
+    const { ending, spec } = this
+    this.ending = []
+    if (ending.length === 0 || spec.value === 'left') return
+    const left = closed.map((connection) => this.sids.get(connection))
+    for (const sid of ending)
+      if (!left.includes(sid)) this.reject(`the connection of ${nameOfSid(sid)} stays open`, ['it is closed'])
+  }
+
+  /** Each learner gets the expected packets in order, and no others. */
+  private compare(input: Input, sent: readonly SentPacket[], due: LeaderPackets): void {
+    for (const packet of sent) {
+      const { type, to } = packet
+      if (type === 'PING') continue
+      if (type === 'SYNC' || type === 'REVALIDATE') {
+        if (this.questionsOf(to)[type]-- > 0) continue
+        this.rule = 'BROADCAST-59'
+        this.reject(`${type} is sent to ${this.nameOf(to)} without a request`)
+      }
+      const next = due.get(this.sids.get(to) ?? NaN)?.shift()
+      this.rule = choices[next?.type ?? ''] ?? this.rule
+      if (next === undefined || !isSamePacket(next, packet))
+        this.reject(`${input.type} sent ${packetText(packet)} to ${this.nameOf(to)}`, [
+          next === undefined ? 'nothing' : packetText(next),
+        ])
+    }
+    for (const [sid, [missing]] of due)
+      if (missing !== undefined)
+        this.reject(`${input.type} did not send ${packetText(missing)} to ${nameOfSid(sid)}`, [
+          packetText(missing),
+        ])
+  }
+
+  /** BROADCAST-57: committed and older transactions may be acknowledged again. */
+  private isKnownAck(event: LeaderEvent): boolean {
+    if (event.type !== 'ACK') return false
+    const { context } = this.spec
+    const stage = learnerOf(context, event.from)?.stage
+    const last = Math.max(makeZxid(context.epoch, 0), context.lastCommitted)
+    return (stage === 'newLeader' || stage === 'acked' || stage === 'uptodate') && event.zxid <= last
+  }
+
+  /** Several observers may have the same sid (BROADCAST-68), so each counts by its connection. */
+  private addLearner({ learner, sid, type }: LearnerInfo): void {
+    this.sids.set(learner, type === 'OBSERVERINFO' ? -learner : sid)
+  }
+
+  private lose(connection: number): void {
+    const from = this.sids.get(connection)
+    this.sids.delete(connection)
+    if (from !== undefined) this.reached(this.spec.take({ type: 'CLOSED', from })?.transitions ?? [])
+  }
+
+  private reached(transitions: LeaderTurn['transitions']): void {
+    for (const { eventType, rules } of transitions) {
+      this.coverage?.recordTurn('leader', eventType, rules)
+      this.rule = rules.at(-1) ?? general
+    }
+  }
+
+  private questionsOf(connection: number): Record<Question, number> {
+    let asked = this.unanswered.get(connection)
+    if (asked === undefined) this.unanswered.set(connection, (asked = { SYNC: 0, REVALIDATE: 0 }))
+    return asked
+  }
+
+  /** The service's validator checks the transactions' content; here only the log's last record counts. */
+  private shorten(): void {
+    const { spec } = this
+    const { disk, database } = spec.context
+    if (disk.log.length === 0 && database.txns.length === 0) return
+    spec.context = {
+      ...spec.context,
+      disk: { ...disk, log: [] },
+      database: { ...database, txns: [] },
+    }
+  }
+
+  private nameOf(connection: number): string {
+    const sid = this.sids.get(connection)
+    return sid === undefined ? `connection ${connection}` : nameOfSid(sid)
+  }
+
+  private formatStages(): string {
+    const { learners } = this.spec.context
+    return learners.map(({ sid, stage }) => `${nameOfSid(sid)} is ${stage}`).join(', ') || 'no learner'
+  }
+
+  private reject(why: string, allowed: readonly string[] = []): never {
+    throw new Rejected(this.rule, why, allowed)
+  }
+}
+
+export function leaderRejection(
+  event: TraceEvent,
+  why: string,
+  rule = general,
+  allowed: readonly string[] = [],
+): Rejection {
+  return { event, rule, why: `leader ${event.instance}: ${why}`, allowed }
+}
+
+/** The rules that choose a learner's synchronization. */
+const choices: Readonly<Record<string, string>> = {
+  DIFF: 'BROADCAST-31',
+  TRUNC: 'BROADCAST-32',
+  SNAP: 'BROADCAST-34',
+}
+
+/** The expected packets of each learner. */
+type LeaderPackets = Map<Sid, LeaderPacket[]>
+
+interface LearnerInfo {
+  readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO'
+  readonly learner: number
+  readonly sid: number
+}
+
+const nameOfSid = (sid: Sid): string => (sid < 0 ? `the observer on connection ${-sid}` : `server ${sid}`)

@@ -1,0 +1,248 @@
+/**
+ * Replays a learner's turns on the spec's follower: the leader's packets must be allowed, and the learner must send the expected ones. Of
+ * the spec's disk, only the last log record and the tree's zxid are kept.
+ */
+import { isSameValue } from '../../core/machine/same-value.js'
+import type { AnyStateNode } from 'xstate'
+import type { Ensemble } from '../../../spec/broadcast/broadcast-types.js'
+import { noEffects } from '../../../spec/broadcast/effects.js'
+import {
+  type FollowerContext,
+  type FollowerEvent,
+  followerOf,
+} from '../../../spec/broadcast/follower-actions.js'
+import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
+import { lastLogged } from '../../../spec/broadcast/store.js'
+import { formatZxid, lastCounter } from '../../../spec/broadcast/zxid.js'
+import { compilePure } from '../../core/machine/compile-pure.js'
+import { rulesOf, transitionsOf } from '../../core/machine/structure.js'
+import type { TraceEvent } from '../../server/trace/trace-event.js'
+import { type MemberList, peerAtFirst, type RoleBegins } from './ensemble-input.js'
+import { formatValue } from './format-event.js'
+import type { Rejection } from './rejection.js'
+import { membersIn } from './leader-members.js'
+import type { Coverage } from './rule-coverage.js'
+
+const spec = compilePure(followerMachine)
+/** The default rule of a violation. */
+const general = 'BROADCAST-67'
+/** States in which a server waits for its disk or a snapshot; the spec has not received the packet yet then. */
+const waits = new Set(['synchronization.truncating', 'synchronization.receivingSnapshot'])
+
+type Input = TraceEvent['input'] & {
+  readonly zxid?: bigint
+  readonly epoch?: number
+  /** The new members, with their version. */
+  readonly members?: MemberList
+  readonly version?: bigint
+  readonly nextLeader?: number
+}
+
+/** The BEGIN event of a learner's trace. */
+interface LearnerBegins extends RoleBegins {
+  /** Earlier traces have none. */
+  readonly leader?: number
+  readonly reconfigEnabled?: boolean
+  readonly isObserver: boolean
+  readonly startsOver: boolean
+}
+
+export class LearnerValidator {
+  private value = 'left'
+  private context: FollowerContext | undefined
+  /** The packet that the server is still processing. */
+  private waiting: FollowerEvent | undefined
+  private sent: unknown[] = []
+  private rule = general
+
+  constructor(private readonly coverage?: Coverage) {}
+
+  accept(event: TraceEvent): Rejection | undefined {
+    const input = event.input as Input
+    if (input.type === 'BEGIN') return this.begin(input as unknown as LearnerBegins)
+    if (this.context === undefined) return this.reject(event, 'the trace has no BEGIN event for the learner')
+    this.sent = []
+    for (const each of this.eventsOf(event, input)) {
+      const refused = this.step(each)
+      if (refused !== undefined) return this.reject(event, refused, this.possible())
+    }
+    const state = event.after ?? ''
+    if (!waits.has(state) && state !== this.value)
+      return this.reject(event, `${input.type} leads to state ${state}`, [this.value])
+    const { sent = [] } = (event.vars ?? {}) as { readonly sent?: readonly unknown[] }
+    if (sent.length === 0 && this.sent.length === 0) return undefined
+    const found = plain(sent)
+    if (isSameValue(found, this.sent)) return undefined
+    return this.reject(event, `${input.type} sent ${formatValue(found)}`, [formatValue(this.sent)])
+  }
+
+  private begin(begins: LearnerBegins): undefined {
+    const { member, leader = 0, isObserver, startsOver, reconfigEnabled = false } = begins
+    const ensemble: Ensemble = {
+      participants: isObserver ? [leader] : [leader, member],
+      observers: isObserver ? [member] : [],
+      ...(reconfigEnabled ? { version: 0, pending: null } : {}),
+      forceSnapSync: false,
+      committedLogLimit: 1,
+      counterLimit: lastCounter,
+    }
+    this.context = followerOf({ ...peerAtFirst(begins, ensemble), startsOver }, leader)
+    this.value = 'elected'
+    this.waiting = undefined
+  }
+
+  /** The spec's events for a turn of the server: usually one; none if it waits or time passes. */
+  private eventsOf({ before, after }: TraceEvent, input: Input): readonly FollowerEvent[] {
+    const hasLeft = after === 'left' && before !== 'left'
+    switch (input.type) {
+      case 'HALF_TICK':
+      case 'GIVE_UP':
+        return hasLeft ? [{ type: 'GIVE_UP' }] : []
+      case 'LOG_FAILED':
+        if (!hasLeft) return []
+        return [
+          { type: spec.can(this.value, this.context!, { type: 'DISK_ERROR' }) ? 'DISK_ERROR' : 'GIVE_UP' },
+        ]
+      case 'FORWARD':
+        return this.forwards(input)
+      case 'LOGGED':
+        return this.logs(Number(input.zxid), before !== after)
+      case 'TRUNC':
+      case 'SNAP':
+        if (!waits.has(after ?? '')) return [this.packetOf(input)]
+        this.waiting = this.packetOf(input)
+        return []
+      case 'TRUNCATED':
+        return this.truncates(input, hasLeft)
+      case 'SNAPSHOT_RECEIVED':
+        return this.finishPacket()
+      case 'ACCEPTED_EPOCH_WRITTEN':
+      case 'SNAPSHOT_WRITTEN':
+      case 'CURRENT_EPOCH_WRITTEN':
+        return [{ type: 'WRITE' }]
+      default:
+        return [this.packetOf(input)]
+    }
+  }
+
+  /** The spec only has writes; the server forwards other requests to the leader. */
+  private forwards(input: Input): readonly FollowerEvent[] {
+    const { request } = input as unknown as { readonly request: { readonly type: string; request?: number } }
+    if (request.type === 'REQUEST') return [{ type: 'CLIENT', request: request.request ?? 0 }]
+    if (this.value === 'broadcast') this.sent.push(plain(request))
+    return []
+  }
+
+  private logs(zxid: number, hasMoved: boolean): readonly FollowerEvent[] {
+    if (this.value === 'synchronization.loggingCommitted') return hasMoved ? [{ type: 'WRITE' }] : []
+    if (this.value !== 'broadcast') return []
+    const { toLog } = this.context!
+    return toLog.filter((txn) => txn.zxid <= zxid).map(() => ({ type: 'LOG' as const }))
+  }
+
+  /** The trace has no disk content, but the result of the truncation. */
+  private truncates(input: Input, hasLeft: boolean): readonly FollowerEvent[] {
+    const context = this.context!
+    const [packet] = this.finishPacket()
+    if (packet?.type !== 'TRUNC') return [this.packetOf(input)]
+    const isCut = !hasLeft && input.zxid !== undefined
+    const zxid = isCut ? Number(input.zxid) : packet.zxid + 1
+    this.context = { ...context, disk: { ...context.disk, snapshot: { zxid, txns: [] }, log: [] } }
+    return isCut ? [packet, { type: 'WRITE' }] : [packet]
+  }
+
+  private finishPacket(): readonly FollowerEvent[] {
+    const { waiting } = this
+    this.waiting = undefined
+    return waiting === undefined ? [] : [waiting]
+  }
+
+  /** @returns why the spec takes no such step */
+  private step(event: FollowerEvent): string | undefined {
+    const step = spec.step(this.value, this.context!, event)
+    if (step === null) {
+      this.rule = ruleOf(this.value, event.type)
+      return `${formatValue(event)} is not allowed in state ${this.value}`
+    }
+    this.coverage?.recordTurn('learner', event.type, step.transition.rules)
+    this.rule = step.transition.rules.at(-1) ?? general
+    this.value = step.value
+    this.sent.push(...step.context.sends.map(({ packet }) => packet))
+    this.context = shortened({ ...step.context, ...noEffects })
+    return undefined
+  }
+
+  private possible(): readonly string[] {
+    const { database, notLogged, committed, pending, epoch } = this.context!
+    const last = notLogged.at(-1) ?? pending.at(-1)
+    const due = this.value === 'broadcast' ? pending[0] : notLogged[committed]
+    return [
+      `a proposal after ${formatZxid(last?.zxid ?? database.lastProcessed)}`,
+      due === undefined ? 'no COMMIT: no proposal is pending' : `the commit of ${formatZxid(due.zxid)}`,
+      `in epoch ${epoch}`,
+    ]
+  }
+
+  private packetOf(input: Input): FollowerEvent {
+    const { type, zxid, epoch, members, version = 0n, nextLeader } = input
+    const { leader: from, ensemble } = this.context!
+    const isAdopted = ensemble.version !== undefined
+    const lists = members && isAdopted && membersIn(members)
+    const txn = { zxid: Number(zxid), request: Number(zxid), ...(lists ? { members: lists } : {}) }
+    const leads = !isAdopted || nextLeader === from
+    switch (type) {
+      case 'PROPOSAL':
+      case 'INFORM':
+        return { type, from, txn }
+      case 'INFORMANDACTIVATE':
+        return { type, from, txn, leads }
+      case 'COMMITANDACTIVATE':
+        return { type, from, zxid: Number(zxid), leads }
+      case 'NEWLEADER':
+        return {
+          type,
+          from,
+          epoch: epoch!,
+          ...(lists ? { members: { version: Number(version), ...lists } } : {}),
+        }
+      case 'SNAP':
+        return { type, from, zxid: Number(zxid), txns: [] }
+    }
+    const fields = {
+      ...(zxid === undefined ? {} : { zxid: Number(zxid) }),
+      ...(epoch === undefined ? {} : { epoch }),
+    }
+    return { type, from, ...fields } as FollowerEvent
+  }
+
+  private reject(event: TraceEvent, why: string, allowed: readonly string[] = []): Rejection {
+    return { event, rule: this.rule, why: `learner ${event.instance}: ${why}`, allowed }
+  }
+}
+
+/** The rule that allows an event in a state. */
+function ruleOf(value: string, type: string): string {
+  let leaf: AnyStateNode | undefined = followerMachine.root
+  for (const key of value.split('.')) leaf = leaf?.states[key]
+  const [first] = leaf === undefined ? [] : transitionsOf(leaf, type)
+  return rulesOf(first?.meta)[0] ?? general
+}
+
+/** The log's last record is enough; the service's validator checks the transactions. */
+function shortened(context: FollowerContext): FollowerContext {
+  const { disk, database } = context
+  const zxid = lastLogged(disk)
+  return {
+    ...context,
+    disk: { ...disk, snapshot: { zxid, txns: [] }, log: [] },
+    database: { ...database, txns: [], committedLog: [] },
+  }
+}
+
+/** A packet with the spec's numbers and names. */
+function plain(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(plain)
+  const { zxid, ...rest } = value as { readonly type: string; readonly zxid?: bigint }
+  if (zxid === undefined) return rest
+  return { ...rest, [rest.type === 'ACKEPOCH' ? 'lastZxid' : 'zxid']: Number(zxid) }
+}

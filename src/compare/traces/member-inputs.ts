@@ -1,0 +1,108 @@
+/** Reads the inputs of a member's `election`, `learner` and `leader` events and checks their fields. */
+import type { TraceEvent } from '../../server/trace/trace-event.js'
+import { checkFields, TraceInputError } from './trace-inputs.js'
+
+type Fields = Readonly<Record<string, string>>
+
+const zxid: Fields = { zxid: 'bigint' }
+const epoch: Fields = { epoch: 'number' }
+
+const ensemble: Fields = { member: 'number', voters: 'object', observers: 'object', groups: 'object' }
+
+const election: Readonly<Record<string, Fields>> = {
+  ENSEMBLE: ensemble,
+  RECONFIGURED: ensemble,
+  START: { history: 'object' },
+  LOOK: { history: 'object' },
+  NOTIFICATION: { from: 'number', state: 'string', vote: 'object', round: 'number' },
+  RESEND: {},
+  SETTLE: {},
+  ESTABLISHED: { peerEpoch: 'number' },
+  NAMED: { leader: 'number' },
+}
+
+const learner: Readonly<Record<string, Fields>> = {
+  BEGIN: {
+    member: 'number',
+    zxid: 'bigint',
+    acceptedEpoch: 'number',
+    currentEpoch: 'number',
+    startsOver: 'boolean',
+    isObserver: 'boolean',
+  },
+  FOLLOW: {},
+  LEADERINFO: epoch,
+  ACCEPTED_EPOCH_WRITTEN: {},
+  DIFF: zxid,
+  TRUNC: zxid,
+  /** With a zxid if the log was truncated. */
+  TRUNCATED: {},
+  SNAP: zxid,
+  SNAPSHOT_RECEIVED: {},
+  PROPOSAL: zxid,
+  COMMIT: zxid,
+  INFORM: zxid,
+  COMMITANDACTIVATE: { ...zxid, nextLeader: 'number' },
+  INFORMANDACTIVATE: { ...zxid, nextLeader: 'number' },
+  NEWLEADER: epoch,
+  SNAPSHOT_WRITTEN: {},
+  LOGGED: zxid,
+  CURRENT_EPOCH_WRITTEN: {},
+  UPTODATE: {},
+  FORWARD: { request: 'object' },
+  PING: {},
+  SYNC: {},
+  REVALIDATE: {},
+  HALF_TICK: {},
+  CLOSED: {},
+  GIVE_UP: {},
+  LOG_FAILED: {},
+}
+
+const from: Fields = { learner: 'number' }
+const info: Fields = { ...from, sid: 'number', acceptedEpoch: 'number' }
+
+const leader: Readonly<Record<string, Fields>> = {
+  BEGIN: {
+    member: 'number',
+    zxid: 'bigint',
+    acceptedEpoch: 'number',
+    currentEpoch: 'number',
+    committed: 'object',
+  },
+  LEAD: {},
+  FOLLOWERINFO: info,
+  OBSERVERINFO: info,
+  ACCEPTED_EPOCH_WRITTEN: {},
+  ACKEPOCH: { ...from, zxid: 'bigint', currentEpoch: 'number' },
+  CURRENT_EPOCH_WRITTEN: {},
+  SNAPSHOT_SENT: from,
+  ACK: { ...from, zxid: 'bigint' },
+  PROPOSE: {},
+  LOGGED: zxid,
+  REQUEST: from,
+  SYNC: from,
+  REVALIDATE: from,
+  PING: from,
+  CLOSED: from,
+  HALF_TICK: {},
+  GIVE_UP: {},
+  LOG_FAILED: {},
+}
+
+const inputs: Readonly<Record<string, typeof election>> = { election, learner, leader }
+
+/** Throws {@link TraceInputError} if an event lacks a field of its type. */
+export function checkMemberEvent({ subsystem, input, vars }: TraceEvent): void {
+  const known = inputs[subsystem]
+  if (known === undefined) return
+  const needed = known[input.type]
+  if (needed === undefined)
+    throw new TraceInputError(
+      `unknown ${subsystem} event ${input.type}; expected one of ${Object.keys(known).join(', ')}`,
+    )
+  checkFields(input, input.type, needed)
+  for (const list of [input.voters, input.observers, input.groups, input.committed, vars?.sent, vars?.closed])
+    if (list !== undefined && !(Array.isArray(list) && list.every((each) => each !== null)))
+      throw new TraceInputError(`${input.type} needs a list, found another value`)
+}

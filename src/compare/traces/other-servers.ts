@@ -1,0 +1,179 @@
+/**
+ * Applies what one server learns from others to the spec's state: writes of other servers' clients, and the state of their sessions. The
+ * spec serves such a write on an invented connection; it must have the transaction's result, and it triggers watches here.
+ */
+import { CreateMode, type MultiOp, type Request, type SessionId } from '../../../spec/vocabulary/index.js'
+import type { AbstractService, Step } from '../../../spec/service/abstract-service.js'
+import type { ServiceOutput } from '../../../spec/service/service-events.js'
+import type { Connection, Service, Session } from '../../../spec/service/service-state.js'
+import { passwordOf } from '../../../spec/session/password.js'
+import type { Txn } from '../../core/tree/txn.js'
+import { formatError } from './format-event.js'
+import { idleSession } from './recovered-state.js'
+import type { Commit } from './trace-inputs.js'
+
+/** A connection of another server's, which is in no trace of this one. */
+const elsewhere = -1
+const newSessionRequest = { protocolVersion: 0, lastZxidSeen: 0n, sessionId: 0n, passwd: new Uint8Array(16) }
+
+const reconfig: Request = {
+  op: 'reconfig',
+  joiningServers: null,
+  leavingServers: null,
+  newMembers: null,
+  curConfigId: -1n,
+}
+
+/** Applies a write of another server's client. The leader has checked permissions and quotas. */
+export function writeElsewhere(
+  service: AbstractService,
+  state: Service,
+  { zxid, time: now, session, txn, err, configuration }: Commit & { readonly txn: Txn },
+): Step {
+  if (txn.op === 'createSession') return createElsewhere(service, state, session, txn.timeOut, now)
+  if (txn.op === 'deleteContainer') return service.step(state, { type: 'reap', path: txn.path, now })
+  const known = state.sessions.get(session)
+  if (txn.op === 'closeSession' && known !== undefined) {
+    // The leader has decided whether its client closed the session or it expired.
+    const ending = put(state, { ...known, givenUp: true })
+    return service.step(ending, { type: 'expire', session, now })
+  }
+  // SESSION-51: a client may have ended a session that was over already.
+  if (hasFailed(txn) || txn.op === 'closeSession') {
+    const history = { zxid, time: now, session, err: err ?? 0, tree: state.tree, before: null }
+    const failed = { ...state, now, zxid, history, outputs: [], rules: ['SERVICE-20'] }
+    return { ok: true, state: failed, outputs: [], rules: failed.rules, transition: '' }
+  }
+  const request = configuration === undefined ? requestOf(txn) : reconfig
+  const waiting = [{ xid: 0, request, isLate: false }]
+  const identities = [{ scheme: 'super', id: '' }]
+  const asking: Connection = { id: elsewhere, session, identities, waiting, life: 'open' }
+  const settings = { ...state.settings, enforceQuota: false, reconfigEnabled: true }
+  const joined = { ...state, settings, connections: new Map(state.connections).set(elsewhere, asking) }
+  const serve = { type: 'serve', connection: elsewhere, now } as const
+  const step = service.step(joined, configuration === undefined ? serve : { ...serve, configuration })
+  if (!step.ok) return step
+  const refusal = step.outputs.map(errorIn).find((each) => each !== 0)
+  if (refusal !== undefined)
+    return {
+      ok: false,
+      rule: step.rules.at(-1)!,
+      why: `it was applied, but returns ${formatError(refusal)}`,
+    }
+  const { connections, settings: own } = state
+  const outputs = step.outputs.filter(({ connection }) => connection !== elsewhere)
+  return { ...step, outputs, state: { ...step.state, connections, settings: own } }
+}
+
+/** The error in a reply's header or in a part of a multi; 0 if there is none. */
+function errorIn(output: ServiceOutput): number {
+  if (output.type !== 'reply') return 0
+  const { err, result } = output.reply
+  const parts = result?.op === 'multi' ? result.results : []
+  return err !== 0 ? err : (parts.flatMap((part) => (part.op === 'error' ? [part.err] : []))[0] ?? 0)
+}
+
+/** A client whose session was renewed here before its creation arrived keeps its connection. */
+function createElsewhere(
+  service: AbstractService,
+  state: Service,
+  id: SessionId,
+  timeOut: number,
+  now: number,
+): Step {
+  const earlier = state.sessions.get(id)
+  const step = service.step(
+    { ...state, connections: new Map() },
+    {
+      type: 'connect',
+      connection: elsewhere,
+      address: '',
+      request: { ...newSessionRequest, timeOut },
+      grant: { sessionId: id, passwd: passwordOf(id) },
+      now,
+    },
+  )
+  if (!step.ok) return step
+  const created = { ...step.state.sessions.get(id)!, timeOut, connection: null }
+  const session = earlier === undefined ? created : { ...earlier, created: timeOut }
+  return { ...step, outputs: [], state: put({ ...step.state, connections: state.connections }, session) }
+}
+
+/** SESSION-53: applies the leader's reply about a session that a client of this server continues. */
+export function applyRevalidation(
+  state: Service,
+  id: SessionId,
+  isAlive: boolean,
+  timeOut: number,
+  now: number,
+): Service {
+  const known = state.sessions.get(id)
+  if (!isAlive) return known === undefined ? state : put(state, { ...known, givenUp: true })
+  return known === undefined ? put(state, idleSession(id, timeOut, now)) : state
+}
+
+/** SERVICE-14: another server has received requests of a session. An expired session stays expired. */
+export function renewSession(state: Service, id: SessionId, timeOut: number, now: number): Service {
+  const known = state.sessions.get(id)
+  if (known === undefined || known.givenUp) return state
+  return put(state, { ...known, timeOut, heard: Math.max(known.heard, now) })
+}
+
+/** SESSION-51, SESSION-52: a write of a moved session changes nothing, and its connection gets no more output. */
+export function refuseMovedWrite(
+  state: Service,
+  { zxid, time, session, err = 0 }: Commit,
+  connection: Connection,
+): Service {
+  const connections = new Map(state.connections)
+  connections.set(connection.id, { ...connection, waiting: connection.waiting.slice(1) })
+  const history = { zxid, time, session, err, tree: state.tree, before: null }
+  return { ...state, now: time, zxid, connections, history, outputs: [], rules: ['SESSION-51'] }
+}
+
+function put(state: Service, session: Session): Service {
+  return { ...state, sessions: new Map(state.sessions).set(session.id, session) }
+}
+
+function hasFailed(txn: Txn): boolean {
+  return txn.op === 'error' || (txn.op === 'multi' && txn.txns.some(({ op }) => op === 'error'))
+}
+
+/** A client's request that results in a transaction, with whole paths and the existing versions. */
+function requestOf(txn: Txn): Request {
+  switch (txn.op) {
+    case 'closeSession':
+      return { op: 'closeSession' }
+    case 'setACL':
+      return { op: 'setACL', path: txn.path, acl: txn.acl, version: txn.version - 1 }
+    case 'multi':
+      return { op: 'multi', ops: txn.txns.map(partOf) }
+    default:
+      return partOf(txn)
+  }
+}
+
+function partOf(txn: Txn): MultiOp {
+  switch (txn.op) {
+    case 'create':
+    case 'create2': {
+      const flags = txn.ephemeral ? CreateMode.ephemeral : CreateMode.persistent
+      return { op: txn.op, path: txn.path, data: txn.data, acl: txn.acl, flags }
+    }
+    case 'createContainer':
+      return { op: txn.op, path: txn.path, data: txn.data, acl: txn.acl, flags: CreateMode.container }
+    case 'createTTL': {
+      const flags = CreateMode.persistentWithTTL
+      return { op: txn.op, path: txn.path, data: txn.data, acl: txn.acl, flags, ttl: txn.ttl }
+    }
+    case 'setData':
+      return { op: 'setData', path: txn.path, data: txn.data, version: txn.version - 1 }
+    case 'check':
+      return { op: 'check', path: txn.path, version: txn.version - 1 }
+    case 'delete':
+    case 'deleteContainer':
+      return { op: 'delete', path: txn.path, version: -1 }
+    default:
+      throw new TypeError(`${txn.op} is no part of a multi`)
+  }
+}

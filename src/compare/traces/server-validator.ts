@@ -1,0 +1,42 @@
+/** Validates one server's events of all subsystems. */
+import type { AbstractService } from '../../../spec/service/abstract-service.js'
+import type { Service } from '../../../spec/service/service-state.js'
+import type { Settings } from '../../../spec/tree/tree-types.js'
+import type { TraceEvent } from '../../server/trace/trace-event.js'
+import { MemberValidator } from './member-validator.js'
+import { TrafficValidator } from '../traffic/traffic-validator.js'
+import type { Rejection } from './rejection.js'
+import type { Coverage } from './rule-coverage.js'
+import { ServiceValidator } from './service-validator.js'
+
+export class ServerValidator {
+  private readonly clients: ServiceValidator
+  private readonly member: MemberValidator
+  private readonly passing = new TrafficValidator()
+
+  constructor(service: AbstractService, settings: Settings, coverage?: Coverage) {
+    this.clients = new ServiceValidator(service, settings, coverage)
+    this.member = new MemberValidator(coverage)
+  }
+
+  /** The spec's state for the server's clients. */
+  get state(): Service {
+    return this.clients.state
+  }
+
+  /** Checks an event. Throws `TraceInputError` if it is malformed. */
+  read(event: TraceEvent): Rejection | undefined {
+    if (event.subsystem === 'wire') return this.passing.read(event)
+    return event.subsystem === 'service' ? this.clients.accept(event) : this.member.read(event)
+  }
+
+  /** The first rejection is the last word: nothing should follow it. */
+  accept(event: TraceEvent): Rejection | undefined {
+    return event.subsystem === 'service' ? this.clients.accept(event) : this.member.accept(event)
+  }
+
+  /** Checks at the end of the trace that no expected output is missing. */
+  end(): Rejection | undefined {
+    return this.clients.end()
+  }
+}

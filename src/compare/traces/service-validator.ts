@@ -1,0 +1,291 @@
+/**
+ * Replays a server's `service` events on the spec's service and finds the first event that no rule allows.
+ * The spec serves a write at its `commit` event, and a read at its first output.
+ */
+import type { SessionId } from '../../../spec/vocabulary/index.js'
+import type { Settings, Tree } from '../../../spec/tree/tree-types.js'
+import type { ConnectionId } from '../../../spec/service/service-events.js'
+import { isClientAhead } from '../../../spec/service/serve-sessions.js'
+import { isWriteRequest } from '../../../spec/service/serve-requests.js'
+import { passwordOf } from '../../../spec/session/password.js'
+import type { Connection, Service } from '../../../spec/service/service-state.js'
+import type { AbstractService } from '../../../spec/service/abstract-service.js'
+import { isSame } from './compare-outputs.js'
+import type { Coverage } from './rule-coverage.js'
+import type { TraceEvent } from '../../server/trace/trace-event.js'
+import type { Txn } from '../../core/tree/txn.js'
+import { renewSession, refuseMovedWrite, applyRevalidation, writeElsewhere } from './other-servers.js'
+import { type Commit, decided, type Input, readInput } from './trace-inputs.js'
+import { isSameTree, recovered } from './recovered-state.js'
+import { Rejected, type Rejection } from './rejection.js'
+import { epochOf, formatHex, makeZxid } from '../../core/tree/zxid.js'
+import { formatError } from './format-event.js'
+import { ServiceReplay } from './service-replay.js'
+
+export class ServiceValidator {
+  private readonly replay: ServiceReplay
+  /** Handshakes that wait for their session's creation. */
+  private readonly handshakes = new Map<
+    ConnectionId,
+    { input: Extract<Input, { type: 'connect' }>; time: number; isGone: boolean }
+  >()
+  private readonly expiredEarly = new Set<SessionId>()
+  private isStarted = false
+  /** Zxid of the last write that clients may have seen. */
+  private lastWrite = 0n
+  /** The server's role in its ensemble, if it belongs to one. */
+  private role: Extract<Input, { type: 'start' }>['role']
+  private epoch = 0
+
+  constructor(service: AbstractService, settings: Settings, coverage?: Coverage) {
+    this.replay = new ServiceReplay(service, settings, coverage)
+  }
+
+  /** The spec's state after the events so far. */
+  get state(): Service {
+    return this.replay.state
+  }
+
+  /** Checks the next event. After a rejection, no more events may follow. */
+  accept(event: TraceEvent): Rejection | undefined {
+    this.replay.time = event.time
+    return this.rejectionOf(event, () => this.take(readInput(event.input)))
+  }
+
+  /** Checks at the end of the trace that no expected output is missing. */
+  end(): Rejection | undefined {
+    return this.rejectionOf(undefined, () => this.replay.checkNothingMissing())
+  }
+
+  private rejectionOf(event: TraceEvent | undefined, work: () => void): Rejection | undefined {
+    try {
+      work()
+      return undefined
+    } catch (error) {
+      if (!(error instanceof Rejected)) throw error
+      const { rule, message: why, allowed, fields } = error
+      return { event, rule, why, allowed, fields }
+    }
+  }
+
+  private take(input: Input): void {
+    switch (input.type) {
+      case 'start':
+        return this.start(input)
+      case 'connect':
+        return this.connect(input)
+      case 'request': {
+        const { connection, xid, opcode, isPathNull = false, finding } = input
+        const request = input.request ?? { op: 'malformed' as const, opcode, isPathNull }
+        this.replay.step({ type: 'request', connection, xid, request, finding, now: this.replay.time })
+        return
+      }
+      case 'commit':
+        return this.commit(input)
+      case 'giveUp':
+        // The session's creation may wait for the disk or a quorum until after its timeout.
+        if (!this.state.sessions.has(input.session) && (this.handshakes.size > 0 || this.role === 'leading'))
+          this.expiredEarly.add(input.session)
+        else this.giveUp(input.session)
+        return
+      case 'revalidated':
+        return this.revalidated(input)
+      case 'renewed':
+        return this.renewed(input)
+      case 'heard':
+        for (const { session, timeOut } of input.sessions)
+          this.replay.state = renewSession(this.state, session, timeOut, this.replay.time)
+        return
+      case 'connected':
+      case 'notification':
+      case 'reply':
+        return this.replay.checkOutput(input)
+      case 'closed':
+        if (!this.replay.closes(input.connection)) this.disconnect(input.connection)
+        return
+      case 'disconnect':
+        return this.disconnect(input.connection)
+      case 'stop':
+        return this.replay.checkNothingMissing()
+    }
+  }
+
+  private start(input: Extract<Input, { type: 'start' }>): void {
+    const from = recovered(input, this.replay.time)
+    if (this.isStarted && from.tree !== undefined) this.compareRestart(from.zxid, from.tree)
+    // An epoch's beginning is no write.
+    if ((from.zxid & 0xffff_ffffn) !== 0n) this.lastWrite = from.zxid
+    this.role = input.role
+    this.epoch = input.epoch ?? 0
+    this.replay.start(input.settings, { ...from, epoch: this.epoch })
+    this.isStarted = true
+    this.handshakes.clear()
+    this.expiredEarly.clear()
+  }
+
+  private compareRestart(zxid: bigint, tree: Tree): void {
+    if (zxid < this.lastWrite) {
+      this.replay.reject(
+        'SERVICE-70',
+        `the server restarts with zxid ${formatHex(zxid)}, but clients have seen ${formatHex(this.lastWrite)}`,
+      )
+    }
+    if (zxid === this.lastWrite && !isSameTree(tree, this.state.tree))
+      this.replay.reject('SERVICE-70', 'the server restarts with another tree at the same zxid')
+  }
+
+  private connect(input: Extract<Input, { type: 'connect' }>): void {
+    const { sessionId, passwd } = input.request
+    // SESSION-53: a learner asks its leader, but refuses a wrong password itself.
+    const leaderDecides = isLearner(this.role) && isSame(passwd, passwordOf(sessionId))
+    const isAwaited = !isClientAhead(this.state, input) && (sessionId === 0n || leaderDecides)
+    if (isAwaited) this.handshakes.set(input.connection, { input, time: this.replay.time, isGone: false })
+    else this.replay.step({ ...input, grant: noGrant, now: this.replay.time })
+  }
+
+  /** SESSION-53: the leader's answer renews the session or refuses it. */
+  private revalidated({ connection, isAlive }: Extract<Input, { type: 'revalidated' }>): void {
+    const handshake = this.handshakes.get(connection)
+    if (handshake === undefined || handshake.input.request.sessionId === 0n)
+      return this.replay.reject(
+        'SESSION-53',
+        `connection ${connection} has not asked for an existing session`,
+      )
+    this.handshakes.delete(connection)
+    const { sessionId, timeOut } = handshake.input.request
+    this.replay.state = applyRevalidation(this.state, sessionId, isAlive, timeOut, this.replay.time)
+    this.replay.step({ ...handshake.input, grant: noGrant, now: this.replay.time })
+    if (handshake.isGone) this.disconnect(connection)
+  }
+
+  /** SESSION-54: a leader confirms only sessions that are alive. */
+  private renewed({ session, timeOut, isAlive }: Extract<Input, { type: 'renewed' }>): void {
+    const existing = this.state.sessions.get(session)
+    if (isAlive && existing?.givenUp !== false) {
+      const why = existing === undefined ? 'does not exist' : 'has already expired'
+      return this.replay.reject('SESSION-54', `session ${formatHex(session)} is reported alive, but ${why}`)
+    }
+    this.replay.state = isAlive
+      ? renewSession(this.state, session, timeOut, this.replay.time)
+      : applyRevalidation(this.state, session, false, timeOut, this.replay.time)
+  }
+
+  private commit(input: Commit): void {
+    this.expectNextZxid(input.zxid)
+    this.lastWrite = input.zxid
+    this.applyWrite(input)
+    this.compareResult(input)
+  }
+
+  /** SERVICE-20: zxids count up by one, and start at 1 in each epoch. */
+  private expectNextZxid(zxid: bigint): void {
+    const last = this.state.zxid
+    const next = epochOf(last) < this.epoch ? makeZxid(this.epoch, 1) : last + 1n
+    if (zxid !== next)
+      this.replay.reject('SERVICE-20', `zxid ${formatHex(zxid)} follows ${formatHex(last)}`, [
+        `a write with zxid ${formatHex(next)}`,
+      ])
+    if (next !== last + 1n) this.replay.state = { ...this.state, zxid: next - 1n }
+  }
+
+  private applyWrite(input: Commit): void {
+    const { session, time: now } = input
+    switch (input.cause) {
+      case 'createSession':
+        return this.createSession(input)
+      case 'expire':
+        // The trace may lack the `giveUp` event.
+        if (this.state.sessions.get(session)?.givenUp === false)
+          this.replay.step({ type: 'giveUp', session, now })
+        return this.replay.step({ type: 'expire', session, now }, true)
+      case 'reap':
+        return this.replay.step({ type: 'reap', path: input.path, now })
+      case 'elsewhere':
+        return this.writeElsewhere(input)
+      case 'request':
+        return this.serveWrite(input)
+    }
+  }
+
+  private compareResult({ zxid, err }: Commit): void {
+    const { history, rules } = this.state
+    if (history?.zxid !== zxid)
+      return this.replay.reject('SERVICE-20', `zxid ${formatHex(zxid)} belongs to no write`)
+    if (err !== undefined && history.err !== err) {
+      const rule = rules.find((id) => !id.startsWith('SERVICE-')) ?? rules[0] ?? 'SERVICE-22'
+      this.replay.reject(rule, `the write returned ${formatError(err)}`, [formatError(history.err)])
+    }
+    this.replay.state = { ...this.state, history: { ...history, before: null } } // earlier trees are not needed
+  }
+
+  private createSession(input: Commit & { readonly cause: 'createSession' }): void {
+    const { connection } = input
+    const handshake = this.handshakes.get(connection)
+    if (handshake === undefined) {
+      return this.replay.reject('SERVICE-50', `connection ${connection} has not asked for a session`)
+    }
+    this.handshakes.delete(connection)
+    // SESSION-30: not the transaction's time, which is another clock's.
+    const grant = { sessionId: input.session, passwd: passwordOf(input.session) }
+    this.replay.step({ ...handshake.input, grant, now: handshake.time })
+    if (handshake.isGone) this.disconnect(connection)
+    if (this.expiredEarly.delete(input.session)) this.giveUp(input.session)
+  }
+
+  private writeElsewhere(input: Commit & { readonly txn: Txn }): void {
+    const { txn, session, zxid } = input
+    const step = writeElsewhere(this.replay.service, this.state, input)
+    this.replay.taken(
+      step,
+      () => `${txn.op} ${formatHex(zxid)} of another server's client`,
+      txn.op === 'closeSession',
+    )
+    if (this.expiredEarly.delete(session)) this.giveUp(session)
+  }
+
+  private giveUp(session: SessionId): void {
+    this.replay.step({ type: 'giveUp', session, now: this.replay.time })
+  }
+
+  private serveWrite(input: Commit & { readonly cause: 'request' }): void {
+    const { connection: id, xid } = input
+    if (this.state.connections.get(id)?.life === 'gone') this.replay.passReads(id)
+    const connection = this.state.connections.get(id)
+    if (connection === undefined)
+      return this.replay.reject('SERVICE-12', `connection ${id} of the write does not exist`)
+    const [waiting] = connection.waiting
+    if (waiting === undefined) {
+      return this.replay.reject('SERVICE-12', `connection ${id} of the write has no pending request`)
+    }
+    if (!isWriteRequest(waiting.request) || waiting.xid !== xid) {
+      const oldest = `the oldest request of connection ${id} is ${waiting.request.op} with xid ${waiting.xid}`
+      return this.replay.reject('SERVICE-11', `the write with xid ${xid} took effect too early: ${oldest}`)
+    }
+    if (input.isMoved === true) return this.refuseMoved(input, connection)
+    const unordered = waiting.request.op === 'closeSession'
+    const serve = { type: 'serve', connection: id, now: input.time } as const
+    const isReconfig = waiting.request.op === 'reconfig'
+    this.replay.step(isReconfig ? { ...serve, configuration: decided(input) } : serve, unordered)
+  }
+
+  /** SESSION-52: such a request has no reply: its connection ends. */
+  private refuseMoved(input: Commit, connection: Connection): void {
+    this.replay.state = refuseMovedWrite(this.state, input, connection)
+    if (connection.life === 'gone') return
+    this.disconnect(connection.id)
+    this.replay.expected.add([{ type: 'closed', connection: connection.id }], ['SESSION-52'], false)
+  }
+
+  private disconnect(connection: ConnectionId): void {
+    this.replay.expected.forget(connection)
+    const handshake = this.handshakes.get(connection)
+    if (handshake !== undefined) handshake.isGone = true
+    else if (this.state.connections.get(connection)?.life === 'open') {
+      this.replay.step({ type: 'disconnect', connection, now: this.replay.time })
+    }
+  }
+}
+
+const noGrant = { sessionId: 0n, passwd: new Uint8Array() }
+
+const isLearner = (role: string | undefined): boolean => role === 'following' || role === 'observing'

@@ -1,0 +1,111 @@
+/**
+ * The spec's leader with the steps of a real one: it synchronizes a learner at once if it needs no snapshot, and otherwise sends the SNAP
+ * when the snapshot's transfer begins.
+ */
+import type { LeaderPacket } from '../../../spec/broadcast/broadcast-types.js'
+import { noEffects } from '../../../spec/broadcast/effects.js'
+import { type LeaderContext, type LeaderEvent, leaderOf } from '../../../spec/broadcast/leader-context.js'
+import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
+import { lastCounter, type Sid } from '../../../spec/broadcast/zxid.js'
+import { compilePure, type PureTransition } from '../../core/machine/compile-pure.js'
+import { type EnsembleInput, peerAtFirst, type RoleBegins } from './ensemble-input.js'
+import { membersAtFirst } from './leader-members.js'
+
+const spec = compilePure(leaderMachine)
+
+/** The paths of all the leader's states. */
+export const leaderStates = spec.values
+
+export interface LeaderSend {
+  readonly to: Sid
+  readonly packet: LeaderPacket
+}
+
+/** The result of an event. */
+export interface LeaderTurn extends Pick<LeaderContext, 'closes' | 'notes'> {
+  /** To one learner they go in this order. */
+  readonly sends: readonly LeaderSend[]
+  readonly transitions: readonly PureTransition[]
+}
+
+/** The length of the committed log in servers (BROADCAST-16). */
+const committedLogLimit = 500
+
+/** The BEGIN event of a leader's trace. */
+export interface LeaderBegins extends RoleBegins {
+  readonly committed: readonly { readonly zxid: bigint; readonly count: number }[]
+  readonly forceSnapSync?: boolean
+}
+
+export function beginLeader(begins: LeaderBegins, members: EnsembleInput): SpecLeader {
+  const { committed, forceSnapSync = false } = begins
+  const committedLog = committed.flatMap((run) =>
+    Array.from({ length: run.count }, (_, at) => ({
+      zxid: Number(run.zxid) + at,
+      request: Number(run.zxid) + at,
+    })),
+  )
+  const ensemble = { ...membersAtFirst(members), forceSnapSync, committedLogLimit, counterLimit: lastCounter }
+  return new SpecLeader(leaderOf(peerAtFirst(begins, ensemble, committedLog)))
+}
+
+export class SpecLeader {
+  value = 'elected'
+  /** Learners that get proposals and commits after UPTODATE, if it is up to the leader (BROADCAST-36). */
+  readonly holding = new Set<Sid>()
+  /** Learners that are receiving a snapshot. */
+  private readonly startedSnapshots = new Set<Sid>()
+
+  constructor(public context: LeaderContext) {}
+
+  can(type: 'WRITE' | 'DISK_ERROR'): boolean {
+    return spec.can(this.value, this.context, { type })
+  }
+
+  /** Null if no transition accepts the event. */
+  take(event: LeaderEvent): LeaderTurn | null {
+    const turn = this.step(event)
+    if (turn === null || this.value === 'left') return turn
+    const synchronizing = this.context.learners.filter(({ stage }) => stage === 'synchronizing')
+    const turns = [turn]
+    for (const { sid, snapshot } of synchronizing) {
+      if (snapshot === null) turns.push(this.step({ type: 'SYNCHRONIZED', to: sid, fuzzy: [] })!)
+      else if (!this.startedSnapshots.has(sid)) {
+        this.startedSnapshots.add(sid)
+        const packet: LeaderPacket = { type: 'SNAP', zxid: snapshot.zxid, txns: [] }
+        turns.push({ ...nothing, sends: [{ to: sid, packet }] })
+      }
+    }
+    return turns.length === 1 ? turn : joined(turns)
+  }
+
+  private step(event: LeaderEvent): LeaderTurn | null {
+    const step = spec.step(this.value, { ...this.context, ...noEffects }, this.withHolding(event))
+    if (step === null) return null
+    this.value = step.value
+    this.context = step.context
+    const { sends, closes, notes } = step.context
+    for (const closed of closes) this.startedSnapshots.delete(closed)
+    if (isNewOrGone(event)) this.startedSnapshots.delete(event.from)
+    const packets = sends as readonly LeaderSend[]
+    if (event.type === 'SYNCHRONIZED' && this.startedSnapshots.delete(event.to))
+      return { sends: packets.slice(1), closes, notes, transitions: [step.transition] }
+    return { sends: packets, closes, notes, transitions: [step.transition] }
+  }
+
+  private withHolding(event: LeaderEvent): LeaderEvent {
+    return event.type === 'SYNCHRONIZED' && this.holding.has(event.to) ? { ...event, holds: true } : event
+  }
+}
+
+const isNewOrGone = (event: LeaderEvent) =>
+  event.type === 'CLOSED' || event.type === 'FOLLOWERINFO' || event.type === 'OBSERVERINFO'
+
+const nothing: LeaderTurn = { sends: [], closes: [], notes: [], transitions: [] }
+
+const joined = (turns: readonly LeaderTurn[]): LeaderTurn => ({
+  sends: turns.flatMap(({ sends }) => sends),
+  closes: turns.flatMap(({ closes }) => closes),
+  notes: turns.flatMap(({ notes }) => notes),
+  transitions: turns.flatMap(({ transitions }) => transitions),
+})

@@ -1,0 +1,104 @@
+/** One server or an ensemble for the conformance suite: processes of the user's command, in a temporary folder. */
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { ensembleProcesses, freeMembers, type Member } from '../../base/io/ensemble-processes.js'
+import { ScratchFolder } from '../../base/io/scratch-folder.js'
+import { ServerProcess } from '../../base/io/server-process.js'
+
+/** Short ticks, so that sessions expire soon, and the settings that cases need. */
+const usual = ['tickTime=1000', 'maxClientCnxns=0', 'extendedTypesEnabled=true', 'admin.enableServer=false']
+
+/** Servers are numbered from 1. */
+export class LaunchedTarget {
+  private readonly folder = new ScratchFolder('target')
+  private runs = 0
+  private isRemoved = false
+  private servers: readonly ServerProcess[]
+
+  private constructor(
+    private readonly command: string,
+    private readonly members: readonly Member[],
+    private readonly configured: readonly string[],
+  ) {
+    this.servers = this.withoutData()
+  }
+
+  /**
+   * @param command as {@link ServerProcess} takes it
+   * @param configured further lines of zoo.cfg
+   */
+  static async launch(
+    command: string,
+    size = 1,
+    configured: readonly string[] = [],
+  ): Promise<LaunchedTarget> {
+    const target = new LaunchedTarget(command, await freeMembers(size), configured)
+    try {
+      await target.startAll()
+      return target
+    } catch (error) {
+      await target.remove()
+      throw error
+    }
+  }
+
+  /** For clients. */
+  get addresses(): readonly { readonly host: string; readonly port: number }[] {
+    return this.members.map(({ client }) => ({ host: '127.0.0.1', port: client }))
+  }
+
+  outputOf = (server: number): string => this.servers[server - 1]!.output
+
+  kill = (server: number): Promise<void> => this.servers[server - 1]!.kill()
+
+  /** Rejects with the command's output if it ends at once. */
+  start = async (server: number): Promise<void> => {
+    this.demandFolder()
+    const started = this.servers[server - 1]!
+    started.start()
+    await sleep(200)
+    if (!started.isRunning) throw new Error(`the command ended: ${started.output || 'it printed nothing'}`)
+  }
+
+  hasEnded = (server: number): boolean => !this.servers[server - 1]!.isRunning
+
+  pause = async (server: number): Promise<void> => this.servers[server - 1]!.pause()
+  resume = async (server: number): Promise<void> => this.servers[server - 1]!.resume()
+
+  renew = async (): Promise<void> => {
+    await this.killAll()
+    this.demandFolder()
+    this.servers = this.withoutData()
+    await this.startAll()
+  }
+
+  /** Ends the servers and deletes their data. */
+  async remove(): Promise<void> {
+    this.isRemoved = true
+    await this.killAll()
+    this.folder.remove()
+  }
+
+  private demandFolder(): void {
+    if (this.isRemoved) throw new Error('the servers are gone for good')
+  }
+
+  private async startAll(): Promise<void> {
+    await Promise.all(this.servers.map((_, at) => this.start(at + 1)))
+  }
+
+  private async killAll(): Promise<void> {
+    await Promise.all(this.servers.map((server) => server.kill()))
+  }
+
+  /** Each call uses another folder. */
+  private withoutData(): readonly ServerProcess[] {
+    const { command, members } = this
+    const settings = [...usual, ...this.configured]
+    const folder = join(this.folder.path, String(++this.runs))
+    if (members.length > 1)
+      return ensembleProcesses(members, command, folder, [...settings, 'initLimit=10', 'syncLimit=5'])
+    settings.unshift('clientPortAddress=127.0.0.1')
+    return [new ServerProcess({ command, folder, settings, clientPort: members[0]!.client })]
+  }
+}

@@ -1,0 +1,22 @@
+/** Reads all cases: `spec/<subsystem>/cases/*.txt`, the exchanges of bytes, and the crash cases. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { findRoot } from '../../../base/io/read-rules.js'
+import { byteCases } from '../bytes/byte-cases.js'
+import type { Case } from '../case.js'
+import { parseCases } from '../case-file.js'
+import { crashCases } from '../crashes/crash-cases.js'
+import { decodeText } from '../../../base/text/decode-text.js'
+
+export function readCases(root = findRoot()): readonly Case[] {
+  const written = readdirSync(join(root, 'spec')).flatMap((subsystem) => {
+    const folder = join(root, 'spec', subsystem, 'cases')
+    if (!existsSync(folder)) return []
+    return readdirSync(folder)
+      .sort()
+      .flatMap((name) =>
+        parseCases(decodeText(readFileSync(join(folder, name)), name), `spec/${subsystem}/cases/${name}`),
+      )
+  })
+  return [...written, ...crashCases(), ...byteCases()]
+}

@@ -1,0 +1,55 @@
+/** Checks whether a session that should be alive or over is, by reconnecting to it, and names the violated rule. */
+import type { CaseClient } from '../case-client.js'
+import type { CaseClientsOptions } from '../case-clients.js'
+import { DeviationError } from './deviation.js'
+import { withLimit } from '../with-limit.js'
+
+/** SESSION-33, SERVICE-56: an ephemeral znode is there though its client was silent for longer than its timeout. */
+export async function lateExpiry(
+  of: CaseClient,
+  path: string | undefined,
+  options: CaseClientsOptions,
+): Promise<DeviationError> {
+  const silence = `${Math.round(of.silence)} ms after the last request of ${of.name}`
+  if (path !== undefined && (await isExpired(of, options)))
+    return new DeviationError(
+      'SESSION-33',
+      `the session of ${of.name} has ended, but its ephemeral ${path} exists ${silence}`,
+      ['the ephemerals are deleted with the session'],
+      'ephemerals outlive their session',
+    )
+  return new DeviationError(
+    'SERVICE-56',
+    `the session of ${of.name} has not expired ${silence}`,
+    [`it expires within a tick after its timeout of ${of.client.response!.timeOut} ms`],
+    'sessions of silent clients do not expire',
+  )
+}
+
+/** SESSION-25: a client's session expired although it never stopped pinging. Undefined if the session still exists. */
+export async function earlyExpiry(
+  of: CaseClient,
+  options: CaseClientsOptions,
+): Promise<DeviationError | undefined> {
+  const { timeOut = Infinity } = of.client.response ?? {}
+  if (!of.client.isClosed || of.age <= timeOut || !(await isExpired(of, options))) return undefined
+  return new DeviationError(
+    'SESSION-25',
+    `the session of ${of.name} expired ${Math.round(of.age)} ms after its handshake, though it pings several times a second`,
+    [`it lives as long as ${of.name} sends a request every ${timeOut} ms`],
+    'pings do not renew a session',
+  )
+}
+
+/** SESSION-42: a server refuses an expired session. */
+async function isExpired(
+  { client, server }: CaseClient,
+  { open, patience }: CaseClientsOptions,
+): Promise<boolean> {
+  const { sessionId, passwd, response } = client
+  const again = await open(server).catch(() => undefined)
+  const answer = again?.greet({ sessionId, passwd, timeOut: response!.timeOut }).catch(() => undefined)
+  const found = answer && (await withLimit(answer, patience))
+  again?.destroy()
+  return found?.timeOut === 0
+}

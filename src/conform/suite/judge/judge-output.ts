@@ -1,0 +1,122 @@
+/** Names the mistake if a client's output is missing, or is not the expected one. */
+import type { ServiceOutput } from '../../../../spec/service/service-events.js'
+import { type ExpectedOutput, explainUnwatched } from '../../../compare/traces/expected-output.js'
+import { isSame, isSameOutput } from '../../../compare/traces/compare-outputs.js'
+import { formatOutput } from '../../../compare/traces/format-event.js'
+import type { CaseClient } from '../case-client.js'
+import { DeviationError } from './deviation.js'
+import type { ParallelSpec } from './parallel-spec.js'
+import { stillOpen } from './still-open.js'
+import { withAnyTime } from './unknown-times.js'
+import { type Listener, missingNotification, unexpectedNotification } from './wrong-notification.js'
+import { type Mistake, overtaking, unreadable, wrongField } from './wrong-output.js'
+
+/**
+ * Names the mistake in an unexpected output.
+ * @param later the client's outputs after it
+ */
+export function unexpectedOutput(
+  spec: ParallelSpec,
+  from: CaseClient,
+  output: ServiceOutput,
+  head: ExpectedOutput | undefined,
+  later: readonly ServiceOutput[],
+): DeviationError {
+  const { expected } = spec
+  const found = head && expected.mismatch(head, output)
+  const due = found?.due.map(withAnyTime) ?? []
+  const deviates = (why: string, { rule, cause }: Mistake) => new DeviationError(rule, why, due, cause)
+  if (output.type === 'closed' && from.unreadable !== undefined)
+    return deviates(from.unreadable.message, unreadable(from.unreadable))
+  const isOther = output.type === 'notification' && !isSameEvent(output, head?.output)
+  if (isOther && !expected.isAwaited(output))
+    return deviates(
+      explainUnwatched(output).why,
+      unexpectedNotification(output.notification, listener(spec, from, output.notification.event.path)),
+    )
+  if (head === undefined || found === undefined)
+    return deviates(
+      `${from.name} gets an unexpected ${formatOutput(output).replace(/^connection \d+: /, '')}`,
+      {
+        rule: 'SERVICE-12',
+        cause: 'a reply has no request',
+      },
+    )
+  if (head.output.type === 'closed')
+    return stillOpen(head.rules, `${formatOutput(output)}: the connection has to be closed first`)
+  if (head.output.type === 'notification' && (isOther || output.type !== 'notification'))
+    return later.some((each) => isSameOutput(each, head.output))
+      ? deviates(found.why, { rule: found.rule, cause: 'a notification arrives too late' })
+      : deviates(found.why, missing(spec, from, head))
+  if (isOvertaking(output, head.output, expected.awaited(from.id)))
+    return deviates(found.why, overtaking(operationOf(from, output)))
+  const op = operationOf(from, head.output)
+  const mistake =
+    output.type === head.output.type
+      ? wrongField(isRefusal(head.output) ? 'refused' : output.type, op, found.fields ?? [], found.rule)
+      : { rule: found.rule, cause: `${nameOf(output, op)} instead of ${nameOf(head.output, op)}` }
+  return deviates(found.why, mistake)
+}
+
+/** The reply to a later request. */
+const isOvertaking = (
+  output: ServiceOutput,
+  head: ServiceOutput,
+  awaited: readonly ServiceOutput[],
+): boolean =>
+  output.type === 'reply' &&
+  head.type === 'reply' &&
+  head.reply.xid !== output.reply.xid &&
+  awaited.some((each) => each.type === 'reply' && each.reply.xid === output.reply.xid)
+
+/** An output that has not come although all others have. */
+export function missingOutput(spec: ParallelSpec, from: CaseClient): DeviationError | undefined {
+  const unsaid = spec.expected.missingBeforeEnd(from.id, `${from.name} does not get all that is due`)
+  if (unsaid === undefined) return undefined
+  const head = spec.expected.first(from.id)!
+  const { rule, cause } =
+    head.output.type === 'notification'
+      ? missing(spec, from, head)
+      : { rule: unsaid.rule, cause: `${operationOf(from, head.output)} is not answered` }
+  return new DeviationError(rule, unsaid.why, unsaid.due.map(withAnyTime), cause)
+}
+
+function missing(spec: ParallelSpec, from: CaseClient, { output }: ExpectedOutput): Mistake {
+  if (output.type !== 'notification') throw new Error(`${output.type} is no notification`)
+  return missingNotification(output.notification, listener(spec, from, output.notification.event.path))
+}
+
+function listener(spec: ParallelSpec, from: CaseClient, path: string): Listener {
+  const pending = spec.expected
+    .awaited(from.id)
+    .flatMap((output) => (output.type === 'reply' ? [from.requests.get(output.reply.xid)] : []))
+  return { requests: [...from.requests.values()], pending: pending[0], mayRead: spec.mayRead(from.id, path) }
+}
+
+const isRefusal = (output: ServiceOutput): boolean =>
+  output.type === 'connected' && output.response.timeOut <= 0
+
+function operationOf(from: CaseClient, output: ServiceOutput): string {
+  if (output.type !== 'reply') return 'the handshake'
+  const op = from.requests.get(output.reply.xid)?.op ?? 'a request'
+  return op === 'malformed' ? 'a malformed request' : op
+}
+
+function nameOf({ type }: ServiceOutput, op: string): string {
+  switch (type) {
+    case 'closed':
+      return 'the connection is closed'
+    case 'reply':
+      return `a reply to ${op}`
+    case 'connected':
+      return 'a handshake response'
+    case 'notification':
+      return 'a notification'
+  }
+}
+
+/** The same change; other fields may differ. */
+const isSameEvent = (one: ServiceOutput, other: ServiceOutput | undefined): boolean =>
+  one.type === 'notification' &&
+  other?.type === 'notification' &&
+  isSame({ ...one.notification.event, state: 0 }, { ...other.notification.event, state: 0 })

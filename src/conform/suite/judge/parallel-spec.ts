@@ -1,0 +1,259 @@
+/**
+ * Runs the spec's service in parallel to a target, with the target's zxids and session ids, to get the expected outputs. Other clients may
+ * write elsewhere in the tree, so zxids may skip but never go back.
+ */
+import {
+  type ConnectRequest,
+  type ConnectResponse,
+  ErrorCode,
+  Perms,
+  type Reply,
+  type Zxid,
+} from '../../../../spec/vocabulary/index.js'
+import { permits } from '../../../../spec/acl/acl-model.js'
+import type { AbstractService } from '../../../../spec/service/abstract-service.js'
+import type { Asked, ConnectionId, ServiceEvent } from '../../../../spec/service/service-events.js'
+import type { Service, Session } from '../../../../spec/service/service-state.js'
+import { isWriteRequest } from '../../../../spec/service/serve-requests.js'
+import type { Settings, Tree, Znode } from '../../../../spec/tree/tree-types.js'
+import { ExpectedOutputs } from '../../../compare/traces/expected-output.js'
+import { formatHex } from '../../../core/tree/zxid.js'
+import { formatEvent } from '../../../compare/traces/format-event.js'
+import type { Coverage } from '../../../compare/traces/rule-coverage.js'
+import { DeviationError } from './deviation.js'
+import { type Subtree, subtreeOf } from './read-subtree.js'
+import { UnknownTimes } from './unknown-times.js'
+
+/** The target's tree when the case begins. */
+export interface InitialState {
+  readonly settings: Settings
+  readonly zxid: Zxid
+  /** Znodes by path, including their parents. Their times are not known yet. */
+  readonly nodes: ReadonlyMap<string, Znode>
+  /** The earliest time at which they can have been created, by this machine's clock. */
+  readonly since?: number
+  /** The address that the target knows its clients by. */
+  readonly address: string
+  /** The clients are on several servers, each of which may lag behind. */
+  readonly isEnsemble?: boolean
+}
+
+/** The spec's time during a wait for the deletion of a znode, in milliseconds. The spec's clock otherwise only counts writes. */
+const reapingTime = 1000
+
+export class ParallelSpec {
+  readonly times: UnknownTimes
+  readonly expected = new ExpectedOutputs((output) => this.times.inTargetsTime(output))
+  private state: Service
+  private readonly firstTree: Tree
+  /** The last write that was answered before the requests that are under way were sent. */
+  private answered = 0n
+
+  constructor(
+    private readonly service: AbstractService,
+    private readonly initial: InitialState,
+    private readonly coverage?: Coverage,
+  ) {
+    const { settings, zxid, nodes, since, isEnsemble = false } = initial
+    this.times = new UnknownTimes(!isEnsemble, since)
+    const made = [...nodes].map(([path, node]): [string, Znode] => {
+      const time = this.times.next()
+      return [path, { ...node, ctime: time, mtime: time }]
+    })
+    this.firstTree = new Map([...service.initial(settings).tree, ...made])
+    this.state = service.initial(settings, { zxid, tree: this.firstTree, now: this.times.next() })
+  }
+
+  /** The last zxid that any client of the case has seen. */
+  get zxid(): Zxid {
+    return this.state.zxid
+  }
+
+  /**
+   * Applies a handshake with its result: the spec uses the target's session id.
+   * @param left the session's connection to another server, if it has one
+   */
+  connect(
+    connection: ConnectionId,
+    request: ConnectRequest,
+    response: ConnectResponse | undefined,
+    left?: ConnectionId,
+  ): void {
+    const { sessionId = 0n, passwd = new Uint8Array(16) } = response ?? {}
+    const { address } = this.initial
+    const { zxid } = this.state
+    if (left !== undefined) {
+      if (sessionId !== 0n) this.disconnect(left)
+      else this.changeSession(request.sessionId, { connection: null }) // SESSION-41: it is not harmed
+    }
+    this.step({
+      type: 'connect',
+      connection,
+      request,
+      address,
+      grant: { sessionId, passwd },
+      now: this.now(),
+    })
+    // No client sees the zxid of a session's creation, and a local session has none.
+    this.state = { ...this.state, zxid }
+    if (left !== undefined && sessionId === 0n) this.changeSession(request.sessionId, { connection: left })
+    this.changeSession(sessionId, { seen: request.lastZxidSeen })
+  }
+
+  disconnect(connection: ConnectionId): void {
+    if (this.state.connections.get(connection)?.life === 'open')
+      this.step({ type: 'disconnect', connection, now: this.now() })
+    this.expected.forget(connection)
+  }
+
+  /** Applies a request, with its reply if one came. */
+  request(connection: ConnectionId, xid: number, request: Asked, reply: Reply | undefined): void {
+    this.step({ type: 'request', connection, xid, request, now: this.now() })
+    const { zxid = 0n, err } = reply ?? {}
+    if (this.initial.isEnsemble === true && zxid > 0n && zxid < this.state.zxid && !isWriteRequest(request))
+      return this.serveLagging(connection, request, zxid)
+    if (zxid > 0n) this.adoptZxid(request, zxid, err)
+    this.step({ type: 'serve', connection, now: this.now() }, request.op === 'closeSession')
+  }
+
+  /** Marks the time at which requests are sent, which a `sync` among them refers to. */
+  begin(): void {
+    this.answered = this.state.zxid
+    this.times.begin()
+  }
+
+  /** Expires the session of a silent client, with the zxid of that write if it is known. */
+  expire(session: bigint, zxid: Zxid | undefined): void {
+    if (zxid !== undefined) this.adoptDeletion(zxid, 'TREE-85', 'with the session of its owner')
+    // The client has been silent for a long time.
+    this.changeSession(session, { heard: -this.state.sessions.get(session)!.timeOut })
+    this.step({ type: 'giveUp', session, now: this.now() })
+    this.step({ type: 'expire', session, now: this.now() }, true)
+  }
+
+  /** Applies the target's deletion of a znode, with the zxid of that write if it is known. */
+  reap(path: string, zxid: Zxid): void {
+    this.adoptDeletion(zxid, 'SERVICE-60', 'when it is reaped')
+    this.step({ type: 'reap', path, now: this.now() + reapingTime })
+  }
+
+  /** SERVICE-70: after a crash, the server still has everything that clients have seen, and their sessions. */
+  restart(): void {
+    const { settings, tree, zxid } = this.state
+    const now = this.now()
+    const sessions = new Map(
+      [...this.state.sessions].map(([id, each]) => [
+        id,
+        { ...each, timeOut: each.created, heard: now, connection: null },
+      ]),
+    )
+    const restarted = this.service.initial(settings, { now, tree, zxid, sessions })
+    // After the crash of one server, the others may still lag behind.
+    this.state = { ...restarted, history: this.state.history }
+    this.expected.clear()
+  }
+
+  /** The last write that a session's client was shown. */
+  seenBy(session: bigint): Zxid {
+    return this.state.sessions.get(session)?.seen ?? 0n
+  }
+
+  /** A session is neither closed nor expired. */
+  hasSession(session: bigint): boolean {
+    return this.state.sessions.has(session)
+  }
+
+  /** A znode that a session owns, if it owns any. */
+  ephemeralOf(session: bigint): string | undefined {
+    return [...this.state.tree].find(([, { ephemeralOwner }]) => ephemeralOwner === session)?.[0]
+  }
+
+  /** A znode and all below it. */
+  subtree(root: string): Subtree {
+    return subtreeOf(this.state.tree, root, this.state.settings)
+  }
+
+  /** Whether a client may read a znode, or might when it was last there. */
+  mayRead(connection: ConnectionId, path: string): boolean {
+    const { tree, history, connections, settings } = this.state
+    let node = tree.get(path)
+    for (let at = history; node === undefined && at !== null; at = at.before) node = at.tree.get(path)
+    const identities = connections.get(connection)?.identities ?? []
+    return node === undefined || permits(node.acl, Perms.READ, identities, settings)
+  }
+
+  isOpen(connection: ConnectionId): boolean {
+    return this.state.connections.get(connection)?.life === 'open'
+  }
+
+  /** SERVICE-20, SERVICE-24, SERVICE-30: a reply contains the zxid of the last write; the reply to a write, its own. */
+  private adoptZxid(request: Asked, zxid: Zxid, err: number = ErrorCode.Ok): void {
+    const isWrite = isWriteRequest(request)
+    const least = isWrite ? this.state.zxid + 1n : this.state.zxid
+    if (zxid < least)
+      throw new DeviationError(
+        isWrite ? 'SERVICE-20' : 'SERVICE-24',
+        `the reply to ${request.op} has zxid ${formatHex(zxid)}, after a reply with ${formatHex(this.state.zxid)}`,
+        [`a zxid of ${formatHex(least)} or more`],
+        isWrite
+          ? `a ${err === ErrorCode.Ok ? '' : 'failed '}write has no zxid of its own`
+          : 'a read returns older data than an earlier reply',
+      )
+    this.state = { ...this.state, zxid: isWrite ? zxid - 1n : zxid }
+  }
+
+  /** The target's own deletions are writes too. Only the parent's Stat shows their zxids (TREE-50). */
+  private adoptDeletion(pzxid: Zxid, rule: string, when: string): void {
+    if (pzxid <= this.state.zxid)
+      throw new DeviationError(
+        rule,
+        `a znode was deleted, but its parent's pzxid is ${formatHex(pzxid)}, after a reply with ${formatHex(this.state.zxid)}`,
+        [`the zxid of its deletion, ${formatHex(this.state.zxid + 1n)} or more`],
+        `deleting a znode ${when} does not update its parent's pzxid`,
+      )
+    this.state = { ...this.state, zxid: pzxid - 1n }
+  }
+
+  /** SERVICE-25: a read on a server that may lag behind, but not behind what its client has seen, nor behind a `sync`. */
+  private serveLagging(connection: ConnectionId, request: Asked, zxid: Zxid): void {
+    const isSync = request.op === 'sync'
+    const session = this.state.sessions.get(this.state.connections.get(connection)!.session)
+    const least = isSync ? this.answered : (session?.seen ?? 0n)
+    if (zxid < least)
+      throw new DeviationError(
+        isSync ? 'SERVICE-33' : 'SERVICE-24',
+        `${request.op} returns zxid ${formatHex(zxid)}, but ${isSync ? 'an earlier write has' : 'its client has already seen'} ${formatHex(least)}`,
+        [`a zxid of ${formatHex(least)} or more`],
+      )
+    const { tree } = this.state
+    const newest = this.state.zxid
+    this.state = { ...this.state, zxid, tree: this.treeAt(zxid) }
+    this.step({ type: 'serve', connection, now: this.now() })
+    this.state = { ...this.state, zxid: newest, tree }
+  }
+
+  /** The tree after the write with the given zxid. */
+  private treeAt(zxid: Zxid): Tree {
+    let commit = this.state.history
+    while (commit !== null && commit.zxid > zxid) commit = commit.before
+    return commit?.tree ?? this.firstTree
+  }
+
+  private changeSession(id: bigint, change: Partial<Session>): void {
+    const found = this.state.sessions.get(id)
+    if (found === undefined) return
+    this.state = { ...this.state, sessions: new Map(this.state.sessions).set(id, { ...found, ...change }) }
+  }
+
+  private step(event: ServiceEvent, unordered = false): void {
+    const step = this.service.step(this.state, event)
+    if (!step.ok) throw new DeviationError(step.rule, `${formatEvent(event)}: ${step.why}`)
+    this.coverage?.record(step)
+    this.state = step.state
+    this.expected.add(step.outputs, step.rules, unordered)
+  }
+
+  private now(): number {
+    return this.times.next()
+  }
+}

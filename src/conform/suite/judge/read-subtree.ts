@@ -1,0 +1,79 @@
+/** Reads all znodes below a path, from the target or from the spec. */
+import type { Bytes, Stat } from '../../../../spec/vocabulary/index.js'
+import { parentOf } from '../../../../spec/tree/paths.js'
+import { statOf } from '../../../../spec/tree/stat.js'
+import type { Settings, Tree, Znode } from '../../../../spec/tree/tree-types.js'
+import { isSame } from '../../../compare/traces/compare-outputs.js'
+import { formatValue } from '../../../compare/traces/format-event.js'
+import { DeviationError } from './deviation.js'
+import type { UnknownTimes } from './unknown-times.js'
+
+export interface ReadZnode {
+  readonly data: Bytes | null
+  readonly stat: Stat
+}
+
+/** Znodes by path. */
+export type Subtree = ReadonlyMap<string, ReadZnode>
+
+/** A znode of the spec's and all below it. */
+export function subtreeOf(tree: Tree, root: string, settings: Settings): Subtree {
+  const own = [...tree].filter(([path]) => path === root || path.startsWith(`${root}/`))
+  /** Each znode with its children: no more is in its Stat. */
+  const families = new Map(own.map(([path, node]) => [path, new Map<string, Znode>([[path, node]])]))
+  for (const [path, node] of own) families.get(parentOf(path)!)?.set(path, node)
+  return new Map(
+    own.map(([path, { data }]) => [path, { data, stat: statOf(families.get(path)!, path, settings) }]),
+  )
+}
+
+/** BROADCAST-74: all servers of an ensemble have the same tree. Throws {@link DeviationError} if they differ. */
+export function requireEqual(surveys: readonly Subtree[]): Subtree {
+  const [first = new Map<string, ReadZnode>(), ...others] = surveys
+  for (const [at, other] of others.entries()) {
+    const paths = [...new Set([...first.keys(), ...other.keys()])]
+    const differing = paths.filter((path) => !isSame(first.get(path), other.get(path)))
+    // A missing znode is reported before its parent's different Stat.
+    const path = differing.find((each) => !first.has(each) || !other.has(each)) ?? differing[0]
+    if (path === undefined) continue
+    const shown = (survey: Subtree) => (survey.has(path) ? formatValue(survey.get(path)) : 'missing')
+    const why = `after a crash ${path} is ${shown(first)} on server 1, and ${shown(other)} on server ${at + 2}`
+    throw new DeviationError('BROADCAST-74', why, ['the same on all servers'])
+  }
+  return first
+}
+
+/**
+ * Compares the target's tree with the expected one. Throws {@link DeviationError}.
+ * @param rule the violated rule if they differ
+ */
+export function compareSubtrees(rule: string, wanted: Subtree, found: Subtree, times: UnknownTimes): void {
+  for (const [path, { data, stat }] of wanted) {
+    const there = found.get(path)
+    if (there === undefined)
+      throw new DeviationError(
+        rule,
+        `${path} is missing`,
+        [formatValue({ data, stat })],
+        'a znode is missing',
+      )
+    const wrong = times.learn(stat, there.stat)
+    if (wrong !== undefined) throw new DeviationError('SERVICE-22', `${path}: ${wrong}`)
+    const due = { data, stat: times.inTargetsTime(stat) }
+    if (!isSame(due, there))
+      throw new DeviationError(
+        rule,
+        `${path} is ${formatValue(there)}`,
+        [formatValue(due)],
+        'a znode differs from what was written',
+      )
+  }
+  for (const path of found.keys())
+    if (!wanted.has(path))
+      throw new DeviationError(
+        rule,
+        `${path} exists`,
+        ['no such znode'],
+        'a znode exists that no client created',
+      )
+}

@@ -1,0 +1,98 @@
+/**
+ * Maps the spec's times to the target's. The time at which a server applied a write is unknown until a Stat contains it; from then on, all
+ * Stats must agree.
+ */
+import { isRecord } from '../../../compare/traces/differing-fields.js'
+
+/** Later than any clock. */
+const first = 1e15
+
+/**
+ * SERVICE-22: the longest difference between a server's clock and ours, in milliseconds. Real clocks differ by less; a confusion of seconds
+ * and milliseconds or of time zones causes more.
+ */
+const tolerance = 10 * 60_000
+/** How much faster or slower than ours it may have gone during a case, in milliseconds. */
+const drift = 1000
+
+export class UnknownTimes {
+  private count = 0
+  private readonly known = new Map<number, number>()
+  /** Between which two of our times a write took place, in milliseconds since 1970. */
+  private readonly places = new Map<number, { readonly from: number; readonly to: number }>()
+  /** How far the server's clock may be ahead of ours, from all its times so far. */
+  private ahead = { least: -Infinity, most: Infinity }
+
+  /**
+   * @param isOneClock all writes have their times from one server
+   * @param earliest when the first of them took place, at the earliest
+   */
+  constructor(
+    private readonly isOneClock: boolean,
+    private earliest = Date.now(),
+  ) {}
+
+  /** Later requests take place after this moment. */
+  begin(): void {
+    this.earliest = Date.now()
+  }
+
+  /** A time for the next write. */
+  next(): number {
+    const time = first + this.count++
+    this.places.set(time, { from: this.earliest, to: Date.now() })
+    return time
+  }
+
+  /** Learns the target's times that the spec didn't know yet. Returns what is wrong with one, if anything. */
+  learn(expected: unknown, actual: unknown): string | undefined {
+    if (!isRecord(expected) || !isRecord(actual)) return undefined
+    for (const [key, value] of Object.entries(expected)) {
+      const other = actual[key]
+      if (!isTime(key)) {
+        const wrong = this.learn(value, other)
+        if (wrong !== undefined) return wrong
+      } else if (
+        (value as number) >= first &&
+        !this.known.has(value as number) &&
+        typeof other === 'number'
+      ) {
+        this.known.set(value as number, other)
+        const wrong = this.judge(other, this.places.get(value as number)!)
+        if (wrong !== undefined) return `${key} ${other} ${wrong}`
+      }
+    }
+    return undefined
+  }
+
+  private judge(
+    actual: number,
+    { from, to }: { readonly from: number; readonly to: number },
+  ): string | undefined {
+    const least = actual - to
+    const most = actual - from
+    if (least > tolerance || most < -tolerance)
+      return `is ${Math.round(Math.abs(least) / 1000)} s from the suite's clock; expected milliseconds since 1970, within ${tolerance / 60_000} minutes`
+    this.ahead = { least: Math.max(this.ahead.least, least), most: Math.min(this.ahead.most, most) }
+    const leap = this.ahead.least - this.ahead.most
+    if (!this.isOneClock || leap <= drift) return undefined
+    return `does not match the time that has passed: since an earlier write the clocks have drifted ${leap} ms apart`
+  }
+
+  /** The output with the target's times, as far as they are known. */
+  inTargetsTime<T>(value: T): T {
+    if (Array.isArray(value)) return value.map((each: unknown) => this.inTargetsTime(each)) as T
+    if (!isRecord(value)) return value
+    return Object.fromEntries(
+      Object.entries(value).map(([key, each]) => [
+        key,
+        isTime(key) ? (this.known.get(each as number) ?? each) : this.inTargetsTime(each),
+      ]),
+    ) as T
+  }
+}
+
+/** The expected output as text; an unknown time may have any value. */
+export const withAnyTime = (text: string): string => text.replaceAll(/"([cm]time)":1\d{15}\b/g, '"$1":"any"')
+
+const isTime = (key: string): boolean => key === 'ctime' || key === 'mtime'

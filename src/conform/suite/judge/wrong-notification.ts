@@ -1,0 +1,65 @@
+/** Finds the rule that an unexpected or missing notification violates. */
+import type { Asked } from '../../../../spec/service/service-events.js'
+import { AddWatchMode, EventType, type Notification } from '../../../../spec/vocabulary/index.js'
+import { nameOf } from '../../../compare/traces/format-event.js'
+import type { Mistake } from './wrong-output.js'
+
+/** What is known about the notification's client. */
+export interface Listener {
+  /** All requests of the client. */
+  readonly requests: readonly Asked[]
+  /** The request with the next expected reply, if there is one. */
+  readonly pending: Asked | undefined
+  /** Whether its client may read the znode, or might before it was deleted. */
+  readonly mayRead: boolean
+}
+
+/** One that no watch is for. */
+export function unexpectedNotification({ event }: Notification, { pending, mayRead }: Listener): Mistake {
+  const name = nameOf(EventType, event.type)
+  if (!mayRead)
+    return { rule: 'WATCHER-39', cause: `${name} is sent to a client that may not read the znode` }
+  const missed = ofSetWatches(event, pending)
+  if (missed !== undefined)
+    return { rule: missed, cause: `setWatches sends ${name} for a change that its client has seen` }
+  return { rule: 'SERVICE-47', cause: `${name} is sent without a watch` }
+}
+
+/** An expected notification that doesn't come. */
+export function missingNotification(
+  { event }: Notification,
+  { requests: asked, pending }: Listener,
+): Mistake {
+  const name = nameOf(EventType, event.type)
+  const missed = ofSetWatches(event, pending)
+  if (missed !== undefined)
+    return { rule: missed, cause: `setWatches does not send ${name} for a change that its client missed` }
+  if (asked.some((each) => isAbove(each, event.path)))
+    return {
+      rule: 'WATCHER-34',
+      cause: `${name} is not sent to a client with a recursive watch on an ancestor`,
+    }
+  const rule = ofChanges.get(event.type) ?? 'SERVICE-40'
+  return { rule, cause: `${name} is not sent to a client with a watch` }
+}
+
+/** A recursive watch on an ancestor. */
+const isAbove = (asked: Asked, path: string): boolean =>
+  asked.op === 'addWatch' &&
+  asked.mode === AddWatchMode.persistentRecursive &&
+  path.startsWith(asked.path === '/' ? '/' : `${asked.path}/`)
+
+const ofChanges: ReadonlyMap<number, string> = new Map([
+  [EventType.NodeCreated, 'WATCHER-30'],
+  [EventType.NodeDataChanged, 'WATCHER-31'],
+  [EventType.NodeDeleted, 'WATCHER-32'],
+  [EventType.NodeChildrenChanged, 'WATCHER-33'],
+])
+
+/** The rule about the list that contains a path; undefined for other requests. */
+function ofSetWatches({ type, path }: Notification['event'], asked: Asked | undefined): string | undefined {
+  if (asked?.op !== 'setWatches' && asked?.op !== 'setWatches2') return undefined
+  if (type === EventType.NodeCreated) return 'WATCHER-62'
+  const isOfChildren = type === EventType.NodeChildrenChanged || !asked.dataWatches.includes(path)
+  return isOfChildren ? 'WATCHER-63' : 'WATCHER-61'
+}

@@ -1,0 +1,106 @@
+/**
+ * Names the mistake in an unexpected output: the violated rule, and a text that is the same in every case. The field that differs decides
+ * the rule.
+ */
+import type { UnreadableAnswer } from '../../../client/recorded-events.js'
+import { nothing } from '../../../base/text/changed-part.js'
+import type { DifferingField } from '../../../compare/traces/differing-fields.js'
+
+export interface Mistake {
+  readonly rule: string
+  readonly cause: string
+}
+
+/**
+ * Names the mistake in an output of the right kind with wrong fields.
+ * @param op the operation of a reply @param decided the rule that decided the spec's step
+ */
+export function wrongField(
+  type: 'connected' | 'refused' | 'notification' | 'reply',
+  op: string,
+  fields: readonly DifferingField[],
+  decided: string,
+): Mistake {
+  // An error explains the rest.
+  const wrong = fields.find(({ path }) => path === 'err') ?? fields[0]
+  const { path, found, due } = wrong ?? { path: 'something', found: '', due: '' }
+  const of = (subject: string, field = path) => phrase(subject, field.replaceAll(/\b\d+\b/g, 'N'), found, due)
+  if (type === 'connected')
+    return { rule: ofHandshake.get(path) ?? decided, cause: of('the handshake response') }
+  if (type === 'refused') return { rule: decided, cause: of('the refusal') }
+  if (type === 'notification') return { rule: decided, cause: of('a notification') }
+  if (path === 'err' && due === 'NoAuth')
+    return {
+      rule: 'ACL-50',
+      cause:
+        found === 'Ok'
+          ? 'requests succeed without the required permission'
+          : `requests without permission get ${found} instead of NoAuth`,
+    }
+  if (path === 'err') return { rule: decided, cause: `${op} returns ${found} instead of ${due}` }
+  if (path === 'xid') return { rule: decided, cause: `the reply to ${op} has a wrong xid` }
+  if (path === 'zxid') return { rule: 'SERVICE-30', cause: 'the zxid in a reply header is wrong' }
+  const field = /(?:^|\.)stat\.(\w+)$/.exec(path)?.[1]
+  if (field !== undefined) return { rule: ofStat.get(field) ?? decided, cause: of('a Stat', field) }
+  if (/(^|\.)path$/.test(path) && isNumbered(due))
+    return { rule: 'TREE-42', cause: 'a sequential znode has a wrong number' }
+  return { rule: decided, cause: of(`the reply to ${op}`) }
+}
+
+/** A reply to a later request, or to a ping, instead of the expected one. */
+export const overtaking = (op: string): Mistake => ({
+  rule: 'SERVICE-12',
+  cause: `${op} is answered before earlier requests`,
+})
+
+/** A reply that no client can read. */
+export function unreadable({ what, field, cause }: UnreadableAnswer): Mistake {
+  const inStat = /(?:^|\.)stat\.(\w+)$/.exec(field ?? '')?.[1]
+  const isShort = / bytes left$/.test(cause.message)
+  const subject = inStat === undefined ? what : 'a Stat'
+  const problem =
+    field === undefined || !isShort
+      ? `can’t be read: ${cause.message.replace(/^at byte \d+: /, '')}`
+      : `is truncated before ${inStat ?? field.replaceAll(/\b\d+\b/g, 'N')}`
+  const rule = inStat !== undefined ? 'WIRE-51' : (ofRecords.find(([is]) => is.test(what))?.[1] ?? 'WIRE-50')
+  return { rule, cause: `${subject} ${problem}` }
+}
+
+const ofRecords = [
+  [/handshake/, 'WIRE-20'],
+  [/header/, 'WIRE-30'],
+  [/notification/, 'WIRE-35'],
+  [/multi/, 'WIRE-61'],
+] as const
+
+const ofHandshake: ReadonlyMap<string, string> = new Map([
+  ['protocolVersion', 'SESSION-18'],
+  ['readOnly', 'SESSION-18'],
+  ['timeOut', 'SESSION-20'],
+  ['passwd', 'SESSION-14'],
+])
+
+/** Fields with the same meaning in all replies. The rule of the request is about the others. */
+const ofStat: ReadonlyMap<string, string> = new Map([
+  ['czxid', 'TREE-20'],
+  ['ctime', 'TREE-20'],
+  ['pzxid', 'TREE-20'],
+  ['dataLength', 'TREE-20'],
+  ['numChildren', 'TREE-20'],
+  ['cversion', 'TREE-22'],
+  ['ephemeralOwner', 'TREE-23'],
+])
+
+const isNumbered = (path: string): boolean => /\d{10}$/.test(path)
+
+/** Describes a wrong field, without its value if that is a number or a name of the case. */
+function phrase(subject: string, field: string, found: string, due: string): string {
+  if (found === nothing) return `${subject} has no ${field}`
+  if (due === nothing) return `${subject} has an unexpected ${field}`
+  const [is, instead] = [found, due].map((value) => (plain.test(value) ? value : 'a value'))
+  return is === instead
+    ? `${subject} has a wrong ${field}`
+    : `${subject} has ${field} ${is} instead of ${instead}`
+}
+
+const plain = /^(null|true|false|""|\[\])$/

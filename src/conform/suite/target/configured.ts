@@ -1,0 +1,62 @@
+/**
+ * The target's configuration, as its user states it. Without it, some mistakes look like another configuration: a server without quota
+ * checks may have them turned off.
+ */
+import { digestOf } from '../../../../spec/acl/acl-model.js'
+import type { Settings } from '../../../../spec/tree/tree-types.js'
+import type { Case } from '../case.js'
+import { featuresOf } from './features-of.js'
+
+export interface Configured {
+  /** SESSION-20: in milliseconds, as the one below. */
+  readonly minSessionTimeout?: number
+  readonly maxSessionTimeout?: number
+  /** TREE-92: whether a hard limit refuses. */
+  readonly enforceQuota?: boolean
+  /** ACL-22: the super user, as `user:digest`. */
+  readonly superDigest?: string
+  /** SERVICE-60: how often it looks for znodes to delete, in milliseconds. */
+  readonly checkInterval?: number
+  /** WIRE-18: the maximum number of connections from one address; 0: unlimited. */
+  readonly maxClientCnxns?: number
+  /** WIRE-16: the maximum length of a frame, in bytes. */
+  readonly maxBuffer?: number
+}
+
+/** The super user that cases are about, with the password that they know. */
+const superUser = 'super:secret'
+export const superDigest = digestOf(Buffer.from(superUser))
+
+/** Longest interval at which cases can wait for a server to delete containers, in milliseconds. */
+const longestInterval = 1000
+
+/** The keys of zoo.cfg for these settings. */
+export const configuredKeys: Readonly<Record<string, keyof Configured>> = {
+  minSessionTimeout: 'minSessionTimeout',
+  maxSessionTimeout: 'maxSessionTimeout',
+  enforceQuota: 'enforceQuota',
+  'DigestAuthenticationProvider.superDigest': 'superDigest',
+  'znode.container.checkIntervalMs': 'checkInterval',
+  maxClientCnxns: 'maxClientCnxns',
+  'jute.maxbuffer': 'maxBuffer',
+}
+
+/** The setting that a case needs and that is not stated; undefined if there is none. */
+export function unconfigured(
+  each: Case,
+  settings: Settings,
+  { checkInterval }: Configured,
+): string | undefined {
+  const { steps } = each
+  if (settings.reconfigEnabled === true && featuresOf(each).has('reconfig'))
+    return 'reconfigEnabled is set, and the suite changes no ensemble'
+  const needsSuperUser = steps.some(({ text }) => text.some((line) => line.includes(` ${superUser}`)))
+  if (needsSuperUser && settings.superDigest !== superDigest)
+    return `a super user is needed (use --configured DigestAuthenticationProvider.superDigest=${superDigest})`
+  const needsReaping = steps.some(({ commands }) =>
+    commands.some(({ type }) => type === 'reaping' || type === 'refilling'),
+  )
+  if (needsReaping && (checkInterval === undefined || checkInterval > longestInterval))
+    return `the server has to reap every second (use --configured znode.container.checkIntervalMs=N, at most ${longestInterval})`
+  return undefined
+}

@@ -1,0 +1,93 @@
+/** The features of a target that a case needs. */
+import { type AskedAcl, CreateMode, OpCode } from '../../../../spec/vocabulary/index.js'
+import type { Asked } from '../../../../spec/service/service-events.js'
+import type { Exchange } from '../bytes/exchange.js'
+import type { Case, CaseCommand } from '../case.js'
+import { quotas } from '../case-paths.js'
+import { parseRequest } from '../../../compare/scenario/scenario-command.js'
+import { type Feature, features } from './target.js'
+
+const byOperation = new Map<string, Feature>(
+  Object.entries(features).flatMap(([feature, operations]) =>
+    operations.split(', ').map((op): [string, Feature] => [op, feature as Feature]),
+  ),
+)
+
+const names = new Map<number, string>(Object.entries(OpCode).map(([name, code]) => [code, name]))
+
+export function featuresOf({ steps, exchange, crashes }: Case): ReadonlySet<Feature> {
+  if (exchange !== undefined) return new Set(featuresOfBytes(exchange('')))
+  const found = new Set<Feature>()
+  if (crashes !== undefined) {
+    for (const text of crashes.writes('a', 1))
+      for (const feature of featuresOfRequest(parseRequest(text))) found.add(feature)
+    // The suite reads all znodes after a crash.
+    for (const feature of ['getData', 'getChildren', 'closeSession'] as const) found.add(feature)
+  }
+  if (steps.some(({ text }) => text.some((line) => line.includes(`${quotas}/`)))) found.add('quotas')
+  for (const { commands } of steps)
+    for (const command of commands) for (const feature of featuresOfCommand(command)) found.add(feature)
+  return found
+}
+
+function featuresOfCommand(command: CaseCommand): readonly Feature[] {
+  switch (command.type) {
+    case 'request':
+      return featuresOfRequest(command.request)
+    // The suite checks whether a znode still exists.
+    case 'expire':
+    case 'reaping':
+      return ['exists']
+    case 'racing':
+      return ['setData', 'sync', 'exists']
+    case 'refilling':
+      return ['containers', 'create', 'delete']
+    default:
+      return []
+  }
+}
+
+/** Those of one request, and of its parts. */
+export function featuresOfRequest(request: Asked): readonly Feature[] {
+  if (request.op === 'malformed') return featuresOfAll([names.get(request.opcode) ?? ''])
+  const parts = request.op === 'multi' ? request.ops : []
+  const found = featuresOfAll([request.op, ...parts.map(({ op }) => op)])
+  return [...found, ...[request, ...parts].flatMap(featuresOfFields)]
+}
+
+/** Features that a request needs besides its operation. */
+function featuresOfFields(request: Exclude<Asked, { op: 'malformed' }>): readonly Feature[] {
+  const found: Feature[] = []
+  if ('watch' in request && request.watch) found.push('watches')
+  if (request.op.startsWith('setWatches') || request.op === 'addWatch') found.push('watches')
+  if (request.op === 'create' || request.op === 'create2') {
+    if ((request.flags & CreateMode.ephemeral) !== 0 && request.flags < 4) found.push('ephemerals')
+    if ((request.flags & CreateMode.persistentSequential) !== 0 && request.flags < 4) found.push('sequential')
+  }
+  if ('acl' in request && !isOpen(request.acl)) found.push('acls')
+  return found
+}
+
+function isOpen(acl: readonly AskedAcl[] | null): boolean {
+  return acl?.length === 1 && acl.every(({ id, perms }) => id.scheme === 'world' && perms === 31)
+}
+
+/** The features of the readable requests; the last ping tests the connection. */
+function featuresOfBytes({ hello = Buffer.alloc(0), sent = [], closes, type }: Exchange): readonly Feature[] {
+  const types = [...framesOf(hello).slice(1), ...sent.flatMap(framesOf)]
+    .filter((frame) => frame.length >= 8)
+    .map((frame) => frame.readInt32BE(4))
+  const operations = [...types, ...(type === undefined ? [] : [type])].map((each) => names.get(each) ?? '')
+  return featuresOfAll([...operations, ...(closes === true ? [] : ['ping'])])
+}
+
+/** The readable requests, without their lengths. */
+function framesOf(bytes: Buffer): readonly Buffer[] {
+  const length = bytes.length < 4 ? -1 : bytes.readInt32BE(0)
+  if (length < 0 || bytes.length < 4 + length) return []
+  return [bytes.subarray(4, 4 + length), ...framesOf(bytes.subarray(4 + length))]
+}
+
+function featuresOfAll(operations: readonly string[]): readonly Feature[] {
+  return operations.flatMap((op) => (op === '' ? [] : (byOperation.get(op) ?? [])))
+}

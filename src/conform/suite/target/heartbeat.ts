@@ -1,0 +1,58 @@
+/** Pings all servers of a target each second, which keeps the suite's own sessions alive and shows which servers answer. */
+import type { Request } from '../../../../spec/vocabulary/index.js'
+import type { Client } from '../../../client/recording-client.js'
+import { askWithin } from '../ask-within.js'
+import type { Feature } from './target.js'
+import { succeeds } from '../with-limit.js'
+
+/** The request that only tests whether a server answers: `ping`, if the target has it. */
+export function probeRequest(isOffered: (feature: Feature) => boolean): Request {
+  const path = '/'
+  const signs: readonly (Request & { readonly op: Feature })[] = [
+    { op: 'ping' },
+    { op: 'exists', path, watch: false },
+    { op: 'getData', path, watch: false },
+    { op: 'getChildren', path, watch: false },
+  ]
+  return signs.find(({ op }) => isOffered(op)) ?? { op: 'ping' }
+}
+
+const second = 1000
+
+export class Heartbeat {
+  probe: Request = { op: 'ping' }
+  private timer: NodeJS.Timeout | undefined
+  /** When a client was last answered, by `performance.now()`. */
+  private readonly answered = new WeakMap<Client, number>()
+  /** Some server has answered the sign. */
+  hasAnswered = false
+
+  /** @param clients the suite's own, one for each server: others may take their places */
+  constructor(
+    private readonly clients: readonly Client[],
+    private readonly patience: number,
+  ) {}
+
+  start(sign: Request): void {
+    this.probe = sign
+    this.timer = setInterval(() => {
+      for (const client of this.clients) void this.beat(client).catch(() => {})
+    }, second)
+  }
+
+  stop(): void {
+    clearInterval(this.timer)
+  }
+
+  /** Whether a server answers: within the patience, counted from when it last did. */
+  isAnswering(client: Client): Promise<boolean> {
+    const silent = performance.now() - (this.answered.get(client) ?? performance.now())
+    return succeeds(this.beat(client, Math.max(second, this.patience - silent)))
+  }
+
+  private async beat(client: Client, patience = this.patience): Promise<void> {
+    await askWithin(client, this.probe, patience)
+    this.answered.set(client, performance.now())
+    this.hasAnswered = true
+  }
+}

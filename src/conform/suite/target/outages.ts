@@ -1,0 +1,90 @@
+/**
+ * Detects that the target has ended or hangs, and restarts it for the remaining cases. To find the case that caused it, the suite repeats
+ * the running cases one at a time.
+ */
+import { NoAnswer } from '../ask-within.js'
+import { Gate } from './gate.js'
+import { UnusableTarget } from '../suite-root.js'
+import type { TargetServers } from './target-servers.js'
+
+/** The result of some work; `failure` if the target ended or hung during it. */
+export interface Finished<T> {
+  /** Undefined if it could not be done. */
+  readonly value?: T
+  /** What happened to the target, in a few words. */
+  readonly failure?: string
+  /** Others were at work, too, and might have ended it as well. */
+  readonly isShared?: boolean
+}
+
+export class Outages {
+  /** What happened to a target that doesn't serve again. */
+  lost: string | undefined
+  private readonly gate = new Gate()
+  private count = 0
+  private looking: Promise<string | undefined> | undefined
+
+  constructor(private readonly servers: TargetServers) {}
+
+  /**
+   * Runs work that may end the target, concurrently with other work. Throws {@link UnusableTarget} if it can't be done on a running target.
+   * @param isFine whether the result shows a running target, so that no check is needed
+   */
+  async run<T>(work: () => Promise<T>, isFine: (value: T) => boolean): Promise<Finished<T>> {
+    const before = this.count
+    const first = await this.gate.together(() => attempt(work))
+    if ('value' in first && isFine(first.value)) return first
+    const failure = this.count === before ? await this.check() : 'went down'
+    if (failure === undefined) return valueOf(first)
+    if (this.lost !== undefined) return { failure: this.lost, isShared: true }
+    return this.runAlone(async () => {
+      if (this.lost !== undefined) throw new UnusableTarget(this.lost)
+      return work()
+    }, isFine)
+  }
+
+  /** The same without other work at the same time. */
+  runAlone<T>(work: () => Promise<T>, isFine: (value: T) => boolean): Promise<Finished<T>> {
+    return this.gate.alone(async () => {
+      for (let times = 1; ; times++) {
+        const found = await attempt(work)
+        if ('value' in found && isFine(found.value)) return found
+        const failure = this.lost ?? (await this.check())
+        if (failure === undefined) return valueOf(found)
+        if ('value' in found) return { ...found, failure }
+        // Work that could not even begin did not end the target; earlier work did, with a delay.
+        if (this.lost !== undefined || times === mostAttempts) return { failure }
+      }
+    })
+  }
+
+  /** What has happened to the target since the last check; undefined while it answers. Afterwards it serves again or is {@link lost}. */
+  private check(): Promise<string | undefined> {
+    this.looking ??= this.servers.checkServers().then((failure) => {
+      if (failure !== undefined) this.count++
+      if (failure?.isPermanent === true) this.lost = failure.text
+      this.looking = undefined
+      return failure?.text
+    })
+    return this.looking
+  }
+}
+
+/** So often a piece of work is begun that finds the target gone. */
+const mostAttempts = 3
+
+type Attempt<T> = { readonly value: T } | { readonly error: Error }
+
+async function attempt<T>(work: () => Promise<T>): Promise<Attempt<T>> {
+  try {
+    return { value: await work() }
+  } catch (error) {
+    if (error instanceof UnusableTarget || error instanceof NoAnswer) return { error }
+    throw error
+  }
+}
+
+function valueOf<T>(found: Attempt<T>): Finished<T> {
+  if ('value' in found) return found
+  throw found.error
+}

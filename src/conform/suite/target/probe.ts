@@ -1,0 +1,125 @@
+/** Finds out which features a target has and how it is configured, as far as clients can see. */
+import { ErrorCode } from '../../../../spec/vocabulary/index.js'
+import { defaultSettings } from '../../../../spec/tree/default-settings.js'
+import { askWithin, NoAnswer } from '../ask-within.js'
+import { quotas } from '../case-paths.js'
+import type { Configured } from './configured.js'
+import { creation, UnusableTarget } from '../suite-root.js'
+import { detectBehaviour, notifiesOfUnreadable, behaviourOf } from './releases.js'
+import { connect, disconnect } from '../suite-sessions.js'
+import type { Address, Feature, Target } from './target.js'
+import type { Tried } from './try-operations.js'
+import type { VisitOptions } from '../visit-options.js'
+
+/** What is already known about a target. */
+export interface Probed {
+  readonly addresses: readonly Address[]
+  /** A znode of the suite's own. */
+  readonly root: string
+  readonly tried: Tried
+  /** The number of connections that it accepts. */
+  readonly connections: number
+  /** Time limit for answers, in milliseconds. */
+  readonly patience: number
+}
+
+export async function probe(
+  { addresses, root, tried, connections, patience }: Probed,
+  { release, configured = {} }: VisitOptions,
+): Promise<Target> {
+  const address = addresses[0]!
+  const missing = new Set(tried.missing)
+  const isMissing = (...names: Feature[]) => names.some((each) => missing.has(each) || tried.faults.has(each))
+  const whoAmI = tried.replies.get('whoAmI')?.result
+  const clientAddress =
+    whoAmI?.op === 'whoAmI'
+      ? whoAmI.clientInfo.find(({ authScheme }) => authScheme === 'ip')?.user
+      : undefined
+  if (isMissing('create') || (await hasNoQuotas(address, root, patience))) missing.add('quotas')
+  const usual = behaviourOf('3.8')
+  const [ways, timeouts, enforceQuota, unreadable] = await Promise.all([
+    release === undefined
+      ? askOrDefault(usual, () => detectBehaviour(address, root, isMissing, patience))
+      : behaviourOf(release),
+    sessionBounds(address, configured, patience),
+    configured.enforceQuota ??
+      (!isMissing('quotas') &&
+        askOrDefault(false, () => enforcesQuota(address, `${root}/limited`, patience))),
+    !isMissing('create', 'exists') &&
+      askOrDefault(false, () => notifiesOfUnreadable(address, `${root}/unreadable`, patience)),
+  ])
+  const { keepsWatchesByMode, ...later } = ways
+  const settings = {
+    ...defaultSettings,
+    extendedTypes: !missing.has('ttl'),
+    ...timeouts,
+    enforceQuota,
+    superDigest: configured.superDigest ?? null,
+    tellsUnreadable: unreadable,
+    reconfigEnabled: isReconfigEnabled(tried),
+    ...later,
+  }
+  const faulty = new Map([...tried.faults].map(([name, { deviation }]) => [name, deviation!.cause!]))
+  const known = { address, addresses, settings, keepsWatchesByMode, connections }
+  return { ...known, clientAddress: clientAddress ?? '127.0.0.1', missing, faulty }
+}
+
+/** SERVICE-36: any other answer comes from an ensemble whose members can change. */
+function isReconfigEnabled({ replies }: Tried): boolean {
+  const err = replies.get('reconfig')?.err
+  return err !== undefined && err !== ErrorCode.ReconfigDisabled
+}
+
+/** The results of some requests; if one has no reply, a case will report it. */
+async function askOrDefault<T>(usual: T, ask: () => Promise<T>): Promise<T> {
+  try {
+    return await ask()
+  } catch (error) {
+    if (error instanceof NoAnswer || error instanceof UnusableTarget) return usual
+    throw error
+  }
+}
+
+/** Quotas exist if their znodes can be created. */
+async function hasNoQuotas(address: Address, root: string, patience: number): Promise<boolean> {
+  return askOrDefault(true, async () => {
+    const client = await connect(address, undefined, patience)
+    const { err } = await askWithin(client, creation(quotas + root), patience)
+    await disconnect(client)
+    return err !== ErrorCode.Ok
+  })
+}
+
+type Bounds = Pick<Target['settings'], 'minSessionTimeout' | 'maxSessionTimeout'>
+
+/** SESSION-17: the timeouts for clients that request the shortest and the longest one. */
+async function sessionBounds(
+  address: Address,
+  { minSessionTimeout, maxSessionTimeout }: Configured,
+  patience: number,
+): Promise<Bounds> {
+  const negotiated = (timeOut: number, usual: number) =>
+    askOrDefault(usual, async () => {
+      const client = await connect(address, timeOut, patience)
+      await disconnect(client)
+      return client.response!.timeOut
+    })
+  return {
+    minSessionTimeout: minSessionTimeout ?? (await negotiated(1, defaultSettings.minSessionTimeout)),
+    maxSessionTimeout:
+      maxSessionTimeout ?? (await negotiated(0x7fff_ffff, defaultSettings.maxSessionTimeout)),
+  }
+}
+
+/** TREE-92: whether a hard limit of one znode prevents a second one. */
+async function enforcesQuota(address: Address, path: string, patience: number): Promise<boolean> {
+  const client = await connect(address, undefined, patience)
+  const make = (at: string, text?: string) => askWithin(client, creation(at, text), patience)
+  await make(path)
+  await make(quotas + path)
+  await make(`${quotas}${path}/zookeeper_limits`, 'countHardLimit=1')
+  await make(`${quotas}${path}/zookeeper_stats`)
+  const { err } = await make(`${path}/second`)
+  await disconnect(client)
+  return err === ErrorCode.QuotaExceeded
+}

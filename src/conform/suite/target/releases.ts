@@ -1,0 +1,92 @@
+/** Differences between Apache's releases that clients can see, and which variant a target follows. */
+import { ErrorCode, openAcl, Perms, type Request } from '../../../../spec/vocabulary/index.js'
+import { askWithin } from '../ask-within.js'
+import { creation } from '../suite-root.js'
+import { connect, disconnect } from '../suite-sessions.js'
+import type { Address, Feature } from './target.js'
+
+/** The release whose behaviour the target follows. */
+export type Release = '3.8' | '3.9'
+
+export const releases: readonly Release[] = ['3.8', '3.9']
+
+export interface Behaviour {
+  /** WATCHER-92: notifications contain the write's zxid. */
+  readonly tellsZxid: boolean
+  /** WATCHER-90: a watch of each mode on a path. */
+  readonly keepsWatchesByMode: boolean
+  /** TREE-72: `exists` needs READ. */
+  readonly existsNeedsRead: boolean
+  /** TREE-82: a `create2` in a multi answers the Stat. */
+  readonly multiKeepsTypes: boolean
+  /** ACL-43: an `ip` entry may have an IPv6 address. */
+  readonly takesIpv6: boolean
+}
+
+/** Those of a release's last patch. */
+export function behaviourOf(release: Release): Behaviour {
+  const isLater = release === '3.9'
+  return {
+    tellsZxid: isLater,
+    keepsWatchesByMode: isLater,
+    existsNeedsRead: true,
+    multiKeepsTypes: isLater,
+    takesIpv6: isLater,
+  }
+}
+
+const data = new Uint8Array()
+
+const hidden = [{ perms: Perms.ALL & ~Perms.READ, id: { scheme: 'world', id: 'anyone' } }]
+
+/**
+ * Finds the target's variants. Throws `NoAnswer` if an available operation has no reply.
+ * @param root a znode of the suite's own @param lacks whether the target lacks one of some features
+ */
+export async function detectBehaviour(
+  address: Address,
+  root: string,
+  isMissing: (...features: Feature[]) => boolean,
+  patience: number,
+): Promise<Behaviour> {
+  const usual = behaviourOf('3.8')
+  if (isMissing('create', 'setData', 'getData')) return usual
+  const client = await connect(address, undefined, patience)
+  const ask = (request: Request) => askWithin(client, request, patience)
+  const path = `${root}/release`
+  await ask(creation(path))
+  if (!isMissing('persistentWatches')) await ask({ op: 'addWatch', path, mode: 0 })
+  await ask({ op: 'getData', path, watch: true })
+  for (let times = 0; times < 2; times++) await ask({ op: 'setData', path, data, version: -1 })
+  await ask(creation(`${path}/hidden`, '', hidden))
+  const existsNeedsRead = isMissing('exists')
+    ? usual.existsNeedsRead
+    : (await ask({ op: 'exists', path: `${path}/hidden`, watch: false })).err === ErrorCode.NoAuth
+  const part = { op: 'create2', path: `${path}/part`, data, acl: openAcl, flags: 0 } as const
+  const { result } = isMissing('multi', 'create2') ? {} : await ask({ op: 'multi', ops: [part] })
+  const local = [{ perms: Perms.ALL, id: { scheme: 'ip', id: '::1' } }]
+  const { err: refusal } = await ask(creation(`${path}/local`, '', local))
+  await disconnect(client)
+  const changes = client.heard('notification').filter(({ notification: { event } }) => event.path === path)
+  return {
+    tellsZxid: changes.some(({ notification }) => notification.zxid !== -1n),
+    // If the read has replaced the persistent watch, the second change triggers none.
+    keepsWatchesByMode: changes.filter(({ notification: { event } }) => event.type === 3).length > 1,
+    existsNeedsRead,
+    multiKeepsTypes: result?.op === 'multi' && result.results[0]?.op === 'create2',
+    takesIpv6: refusal === ErrorCode.Ok,
+  }
+}
+
+/** WATCHER-39: whether a client gets notifications of a znode that nobody may read. */
+export async function notifiesOfUnreadable(
+  address: Address,
+  path: string,
+  patience: number,
+): Promise<boolean> {
+  const client = await connect(address, undefined, patience)
+  await askWithin(client, { op: 'exists', path, watch: true }, patience)
+  await askWithin(client, creation(path, '', hidden), patience)
+  await disconnect(client)
+  return client.heard('notification').length > 0
+}

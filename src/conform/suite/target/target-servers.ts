@@ -1,0 +1,182 @@
+/**
+ * Stops and starts the target's servers during cases, and tracks which of them run. Servers are numbered from 1, in the order of the
+ * addresses.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Client } from '../../../client/recording-client.js'
+import { DeviationError } from '../judge/deviation.js'
+import type { SuiteRoot } from '../suite-root.js'
+import type { Heartbeat } from './heartbeat.js'
+import type { ServerAction, ServerControl } from './server-control.js'
+import type { SessionIds } from '../judge/session-ids.js'
+import { connect, disconnect, connectWhenReady, startLimit } from '../suite-sessions.js'
+import type { Address } from './target.js'
+import { succeeds } from '../with-limit.js'
+
+/** What happened to a server that doesn't answer. */
+export interface Failure {
+  /** In words, such as "went down". */
+  readonly text: string
+  /** It does not serve again. */
+  readonly isPermanent: boolean
+}
+
+/** Time until the end of a process is noticed, in milliseconds. */
+const exitTime = 200
+
+export class TargetServers {
+  private readonly down = new Set<number>()
+  private readonly paused = new Set<number>()
+  private readonly connections: Map<number, Client>
+
+  /** @param clients the suite's own, one for each server; from now on one for each that runs */
+  constructor(
+    private readonly addresses: readonly Address[],
+    private readonly control: ServerControl | undefined,
+    private readonly clients: Client[],
+    private readonly suiteRoot: SuiteRoot,
+    private readonly heartbeat: Heartbeat,
+    /** Time limit for answers, in milliseconds. */
+    private readonly patience: number,
+    private readonly sessionIds: SessionIds,
+  ) {
+    this.connections = new Map(clients.map((client, at) => [at + 1, client]))
+  }
+
+  get all(): readonly number[] {
+    return this.addresses.map((_, at) => at + 1)
+  }
+
+  /** More than half of them run: a quorum, whatever their configuration. */
+  get areServing(): boolean {
+    return 2 * (this.addresses.length - this.down.size) > this.addresses.length
+  }
+
+  /** The suite's own client on a server that runs. */
+  clientOn(server: number): Client | undefined {
+    return this.connections.get(server)
+  }
+
+  /**
+   * Afterwards the running servers serve, if they are a quorum. Throws {@link DeviationError} if they don't within a long time, although
+   * they have their data.
+   */
+  async apply(action: ServerAction, servers: readonly number[]): Promise<void> {
+    const concerned = servers.filter((each) => (action === 'start') === this.down.has(each))
+    await Promise.all(concerned.map((each) => this.control![action]!(each)))
+    const changed = action === 'kill' || action === 'start' ? this.down : this.paused
+    for (const each of concerned)
+      if (action === 'kill' || action === 'pause') changed.add(each)
+      else changed.delete(each)
+    // The remaining servers elect a leader, which may close every connection.
+    if (action === 'kill') this.dropClients()
+    if (changed !== this.down || !this.areServing) return
+    await this.connectAll().catch((error: Error) => {
+      if (error instanceof DeviationError) throw error
+      const rule = this.addresses.length > 1 ? 'BROADCAST-85' : 'SERVICE-70'
+      throw new DeviationError(rule, `after a crash ${error.message}`)
+    })
+    await this.suiteRoot.ensureRoot()
+  }
+
+  /**
+   * Checks that all running servers answer. If one doesn't, restarts it if possible, or waits until its user does. Undefined if all answer.
+   */
+  async checkServers(): Promise<Failure | undefined> {
+    const running = this.all.filter((each) => !this.down.has(each) && !this.paused.has(each))
+    const isThere = await Promise.all(
+      running.map(async (each) => {
+        const client = this.connections.get(each)
+        if (client === undefined) return false
+        return this.heartbeat.hasAnswered ? this.heartbeat.isAnswering(client) : this.createsSessions(each)
+      }),
+    )
+    const gone = running.filter((_, at) => !isThere[at])
+    if (gone.length === 0) return undefined
+    const failures = await Promise.all(gone.map((each) => this.reconnect(each)))
+    const worst = failures.find((failure) => failure.isPermanent)
+    if (worst !== undefined) return worst
+    this.clients.splice(0, this.clients.length, ...running.map((each) => this.connections.get(each)!))
+    if (this.suiteRoot.offers('create')) await this.suiteRoot.ensureRoot()
+    return failures.at(0)
+  }
+
+  /** A server that has only answered handshakes so far is not tested further. */
+  private createsSessions(server: number): Promise<boolean> {
+    const limit = Math.max(1000, this.patience / 2)
+    return succeeds(connect(this.addresses[server - 1]!, undefined, limit).then(disconnect))
+  }
+
+  /** The suite has a session again on a server that did not answer, if it serves again. */
+  private async reconnect(server: number): Promise<Failure> {
+    const old = this.connections.get(server)
+    const isSilent = old?.isClosed === false
+    old?.destroy()
+    const join = async (limit?: number) => this.connections.set(server, await this.sessionOn(server, limit))
+    // A process that ends closes its connections first.
+    if (!isSilent) await sleep(exitTime)
+    const isKnownToRun = this.control?.hasEnded?.(server) === false
+    const says = isSilent ? 'stopped responding' : 'went down'
+    try {
+      await join(this.control === undefined || isKnownToRun ? this.patience : this.patience / 5)
+      if (isSilent) return { text: says, isPermanent: false }
+      return { text: `closed all connections${isKnownToRun ? '' : ', or went down'}`, isPermanent: false }
+    } catch {
+      if (this.control === undefined) return { text: says, isPermanent: true }
+    }
+    try {
+      await this.control.kill(server).catch(() => {}) // it may be gone
+      await this.control.start(server)
+      await join()
+      return { text: says, isPermanent: false }
+    } catch (error) {
+      // The cause may be in the server's data and end it at each start.
+      const isNew = this.all.length === 1 && (await this.restartWithoutData(() => join()))
+      if (isNew) return { text: `${says}, and restarts only without its data`, isPermanent: false }
+      return { text: `${says}, and does not restart (${(error as Error).message})`, isPermanent: true }
+    }
+  }
+
+  /** Whether the suite's own server runs, on no data. */
+  private async restartWithoutData(join: () => Promise<unknown>): Promise<boolean> {
+    if (this.control?.renew === undefined) return false
+    this.sessionIds.clear()
+    return succeeds(this.control.renew().then(join))
+  }
+
+  /** All of them run again, whatever a case has left. */
+  async restore(): Promise<void> {
+    if (this.paused.size > 0) await this.apply('resume', [...this.paused])
+    if (this.down.size > 0) await this.apply('start', [...this.down])
+  }
+
+  /** All of them run, on no data. */
+  async renew(): Promise<void> {
+    await this.control!.renew!()
+    this.sessionIds.clear()
+    this.down.clear()
+    this.paused.clear()
+    this.dropClients()
+    await this.connectAll()
+    await this.suiteRoot.ensureRoot()
+  }
+
+  /** Opens a session on each running server, which needs a quorum. */
+  private async connectAll(): Promise<void> {
+    const missing = this.all.filter((each) => !this.down.has(each) && !this.connections.has(each))
+    const opened = await Promise.all(missing.map(async (each) => [each, await this.sessionOn(each)] as const))
+    for (const [server, client] of opened) this.connections.set(server, client)
+    this.clients.splice(0, this.clients.length, ...this.connections.values())
+    for (const [, { sessionId }] of opened) this.sessionIds.add(sessionId)
+  }
+
+  private sessionOn(server: number, limit = startLimit * this.patience): Promise<Client> {
+    const hasEnded = () => this.control?.hasEnded?.(server) ?? false
+    return connectWhenReady(this.addresses[server - 1]!, { hasEnded, patience: this.patience, limit })
+  }
+
+  private dropClients(): void {
+    for (const client of this.connections.values()) client.destroy()
+    this.connections.clear()
+  }
+}

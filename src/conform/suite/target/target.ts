@@ -1,0 +1,73 @@
+/** The server under test: its addresses, features and configuration. */
+import type { Client } from '../../../client/recording-client.js'
+import { openClient } from '../../../client/io/client-socket.js'
+import type { Settings } from '../../../../spec/tree/tree-types.js'
+
+export interface Address {
+  readonly host: string
+  readonly port: number
+}
+
+/** The optional features of a target by their names in `--without`, with their operations. Some are no operations, but uses of them. */
+export const features = {
+  create: 'create',
+  delete: 'delete',
+  exists: 'exists',
+  getData: 'getData',
+  setData: 'setData',
+  getChildren: 'getChildren',
+  ping: 'ping',
+  closeSession: 'closeSession',
+  getChildren2: 'getChildren2',
+  sync: 'sync',
+  getACL: 'getACL',
+  setACL: 'setACL',
+  auth: 'auth',
+  multi: 'multi, check',
+  setWatches: 'setWatches',
+  create2: 'create2',
+  sasl: 'sasl',
+  reconfig: 'reconfig',
+  containers: 'createContainer, deleteContainer',
+  ttl: 'createTTL',
+  persistentWatches: 'addWatch, setWatches2',
+  removeWatches: 'checkWatches, removeWatches',
+  multiRead: 'multiRead',
+  getEphemerals: 'getEphemerals',
+  getAllChildrenNumber: 'getAllChildrenNumber',
+  whoAmI: 'whoAmI',
+  watches: '',
+  ephemerals: '',
+  sequential: '',
+  acls: '',
+  quotas: '',
+} as const
+
+export type Feature = keyof typeof features
+
+export interface Target {
+  /** The address; for an ensemble, that of its first server. */
+  readonly address: Address
+  /** The addresses of all its servers. */
+  readonly addresses: readonly Address[]
+  /** Its configuration, as far as clients can see it. */
+  readonly settings: Settings
+  /** It handles watches like Apache's releases since 3.9.0 (WATCHER-90). */
+  readonly keepsWatchesByMode: boolean
+  /** The address that it knows this machine by. */
+  readonly clientAddress: string
+  readonly missing: ReadonlySet<Feature>
+  /** Operations that are missing or faulty. */
+  readonly faulty: ReadonlyMap<Feature, string>
+  /** How many connections it accepts from this machine, as far as the suite has tried. */
+  readonly connections: number
+}
+
+export function openTo({ host, port }: Address): Promise<Client> {
+  return openClient({ host, port })
+}
+
+/** The address as on a command line. */
+export function nameOf(addresses: readonly Address[]): string {
+  return addresses.map(({ host, port }) => `${host}:${port}`).join(',')
+}

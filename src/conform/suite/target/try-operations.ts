@@ -1,0 +1,185 @@
+/**
+ * Tries each operation once before the cases, on a connection of its own. An operation that is missing or has an unreadable reply is
+ * reported once, and cases that need it are skipped.
+ */
+import { ErrorCode, openAcl, type Reply, type Request } from '../../../../spec/vocabulary/index.js'
+import { formatError } from '../../../compare/traces/format-event.js'
+import { askWithin, failing, missingOperation, NoAnswer, noAnswerOf } from '../ask-within.js'
+import { headingOf } from '../played-cases.js'
+import { purpose, UnusableTarget } from '../suite-root.js'
+import type { Outages } from './outages.js'
+import type { Result } from '../result.js'
+import { connect, disconnect } from '../suite-sessions.js'
+import { type Address, type Feature, features } from './target.js'
+import { withLimit } from '../with-limit.js'
+
+const data = new Uint8Array()
+const watches = { relativeZxid: 0n, dataWatches: [], existWatches: [], childWatches: [] }
+
+/** No server accepts these as addresses of an ensemble's members. */
+const members = { joiningServers: null, leavingServers: null, newMembers: 'x' }
+
+/**
+ * The request that tests whether a feature exists. It changes nothing outside the suite's znode.
+ * @param path a znode of the suite's own
+ */
+const questions: Partial<Record<Feature, (path: string) => Request>> = {
+  ping: () => ({ op: 'ping' }),
+  exists: (path) => ({ op: 'exists', path, watch: false }),
+  getData: (path) => ({ op: 'getData', path, watch: false }),
+  // The znode keeps its data, by which a later run recognizes what a killed one has left.
+  setData: (path) => ({ op: 'setData', path, data: purpose, version: -1 }),
+  getChildren: (path) => ({ op: 'getChildren', path, watch: false }),
+  getChildren2: (path) => ({ op: 'getChildren2', path, watch: false }),
+  delete: (path) => ({ op: 'delete', path: `${path}/none`, version: -1 }),
+  sync: (path) => ({ op: 'sync', path }),
+  getACL: (path) => ({ op: 'getACL', path }),
+  setACL: (path) => ({ op: 'setACL', path, acl: openAcl, version: -1 }),
+  auth: () => ({ op: 'auth', authType: 0, scheme: 'digest', auth: Buffer.from('zoospec:conform') }),
+  multi: (path) => ({
+    op: 'multi',
+    ops: [{ op: 'create', path: `${path}/multi`, data, acl: openAcl, flags: 0 }],
+  }),
+  setWatches: () => ({ op: 'setWatches', ...watches }),
+  closeSession: () => ({ op: 'closeSession' }),
+  create2: (path) => ({ op: 'create2', path: `${path}/create2`, data, acl: openAcl, flags: 0 }),
+  sasl: () => ({ op: 'sasl', token: Buffer.from('token') }),
+  reconfig: () => ({ op: 'reconfig', ...members, curConfigId: -1n }),
+  containers: (path) => ({ op: 'createContainer', path: `${path}/container`, data, acl: openAcl, flags: 4 }),
+  ttl: (path) => ({ op: 'createTTL', path: `${path}/ttl`, data, acl: openAcl, flags: 5, ttl: 3_600_000n }),
+  persistentWatches: (path) => ({ op: 'addWatch', path, mode: 0 }),
+  removeWatches: (path) => ({ op: 'removeWatches', path, type: 3 }),
+  multiRead: (path) => ({ op: 'multiRead', ops: [{ op: 'getData', path, watch: false }] }),
+  getEphemerals: (prefixPath) => ({ op: 'getEphemerals', prefixPath }),
+  getAllChildrenNumber: (path) => ({ op: 'getAllChildrenNumber', path }),
+  whoAmI: () => ({ op: 'whoAmI' }),
+}
+
+/** Features of all servers since ZooKeeper 3.4, whose absence is an error. Others are optional. */
+const expected: readonly Feature[] = [
+  ...(['create', 'delete', 'exists', 'getData', 'setData', 'getChildren', 'ping', 'closeSession'] as const),
+  ...(['getChildren2', 'sync', 'getACL', 'setACL', 'auth', 'multi', 'setWatches'] as const),
+]
+
+/** Features that the suite itself needs, or by which it recognizes variants. */
+const own: readonly Feature[] = [
+  ...(['ping', 'exists', 'getData', 'getChildren', 'delete'] as const),
+  ...(['ttl', 'persistentWatches', 'whoAmI'] as const),
+]
+
+export interface Tried {
+  /** Optional features that the target lacks. */
+  readonly missing: ReadonlySet<Feature>
+  /** Required features that are missing, and others that are faulty. */
+  readonly faults: ReadonlyMap<Feature, Result>
+  readonly replies: ReadonlyMap<Feature, Reply>
+}
+
+export interface TryOptions {
+  readonly address: Address
+  /** The suite's znode. */
+  readonly root: string
+  /** Known errors of `create`. */
+  readonly creation: NoAnswer | undefined
+  readonly without: readonly Feature[]
+  /** The features that the chosen cases need; all by default. */
+  readonly needed: ReadonlySet<Feature> | undefined
+  /** Time limit for answers, in milliseconds. */
+  readonly patience: number
+}
+
+export async function tryOperations(outages: Outages, options: TryOptions): Promise<Tried> {
+  const { needed, root, without, creation } = options
+  const missing = new Set(without)
+  const failures = new Map<Feature, NoAnswer>()
+  const replies = new Map<Feature, Reply>()
+  if (creation !== undefined && !missing.has('create')) failures.set('create', creation)
+  const isFine = (tried: Reply | NoAnswer) => !(tried instanceof NoAnswer)
+  const attempt = async (feature: Feature, finish: () => void): Promise<void> => {
+    const request = questions[feature]!(root)
+    const { value, failure } = await outages.run(
+      () => askOnNewConnection(options, request).finally(finish),
+      isFine,
+    )
+    const found = failure === undefined ? value! : endedBy(request.op, failure)
+    const wrong = wrongOf(found, request.op, expected.includes(feature))
+    if (wrong !== undefined) failures.set(feature, wrong)
+    else if (found instanceof NoAnswer || isUnknown(found) || isByMechanism(feature, found))
+      missing.add(feature)
+    else replies.set(feature, found)
+  }
+  const trying: Promise<void>[] = []
+  for (const feature of Object.keys(questions) as Feature[]) {
+    if (missing.has(feature) || !(own.includes(feature) || (needed?.has(feature) ?? true))) continue
+    // One after the other, so that the one that ended the server is known. Only a slow one doesn't delay the next.
+    const isHeard = new Promise<true>((resolve) => trying.push(attempt(feature, () => resolve(true))))
+    if ((await withLimit(isHeard, options.patience / 25)) === true) await trying.at(-1)
+    if (outages.lost !== undefined) break
+  }
+  await Promise.all(trying)
+  // A server that has ended can't answer; that is no fault of the next operation.
+  if (outages.lost !== undefined)
+    for (const feature of [...failures.keys()].slice(1)) failures.delete(feature)
+  return { missing, faults: faultsOf(failures, replies.size === 0), replies }
+}
+
+/** Cases with `sasl` are for servers without a mechanism: the others want credentials. */
+const isByMechanism = (feature: Feature, { err, result }: Reply): boolean =>
+  feature === 'sasl' && (err !== ErrorCode.Ok || (result?.op === 'sasl' && result.token !== null))
+
+const endedBy = (op: string, failure: string): NoAnswer =>
+  new NoAnswer('WIRE-44', `${op}: the server ${failure}`, {
+    cause: `the server ${failure} while ${op} was tried alone`,
+  })
+
+/** What is wrong with an operation's result; undefined if it is correct, or the operation is optional and missing. */
+function wrongOf(found: Reply | NoAnswer, op: string, isExpected: boolean): NoAnswer | undefined {
+  if (found instanceof NoAnswer) return isExpected || found.rule !== 'SERVICE-12' ? found : undefined
+  if (!isExpected || found.err === (op === 'delete' ? ErrorCode.NoNode : ErrorCode.Ok)) return undefined
+  return found.err === ErrorCode.Unimplemented ? missingOperation(op) : failing(op, formatError(found.err))
+}
+
+/** Some servers have a general error for operations that they don't know. */
+const isUnknown = ({ err }: Reply): boolean => err === ErrorCode.Unimplemented || err === ErrorCode.APIError
+
+/** @param isMute nothing that was tried is answered */
+function faultsOf(failures: ReadonlyMap<Feature, NoAnswer>, isMute: boolean): ReadonlyMap<Feature, Result> {
+  const causeOf = ({ problem, cause, message }: NoAnswer): string => {
+    if (problem === undefined) return cause ?? message
+    const alike = [...failures].filter(([, each]) => each.problem === problem)
+    if (isMute && alike.length === failures.size) return `${problem} anything but the handshake`
+    return `${problem} ${alike.map(([feature]) => feature).join(', ')}`
+  }
+  return new Map(
+    [...failures].map(([feature, failure]) => [feature, faultOf(feature, failure, causeOf(failure))]),
+  )
+}
+
+async function askOnNewConnection(
+  { address, patience }: TryOptions,
+  request: Request,
+): Promise<Reply | NoAnswer> {
+  const client = await connect(address, undefined, patience).catch(refusalOf)
+  if (client instanceof NoAnswer) return client
+  try {
+    return await askWithin(client, request, patience).catch(noAnswerOf)
+  } finally {
+    if (request.op === 'closeSession') client.destroy()
+    else await disconnect(client)
+  }
+}
+
+function refusalOf(error: unknown): NoAnswer {
+  if (error instanceof UnusableTarget) return new NoAnswer('SERVICE-10', error.message)
+  throw error
+}
+
+/** A faulty operation as the result of a case. */
+function faultOf(feature: Feature, { rule, message }: NoAnswer, cause: string): Result {
+  const [op = ''] = features[feature].split(', ')
+  const file = 'src/conform/suite/target/try-operations.ts'
+  const of = headingOf({ name: `${rule}: ${op} is answered`, rules: [rule], file })
+  const allowed = [`a reply (--without ${feature} skips the cases that need it)`]
+  const deviation = { rule, why: message, allowed, line: undefined, cause }
+  return { case: of, outcome: 'broken', deviation, transcript: [`> a: ${op}`], decided: [], seconds: 0 }
+}

@@ -1,0 +1,111 @@
+/** The authentication schemes (ACL-11): the form of their ids, and when a client's id matches an ACL's. */
+import type { Id } from '../../../spec/vocabulary/index.js'
+import { isDistinguishedName } from './distinguished-name.js'
+
+/** A scheme that ACLs may name. `world` and `auth` are not among them, because no client has such an id. */
+export interface Scheme {
+  /** Whether an id is valid in an ACL. */
+  isValid(id: string): boolean
+  /** Whether a client with this id is one that the ACL's id means. */
+  matches(clientId: string, aclId: string): boolean
+  /** Whether such an id authenticates a client, so that `auth` includes it. */
+  readonly authenticated: boolean
+  /** The part of an id that names a user. */
+  userOf(id: string): string
+}
+
+/** `user:base64(sha1(user:password))`. */
+const digest: Scheme = {
+  isValid: (id) => {
+    // As Java splits: empty parts at the end are dropped.
+    const parts = id.split(':')
+    while (parts.length > 0 && parts.at(-1) === '') parts.pop()
+    return parts.length === 2
+  },
+  matches: (clientId, aclId) => clientId === aclId,
+  authenticated: true,
+  userOf: (id) => id.split(':')[0] ?? id,
+}
+
+/** An IPv4 address, or a block of them: `10.0.0.0/8`. */
+const ip: Scheme = {
+  isValid: (id) => parseBlock(id) !== undefined,
+  matches: (clientId, aclId) => {
+    const block = parseBlock(aclId)
+    const address = parseAddress(clientId)
+    if (block === undefined || address === undefined) return false
+    // ACL-24
+    return block.bits === 0 || (address ^ block.address) >>> (32 - block.bits) === 0
+  },
+  authenticated: false,
+  userOf: (id) => id,
+}
+
+/** A user that SASL proves: a name, or the principal of Kerberos. `anyUser`: an entry with this id is for every one of them. */
+const sasl = (anyUser: string | null): Scheme => ({
+  isValid: (id) => !id.includes('@') || /^[^/@]*(\/[^/@]*)?@[^/@]*$/.test(id), // ACL-46
+  matches: (clientId, aclId) => clientId === aclId || clientId === 'super' || aclId === anyUser, // ACL-24
+  authenticated: true,
+  userOf: (id) => id,
+})
+
+/** The subject of a certificate (TLS-30). */
+const x509: Scheme = {
+  isValid: isDistinguishedName, // ACL-47
+  matches: (clientId, aclId) => clientId === aclId,
+  authenticated: true,
+  userOf: (id) => id,
+}
+
+function parseAddress(text: string): number | undefined {
+  const parts = text.split('.')
+  if (parts.length !== 4) return undefined
+  let address = 0
+  for (const part of parts) {
+    const value = numberIn(part, 255)
+    if (value === undefined) return undefined
+    address = (address << 8) | value
+  }
+  return address
+}
+
+function parseBlock(text: string): { address: number; bits: number } | undefined {
+  const [before = '', ...after] = text.split('/')
+  const address = parseAddress(before)
+  if (address === undefined) return undefined
+  if (after.length === 0) return { address, bits: 32 }
+  const bits = numberIn(after.join('/'), 32)
+  return bits === undefined ? undefined : { address, bits }
+}
+
+/** ACL-43: a number as Java reads it, with any leading zeros, and a sign. */
+function numberIn(text: string, most: number): number | undefined {
+  const value = /^[+-]?\d+$/.test(text) ? Number(text) : -1
+  return value >= 0 && value <= most ? value : undefined
+}
+
+/** The schemes that a server offers besides `ip`. */
+export interface SchemeOptions {
+  readonly x509: boolean
+  /** Whether `digest` is disabled. */
+  readonly lacksDigest?: boolean
+  /** Offers `sasl`. `anyUser`: the value of `letAnySaslUserDoX`. */
+  readonly sasl?: { readonly anyUser: string | null } | undefined
+}
+
+/** The schemes of a server, by name. */
+export function schemesOf(options: SchemeOptions): ReadonlyMap<string, Scheme> {
+  const schemes = new Map<string, Scheme>([['ip', ip]])
+  if (options.lacksDigest !== true) schemes.set('digest', digest)
+  if (options.sasl !== undefined) schemes.set('sasl', sasl(options.sasl.anyUser))
+  if (options.x509) schemes.set('x509', x509)
+  return schemes
+}
+
+/** SERVICE-38: the result of `whoAmI`: each identity with the part that names a user. */
+export function clientInfoOf(identities: readonly Id[], schemes: ReadonlyMap<string, Scheme>) {
+  return identities.map(({ scheme, id }) => ({
+    authScheme: scheme,
+    user: schemes.get(scheme)?.userOf(id) ?? id,
+  }))
+}

@@ -1,0 +1,61 @@
+/** Which learners a leader accepts (BROADCAST-27, BROADCAST-68), and why it drops one (BROADCAST-62, BROADCAST-67). */
+import type { LearnerMessage } from '../wire/peer/quorum-message.js'
+import { type LearnerHandler, protocolVersion, stages } from './learner-handler.js'
+import type { On } from './leader-event.js'
+import type { LeaderOptions } from './hosted/leader-host.js'
+import { formatHex, lastEpoch } from '../tree/zxid.js'
+
+export type Info = Extract<LearnerMessage, { readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO' }>
+
+/** Why a learner is refused; undefined where it is not. */
+export function refusalOf(
+  info: Info,
+  { sid, configVersion = 0n }: Pick<LeaderOptions, 'sid' | 'configVersion'>,
+): string | undefined {
+  if (info.protocolVersion < protocolVersion)
+    return `server ${info.sid} speaks protocol version 0x${info.protocolVersion.toString(16)}; this leader speaks 0x10000 (ZooKeeper 3.4 and later)`
+  if (info.sid === sid) return `a learner has this leader's myid, ${sid}: each server needs its own`
+  if (info.configVersion > configVersion)
+    return `server ${info.sid} has configuration ${info.configVersion.toString(16)}, later than this leader's ${configVersion.toString(16)}`
+  // BROADCAST-20: -1 is Apache's where it has lost its disk.
+  if (info.acceptedEpoch < -1 || info.acceptedEpoch >= lastEpoch)
+    return `server ${info.sid} accepted epoch ${info.acceptedEpoch}: must be -1 to ${lastEpoch - 1}`
+  return undefined
+}
+
+/** Why a learner is refused that is ahead (BROADCAST-27). */
+export function aheadText(
+  sid: bigint,
+  { currentEpoch, lastZxid }: Extract<LearnerMessage, { readonly type: 'ACKEPOCH' }>,
+  own: Pick<LeaderOptions, 'currentEpoch' | 'lastZxid'>,
+): string {
+  return (
+    `server ${sid} is ahead (epoch ${currentEpoch}, ${formatHex(lastZxid)}) of this leader ` +
+    `(epoch ${own.currentEpoch}, ${formatHex(own.lastZxid)})`
+  )
+}
+
+/** Why a learner is dropped that sent a message out of turn (BROADCAST-67). */
+export function unexpectedText({ sid, stageName }: LearnerHandler, message: LearnerMessage): string {
+  const zxid = message.type === 'ACK' ? ` ${formatHex(message.zxid)}` : ''
+  return `unexpected ${message.type}${zxid} from server ${sid} in state ${stageName}`
+}
+
+/** Why a learner is dropped that owes an answer (BROADCAST-62); undefined while it has time. @param now in half ticks */
+export function silenceText(
+  { sid, stage, stageName, owesAnswer, heardAt }: LearnerHandler,
+  now: number,
+  { initLimit, syncLimit }: Pick<LeaderOptions, 'initLimit' | 'syncLimit'>,
+): string | undefined {
+  const ticks = stage === stages.uptodate ? syncLimit : initLimit
+  if (!owesAnswer || now - heardAt <= 2 * ticks) return undefined
+  return `no message from server ${sid} for ${ticks} ticks in state ${stageName}`
+}
+
+/**
+ * The voter whose acceptance of the epoch counts. One that had accepted the epoch before doesn't count again, nor does
+ * one that may have lost its disk (BROADCAST-25).
+ */
+export function acceptedBy({ learner, message }: On<'ACKEPOCH'>): bigint | undefined {
+  return message.currentEpoch === -1 || message.lastZxid === -1n ? undefined : learner.voter
+}

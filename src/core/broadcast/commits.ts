@@ -1,0 +1,124 @@
+/** A leader's transactions, from their zxid to their commit (BROADCAST-51 to 54), reconfigurations among them (RECONFIGURATION-20 to 31). */
+import type { Zxid } from '../../../spec/vocabulary/index.js'
+import type { Transaction } from '../tree/txn.js'
+import { formatHex } from '../tree/zxid.js'
+import type { LeaderMessage } from '../wire/peer/quorum-message.js'
+import { Fifo } from '../../base/collections/fifo.js'
+import type { LeaderEffect } from './leader-effects.js'
+import type { LeaderOptions, LeaderQueries } from './hosted/leader-host.js'
+import type { LearnerHandler } from './learner-handler.js'
+import type { Learners } from './learners.js'
+import { Proposals } from './proposals.js'
+import { configurationOf } from './reconfigured.js'
+
+export class Commits {
+  readonly proposals: Proposals
+  /** Requests of `sync` that wait until a zxid is committed (BROADCAST-59). */
+  readonly syncs = new Fifo<{ readonly zxid: Zxid; readonly learner: number | undefined }>()
+  /** The last transaction that was applied. */
+  lastProcessed: Zxid
+  /** The zxid of the pending reconfiguration: there is one at most. */
+  pendingReconfiguration: Zxid | undefined
+  /** RECONFIGURATION-31: this server has named another leader, and commits nothing more. */
+  nextLeader: bigint | undefined
+
+  /**
+   * @param want adds to what is to be done
+   * @param forward sends a message to learners that are or will be synchronized
+   * @param activated a reconfiguration is committed
+   */
+  constructor(
+    private readonly want: (effect: LeaderEffect) => void,
+    private readonly options: LeaderOptions,
+    private readonly queries: LeaderQueries,
+    private readonly learners: Learners,
+    private readonly forward: (learners: readonly LearnerHandler[], message: LeaderMessage) => void,
+    private readonly activated: () => void,
+  ) {
+    this.lastProcessed = options.lastZxid
+    this.proposals = new Proposals(options.sid, options.quorums)
+  }
+
+  /** With the epoch's own zxid. */
+  begin(zxid: Zxid): void {
+    this.proposals.begin(zxid)
+    this.lastProcessed = zxid
+  }
+
+  propose(build: (zxid: Zxid) => Transaction): void {
+    const zxid = this.proposals.lastProposed + 1n
+    const transaction = build(zxid)
+    if (transaction.header.zxid !== zxid)
+      throw new RangeError(
+        `a transaction with zxid ${formatHex(transaction.header.zxid)}: must be ${formatHex(zxid)}`,
+      )
+    if (configurationOf(transaction) !== undefined) this.pendingReconfiguration = zxid
+    this.proposals.add(transaction)
+    this.want({ type: 'APPEND', transaction })
+    this.forward(this.learners.followers, { type: 'PROPOSAL', transaction })
+  }
+
+  /** BROADCAST-54 */
+  commitAcked(): void {
+    const next = () =>
+      this.nextLeader === undefined ? this.proposals.takeCommitted(this.learners.followers) : undefined
+    for (let transaction = next(); transaction !== undefined; transaction = next()) this.commit(transaction)
+  }
+
+  /** Whether all proposals are committed. */
+  get isIdle(): boolean {
+    return this.proposals.lastProposed === this.proposals.lastCommitted
+  }
+
+  /** Answers a `sync` once all outstanding proposals are committed. @param learner its connection; undefined for an own client */
+  sync(learner: number | undefined): void {
+    if (this.isIdle) this.answerSync(learner)
+    else this.syncs.push({ zxid: this.proposals.lastProposed, learner })
+  }
+
+  /** ANSWERS-22: a learner that has left gets no answer. */
+  private answerSync(learner: number | undefined): void {
+    if (learner === undefined) this.want({ type: 'SYNCED' })
+    else if (this.learners.get(learner) !== undefined)
+      this.want({ type: 'SEND', to: learner, message: { type: 'SYNC' } })
+  }
+
+  private commit(transaction: Transaction): void {
+    const { zxid } = transaction.header
+    const { followers, observers } = this.learners
+    const config = configurationOf(transaction)
+    if (config !== undefined) this.activate(zxid, config)
+    this.lastProcessed = zxid
+    this.options.committedLog.add(transaction)
+    this.want({ type: 'COMMIT', transaction })
+    if (config === undefined) {
+      this.forward(followers, { type: 'COMMIT', zxid })
+      this.forward(observers, { type: 'INFORM', transaction })
+    } else {
+      const nextLeader = this.nextLeader ?? this.options.sid
+      this.forward(followers, { type: 'COMMITANDACTIVATE', zxid, nextLeader })
+      this.forward(observers, { type: 'INFORMANDACTIVATE', zxid, nextLeader, transaction })
+      this.activated()
+    }
+    while ((this.syncs.peek()?.zxid ?? Infinity) <= zxid) this.answerSync(this.syncs.shift()!.learner)
+  }
+
+  /** RECONFIGURATION-23 */
+  private activate(zxid: Zxid, config: string): void {
+    const { quorums, sid } = this.options
+    this.pendingReconfiguration = undefined
+    if (quorums.active !== undefined) this.proposals.alsoNeed(quorums.active)
+    const isReplaced = this.queries.canLead?.(sid, config) === false
+    this.want({ type: 'ACTIVATED', text: config })
+    if (isReplaced) this.nextLeader = this.bestSuccessor(zxid, config)
+  }
+
+  /** RECONFIGURATION-30: the new voter with the most proposals. A single voter with a new address leads again. */
+  private bestSuccessor(zxid: Zxid, config: string): bigint {
+    const candidates = this.learners.followers.filter(
+      ({ sid, acknowledged }) => acknowledged >= zxid && this.queries.canLead?.(sid, config) === true,
+    )
+    const [best] = candidates.sort((one, other) => Number(other.acknowledged - one.acknowledged))
+    return best?.sid ?? this.options.sid
+  }
+}

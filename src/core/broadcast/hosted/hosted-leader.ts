@@ -1,0 +1,183 @@
+/** A leader for a host that offers a method for each effect. Its events may come at any time, from within these methods too. */
+import type { SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
+import type { Transaction } from '../../tree/txn.js'
+import type { LearnerMessage } from '../../wire/peer/quorum-message.js'
+import { HostedRole } from './hosted-role.js'
+import { Fifo } from '../../../base/collections/fifo.js'
+import { type Census, type ConnectedLearner, Leader } from '../leader.js'
+import type { LeaderEvent } from '../leader-event.js'
+import type { LeaderEffect, Received } from '../leader-effects.js'
+import type { LeaderHost, LeaderOptions } from './leader-host.js'
+
+export class HostedLeader extends HostedRole<LeaderEffect> {
+  private readonly leader: Leader
+  /** Callbacks that wait for the commit of earlier proposals. */
+  private readonly answers = new Fifo<() => void>()
+
+  /** @throws RangeError where the epoch that was accepted is the last there is */
+  constructor(
+    protected override readonly host: LeaderHost,
+    options: LeaderOptions,
+  ) {
+    super(host)
+    this.leader = new Leader(options, {
+      logFrom: (zxid, before) => host.logFrom?.(zxid, before) ?? [],
+      sizeOf: (transaction) => host.sizeOf?.(transaction) ?? 0,
+      get isTraced() {
+        return host.stepped !== undefined
+      },
+      canLead: (sid, config) => (sid === options.sid ? this.activate(config) : options.quorums.isVoter(sid)),
+    })
+  }
+
+  /** The state's path, such as `discovery.awaitingLearners`. */
+  get state(): string {
+    return this.leader.state
+  }
+
+  /** Whether it is in sync with a quorum, and accepts writes. */
+  get isEstablished(): boolean {
+    return this.leader.isEstablished
+  }
+
+  /** The epoch that it proposes; fixed once a quorum is connected. */
+  get epoch(): number {
+    return this.leader.epoch
+  }
+
+  get lastProposed(): Zxid {
+    return this.leader.lastProposed
+  }
+
+  /** This server and its followers that are up to date. */
+  get upToDate(): ReadonlySet<bigint> {
+    return this.leader.upToDate
+  }
+
+  /** The numbers of learners by kind, and of requests that wait for a commit. */
+  get census(): Census {
+    return this.leader.census
+  }
+
+  /** The learners that have identified themselves, in the order of their connections. */
+  get learners(): readonly ConnectedLearner[] {
+    return this.leader.learners
+  }
+
+  /** The election chose this server. */
+  lead(): void {
+    this.take({ type: 'LEAD' })
+  }
+
+  /** A server has connected. */
+  connected(id: number): void {
+    this.loop.run(() => this.leader.connected(id))
+  }
+
+  received(id: number, message: LearnerMessage): void {
+    this.loop.run(() => this.leader.received(id, message))
+  }
+
+  disconnected(id: number): void {
+    this.loop.run(() => this.leader.disconnected(id))
+  }
+
+  /** A snapshot's bytes go out: the learner reads. */
+  progress(id: number): void {
+    this.leader.progress(id)
+  }
+
+  /** The whole snapshot is sent: later messages follow it. */
+  snapshotSent(id: number): void {
+    this.loop.run(() => this.leader.snapshotSent(id))
+  }
+
+  /** How many bytes wait for a learner, a snapshot's stream left out (BROADCAST-69). Whenever there are more. */
+  backlog(id: number, bytes: number): void {
+    this.loop.run(() => this.leader.backlog(id, bytes))
+  }
+
+  /**
+   * Proposes a write with the next zxid. `build` creates its transaction. It is called at once or after the current
+   * step, and never if this server isn't leading or the epoch's zxids are used up.
+   */
+  propose(build: (zxid: Zxid) => Transaction): void {
+    this.take({ type: 'PROPOSE', build })
+  }
+
+  /** Calls back once all current proposals are committed; never, if this server stops leading before. */
+  whenCommitted(answer: () => void): void {
+    this.loop.run(() => {
+      if (this.isEstablished) this.answers.push(answer)
+      return this.leader.sync()
+    })
+  }
+
+  /** Answers a learner's `sync`, once all earlier requests are proposed. */
+  answerSync(id: number): void {
+    this.loop.run(() => this.leader.sync(id))
+  }
+
+  answerRevalidate(id: number, sessionId: SessionId, isValid: boolean): void {
+    this.loop.run(() => {
+      const isHere = !this.leader.hasLeft && this.leader.learners.some((learner) => learner.id === id)
+      return isHere ? [{ type: 'SEND', to: id, message: { type: 'REVALIDATE', sessionId, isValid } }] : []
+    })
+  }
+
+  /** Call it several times in half a tick. @param now milliseconds of a monotonic clock */
+  tick(now: number): void {
+    this.loop.run(() => this.leader.tick(now))
+  }
+
+  /** ENSEMBLE-61: takes no more writes, and stops leading once the outstanding ones are committed. */
+  retire(why: string): void {
+    this.loop.run(() => this.leader.retire(why))
+  }
+
+  protected take(event: LeaderEvent): void {
+    this.loop.run(() => this.leader.step(event))
+  }
+
+  /** The host answers when it activates a configuration, in its turn among the other calls. */
+  private activate(config: string): boolean {
+    for (const effect of this.leader.takeEffects()) this.call(effect)
+    return this.host.activated?.(config) !== false
+  }
+
+  protected call(effect: LeaderEffect): void {
+    const { host } = this
+    switch (effect.type) {
+      case 'SEND':
+        return host.send(effect.to, effect.message)
+      case 'SEND_SNAPSHOT':
+        return host.sendSnapshot(effect.to, effect.upTo)
+      case 'ACTIVATED':
+        return
+      case 'SYNCED':
+        return this.answers.shift()!()
+      case 'RECEIVED':
+        return this.pass(effect.from, effect.message)
+      case 'CLOSE':
+        return host.close(effect.to, effect.why)
+      case 'LEFT':
+        return host.left(effect.leaving)
+      case 'SYNCHRONIZES':
+        return host.synchronizes?.(effect.learner, effect.by)
+      case 'LAGGED':
+        return host.lagged?.(effect.sid, effect.isBehind)
+      case 'STEPPED':
+        return host.stepped?.(effect.event, effect.before, effect.after)
+      default:
+        return this.callRole(effect)
+    }
+  }
+
+  private pass(id: number, message: Received): void {
+    const { host } = this
+    if (message.type === 'REQUEST') host.request?.(id, message)
+    else if (message.type === 'SYNC') host.sync?.(id, message)
+    else if (message.type === 'REVALIDATE') host.revalidate?.(id, message.sessionId, message.timeout)
+    else host.touched?.(id, message.touched)
+  }
+}

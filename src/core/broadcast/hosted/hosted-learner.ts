@@ -1,0 +1,138 @@
+/**
+ * A learner for a host that offers a method for each effect. Its events may come at any time, from within these methods too. Messages
+ * wait while it writes to disk.
+ */
+import type { LeaderMessage } from '../../wire/peer/quorum-message.js'
+import { HostedRole } from './hosted-role.js'
+import { Fifo } from '../../../base/collections/fifo.js'
+import type { LearnerEffect } from '../learner-effects.js'
+import type { LearnerHost, LearnerOptions } from './learner-host.js'
+import type { Truncated } from '../truncated.js'
+import type { Forwarded, LearnerEvent } from '../learner-event.js'
+import { Learner } from '../learner.js'
+
+export class HostedLearner extends HostedRole<LearnerEffect> {
+  private readonly learner: Learner
+  /** Messages that wait for the disk. */
+  private readonly inbox = new Fifo<LeaderMessage>()
+
+  constructor(
+    protected override readonly host: LearnerHost,
+    options: LearnerOptions,
+  ) {
+    super(host)
+    this.learner = new Learner(options, (...asked) => host.isMovedBy?.(...asked) === true)
+  }
+
+  /** The state's path, such as `synchronization.receiving`. */
+  get state(): string {
+    return this.learner.state
+  }
+
+  /** Whether it processes messages. The host should stop reading otherwise; messages that it has read already are kept. */
+  get isReading(): boolean {
+    return this.learner.isReading
+  }
+
+  /** Whether clients are served. */
+  get isServing(): boolean {
+    return this.learner.isServing
+  }
+
+  /** The connection to the leader is there. */
+  follow(): void {
+    this.take({ type: 'FOLLOW' })
+  }
+
+  received(message: LeaderMessage): void {
+    this.run(() => {
+      this.learner.progress()
+      this.inbox.push(message)
+      return []
+    })
+  }
+
+  /** More of a snapshot has arrived: the leader is alive. */
+  progress(): void {
+    this.learner.progress()
+  }
+
+  disconnected(): void {
+    this.take({ type: 'CLOSED' })
+  }
+
+  truncated(result: Truncated): void {
+    this.take({ type: 'TRUNCATED', result })
+  }
+
+  snapshotReceived(): void {
+    this.take({ type: 'SNAPSHOT_RECEIVED' })
+  }
+
+  snapshotWritten(): void {
+    this.take({ type: 'SNAPSHOT_WRITTEN' })
+  }
+
+  /** Forwards a client's request to the leader. @returns false if this server isn't serving */
+  forward(request: Forwarded): boolean {
+    if (!this.isServing) return false
+    this.take({ type: 'FORWARD', request })
+    return true
+  }
+
+  /** Call it several times in half a tick. @param now milliseconds of a monotonic clock */
+  tick(now: number): void {
+    this.run(() => this.learner.tick(now))
+  }
+
+  protected take(event: LearnerEvent): void {
+    this.run(() => this.learner.step(event))
+  }
+
+  private run(step: () => readonly LearnerEffect[]): void {
+    this.loop.run(step)
+    this.loop.run(() => this.readOn())
+  }
+
+  /** Takes the oldest message that waits, and then the others, while the learner reads. */
+  private readOn(): readonly LearnerEffect[] {
+    const { learner, inbox } = this
+    if (!learner.isReading || inbox.length === 0 || learner.hasLeft) return []
+    this.loop.run(() => this.readOn())
+    return learner.step(inbox.shift()!)
+  }
+
+  protected call(effect: LearnerEffect): void {
+    const { host } = this
+    switch (effect.type) {
+      case 'SEND':
+        return host.send(effect.message)
+      case 'ANSWER_PING':
+        return host.send({ type: 'PING', touched: host.takeTouched?.() ?? [] })
+      case 'TRUNCATE':
+        return host.truncate(effect.zxid)
+      case 'WRITE_SNAPSHOT':
+        return host.writeSnapshot()
+      case 'CONFIGURED':
+        return host.configured?.(effect.text)
+      case 'BEGIN_EMPTY':
+        return host.beginEmpty()
+      case 'RECEIVE_SNAPSHOT':
+        return host.receiveSnapshot(effect.zxid)
+      case 'ACTIVATED':
+        return host.activated?.(effect.text)
+      case 'SYNCED':
+        return host.synced?.()
+      case 'REVALIDATED':
+        return host.revalidated?.(effect.sessionId, effect.isValid)
+      case 'CLOSE':
+        return host.close(effect.why)
+      case 'LEFT':
+        return host.left(effect.leaving)
+      case 'STEPPED':
+        return host.stepped?.(effect.event, effect.before, effect.after)
+      default:
+        return this.callRole(effect)
+    }
+  }
+}

@@ -1,0 +1,66 @@
+/** What a hosted leader and a hosted learner share: the loop around their steps, and what their host reports of its disk. */
+import type { Zxid } from '../../../../spec/vocabulary/index.js'
+import { EffectLoop } from '../effect-loop.js'
+import type { LeaderEffect } from '../leader-effects.js'
+import type { LeaderEvent } from '../leader-event.js'
+import type { LearnerEffect } from '../learner-effects.js'
+import type { LearnerEvent } from '../learner-event.js'
+import type { RoleHost } from './role-host.js'
+
+type Report = Extract<
+  LeaderEvent & LearnerEvent,
+  { readonly type: 'ACCEPTED_EPOCH_WRITTEN' | 'CURRENT_EPOCH_WRITTEN' | 'LOGGED' | 'LOG_FAILED' | 'GIVE_UP' }
+>
+type RoleEffect = Extract<
+  LeaderEffect & LearnerEffect,
+  { readonly type: 'WRITE_ACCEPTED_EPOCH' | 'WRITE_CURRENT_EPOCH' | 'APPEND' | 'COMMIT' | 'ESTABLISHED' }
+>
+
+export abstract class HostedRole<Effect extends LeaderEffect | LearnerEffect> {
+  protected readonly loop = new EffectLoop<Effect>((effect) => this.call(effect))
+
+  constructor(protected readonly host: RoleHost) {}
+
+  acceptedEpochWritten(): void {
+    this.take({ type: 'ACCEPTED_EPOCH_WRITTEN' })
+  }
+
+  currentEpochWritten(): void {
+    this.take({ type: 'CURRENT_EPOCH_WRITTEN' })
+  }
+
+  /** The log is durable up to a zxid. */
+  logged(zxid: Zxid): void {
+    this.take({ type: 'LOGGED', zxid })
+  }
+
+  /** The log, or another file, can't be written or cut. */
+  logFailed(why: string): void {
+    this.take({ type: 'LOG_FAILED', why })
+  }
+
+  /** Ends the role. */
+  giveUp(why: string): void {
+    this.take({ type: 'GIVE_UP', why })
+  }
+
+  protected abstract take(event: Report): void
+  protected abstract call(effect: Effect): void
+
+  /** @hidden Calls the host for an effect that both roles have. */
+  protected callRole(effect: RoleEffect): void {
+    const { host } = this
+    switch (effect.type) {
+      case 'WRITE_ACCEPTED_EPOCH':
+        return host.writeAcceptedEpoch(effect.epoch)
+      case 'WRITE_CURRENT_EPOCH':
+        return host.writeCurrentEpoch(effect.epoch)
+      case 'APPEND':
+        return host.append(effect.transaction)
+      case 'COMMIT':
+        return host.commit(effect.transaction)
+      case 'ESTABLISHED':
+        return host.established(effect.epoch)
+    }
+  }
+}

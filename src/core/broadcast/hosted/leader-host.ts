@@ -1,0 +1,82 @@
+/** What a leader asks of the server that runs it, and its settings. The host numbers the connections and keeps the order of each. */
+import type { SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
+import type { Transaction } from '../../tree/txn.js'
+import type { LeaderMessage, LearnerMessage, TouchedSession } from '../../wire/peer/quorum-message.js'
+import type { LeaderEvent } from '../leader-event.js'
+import type { Leaving } from '../leaving.js'
+import type { Quorums } from '../quorums.js'
+import type { RoleHost, RoleOptions } from './role-host.js'
+import type { Choice, OlderLog } from '../synchronize.js'
+
+type FromLearner<Type extends LearnerMessage['type']> = Extract<LearnerMessage, { readonly type: Type }>
+
+/** A learner that is about to be synchronized. */
+export interface Synchronized {
+  readonly sid: bigint
+  readonly isFollower: boolean
+  /** Whether its acknowledgements count. */
+  readonly isVoter: boolean
+  readonly lastZxid: Zxid
+}
+
+/** A server whose clients talk to the leader only leaves out `request`, `sync`, `revalidate` and `touched`. */
+export interface LeaderHost extends RoleHost, OlderLog {
+  send(id: number, message: LeaderMessage): void
+  /** Ends a connection; it need not be reported as disconnected. `why` is for the log. */
+  close(id: number, why: string): void
+  /**
+   * Sends SNAP with `upTo`, and then the stream of a snapshot that has all transactions up to it and perhaps some later ones;
+   * `snapshotSent(id)` when later messages may follow, `progress(id)` while its bytes go out.
+   */
+  sendSnapshot(id: number, upTo: Zxid): void
+  /**
+   * A reconfiguration is committed: its configuration is active from now on (RECONFIGURATION-23). @returns whether this server
+   * can lead by it (RECONFIGURATION-30)
+   */
+  readonly activated?: (config: string) => boolean
+  /** The role has ended, and each connection was closed. */
+  left(leaving: Leaving): void
+  /** The approximate size of a transaction on the wire, in bytes, for `backlogLimit`. */
+  sizeOf?(transaction: Transaction): number
+  /** A learner forwards a write: validate it, then `propose`. */
+  request?(id: number, message: FromLearner<'REQUEST'>): void
+  /** A learner forwards a `sync`: `answerSync` once all earlier requests are proposed. */
+  sync?(id: number, message: FromLearner<'SYNC'>): void
+  /** A learner needs to know whether a session is alive: answer with `answerRevalidate`. `timeout` in milliseconds. */
+  revalidate?(id: number, sessionId: SessionId, timeout: number): void
+  /** Sessions that were active on a learner. */
+  touched?(id: number, sessions: readonly TouchedSession[]): void
+  /** For the log: how a learner is synchronized. */
+  readonly synchronizes?: (learner: Synchronized, by: Choice) => void
+  /** For the log: a learner starts to lag, or has caught up. */
+  readonly lagged?: (sid: bigint, isBehind: boolean) => void
+  /** For traces: a step of the leader's machine, with the paths of its states. */
+  readonly stepped?: ((event: LeaderEvent, before: string, after: string) => void) | undefined
+}
+
+/** What a leader asks in the middle of a step. The answers change nothing. */
+export interface LeaderQueries extends OlderLog {
+  /** The approximate size of a transaction on the wire, in bytes, for `backlogLimit`. */
+  sizeOf?(transaction: Transaction): number
+  /** RECONFIGURATION-30: whether a server can lead by a configuration that is about to be active. */
+  canLead?(sid: bigint, config: string): boolean
+  /** Whether steps are traced. They have no STEPPED otherwise: most acknowledgements then have no effect at all. */
+  readonly isTraced?: boolean
+}
+
+export interface LeaderOptions extends RoleOptions {
+  readonly quorums: Quorums
+  /** The configuration's text for NEWLEADER, which may depend on the epoch (BROADCAST-101); null where there is none. */
+  readonly config?: string | null | ((epoch: number) => string)
+  /** Every learner is sent a snapshot (`forceSnapSync`). */
+  readonly forceSnapSync?: boolean
+  /** Snapshots that may be sent at the same time, before further observers have to wait; no limit by default. */
+  readonly mostSnapshots?: number
+  /** Bytes that may wait for one learner (BROADCAST-69). */
+  readonly backlogLimit?: number
+  /** The counter that no transaction gets: 0xffffffff where it is left out (BROADCAST-51). */
+  readonly counterLimit?: bigint
+}
+
+/** 128 MiB, so that a busy follower can pause for seconds. */
+export const defaultBacklogLimit = 128 * 1024 * 1024

@@ -1,0 +1,28 @@
+/**
+ * The broadcast protocol without I/O, for programs that bring their own disk, network and state: `docs/embedding-broadcast.md`.
+ * @module
+ */
+export { CommittedLog } from './committed-log.js'
+export type { Census, ConnectedLearner } from './leader.js'
+export { EffectLoop } from './effect-loop.js'
+export { HostedLeader as Leader } from './hosted/hosted-leader.js'
+export type { LeaderHost, LeaderOptions, LeaderQueries, Synchronized } from './hosted/leader-host.js'
+export { HostedLearner as Learner } from './hosted/hosted-learner.js'
+export { Leader as LeaderCore } from './leader.js'
+export type { LeaderEffect, Received } from './leader-effects.js'
+export { Learner as LearnerCore } from './learner.js'
+export type { LearnerEffect } from './learner-effects.js'
+export type { IsMovedBy } from './learner-role.js'
+export type { LearnerHost, LearnerOptions } from './hosted/learner-host.js'
+export type { Quorums } from './quorums.js'
+export type { Choice, LogChoice } from './synchronize.js'
+export type { Truncated } from './truncated.js'
+export type { DatabaseAfter, LearnerLeaving, Leaving } from './leaving.js'
+export type { LeaderEvent } from './leader-event.js'
+export type { Forwarded, LearnerEvent } from './learner-event.js'
+export type {
+  LeaderMessage,
+  LearnerInfo,
+  LearnerMessage,
+  TouchedSession,
+} from '../wire/peer/quorum-message.js'

@@ -1,0 +1,392 @@
+/** The state of a leader, and the guards and actions of its machine. */
+import type { Zxid } from '../../../spec/vocabulary/index.js'
+import type { Transaction } from '../tree/txn.js'
+import type { LeaderMessage, LearnerMessage } from '../wire/peer/quorum-message.js'
+import { acceptedBy, aheadText, silenceText, unexpectedText } from './admission.js'
+import { Commits } from './commits.js'
+import type { HalfTicks } from './half-ticks.js'
+import type { Arrival, Info, LeaderEvent, On } from './leader-event.js'
+import type { LeaderEffect } from './leader-effects.js'
+import { defaultBacklogLimit, type LeaderOptions, type LeaderQueries } from './hosted/leader-host.js'
+import type { Leaving } from './leaving.js'
+import { type LearnerHandler, type LearnersLeader, stages } from './learner-handler.js'
+import type { LearnerHandlerEvent } from './learner-handler-machine.js'
+import { Learners } from './learners.js'
+import type { Proposals } from './proposals.js'
+import { choose } from './synchronize.js'
+import { VotersSet } from './voters-set.js'
+import { reasonOf } from './why-leader-left.js'
+import { counterOf, lastCounter, makeZxid } from '../tree/zxid.js'
+
+/** RECONFIGURATION-35: how long a write waits for a silent voter of the previous configuration. */
+const earlierVoterTicks = 2
+
+export class LeaderRole implements LearnersLeader {
+  /** Those of the present step. */
+  effects: LeaderEffect[] = []
+  /** The epoch that it proposes. */
+  epoch = 0
+  readonly learners = new Learners()
+  readonly commits: Commits
+  readonly connected: VotersSet
+  readonly accepted: VotersSet
+  readonly synced: VotersSet
+  private phaseBegan = 0
+  isEstablished = false
+
+  constructor(
+    private readonly options: LeaderOptions,
+    private readonly queries: LeaderQueries,
+    private readonly clock: HalfTicks,
+  ) {
+    const { quorums } = options
+    this.commits = new Commits(
+      (effect) => void this.effects.push(effect),
+      options,
+      queries,
+      this.learners,
+      (learners, message) => this.forward(learners, message),
+      () => this.sendUptodate(),
+    )
+    this.connected = new VotersSet(quorums)
+    this.accepted = new VotersSet(quorums)
+    this.synced = new VotersSet(quorums)
+  }
+
+  get proposals(): Proposals {
+    return this.commits.proposals
+  }
+
+  // For its learners' connections
+
+  get config(): string | null {
+    const { config = null } = this.options
+    return typeof config === 'function' ? config(this.epoch) : config
+  }
+
+  send(id: number, message: LeaderMessage): void {
+    this.effects.push({ type: 'SEND', to: id, message })
+  }
+
+  sizeOf(transaction: Transaction): number {
+    return this.queries.sizeOf?.(transaction) ?? 0
+  }
+
+  get lastCommitted(): Zxid {
+    return this.proposals.lastCommitted
+  }
+
+  get pendingReconfiguration(): Zxid | undefined {
+    return this.commits.pendingReconfiguration
+  }
+
+  isVoter(sid: bigint): boolean {
+    return this.options.quorums.isVoter(sid)
+  }
+
+  // Discovery
+
+  /** BROADCAST-21 */
+  beginLeading(): void {
+    this.proposeEpochAfter(this.options.acceptedEpoch)
+    this.connected.add(this.options.sid)
+  }
+
+  isQuorumAlone(): boolean {
+    return this.options.quorums.isQuorum(new Set([this.options.sid]))
+  }
+
+  makesQuorumConnected({ learner }: Info): boolean {
+    return this.connected.isQuorumWith(learner.voter)
+  }
+
+  addLearner(event: Info): void {
+    const { learner, message } = event
+    this.keepLearner(event)
+    this.proposeEpochAfter(message.acceptedEpoch)
+    if (learner.isVoter) this.connected.add(learner.sid)
+  }
+
+  /** A learner that connects after the epoch is fixed has no influence on it. */
+  keepLearner({ learner }: Info): void {
+    this.advance(learner, 'INFO')
+  }
+
+  addLateLearner(event: Info): void {
+    this.keepLearner(event)
+    this.advance(event.learner, 'OFFER')
+  }
+
+  /** BROADCAST-22 */
+  writeAcceptedEpoch(): void {
+    this.effects.push({ type: 'WRITE_ACCEPTED_EPOCH', epoch: this.epoch })
+  }
+
+  /** BROADCAST-23: the leader accepts its own epoch, and proposes it to the connected learners. */
+  offerEpoch(): void {
+    this.accepted.add(this.options.sid)
+    for (const learner of this.learners.all())
+      if (learner.stage === stages.informed) this.advance(learner, 'OFFER')
+  }
+
+  isOffered({ learner }: { readonly learner: LearnerHandler }): boolean {
+    return learner.stage === stages.offered
+  }
+
+  /** BROADCAST-27: whether the learner is ahead of this leader. */
+  isAhead(event: On<'ACKEPOCH'>): boolean {
+    const { currentEpoch, lastZxid } = event.message
+    const { currentEpoch: own, lastZxid: last, quorums } = this.options
+    // RECONFIGURATION-45: the leader may need a server that has no vote yet, even if it is ahead.
+    if (!this.isOffered(event) || quorums.active?.isVoter(event.learner.sid) === false) return false
+    return currentEpoch > own || (currentEpoch === own && lastZxid > last)
+  }
+
+  refuseAhead({ learner, message }: On<'ACKEPOCH'>): void {
+    this.drop(learner, aheadText(learner.sid, message, this.options))
+  }
+
+  makesQuorumAccepted(event: On<'ACKEPOCH'>): boolean {
+    return this.isOffered(event) && this.accepted.isQuorumWith(acceptedBy(event))
+  }
+
+  /** BROADCAST-28; a voter that had accepted the epoch before doesn't count again (BROADCAST-25). */
+  acceptLearner(event: On<'ACKEPOCH'>): void {
+    const { learner, message } = event
+    const sid = acceptedBy(event)
+    if (sid !== undefined) this.accepted.add(sid)
+    learner.lastZxid = message.lastZxid
+    this.advance(learner, 'WAIT')
+  }
+
+  // Synchronization
+
+  beginPhase(): void {
+    this.phaseBegan = this.clock.count
+  }
+
+  synchronizeWaiting(): void {
+    for (const learner of this.learners.all()) if (learner.stage === stages.waiting) this.synchronize(learner)
+  }
+
+  synchronizeLate({ learner, message }: On<'ACKEPOCH'>): void {
+    learner.lastZxid = message.lastZxid
+    this.synchronize(learner)
+  }
+
+  isSynchronizing({ learner }: On<'SNAPSHOT_SENT'>): boolean {
+    return learner.stage === stages.synchronizing && learner.isSentSnapshot
+  }
+
+  finishSynchronization({ learner }: On<'SNAPSHOT_SENT'>): void {
+    this.advance(learner, 'SENT')
+  }
+
+  /** Sends outstanding proposals. From here on the learner gets all new ones, and commits (BROADCAST-36). */
+  beginSynchronization(learner: LearnerHandler): void {
+    const { committedLog, forceSnapSync = false } = this.options
+    const choice = choose(
+      { lastProcessed: this.commits.lastProcessed, committedLog, forceSnapSync, host: this.queries },
+      learner.lastZxid,
+    )
+    if (choice.type === 'SNAP' && !learner.isFollower && this.sendsManySnapshots)
+      return this.drop(learner, 'too many learners are being sent snapshots (leader.maxConcurrentSnapSyncs)')
+    const { sid, isFollower, isVoter, lastZxid } = learner
+    this.effects.push({ type: 'SYNCHRONIZES', learner: { sid, isFollower, isVoter, lastZxid }, by: choice })
+    if (choice.type === 'SNAP') {
+      learner.isSentSnapshot = true
+      this.effects.push({ type: 'SEND_SNAPSHOT', to: learner.id, upTo: choice.upTo })
+    } else learner.sendChosen(choice)
+    if (!learner.isFollower) return
+    for (const transaction of this.proposals.after(choice.upTo)) learner.sendOutstanding(transaction)
+  }
+
+  /** BROADCAST-30 */
+  writeCurrentEpoch(): void {
+    this.effects.push({ type: 'WRITE_CURRENT_EPOCH', epoch: this.epoch })
+  }
+
+  addItselfSynced(): void {
+    this.synced.add(this.options.sid)
+  }
+
+  makesQuorumWithItself(): boolean {
+    return this.synced.isQuorumWith(this.options.sid)
+  }
+
+  /** BROADCAST-38 */
+  isNewLeaderAck({ learner, message }: On<'ACK'>): boolean {
+    return learner.stage === stages.newLeader && message.zxid === makeZxid(this.epoch, 0n)
+  }
+
+  makesQuorumSynced(event: On<'ACK'>): boolean {
+    return this.isNewLeaderAck(event) && this.synced.isQuorumWith(event.learner.voter)
+  }
+
+  addSynced({ learner }: On<'ACK'>): void {
+    this.advance(learner, 'ACKED')
+    learner.synchronizationSize = 0
+    if (learner.isVoter) this.synced.add(learner.sid)
+  }
+
+  // Broadcast
+
+  /** BROADCAST-39: the epoch begins. The leader's history is that of the ensemble, and its zxids restart. */
+  establish(): void {
+    const zxid = makeZxid(this.epoch, 0n)
+    this.commits.begin(zxid)
+    this.isEstablished = true
+    this.effects.push({ type: 'ESTABLISHED', epoch: this.epoch })
+  }
+
+  /** RECONFIGURATION-40: UPTODATE would activate a configuration that is pending. */
+  sendUptodate(): void {
+    for (const learner of this.learners.all())
+      if (learner.stage === stages.acked && (learner.awaited ?? 0n) <= this.proposals.lastCommitted)
+        this.advance(learner, 'UPTODATE')
+  }
+
+  /** BROADCAST-51 */
+  isCounterUsedUp(): boolean {
+    return counterOf(this.proposals.lastProposed) + 1n >= (this.options.counterLimit ?? lastCounter)
+  }
+
+  propose({ build }: On<'PROPOSE'>): void {
+    this.commits.propose(build)
+  }
+
+  ackOwn({ zxid }: On<'LOGGED'>): void {
+    this.proposals.ackOwn(zxid)
+  }
+
+  /** Each proposal is acknowledged in order. One that was committed by other servers needs no acknowledgement. */
+  isOutstandingAck({ learner, message }: On<'ACK'>): boolean {
+    const { lastCommitted, lastProposed } = this.proposals
+    const last = learner.acknowledged > lastCommitted ? learner.acknowledged : lastCommitted
+    return learner.stage === stages.uptodate && message.zxid === last + 1n && message.zxid <= lastProposed
+  }
+
+  /** BROADCAST-57. Before NEWLEADER it was sent committed transactions only, or those of earlier epochs. */
+  isKnownAck({ learner, message }: On<'ACK'>): boolean {
+    const { zxid } = message
+    if (!learner.isForwarded || learner.stage === stages.synchronizing) return false
+    const { lastCommitted } = this.proposals
+    return zxid <= makeZxid(this.epoch, 0n) || zxid <= lastCommitted || zxid <= learner.acknowledged
+  }
+
+  addAck({ learner, message }: On<'ACK'>): void {
+    learner.acknowledged = message.zxid
+  }
+
+  commitAcked(): void {
+    this.commits.commitAcked()
+  }
+
+  /** Whether the learner serves clients, and may forward their requests. */
+  serves({ learner }: On<'REQUEST' | 'SYNC' | 'REVALIDATE' | 'PING'>): boolean {
+    return learner.stage === stages.uptodate
+  }
+
+  passToHost({ learner, message }: On<'REQUEST' | 'SYNC' | 'REVALIDATE' | 'PING'>): void {
+    this.effects.push({ type: 'RECEIVED', from: learner.id, message })
+  }
+
+  /** BROADCAST-59 */
+  pingLearners(): void {
+    const ping: LeaderMessage = { type: 'PING', zxid: this.proposals.lastProposed }
+    for (const learner of this.learners.all())
+      if (learner.stage === stages.uptodate) this.send(learner.id, ping)
+  }
+
+  // Leaving
+
+  isPhaseOver(): boolean {
+    return this.clock.count - this.phaseBegan > 2 * this.options.initLimit
+  }
+
+  hasLostQuorum(): boolean {
+    const { learners, proposals } = this
+    const { quorums, sid } = this.options
+    // Voters that have become observers acknowledge nothing: the next leader commits what waits for them.
+    if (!quorums.isQuorum(new Set(this.heard)) || !proposals.canCommitWith(learners.acknowledging(sid)))
+      return true
+    const responsive = learners.acknowledging(sid, this.clock.count - 2 * earlierVoterTicks)
+    return !proposals.canCommitWith(responsive) && quorums.isQuorum(responsive)
+  }
+
+  /** BROADCAST-61 */
+  dropLearner({ learner }: { readonly learner: LearnerHandler }): void {
+    this.learners.remove(learner)
+  }
+
+  /** Ends a learner's connection. */
+  drop(learner: LearnerHandler, why: string): void {
+    this.dropLearner({ learner })
+    this.effects.push({ type: 'CLOSE', to: learner.id, why })
+  }
+
+  /** BROADCAST-67 */
+  refuseMessage({ learner, message }: Arrival<LearnerMessage>): void {
+    this.drop(learner, unexpectedText(learner, message))
+  }
+
+  /** BROADCAST-62: drops the learners that owe an answer and are silent. */
+  dropSilent(): void {
+    for (const learner of this.learners.all()) {
+      const why = silenceText(learner, this.clock.count, this.options)
+      if (why !== undefined) this.drop(learner, why)
+    }
+  }
+
+  /** BROADCAST-69 @param waiting unsent bytes */
+  checkBacklog(learner: LearnerHandler, waiting: number): void {
+    const { backlogLimit = defaultBacklogLimit } = this.options
+    if (waiting > backlogLimit + learner.synchronizationSize)
+      this.drop(learner, `server ${learner.sid} reads too slowly: ${waiting} bytes are waiting`)
+  }
+
+  leave(event: LeaderEvent): void {
+    for (const { id } of this.learners.all())
+      this.effects.push({ type: 'CLOSE', to: id, why: 'this server stops leading' })
+    const { nextLeader } = this.commits
+    const leaving: Leaving = { why: reasonOf(event, this), database: 'withLog', nextLeader }
+    this.effects.push({ type: 'LEFT', leaving })
+  }
+
+  /** This server, and the followers that are here and have a vote. */
+  get heard(): readonly bigint[] {
+    const { learners, options } = this
+    return [...learners.acknowledging(options.sid)].filter((sid) => sid === options.sid || this.isVoter(sid))
+  }
+
+  private proposeEpochAfter(acceptedEpoch: number): void {
+    this.epoch = Math.max(this.epoch, acceptedEpoch + 1)
+  }
+
+  private get sendsManySnapshots(): boolean {
+    const sent = this.learners
+      .all()
+      .filter(({ stage, isSentSnapshot }) => isSentSnapshot && stage === stages.synchronizing)
+    return sent.length >= (this.options.mostSnapshots ?? Infinity)
+  }
+
+  private synchronize(learner: LearnerHandler): void {
+    this.advance(learner, 'SYNCHRONIZE')
+    if (this.learners.get(learner.id) === undefined) return
+    this.learners.sort()
+    if (!learner.isSentSnapshot) this.advance(learner, 'SENT')
+  }
+
+  /** Takes a step of a learner's connection. */
+  private advance(learner: LearnerHandler, type: LearnerHandlerEvent['type']): void {
+    learner.step({ type })
+    learner.heardAt = this.clock.count
+  }
+
+  private forward(learners: readonly LearnerHandler[], message: LeaderMessage): void {
+    for (const learner of learners) {
+      learner.forward(message)
+      if (learner.isQueueing) this.checkBacklog(learner, learner.queuedSize)
+    }
+  }
+}

@@ -1,0 +1,247 @@
+/**
+ * A leader (BROADCAST-20 to 69). A step takes what has happened, and returns what is to be done before the next one. After LEFT nothing
+ * happens any more.
+ */
+import type { Zxid } from '../../../spec/vocabulary/index.js'
+import { compile } from '../machine/compile.js'
+import type { LearnerMessage } from '../wire/peer/quorum-message.js'
+import { refusalOf } from './admission.js'
+import { HalfTicks } from './half-ticks.js'
+import type { LeaderEffect } from './leader-effects.js'
+import type { LeaderOptions, LeaderQueries } from './hosted/leader-host.js'
+import type { LeaderEvent } from './leader-event.js'
+import { LagWatch } from './lag-watch.js'
+import { leaderMachine } from './leader-machine.js'
+import { LeaderRole } from './leader-role.js'
+import { LearnerHandler, stages } from './learner-handler.js'
+import { lastEpoch } from '../tree/zxid.js'
+
+const machine = compile(leaderMachine)
+const broadcast = machine.stateOf('broadcast')
+const nothing: readonly LeaderEffect[] = []
+
+/** A leader's learners, counted. */
+export interface Census {
+  readonly learners: number
+  readonly followers: number
+  /** Those of them that are no participants. */
+  readonly withoutVote: number
+  readonly observers: number
+  readonly pendingSyncs: number
+}
+
+/** A learner for monitoring. */
+export interface ConnectedLearner {
+  /** Its connection. */
+  readonly id: number
+  readonly sid: bigint
+  readonly isFollower: boolean
+  /** Whether it is up to date. */
+  readonly isServing: boolean
+  /** Whether it drops its log for a leader's snapshot. */
+  readonly dropsLog: boolean
+  /** The last zxid that it reported to be on disk; 0 for an observer. */
+  readonly logged: Zxid
+}
+
+export class Leader {
+  private at = machine.initial
+  /** ENSEMBLE-61: why it takes no more writes, and leaves once the outstanding ones are committed. */
+  private retiring: string | undefined
+  private readonly clock: HalfTicks
+  private readonly role: LeaderRole
+  private readonly lag: LagWatch<LearnerHandler>
+
+  /** @throws RangeError where the epoch that was accepted is the last there is */
+  constructor(
+    private readonly options: LeaderOptions,
+    private readonly queries: LeaderQueries = {},
+  ) {
+    if (!(options.acceptedEpoch >= 0 && options.acceptedEpoch < lastEpoch))
+      throw new RangeError(`accepted epoch ${options.acceptedEpoch}: must be 0 to ${lastEpoch - 1}`)
+    this.clock = new HalfTicks(options.tickTime)
+    this.role = new LeaderRole(options, queries, this.clock)
+    this.lag = new LagWatch(({ sid }, isBehind) => this.role.effects.push({ type: 'LAGGED', sid, isBehind }))
+  }
+
+  /** The state's path, such as `discovery.awaitingLearners`. */
+  get state(): string {
+    return machine.stateName(this.at)
+  }
+
+  get hasLeft(): boolean {
+    return machine.isFinal(this.at)
+  }
+
+  /** Whether it is in sync with a quorum, and accepts writes. */
+  get isEstablished(): boolean {
+    return this.at === broadcast
+  }
+
+  /** The epoch that it proposes; fixed once a quorum is connected. */
+  get epoch(): number {
+    return this.role.epoch
+  }
+
+  get lastProposed(): Zxid {
+    return this.role.proposals.lastProposed
+  }
+
+  /** This server and its followers that are up to date. */
+  get upToDate(): ReadonlySet<bigint> {
+    const followers = this.role.learners.followers.filter(({ stage }) => stage === stages.uptodate)
+    return new Set([this.options.sid, ...followers.map(({ sid }) => sid)])
+  }
+
+  /** The numbers of learners by kind, and of requests that wait for a commit. */
+  get census(): Census {
+    const { learners, commits } = this.role
+    return {
+      learners: learners.all().length,
+      followers: learners.followers.length,
+      withoutVote: learners.followers.filter(({ isVoter }) => !isVoter).length,
+      observers: learners.observers.length,
+      pendingSyncs: commits.syncs.length,
+    }
+  }
+
+  /** The learners that have identified themselves, in the order of their connections. */
+  get learners(): readonly ConnectedLearner[] {
+    return this.role.learners
+      .all()
+      .filter(({ info }) => info !== undefined)
+      .map(({ id, sid, isFollower, logged, stage, info }) => ({
+        ...{ id, sid, isFollower, logged, dropsLog: info!.dropsLog === true },
+        isServing: stage === stages.uptodate,
+      }))
+  }
+
+  /** A server has connected. */
+  connected(id: number): readonly LeaderEffect[] {
+    // BROADCAST-65
+    if (this.hasLeft) return [{ type: 'CLOSE', to: id, why: 'this server does not lead' }]
+    const learner = new LearnerHandler(id, this.role)
+    learner.heardAt = this.clock.count
+    this.role.learners.add(learner)
+    return nothing
+  }
+
+  received(id: number, message: LearnerMessage): readonly LeaderEffect[] {
+    return this.ofLearner(id, (learner) => {
+      learner.heardAt = this.clock.count
+      if (message.type === 'ACK') learner.logged = message.zxid
+      const isInfo = message.type === 'FOLLOWERINFO' || message.type === 'OBSERVERINFO'
+      if (!isInfo || this.admit(learner, message))
+        this.take({ type: message.type, learner, message } as LeaderEvent)
+    })
+  }
+
+  disconnected(id: number): readonly LeaderEffect[] {
+    return this.ofLearner(id, (learner) => this.take({ type: 'CLOSED', learner }))
+  }
+
+  /** A snapshot's bytes go out: the learner reads. */
+  progress(id: number): void {
+    const learner = this.role.learners.get(id)
+    if (learner !== undefined) learner.heardAt = this.clock.count
+  }
+
+  /** The whole snapshot is sent: later messages follow it. */
+  snapshotSent(id: number): readonly LeaderEffect[] {
+    return this.ofLearner(id, (learner) => this.take({ type: 'SNAPSHOT_SENT', learner }))
+  }
+
+  /** How many bytes wait for a learner, a snapshot's stream left out (BROADCAST-69). Whenever there are more. */
+  backlog(id: number, bytes: number): readonly LeaderEffect[] {
+    return this.ofLearner(id, (learner) => this.role.checkBacklog(learner, bytes))
+  }
+
+  /**
+   * ANSWERS-21: answers a `sync` once all current proposals are committed; never, if this server stops leading before.
+   * @param id the learner that asks; undefined for a client of this server
+   */
+  sync(id?: number): readonly LeaderEffect[] {
+    if (this.isEstablished) this.role.commits.sync(id)
+    return this.takeEffects()
+  }
+
+  /** Call it several times in half a tick. @param now milliseconds of a monotonic clock */
+  tick(now: number): readonly LeaderEffect[] {
+    if (this.hasLeft || !this.clock.passed(now)) return nothing
+    this.role.dropSilent()
+    const serving = this.role.learners.all().filter(({ stage }) => stage === stages.uptodate)
+    this.lag.halfTick(this.clock.count, this.lastProposed, serving)
+    return this.step({ type: 'HALF_TICK' })
+  }
+
+  /** ENSEMBLE-61: takes no more writes, and stops leading once the outstanding ones are committed. */
+  retire(why: string): readonly LeaderEffect[] {
+    this.retiring ??= why
+    this.leaveIfDue()
+    return this.takeEffects()
+  }
+
+  /** What has happened, but for the learners' connections. */
+  step(event: LeaderEvent): readonly LeaderEffect[] {
+    if (event.type !== 'PROPOSE' || this.retiring === undefined) this.take(event)
+    return this.takeEffects()
+  }
+
+  /** What is to be done so far, for a server that can't wait for the end of the step. */
+  takeEffects(): readonly LeaderEffect[] {
+    const { effects } = this.role
+    if (effects.length === 0) return nothing
+    this.role.effects = []
+    return effects
+  }
+
+  /** BROADCAST-68: whether a learner is accepted. It replaces an earlier connection of the same server. */
+  private admit(
+    learner: LearnerHandler,
+    info: Extract<LearnerMessage, { readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO' }>,
+  ): boolean {
+    // BROADCAST-67
+    if (learner.info !== undefined) {
+      this.role.refuseMessage({ type: info.type, learner, message: info })
+      return false
+    }
+    const refusal = refusalOf(info, this.options)
+    if (refusal !== undefined) {
+      this.role.drop(learner, refusal)
+      return false
+    }
+    learner.info = info
+    learner.isFollower = info.type === 'FOLLOWERINFO'
+    const earlier = this.role.learners.earlier(learner)
+    if (earlier !== undefined) this.role.drop(earlier, `server ${learner.sid} has reconnected`)
+    return true
+  }
+
+  private ofLearner(id: number, turn: (learner: LearnerHandler) => void): readonly LeaderEffect[] {
+    const learner = this.role.learners.get(id)
+    if (learner === undefined || this.hasLeft) return nothing
+    turn(learner)
+    return this.takeEffects()
+  }
+
+  private take(event: LeaderEvent): void {
+    const before = this.at
+    if (machine.isFinal(before)) return
+    this.at = machine.step(before, this.role, event)
+    if (this.queries.isTraced === true)
+      this.role.effects.push({ type: 'STEPPED', event, before: machine.stateName(before), after: this.state })
+    this.leaveIfDue()
+  }
+
+  private leaveIfDue(): void {
+    const { commits } = this.role
+    // RECONFIGURATION-31
+    if (commits.nextLeader !== undefined)
+      this.take({
+        type: 'GIVE_UP',
+        why: `the new configuration makes server ${commits.nextLeader} the leader`,
+      })
+    else if (this.retiring !== undefined && (commits.isIdle || !this.isEstablished))
+      this.take({ type: 'GIVE_UP', why: this.retiring })
+  }
+}

@@ -1,0 +1,41 @@
+/**
+ * What a learner wants to be done, in this order. A message that promises something is an effect of the report that this is on disk, so
+ * it never comes before the write.
+ */
+import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
+import type { Transaction } from '../tree/txn.js'
+import type { LearnerMessage } from '../wire/peer/quorum-message.js'
+import type { LearnerEvent } from './learner-event.js'
+import type { LearnerLeaving } from './leaving.js'
+
+export type LearnerEffect =
+  | { readonly type: 'SEND'; readonly message: LearnerMessage }
+  /** Send a PING with the sessions that were active here since the last one (BROADCAST-59). */
+  | { readonly type: 'ANSWER_PING' }
+  // To write; the same order is that of the disk. Each is reported once it is durable.
+  | { readonly type: 'WRITE_ACCEPTED_EPOCH'; readonly epoch: number }
+  | { readonly type: 'WRITE_CURRENT_EPOCH'; readonly epoch: number }
+  | { readonly type: 'APPEND'; readonly transaction: Transaction }
+  | { readonly type: 'TRUNCATE'; readonly zxid: Zxid }
+  | { readonly type: 'WRITE_SNAPSHOT' }
+  /** The leader proposes a configuration of the ensemble, which is on disk when the next effect begins. */
+  | { readonly type: 'CONFIGURED'; readonly text: string }
+  // The state in memory.
+  | { readonly type: 'BEGIN_EMPTY' }
+  | { readonly type: 'RECEIVE_SNAPSHOT'; readonly zxid: Zxid }
+  | { readonly type: 'ACTIVATED'; readonly text: string }
+  | { readonly type: 'COMMIT'; readonly transaction: Transaction }
+  // For the clients of this server.
+  | { readonly type: 'ESTABLISHED'; readonly epoch: number }
+  | { readonly type: 'SYNCED' }
+  | { readonly type: 'REVALIDATED'; readonly sessionId: SessionId; readonly isValid: boolean }
+  // The end.
+  | { readonly type: 'CLOSE'; readonly why: string }
+  | { readonly type: 'LEFT'; readonly leaving: LearnerLeaving }
+  /** For traces: a step of the learner's machine, with the paths of its states. */
+  | {
+      readonly type: 'STEPPED'
+      readonly event: LearnerEvent
+      readonly before: string
+      readonly after: string
+    }

@@ -1,0 +1,217 @@
+/** A learner's connection at its leader: its state, and what the learner has acknowledged. */
+import type { Zxid } from '../../../spec/vocabulary/index.js'
+import { compile, type StateNumber } from '../machine/compile.js'
+import type { Transaction } from '../tree/txn.js'
+import type { LeaderMessage, LearnerInfo } from '../wire/peer/quorum-message.js'
+import {
+  type LearnerHandlerContext,
+  type LearnerHandlerEvent,
+  learnerHandlerMachine,
+} from './learner-handler-machine.js'
+import type { LogChoice } from './synchronize.js'
+
+/** The protocol's version (BROADCAST-20): Zab 1.0. */
+export const protocolVersion = 0x10000
+
+/** What a connection needs from its leader. */
+export interface LearnersLeader {
+  readonly epoch: number
+  /** The text of the ensemble's configuration, for NEWLEADER. */
+  readonly config: string | null
+  send(id: number, message: LeaderMessage): void
+  /** Bytes of a transaction on the wire, roughly. */
+  sizeOf(transaction: Transaction): number
+  /** Whether a server is a participant. */
+  isVoter(sid: bigint): boolean
+  readonly lastCommitted: Zxid
+  /** The zxid of a reconfiguration that is proposed and not committed. */
+  readonly pendingReconfiguration: Zxid | undefined
+  /** Sends the transactions that the learner lacks, or begins a snapshot. */
+  beginSynchronization(learner: LearnerHandler): void
+}
+
+const machine = compile(learnerHandlerMachine)
+/** The machine's states as the numbers that {@link LearnerHandler.stage} has. */
+export const stages = {
+  connected: machine.stateOf('connected'),
+  informed: machine.stateOf('informed'),
+  offered: machine.stateOf('offered'),
+  waiting: machine.stateOf('waiting'),
+  synchronizing: machine.stateOf('synchronizing'),
+  newLeader: machine.stateOf('newLeader'),
+  acked: machine.stateOf('acked'),
+  uptodate: machine.stateOf('uptodate'),
+} as const
+
+/** The approximate size of a message without a transaction, in bytes. */
+const plainSize = 24
+const uptodateZxid = -1n
+
+export class LearnerHandler implements LearnerHandlerContext {
+  stage: StateNumber = machine.initial
+  /** Undefined until the learner has identified itself. */
+  info: LearnerInfo | undefined
+  /** It follows, and does not observe: it is sent proposals. */
+  isFollower = false
+  /** Its last zxid, from ACKEPOCH. */
+  lastZxid: Zxid = 0n
+  /** The last proposal that it acknowledged on this connection (BROADCAST-61). */
+  acknowledged: Zxid = 0n
+  /** The last zxid that it reported to be on disk, whether that still counted or not. */
+  logged: Zxid = 0n
+  /** Whether a snapshot is being sent. Proposals and commits are queued meanwhile. */
+  isSentSnapshot = false
+  /** BROADCAST-36: NEWLEADER is sent, and proposals and commits are queued until UPTODATE. */
+  private isHeld = false
+  /** The half tick of its last message or change of state. */
+  heardAt = 0
+  /** Bytes that its synchronization sent, and those that are queued. */
+  synchronizationSize = 0
+  queuedSize = 0
+  /** The reconfiguration that was pending when its NEWLEADER was sent (RECONFIGURATION-40). */
+  awaited: Zxid | undefined
+  private queue: LeaderMessage[] = []
+
+  constructor(
+    readonly id: number,
+    private readonly leader: LearnersLeader,
+  ) {}
+
+  /** -1 until the learner has identified itself. */
+  get sid(): bigint {
+    return this.info?.sid ?? -1n
+  }
+
+  /** Its acknowledgements count: it follows, and is a participant (BROADCAST-68). */
+  get isVoter(): boolean {
+    return this.isFollower && this.leader.isVoter(this.sid)
+  }
+
+  /** Whose word counts; undefined for an observer, and for a follower that is no participant. */
+  get voter(): bigint | undefined {
+    return this.isVoter ? this.sid : undefined
+  }
+
+  /** Whether the next message must come from the learner. */
+  get owesAnswer(): boolean {
+    return (
+      this.stage === stages.connected ||
+      this.stage === stages.offered ||
+      this.stage === stages.synchronizing ||
+      this.stage === stages.newLeader ||
+      this.stage === stages.uptodate
+    )
+  }
+
+  get stageName(): string {
+    return machine.stateName(this.stage)
+  }
+
+  /** Whether it gets proposals and commits: during its synchronization and afterwards. */
+  get isForwarded(): boolean {
+    return (
+      this.stage === stages.synchronizing ||
+      this.stage === stages.newLeader ||
+      this.stage === stages.acked ||
+      this.stage === stages.uptodate
+    )
+  }
+
+  /** Takes a step of the machine. @throws Error if it has none: the leader has lost track */
+  step(event: LearnerHandlerEvent): void {
+    const before = this.stage
+    this.stage = machine.step(before, this, event)
+    if (this.stage === before)
+      throw new Error(`a learner that is ${machine.stateName(before)} takes no ${event.type}`)
+  }
+
+  /** Whether proposals and commits have to wait. */
+  get isQueueing(): boolean {
+    return this.isSentSnapshot || this.isHeld
+  }
+
+  /** Sends a proposal or commit at once, or after the snapshot or UPTODATE. */
+  forward(message: LeaderMessage): void {
+    if (this.isQueueing) this.enqueue(message)
+    else this.leader.send(this.id, message)
+  }
+
+  /** Sends a part of its synchronization, which doesn't count for its backlog (BROADCAST-69). */
+  sendLacking(message: LeaderMessage): void {
+    if (!this.isSentSnapshot) this.synchronizationSize += this.sizeOf(message)
+    this.forward(message)
+  }
+
+  /** BROADCAST-33: each committed transaction is a proposal, and its commit. */
+  sendChosen({ type, zxid, transactions }: LogChoice): void {
+    this.sendLacking({ type, zxid })
+    for (const transaction of transactions) {
+      this.sendLacking({ type: 'PROPOSAL', transaction })
+      this.sendLacking({ type: 'COMMIT', zxid: transaction.header.zxid })
+    }
+  }
+
+  /** BROADCAST-36: a proposal that is not committed. */
+  sendOutstanding(transaction: Transaction): void {
+    const message: LeaderMessage = { type: 'PROPOSAL', transaction }
+    if (this.waitsForUptodate) this.enqueue(message)
+    else this.sendLacking(message)
+  }
+
+  sendEpoch(): void {
+    this.leader.send(this.id, { type: 'LEADERINFO', epoch: this.leader.epoch, protocolVersion })
+  }
+
+  beginSynchronization(): void {
+    this.leader.beginSynchronization(this)
+  }
+
+  /** BROADCAST-37 */
+  sendQueue(): void {
+    const { lastCommitted } = this.leader
+    const isLater = (message: LeaderMessage) =>
+      this.waitsForUptodate && message.type === 'PROPOSAL' && message.transaction.header.zxid > lastCommitted
+    const queue = this.takeQueue()
+    this.isSentSnapshot = false
+    for (const message of queue)
+      if (isLater(message)) this.enqueue(message)
+      else {
+        this.synchronizationSize += this.sizeOf(message)
+        this.leader.send(this.id, message)
+      }
+  }
+
+  sendNewLeader(): void {
+    const { epoch, config, pendingReconfiguration } = this.leader
+    this.awaited = pendingReconfiguration
+    this.isHeld = this.waitsForUptodate
+    this.leader.send(this.id, { type: 'NEWLEADER', epoch, config })
+  }
+
+  sendUptodate(): void {
+    this.leader.send(this.id, { type: 'UPTODATE', zxid: uptodateZxid })
+    this.isHeld = false
+    for (const message of this.takeQueue()) this.leader.send(this.id, message)
+  }
+
+  /** Apache's learners mishandle what arrives between NEWLEADER and UPTODATE (ZOOKEEPER-4394). Only zoospec's drop their log. */
+  private get waitsForUptodate(): boolean {
+    return this.info?.dropsLog !== true
+  }
+
+  private enqueue(message: LeaderMessage): void {
+    this.queue.push(message)
+    this.queuedSize += this.sizeOf(message)
+  }
+
+  private takeQueue(): readonly LeaderMessage[] {
+    const { queue } = this
+    this.queue = []
+    this.queuedSize = 0
+    return queue
+  }
+
+  private sizeOf(message: LeaderMessage): number {
+    return 'transaction' in message ? plainSize + this.leader.sizeOf(message.transaction) : plainSize
+  }
+}

@@ -1,0 +1,399 @@
+/** The state of a learner, and the guards and actions of its machine. */
+import type { Zxid } from '../../../spec/vocabulary/index.js'
+import type { Transaction } from '../tree/txn.js'
+import { Acknowledgements } from './acknowledgements.js'
+import type { HalfTicks } from './half-ticks.js'
+import { KeptProposals } from './kept-proposals.js'
+import { protocolVersion } from './learner-handler.js'
+import type { LearnerEffect } from './learner-effects.js'
+import type { LearnerOptions } from './hosted/learner-host.js'
+import type { Activation, Committed, Informed, LearnerEvent, On, Proposed } from './learner-event.js'
+import type { DatabaseAfter } from './leaving.js'
+import { configurationOf } from './reconfigured.js'
+import { reasonOf } from './why-learner-left.js'
+import type { LearnerMessage } from '../wire/peer/quorum-message.js'
+import { counterOf } from '../tree/zxid.js'
+
+/**
+ * Whether a configuration gives this server another role (RECONFIGURATION-33), or another leader. `nextLeader`: named by the leader, or
+ * absent if that goes on.
+ */
+export type IsMovedBy = (text: string, nextLeader?: bigint) => boolean
+
+export class LearnerRole {
+  /** Those of the present step. */
+  effects: LearnerEffect[] = []
+  /** The leader's epoch; 0 before LEADERINFO. */
+  epoch = 0
+  /** The half tick of the leader's last message, or in which this server was busy with its disk. */
+  heardAt = 0
+  /** Proposals that are not committed. */
+  private readonly kept: KeptProposals
+  private readonly acks: Acknowledgements
+  /**
+   * With DIFF, committed transactions go to the log first. After SNAP and TRUNC they go to memory, and a snapshot saves
+   * them (BROADCAST-44).
+   */
+  private isDiff = false
+  private readonly isObserver: boolean
+  private isStartingOver: boolean
+  private truncateTo: Zxid = 0n
+  private snapshotZxid: Zxid = -1n
+  /** The configuration in NEWLEADER, which UPTODATE activates. */
+  private config = ''
+  private whyLeft = ''
+
+  constructor(
+    private readonly options: LearnerOptions,
+    private readonly clock: HalfTicks,
+    /** The state's path, for messages to people. */
+    private readonly stateName: () => string,
+    private readonly wouldMove: IsMovedBy,
+  ) {
+    this.isObserver = options.isObserver === true
+    this.isStartingOver = options.startsOver === true
+    this.kept = new KeptProposals(this.lastZxid)
+    this.acks = new Acknowledgements((message) => this.send(message))
+  }
+
+  // Discovery
+
+  /** BROADCAST-20 */
+  sendInfo(): void {
+    const { sid, acceptedEpoch, configVersion = 0n } = this.options
+    const type = this.isObserver ? 'OBSERVERINFO' : 'FOLLOWERINFO'
+    this.send({ type, acceptedEpoch, sid, protocolVersion, configVersion, dropsLog: true })
+  }
+
+  /** BROADCAST-24 */
+  isNewEpoch({ epoch, ...info }: On<'LEADERINFO'>): boolean {
+    return info.protocolVersion >= protocolVersion && epoch > this.options.acceptedEpoch
+  }
+
+  /** BROADCAST-25 */
+  isAcceptedEpoch({ epoch, ...info }: On<'LEADERINFO'>): boolean {
+    return info.protocolVersion >= protocolVersion && epoch === this.options.acceptedEpoch
+  }
+
+  setEpoch({ epoch }: On<'LEADERINFO'>): void {
+    this.epoch = epoch
+  }
+
+  writeAcceptedEpoch(): void {
+    this.effects.push({ type: 'WRITE_ACCEPTED_EPOCH', epoch: this.epoch })
+  }
+
+  ackEpoch(): void {
+    const { currentEpoch } = this.options
+    this.send({ type: 'ACKEPOCH', currentEpoch, lastZxid: this.lastZxid })
+  }
+
+  ackEpochAgain(): void {
+    this.send({ type: 'ACKEPOCH', currentEpoch: -1, lastZxid: this.lastZxid })
+  }
+
+  // Synchronization
+
+  startsOver(): boolean {
+    return this.isStartingOver
+  }
+
+  /** BROADCAST-40 */
+  beginDiff(): void {
+    this.isDiff = true
+  }
+
+  /** BROADCAST-41 */
+  beginEmpty(): void {
+    this.options.committedLog.clear()
+    this.effects.push({ type: 'BEGIN_EMPTY' })
+  }
+
+  truncate({ zxid }: On<'TRUNC'>): void {
+    this.truncateTo = zxid
+    this.effects.push({ type: 'TRUNCATE', zxid })
+  }
+
+  /** BROADCAST-41, BROADCAST-43: a log that ends before the zxid lacks transactions that the leader expects here. */
+  isTruncated({ result }: On<'TRUNCATED'>): boolean {
+    return result.isTruncated && (result.lastZxid >= this.truncateTo || counterOf(this.truncateTo) === 0n)
+  }
+
+  continueAfterTruncation({ result }: On<'TRUNCATED'>): void {
+    if (result.isTruncated) this.kept.beginAfter(result.lastZxid)
+  }
+
+  startOver(): void {
+    this.isStartingOver = true
+  }
+
+  /** BROADCAST-42 */
+  receiveSnapshot({ zxid }: On<'SNAP'>): void {
+    this.options.committedLog.clear()
+    this.kept.beginAfter(zxid)
+    this.snapshotZxid = zxid
+    this.effects.push({ type: 'RECEIVE_SNAPSHOT', zxid })
+  }
+
+  isInSnapshot(event: Proposed | Committed): boolean {
+    return ('transaction' in event ? event.transaction.header.zxid : event.zxid) <= this.snapshotZxid
+  }
+
+  /** BROADCAST-43 */
+  isNextProposal({ transaction }: Proposed): boolean {
+    return this.kept.isNext(transaction)
+  }
+
+  isNextInform(event: Informed): boolean {
+    return this.isObserver && this.kept.isAllCommitted && this.isNextProposal(event)
+  }
+
+  isDiffAndNextInform(event: Informed): boolean {
+    return this.isDiff && this.isNextInform(event)
+  }
+
+  /** BROADCAST-44, BROADCAST-55: a COMMIT names the oldest that is not committed. */
+  isNextCommit({ zxid }: Committed): boolean {
+    return this.kept.nextCommit === zxid
+  }
+
+  isDiffAndNextCommit(event: Committed): boolean {
+    return this.isDiff && this.isNextCommit(event)
+  }
+
+  keepProposal({ transaction }: Proposed): void {
+    this.kept.keep(transaction)
+  }
+
+  keepCommit(): void {
+    this.kept.committed++
+  }
+
+  /** Commits the oldest proposal that is kept. */
+  commitOldest(): void {
+    const transaction = this.kept.take()
+    if (transaction !== undefined) this.commit(transaction)
+  }
+
+  /** BROADCAST-47 */
+  isOfEpoch({ epoch }: On<'NEWLEADER'>): boolean {
+    return epoch === this.epoch
+  }
+
+  needsSnapshot(event: On<'NEWLEADER'>): boolean {
+    return this.isOfEpoch(event) && !this.isDiff
+  }
+
+  hasCommitted(event: On<'NEWLEADER'>): boolean {
+    return this.isOfEpoch(event) && !this.isObserver && this.kept.committed > 0
+  }
+
+  /** BROADCAST-102 */
+  keepConfiguration({ config }: On<'NEWLEADER'>): void {
+    this.config = config ?? ''
+    if (this.config === '') return
+    this.effects.push({ type: 'CONFIGURED', text: this.config })
+    // RECONFIGURATION-40: its proposal has come without a commit. Apache's leaders send UPTODATE all the same.
+    const proposed = this.kept.list().slice(this.kept.committed)
+    if (proposed.some((each) => configurationOf(each) === this.config)) this.config = ''
+  }
+
+  /** BROADCAST-45 */
+  writeSnapshot(): void {
+    this.effects.push({ type: 'WRITE_SNAPSHOT' })
+  }
+
+  continueAfterSnapshot(): void {
+    this.isStartingOver = false
+  }
+
+  /** BROADCAST-46 */
+  logCommitted(): void {
+    for (const transaction of this.kept.list(this.kept.committed))
+      this.effects.push({ type: 'APPEND', transaction })
+  }
+
+  isCommittedLogged({ zxid }: On<'LOGGED'>): boolean {
+    const last = this.kept.list(this.kept.committed).at(-1)
+    return last !== undefined && zxid >= last.header.zxid
+  }
+
+  commitLogged(): void {
+    for (const transaction of this.kept.takeCommitted()) this.commit(transaction)
+  }
+
+  writeCurrentEpoch(): void {
+    this.effects.push({ type: 'WRITE_CURRENT_EPOCH', epoch: this.epoch })
+  }
+
+  ackNewLeader(): void {
+    this.acks.epochWritten(this.epoch)
+  }
+
+  // Broadcast
+
+  ackUptodate(): void {
+    this.acks.epochWritten(this.epoch)
+  }
+
+  /** Whether the configurations that UPTODATE activates give this server another role, or its leader no vote. */
+  isMisplaced(): boolean {
+    const committed = this.kept.list(this.kept.committed).map(configurationOf)
+    const config = [this.config || undefined, ...committed].findLast((each) => each !== undefined)
+    return config !== undefined && this.wouldMove(config)
+  }
+
+  /** BROADCAST-49: logs the proposals and commits that arrived between NEWLEADER and UPTODATE. */
+  takeKept(): void {
+    // BROADCAST-103: a reconfiguration that was proposed since NEWLEADER stays pending.
+    if (this.config !== '') this.effects.push({ type: 'ACTIVATED', text: this.config })
+    for (const transaction of this.kept.list(this.isObserver ? this.kept.committed : undefined))
+      this.log(transaction)
+    for (const transaction of this.kept.takeCommitted()) {
+      this.activateFrom(transaction)
+      this.commit(transaction)
+    }
+  }
+
+  startServing(): void {
+    this.effects.push({ type: 'ESTABLISHED', epoch: this.epoch })
+  }
+
+  isFollowerAndNextProposal(event: On<'PROPOSAL'>): boolean {
+    return !this.isObserver && this.isNextProposal(event)
+  }
+
+  /** BROADCAST-52 */
+  logProposal({ transaction }: On<'PROPOSAL'>): void {
+    this.kept.keep(transaction)
+    this.log(transaction)
+  }
+
+  ackLogged({ zxid }: On<'LOGGED'>): void {
+    this.acks.logged(zxid)
+  }
+
+  isNextActivationThatMoves(event: On<'COMMITANDACTIVATE'>): boolean {
+    return this.isNextCommit(event) && this.isMovedBy(this.kept.oldest, event)
+  }
+
+  isInformThatMoves(event: On<'INFORMANDACTIVATE'>): boolean {
+    return this.isNextInform(event) && this.isMovedBy(event.transaction, event)
+  }
+
+  private isMovedBy(transaction: Transaction | undefined, { nextLeader }: Activation): boolean {
+    const config = transaction && configurationOf(transaction)
+    return config !== undefined && this.wouldMove(config, nextLeader)
+  }
+
+  /** RECONFIGURATION-24: before the transaction of the configuration is applied. */
+  activate(event: Activation): void {
+    this.activateFrom(event.type === 'INFORMANDACTIVATE' ? event.transaction : this.kept.oldest)
+  }
+
+  private activateFrom(transaction: Transaction | undefined): void {
+    const config = transaction && configurationOf(transaction)
+    if (config !== undefined) this.effects.push({ type: 'ACTIVATED', text: config })
+  }
+
+  /** BROADCAST-56 */
+  logInform(event: Informed): void {
+    this.keepProposal(event)
+    this.log(event.transaction)
+    this.commitOldest()
+  }
+
+  /** BROADCAST-50 */
+  forward({ request }: On<'FORWARD'>): void {
+    this.send(request)
+  }
+
+  /** BROADCAST-59 */
+  answerPing(): void {
+    this.effects.push({ type: 'ANSWER_PING' })
+  }
+
+  reportSynced(): void {
+    this.effects.push({ type: 'SYNCED' })
+  }
+
+  reportRevalidated({ sessionId, isValid }: On<'REVALIDATE'>): void {
+    this.effects.push({ type: 'REVALIDATED', sessionId, isValid })
+  }
+
+  // Leaving
+
+  /** BROADCAST-60 */
+  isSilentForInitLimit(): boolean {
+    return this.clock.count - this.heardAt > 2 * this.options.initLimit
+  }
+
+  /** SERVICE-27: a learner without news from its leader stops serving old data. */
+  isSilentForSyncLimit(): boolean {
+    return this.clock.count - this.heardAt > 2 * this.options.syncLimit
+  }
+
+  /** Closes the connection if it is open, and logs the reason. */
+  closeConnection(event: LearnerEvent): void {
+    const { clock, heardAt, truncateTo, epoch, kept } = this
+    const { acceptedEpoch } = this.options
+    this.whyLeft = reasonOf(event, {
+      ...{ epoch, acceptedEpoch, truncateTo, kept },
+      silent: (clock.count - heardAt) / 2,
+      state: this.stateName(),
+    })
+    if (event.type !== 'CLOSED') this.effects.push({ type: 'CLOSE', why: this.whyLeft })
+  }
+
+  leaveKept(): void {
+    this.leave('kept')
+  }
+
+  /** BROADCAST-64 */
+  leaveFromDisk(): void {
+    this.leave('fromDisk')
+  }
+
+  /** BROADCAST-63 */
+  leaveWithLog(): void {
+    this.leave('withLog')
+  }
+
+  /** Ends this role for the next one, with the data as `leaveWithLog`. */
+  moveOn(event: Activation | On<'UPTODATE'>): void {
+    this.whyLeft = 'the new configuration gives this server another leader or role'
+    this.effects.push({ type: 'CLOSE', why: this.whyLeft })
+    this.leave('withLog', event.type === 'UPTODATE' ? undefined : event.nextLeader)
+  }
+
+  private leave(database: DatabaseAfter, nextLeader?: bigint): void {
+    const named = nextLeader === undefined ? {} : { nextLeader }
+    this.effects.push({
+      type: 'LEFT',
+      leaving: { why: this.whyLeft, database, startsOver: this.isStartingOver, ...named },
+    })
+  }
+
+  /** Its last zxid; an empty server's, where it starts over (BROADCAST-41). */
+  private get lastZxid(): Zxid {
+    return this.isStartingOver ? 0n : this.options.lastZxid
+  }
+
+  private send(message: LearnerMessage): void {
+    this.effects.push({ type: 'SEND', message })
+  }
+
+  /** An observer acknowledges nothing. */
+  private log(transaction: Transaction): void {
+    const config = configurationOf(transaction)
+    // RECONFIGURATION-22
+    if (config !== undefined && !this.isObserver) this.effects.push({ type: 'CONFIGURED', text: config })
+    if (!this.isObserver) this.acks.expect(transaction.header.zxid)
+    this.effects.push({ type: 'APPEND', transaction })
+  }
+
+  private commit(transaction: Transaction): void {
+    this.options.committedLog.add(transaction)
+    this.effects.push({ type: 'COMMIT', transaction })
+  }
+}

@@ -1,0 +1,87 @@
+/**
+ * A follower or observer (BROADCAST-20 to 68). A step takes what has happened, and returns what is to be done. After LEFT nothing
+ * happens any more.
+ */
+import { compile } from '../machine/compile.js'
+import type { LeaderMessage } from '../wire/peer/quorum-message.js'
+import { HalfTicks } from './half-ticks.js'
+import type { LearnerEvent } from './learner-event.js'
+import type { LearnerEffect } from './learner-effects.js'
+import type { LearnerOptions } from './hosted/learner-host.js'
+import { learnerMachine } from './learner-machine.js'
+import { type IsMovedBy, LearnerRole } from './learner-role.js'
+
+const machine = compile(learnerMachine)
+const broadcast = machine.stateOf('broadcast')
+const receivingSnapshot = machine.stateOf('synchronization.receivingSnapshot')
+/** States in which a durable effect is under way, or the tree is not whole. */
+const busy = new Set([
+  receivingSnapshot,
+  ...[
+    'discovery.acceptingEpoch',
+    'synchronization.truncating',
+    'synchronization.savingSnapshot',
+    'synchronization.loggingCommitted',
+    'synchronization.writingEpoch',
+  ].map((name) => machine.stateOf(name)),
+])
+const nothing: readonly LearnerEffect[] = []
+
+export class Learner {
+  private at = machine.initial
+  private readonly clock: HalfTicks
+  private readonly role: LearnerRole
+
+  constructor(options: LearnerOptions, isMovedBy: IsMovedBy = () => false) {
+    this.clock = new HalfTicks(options.tickTime)
+    this.role = new LearnerRole(options, this.clock, () => this.state, isMovedBy)
+  }
+
+  /** The state's path, such as `synchronization.receiving`. */
+  get state(): string {
+    return machine.stateName(this.at)
+  }
+
+  /** Whether it can take a message: otherwise it waits for the disk, or for a snapshot. */
+  get isReading(): boolean {
+    return !busy.has(this.at)
+  }
+
+  /** Whether clients are served. */
+  get isServing(): boolean {
+    return this.at === broadcast
+  }
+
+  get hasLeft(): boolean {
+    return machine.isFinal(this.at)
+  }
+
+  /** A message has arrived. Call it only while the learner is reading. */
+  received(message: LeaderMessage): readonly LearnerEffect[] {
+    if (!this.isReading) throw new Error(`a learner takes no ${message.type} in ${this.state}`)
+    this.progress()
+    return this.step(message)
+  }
+
+  /** The leader is alive: more of a snapshot has arrived, or a message that has to wait. */
+  progress(): void {
+    this.role.heardAt = this.clock.count
+  }
+
+  /** Call it several times in half a tick. @param now milliseconds of a monotonic clock */
+  tick(now: number): readonly LearnerEffect[] {
+    if (this.hasLeft || !this.clock.passed(now)) return nothing
+    // Its own disk keeps it from reading. While it receives a snapshot, silence is the leader's.
+    if (busy.has(this.at) && this.at !== receivingSnapshot) this.progress()
+    return this.step({ type: 'HALF_TICK' })
+  }
+
+  step(event: LearnerEvent): readonly LearnerEffect[] {
+    const before = this.at
+    if (machine.isFinal(before)) return nothing
+    const effects = (this.role.effects = [] as LearnerEffect[])
+    this.at = machine.step(before, this.role, event)
+    effects.push({ type: 'STEPPED', event, before: machine.stateName(before), after: this.state })
+    return effects
+  }
+}

@@ -1,0 +1,88 @@
+/**
+ * A leader's uncommitted proposals, and how far each server has logged them. ACKs arrive in order (BROADCAST-52), so one zxid
+ * for each server is enough.
+ */
+import type { Zxid } from '../../../spec/vocabulary/index.js'
+import type { Transaction } from '../tree/txn.js'
+import { Fifo } from '../../base/collections/fifo.js'
+import type { LearnerHandler } from './learner-handler.js'
+import type { Quorums } from './quorums.js'
+import { formatHex, mustBeLater } from '../tree/zxid.js'
+
+export class Proposals {
+  /** The last proposed and the last committed zxid; (epoch, 0) before the first. */
+  lastProposed: Zxid = 0n
+  lastCommitted: Zxid = 0n
+  private readonly outstanding = new Fifo<Transaction>()
+  /** This server's log is durable so far. */
+  private logged: Zxid = 0n
+  /** RECONFIGURATION-21: what was proposed during the last change of the quorums needs the earlier ones too. */
+  private earlier: { readonly quorums: Quorums; readonly upTo: Zxid } | undefined
+
+  constructor(
+    private readonly sid: bigint,
+    private readonly quorums: Quorums,
+  ) {}
+
+  /** With the epoch's own zxid. */
+  begin(zxid: Zxid): void {
+    this.lastProposed = zxid
+    this.lastCommitted = zxid
+  }
+
+  add(transaction: Transaction): void {
+    this.outstanding.push(transaction)
+    this.lastProposed = transaction.header.zxid
+  }
+
+  /** BROADCAST-53 @throws RangeError for a zxid that was not proposed, which would count for later proposals */
+  ackOwn(zxid: Zxid): void {
+    if (zxid > this.lastProposed)
+      throw new RangeError(
+        `the log is said to have ${formatHex(zxid)}, and ${formatHex(this.lastProposed)} is the last proposal`,
+      )
+    if (zxid > this.logged) this.logged = zxid
+  }
+
+  /** The quorums have changed. */
+  alsoNeed(quorums: Quorums): void {
+    this.earlier = { quorums, upTo: this.lastProposed }
+  }
+
+  /** Whether the oldest needs an earlier quorum, which some servers are. */
+  canCommitWith(sids: ReadonlySet<bigint>): boolean {
+    const oldest = this.outstanding.peek()
+    return oldest === undefined || this.isEarlierQuorum(sids, oldest.header.zxid)
+  }
+
+  private isEarlierQuorum(sids: ReadonlySet<bigint>, zxid: Zxid): boolean {
+    const { earlier } = this
+    return earlier === undefined || zxid > earlier.upTo || earlier.quorums.isQuorum(sids)
+  }
+
+  /** Those later than a zxid, oldest first. */
+  after(zxid: Zxid): readonly Transaction[] {
+    const later: Transaction[] = []
+    for (let place = 0; place < this.outstanding.length; place++) {
+      const transaction = this.outstanding.at(place)
+      if (transaction !== undefined && transaction.header.zxid > zxid) later.push(transaction)
+    }
+    return later
+  }
+
+  /** Removes the oldest, if a quorum has it on disk (BROADCAST-54). Only connected learners count. */
+  takeCommitted(followers: readonly LearnerHandler[]): Transaction | undefined {
+    const zxid = this.outstanding.peek()?.header.zxid
+    if (zxid === undefined || !this.isOnQuorum(zxid, followers)) return undefined
+    mustBeLater(zxid, this.lastCommitted, 'the commits')
+    this.lastCommitted = zxid
+    return this.outstanding.shift()
+  }
+
+  private isOnQuorum(zxid: Zxid, followers: readonly LearnerHandler[]): boolean {
+    const counted = new Set<bigint>()
+    if (this.logged >= zxid) counted.add(this.sid)
+    for (const follower of followers) if (follower.acknowledged >= zxid) counted.add(follower.sid)
+    return this.quorums.isQuorum(counted, zxid) && this.isEarlierQuorum(counted, zxid)
+  }
+}

@@ -1,0 +1,335 @@
+/**
+ * The connections between election ports: one for each pair of servers, opened by the one with the larger sid (ELECTION-70).
+ * Resends notifications that may be lost (ELECTION-75, ELECTION-76).
+ */
+import type { Logger } from '../../base/platform/logger.js'
+import type {
+  Link,
+  LinkListener,
+  PeerAddress,
+  PeerNetwork,
+  PeerPort,
+} from '../../base/platform/peer-network.js'
+import { ElectionPeer } from './election-peer.js'
+import { seenFrom, without } from './known-addresses.js'
+import { reachPeer } from './reach-peer.js'
+import { UnusedLinks } from './unused-links.js'
+import { FrameError } from '../wire/frames.js'
+import { strangerToServers } from '../wire/foreign-protocol.js'
+import { MarshallingError } from '../wire/marshalling-error.js'
+import { ElectionStream } from '../wire/peer/election-stream.js'
+import {
+  type HostPort,
+  type InitialMessage,
+  initialMessageBytes,
+  unnumberedObserver,
+} from '../wire/peer/initial-message.js'
+import { type Notification, notificationBytes, readNotification } from '../wire/peer/notification.js'
+
+/** The first byte of a server's first message: of a sid, of the largest one, or of a version (ELECTION-71). */
+const initialBytes = [0, 0x7f, 0xff]
+
+/** Election addresses by sid. Other servers may connect, too (ELECTION-62); these are connected to. */
+export type KnownPeers = ReadonlyMap<bigint, readonly PeerAddress[]>
+
+export interface ConnectionsOptions {
+  readonly sid: bigint
+  /** This server's election addresses, for the others. */
+  readonly addresses: readonly HostPort[]
+  /** The other servers. */
+  readonly peers: KnownPeers
+  readonly network: PeerNetwork
+  /** Milliseconds that connecting may take. */
+  readonly connectTimeout: number
+  /** Milliseconds in which a connecting server must identify itself. */
+  readonly introductionTimeout: number
+  readonly logger: Logger
+  /** A notification has arrived. */
+  readonly heard: (from: bigint, notification: Notification) => void
+  /** No connection can be made to a server that has a notification waiting. */
+  readonly unreachable: (sid: bigint) => void
+}
+
+export class ElectionConnections {
+  private readonly peers = new Map<bigint, ElectionPeer>()
+  private ports: readonly PeerPort[] = []
+  private readonly accepted = new Set<Link>()
+  private readonly unused = new UnusedLinks()
+  private isClosed = false
+  /** Observers without a number are called by numbers below 0 (ELECTION-71). */
+  private nextUnnumbered = -1n
+  /** This server's initial message. */
+  private greeting: Buffer
+  private known: KnownPeers
+
+  /** @throws RangeError if its addresses don't fit into the initial message */
+  constructor(private readonly options: ConnectionsOptions) {
+    this.greeting = initialMessageBytes(options)
+    this.known = options.peers
+  }
+
+  /** Opens this server's ports, and then closes those from before. @param open rejects when they can't be had */
+  async listen(open: (accept: (link: Link) => LinkListener) => Promise<readonly PeerPort[]>): Promise<void> {
+    const ports = await open((link) => this.accept(link))
+    await this.closePorts()
+    this.ports = ports
+    if (this.isClosed) await this.closePorts()
+  }
+
+  async closePorts(): Promise<void> {
+    const { ports } = this
+    this.ports = []
+    await Promise.all(ports.map((port) => port.close()))
+  }
+
+  /** This server has moved to other addresses. */
+  announce(addresses: readonly HostPort[]): void {
+    this.greeting = initialMessageBytes({ ...this.options, addresses })
+    this.connectAll()
+  }
+
+  /** The configuration has changed: connects to servers that joined or moved, and drops those that left. */
+  follow(peers: KnownPeers): void {
+    const before = this.known
+    this.known = peers
+    for (const [sid, peer] of this.peers) {
+      const isWhereItWas = without(before.get(sid) ?? [], peers.get(sid) ?? []).length === 0
+      if (isWhereItWas) continue
+      peer.disconnect()
+      peer.announced = []
+      this.forgetUnknown(sid, peer)
+    }
+    this.connectAll()
+  }
+
+  /** Closes the ports, and ends every connection. */
+  async close(): Promise<void> {
+    this.isClosed = true
+    // ENSEMBLE-62: the others reconnect at once, and must find that nobody listens.
+    const closed = this.closePorts()
+    for (const { link } of this.peers.values()) link?.close()
+    for (const link of new Set([...this.accepted, ...this.unused.all])) link.close()
+    await closed
+  }
+
+  /** Sends a notification, now or once connected. */
+  send(to: bigint, notification: Omit<Notification, 'version'>): void {
+    const peer = this.peerOf(to)
+    peer.send(framed(notificationBytes(notification)))
+    if (peer.link === undefined) this.dial(to)
+  }
+
+  /** ELECTION-38: the last notification didn't count there. */
+  repeat(to: bigint): void {
+    this.peers.get(to)?.repeat()
+  }
+
+  /** Connects to the servers to which there is no connection. */
+  connectAll(): void {
+    if (this.isClosed) return
+    for (const sid of this.known.keys()) if (this.peerOf(sid).link === undefined) this.dial(sid)
+  }
+
+  /** ELECTION-79 @param now milliseconds of a monotonic clock */
+  tick(now: number): void {
+    const { introductionTimeout } = this.options
+    for (const [sid, peer] of this.peers) {
+      if (peer.isAwaited && peer.link === undefined) this.dial(sid)
+      peer.isAwaited = false
+    }
+    for (const link of this.unused.overdue(now, introductionTimeout))
+      if (this.accepted.has(link)) this.refuse(link, `no initial message within ${introductionTimeout} ms`)
+      else link.close()
+  }
+
+  private dial(to: bigint): void {
+    const peer = this.peerOf(to)
+    if (peer.attempt === undefined) void this.connect(to, peer)
+  }
+
+  private async connect(to: bigint, peer: ElectionPeer): Promise<void> {
+    const { sid, network, connectTimeout } = this.options
+    const { announced } = peer
+    // An unknown server that has announced no address.
+    if (announced.length === 0 && !this.known.has(to)) return this.forgetUnknown(to, peer)
+    const attempt = (peer.attempt ??= { count: 0 })
+    attempt.count++
+    const isStale = () => this.isClosed || peer.attempt !== attempt
+    try {
+      const addresses = { announced, configured: this.known.get(to) ?? [] }
+      const listen = (made: Link) => this.listenTo(made, to, false)
+      const link = await reachPeer(network, addresses, connectTimeout, listen)
+      if (isStale()) return link.close()
+      link.send(this.greeting)
+      // ELECTION-70: the larger sid connects back after it has read the initial message.
+      if (sid < to) this.endGreeted(link)
+      else peer.use(link)
+      this.connectSucceeded(to, peer)
+    } catch (error) {
+      // It may be down: the notification is sent again later (ELECTION-35).
+      if (!isStale()) this.connectFailed(to, peer, (error as Error).message)
+    } finally {
+      if (--attempt.count === 0 && peer.attempt === attempt) peer.attempt = undefined
+      this.forgetUnknown(to, peer)
+    }
+  }
+
+  private connectFailed(to: bigint, peer: ElectionPeer, where: string): void {
+    peer.isLost = true
+    this.options.logger.warn(
+      { server: String(to) },
+      `can't connect to the election port of server ${to}: ${where}`,
+    )
+    this.options.unreachable(to)
+  }
+
+  private connectSucceeded(to: bigint, peer: ElectionPeer): void {
+    if (peer.isLost)
+      this.options.logger.info({ server: String(to) }, `connected to the election port of server ${to} again`)
+    peer.isLost = false
+  }
+
+  /** The other side closes the connection once it has read the initial message. */
+  private endGreeted(link: Link): void {
+    this.unused.add(link)
+    link.end()
+  }
+
+  private accept(link: Link): LinkListener {
+    this.accepted.add(link)
+    this.unused.add(link)
+    return this.listenTo(link, undefined, true)
+  }
+
+  /** Receives the messages of a connection. `known`: the other server, if it is known. */
+  private listenTo(link: Link, known: bigint | undefined, isAccepted: boolean): LinkListener {
+    let from = known
+    let isNew = isAccepted
+    const stream = new ElectionStream(isAccepted, {
+      initial: (message) => {
+        this.unused.delete(link)
+        from = this.identify(link, message)
+      },
+      message: (bytes) => {
+        if (from !== undefined) this.receive(from, bytes)
+      },
+    })
+    return {
+      received: (bytes) => {
+        const stranger = isNew ? strangerToServers(bytes, initialBytes) : undefined
+        isNew = false
+        if (stranger !== undefined) return this.refuse(link, stranger)
+        try {
+          stream.push(bytes)
+        } catch (error) {
+          if (!(error instanceof MarshallingError || error instanceof FrameError)) throw error
+          this.refuse(link, error.message)
+        }
+      },
+      drained: () => {
+        if (from !== undefined) this.peerOf(from).flush()
+      },
+      ended: () => {
+        this.accepted.delete(link)
+        this.unused.delete(link)
+        if (from === undefined) return
+        const peer = this.peers.get(from)
+        if (peer?.link === link) this.reconnect(from, peer)
+      },
+    }
+  }
+
+  /** Identifies a connecting server. @returns its sid, if the connection is to be used */
+  private identify(link: Link, { sid: from, addresses }: InitialMessage): bigint | undefined {
+    const { sid, logger } = this.options
+    if (from === unnumberedObserver) {
+      const called = this.nextUnnumbered--
+      this.peerOf(called).use(link)
+      return called
+    }
+    if (from === sid) {
+      this.refuse(link, `it has this server's myid, ${sid}`)
+      return undefined
+    }
+    // ELECTION-62
+    if (!this.known.has(from))
+      logger.info(
+        { peer: link.peer },
+        `server ${from} is not in this server's configuration: it can follow, but has no vote`,
+      )
+    const peer = this.peerOf(from)
+    peer.announced = addresses.map((address) => seenFrom(link, address))
+    if (from < sid) {
+      this.connectBack(from, peer, link)
+      return undefined
+    }
+    peer.use(link)
+    this.connectSucceeded(from, peer)
+    return from
+  }
+
+  /** ELECTION-70: connects to a server with a smaller sid, and drops the connections from before. */
+  private connectBack(to: bigint, peer: ElectionPeer, link: Link): void {
+    link.close()
+    if (peer.isFresh) {
+      peer.isFresh = false
+      return peer.repeat() // a dead connection ends by that
+    }
+    // An attempt from before goes on: with slow handshakes none would succeed otherwise.
+    if (peer.link !== undefined) peer.disconnect()
+    void this.connect(to, peer)
+  }
+
+  /**
+   * Reconnects, because the last notification may be lost (ELECTION-76) or its receiver gone (ELECTION-49). A larger sid
+   * connects by itself, and an initial message would end its new connection (ELECTION-70): `tick` does it if that fails.
+   */
+  private reconnect(to: bigint, peer: ElectionPeer): void {
+    peer.link = undefined
+    peer.isFresh = false
+    if (peer.mayReconnect && this.known.has(to)) {
+      peer.mayReconnect = false
+      if (to < this.options.sid) this.dial(to)
+      else peer.isAwaited = true
+    }
+    this.forgetUnknown(to, peer)
+  }
+
+  /** Forgets a server that is not in the configuration: anybody can claim any sid. */
+  private forgetUnknown(sid: bigint, peer: ElectionPeer): void {
+    const isUsed = peer.link !== undefined || peer.attempt !== undefined || this.known.has(sid)
+    // It may have been forgotten already, and have connected again.
+    if (!isUsed && this.peers.get(sid) === peer) this.peers.delete(sid)
+  }
+
+  private receive(from: bigint, bytes: Buffer): void {
+    this.peerOf(from).isFresh = false
+    try {
+      this.options.heard(from, readNotification(bytes))
+    } catch (error) {
+      if (!(error instanceof MarshallingError)) throw error
+      // ELECTION-74: the message is dropped, but not the connection.
+      this.options.logger.warn({ from: String(from) }, `notification dropped: ${error.message}`)
+    }
+  }
+
+  private refuse(link: Link, why: string): void {
+    this.options.logger.warn({ peer: link.peer }, `connection on the election port closed: ${why}`)
+    link.close()
+  }
+
+  private peerOf(sid: bigint): ElectionPeer {
+    const known = this.peers.get(sid)
+    if (known !== undefined) return known
+    const peer = new ElectionPeer()
+    this.peers.set(sid, peer)
+    return peer
+  }
+}
+
+/** ELECTION-72: a message with its length before it. */
+function framed(bytes: Buffer): Buffer {
+  const head = Buffer.alloc(4)
+  head.writeInt32BE(bytes.length)
+  return Buffer.concat([head, bytes])
+}

@@ -1,0 +1,184 @@
+/**
+ * Compiles an xstate machine to a table lookup, so that the machine in the diagrams is the one that runs. It supports nested
+ * states, named guards and actions, entry and exit. `test/core/machine` holds it equal to xstate.
+ */
+import type { AnyStateMachine, AnyStateNode, ContextFrom, EventFrom } from 'xstate'
+import {
+  actionsOf,
+  CompileError,
+  descend,
+  effectOf,
+  guardOf,
+  leavesOf,
+  lineage,
+  type Params,
+  refuseUncompiled,
+  type Transition,
+  transitionsOf,
+  transitionWatch,
+  entryActionsOf,
+  isEnd,
+} from './structure.js'
+
+export { CompileError, rulesOf } from './structure.js'
+
+/** A state of a compiled machine: a small number, to be kept wherever the implementation keeps its state. */
+export type StateNumber = number
+
+/** A machine as a plain step. `context` is the implementation's own object, which actions change in place. */
+export interface CompiledMachine<Context, Event extends { readonly type: string }> {
+  readonly id: string
+  readonly initial: StateNumber
+  /** Runs the initial states' entry actions. */
+  start(context: Context, event: Event): StateNumber
+  /** The state after an event; the same state when none of its transitions speak of the event. */
+  step(state: StateNumber, context: Context, event: Event): StateNumber
+  /** Whether some transition would be taken. Runs guards, no actions. */
+  can(state: StateNumber, context: Context, event: Event): boolean
+  /** The state's path, such as `open.connected`. */
+  stateName(state: StateNumber): string
+  /** The number of a leaf state's path. Throws a {@link CompileError} for one that doesn't exist. */
+  stateOf(name: string): StateNumber
+  /** Whether a state is the named one or inside it. */
+  matches(state: StateNumber, name: string): boolean
+  /** Whether the machine has ended. */
+  isFinal(state: StateNumber): boolean
+}
+
+/** Runs a guard or an action. */
+type Call = (context: object, event: unknown) => unknown
+
+interface Row {
+  readonly definition: Transition
+  readonly check: Call | undefined
+  readonly run: readonly Call[]
+  readonly target: StateNumber
+}
+
+/** Compiles a machine. Throws a {@link CompileError} that names an unsupported feature. */
+export function compile<Machine extends AnyStateMachine>(
+  machine: Machine,
+): CompiledMachine<ContextFrom<Machine>, EventFrom<Machine>> {
+  const leaves = leavesOf(machine.root, (node) => refuseUncompiled(node))
+  const numbers = new Map(leaves.map((leaf, number) => [leaf, number]))
+  const names = leaves.map((leaf) => leaf.path.join('.'))
+  const byName = new Map(names.map((name, number) => [name, number]))
+  const eventTypes = new Set(
+    leaves.flatMap((leaf) => lineage(leaf)).flatMap((node) => [...node.transitions.keys()]),
+  )
+
+  // For each event type, and for any other event, the transitions to try in each state, in xstate's order.
+  const tables = new Map<string, (readonly Row[])[]>()
+  for (const type of eventTypes)
+    tables.set(
+      type,
+      leaves.map((leaf) =>
+        transitionsOf(leaf, type).map((transition) => compileTransition(machine, leaf, transition, numbers)),
+      ),
+    )
+  const others = tables.get('*') ?? leaves.map(() => [])
+  tables.delete('*')
+
+  const initialLeaf = descend(machine.root)
+  const initial = numberOf(numbers, initialLeaf)
+  const entering = actionCalls(machine, entryActionsOf(initialLeaf), initialLeaf)
+  const finals = leaves.map(isEnd)
+
+  function select(state: StateNumber, context: object, event: { readonly type: string }): Row | undefined {
+    const rows = (tables.get(event.type) ?? others)[state]
+    if (rows === undefined || finals[state]) return undefined
+    for (const row of rows) {
+      if (row.check === undefined || row.check(context, event) === true) return row
+    }
+    return undefined
+  }
+
+  return {
+    id: machine.id,
+    initial,
+    start(context, event) {
+      for (const call of entering) call(context, event)
+      return initial
+    },
+    step(state, context, event) {
+      const row = select(state, context, event)
+      if (row === undefined) return state
+      for (const call of row.run) call(context, event)
+      transitionWatch.observer?.(row.definition)
+      return row.target
+    },
+    can: (state, context, event) => select(state, context, event) !== undefined,
+    stateName(state) {
+      const name = names[state]
+      if (name === undefined) throw new CompileError(`${machine.id} has no state number ${state}`)
+      return name
+    },
+    stateOf(name) {
+      const number = byName.get(name)
+      if (number === undefined) {
+        throw new CompileError(`${machine.id} has no leaf state ${name}; it has ${names.join(', ')}`)
+      }
+      return number
+    },
+    matches(state, name) {
+      const own = names[state] ?? ''
+      return own === name || own.startsWith(`${name}.`)
+    },
+    isFinal: (state) => finals[state] === true,
+  }
+}
+
+function compileTransition(
+  machine: AnyStateMachine,
+  leaf: AnyStateNode,
+  transition: Transition,
+  numbers: ReadonlyMap<AnyStateNode, StateNumber>,
+): Row {
+  const { after, actions } = effectOf(machine.root, leaf, transition)
+  const guard = guardOf(machine, transition)
+  return {
+    definition: transition,
+    check: guard && callOf(guard.check as Given, guard.params),
+    run: actionCalls(machine, actions, transition.source),
+    target: numberOf(numbers, after),
+  }
+}
+
+function actionCalls(machine: AnyStateMachine, actions: readonly unknown[], at: AnyStateNode): Call[] {
+  return actionsOf(machine, actions, at).map(({ type, params, action }) => {
+    // assign, raise and their like carry a `resolve` for xstate's interpreter.
+    if ('resolve' in action) {
+      throw new CompileError(
+        `${at.id}: action ${type} is one of xstate's own; implementation actions change the context in place`,
+      )
+    }
+    return callOf(action as Given, params)
+  })
+}
+
+/** A guard or an action in xstate's form. `method`: the context's method that it calls (`methodsOf`). */
+interface Given {
+  (args: { readonly context: object; readonly event: unknown }, params: Params): unknown
+  readonly method?: string
+}
+
+/** Finds a method once for each class of contexts: a lookup by name in each call would slow down every request. */
+function callOf(given: Given, params: Params): Call {
+  const { method: name } = given
+  if (name === undefined) return (context, event) => given({ context, event }, params)
+  let known: unknown
+  let method: (this: object, event: unknown) => unknown
+  return (context, event) => {
+    if (context.constructor !== known || known === Object) {
+      known = context.constructor
+      method = (context as Readonly<Record<string, typeof method>>)[name]!
+    }
+    return method.call(context, event)
+  }
+}
+
+function numberOf(numbers: ReadonlyMap<AnyStateNode, StateNumber>, node: AnyStateNode): StateNumber {
+  const number = numbers.get(node)
+  if (number === undefined) throw new CompileError(`${node.id} is not a leaf state of its machine`)
+  return number
+}

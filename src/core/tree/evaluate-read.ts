@@ -1,0 +1,106 @@
+/** Answers reads from the tree, and returns whether to set a watch. */
+import {
+  ErrorCode,
+  Perms,
+  type Id,
+  type MultiReadOp,
+  type MultiResult,
+  type Request,
+  type SessionId,
+} from '../../../spec/vocabulary/index.js'
+import type { Access } from '../acl/access.js'
+import type { Answer, DataTree } from './data-tree.js'
+import type { Znode } from './znode.js'
+
+/** The requests that the tree answers without a transaction. */
+export type ReadRequest =
+  | Extract<
+      Request,
+      { op: 'exists' | 'getData' | 'getChildren' | 'getChildren2' | 'getEphemerals' | 'multiRead' }
+    >
+  | { readonly op: 'getACL' | 'getAllChildrenNumber'; readonly path: string }
+
+/** The sender of a request: its session, and the identities that its connection has proved. */
+export interface Asker {
+  readonly sessionId: SessionId
+  readonly identities: readonly Id[]
+}
+
+const noNode: Answer = { op: 'error', err: ErrorCode.NoNode }
+const noAuth: Answer = { op: 'error', err: ErrorCode.NoAuth }
+const badArguments: Answer = { op: 'error', err: ErrorCode.BadArguments }
+
+export function read(tree: DataTree, access: Access, request: ReadRequest, by: Asker): Answer {
+  switch (request.op) {
+    case 'exists':
+      if (request.path.includes('\0')) return badArguments // TREE-70
+      return withNode(tree, request.path, (node) => ({ op: 'exists', stat: tree.stat(node) }))
+    case 'getData': // TREE-73
+      return readable(tree, access, request.path, by, (node) => ({
+        op: 'getData',
+        data: node.data,
+        stat: tree.stat(node),
+      }))
+    case 'getChildren': // TREE-74
+      return readable(tree, access, request.path, by, (node) => ({
+        op: 'getChildren',
+        children: tree.childNames(node),
+      }))
+    case 'getChildren2':
+      return readable(tree, access, request.path, by, (node) => ({
+        op: 'getChildren2',
+        children: tree.childNames(node),
+        stat: tree.stat(node),
+      }))
+    case 'getACL':
+      return getAcl(tree, access, request.path, by)
+    case 'getAllChildrenNumber': // TREE-76
+      return readable(tree, access, request.path, by, () => ({
+        op: 'getAllChildrenNumber',
+        totalNumber: tree.countBelow(request.path),
+      }))
+    case 'getEphemerals':
+      return getEphemerals(tree, request.prefixPath, by.sessionId)
+    case 'multiRead': // TREE-78
+      return { op: 'multiRead', results: request.ops.map((op) => readPart(tree, access, op, by)) }
+  }
+}
+
+function withNode(tree: DataTree, path: string, answer: (node: Znode) => Answer): Answer {
+  const node = tree.get(path)
+  return node === undefined ? noNode : answer(node) // TREE-71
+}
+
+// TREE-72, ACL-50: operations that need the permission READ.
+function readable(
+  tree: DataTree,
+  access: Access,
+  path: string,
+  by: Asker,
+  answer: (node: Znode) => Answer,
+): Answer {
+  return withNode(tree, path, (node) =>
+    access.permits(node.acl, Perms.READ, by.identities) ? answer(node) : noAuth,
+  )
+}
+
+// TREE-72, TREE-75, ACL-51: READ or ADMIN; without ADMIN, digests are masked.
+function getAcl(tree: DataTree, access: Access, path: string, by: Asker): Answer {
+  return withNode(tree, path, (node) => {
+    if (!access.permits(node.acl, Perms.READ | Perms.ADMIN, by.identities)) return noAuth
+    const mayChange = access.permits(node.acl, Perms.ADMIN, by.identities)
+    return { op: 'getACL', acl: mayChange ? node.acl : access.masked(node.acl), stat: tree.stat(node) }
+  })
+}
+
+// TREE-77
+function getEphemerals(tree: DataTree, prefix: string, session: SessionId): Answer {
+  const all = [...tree.ephemeralsOf(session)]
+  const trimmed = prefix.trim()
+  const ephemerals = trimmed === '' || trimmed === '/' ? all : all.filter((path) => path.startsWith(prefix))
+  return { op: 'getEphemerals', ephemerals }
+}
+
+function readPart(tree: DataTree, access: Access, op: MultiReadOp, by: Asker): MultiResult {
+  return read(tree, access, op, by) as MultiResult
+}

@@ -1,0 +1,38 @@
+/** SERVICE-72: the tree as it was after one transaction, while later ones are applied. A snapshot is exactly that. */
+import type { Acl, Zxid } from '../../../spec/vocabulary/index.js'
+import { none } from './records/column.js'
+import { type Descent, Walk } from './records/families.js'
+import type { ZnodeRecords } from './records/znode-records.js'
+import type { Znode } from './znode.js'
+
+export class FrozenTree {
+  /** Every ACL that a znode had, each once, but the open one and the unknown one. */
+  readonly aclLists: readonly (readonly Acl[])[]
+  private readonly links: Descent
+  private readonly walk: Walk
+  /** Znodes that have changed or gone since, as they were, by id. */
+  private readonly before = new Map<number, Znode>()
+
+  constructor(
+    private readonly records: ZnodeRecords,
+    readonly zxid: Zxid,
+    readonly digest: bigint | undefined,
+  ) {
+    this.aclLists = records.acls.all
+    this.links = records.families.copy()
+    this.walk = new Walk(this.links, records.get('')?.id ?? none)
+  }
+
+  /** A znode is about to change or to go. */
+  keep(node: Znode): void {
+    const isAwaited = (this.links.next[node.id] ?? none) !== none
+    if (isAwaited && !this.before.has(node.id)) this.before.set(node.id, node.copy())
+  }
+
+  /** The next znode, parents before their children; undefined at the end. */
+  next(): Znode | undefined {
+    const id = this.walk.next()
+    if (id === none) return undefined
+    return (this.before.size > 0 ? this.before.get(id) : undefined) ?? this.records.at(id)
+  }
+}

@@ -1,0 +1,122 @@
+/** Turns a write into its transaction or its error. A multi succeeds or fails as a whole. */
+import { ErrorCode, type MultiOp, OpCode, type Request } from '../../../spec/vocabulary/index.js'
+import type { Access } from '../acl/access.js'
+import type { DataTree } from './data-tree.js'
+import { OutstandingChanges } from './outstanding.js'
+import { partOf } from './create-modes.js'
+import {
+  Operations,
+  type Place,
+  type PrepareOptions,
+  type Reconfigure,
+  Refusal,
+  type Requester,
+} from './operations.js'
+import type { MultiTxnPart, Transaction, Txn, TxnHeader } from './txn.js'
+
+export type { Place } from './operations.js'
+
+/** The requests that become transactions. */
+export type WriteRequest =
+  | MultiOp
+  | Extract<Request, { op: 'setACL' | 'multi' }>
+  /** A reaping: the server's own, never a client's (TREE-88). */
+  | { readonly op: 'deleteContainer'; readonly path: string }
+  | ({ readonly op: 'reconfig' } & Reconfigure)
+  | { readonly op: 'createSession'; readonly timeOut: number }
+  | { readonly op: 'closeSession' }
+
+/** Validates writes against the tree and all proposed transactions, and records their changes. */
+export class Preparer {
+  readonly outstanding: OutstandingChanges
+  private readonly operations: Operations
+
+  constructor(tree: DataTree, access: Access, options: PrepareOptions) {
+    this.outstanding = new OutstandingChanges(tree)
+    this.operations = new Operations(tree, this.outstanding, access, options)
+  }
+
+  /** Creates the transaction of a write, or an error transaction if it is rejected. */
+  prepare(request: WriteRequest, by: Requester, place: Place): Transaction {
+    const txn = request.op === 'multi' ? this.multi(request.ops, by, place) : this.single(request, by, place)
+    const type = txn.op === 'error' ? OpCode.error : OpCode[request.op]
+    const header = { clientId: by.sessionId, cxid: place.cxid, zxid: place.zxid, time: place.now, type }
+    return this.signed(header, txn)
+  }
+
+  /** A transaction with the digest of the tree after it. It is prepared, or changes no znode. */
+  signed(header: TxnHeader, txn: Txn): Transaction {
+    const { digest } = this.outstanding
+    return digest === undefined ? { header, txn } : { header, txn, digest }
+  }
+
+  private single(request: Exclude<WriteRequest, { op: 'multi' }>, by: Requester, place: Place): Txn {
+    try {
+      switch (request.op) {
+        case 'setACL':
+          return this.operations.setAcl(request, by, place)
+        case 'reconfig':
+          return this.operations.reconfig(request, by, place)
+        case 'createSession':
+          return { op: 'createSession', timeOut: request.timeOut }
+        case 'closeSession':
+          return this.operations.closeSession(by.sessionId, place)
+        case 'deleteContainer':
+          return this.operations.deleteContainer(request.path, place)
+        // WIRE-54: Apache can't read a log with a check as a transaction. An error of 0 has no effect either.
+        case 'check':
+          this.operations.check(request.path, request.version, by)
+          return { op: 'error', err: ErrorCode.Ok }
+        default:
+          return this.part(request, by, place)
+      }
+    } catch (refusal) {
+      if (refusal instanceof Refusal) return { op: 'error', err: refusal.err }
+      throw refusal
+    }
+  }
+
+  // TREE-80, TREE-81: all parts or none, each after the changes of those before it.
+  private multi(ops: readonly MultiOp[], by: Requester, place: Place): Txn {
+    const mark = this.outstanding.mark()
+    const txns: MultiTxnPart[] = []
+    let failed = false
+    for (const op of ops) {
+      if (failed) {
+        txns.push({ op: 'error', err: ErrorCode.RuntimeInconsistency })
+        continue
+      }
+      const part = partOf(op)
+      if (part === undefined) {
+        this.outstanding.rollback(mark)
+        return { op: 'error', err: ErrorCode.MarshallingError } // TREE-83
+      }
+      try {
+        txns.push(this.part(part, by, place))
+      } catch (refusal) {
+        if (!(refusal instanceof Refusal)) throw refusal
+        failed = true
+        txns.push({ op: 'error', err: refusal.err })
+        this.outstanding.rollback(mark) // TREE-81, SERVICE-21
+      }
+    }
+    this.outstanding.keep()
+    return { op: 'multi', txns }
+  }
+
+  private part(op: MultiOp, by: Requester, place: Place): MultiTxnPart {
+    switch (op.op) {
+      case 'create':
+      case 'create2':
+      case 'createContainer':
+      case 'createTTL':
+        return this.operations.create(op, by, place)
+      case 'delete':
+        return this.operations.delete(op.path, op.version, by, place)
+      case 'setData':
+        return this.operations.setData(op, by, place)
+      case 'check':
+        return this.operations.check(op.path, op.version, by)
+    }
+  }
+}

@@ -1,0 +1,133 @@
+/** The records of all znodes, by path and by id. The root's path is `''`, and it is also found as `/`. */
+import type { Acl, Bytes } from '../../../../spec/vocabulary/index.js'
+import { copyBytes } from '../../../base/collections/copy-bytes.js'
+import { AclTable } from '../acl-table.js'
+import { Field, isLong, recordSize, Znode } from '../znode.js'
+import { none } from './column.js'
+import { eachChild, Families, Walk } from './families.js'
+import { HashIndex } from './hash-index.js'
+import { PathKey } from './path-key.js'
+import { RecordHeap } from './record-heap.js'
+
+export class ZnodeRecords {
+  readonly acls = new AclTable()
+  readonly families = new Families()
+  readonly heap = new RecordHeap()
+  private readonly index = new HashIndex()
+  /** Data that records have no place for, by id. */
+  private readonly longData = new Map<number, Bytes>()
+  private readonly key: PathKey
+
+  constructor(seed: number) {
+    this.key = new PathKey(seed)
+  }
+
+  get size(): number {
+    return this.index.size
+  }
+
+  get(path: string): Znode | undefined {
+    const id = this.index.find(this.keyOf(path).hash, this.hasKey)
+    return id === none ? undefined : this.at(id)
+  }
+
+  at(id: number): Znode {
+    const chunk = this.heap.chunkOf(id)
+    const at = this.heap.offsetOf(id)
+    const acl = this.acls.listOf(chunk.words.getInt32(at + Field.acl))
+    const long = isLong(chunk.words.getInt32(at + Field.dataLength)) ? this.longData.get(id) : undefined
+    return new Znode(id, chunk, at, acl, long)
+  }
+
+  /** Adds a znode with a new path. It has no parent, and its Stat is zeros. Long data is kept, not copied. */
+  add(path: string, data: Bytes | null, acl: readonly Acl[]): Znode {
+    const key = this.keyOf(path)
+    const id = this.families.add()
+    this.index.add(key.hash, id)
+    this.heap.allocate(id, recordSize(key.length, data))
+    const chunk = this.heap.chunkOf(id)
+    const at = this.heap.offsetOf(id)
+    const number = this.acls.use(acl)
+    for (let field = 0; field < Field.path; field += 4) chunk.words.setInt32(at + field, 0)
+    chunk.words.setInt32(at + Field.acl, number)
+    chunk.words.setInt32(at + Field.pathLength, key.length)
+    copyBytes(key.words, 0, key.length, chunk.words, at + Field.path)
+    const node = new Znode(id, chunk, at, this.acls.listOf(number), undefined)
+    this.writeData(node, data)
+    return node
+  }
+
+  delete(path: string, node: Znode): void {
+    const parent = this.families.parentOf(node.id)
+    if (parent !== none) this.at(parent).childCount--
+    this.families.delete(node.id)
+    this.index.delete(this.keyOf(path).hash, node.id)
+    this.acls.release(node.aclNumber)
+    if (node.longData !== undefined) this.longData.delete(node.id)
+    this.heap.free(node.id)
+  }
+
+  setData(node: Znode, data: Bytes | null): void {
+    const { id, chunk, at, pathLength } = node
+    const size = recordSize(pathLength, data)
+    if (size !== node.size) {
+      this.heap.free(id)
+      this.heap.allocate(id, size)
+      node.chunk = this.heap.chunkOf(id)
+      node.at = this.heap.offsetOf(id)
+      copyBytes(chunk.words, at, Field.path + pathLength, node.chunk.words, node.at)
+    }
+    if (node.longData !== undefined) this.longData.delete(id)
+    this.writeData(node, data)
+  }
+
+  setAcl(node: Znode, acl: readonly Acl[]): void {
+    const number = this.acls.use(acl)
+    this.acls.release(node.aclNumber)
+    node.aclNumber = number
+    node.acl = this.acls.listOf(number)
+  }
+
+  /** @param child has no parent */
+  adopt(parent: Znode, child: Znode): void {
+    this.families.adopt(parent.id, child.id)
+    parent.childCount++
+  }
+
+  isChild(node: Znode, parent: Znode): boolean {
+    return this.families.parentOf(node.id) === parent.id
+  }
+
+  /** Visits children in the order of their creation. */
+  eachChild(node: Znode, visit: (child: Znode) => void): void {
+    eachChild(this.families, node.id, (id) => visit(this.at(id)))
+  }
+
+  /** The znode at a path and all below it, parents before their children. */
+  *subtree(path: string): Generator<Znode> {
+    const walk = new Walk(this.families, this.get(path)?.id ?? none)
+    for (let id = walk.next(); id !== none; id = walk.next()) yield this.at(id)
+  }
+
+  countBelow(path: string): number {
+    const walk = new Walk(this.families, this.get(path)?.id ?? none)
+    let count = 0
+    while (walk.next() !== none) count++
+    return Math.max(count - 1, 0)
+  }
+
+  private writeData(node: Znode, data: Bytes | null): void {
+    node.writeData(data)
+    if (node.longData !== undefined) this.longData.set(node.id, node.longData)
+  }
+
+  private keyOf(path: string): PathKey {
+    return this.key.set(path === '/' ? '' : path)
+  }
+
+  private readonly hasKey = (id: number): boolean => {
+    const { words } = this.heap.chunkOf(id)
+    const at = this.heap.offsetOf(id)
+    return words.getInt32(at + Field.pathLength) === this.key.length && this.key.isAt(words, at + Field.path)
+  }
+}

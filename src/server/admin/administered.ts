@@ -1,0 +1,24 @@
+/** The part of a server that the admin server needs. */
+import type { Zxid } from '../../../spec/vocabulary/index.js'
+import type { Backup } from '../backup/backup.js'
+import type { ServerConfig } from '../config/config.js'
+import type { ServerCore } from '../core.js'
+import type { MemberStatus } from '../ensemble/member-status.js'
+
+export interface Administered {
+  readonly version: string
+  readonly config: ServerConfig
+  /** The part that serves clients; undefined while the server has no leader. */
+  readonly core: ServerCore | undefined
+  /** Undefined for a standalone server. */
+  readonly member: MemberStatus | undefined
+  readonly backup: Backup
+  /** The newest snapshot on disk, with its time in milliseconds since 1970. */
+  lastSnapshot(): { readonly zxid: Zxid; readonly time: number } | undefined
+  /** The text of `zoo.cfg`; null without one. */
+  readonly configurationText: string | null
+  /** The process and its machine, as `envi` shows them. */
+  environment(): readonly (readonly [string, string])[]
+  /** The settings as Java's system properties, passwords hidden. */
+  properties(): readonly (readonly [string, string])[]
+}

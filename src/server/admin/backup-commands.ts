@@ -1,0 +1,74 @@
+/** The commands `snapshot` and `restore` of Apache 3.9. */
+import type { Logger } from '../../base/platform/logger.js'
+import { BackupError } from '../backup/backup.js'
+import type { ServerConfig } from '../config/config.js'
+import { formatHex } from '../../core/tree/zxid.js'
+import type { AdminResponse } from './admin-message.js'
+import { type GuardedCommand, result } from './command.js'
+import { RateLimit } from './rate-limit.js'
+
+/** HTTP's status for each problem. */
+const statuses = { busy: 409, invalid: 400, unavailable: 503, unknown: 504 } as const
+
+/** @param elapsed milliseconds of a monotonic clock */
+export function backupCommands(
+  config: ServerConfig,
+  elapsed: () => number,
+  logger: Logger,
+): readonly GuardedCommand[] {
+  const snapshots = new RateLimit(config.adminRateIntervalMs)
+  const restorations = new RateLimit(config.adminRateIntervalMs)
+
+  /** Runs a command, or tells why it can't. */
+  async function attempt(
+    name: string,
+    isEnabled: boolean,
+    limit: RateLimit,
+    run: () => Promise<AdminResponse>,
+  ): Promise<AdminResponse> {
+    if (!isEnabled) return result(name, { error: `admin.${name}.enabled is false` }, 503)
+    if (!limit.allows(elapsed()))
+      return result(
+        name,
+        {
+          error: `only one in ${config.adminRateIntervalMs} ms is allowed (admin.rateLimiterIntervalInMS)`,
+        },
+        429,
+      )
+    try {
+      return await run()
+    } catch (error) {
+      if (error instanceof BackupError) return result(name, { error: error.message }, statuses[error.problem])
+      logger.error({ err: error }, `the command ${name} failed`)
+      return result(name, { error: 'failed; the log has the reason' }, 500)
+    }
+  }
+
+  return [
+    {
+      kind: 'guarded',
+      names: ['snapshot', 'snap'],
+      method: 'GET',
+      changes: true,
+      run: ({ backup }, parameters) =>
+        attempt('snapshot', config.adminSnapshotEnabled, snapshots, async () => {
+          const { zxid, file, bytes } = await backup.snapshot()
+          const headers = { last_zxid: formatHex(zxid), snapshot_size: String(bytes) }
+          if (parameters.get('streaming')?.toLowerCase() === 'false')
+            return result('snapshot', {}, 200, headers)
+          return { status: 200, type: 'application/octet-stream', headers, body: { file } }
+        }),
+    },
+    {
+      kind: 'guarded',
+      names: ['restore', 'rest'],
+      method: 'POST',
+      changes: true,
+      run: ({ backup }, _, body) =>
+        attempt('restore', config.adminRestoreEnabled, restorations, async () => {
+          const { zxid } = await backup.restore(body)
+          return result('restore', { last_zxid: zxid })
+        }),
+    },
+  ]
+}

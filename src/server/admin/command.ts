@@ -1,0 +1,51 @@
+/** A command of the admin server, and the JSON around its result. */
+import type { Inspection } from '../four-letter/inspection.js'
+import type { Administered } from './administered.js'
+import type { AdminRequest, AdminResponse } from './admin-message.js'
+import { formatJson, type Json } from './format-json.js'
+
+/** The parameters of a command, by name. */
+export type Parameters = ReadonlyMap<string, string>
+
+/** The fields of a result. `error` is there if the command failed. */
+export type Fields = Readonly<Record<string, Json>>
+
+interface Named {
+  /** Apache's name, then its aliases. */
+  readonly names: readonly [string, ...string[]]
+  /** Whether it changes something, which browsers may not do. */
+  readonly changes?: true
+}
+
+/** A command that works only while the server serves clients. */
+export interface ServedCommand extends Named {
+  readonly kind: 'served'
+  run(served: Inspection, server: Administered, parameters: Parameters): Fields
+}
+
+/** A command that also works without a leader. */
+export interface AnyTimeCommand extends Named {
+  readonly kind: 'anyTime'
+  run(server: Administered): Fields
+}
+
+/** A command that only clients with all permissions on the root may use. */
+export interface GuardedCommand extends Named {
+  readonly kind: 'guarded'
+  readonly method: 'GET' | 'POST'
+  run(server: Administered, parameters: Parameters, body: AdminRequest['body']): Promise<AdminResponse>
+}
+
+export type Command = ServedCommand | AnyTimeCommand | GuardedCommand
+
+/** The JSON of a result. Apache names the command and the error last, unless the command itself sets the error. */
+export function result(
+  command: string,
+  fields: Fields,
+  status = 200,
+  headers: Readonly<Record<string, string>> = {},
+): AdminResponse {
+  const body = new Map<string, Json>(Object.entries({ ...fields, command }))
+  if (!body.has('error')) body.set('error', null)
+  return { status, type: 'application/json', headers, body: formatJson(body) }
+}

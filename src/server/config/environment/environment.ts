@@ -1,0 +1,172 @@
+/** Settings from environment variables alone: those of container images, and Java's options. */
+import { demandedSchemes } from '../check-access.js'
+import { ConfigError } from '../config-error.js'
+import {
+  defaultTimes,
+  isOfConfluent,
+  isOn,
+  keyOfConfluent,
+  namesOfConfluent,
+  ownNumber,
+  variables as keys,
+} from './container-variables.js'
+import type { PlacedLine } from '../counting-lines.js'
+import { type Environment, linesOfJavaOptions } from './java-options.js'
+import { memberLines, numberedLines } from './member-list.js'
+import { type ReadConfig, readConfig } from '../read-config.js'
+import { rejectUnknown } from './unknown-variables.js'
+
+export { type Environment, linesOfJavaOptions } from './java-options.js'
+
+/** A line of `zoo.cfg`, and the variable that it comes from. */
+interface EnvironmentLine {
+  readonly text: string
+  readonly from: string
+}
+
+/** The names of the images' variables that are set. Kubernetes and Docker add some for a service or a link named `zoo`. */
+export function namesOf(environment: Environment): readonly string[] {
+  const ofService = /^ZOO_(SERVICE_|PORT(_\d|$)|NAME$|ENV_)/
+  return Object.entries(environment).flatMap(([name, value = '']) => {
+    // A list of blanks had names that were lost.
+    const isSet = name === 'ZOO_SERVERS' ? value !== '' : value.trim() !== ''
+    return name.startsWith('ZOO_') && isSet && !ofService.test(name) ? name : []
+  })
+}
+
+/** Whether variables of an image configure a server. */
+export function isConfigured(environment: Environment): boolean {
+  const isSetting = (name: string) => name in keys || /^ZOO_(CFG_\w+|MY_ID|SERVERS|SERVER_ID)$/.test(name)
+  return namesOf(environment).some(isSetting) || isOfConfluent(environment) || forbidsAnonymous(environment)
+}
+
+/** Bitnami's image doesn't start like this unless clients must authenticate. */
+function forbidsAnonymous({ ALLOW_ANONYMOUS_LOGIN: allowed }: Environment): boolean {
+  return allowed !== undefined && allowed.trim() !== '' && !isOn(allowed)
+}
+
+/** The lines of `zoo.cfg` that the images write for their variables. A later line overrides an earlier one. */
+function linesOfVariables(environment: Environment): readonly EnvironmentLine[] {
+  const names = namesOf(environment)
+  const defaults = defaultTimes(environment).map((text) => ({ text, from: 'the image’s defaults' }))
+  const single = Object.entries(keys).flatMap(([from, { key, isSwitch }]) => {
+    const value = environment[from]!
+    return names.includes(from) ? [{ text: `${key}=${isSwitch ? isOn(value) : value}`, from }] : []
+  })
+  const ofConfluent = namesOfConfluent(environment).flatMap((from) => {
+    const [key, value] = [keyOfConfluent(from), environment[from]?.trim() ?? '']
+    // The image replaces an empty limit by its default.
+    const isDefault = value === '' && (key === 'initLimit' || key === 'syncLimit')
+    return key === undefined || isDefault ? [] : [{ text: `${key}=${value}`, from }]
+  })
+  const quorums = Object.entries({ ZOOKEEPER_GROUPS: 'group', ZOOKEEPER_WEIGHTS: 'weight' }).flatMap(
+    ([from, key]) => numberedLines(key, environment[from] ?? '').map((text) => ({ text, from })),
+  )
+  // Bitnami's variables for any key: ZOO_CFG_ssl_clientAuth.
+  const named = names.flatMap((from) => {
+    const [, key] = /^ZOO_CFG_(?!EXTRA$)(\w+)$/.exec(from) ?? []
+    return key === undefined ? [] : [{ text: `${key.replaceAll('_', '.')}=${environment[from]}`, from }]
+  })
+  const texts = (environment['ZOO_CFG_EXTRA'] ?? '').split(/\s+/).filter((text) => text !== '')
+  const extra = texts.map((text) => ({ text, from: 'ZOO_CFG_EXTRA' }))
+  const lines = [...defaults, ...single, ...ofConfluent, ...quorums, ...named, ...extra]
+  const isOverridden = ({ text, from }: EnvironmentLine, at: number) =>
+    lines.slice(at + 1).some((other) => other.from !== from && keyOf(other) === keyOf({ text }))
+  return [...lines.filter((line, at) => !isOverridden(line, at)), ...linesOfMembers(environment, lines)]
+}
+
+const keyOf = ({ text }: Pick<EnvironmentLine, 'text'>) => /^[^=:]*/.exec(text)![0]
+
+function linesOfMembers(
+  environment: Environment,
+  others: readonly EnvironmentLine[],
+): readonly EnvironmentLine[] {
+  const port = others.findLast((line) => keyOf(line) === 'clientPort')?.text.replace(/^[^=:]*[=:]/, '')
+  // Bitnami's image adds the client port to each server, and Confluent's doesn't.
+  const added = isOfConfluent(environment) ? undefined : (port ?? '2181')
+  for (const from of isOfConfluent(environment) ? ['ZOO_SERVERS', 'ZOOKEEPER_SERVERS'] : ['ZOO_SERVERS']) {
+    const list = environment[from] ?? ''
+    if (list !== '') return memberLines(list, from, added).map((text) => ({ text, from }))
+  }
+  if (isOfConfluent(environment) || others.some((line) => /^(server\.|dynamicConfigFile$)/.test(keyOf(line))))
+    return []
+  // The official image's default, whose client port stays open beside one for TLS.
+  return [{ text: `server.1=localhost:2888:3888${port === undefined ? ';2181' : ''}`, from: byDefault }]
+}
+
+const byDefault = 'ZOO_SERVERS by default'
+
+/** The result of reading variables. */
+export interface ReadEnvironment extends ReadConfig {
+  /** The same settings as a `zoo.cfg`. */
+  readonly text: string
+}
+
+/**
+ * Reads the images' variables. Messages name the variable. Throws {@link ConfigError}. @param options lines for Java's options,
+ * which the variables override
+ */
+export function readEnvironment(
+  environment: Environment,
+  readOther: (file: string) => string,
+  options: readonly PlacedLine[] = linesOfJavaOptions(environment),
+): ReadEnvironment {
+  const lines = linesOfVariables(environment)
+  const named = (message: string) =>
+    message.replace(/\bthe environment:(\d+)/g, (_, line: string) => lines[Number(line) - 1]!.from)
+  try {
+    const text = lines.map((line) => `${line.text}\n`).join('')
+    const read = readConfig(text, 'the environment', readOther, options)
+    if (read.ensemble !== undefined && read.config.reconfigEnabled && !environment['ZOO_CONF_DIR'])
+      throw new ConfigError(
+        'reconfigEnabled=true: newer lists of the servers are stored beside zoo.cfg, and there is none; expected one in ZOO_CONF_DIR',
+      )
+    if (forbidsAnonymous(environment) && demandedSchemes(read.config) === undefined)
+      throw new ConfigError(
+        'ALLOW_ANONYMOUS_LOGIN forbids clients that don’t authenticate, and no key demands it; expected enforce.auth.enabled=true and enforce.auth.schemes in ZOO_CFG_EXTRA, or no such variable',
+      )
+    const places = new Map([...read.places].map(([key, place]) => [key, named(place)]))
+    const warnings = read.warnings.map(named).filter((warning) => !warning.startsWith(byDefault))
+    return {
+      ...read,
+      text,
+      places,
+      warnings: [
+        ...warnings,
+        ...rejectUnknown(environment, namesOf(environment)),
+        ...(read.ensemble === undefined ? notesOnNumber(environment, lines) : []),
+      ],
+    }
+  } catch (error) {
+    if (error instanceof ConfigError) throw new ConfigError(named(error.message))
+    throw error
+  }
+}
+
+/** Warns a standalone server with the number of another one: the others may be missing in the list. */
+function notesOnNumber(environment: Environment, lines: readonly EnvironmentLine[]): readonly string[] {
+  const own = ownNumber(environment)
+  const servers = lines.map(keyOf).filter((key) => key.startsWith('server.'))
+  const listed = servers.length === 0 ? ['server.1'] : servers
+  if (own === undefined || listed.includes(`server.${own.number}`)) return []
+  return [
+    `${own.from} is ${own.number}, but ZOO_SERVERS has no such server: this one is standalone, with data of its own`,
+  ]
+}
+
+/** Warns about lists of servers that don't count, because the server has a `zoo.cfg` without any, as in the official image. */
+export function notesOnUnusedServers(environment: Environment, { ensemble }: ReadConfig, file: string) {
+  const from = ['ZOO_SERVERS', 'ZOOKEEPER_SERVERS'].find((name) => /:\d+:\d+/.test(environment[name] ?? ''))
+  if (from === undefined || ensemble !== undefined) return []
+  return [
+    `${from} is ignored, because ${file} has the settings, and the server is standalone; expected server.N lines there`,
+  ]
+}
+
+/** The settings without a file and variables: the loopback address, and Java's options. Throws {@link ConfigError}. */
+export function readDefaults(options: readonly PlacedLine[]): ReadConfig {
+  const read = readConfig('dataDir=./zoospec-data', 'the defaults', undefined, options)
+  for (const key of ['clientPortAddress', 'secureClientPortAddress'] as const)
+    if (!read.places.has(key)) read.config[key] = '127.0.0.1'
+  return read
+}

@@ -1,0 +1,92 @@
+/** Takes and restores snapshots through the admin server of a running server, zoospec's or Apache's. */
+import type { IncomingMessage } from 'node:http'
+import type { Readable, Writable } from 'node:stream'
+import { pipeline } from 'node:stream/promises'
+import { reasonOf } from '../../storage/errors.js'
+import { type AdminAddress, AdminError, Exchange, type Transfer } from './admin-exchange.js'
+
+export { type AdminAddress, AdminError, type Transfer }
+
+/** Writes a new snapshot of the server. @returns its zxid as the server names it */
+export async function downloadSnapshot(
+  address: AdminAddress,
+  into: () => Writable,
+  transfer: Transfer = {},
+): Promise<string | undefined> {
+  const exchange = await Exchange.begin(address, 'GET', 'snapshot?streaming=true', transfer)
+  const { origin } = exchange
+  try {
+    const answer = await exchange.answer()
+    if (answer.statusCode !== 200 || /json/.test(answer.headers['content-type'] ?? ''))
+      throw new AdminError(`${origin} refuses ${reasonIn(answer, await textOf(answer))}`)
+    await pipeline(answer, into())
+    const zxid = answer.headers['last_zxid']
+    return typeof zxid === 'string' ? zxid : undefined
+  } catch (error) {
+    if (error instanceof AdminError) throw error
+    throw (
+      (await exchange.unhandled(error)) ??
+      new AdminError(`${origin} has not sent the whole snapshot: ${reasonOf(error)}`)
+    )
+  } finally {
+    exchange.end()
+  }
+}
+
+/** Resolves when the server reports that the snapshot is restored. */
+export async function uploadSnapshot(
+  address: AdminAddress,
+  snapshot: Readable,
+  transfer: Transfer = {},
+): Promise<void> {
+  const exchange = await Exchange.begin(address, 'POST', 'restore', transfer)
+  const { origin } = exchange
+  try {
+    const answer = await exchange.answer(snapshot)
+    const text = await textOf(answer)
+    if (answer.statusCode === 200 && errorIn(text) === undefined) return
+    const reason = reasonIn(answer, text)
+    // A server or a proxy that failed has perhaps done what was asked.
+    const mayBeRestored = [500, 502, 504].includes(answer.statusCode!)
+    throw new AdminError(
+      mayBeRestored ? `${origin} failed ${reason}. ${unknown}` : `${origin} refuses ${reason}`,
+    )
+  } catch (error) {
+    if (error instanceof AdminError) throw error
+    const unhandled = await exchange.unhandled(error)
+    if (unhandled !== undefined) throw unhandled
+    // RESTORATION-11: a server changes nothing before it has the whole snapshot.
+    throw new AdminError(
+      exchange.isSent
+        ? `${origin} has the whole backup, but its answer is missing (${reasonOf(error)}). ${unknown}`
+        : `nothing is restored: ${origin} has not read the whole backup: ${reasonOf(error)}`,
+    )
+  } finally {
+    exchange.end()
+  }
+}
+
+const unknown =
+  "It isn't known whether the backup is restored: either all servers have the restored tree, or all have the earlier one. " +
+  'When a leader serves again, save its data with zoospec backup --out NEW, and compare them: zoospec snapshot diff FILE NEW'
+
+async function textOf(answer: IncomingMessage): Promise<string> {
+  let text = ''
+  for await (const piece of answer) text += String(piece)
+  return text
+}
+
+function reasonIn({ statusCode }: IncomingMessage, text: string): string {
+  const reason = errorIn(text) ?? (text.trim().slice(0, 300) || 'no reason given; its log has it')
+  return `(status ${statusCode}): ${reason}`
+}
+
+/** The field `error` of Apache's JSON: its server refuses some requests with status 200. */
+function errorIn(text: string): string | undefined {
+  try {
+    const { error } = JSON.parse(text) as { readonly error?: unknown }
+    return typeof error === 'string' ? error : undefined
+  } catch {
+    return undefined
+  }
+}

@@ -1,0 +1,109 @@
+/** Opens the admin server of a server in this process. */
+import type { AdminResponse } from '../../admin/admin-message.js'
+import { AdminServer } from '../../admin/admin-server.js'
+import { History } from '../../admin/history.js'
+import { collectOverview } from '../../admin/collect-overview.js'
+import { addressText } from '../../../base/platform/connect-first.js'
+import type { Logger } from '../../../base/platform/logger.js'
+import type { ServerConfig } from '../../config/config.js'
+import { kindOf, RepeatLimit } from '../../repeat-limit.js'
+import { reasonOf } from '../../storage/errors.js'
+import { TlsContext } from '../tls/tls-context.js'
+import { memberSurvey } from './ask-members.js'
+import { listenerFor } from './http-messages.js'
+import { type HttpOptions, type HttpPort, openHttpPort } from './http-port.js'
+import { administered, namesOf, type OwnServer } from './own-server.js'
+import { pageFile } from './page-files.js'
+
+/** Where Apache's admin server listens. */
+const usualPort = 8080
+
+/**
+ * Never rejects, because the server works without it: a port that can't be had is logged.
+ * @param configurationText the text of `zoo.cfg`; null without one @returns undefined where it is off
+ */
+export async function openAdmin(
+  server: OwnServer,
+  config: ServerConfig,
+  logger: Logger,
+  configurationText: string | null,
+): Promise<HttpPort | undefined> {
+  if (!config.adminEnabled) return undefined
+  const { adminAddress: host, adminForceHttps: isSecure } = config
+  const port = config.adminPort === -1 ? (config.clientPort === 0 ? 0 : usualPort) : config.adminPort
+  const history = new History()
+  const refusals = new RepeatLimit((fields, message) => logger.warn(fields, message))
+  const listener = listenerFor(
+    answers(server, config, logger, configurationText, history),
+    config.x509SuperUser,
+    (error) => logger.error({ err: error }, 'admin server: a request failed'),
+  )
+  try {
+    const tls = await tlsOf(config, logger)
+    const idleTimeout = config.adminIdleTimeoutMs
+    const refused: Required<HttpOptions>['refused'] = (client, reason) =>
+      refusals.write(
+        kindOf(reason),
+        performance.now(),
+        { ...client },
+        `admin server: connection refused: ${reason}`,
+      )
+    const options = { port, host, idleTimeout, tls, isUnified: !isSecure, refused }
+    const opened = await openHttpPort(options, listener)
+    const timer = setInterval(() => {
+      history.take(server.core, Date.now())
+      refusals.tick(performance.now())
+    }, 1000).unref()
+    const address = addressText({ host, port: opened.port })
+    logger.info({ page: `${isSecure ? 'https' : 'http'}://${address}/` }, 'admin server listens')
+    return {
+      port: opened.port,
+      close() {
+        clearInterval(timer)
+        return opened.close()
+      },
+    }
+  } catch (error) {
+    logger.warn({ port, host }, `the admin server is off: ${explain(error, port, host)}`)
+    return undefined
+  }
+}
+
+function answers(
+  server: OwnServer,
+  config: ServerConfig,
+  logger: Logger,
+  configurationText: string | null,
+  history: History,
+): AdminServer['answer'] {
+  const own = administered(server, config, configurationText)
+  const askMembers = memberSurvey()
+  const admin = new AdminServer({
+    ...{ server: own, logger },
+    elapsed: () => performance.now(),
+    names: () => namesOf(server, config),
+    async page(path, parameters): Promise<AdminResponse | undefined> {
+      if (path !== '/overview') return pageFile(path)
+      const overview = await collectOverview(own, history, askMembers, Number(parameters.get('since') ?? 0))
+      return { status: 200, type: 'application/json', body: JSON.stringify(overview) }
+    },
+  })
+  return (request) => admin.answer(request)
+}
+
+/** HTTPS has the certificate that the servers show each other, as in Apache. */
+async function tlsOf(config: ServerConfig, logger: Logger): Promise<TlsContext | undefined> {
+  const { quorumTls, adminForceHttps, adminPortUnification, adminNeedClientAuth } = config
+  if (!adminForceHttps && !adminPortUnification) return undefined
+  return TlsContext.load({ ...quorumTls, clientAuth: adminNeedClientAuth ? 'need' : 'none' }, logger)
+}
+
+function explain(error: unknown, port: number, host: string): string {
+  const { code } = error as NodeJS.ErrnoException
+  if (code === 'EADDRINUSE')
+    return `port ${port} is in use; set admin.serverPort to a free port, or admin.enableServer=false`
+  if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND')
+    return `admin.serverAddress is ${host}, which is no address of this machine`
+  if (code === 'EACCES') return `port ${port} is not permitted; set admin.serverPort to 1024 or more`
+  return reasonOf(error)
+}

@@ -1,0 +1,68 @@
+/** A server in this process, as its admin server sees it. */
+import { readdirSync, statSync } from 'node:fs'
+import { hostname } from 'node:os'
+import { join, resolve } from 'node:path'
+import type { Administered } from '../../admin/administered.js'
+import { isSecret } from '../../admin/without-secrets.js'
+import type { Backup } from '../../backup/backup.js'
+import type { ServerConfig } from '../../config/config.js'
+import { parseProperties } from '../../config/properties.js'
+import type { ServerCore } from '../../core.js'
+import type { MemberStatus } from '../../ensemble/member-status.js'
+import { foldersOf } from '../../storage/folders.js'
+import { sorted } from '../../storage/names.js'
+import { processInfo } from '../process-info.js'
+
+/** A standalone server, or a member of an ensemble. */
+export interface OwnServer {
+  /** What serves clients at the moment. */
+  readonly core: ServerCore | undefined
+  /** Undefined for a standalone server. */
+  readonly status?: MemberStatus
+  readonly backup: Backup
+}
+
+/** @param configurationText the text of `zoo.cfg`; null without one */
+export function administered(
+  server: OwnServer,
+  config: ServerConfig,
+  configurationText: string | null,
+): Administered {
+  return {
+    ...{ config, configurationText, version: processInfo.version },
+    get core() {
+      return server.core
+    },
+    get member() {
+      return server.status
+    },
+    get backup() {
+      return server.backup
+    },
+    environment: () => processInfo.environment(),
+    lastSnapshot: () => lastSnapshot(resolve(config.dataDir)),
+    properties: () => [...processInfo.environment(), ...settings(configurationText ?? '')],
+  }
+}
+
+/** Names that lead to this server, in small letters. */
+export function namesOf(server: OwnServer, { adminAddress }: ServerConfig): ReadonlySet<string> {
+  const members = [...(server.status?.members.values() ?? [])]
+  const hosts = members.flatMap(({ quorum }) => quorum.map(({ host }) => host))
+  return new Set([hostname(), adminAddress, ...hosts].map((name) => name.toLowerCase()))
+}
+
+function lastSnapshot(dataDir: string): ReturnType<Administered['lastSnapshot']> {
+  const { snapshots } = foldersOf(dataDir, null)
+  const last = sorted('snapshot', readdirSync(snapshots)).at(-1)
+  const stat = last && statSync(join(snapshots, last.name), { throwIfNoEntry: false })
+  return last && stat && { zxid: last.zxid, time: stat.mtimeMs }
+}
+
+/** Apache makes a system property of each line of `zoo.cfg`. */
+function settings(text: string): readonly (readonly [string, string])[] {
+  return parseProperties(text).map(({ key, value }) => [
+    key.startsWith('zookeeper.') ? key : `zookeeper.${key}`,
+    isSecret(key) ? '***' : value,
+  ])
+}

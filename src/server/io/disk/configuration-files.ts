@@ -1,0 +1,173 @@
+/**
+ * Stores the ensemble's configuration beside `zoo.cfg` as Apache does (BROADCAST-100): `zoo.cfg.dynamic.VERSION` is active,
+ * `zoo.cfg.dynamic.next` is only proposed. Where that fails, the data directory has it.
+ */
+import { accessSync, constants, copyFileSync, existsSync, readFileSync, rmSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
+import type { Logger } from '../../../base/platform/logger.js'
+import { dynamicFileText, readConfigText, withDynamicFile } from '../../config/dynamic-config.js'
+import { configText, type EnsembleConfig, hasSameVotes } from '../../config/ensemble-config.js'
+import type { ConfigurationFiles } from '../../ensemble/configuration.js'
+import { reasonOf, StorageError } from '../../storage/errors.js'
+import { decodeText } from '../../../base/text/decode-text.js'
+import { ConfigurationInData, type State } from './configuration-in-data.js'
+import { writeWhole } from './write-whole.js'
+
+export interface ConfigurationPlaces {
+  /** Its path; undefined for a server that has none. */
+  readonly zooCfg: string | undefined
+  readonly dataDir: string
+}
+
+export class ConfigurationFolder implements ConfigurationFiles {
+  private readonly zooCfg: string | undefined
+  private readonly inData: ConfigurationInData
+  /** The configuration that a restart finds. */
+  private kept: EnsembleConfig
+  /** The error of which the log has warned. */
+  private warnedOf: string | undefined
+
+  /** @param sid this server @param listed the configuration of `zoo.cfg` */
+  constructor(
+    { zooCfg, dataDir }: ConfigurationPlaces,
+    private readonly sid: bigint,
+    private readonly listed: EnsembleConfig,
+    private readonly logger: Logger,
+  ) {
+    this.zooCfg = zooCfg && resolve(zooCfg)
+    this.inData = new ConfigurationInData(resolve(dataDir), sid, listed, logger)
+    this.kept = listed
+  }
+
+  /** The active configuration at the start: that of `zoo.cfg`, or a later one. Throws ConfigError for invalid text. */
+  active(): EnsembleConfig {
+    this.checkFolder()
+    const other = this.inData.read('active')
+    if (other === undefined || versionOf(other) <= versionOf(this.listed)) return this.listed
+    const file = this.inData.fileOf('active')
+    this.logger.warn(
+      {},
+      `the ensemble's servers are those of ${file}, which are later than those of ${this.zooCfg ?? 'the environment'}; to start with the latter, remove ${file}`,
+    )
+    return (this.kept = other)
+  }
+
+  /** The configuration that was proposed before the last stop, and is not active. Throws ConfigError for invalid text. */
+  seen(): EnsembleConfig | undefined {
+    const [beside, other] = [this.seenBeside(), this.inData.read('next')]
+    return versionOf(other) > versionOf(beside) ? other : beside
+  }
+
+  /** RECONFIGURATION-22 */
+  keepSeen(text: string): void {
+    this.keep('next', readConfigText(text, 'the proposed configuration'), (zooCfg) =>
+      writeWhole(nextOf(zooCfg), text),
+    )
+  }
+
+  keepActive(ensemble: EnsembleConfig): void {
+    this.keep('active', ensemble, (file) => {
+      const dynamic = `${file}.dynamic.${versionOf(ensemble).toString(16)}`
+      writeWhole(dynamic, dynamicFileText(ensemble))
+      const zooCfg = decodeText(readFileSync(file), file)
+      if (!/^\s*dynamicConfigFile/m.test(zooCfg)) copyFileSync(file, `${file}.bak`)
+      writeWhole(file, withDynamicFile(zooCfg, dynamic, ensemble.members.get(this.sid)))
+    })
+    this.kept = ensemble
+  }
+
+  dropSeen(): void {
+    try {
+      if (this.zooCfg !== undefined) rmSync(nextOf(this.zooCfg), { force: true })
+      this.inData.remove('next')
+      this.inData.remove('logged')
+    } catch (error) {
+      this.logger.error(
+        {},
+        `a file with servers that were only proposed can't be removed: ${reasonOf(error)}`,
+      )
+    }
+  }
+
+  get isInLog(): boolean {
+    return this.inData.isInLog
+  }
+
+  leaveToLog(): void {
+    try {
+      this.inData.leaveToLog()
+    } catch (error) {
+      this.logger.error({}, `a restart forgets the ensemble's configuration: ${reasonOf(error)}`)
+    }
+  }
+
+  /**
+   * Throws {@link StorageError} if no place can be written, and other servers vote in the configuration: after a restart this
+   * server would count the wrong votes.
+   */
+  private keep(state: State, ensemble: EnsembleConfig, writeBeside: (zooCfg: string) => void): void {
+    const { inData } = this
+    const file = inData.fileOf(state)
+    try {
+      if (this.isWritten(writeBeside)) inData.remove(state)
+      else inData.write(state, configText(ensemble))
+      if (state === 'next') inData.remove('logged')
+    } catch (error) {
+      const problem = `the ensemble's configuration can't be written (${reasonOf(error)})`
+      if (!hasSameVotes(ensemble, this.kept))
+        throw new StorageError(file, problem, wayOut(error, dirname(file)))
+      this.logger.error({}, `${file}: ${problem}; after a restart this server has the one from before`)
+    }
+  }
+
+  private isWritten(writeBeside: (zooCfg: string) => void): boolean {
+    if (this.zooCfg === undefined) return false
+    try {
+      writeBeside(this.zooCfg)
+      return true
+    } catch (error) {
+      this.warn(this.zooCfg, error)
+      return false
+    }
+  }
+
+  private seenBeside(): EnsembleConfig | undefined {
+    if (this.zooCfg === undefined) return undefined
+    const next = nextOf(this.zooCfg)
+    return existsSync(next) ? readConfigText(decodeText(readFileSync(next), next), next) : undefined
+  }
+
+  /** A mounted `zoo.cfg` in a folder that can be written shows only when it is replaced. */
+  private checkFolder(): void {
+    const { zooCfg } = this
+    if (zooCfg === undefined) return
+    try {
+      accessSync(dirname(zooCfg), constants.W_OK)
+    } catch (error) {
+      this.warn(zooCfg, error)
+    }
+  }
+
+  private warn(zooCfg: string, error: unknown): void {
+    const { code = '' } = error as NodeJS.ErrnoException
+    if (code === this.warnedOf) return
+    this.warnedOf = code
+    const file = this.inData.fileOf('active')
+    const advice =
+      code === 'EBUSY'
+        ? `mount its folder instead of the file`
+        : `${isFull(error) ? 'make room in' : 'let this server write to'} ${dirname(zooCfg)}`
+    const warning = `reconfigEnabled: ${zooCfg} can't be changed (${reasonOf(error)}), so the ensemble's servers are kept in ${file}, which Apache ZooKeeper doesn't read; ${advice}, or keep that file with the data`
+    this.logger.warn({}, warning)
+  }
+}
+
+const isFull = (error: unknown): boolean =>
+  ['ENOSPC', 'EDQUOT'].includes((error as NodeJS.ErrnoException).code ?? '')
+
+const wayOut = (error: unknown, folder: string): string =>
+  `${isFull(error) ? 'Make room in' : 'Let this server write to'} ${folder}`
+
+const nextOf = (zooCfg: string): string => `${zooCfg}.dynamic.next`
+
+const versionOf = (ensemble: EnsembleConfig | undefined): bigint => ensemble?.version ?? 0n

@@ -1,0 +1,148 @@
+/** This machine's disk. File syncs are asynchronous; all other operations are synchronous. */
+import {
+  closeSync,
+  fdatasync,
+  fsyncSync,
+  ftruncateSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeSync,
+} from 'node:fs'
+import type { Claim, Disk, ReadFile, WriteFile } from '../../storage/disk.js'
+import { lockFolder } from './folder-lock.js'
+import { makeFolder } from '../../../base/io/make-folder.js'
+
+export class FileDisk implements Disk {
+  makeFolder(folder: string): void {
+    makeFolder(folder)
+  }
+
+  list(folder: string): readonly string[] {
+    return readdirSync(folder)
+  }
+
+  isSame(folder: string, other: string): boolean {
+    return realpathSync(folder) === realpathSync(other)
+  }
+
+  /** 0 if there is no such file: it may go between two calls. */
+  size(file: string): number {
+    return statSync(file, { throwIfNoEntry: false })?.size ?? 0
+  }
+
+  read(file: string): Buffer {
+    return readFileSync(file)
+  }
+
+  open(file: string): ReadFile {
+    const fd = openSync(file, 'r')
+    return {
+      read: (into, at, length, from) => readSync(fd, into, at, length, from),
+      close: () => closeSync(fd),
+    }
+  }
+
+  create(file: string): WriteFile {
+    return new OpenFile(openSync(file, 'w'))
+  }
+
+  truncate(file: string, size: number): void {
+    const fd = openSync(file, 'r+')
+    try {
+      ftruncateSync(fd, size)
+      fsyncSync(fd)
+    } finally {
+      closeSync(fd)
+    }
+  }
+
+  syncFile(file: string): void {
+    try {
+      syncAt(file, 'r+')
+    } catch (error) {
+      // A backup needs no more than to read.
+      const { code = '', syscall } = error as NodeJS.ErrnoException
+      if (syscall !== 'open' || !['EROFS', 'EACCES', 'EPERM'].includes(code)) throw error
+      syncReadOnly(file)
+    }
+  }
+
+  rename(from: string, to: string): void {
+    renameSync(from, to)
+  }
+
+  remove(path: string): void {
+    rmSync(path, { force: true, recursive: true })
+  }
+
+  syncFolder(folder: string): void {
+    syncReadOnly(folder)
+  }
+
+  lock(folder: string): Promise<Claim> {
+    return lockFolder(folder)
+  }
+}
+
+/** Windows syncs only what is open for writing, and Node can't open a folder that way. There, names depend on the journal of NTFS. */
+function syncReadOnly(path: string): void {
+  if (process.platform !== 'win32') syncAt(path, 'r')
+}
+
+function syncAt(path: string, flags: 'r' | 'r+'): void {
+  const fd = openSync(path, flags)
+  try {
+    fsyncSync(fd)
+  } finally {
+    closeSync(fd)
+  }
+}
+
+/** Bytes of zeros that are written ahead of a file's content at a time. */
+const zeros = new Uint8Array(1 << 18)
+
+class OpenFile implements WriteFile {
+  private end = 0
+  private size = 0
+  /** The end of the bytes that have a place on the disk. */
+  private placed = 0
+
+  constructor(private readonly fd: number) {}
+
+  append(bytes: Uint8Array): void {
+    this.write(bytes, bytes.length)
+    this.end += bytes.length
+    if (this.end >= this.placed) this.place()
+  }
+
+  resize(size: number): void {
+    ftruncateSync(this.fd, size)
+    this.size = size
+  }
+
+  /** Writes zeros over part of the rest: later syncs are quicker where the disk has nothing to allocate. */
+  private place(): void {
+    const count = Math.min(this.size - this.end, zeros.length)
+    if (count > 0) this.write(zeros, count)
+    this.placed = this.end + Math.max(count, 0)
+  }
+
+  private write(bytes: Uint8Array, count: number): void {
+    let at = 0
+    while (at < count) at += writeSync(this.fd, bytes, at, count - at, this.end + at)
+  }
+
+  sync(done: (error: Error | null) => void): void {
+    fdatasync(this.fd, done)
+  }
+
+  close(): void {
+    closeSync(this.fd)
+  }
+}

@@ -1,0 +1,93 @@
+/**
+ * Locks a folder by listening on a socket in it, which the system closes with the process. It listens first and then looks for
+ * others, so two starting servers can't both succeed.
+ */
+import { randomBytes } from 'node:crypto'
+import {
+  closeSync,
+  existsSync,
+  openSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { connect, createServer, type Server } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
+import type { Claim } from '../../storage/disk.js'
+
+const claimName = /^server-(\d+)-[0-9a-f]+\.lock$/
+/** The bytes of a folder's path that leave room for any claim's name. macOS allows 103 for a socket, and Node cuts off the rest. */
+const longestFolder = 70
+const descriptors = '/proc/self/fd'
+
+export async function lockFolder(folder: string): Promise<Claim> {
+  const own = `server-${process.pid}-${randomName()}.lock`
+  const sockets = socketsIn(folder)
+  let server: Server | undefined
+  const unlock = () => {
+    server?.close()
+    rmSync(join(folder, own), { force: true })
+  }
+  try {
+    server = await listen(sockets.prefix + own)
+    if (process.platform === 'win32') writeFileSync(join(folder, own), '')
+    for (const name of readdirSync(folder)) {
+      const [, pid] = claimName.exec(name) ?? []
+      if (pid === undefined || name === own) continue
+      if (await isHeld(sockets.prefix + name)) {
+        unlock()
+        return { kind: 'taken', by: `process ${pid}, which listens on ${join(folder, name)}` }
+      }
+      rmSync(join(folder, name), { force: true })
+    }
+    return { kind: 'held', unlock }
+  } finally {
+    sockets.close?.()
+  }
+}
+
+const randomName = (): string => randomBytes(4).toString('hex')
+const isShort = (folder: string): boolean => Buffer.byteLength(folder) <= longestFolder
+
+/** The prefix that makes a claim's name the address of its socket, until `close`. */
+function socketsIn(folder: string): { readonly prefix: string; close?(): void } {
+  // Windows has named pipes instead, and an empty file names each. The folder's id keeps a copy of that file from counting.
+  if (process.platform === 'win32')
+    return { prefix: `\\\\.\\pipe\\zoospec-${statSync(folder, { bigint: true }).ino}-` }
+  if (isShort(folder)) return { prefix: `${folder}/` }
+  if (existsSync(descriptors)) {
+    const fd = openSync(folder, 'r')
+    return { prefix: `${descriptors}/${fd}/`, close: () => closeSync(fd) }
+  }
+  const name = `zoospec-${randomName()}`
+  const link = join(isShort(join(tmpdir(), name)) ? tmpdir() : '/tmp', name)
+  symlinkSync(resolve(folder), link)
+  return { prefix: `${link}/`, close: () => unlinkSync(link) }
+}
+
+function listen(path: string): Promise<Server> {
+  return new Promise((resolve, reject) => {
+    const server = createServer((socket) => socket.destroy())
+    server.unref()
+    server.on('error', reject) // for good: accepting may fail later
+    server.listen(path, () => resolve(server))
+  })
+}
+
+function isHeld(path: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect(path)
+    socket.on('connect', () => {
+      socket.destroy()
+      resolve(true)
+    })
+    socket.on('error', (error: NodeJS.ErrnoException) => {
+      // macOS reports ENOTSOCK for a plain file, such as a claim from Windows.
+      resolve(!['ECONNREFUSED', 'ENOENT', 'ENOTSOCK'].includes(error.code ?? ''))
+    })
+  })
+}

@@ -1,0 +1,140 @@
+/**
+ * A server inside a program or a test: `import { startServer } from 'zoospec/server'`. It takes a free port and a folder of
+ * its own, and is gone when it is stopped.
+ * @module
+ */
+import type { Logger } from '../../base/platform/logger.js'
+import { checkAccess } from '../config/check-access.js'
+import { defaultConfig } from '../config/config.js'
+import { setKey } from '../config/read-config.js'
+import type { RunningServer } from '../server.js'
+import { runFakedTicks } from '../../base/io/real-time.js'
+import { ScratchFolder } from '../../base/io/scratch-folder.js'
+import { startServer as startRunning } from './server.js'
+
+export type { Log, Logger } from '../../base/platform/logger.js'
+
+/** The options of a server. */
+export interface EmbeddedServerOptions {
+  /** The port to listen on; 0, the default: any free one. With `secureClientPort` in `config` there is none by default. */
+  readonly port?: number
+  /** The address to listen on; 127.0.0.1 by default. */
+  readonly host?: string
+  /** The folder for the data; by default a temporary one, which {@link EmbeddedServer.stop} deletes. */
+  readonly dataDir?: string
+  /**
+   * Keys of `zoo.cfg`: `{ tickTime: 200, extendedTypesEnabled: true }`. Unlike in a file, `tickTime` defaults to 500
+   * milliseconds, and all four-letter words are allowed.
+   */
+  readonly config?: Readonly<Record<string, string | number | boolean>>
+  /** The logger; none by default. */
+  readonly logger?: Logger
+}
+
+/** A server that runs in this process. */
+export interface EmbeddedServer {
+  /** `HOST:PORT`, as clients want it. If there is only a port for TLS, it is that one's. */
+  readonly address: string
+  readonly port: number
+  /** The port for TLS; -1: none. */
+  readonly securePort: number
+  /** The folder of its data. */
+  readonly dataDir: string
+  /** Stops the server cleanly, and deletes a temporary folder. Does nothing after the first call. */
+  stop(): Promise<void>
+  /** Stops the server as a crash would. {@link EmbeddedServer.start} continues with the same port and data. */
+  kill(): Promise<void>
+  /** Starts it again after {@link EmbeddedServer.kill}, on the same port and data. Rejects while it runs, or once it was stopped. */
+  start(): Promise<void>
+  [Symbol.asyncDispose](): Promise<void>
+}
+
+/**
+ * Starts a server.
+ * @throws ConfigError when a key or a value of `config` is wrong
+ * @throws StorageError when the data can't be read or the folder is in use
+ */
+export async function startServer(options: EmbeddedServerOptions = {}): Promise<EmbeddedServer> {
+  const config = { ...defaultConfig(), tickTime: 500, fourLetterWords: ['*'] }
+  for (const [key, value] of Object.entries(options.config ?? {}))
+    setKey(config, key, String(value), 'config')
+  const { host = '127.0.0.1', logger } = options
+  for (const warning of checkAccess(config, new Map(), 'config')) logger?.warn({}, warning)
+  const isForTls = config.secureClientPort !== null && options.config?.['clientPort'] === undefined
+  const { port = isForTls ? null : 0 } = options
+  if (options.config?.['secureClientPortAddress'] === undefined) config.secureClientPortAddress = host
+  const temporary = options.dataDir === undefined ? new ScratchFolder('server') : undefined
+  const dataDir = options.dataDir ?? temporary!.path
+  const run: Run = (plain, secure) => {
+    const whole = { ...config, secureClientPort: secure }
+    return startRunning({
+      config: whole,
+      port: plain,
+      host,
+      dataDir,
+      ...(logger === undefined ? {} : { logger }),
+    })
+  }
+  const stopTicks = runFakedTicks()
+  const forget = (): void => {
+    stopTicks()
+    temporary?.remove()
+  }
+  try {
+    return new Embedded(await run(port, config.secureClientPort), host, dataDir, run, forget)
+  } catch (error) {
+    forget()
+    throw error
+  }
+}
+
+/** Null: no such port. */
+type Run = (port: number | null, securePort: number | null) => Promise<RunningServer>
+
+const portOrNone = (port: number): number | null => (port === -1 ? null : port)
+
+class Embedded implements EmbeddedServer {
+  readonly address: string
+  readonly port: number
+  readonly securePort: number
+  private running: RunningServer | undefined
+  private isStopped = false
+
+  constructor(
+    first: RunningServer,
+    host: string,
+    readonly dataDir: string,
+    private readonly run: Run,
+    private readonly forget: () => void,
+  ) {
+    this.running = first
+    this.port = first.port
+    this.securePort = first.securePort
+    const port = this.port === -1 ? this.securePort : this.port
+    this.address = `${host.includes(':') ? `[${host}]` : host}:${port}`
+  }
+
+  async stop(): Promise<void> {
+    this.isStopped = true
+    const { running } = this
+    this.running = undefined
+    await running?.stop()
+    this.forget()
+  }
+
+  async kill(): Promise<void> {
+    const { running } = this
+    this.running = undefined
+    await running?.kill()
+  }
+
+  async start(): Promise<void> {
+    if (this.isStopped) throw new Error(`the server on ${this.address} was stopped; start another one`)
+    if (this.running !== undefined) throw new Error(`the server on ${this.address} runs already`)
+    this.running = await this.run(portOrNone(this.port), portOrNone(this.securePort))
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop()
+  }
+}

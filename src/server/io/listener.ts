@@ -1,0 +1,237 @@
+/** The TCP side of a server: passes bytes to the core, and writes its output, once for each input. */
+import { createServer, type Socket } from 'node:net'
+import type { ConnectionNumber } from '../effects.js'
+import type { Inbound, Listener, PortKind, Secured } from '../outside.js'
+import { javaAddress } from './java-address.js'
+import type { Resolve } from '../../base/io/listening.js'
+import { MovablePort } from './movable-port.js'
+import { separateWrites, writeFrames } from './tls/frame-records.js'
+import type { SecureClients } from './tls/secure-clients.js'
+import { clearTimeout, setImmediate, setTimeout } from '../../base/io/real-time.js'
+
+/** Bytes that may wait in a socket before its connection counts as full. */
+const highWaterMark = 256 * 1024
+
+/** Milliseconds until a closed connection is destroyed, after its client has received everything. */
+const lingerMs = 1000
+/** Milliseconds without progress after which a client that still receives its last answer is dropped. */
+const stalledMs = 10_000
+/** Bytes per millisecond that such a client must receive at least. */
+const slowest = 64
+/** The limit of bytes in last answers, over all connections. Beyond it the oldest are dropped. */
+const mostEnding = 128 << 20
+
+/** A socket with its connection's number, so that all sockets share one set of handlers, to save memory. */
+interface NumberedSocket extends Socket {
+  number: ConnectionNumber
+  inbound: Inbound
+  /** Whether it uses TLS. */
+  isSecure: boolean
+}
+
+export interface ListenerOptions {
+  readonly keepAlive: boolean
+  /** The system's by default. */
+  readonly resolve?: Resolve
+  /** Prepares TLS, when a port first needs it. @param accept called for each client whose handshake is done */
+  readonly secure?: (accept: (socket: Socket, secured: Secured) => void) => Promise<SecureClients>
+  /** Whether the port for plain text accepts TLS too. */
+  readonly unifies?: boolean
+}
+
+/** Accepts connections and carries their bytes. */
+export class SocketListener implements Listener {
+  private readonly ports: Readonly<Record<PortKind, MovablePort>>
+  private secure: SecureClients | undefined
+  private backlog = -1
+  private readonly sockets = new Map<ConnectionNumber, NumberedSocket>()
+  private readonly lost = lostFrom(this.sockets)
+  private inbound!: Inbound
+  private next = 1
+  /** Closed connections whose clients still receive their last answer, with its size. */
+  private readonly ending = new Map<Socket, number>()
+
+  constructor(private readonly options: ListenerOptions) {
+    const { keepAlive, resolve, unifies = false } = options
+    const portFor = (accept: (socket: Socket) => void): MovablePort => {
+      const settings = { noDelay: true, keepAlive, highWaterMark, allowHalfOpen: false }
+      return new MovablePort(() => createServer(settings, accept), resolve)
+    }
+    const acceptPlain = (socket: Socket): void => this.accept(socket)
+    this.ports = {
+      plain: portFor(unifies ? (socket) => void this.secure!.startEither(socket, acceptPlain) : acceptPlain),
+      secure: portFor((socket) => this.secure!.start(socket)),
+    }
+  }
+
+  async listen(
+    inbound: Inbound,
+    port: number,
+    host: string | null,
+    backlog: number,
+    kind: PortKind = 'plain',
+  ): Promise<number> {
+    this.serve(inbound)
+    this.backlog = backlog
+    await this.prepare(kind)
+    return this.ports[kind].open({ host, port, backlog })
+  }
+
+  serve(inbound: Inbound): void {
+    this.inbound = inbound
+  }
+
+  hand(id: ConnectionNumber, inbound: Inbound): void {
+    const socket = this.sockets.get(id)
+    if (socket !== undefined) socket.inbound = inbound
+  }
+
+  async move(port: number, host: string | null, kind: PortKind = 'plain'): Promise<number> {
+    await this.prepare(kind)
+    return this.ports[kind].move({ host, port, backlog: this.backlog })
+  }
+
+  stopAccepting(): void {
+    this.ports.plain.close()
+    this.ports.secure.close()
+    this.secure?.stop()
+  }
+
+  destroy(): void {
+    this.stopAccepting()
+    for (const socket of this.sockets.values()) socket.destroy()
+  }
+
+  async closed(grace: number): Promise<void> {
+    const timer = setTimeout(() => this.destroy(), grace)
+    await new Promise<void>((resolve) => {
+      this.stopAccepting()
+      const check = () => {
+        if (this.sockets.size === 0) resolve()
+        else setTimeout(check, 5)
+      }
+      check()
+    })
+    clearTimeout(timer)
+  }
+
+  send(id: ConnectionNumber, bytes: Uint8Array): 'taken' | 'kept' | 'full' {
+    const socket = this.sockets.get(id)
+    if (socket === undefined || socket.destroyed) return 'taken'
+    if (socket.isSecure) writeFrames(socket, bytes)
+    else socket.write(bytes)
+    const waiting = socket.writableLength
+    // All bytes are in the system's buffer, so the caller may reuse its own.
+    if (waiting === 0) return 'taken'
+    return waiting < highWaterMark ? 'kept' : 'full'
+  }
+
+  close(id: ConnectionNumber): void {
+    const socket = this.sockets.get(id)
+    if (socket === undefined) return
+    // Continues to read, because unread input would make the system reset the connection before the last answer.
+    const left = socket.writableLength
+    socket.end()
+    socket.resume()
+    const giveUp = () => void socket.destroy()
+    let timer = setTimeout(giveUp, lingerMs + left / slowest).unref()
+    if (left > 0) {
+      this.ending.set(socket, left)
+      socket.setTimeout(stalledMs, giveUp)
+      socket.once('finish', () => {
+        this.ending.delete(socket)
+        clearTimeout(timer)
+        timer = setTimeout(giveUp, lingerMs).unref()
+      })
+      this.boundEnding()
+    }
+    socket.once('close', () => {
+      this.ending.delete(socket)
+      clearTimeout(timer)
+    })
+  }
+
+  private boundEnding(): void {
+    let sum = 0
+    for (const size of this.ending.values()) sum += size
+    for (const [socket, size] of this.ending) {
+      // The newest may be as long as it is.
+      if (sum <= mostEnding || this.ending.size === 1) return
+      this.ending.delete(socket)
+      socket.destroy()
+      sum -= size
+    }
+  }
+
+  drop(id: ConnectionNumber): void {
+    this.sockets.get(id)?.destroy()
+  }
+
+  pause(id: ConnectionNumber): void {
+    this.sockets.get(id)?.pause()
+  }
+
+  resume(id: ConnectionNumber): void {
+    this.sockets.get(id)?.resume()
+  }
+
+  private async prepare(kind: PortKind): Promise<void> {
+    const { secure, unifies = false } = this.options
+    if (kind === 'secure' || unifies)
+      this.secure ??= await secure?.((socket, secured) => this.accept(socket, secured))
+  }
+
+  private accept(socket: Socket, secured?: Secured): void {
+    const id = this.next++
+    const { inbound, lost } = this
+    const numbered = Object.assign(socket, { number: id, inbound, isSecure: secured !== undefined })
+    this.sockets.set(id, numbered)
+    if (secured !== undefined) separateWrites(socket)
+    numbered.on('data', data)
+    numbered.on('drain', drain)
+    numbered.on('error', ignore)
+    numbered.on('close', lost)
+    inbound.connectionOpened(id, javaAddress(socket.remoteAddress ?? ''), socket.remotePort ?? 0, secured)
+    inbound.flush()
+  }
+}
+
+function data(this: NumberedSocket, bytes: Buffer): void {
+  const { inbound } = this
+  inbound.bytesReceived(this.number, bytes)
+  if (this.isSecure) flushAfterRecords(inbound)
+  else inbound.flush()
+}
+
+const unflushed = new Set<Inbound>()
+
+/**
+ * Each TLS record is an input of its own. If each got its own reply, in two records (TLS-15), a client's batches would split until every
+ * request travelled alone.
+ */
+function flushAfterRecords(inbound: Inbound): void {
+  if (unflushed.has(inbound)) return
+  unflushed.add(inbound)
+  setImmediate(() => {
+    unflushed.delete(inbound)
+    inbound.flush()
+  })
+}
+
+function drain(this: NumberedSocket): void {
+  const { inbound } = this
+  inbound.drained(this.number)
+  inbound.flush()
+}
+
+function lostFrom(sockets: Map<ConnectionNumber, NumberedSocket>) {
+  return function (this: NumberedSocket): void {
+    const { inbound } = this
+    sockets.delete(this.number)
+    inbound.connectionClosed(this.number)
+    inbound.flush()
+  }
+}
+
+/** A reset is an end like any other: 'close' follows. */
+function ignore(): void {}

@@ -1,0 +1,126 @@
+/** Runs a member of an ensemble in this process. */
+import { readFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import type { Logger } from '../../base/platform/logger.js'
+import type { ServerConfig } from '../config/config.js'
+import { ConfigError } from '../config/config-error.js'
+import type { EnsembleConfig } from '../config/ensemble-config.js'
+import { Configuration } from '../ensemble/configuration.js'
+import { openElection } from '../ensemble/election-service.js'
+import { EnsembleServer } from '../ensemble/ensemble-server.js'
+import { MemberTrace } from '../ensemble/member-trace.js'
+import { LimitedLogger } from '../limited-logger.js'
+import { reportOpenAccess } from '../report-open-access.js'
+import type { Tracer } from '../trace/trace-event.js'
+import { clientSasl } from './client-sasl.js'
+import { ConfigurationFolder } from './disk/configuration-files.js'
+import { startMeasured } from './prometheus/start-measured.js'
+import { outsideOf } from './server.js'
+import { peerNetworks } from './peers/peer-security.js'
+import { decodeLeniently } from '../../base/text/decode-text.js'
+
+export interface MemberOptions {
+  readonly config: ServerConfig
+  readonly ensemble: EnsembleConfig
+  readonly logger: Logger
+  /** Its number in the ensemble. */
+  readonly sid: bigint
+  /**
+   * The path of `zoo.cfg`. With `reconfigEnabled`, newer configurations of the ensemble are stored beside it, or else in the data
+   * directory.
+   */
+  readonly configFile?: string | undefined
+  /** Called for every step of its roles, and for its clients' requests and replies. */
+  readonly tracer?: Tracer | undefined
+}
+
+/** Starts a member. Rejects when the data can't be read, or a port can't be had. */
+export async function startMember({
+  config,
+  ensemble,
+  sid,
+  logger,
+  tracer,
+  configFile,
+}: MemberOptions): Promise<EnsembleServer> {
+  const dataDir = resolve(config.dataDir)
+  const dataLogDir = config.dataLogDir === null ? null : resolve(config.dataLogDir)
+  const whole = { ...config, dataDir, dataLogDir }
+  const outside = { ...outsideOf(whole, logger), sasl: await clientSasl(whole, logger) }
+  const { clock } = outside
+  const trace = tracer && new MemberTrace(tracer, () => clock.steady(), sid, tracer)
+  const isVersioned = config.reconfigEnabled
+  const files = isVersioned
+    ? new ConfigurationFolder({ zooCfg: configFile, dataDir }, sid, ensemble, logger)
+    : undefined
+  const [active, seen] = [files?.active(), files?.seen()]
+  const configuration = new Configuration(ensemble, { isVersioned, logger, files, active, seen })
+  const networks = await peerNetworks(
+    whole,
+    () => hostsOf(configuration),
+    clock,
+    new LimitedLogger(logger, clock),
+  )
+  const server = new EnsembleServer(
+    {
+      ...outside,
+      network: networks.quorum,
+      elect: (decided, deserted) =>
+        openElection(
+          { sid, configuration, config, network: networks.election, clock, logger, trace },
+          decided,
+          deserted,
+        ),
+    },
+    {
+      config: whole,
+      logger,
+      sid,
+      configuration,
+      ...(trace === undefined ? {} : { trace }),
+    },
+  )
+  reportOpenAccess(whole, logger)
+  await startMeasured(server, whole, logger)
+  return server
+}
+
+/** The hosts of all servers, as their lines name them. */
+function hostsOf({ active, seen }: Configuration): readonly string[] {
+  const members = [...active.members.values(), ...seen.members.values()]
+  return [...new Set(members.flatMap(({ quorum }) => quorum.map(({ host }) => host)))]
+}
+
+/** SESSION-12: it is one byte of each session's id. */
+const greatestOwnSid = 255n
+
+/**
+ * Reads this member's sid from the file `myid` in `dataDir`. @param membersFile the file that lists the servers @throws
+ * ConfigError if there is none, or the ensemble doesn't have it
+ */
+export function readSid(
+  dataDir: string,
+  { members, version = 0n }: EnsembleConfig,
+  membersFile: string,
+): bigint {
+  const file = join(dataDir, 'myid')
+  const known = [...members.keys()].join(', ')
+  const advice = `expected the number of one of this ensemble's servers: ${known}`
+  let text: string
+  try {
+    ;[text = ''] = decodeLeniently(readFileSync(file)).split('\n')
+  } catch (error) {
+    throw new ConfigError(`${file} can't be read (${(error as Error).message}); ${advice}`)
+  }
+  const sid = /^\d{1,19}$/.test(text.trim()) ? BigInt(text.trim()) : undefined
+  if (sid !== undefined && sid > greatestOwnSid)
+    throw new ConfigError(
+      `${file} holds ${sid}; expected 0 to ${greatestOwnSid}: ids of sessions begin with it`,
+    )
+  if (sid !== undefined && members.has(sid)) return sid
+  if (sid !== undefined && version > 0n)
+    throw new ConfigError(
+      `${file} holds ${sid}, but ${membersFile} lists only the servers ${known}: a reconfig has removed server ${sid}, or not added it yet. To use it again, replace the line dynamicConfigFile in its zoo.cfg by the lines of these servers and server.${sid}=HOST:PORT:PORT:observer, start it, and make it a participant by reconfig`,
+    )
+  throw new ConfigError(`${file} holds ${JSON.stringify(text.slice(0, 40))}; ${advice}`)
+}

@@ -1,0 +1,184 @@
+/** The network between servers of an ensemble, by TCP. */
+import { connect, createServer, isIP, type LookupFunction, type Socket } from 'node:net'
+import { reasonOf } from '../../../base/platform/connect-first.js'
+import type {
+  Link,
+  LinkListener,
+  PeerAddress,
+  PeerNetwork,
+  PeerPort,
+} from '../../../base/platform/peer-network.js'
+import { JuteWriter } from '../../../core/wire/jute-writer.js'
+import { listenOn, type Resolve, systemResolve } from '../../../base/io/listening.js'
+
+const options = { noDelay: true, keepAlive: true, allowHalfOpen: false }
+
+/** Bytes up to which a message is copied. A socket takes far longer for many short buffers than for one. */
+const short = 4096
+
+/** A socket as a connection between servers. */
+class SocketLink implements Link {
+  readonly peer: string
+  /** Called when all sent bytes have left. Node's event `drain` is only for streams that were full. */
+  drained = (): void => {}
+  private isCorked = false
+  private readonly gathered = new JuteWriter()
+
+  constructor(private readonly socket: Socket) {
+    this.peer = `${socket.remoteAddress ?? 'unknown'}:${socket.remotePort ?? 0}`
+  }
+
+  get unsent(): number {
+    return this.socket.writableLength + this.gathered.position
+  }
+
+  /** All messages of one input leave in one write. */
+  send(bytes: Uint8Array): void {
+    if (this.socket.destroyed) return
+    if (!this.isCorked) {
+      this.isCorked = true
+      this.socket.cork()
+      process.nextTick(this.uncork)
+    }
+    if (bytes.length > short || this.gathered.position > 16 * short) this.writeGathered()
+    if (bytes.length > short) this.socket.write(bytes, this.written)
+    else this.gathered.raw(bytes)
+  }
+
+  pause(): void {
+    this.socket.pause()
+  }
+
+  resume(): void {
+    this.socket.resume()
+  }
+
+  end(): void {
+    this.writeGathered()
+    this.socket.end()
+  }
+
+  close(): void {
+    this.socket.destroy()
+  }
+
+  private writeGathered(): void {
+    if (this.gathered.position > 0) this.socket.write(this.gathered.take(), this.written)
+  }
+
+  private readonly uncork = (): void => {
+    this.writeGathered()
+    this.isCorked = false
+    this.socket.uncork()
+  }
+
+  private readonly written = (error?: Error | null): void => {
+    if (!error && this.unsent === 0) this.drained()
+  }
+}
+
+/** Encrypts sockets, where the configuration says so. */
+export interface SocketSecurity {
+  /** A port is open. @returns is called when it closes */
+  opened(): () => void
+  /** Resolves with the socket to use; undefined for one that is refused, which it reports and closes. */
+  accept(socket: Socket): Promise<Socket | undefined>
+  /** Rejects if one of the servers refuses the other. @param host the name or address that was connected to */
+  connect(socket: Socket, host: string): Promise<Socket>
+}
+
+export class SocketPeerNetwork implements PeerNetwork {
+  constructor(
+    private readonly resolve: Resolve = systemResolve,
+    private readonly security?: SocketSecurity,
+  ) {}
+
+  async listen(at: PeerAddress, accept: (link: Link) => LinkListener): Promise<PeerPort> {
+    const sockets = new Set<Socket>()
+    const make = () =>
+      createServer(options, (socket) => {
+        sockets.add(socket)
+        socket.once('close', () => sockets.delete(socket))
+        if (this.security === undefined) attach(socket, accept)
+        else void this.attachAccepted(socket, this.security, accept)
+      })
+    const servers = await listenOn(at, make, this.resolve)
+    const ended = this.security?.opened()
+    return {
+      close: async () => {
+        ended?.()
+        const closed = servers.map((server) => new Promise<void>((resolve) => server.close(() => resolve())))
+        for (const socket of sockets) socket.destroy()
+        await Promise.all(closed)
+      },
+    }
+  }
+
+  private async attachAccepted(
+    socket: Socket,
+    security: SocketSecurity,
+    accept: (link: Link) => LinkListener,
+  ): Promise<void> {
+    socket.on('error', () => {}) // 'close' follows
+    const secured = await security.accept(socket)
+    if (secured === undefined || secured.destroyed) return
+    attach(secured, accept)
+    secured.resume()
+  }
+
+  /** As `dns.lookup`: Node tries the addresses one after the other. */
+  private readonly lookup: LookupFunction = (name, { all }, done) => {
+    this.resolve(name).then(
+      (found) => {
+        const addresses = found.map((address) => ({ address, family: isIP(address) }))
+        const [first] = addresses
+        if (first === undefined) done(new Error(`${name} has no address`), '')
+        else if (all) done(null, addresses)
+        else done(null, first.address, first.family)
+      },
+      (error: Error) => done(error, ''),
+    )
+  }
+
+  connect(
+    { host, port }: PeerAddress,
+    timeout: number,
+    listener: (link: Link) => LinkListener,
+  ): Promise<Link> {
+    return new Promise((resolve, reject) => {
+      const socket = connect({ host: host ?? 'localhost', port, lookup: this.lookup, ...options })
+      const giveUp = (error: Error): void => {
+        socket.destroy()
+        reject(error)
+      }
+      // First of all, because a socket without an error handler would stop the process. It stays for later errors.
+      socket.on('error', giveUp)
+      const timer =
+        timeout > 0
+          ? setTimeout(() => giveUp(new Error(`no answer within ${Math.ceil(timeout)} ms`)), timeout)
+          : undefined
+      socket.once('close', () => clearTimeout(timer))
+      const use = (connected: Socket): void => {
+        clearTimeout(timer)
+        if (connected.destroyed) reject(new Error('the other server closed the connection'))
+        else resolve(attach(connected, listener))
+      }
+      socket.once('connect', () => {
+        if (this.security === undefined) use(socket)
+        else this.security.connect(socket, host ?? 'localhost').then(use, giveUp)
+      })
+    })
+  }
+}
+
+/** Passes a socket's events on. 'close' also follows a reset. */
+function attach(socket: Socket, listen: (link: Link) => LinkListener): Link {
+  const link = new SocketLink(socket)
+  const listener = listen(link)
+  socket.on('data', (bytes) => listener.received(bytes))
+  link.drained = () => listener.drained()
+  let why: string | undefined
+  socket.on('error', (error) => (why = reasonOf(error)))
+  socket.on('close', () => listener.ended(why))
+  return link
+}

@@ -1,0 +1,136 @@
+/** Does the TLS handshakes of accepted connections, and refuses those without a certificate that the settings require. */
+import type { X509Certificate } from 'node:crypto'
+import type { Socket } from 'node:net'
+import { createServer, type Server, type TLSSocket } from 'node:tls'
+import { foreignProtocol, isTls } from '../../../core/wire/foreign-protocol.js'
+import { subjectName } from '../../../base/tls/subject-name.js'
+import { firstBytes } from './first-byte.js'
+import { handshakeFault } from './handshake-fault.js'
+import type { TlsContext } from './tls-context.js'
+import { setTimeout } from '../../../base/io/real-time.js'
+
+/** A client, for log lines. */
+export interface Refused {
+  readonly peer: string
+  /** That of its certificate, as ACLs name it. */
+  readonly subject?: string
+}
+
+export interface HandshakesOptions {
+  readonly context: TlsContext
+  /** How many may be in progress; 0 or less: any number. */
+  readonly limit?: number
+  /** Whether a client must show a certificate. */
+  readonly isRequired: boolean
+  /** Milliseconds in which a client must begin. */
+  readonly timeout: number
+  /** A connection is ready. `certificate` is accepted; undefined: there is none. */
+  readonly accepted: (socket: TLSSocket, certificate: X509Certificate | undefined) => void
+  readonly refused: (client: Refused, reason: string) => void
+}
+
+/** A connection whose handshake is in progress. */
+interface Pending {
+  readonly socket: Socket
+  readonly peer: string
+  readonly closed: () => void
+}
+
+/** Milliseconds until a refused connection is dropped. */
+const lingerMs = 1000
+
+export class Handshakes {
+  private readonly server: Server
+  /** By {@link addressesOf}: Node makes another socket for TLS. */
+  private readonly pending = new Map<string, Pending>()
+
+  constructor(private readonly options: HandshakesOptions) {
+    const { context, isRequired } = options
+    // OpenSSL then sends an alert to clients without a certificate.
+    this.server = createServer({ ...context.serverOptions(), rejectUnauthorized: isRequired })
+      .on('secureConnection', (socket) => void this.check(socket))
+      .on('tlsClientError', (error, socket) => this.fail(socket, error))
+    if (isRequired) this.server.on('keylog', (_secret, socket) => leaveVerdict(socket))
+    context.onReload(() => this.server.setSecureContext(context.serverOptions()))
+  }
+
+  /** @param socket has received nothing, or has the received bytes in its buffer */
+  async start(socket: Socket): Promise<void> {
+    const { limit = 0, timeout, refused } = this.options
+    const { remoteAddress = '', remotePort = 0 } = socket
+    const peer = remoteAddress.includes(':')
+      ? `[${remoteAddress}]:${remotePort}`
+      : `${remoteAddress}:${remotePort}`
+    const refuse = (reason: string): void => {
+      refused({ peer }, reason)
+      socket.destroy()
+    }
+    if (limit > 0 && this.pending.size >= limit)
+      return refuse(`${limit} TLS handshakes are in progress already`) // TLS-41
+    const addresses = addressesOf(socket)
+    let hasBegun = false
+    const closed = (): void => {
+      if (this.pending.delete(addresses) && hasBegun) refused({ peer }, handshakeFault(hungUp))
+    }
+    this.pending.set(addresses, { socket, peer, closed })
+    socket.once('close', closed).on('error', () => {}) // 'close' follows
+    const head = await firstBytes(socket, timeout)
+    if (socket.destroyed) return // as health checks do
+    if (head === undefined) return refuse(`it sent nothing within ${timeout} ms`) // TLS-13
+    if (!isTls(head))
+      return refuse(`${foreignProtocol(head) ?? 'it speaks plain text'}, and this port takes TLS`) // TLS-10
+    hasBegun = true
+    this.server.emit('connection', socket)
+  }
+
+  /** Drops the connections whose handshake is in progress. */
+  stop(): void {
+    const sockets = [...this.pending.values()].map(({ socket }) => socket)
+    this.pending.clear()
+    for (const socket of sockets) socket.destroy()
+  }
+
+  private async check(socket: TLSSocket): Promise<void> {
+    socket.on('error', () => {}) // 'close' follows
+    const refusal = await this.options.context.refusalOf(socket)
+    const pending = this.take(socket)
+    if (pending === undefined) return // closed meanwhile
+    const certificate = socket.getPeerX509Certificate()
+    if (refusal === undefined) return this.options.accepted(socket, certificate)
+    // TLS-22
+    const subject = certificate && { subject: subjectName(certificate.raw) }
+    this.options.refused({ peer: pending.peer, ...subject }, refusal)
+    // The end of TLS tells the client that the connection wasn't lost. A reset could overtake it.
+    socket.end().resume()
+    setTimeout(() => socket.destroy(), lingerMs).unref()
+  }
+
+  /** OpenSSL has sent an alert, if the client speaks TLS. */
+  private fail(socket: TLSSocket, error: Error): void {
+    const pending = this.take(socket)
+    if (pending !== undefined) this.options.refused({ peer: pending.peer }, handshakeFault(error))
+    socket.destroy()
+  }
+
+  /** The handshake is over. @returns undefined if the connection is closed already */
+  private take(socket: TLSSocket): Pending | undefined {
+    const addresses = addressesOf(socket)
+    const pending = this.pending.get(addresses)
+    pending?.socket.off('close', pending.closed)
+    this.pending.delete(addresses)
+    return pending
+  }
+}
+
+/**
+ * Node's option also closes connections whose certificate OpenSSL doesn't accept, before {@link TlsContext.refusalOf} can judge it and
+ * the log can name it. `keylog` is the only event that has the socket before that. Its secret isn't used.
+ */
+function leaveVerdict(socket: TLSSocket): void {
+  Object.assign(socket, { _rejectUnauthorized: false })
+}
+
+const hungUp = Object.assign(new Error('closed'), { code: 'ECONNRESET' })
+
+const addressesOf = ({ localAddress, localPort, remoteAddress, remotePort }: Socket): string =>
+  `${localAddress} ${localPort} ${remoteAddress} ${remotePort}`

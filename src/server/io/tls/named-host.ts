@@ -1,0 +1,60 @@
+/** Whether a certificate names the host that shows it: by its address, or by a name that belongs to the address (TLS-64). */
+import type { X509Certificate } from 'node:crypto'
+import { lookup, lookupService } from 'node:dns/promises'
+import { isIP } from 'node:net'
+import { certificateFields } from '../../../base/tls/certificate-fields.js'
+import { isForHost } from '../../../base/tls/certified-hosts.js'
+import { javaAddress } from '../java-address.js'
+
+export interface Host {
+  readonly address: string
+  /** The name by which this server has found the other one; absent for an accepted connection. */
+  readonly name?: string | undefined
+  /** Names that count if they lead to the address: those of the ensemble's servers. */
+  readonly others?: readonly string[]
+}
+
+/** Finds the name of an address. */
+type Reverse = (address: string) => Promise<string | undefined>
+
+/** The name that an address leads back to, if that name leads to the address too; else anybody could claim any name. */
+export async function nameOf(address: string): Promise<string | undefined> {
+  try {
+    const { hostname } = await lookupService(address, 0)
+    return (await addressesOf(hostname)).includes(address) ? hostname : undefined
+  } catch {
+    return undefined // it has none
+  }
+}
+
+async function addressesOf(name: string): Promise<readonly string[]> {
+  try {
+    return (await lookup(name, { all: true })).map(({ address }) => address)
+  } catch {
+    return [] // it has none
+  }
+}
+
+/** Why a certificate doesn't fit; undefined if it does. @param reverse for hosts without a name; undefined: not allowed */
+export async function misnamed(
+  certificate: X509Certificate,
+  { address, name, others = [] }: Host,
+  reverse: Reverse | undefined,
+): Promise<string | undefined> {
+  const fields = certificateFields(certificate.raw)
+  const isFor = (host: string | undefined): boolean =>
+    host !== undefined && isIP(host) === 0 && isForHost(fields, host)
+  const plain = address.replace(/^::ffff:/i, '')
+  if (isForHost(fields, javaAddress(plain.replace(/%.*/, ''))) || isFor(name)) return undefined
+  const elsewhere: string[] = []
+  for (const other of new Set(others.filter(isFor))) {
+    const addresses = await addressesOf(other)
+    if (addresses.includes(plain)) return undefined
+    elsewhere.push(`${other} leads to ${addresses.join(', ') || 'no address'}`)
+  }
+  const known = name !== undefined && isIP(name) === 0 ? name : await reverse?.(plain)
+  if (isFor(known)) return undefined
+  const names = certificate.subjectAltName ?? certificate.subject.replaceAll('\n', ', ')
+  const found = [plain, ...(known === undefined ? [] : [known])].join(' or ')
+  return [`its certificate is for ${names}, and not for ${found}`, ...elsewhere].join('; ')
+}

@@ -1,0 +1,124 @@
+/** Keys, certificates and rules for TLS connections, as `node:tls` takes them. */
+import { unwatchFile, watchFile } from 'node:fs'
+import { constants, type X509Certificate } from 'node:crypto'
+import type { ConnectionOptions, TlsOptions, TLSSocket } from 'node:tls'
+import type { Logger } from '../../../base/platform/logger.js'
+import { reasonOf } from '../../storage/errors.js'
+import type { TlsSettings } from '../../../base/tls/tls-settings.js'
+import { type Material, readMaterial } from './key-material.js'
+import { misnamed, nameOf } from './named-host.js'
+
+/** Milliseconds between looks at the files. */
+const watchInterval = 500
+
+export class TlsContext {
+  private readonly reloaded: (() => void)[] = []
+
+  private constructor(
+    private readonly settings: TlsSettings,
+    private readonly logger: Logger,
+    private material: Material,
+  ) {}
+
+  /** Throws {@link TlsError} if a file is missing or wrong. */
+  static async load(settings: TlsSettings, logger: Logger): Promise<TlsContext> {
+    return new TlsContext(settings, logger, await readMaterial(settings, logger))
+  }
+
+  /** Reads the files again, for connections from now on. Wrong files are reported, and the earlier ones stay in use. */
+  async reload(): Promise<void> {
+    const { settings, logger } = this
+    try {
+      this.material = await readMaterial(settings, logger)
+    } catch (error) {
+      logger.error({}, `${reasonOf(error)}; the earlier certificates stay in use`)
+      return
+    }
+    logger.info({}, `${settings.prefix}keyStore and ${settings.prefix}trustStore were read again`)
+    for (const listener of this.reloaded) listener()
+  }
+
+  onReload(listener: () => void): void {
+    this.reloaded.push(listener)
+  }
+
+  /** Calls {@link reload} when a file changes. @returns ends it */
+  watch(): () => void {
+    const { keyStore, trustStore } = this.settings
+    const files = [keyStore.location, trustStore.location].filter((file) => file !== null)
+    const changed = (): void => void this.reload()
+    for (const file of files) watchFile(file, { interval: watchInterval, persistent: false }, changed)
+    return () => {
+      for (const file of files) unwatchFile(file, changed)
+    }
+  }
+
+  /**
+   * For `tls.createServer`, which then accepts every certificate: ask {@link refusalOf} about each connection when its handshake is
+   * done.
+   */
+  serverOptions(): TlsOptions {
+    const { clientAuth, handshakeTimeoutMs } = this.settings
+    return {
+      ...this.material.options.server,
+      requestCert: clientAuth !== 'none',
+      rejectUnauthorized: false,
+      handshakeTimeout: handshakeTimeoutMs,
+      // A resumed session would bring back an earlier verdict.
+      secureOptions: constants.SSL_OP_NO_TICKET,
+    }
+  }
+
+  /** For `tls.connect`, which then accepts every certificate: ask {@link refusalOf}. @param host its name or address */
+  clientOptions(host: string): ConnectionOptions {
+    return {
+      ...this.material.options.client,
+      host,
+      rejectUnauthorized: false,
+      checkServerIdentity: () => undefined,
+    }
+  }
+
+  /**
+   * TLS-20: why a connection must be closed after its handshake; undefined when it may stay. @param host the name by which this
+   * server has connected to the other one; undefined for an accepted connection
+   * @param others names that count if they lead to the other one's address
+   */
+  async refusalOf(
+    socket: TLSSocket,
+    host?: string,
+    others: readonly string[] = [],
+  ): Promise<string | undefined> {
+    const { hostnameVerification, clientHostnameVerification, allowReverseDnsLookup } = this.settings
+    const isAccepted = host === undefined
+    const { certificate, refusal } = this.judge(socket, isAccepted)
+    if (refusal !== undefined || certificate === undefined) return refusal
+    if (!hostnameVerification || (isAccepted && !clientHostnameVerification)) return undefined
+    const from = { address: socket.remoteAddress ?? '', name: host, others }
+    return misnamed(certificate, from, allowReverseDnsLookup ? nameOf : undefined) // TLS-21
+  }
+
+  /** The same without the host's name, which takes no time. */
+  judge(
+    socket: TLSSocket,
+    isAccepted = true,
+  ): { readonly certificate?: X509Certificate; readonly refusal?: string | undefined } {
+    const { clientAuth } = this.settings
+    if (isAccepted && clientAuth === 'none') return {}
+    const certificates = shownBy(socket)
+    const [certificate] = certificates
+    if (certificate === undefined)
+      return isAccepted && clientAuth === 'want' ? {} : { refusal: 'it shows no certificate' }
+    const use = isAccepted ? 'client' : 'server'
+    const problem = this.material.trust.refusalOf({ certificates, use, isVerified: socket.authorized })
+    return { certificate, refusal: problem && `its certificate is not accepted: ${problem}` }
+  }
+}
+
+/** The other side's certificates, its own first. Node.js 20 returns the others only once for each connection. */
+function shownBy(socket: TLSSocket): readonly X509Certificate[] {
+  const certificates: X509Certificate[] = []
+  for (let each = socket.getPeerX509Certificate(); each !== undefined; each = each.issuerCertificate)
+    certificates.push(each)
+  return certificates
+}

@@ -1,0 +1,72 @@
+/** Whether a trust store vouches for a certificate, as Java decides it (TLS-21, TLS-23 to TLS-25). */
+import type { X509Certificate } from 'node:crypto'
+import { reasonOf } from '../../storage/errors.js'
+import { certificateFields } from '../../../base/tls/certificate-fields.js'
+import { distinguishedName, subjectName } from '../../../base/tls/subject-name.js'
+import { type CertifiedUse, chainProblem, datesProblem } from './chain-problem.js'
+import type { Revocations } from './revocations.js'
+
+/** What the other side shows. */
+export interface Shown {
+  /** Its own certificate first. */
+  readonly certificates: readonly X509Certificate[]
+  readonly use: CertifiedUse
+  /** OpenSSL has found a way to the trust store, too. It knows every kind of revocation list. */
+  readonly isVerified: boolean
+}
+
+/** As many as Java reads: each costs a check of a signature, and a stranger chooses them. */
+const longestChain = 10
+
+export class Trust {
+  constructor(
+    private readonly anchors: readonly X509Certificate[],
+    /** Undefined: revocation doesn't matter. */
+    private readonly revocations?: Revocations,
+  ) {}
+
+  /** Why the certificate isn't accepted; undefined if it is. */
+  refusalOf(shown: Shown): string | undefined {
+    try {
+      return this.problemOf(shown)
+    } catch (error) {
+      return `it can't be read (${reasonOf(error)})`
+    }
+  }
+
+  private problemOf(shown: Shown): string | undefined {
+    const [own, ...rest] = shown.certificates.slice(0, longestChain)
+    if (own === undefined) return 'there is none'
+    // TLS-23
+    if (this.anchors.some(({ raw }) => raw.equals(own.raw))) return this.revocations?.problemOfPinned(own)
+    // Each continues one chain only: a renewed authority comes before its expired certificate.
+    const isValid = (each: X509Certificate): boolean => datesProblem(each) === undefined
+    const others = [...rest.filter(isValid), ...rest.filter((each) => !isValid(each))]
+    let problem: string | undefined
+    const chains = [[own]]
+    // Grows while it is read: the shortest chains come first, and each certificate continues one of them.
+    for (const chain of chains) {
+      const last = chain.at(-1)!
+      for (const anchor of this.anchors)
+        if (isSignedBy(last, anchor)) {
+          const found = chainProblem(chain, anchor, shown.use) ?? this.revoked([...chain, anchor], shown)
+          if (found === undefined) return undefined
+          problem ??= found
+        }
+      for (const other of others)
+        if (!chains.some((each) => each.includes(other)) && isSignedBy(last, other))
+          chains.push([...chain, other])
+    }
+    const top = chains.at(-1)!.at(-1)!
+    const issuer = distinguishedName(certificateFields(top.raw).issuer)
+    return problem ?? `${subjectName(top.raw)} is signed by ${issuer}, which isn't in the trust store`
+  }
+
+  private revoked(chain: readonly X509Certificate[], { isVerified }: Shown): string | undefined {
+    return isVerified ? undefined : this.revocations?.problemOf(chain)
+  }
+}
+
+/** TLS-25: of several authorities with one subject, the signature tells which one it was. */
+export const isSignedBy = (certificate: X509Certificate, issuer: X509Certificate): boolean =>
+  certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey)

@@ -1,0 +1,31 @@
+/** The identities that an `auth` request proves. */
+import type { ServerConfig } from '../config/config.js'
+import type { Authenticator } from '../database.js'
+
+/** The base64 of a text's hash; the names of the algorithms are Node's. */
+export type Hash = (algorithm: string, text: string) => string
+
+/** The `digest` and `ip` schemes. */
+export function authenticator(
+  hash: Hash,
+  {
+    superDigest,
+    digestAlgorithm,
+    lacksDigest,
+  }: Pick<ServerConfig, 'superDigest' | 'digestAlgorithm' | 'lacksDigest'>,
+): Authenticator {
+  return (scheme, auth, known) => {
+    // ACL-32, TLS-33: the connection itself has proved them.
+    if (scheme === 'ip' || scheme === 'x509') {
+      const own = known.filter((identity) => identity.scheme === scheme)
+      return own.length === 0 ? undefined : own
+    }
+    if (scheme !== 'digest' || lacksDigest || auth === null) return undefined // ACL-30, ACL-33
+    const text = Buffer.from(auth).toString('utf8')
+    const user = text.split(':', 1)[0]!
+    const id = `${user}:${hash(digestAlgorithm, text)}` // ACL-30
+    const proved = [{ scheme: 'digest', id }]
+    // ACL-31
+    return id === superDigest ? [{ scheme: 'super', id: '' }, ...proved] : proved
+  }
+}

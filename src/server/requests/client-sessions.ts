@@ -1,0 +1,279 @@
+/**
+ * The sessions of this server's clients: opens, renews, rejects and expires them. Implements the actions of a connection's machine,
+ * four-letter words included (WIRE-21).
+ */
+import { counterOf, formatHex } from '../../core/tree/zxid.js'
+import type { ConnectRequest, SessionId } from '../../../spec/vocabulary/index.js'
+import type { ConnectionHost } from '../connection/connection-machine.js'
+import { sessionTimeouts } from '../config/config.js'
+import { passwordOf } from '../../core/session/password.js'
+import { type Client, SessionOrder } from '../pipeline/session-order.js'
+import { kindOf } from '../repeat-limit.js'
+import type { ServerContext, ServerParts } from '../server-context.js'
+import { ThrottleError } from '../throttle.js'
+import { JuteReader, readConnectRequest, writeConnectResponse } from '../../core/wire/index.js'
+import { isAllowed, notAllowed, setTraceMask, words } from '../four-letter/commands.js'
+
+const noPassword = new Uint8Array(16)
+const text = new TextEncoder()
+/** Apache sends a word's answer in pieces of so many characters, and counts each as a packet. */
+const wordPacket = 8192
+
+/** A session's connection, and the event that it waits for. */
+interface Attachment {
+  connection: Client | undefined
+  readonly order: SessionOrder
+}
+
+export class ClientSessions implements ConnectionHost<Client> {
+  private readonly attachments = new Map<SessionId, Attachment>()
+  private readonly parts: ServerParts
+
+  constructor(private readonly context: ServerContext) {
+    this.parts = context.parts
+  }
+
+  /** The connection that serves a session. */
+  connectionOf(id: SessionId): Client | undefined {
+    return this.attachments.get(id)?.connection
+  }
+
+  /** A connection's first frame, whose protocolVersion doesn't matter (SESSION-19). Throws when it isn't a handshake (WIRE-23). */
+  connect(connection: Client, bytes: Buffer, start: number, end: number): void {
+    const request = readConnectRequest(new JuteReader(bytes, start, end))
+    const { min, max } = sessionTimeouts(this.context.config)
+    connection.request = request
+    connection.hasGreeted = true
+    this.context.metrics.greeted.value++
+    connection.timeout = Math.min(Math.max(request.timeOut, min), max) // SESSION-20, SESSION-82
+    connection.sessionId = request.sessionId
+    this.checkThrottle(request)
+    this.context.trace?.connect(connection)
+    connection.step({ type: 'CONNECT' })
+  }
+
+  /** WIRE-83 */
+  private checkThrottle({ sessionId }: ConnectRequest): void {
+    const kind = sessionId !== 0n ? 'renewed' : this.parts.sessions.local !== undefined ? 'local' : 'global'
+    const { connectionThrottle, metrics } = this.context
+    const isAdmitted = connectionThrottle.admits(kind, this.context.now())
+    metrics.tokenDeficit.add(connectionThrottle.deficit)
+    if (isAdmitted) return
+    metrics.rejected.value++
+    throw new ThrottleError('too many sessions are opened at once (connection_throttle_tokens)')
+  }
+
+  /** SESSION-33, SERVICE-56: proposes the end of an expired session. */
+  expire(id: SessionId): void {
+    this.countExpired(id)
+    this.context.trace?.giveUp(id)
+    this.parts.replication.proposeOwn({ cause: 'expire' }, { op: 'closeSession' }, id)
+  }
+
+  /** SESSION-94: a local session is overdue, and ends. */
+  expireLocal(id: SessionId): void {
+    this.countExpired(id)
+    this.endLocal(id)
+  }
+
+  /** SESSION-94: a local session ends without a transaction. */
+  endLocal(id: SessionId): void {
+    this.parts.sessions.local?.remove(id)
+    this.sessionClosed(id)
+  }
+
+  /** A session has ended: so does its connection. */
+  sessionClosed(id: SessionId): void {
+    const attachment = this.attachments.get(id)
+    this.attachments.delete(id)
+    attachment?.connection?.step({ type: 'END' }) // SESSION-34
+  }
+
+  needsQuorum(connection: Client): boolean {
+    const request = connection.request!
+    const { isReadOnly = false, sessions } = this.parts
+    return isReadOnly && (request.readOnly !== true || sessions.has(request.sessionId)) // SESSION-48, SESSION-49
+  }
+
+  isClientAhead(connection: Client): boolean {
+    const { lastZxidSeen: seen } = connection.request!
+    const { state, epochZxid = 0n } = this.parts
+    const isEpoch = counterOf(seen) === 0n && seen <= epochZxid // SERVICE-62
+    return seen > state.tree.lastProcessedZxid && !isEpoch // SESSION-47, SERVICE-24, SERVICE-54
+  }
+
+  asksForNewSession({ sessionId }: Client): boolean {
+    return sessionId === 0n
+  }
+
+  getsLocalSession({ sessionId }: Client): boolean {
+    return sessionId === 0n && this.parts.sessions.local !== undefined
+  }
+
+  needsLeader(connection: Client): boolean {
+    const request = connection.request!
+    const { replication, sessions } = this.parts
+    if (sessions.local?.has(request.sessionId) === true) return false // SESSION-91
+    return replication.revalidate !== undefined && isPasswordRight(request) // SESSION-53
+  }
+
+  canRenew(connection: Client): boolean {
+    const request = connection.request!
+    return isPasswordRight(request) && this.parts.sessions.isOpen(request.sessionId) // SESSION-41, SESSION-42, AUTHENTICATION-11
+  }
+
+  createSession(connection: Client): void {
+    const { replication, sessions, transport } = this.parts
+    connection.sessionId = sessions.create(connection.timeout, this.context.now()) // SESSION-16, SERVICE-50
+    this.attach(connection)
+    // SESSION-17, WIRE-24: requests wait until the session's transaction is applied.
+    transport.pause(connection.id)
+    replication.proposeSession(connection)
+  }
+
+  openLocalSession(connection: Client): void {
+    connection.sessionId = this.parts.sessions.openLocal(connection.timeout, this.context.now()) // SESSION-90
+    this.attach(connection)
+  }
+
+  askLeader(connection: Client): void {
+    this.attach(connection)
+    this.parts.transport.pause(connection.id)
+    this.parts.replication.revalidate!(connection.sessionId, connection.timeout)
+  }
+
+  renewSession(connection: Client): void {
+    this.context.metrics.renewed.value++
+    // The leader has confirmed it, but its creation may not have arrived here yet.
+    if (connection.isRevalidating)
+      this.parts.sessions.learn(connection.sessionId, connection.timeout, this.context.now())
+    this.parts.sessions.touch(connection.sessionId, connection.timeout, this.context.now()) // SESSION-27, SESSION-43, SERVICE-51
+    this.parts.replication.renewed?.(connection.sessionId)
+    this.attach(connection)
+  }
+
+  closeEarlierConnection(connection: Client): void {
+    const earlier = this.attachments.get(connection.sessionId)?.connection
+    if (earlier === undefined) return
+    this.context.note(
+      'replaced',
+      earlier.about,
+      `connection closed: its session has a new one from ${connection.peer}`,
+    )
+    earlier.step({ type: 'END' }) // SESSION-44, SESSION-80, SERVICE-53
+  }
+
+  sendSession(connection: Client): void {
+    const { sessionId, timeout } = connection
+    this.respond(connection, timeout, sessionId, passwordOf(sessionId)) // SESSION-18
+  }
+
+  rejectSession(connection: Client): void {
+    const why = isPasswordRight(connection.request!) ? 'it has expired or was closed' : 'wrong password'
+    this.context.complain('no-session', connection.about, `session refused: ${why}; connection closed`)
+    connection.sessionId = 0n
+    this.respond(connection, 0, 0n, noPassword) // SESSION-42, SERVICE-52, WIRE-25
+  }
+
+  rejectWithoutQuorum(connection: Client): void {
+    this.context.complain(
+      'for-quorum',
+      connection.about,
+      'session refused: there is no leader, and the client accepts no read-only server; connection closed',
+    )
+    connection.sessionId = 0n
+  }
+
+  rejectAhead(connection: Client): void {
+    const { lastZxidSeen } = connection.request!
+    this.context.complain(
+      'ahead',
+      { ...connection.about, seen: formatHex(lastZxidSeen), last: formatHex(this.parts.state.lastZxid) },
+      'session refused: the client has seen a later zxid than this server; connection closed',
+    )
+    connection.sessionId = 0n
+  }
+
+  answerWord(connection: Client): void {
+    const { word } = connection
+    const answer = isAllowed(word, this.context.config)
+      ? this.answer(word, connection.head!)
+      : notAllowed(word)
+    // WIRE-17: not a frame: the text as it is.
+    this.parts.transport.send(connection.id, text.encode(answer))
+    for (let counted = 0; counted < answer.length; counted += wordPacket) this.context.sent(connection)
+  }
+
+  private answer(word: string, head: Buffer): string {
+    const { inspection } = this.parts
+    if (word !== 'stmk') return words[word]!(inspection)
+    // Without its 8 bytes it has no answer.
+    return head.length < 12 ? '' : setTraceMask(inspection, head.readBigInt64BE(4))
+  }
+
+  reportBadInput(connection: Client): void {
+    // Scans of the port must not hide the faults of clients.
+    const kind = connection.hasGreeted ? 'bad-input' : kindOf(connection.fault)
+    this.context.complain(kind, connection.about, `connection closed: ${connection.fault}`)
+  }
+
+  reportLate(connection: Client): void {
+    this.context.metrics.late.value++
+    this.context.complain('late', { peer: connection.peer }, 'connection closed: no handshake came in time')
+  }
+
+  end(connection: Client): void {
+    this.context.end(connection)
+  }
+
+  /** The connection no longer serves its session, which lives on (SERVICE-55). */
+  detach(connection: Client): void {
+    this.parts.state.watches.forget(connection.id) // SERVICE-44, SESSION-45, WATCHER-70
+    const attachment = this.attachments.get(connection.sessionId)
+    if (attachment?.connection !== connection) return
+    attachment.connection = undefined
+    if (attachment.order.isClear) this.attachments.delete(connection.sessionId)
+  }
+
+  hasUnanswered({ outstanding }: Client): boolean {
+    return outstanding > 0
+  }
+
+  private countExpired(id: SessionId): void {
+    const connection = this.connectionOf(id)
+    this.context.note(
+      'expired',
+      connection === undefined ? { session: formatHex(id) } : connection.about,
+      connection === undefined
+        ? 'session expired: its client has not reconnected in time'
+        : `session expired: nothing from its client for ${connection.timeout} ms; connection closed`,
+    )
+    this.context.metrics.expired.value++
+  }
+
+  private attach(connection: Client): void {
+    const { sessionId } = connection
+    const order = this.attachments.get(sessionId)?.order ?? new SessionOrder()
+    connection.order = order
+    this.attachments.set(sessionId, { connection, order })
+  }
+
+  private respond(connection: Client, timeOut: number, sessionId: SessionId, passwd: Uint8Array): void {
+    const isOld = connection.request!.readOnly === undefined // WIRE-22
+    const { isReadOnly: readOnly = false } = this.parts // SESSION-18
+    const response = { protocolVersion: 0, timeOut, sessionId, passwd, ...(isOld ? {} : { readOnly }) }
+    writeConnectResponse(this.context.outlet.of(connection), response)
+    this.context.trace?.connected(connection, response)
+    connection.request = undefined
+    this.context.sent(connection)
+  }
+}
+
+/** SESSION-41: whether a client has the password of its session. */
+function isPasswordRight({ sessionId, passwd }: ConnectRequest): boolean {
+  return equal(passwd, passwordOf(sessionId))
+}
+
+function equal(a: Uint8Array, b: Uint8Array): boolean {
+  return a.length === b.length && a.every((byte, at) => byte === b[at])
+}

@@ -1,0 +1,247 @@
+/** Dispatches the requests of a session: reads to its order, writes to the replication too, authentication to its connection. */
+import { ErrorCode, OpCode, Xid, type Reply, type Request } from '../../../spec/vocabulary/index.js'
+import {
+  JuteReader,
+  MarshallingError,
+  NullPathError,
+  readRequest,
+  requestNames,
+} from '../../core/wire/index.js'
+import { asksForEphemeral } from '../../core/tree/create-modes.js'
+import { demandedSchemes } from '../config/check-access.js'
+import { letOwn } from './let-own.js'
+import { malformedOutcome, type MalformedOutcome } from './malformed.js'
+import { isHot } from '../pipeline/hot-reads.js'
+import type { Client, Pending } from '../pipeline/session-order.js'
+import type { Replies } from './replies.js'
+import { Kind, kindOf } from './request-kinds.js'
+import { SaslRequests, type Settled } from './sasl-requests.js'
+import type { ServerContext, ServerParts } from '../server-context.js'
+
+const noBytes = Buffer.alloc(0)
+
+export class RequestDispatch {
+  private readonly parts: ServerParts
+  private readonly reader = new JuteReader(Buffer.alloc(0))
+  private readonly sasl: SaslRequests
+  /** The schemes of which a client must prove one; undefined for none. */
+  private readonly enforced: readonly string[] | undefined
+
+  constructor(
+    private readonly context: ServerContext,
+    private readonly replies: Replies,
+    settled: Settled,
+  ) {
+    this.parts = context.parts
+    this.enforced = demandedSchemes(context.config)
+    this.sasl = new SaslRequests(context, settled, (connection, reply) =>
+      this.replies.answer(this.ready(connection, OpCode.sasl, reply)),
+    )
+  }
+
+  /** Dispatches the request in a frame. */
+  dispatch(connection: Client, bytes: Buffer, start: number, end: number): void {
+    const reader = this.reader.reset(bytes, start, end)
+    const xid = reader.int()
+    const type = reader.int()
+    const order = connection.order!
+    const kind = kindOf(type)
+    if (this.isUnauthenticated(connection, kind)) return this.rejectUnauthenticated(connection, xid, type)
+    const isWrite = kind === Kind.write && type !== OpCode.closeSession
+    if (this.parts.isReadOnly === true && (isWrite || type === OpCode.sync))
+      return this.rejectReadOnly(connection, xid, type)
+    switch (kind) {
+      case Kind.read: {
+        if (isHot(type) && order.isClear && this.context.trace === undefined) {
+          return this.takeHot(connection, xid, type)
+        }
+        const pending = this.pending(connection, xid, type, end - start)
+        if (pending.isSync && !this.parts.replication.sync(pending)) order.replicate(pending)
+        else this.replies.answer(pending)
+        return this.context.throttle.consider(connection)
+      }
+      case Kind.write: {
+        const pending = this.pending(connection, xid, type, end - start)
+        if (pending.malformed?.takesZxid === false || this.endsLocal(pending)) this.replies.answer(pending)
+        else this.propose(pending)
+        connection.isLeaving ||= type === OpCode.closeSession // SESSION-63, WIRE-70
+        return this.context.throttle.consider(connection)
+      }
+      case Kind.auth:
+        return this.authenticate(connection, xid)
+      case Kind.sasl:
+        return this.exchange(connection, xid)
+      default:
+        this.context.trace?.request(connection, xid, type, undefined)
+        this.context.complain(
+          'unknown',
+          { ...connection.about, type },
+          `request of unknown type ${type}; connection closed`,
+        )
+        this.replies.answer(this.ready(connection, type, { xid, zxid: -1n, err: ErrorCode.Unimplemented })) // SERVICE-34, WIRE-41
+        connection.step({ type: 'FINISH' })
+    }
+  }
+
+  private propose(pending: Pending): void {
+    const { replication, sessions } = this.parts
+    pending.order.replicate(pending)
+    if (sessions.local !== undefined && asksForEphemeral(pending.request))
+      letOwn(pending, this.parts, this.context.now())
+    replication.propose(pending)
+  }
+
+  private isUnauthenticated({ identities }: Client, kind: Kind): boolean {
+    const { enforced } = this
+    if (enforced === undefined || kind === Kind.auth || kind === Kind.sasl) return false
+    return !identities.some(({ scheme }) => enforced.includes(scheme))
+  }
+
+  /** WIRE-58: the client has not authenticated as this server requires. */
+  private rejectUnauthenticated(connection: Client, xid: number, type: number): void {
+    this.context.trace?.request(connection, xid, type, undefined)
+    this.context.complain(
+      'unproved',
+      connection.about,
+      `client has not authenticated by ${this.enforced!.join(' or ')}, which this server demands; connection closed`,
+    )
+    const err = ErrorCode.SessionClosedRequireSaslAuth
+    this.replies.answer(this.ready(connection, type, { xid, zxid: 0n, err }))
+    connection.step({ type: 'FINISH' })
+  }
+
+  /** WIRE-80: rejects a request that has waited too long. @returns whether requests of its kind can be rejected */
+  rejectThrottled(connection: Client, frame: Buffer): boolean {
+    const reader = this.reader.reset(frame, 0, frame.length)
+    const xid = reader.int()
+    const type = reader.int()
+    if (type === OpCode.ping || type === OpCode.closeSession) return false
+    const reply = { xid, zxid: this.parts.state.lastZxid, err: ErrorCode.ThrottledOp }
+    this.context.trace?.request(connection, xid, type, undefined)
+    this.replies.answer(this.ready(connection, type, reply))
+    return true
+  }
+
+  /** SERVICE-82: a read-only server rejects what needs a quorum, whatever the record. */
+  private rejectReadOnly(connection: Client, xid: number, type: number): void {
+    const reply = { xid, zxid: this.parts.state.lastZxid, err: ErrorCode.NotReadOnly }
+    this.context.trace?.request(connection, xid, type, undefined)
+    this.replies.answer(this.ready(connection, type, reply))
+  }
+
+  /** SESSION-94: whether a request closes a local session. */
+  private endsLocal({ type, sessionId }: Pending): boolean {
+    return type === OpCode.closeSession && this.parts.sessions.closeLocal(sessionId)
+  }
+
+  /** Answers one of the most frequent reads at once, with no request before it in its session. */
+  private takeHot(connection: Client, xid: number, type: number): void {
+    try {
+      this.replies.answerHot(connection, xid, type, this.reader)
+    } catch (error) {
+      if (!(error instanceof MarshallingError)) throw error
+      this.logMalformed(connection, type, error)
+      const reply = { xid, zxid: this.parts.state.lastZxid, err: ErrorCode.MarshallingError }
+      this.replies.answer(this.ready(connection, type, reply))
+    }
+  }
+
+  /** Decodes a request's record. An invalid record gets an error as its reply. */
+  private pending(connection: Client, xid: number, type: number, size: number): Pending {
+    const isForwarded = !this.parts.replication.leads && (kindOf(type) === Kind.write || type === OpCode.sync)
+    const record = isForwarded ? this.reader.copyRest() : noBytes
+    let request: Request | undefined
+    let malformed: MalformedOutcome | undefined
+    let isPathNull = false
+    try {
+      request = readRequest(requestNames.get(type)!, this.reader)
+    } catch (error) {
+      if (!(error instanceof MarshallingError)) throw error
+      isPathNull = error instanceof NullPathError
+      malformed = malformedOutcome(type, isPathNull)
+      this.logMalformed(connection, type, error)
+    }
+    this.context.trace?.request(connection, xid, type, request, isPathNull)
+    this.context.throttle.begin(connection, size)
+    return {
+      connection,
+      order: connection.order!,
+      sessionId: connection.sessionId,
+      xid: type === OpCode.ping ? Xid.ping : xid, // SERVICE-32, WIRE-32
+      type,
+      size,
+      arrived: this.context.now(),
+      identities: connection.identities,
+      record,
+      request,
+      malformed,
+      ready: undefined,
+      isSync: request?.op === 'sync',
+      isReplicating: false,
+      transaction: undefined,
+    }
+  }
+
+  private logMalformed(connection: Client, type: number, error: MarshallingError): void {
+    this.context.complain(
+      'malformed',
+      connection.about,
+      `malformed ${requestNames.get(type)!} request: ${error.message}`,
+    )
+  }
+
+  /** A reply that only waits for its turn. */
+  private ready(connection: Client, type: number, reply: Reply): Pending {
+    this.context.throttle.begin(connection, 0)
+    return {
+      connection,
+      order: connection.order!,
+      sessionId: connection.sessionId,
+      xid: reply.xid,
+      type,
+      size: 0,
+      arrived: this.context.now(),
+      identities: connection.identities,
+      record: noBytes,
+      request: undefined,
+      malformed: undefined,
+      ready: reply,
+      isSync: false,
+      isReplicating: false,
+      transaction: undefined,
+    }
+  }
+
+  private exchange(connection: Client, xid: number): void {
+    const request = readRequest('sasl', this.reader)
+    if (request.op !== 'sasl') return
+    if (request.token === null) throw this.reader.error('a token', 'null') // WIRE-43
+    this.sasl.take(connection, xid, request)
+  }
+
+  /** Takes effect for later requests; the reply keeps its place. A failure closes the connection. */
+  private authenticate(connection: Client, xid: number): void {
+    // SERVICE-13, SERVICE-37, WIRE-57
+    const request = readRequest('auth', this.reader)
+    this.context.trace?.request(connection, xid, OpCode.auth, request)
+    if (request.op !== 'auth') return
+    const { scheme, auth } = request
+    const { identities } = connection
+    const proved = this.parts.state.authenticate(scheme, auth, identities)
+    const reply: Reply =
+      proved === undefined
+        ? { xid, zxid: 0n, err: ErrorCode.AuthFailed }
+        : { xid, zxid: 0n, err: ErrorCode.Ok, result: { op: 'auth' } }
+    const pending = this.ready(connection, OpCode.auth, reply)
+    const isProved = connection.credentials.take(proved)
+    this.replies.answer(pending)
+    if (isProved) return
+    this.context.stats.authFailed++
+    this.context.complain(
+      'auth',
+      { ...connection.about, scheme },
+      `authentication failed (scheme ${scheme}); connection closed`,
+    )
+    connection.step({ type: 'FINISH' })
+  }
+}

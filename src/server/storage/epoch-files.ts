@@ -1,0 +1,98 @@
+/**
+ * Apache's files `acceptedEpoch` and `currentEpoch` (BROADCAST-12): the latest epoch that the server promised to follow, and
+ * the latest that it was synchronized in.
+ */
+import { epochOf, formatHex, lastEpoch } from '../../core/tree/zxid.js'
+import type { Zxid } from '../../../spec/vocabulary/index.js'
+import { type Disk, inFolder } from './disk.js'
+import { reasonOf, StorageError } from './errors.js'
+import { prepareFile, removeDraft, replaceFile } from './replace-file.js'
+import { decodeLeniently } from '../../base/text/decode-text.js'
+
+const names = { accepted: 'acceptedEpoch', current: 'currentEpoch' } as const
+
+export class EpochFiles {
+  accepted = 0
+  current = 0
+
+  constructor(
+    private readonly disk: Disk,
+    /** The folder of the snapshots. */
+    private readonly folder: string,
+  ) {}
+
+  /**
+   * Reads both. Missing files default to the last zxid's epoch, and a `currentEpoch` before it is raised (BROADCAST-14).
+   * @throws StorageError if a file has no epoch, or if they contradict each other (BROADCAST-79)
+   */
+  load(last: Zxid): void {
+    const ofLog = Math.max(0, epochOf(last)) // ELECTION-22: the last zxid may be -1
+    for (const name of Object.values(names)) removeDraft(this.disk, this.folder, name)
+    this.current = Math.max(this.read('current') ?? ofLog, ofLog)
+    this.accepted = this.read('accepted') ?? this.current
+    if (this.accepted >= this.current) return
+    throw new StorageError(
+      inFolder(this.folder, names.accepted),
+      `epoch ${this.accepted} is earlier than currentEpoch ${this.current} (last zxid ${formatHex(last)})`,
+      'Restore all files of the folder from one backup, or empty dataDir and dataLogDir to get the data from the ensemble',
+    )
+  }
+
+  /** Durable once it resolves. */
+  async writeAccepted(epoch: number): Promise<void> {
+    if (epoch < this.accepted)
+      throw new Error(`epoch ${epoch} would follow ${this.accepted}, which was promised`)
+    await this.write('accepted', epoch)
+    this.accepted = epoch
+  }
+
+  /** Durable once it resolves. */
+  async writeCurrent(epoch: number): Promise<void> {
+    if (epoch > this.accepted) throw new Error(`epoch ${epoch} was not accepted: that is ${this.accepted}`)
+    await this.write('current', epoch)
+    this.current = epoch
+  }
+
+  /**
+   * Writes `currentEpoch.tmp`. If a crash comes before the end, Apache's server takes the epoch from there once its data are of that epoch,
+   * and so does `load`. @returns ends it
+   */
+  async prepareCurrent(epoch: number): Promise<() => void> {
+    const finish = await prepareFile(this.disk, this.folder, names.current, String(epoch))
+    return () => {
+      finish()
+      this.current = epoch
+    }
+  }
+
+  /** Whether the folder has one of the files: a member of an ensemble writes them. */
+  get areThere(): boolean {
+    const found = this.disk.list(this.folder)
+    return Object.values(names).some((name) => found.includes(name))
+  }
+
+  private read(which: keyof typeof names): number | undefined {
+    const path = inFolder(this.folder, names[which])
+    if (!this.disk.list(this.folder).includes(names[which])) return undefined
+    const text = decodeLeniently(this.disk.read(path))
+    const epoch = /^\s*\d{1,10}\s*$/.test(text) ? Number(text) : NaN
+    if (epoch <= lastEpoch) return epoch
+    throw new StorageError(
+      path,
+      `expected an epoch from 0 to ${lastEpoch}, found ${JSON.stringify(text.slice(0, 40))}`,
+      'Restore it from a backup, or empty dataDir and dataLogDir to get the data from the ensemble',
+    )
+  }
+
+  private async write(which: keyof typeof names, epoch: number): Promise<void> {
+    try {
+      await replaceFile(this.disk, this.folder, names[which], String(epoch))
+    } catch (error) {
+      throw new StorageError(
+        inFolder(this.folder, names[which]),
+        `can't write the epoch (${reasonOf(error)})`,
+        'Free or repair the disk, then restart the server',
+      )
+    }
+  }
+}

@@ -1,0 +1,40 @@
+/** The last zxid of a data directory, whether or not a server could start on it. */
+import type { Zxid } from '../../../spec/vocabulary/index.js'
+import { type Disk, inFolder } from './disk.js'
+import type { Folders } from './folders.js'
+import { type LogReader, readLog } from './log/log-reader.js'
+import { sorted } from './names.js'
+
+/** Later than each transaction: their zxids are enough. */
+const undecoded = (1n << 63n) - 1n
+
+/** That of the newest snapshot or transaction; 0 if there is none. */
+export function lastZxidIn(disk: Disk, { snapshots, logs }: Folders): Zxid {
+  const snapshot = sorted('snapshot', disk.list(snapshots)).at(-1)?.zxid ?? 0n
+  const logged = lastLogged(disk, logs)
+  return logged > snapshot ? logged : snapshot
+}
+
+/** That of the newest transaction in a folder's logs; 0 if there is none. */
+export function lastLogged(disk: Disk, logs: string): Zxid {
+  // The last log can be empty, and its name is then a zxid that no transaction has.
+  for (const { name } of sorted('log', disk.list(logs)).toReversed()) {
+    const found = readLog(disk, inFolder(logs, name), lastRecord)
+    if (found !== undefined) return found
+  }
+  return 0n
+}
+
+function lastRecord(log: LogReader): Zxid | undefined {
+  let last: Zxid | undefined
+  if (!log.header()) return undefined
+  for (;;) {
+    const found = log.next(undecoded)
+    if (found.kind === 'earlier') last = found.zxid
+    if (found.kind === 'record' || found.kind === 'earlier') continue
+    // Damage hides no later transactions.
+    const next = log.isZeroFrom(log.offset) ? undefined : log.laterRecord()
+    if (next === undefined) return last
+    log.skipTo(next)
+  }
+}

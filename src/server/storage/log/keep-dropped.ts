@@ -1,0 +1,154 @@
+/**
+ * Saves transactions that a learner drops because its leader lacks them (BROADCAST-41, BROADCAST-45), for an operator. The
+ * learner continues if that fails.
+ */
+import type { Zxid } from '../../../../spec/vocabulary/index.js'
+import { type Clock, nextTurn } from '../../../base/platform/clock.js'
+import type { Logger } from '../../../base/platform/logger.js'
+import { type Disk, inFolder } from '../disk.js'
+import { reasonOf } from '../errors.js'
+import type { Folders } from '../folders.js'
+import { logHeader } from './log-format.js'
+import { LogReader } from './log-reader.js'
+import { formatHex } from '../../../core/tree/zxid.js'
+import { droppedFolder, fileName, logsAfter, type NamedFile, sorted } from '../names.js'
+
+const pieceSize = 1 << 20
+
+/** Transactions that were dropped, and where they are now. */
+export interface Dropped {
+  readonly transactions: number
+  readonly from: string
+  readonly to: string
+  /** The folder; or why there is none. */
+  readonly kept: string
+}
+
+interface Place {
+  readonly disk: Disk
+  readonly clock: Clock
+  readonly folders: Folders
+}
+
+/** The transactions later than a zxid, as a log of their own; undefined if there is none. */
+export async function keepLater({ disk, clock, folders }: Place, zxid: Zxid): Promise<Dropped | undefined> {
+  const logs = sorted('log', disk.list(folders.logs))
+  const found = countLater(disk, folders, logs, zxid)
+  if (found === undefined) return undefined
+  return keep(disk, folders, found, async (folder) => {
+    const file = disk.create(inFolder(folder, fileName('log', found.first)))
+    try {
+      file.append(logHeader())
+      for (const { name, start, end } of found.places)
+        await copy(disk, clock, inFolder(folders.logs, name), start, end, (piece) => file.append(piece))
+    } finally {
+      file.close()
+    }
+  })
+}
+
+/** Saves all files that a restart would read: the newest snapshot, and the logs from it on. */
+export async function keepAll({ disk, clock, folders }: Place): Promise<Dropped | undefined> {
+  const logs = sorted('log', disk.list(folders.logs))
+  const found = countLater(disk, folders, logs, -1n)
+  if (found === undefined) return undefined
+  return keep(disk, folders, found, async (into) => {
+    const snapshot = sorted('snapshot', disk.list(folders.snapshots)).at(-1)
+    const needed = logsAfter(logs, snapshot?.zxid ?? -1n)
+    const files = needed.map(({ name }) => ({ folder: folders.logs, name }))
+    if (snapshot !== undefined) files.unshift({ folder: folders.snapshots, name: snapshot.name })
+    for (const { folder, name } of files) {
+      const path = inFolder(folder, name)
+      // Without the zeros after its records.
+      const end = found.places.find((place) => place.name === name)?.end ?? disk.size(path)
+      const file = disk.create(inFolder(into, name))
+      try {
+        await copy(disk, clock, path, 0, end, (piece) => file.append(piece))
+      } finally {
+        file.close()
+      }
+    }
+  })
+}
+
+export function reportDropped(dropped: Dropped | undefined, logger: Logger): void {
+  if (dropped === undefined) return
+  const { transactions, from, kept } = dropped
+  logger.warn(
+    { ...dropped },
+    `this server's leader lacks transactions that it had: ${transactions}, from ${from} on, are dropped, and kept in ${kept}`,
+  )
+}
+
+interface Found {
+  readonly count: number
+  readonly first: Zxid
+  readonly last: Zxid
+  readonly places: readonly { readonly name: string; readonly start: number; readonly end: number }[]
+}
+
+function countLater(disk: Disk, folders: Folders, logs: readonly NamedFile[], zxid: Zxid): Found | undefined {
+  const places: { name: string; start: number; end: number }[] = []
+  let count = 0
+  let first: Zxid | undefined
+  let last = zxid
+  for (const { name } of logs) {
+    const log = new LogReader(disk, inFolder(folders.logs, name))
+    try {
+      if (!log.header()) continue
+      let start: number | undefined
+      for (let at = log.offset, found = log.next(last); ; at = log.offset, found = log.next(last)) {
+        if (found.kind === 'earlier') continue
+        if (found.kind !== 'record') break
+        start ??= at
+        last = found.transaction.header.zxid
+        first ??= last
+        count++
+      }
+      if (start !== undefined) places.push({ name, start, end: log.offset })
+    } finally {
+      log.close()
+    }
+  }
+  return first === undefined ? undefined : { count, first, last, places }
+}
+
+async function keep(
+  disk: Disk,
+  folders: Folders,
+  { count, first, last }: Found,
+  write: (folder: string) => Promise<void>,
+): Promise<Dropped> {
+  const folder = inFolder(folders.snapshots, droppedFolder(first, last))
+  let kept = folder
+  try {
+    disk.makeFolder(folder)
+    await write(folder)
+  } catch (error) {
+    kept = `no file (${reasonOf(error)})`
+  }
+  return { transactions: count, from: formatHex(first), to: formatHex(last), kept }
+}
+
+async function copy(
+  disk: Disk,
+  clock: Clock,
+  path: string,
+  start: number,
+  end: number,
+  take: (piece: Buffer) => void,
+): Promise<void> {
+  const file = disk.open(path)
+  try {
+    const piece = Buffer.allocUnsafeSlow(pieceSize)
+    for (let at = start; at < end;) {
+      const got = file.read(piece, 0, Math.min(pieceSize, end - at), at)
+      if (got === 0) return
+      take(piece.subarray(0, got))
+      at += got
+      if (at < end) await nextTurn(clock)
+    }
+  } finally {
+    file.close()
+  }
+}

@@ -1,0 +1,233 @@
+/**
+ * Writes the transaction log with group commit: one write and sync at a time, and all records that arrive meanwhile share the
+ * next. Reports the last durable zxid.
+ */
+import type { Zxid } from '../../../../spec/vocabulary/index.js'
+import type { Clock } from '../../../base/platform/clock.js'
+import type { Logger } from '../../../base/platform/logger.js'
+import type { Transaction } from '../../../core/tree/txn.js'
+import { JuteWriter } from '../../../core/wire/index.js'
+import { type Disk, inFolder, type WriteFile } from '../disk.js'
+import { reasonOf, StorageError } from '../errors.js'
+import { logHeader, writeRecord } from './log-format.js'
+import { fileName } from '../names.js'
+import { mustBeLater, mustBeWithin } from '../../../core/tree/zxid.js'
+
+export interface LogWriterOptions {
+  readonly disk: Disk
+  readonly clock: Clock
+  readonly logger: Logger
+  /** The folder of the logs. */
+  readonly folder: string
+  readonly forceSync: boolean
+  /** Bytes by which a file grows ahead of its records. */
+  readonly preAllocSize: number
+  /** Bytes after which a new file begins; 0: never. */
+  readonly sizeLimit: number
+  readonly syncWarningMs: number
+  /** A sync took so many milliseconds, and brought so many transactions to disk. */
+  readonly onSynced?: ((ms: number, transactions: number) => void) | undefined
+  /** Records up to this one are on disk. */
+  readonly onDurable: (zxid: Zxid) => void
+  /** The log can't be written: nothing more becomes durable. */
+  readonly onFailure: (error: StorageError) => void
+}
+
+export class LogWriter {
+  private file: WriteFile | undefined
+  /** The path of the file that was written last. */
+  private path = ''
+  private size = 0
+  private allocated = 0
+  private writer = new JuteWriter(1 << 16)
+  /** The zxids of the first record that waits to be written, and of the last that was encoded. */
+  private first: Zxid = 0n
+  private appended: Zxid = 0n
+  private written: Zxid = 0n
+  private isScheduled = false
+  private isSyncing = false
+  private isFailed = false
+  /** Files that get no more records, and are not synced yet. */
+  private readonly retired: WriteFile[] = []
+  private idle: (() => void)[] = []
+  /** Records since the last roll. */
+  count = 0
+  /** Records since the last sync began. */
+  private unsynced = 0
+
+  constructor(private readonly options: LogWriterOptions) {}
+
+  /** Bytes of the current file's records. */
+  get bytes(): number {
+    return this.size
+  }
+
+  /** @returns bytes of the transaction */
+  append(transaction: Transaction): number {
+    if (this.isFailed) return 0
+    const { zxid } = transaction.header
+    mustBeLater(zxid, this.appended, 'the log')
+    if (this.writer.position === 0) this.first = zxid
+    const size = writeRecord(this.writer, transaction)
+    this.appended = zxid
+    this.count++
+    this.unsynced++
+    if (!this.isScheduled && !this.isSyncing) this.schedule()
+    return size
+  }
+
+  /** From the next record on, a new file. */
+  roll(): void {
+    if (this.file === undefined) return
+    if (this.writer.position > 0) this.write()
+    if (this.isFailed) return
+    this.retired.push(this.file)
+    this.file = undefined
+    this.count = 0
+  }
+
+  /** Makes everything durable and closes the file. */
+  async close(): Promise<void> {
+    while (!this.isFailed && (this.isScheduled || this.isSyncing || this.writer.position > 0)) {
+      await new Promise<void>((resolve) => this.idle.push(resolve))
+    }
+    this.trimPreallocated()
+    this.abandon()
+  }
+
+  /** Closes the file as it is. */
+  abandon(): void {
+    this.isFailed = true
+    for (const file of this.retired.splice(0)) file.close()
+    this.file?.close()
+    this.file = undefined
+  }
+
+  private schedule(): void {
+    this.isScheduled = true
+    this.options.clock.soon(this.commit)
+  }
+
+  private readonly commit = (): void => {
+    this.isScheduled = false
+    if (this.isFailed) return
+    this.isSyncing = true
+    // A new file must not be durable before the old one, or a crash would leave a gap.
+    const old = this.retired[0]
+    if (old !== undefined) {
+      this.sync(old, () => {
+        old.close()
+        this.retired.shift()
+        this.commit()
+      })
+      return
+    }
+    if (this.writer.position > 0) this.write()
+    if (this.isFailed) return
+    const upTo = this.appended
+    if (this.file === undefined) this.done(upTo)
+    else this.sync(this.file, () => this.done(upTo))
+  }
+
+  private sync(file: WriteFile, then: () => void): void {
+    const { forceSync, clock, logger, syncWarningMs, onSynced } = this.options
+    const transactions = this.unsynced
+    this.unsynced = 0
+    if (!forceSync) return then()
+    // A process that was stopped has not waited for its disk.
+    const waited = () => clock.elapsed() - (clock.stoodStill?.() ?? 0)
+    const started = waited()
+    const { path } = this
+    file.sync((error) => {
+      if (this.isFailed) return
+      if (error !== null) return this.fail('synced', error)
+      const took = waited() - started
+      onSynced?.(took, transactions)
+      if (took > syncWarningMs) {
+        logger.warn({ file: path, ms: Math.round(took) }, 'slow sync of the log')
+      }
+      then()
+    })
+  }
+
+  private done(upTo: Zxid): void {
+    mustBeWithin(upTo, this.written, 'only what was written is durable')
+    this.isSyncing = false
+    this.options.onDurable(upTo)
+    if (this.isFailed) return
+    const { sizeLimit } = this.options
+    if (sizeLimit > 0 && this.size > sizeLimit) this.roll()
+    // Applying may have brought more.
+    if (this.writer.position > 0 || this.retired.length > 0) {
+      if (!this.isScheduled) this.schedule()
+    } else {
+      for (const resolve of this.idle.splice(0)) resolve()
+    }
+  }
+
+  private write(): void {
+    this.guard('created', () => {
+      this.file ??= this.create()
+    })
+    const { file } = this
+    if (this.isFailed || file === undefined) return
+    this.guard('written', () => {
+      const bytes = this.writer.view()
+      this.grow(file, bytes.length)
+      file.append(bytes)
+      this.size += bytes.length
+      this.written = this.appended
+      // A writer that once held much doesn't keep it.
+      if (bytes.length > 1 << 22) this.writer = new JuteWriter(1 << 16)
+      else this.writer.clear()
+    })
+  }
+
+  private create(): WriteFile {
+    const { disk, folder } = this.options
+    this.path = inFolder(folder, fileName('log', this.first))
+    const file = disk.create(this.path)
+    const header = logHeader()
+    file.append(header)
+    this.size = header.length
+    this.allocated = header.length
+    disk.syncFolder(folder)
+    return file
+  }
+
+  /** Removes the preallocated rest of the file, which the next start would search for records. */
+  private trimPreallocated(): void {
+    const { file, size, allocated } = this
+    if (file === undefined || this.isFailed || allocated <= size) return
+    this.guard('cut', () => file.resize(size))
+  }
+
+  /** Grows the file ahead of its records, so that a sync rarely has to note a new size. */
+  private grow(file: WriteFile, more: number): void {
+    const { preAllocSize } = this.options
+    if (preAllocSize === 0 || this.size + more + 4096 < this.allocated) return
+    this.allocated = Math.ceil((this.size + more + preAllocSize) / 4096) * 4096
+    file.resize(this.allocated)
+  }
+
+  private guard(done: string, action: () => void): void {
+    try {
+      action()
+    } catch (error) {
+      this.fail(done, error)
+    }
+  }
+
+  private fail(done: string, error: unknown): void {
+    if (this.isFailed) return
+    this.isFailed = true
+    for (const resolve of this.idle.splice(0)) resolve()
+    this.options.onFailure(
+      new StorageError(
+        this.path,
+        `the log can't be ${done} (${reasonOf(error)})`,
+        'Free or repair the disk, then restart the server',
+      ),
+    )
+  }
+}

@@ -1,0 +1,154 @@
+/**
+ * Opens a data directory: loads the newest complete snapshot and the later transactions of the logs (SERVICE-70). Rejects
+ * incomplete data.
+ */
+import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
+import type { Compression } from '../../base/platform/compression.js'
+import type { Logger } from '../../base/platform/logger.js'
+import { DataTree, type TreeOptions } from '../../core/tree/data-tree.js'
+import type { Transaction } from '../../core/tree/txn.js'
+import { type Disk, inFolder } from './disk.js'
+import { reasonOf, StorageError } from './errors.js'
+import { checkFolders, type Folders } from './folders.js'
+import { type LogReader, readLog } from './log/log-reader.js'
+import { readSnapshot, snapshotPieces } from './snapshot/read-snapshot.js'
+import { LogReplay } from './log/log-replay.js'
+import { formatHex } from '../../core/tree/zxid.js'
+import { logsAfter, type NamedFile, replacedFolder, sorted, unknownSnapshots } from './names.js'
+import { draftPrefix } from './snapshot/snapshot-file.js'
+import { finishInstalling } from './snapshot/install-snapshot.js'
+import { removeStaleEphemerals } from './stale-ephemerals.js'
+
+/** The result of a recovery. */
+export interface Recovered {
+  readonly tree: DataTree
+  /** Their timeouts in milliseconds. */
+  readonly sessions: ReadonlyMap<SessionId, number>
+  /** Whether there was nothing at all. */
+  readonly isFresh: boolean
+  /** Whether the next start would not find the same without a new snapshot. */
+  readonly needsSnapshot: boolean
+  readonly transactions: number
+}
+
+export interface RecoveryOptions {
+  readonly disk: Disk
+  readonly compression: Compression
+  readonly folders: Folders
+  readonly tree: TreeOptions
+  /** `snapshot.trust.empty` */
+  readonly trustEmpty: boolean
+  readonly logger: Logger
+  /** Called for each transaction that is applied from the logs, in order. */
+  readonly onApplied?: (transaction: Transaction) => void
+  /** The snapshot is loaded, and the logs follow. */
+  readonly onSnapshotLoaded?: () => void
+}
+
+interface Loaded {
+  readonly tree: DataTree
+  readonly sessions: Map<SessionId, number>
+  /** Undefined: no snapshot can be read. */
+  readonly zxid: Zxid | undefined
+}
+
+/** Reads a data directory. Throws a {@link StorageError}. */
+export function recover(options: RecoveryOptions): Recovered {
+  const { disk, folders, logger } = options
+  checkFolders(disk, folders)
+  finishInstalling(disk, folders)
+  removeDrafts(disk, folders.snapshots)
+  const { tree, sessions, zxid } = loadSnapshot(options)
+  options.onSnapshotLoaded?.()
+  const logs = sorted('log', disk.list(folders.logs))
+  if (zxid === undefined) checkWithoutSnapshot(options, logs)
+  else if (zxid > 0n && logs.length === 0 && !disk.list(folders.logs).includes(replacedFolder(zxid))) {
+    logger.warn(
+      { folder: folders.logs },
+      `no log found for snapshot ${formatHex(zxid)}; if the logs are elsewhere, stop the server and set dataLogDir`,
+    )
+  }
+  const replay = new LogReplay({
+    disk,
+    logger,
+    folder: folders.logs,
+    tree,
+    sessions,
+    onApplied: options.onApplied,
+  })
+  const replayed = logsAfter(logs, zxid ?? -1n)
+  replay.run(replayed)
+  makeDurable(disk, folders, replayed)
+  const removed = removeStaleEphemerals(tree, sessions, logger)
+  return {
+    tree,
+    sessions,
+    isFresh: zxid === undefined && replay.count === 0,
+    needsSnapshot: zxid === undefined || removed > 0,
+    transactions: replay.count,
+  }
+}
+
+/**
+ * BROADCAST-13, SERVICE-70: syncs the files, because a killed server may have left writes that are only in the system's
+ * memory. The new one is about to rely on them.
+ */
+function makeDurable(disk: Disk, folders: Folders, logs: readonly NamedFile[]): void {
+  for (const { name } of logs) disk.syncFile(inFolder(folders.logs, name))
+  disk.syncFolder(folders.logs)
+  if (folders.snapshots !== folders.logs) disk.syncFolder(folders.snapshots)
+}
+
+/** Snapshots that a crash left half-written. */
+function removeDrafts(disk: Disk, folder: string): void {
+  for (const name of disk.list(folder)) if (name.startsWith(draftPrefix)) disk.remove(inFolder(folder, name))
+}
+
+/** Without a snapshot, only an operator knows whether the logs are complete. */
+function checkWithoutSnapshot(
+  { disk, folders, trustEmpty }: RecoveryOptions,
+  logs: readonly NamedFile[],
+): void {
+  const unreadable = sorted('snapshot', disk.list(folders.snapshots)).length
+  const isLogged = hasRecords(disk, folders.logs, logs)
+  if (isLogged ? trustEmpty : unreadable === 0) return
+  const snapshots = unreadable === 0 ? 'no snapshot found' : 'no readable snapshot'
+  const elsewhere = unreadable === 0 ? ', and set dataDir to their folder' : ' from a backup'
+  throw new StorageError(
+    folders.snapshots,
+    isLogged
+      ? `${snapshots}, so the transactions before the logs are missing`
+      : `${snapshots}, and no readable transaction in the logs of ${folders.logs}`,
+    isLogged
+      ? `Restore the snapshots${elsewhere}, or set snapshot.trust.empty=true if the logs are complete from the first transaction on`
+      : 'Restore one from a backup, or start with an empty dataDir',
+  )
+}
+
+function hasRecords(disk: Disk, folder: string, logs: readonly NamedFile[]): boolean {
+  const hasRecord = (log: LogReader) => log.header() && log.next(-1n).kind === 'record'
+  return logs.some(({ name }) => readLog(disk, inFolder(folder, name), hasRecord))
+}
+
+/** Loads the newest snapshot that is whole. */
+function loadSnapshot({ disk, compression, folders, tree: treeOptions, logger }: RecoveryOptions): Loaded {
+  const names = disk.list(folders.snapshots)
+  for (const name of unknownSnapshots(names)) {
+    logger.warn(
+      { file: inFolder(folders.snapshots, name) },
+      'snapshot ignored: its file extension is unknown',
+    )
+  }
+  const snapshots = sorted('snapshot', names).reverse()
+  for (const { name, zxid } of snapshots) {
+    const file = inFolder(folders.snapshots, name)
+    try {
+      const { tree, sessions } = readSnapshot(snapshotPieces(disk, file, compression), treeOptions, zxid)
+      logger.debug({ file, znodes: tree.size }, 'snapshot read')
+      return { tree, sessions: new Map(sessions), zxid }
+    } catch (error) {
+      logger.warn({ file }, `snapshot ignored: ${reasonOf(error)}`)
+    }
+  }
+  return { tree: new DataTree(treeOptions), sessions: new Map(), zxid: undefined }
+}

@@ -1,0 +1,44 @@
+/**
+ * The file `sessionIds`: the time from which the latest start generated session ids, so that ids never repeat if the clock is
+ * set back (SESSION-11, SESSION-12).
+ */
+import { SessionIds } from '../../core/session/session-ids.js'
+import { type Disk, inFolder } from './disk.js'
+import { reasonOf, StorageError } from './errors.js'
+import { removeDraft, replaceFile } from './replace-file.js'
+import { decodeLeniently } from '../../base/text/decode-text.js'
+
+const name = 'sessionIds'
+/** Milliseconds between the ids of two starts, each with 65,536 ids: more than a server uses between two starts. */
+const apart = 1000
+
+/**
+ * The ids of a start, once nothing can make the next start forget them.
+ * @param now milliseconds
+ * @throws StorageError where the file can't be read or written
+ */
+export async function startSessionIds(
+  disk: Disk,
+  folder: string,
+  sid: number,
+  now: number,
+): Promise<SessionIds> {
+  removeDraft(disk, folder, name)
+  const from = Math.max(Math.floor(now), earlierStart(disk, folder) + apart)
+  try {
+    await replaceFile(disk, folder, name, String(from))
+  } catch (error) {
+    const why = `can't write it (${reasonOf(error)})`
+    throw new StorageError(inFolder(folder, name), why, 'Free or repair the disk, then restart the server')
+  }
+  return new SessionIds(sid, from)
+}
+
+function earlierStart(disk: Disk, folder: string): number {
+  if (!disk.list(folder).includes(name)) return -apart
+  const file = inFolder(folder, name)
+  const text = decodeLeniently(disk.read(file))
+  if (/^\s*\d{1,15}\s*$/.test(text)) return Number(text)
+  const why = `expected milliseconds since 1970, found ${JSON.stringify(text.slice(0, 40))}`
+  throw new StorageError(file, why, 'Restore it from a backup, or delete it if the clock was never set back')
+}

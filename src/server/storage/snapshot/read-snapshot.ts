@@ -1,0 +1,135 @@
+/** Reads a snapshot's file in pieces, whatever its size and compression. */
+import type { Zxid } from '../../../../spec/vocabulary/index.js'
+import type { Compression } from '../../../base/platform/compression.js'
+import type { DataTree, TreeOptions } from '../../../core/tree/data-tree.js'
+import { MarshallingError } from '../../../core/wire/index.js'
+import { adler32 } from '../adler32.js'
+import type { Disk } from '../disk.js'
+import { uncompressed } from './snapshot-compression.js'
+import {
+  headerSize,
+  isSealed,
+  isSnapshotHeader,
+  sealOf,
+  sealSize,
+  type SessionEntry,
+} from './snapshot-format.js'
+import { SnapshotIntake } from './snapshot-stream.js'
+import { readTrailer, type Trailer } from './snapshot-trailer.js'
+
+/** Bytes that are read at a time. */
+const pieceSize = 1 << 16
+
+/** The uncompressed content of a snapshot file, each piece valid until the next one. */
+export function* snapshotPieces(disk: Disk, path: string, compression: Compression): Generator<Buffer> {
+  yield* uncompressed(path, filePieces(disk, path), compression)
+}
+
+/** A file in pieces, each valid until the next one. */
+export function* filePieces(disk: Disk, path: string): Generator<Buffer> {
+  const file = disk.open(path)
+  try {
+    const piece = Buffer.allocUnsafeSlow(pieceSize)
+    for (let at = 0; ;) {
+      const got = file.read(piece, 0, pieceSize, at)
+      if (got === 0) return
+      yield piece.subarray(0, got)
+      at += got
+    }
+  } finally {
+    file.close()
+  }
+}
+
+/** Verifies the checksums of a snapshot: after its data, and after what newer servers append. */
+export class Sealed {
+  private checksum = 1
+  private tail: Buffer = Buffer.alloc(0)
+  private size = 0
+
+  /** To be called after the last piece. @throws Error if a checksum is wrong */
+  check(): void {
+    const found = sealOf(this.tail)
+    if (found === undefined) throw new Error(`it ends at byte ${this.size}, before its last checksum`)
+    if (!isSealed(this.tail, this.checksum))
+      throw new Error(`its checksum is ${found}, and should be ${this.checksum}`)
+  }
+
+  /** The content without the seal, which is where the last piece ends. */
+  *contentOf(pieces: Iterable<Buffer>): Generator<Buffer> {
+    for (const piece of pieces) {
+      // The header must come whole, and a short piece may end within the seal.
+      const isJoined = Math.min(this.size, piece.length) < headerSize + sealSize
+      const bytes = isJoined ? Buffer.concat([this.tail, piece]) : piece
+      const end = Math.max(0, bytes.length - sealSize)
+      const before = isJoined ? [] : [this.tail]
+      this.size += piece.length
+      this.tail = Buffer.from(bytes.subarray(end))
+      for (const part of [...before, bytes.subarray(0, end)]) {
+        this.checksum = adler32(part, 0, part.length, this.checksum)
+        if (part.length > 0) yield part
+      }
+    }
+  }
+}
+
+/** The content of a snapshot. */
+export interface LoadedSnapshot {
+  readonly tree: DataTree
+  readonly sessions: readonly SessionEntry[]
+  readonly trailer: Trailer
+}
+
+/** Reads the tree and the sessions of a snapshot. @throws Error or MarshallingError if it is damaged */
+export function readSnapshot(pieces: Iterable<Buffer>, options: TreeOptions, zxid: Zxid): LoadedSnapshot {
+  const intake = new SnapshotIntake(zxid, options, Infinity, 'file')
+  const steps = feed(intake, pieces)
+  let step = steps.next()
+  while (step.done !== true) step = steps.next()
+  const { tree, sessions } = intake
+  const { digest } = step.value
+  // FILES-46: the tree may be ahead of its digest.
+  const differs = tree.digest !== undefined && digest?.zxid === zxid && digest.digest !== tree.digest.value
+  if (!differs || newestZxid(tree, zxid) === zxid) tree.digest?.loaded(zxid, digest)
+  return { tree, sessions, trailer: step.value }
+}
+
+/** The newest zxid in the Stats of a tree. */
+export function newestZxid(tree: DataTree, atLeast: Zxid): Zxid {
+  let found = atLeast
+  for (const [, { czxid, mzxid, pzxid }] of tree.entries())
+    for (const zxid of [czxid, mzxid, pzxid]) if (zxid > found) found = zxid
+  return found
+}
+
+/** Feeds a file to an intake piece by piece; the caller may do other work in between. */
+export function* feed(intake: SnapshotIntake, pieces: Iterable<Buffer>): Generator<void, Trailer> {
+  const sealed = new Sealed()
+  let rest: Buffer | undefined
+  let failure: unknown
+  let hasBegun = false
+  for (const bytes of sealed.contentOf(pieces)) {
+    if (!hasBegun && !isSnapshotHeader(bytes)) throw new Error('it does not begin as a snapshot does')
+    const content = hasBegun ? bytes : bytes.subarray(headerSize)
+    hasBegun = true
+    if (failure === undefined) {
+      try {
+        rest = rest === undefined ? intake.push(content) : Buffer.concat([rest, content])
+      } catch (error) {
+        // A wrong checksum is the better message.
+        failure = inFile(error)
+      }
+    }
+    yield
+  }
+  sealed.check()
+  if (failure !== undefined) throw failure
+  if (rest === undefined) throw new Error('its znodes have no end')
+  return readTrailer(rest)
+}
+
+/** The error with its byte in the file. */
+function inFile(error: unknown): unknown {
+  if (!(error instanceof MarshallingError)) return error
+  return new MarshallingError(error.offset + headerSize, error.expected, error.found)
+}

@@ -1,0 +1,56 @@
+/** Writes a snapshot in pieces while the server works, and renames it when it is complete. */
+import { type Clock, nextTurn } from '../../../base/platform/clock.js'
+import type { Compression } from '../../../base/platform/compression.js'
+import type { DataTree } from '../../../core/tree/data-tree.js'
+import { type Disk, inFolder, synced } from '../disk.js'
+import { fileName } from '../names.js'
+import { compressed, type CompressionMethod, suffixOf } from './snapshot-compression.js'
+import { type SessionEntry, writeSnapshot } from './snapshot-format.js'
+
+/** The prefix of incomplete snapshots. */
+export const draftPrefix = 'tmp.snapshot.'
+
+/** Where snapshots go, and how. */
+export interface SnapshotPlace {
+  readonly disk: Disk
+  readonly clock: Clock
+  readonly compression: Compression
+  readonly method: CompressionMethod
+  readonly folder: string
+  /** `serializeLastProcessedZxid.enabled` */
+  readonly withZxid?: boolean
+}
+
+/**
+ * Writes a snapshot with a prefix to its name. @returns its path; undefined if it was cancelled. Throws the disk's
+ * errors, and leaves no file then
+ */
+export async function saveSnapshot(
+  { disk, clock, compression, method, folder, withZxid }: SnapshotPlace,
+  tree: DataTree,
+  sessions: readonly SessionEntry[],
+  isCancelled: () => boolean = () => false,
+  prefix = '',
+): Promise<string | undefined> {
+  const name = fileName('snapshot', tree.lastProcessedZxid) + suffixOf(method)
+  const draft = inFolder(folder, `tmp.${name}`)
+  const file = disk.create(draft)
+  let isWhole = false
+  try {
+    for (const piece of compressed(writeSnapshot(tree, sessions, withZxid), method, compression)) {
+      file.append(piece)
+      await nextTurn(clock)
+      if (isCancelled()) return undefined
+    }
+    await synced(file)
+    isWhole = !isCancelled()
+  } finally {
+    file.close()
+    if (!isWhole) disk.remove(draft)
+  }
+  if (!isWhole) return undefined
+  const path = inFolder(folder, prefix + name)
+  if (path !== draft) disk.rename(draft, path)
+  disk.syncFolder(folder)
+  return path
+}

@@ -1,0 +1,147 @@
+/**
+ * The format of Apache's snapshots: header, sessions, ACLs and znodes, then the tree's digest and the zxid, each part with a
+ * checksum of all before it. The tree may change while it is written: the snapshot is as of its beginning.
+ */
+import { type Acl, openAcl, type SessionId, unknownAcl } from '../../../../spec/vocabulary/index.js'
+import type { DataTree } from '../../../core/tree/data-tree.js'
+import { digestVersion } from '../../../core/tree/digest/znode-digest.js'
+import type { FrozenTree } from '../../../core/tree/frozen-tree.js'
+import { Field, storedStatSize, type StoredZnode, type Znode } from '../../../core/tree/znode.js'
+import { type JuteReader, JuteWriter, writeAcls } from '../../../core/wire/index.js'
+import { writeDataOf, writePathOf } from '../../../core/wire/znode-bytes.js'
+import { adler32 } from '../adler32.js'
+
+/** `ZKSN`. */
+const magic = 0x5a4b_534e
+const version = 2
+/** The number of the ACL that allows everybody everything. */
+export const openNumber = -1
+/** The number of an ACL that this snapshot doesn't have. */
+const unknownNumber = 1
+/** Bytes before the sessions. */
+export const headerSize = 16
+/** Bytes of a checksum and the path that follows it. */
+export const sealSize = 13
+/** Znodes between two checks of the elapsed time. */
+const stride = 512
+
+/** A session as snapshots keep it: its id, and its timeout in milliseconds. */
+export type SessionEntry = readonly [SessionId, number]
+
+/** FILES-40, FILES-45: encodes a snapshot in pieces. The caller may do other work in between; the snapshot is as of the first piece. */
+export function* writeSnapshot(
+  tree: DataTree,
+  sessions: readonly SessionEntry[],
+  withZxid = true,
+): Generator<Buffer> {
+  const writer = new JuteWriter(1 << 20)
+  writer.int(magic)
+  writer.int(version)
+  writer.long(-1n)
+  const { lastProcessedZxid: zxid, digest } = tree
+  const treeDigest = digest?.value
+  let checksum = 1
+  const add = (bytes: Buffer) => {
+    checksum = adler32(bytes, 0, bytes.length, checksum)
+    return bytes
+  }
+  for (const bytes of writeContent(writer, tree, sessions)) yield add(bytes)
+  const seal = () => {
+    writer.long(BigInt(checksum))
+    writer.string('/')
+    return add(writer.take())
+  }
+  yield seal()
+  // Apache 3.8 takes a zxid without a digest before it for a digest, and refuses the snapshot.
+  if (treeDigest === undefined) return
+  writer.long(zxid)
+  writer.int(digestVersion)
+  writer.long(treeDigest)
+  yield add(writer.take())
+  yield seal()
+  if (!withZxid) return
+  writer.long(zxid)
+  yield add(writer.take())
+  yield seal()
+}
+
+/** FILES-42: encodes sessions, ACLs and znodes in pieces, after the writer's content. */
+export function* writeContent(
+  writer: JuteWriter,
+  tree: DataTree,
+  sessions: readonly SessionEntry[],
+): Generator<Buffer> {
+  writer.int(sessions.length)
+  for (const [id, timeOut] of sessions) {
+    writer.long(id)
+    writer.int(timeOut)
+  }
+  const frozen = tree.freeze()
+  try {
+    const numbers = numberAcls(frozen)
+    writer.int(numbers.size)
+    for (const [acl, number] of numbers) {
+      writer.longFromNumber(number)
+      writeAcls(writer, acl)
+    }
+    yield writer.take()
+    let count = 0
+    for (let node = frozen.next(); node !== undefined; node = frozen.next()) {
+      writeNode(writer, node, node.acl === openAcl ? openNumber : (numbers.get(node.acl) ?? unknownNumber))
+      if (++count % stride === 0) yield writer.take()
+    }
+    writer.string('/')
+    yield writer.take()
+  } finally {
+    tree.release(frozen)
+  }
+}
+
+/** FILES-43: the unknown list has a number too: Apache can't load a snapshot where a number has none. */
+function numberAcls(tree: FrozenTree): Map<readonly Acl[], number> {
+  const numbers = new Map([[unknownAcl, unknownNumber]])
+  for (const acl of tree.aclLists) numbers.set(acl, numbers.size + 1)
+  return numbers
+}
+
+/** FILES-41 */
+function writeNode(writer: JuteWriter, node: Znode, acl: number): void {
+  writePathOf(writer, node)
+  writeDataOf(writer, node)
+  writer.longFromNumber(acl)
+  writer.copy(node.chunk.words, node.at + Field.czxid, storedStatSize)
+}
+
+/** Whether bytes begin as a snapshot does. */
+export function isSnapshotHeader(bytes: Buffer): boolean {
+  return bytes.length >= headerSize && bytes.readInt32BE(0) === magic && bytes.readInt32BE(4) === version
+}
+
+/** FILES-44: whether the last bytes of a snapshot have the checksum of all before them. */
+export function isSealed(seal: Buffer, checksum: number): boolean {
+  return sealOf(seal) === BigInt(checksum)
+}
+
+/** The checksum in a snapshot's last bytes; undefined if they are invalid. */
+export function sealOf(seal: Buffer): bigint | undefined {
+  const isSeal = seal.length === sealSize && seal.readInt32BE(8) === 1 && seal[12] === 0x2f
+  return isSeal ? seal.readBigInt64BE(0) : undefined
+}
+
+/** Reads a znode's stored Stat. */
+export function readNode(reader: JuteReader, data: Buffer | null, acl: readonly Acl[]): StoredZnode {
+  return {
+    data,
+    dataLength: data?.length ?? 0,
+    acl,
+    czxid: reader.long(),
+    mzxid: reader.long(),
+    ctime: reader.time(),
+    mtime: reader.time(),
+    version: reader.int(),
+    creations: reader.int(),
+    aversion: reader.int(),
+    ephemeralOwner: reader.long(),
+    pzxid: reader.long(),
+  }
+}

@@ -1,0 +1,225 @@
+/**
+ * A snapshot as a stream from a leader to a learner (BROADCAST-95), and the body of a snapshot file. The stream has no length:
+ * its end shows when it is read.
+ */
+import { type Acl, openAcl, unknownAcl, type Zxid } from '../../../../spec/vocabulary/index.js'
+import { viewOf } from '../../../base/collections/copy-bytes.js'
+import { DataTree, type TreeOptions } from '../../../core/tree/data-tree.js'
+import { isLong, storedStatSize, type StoredZnode } from '../../../core/tree/znode.js'
+import { JuteReader, JuteWriter, MarshallingError, readAcls } from '../../../core/wire/index.js'
+import { openNumber, readNode, type SessionEntry, writeContent } from './snapshot-format.js'
+
+const signature = 'BenWasHere'
+/** Bytes of a znode after its data: the number of its ACL, and its Stat. */
+const fieldsSize = 8 + storedStatSize
+const windowSize = 1 << 17
+/** The longest path, scheme or id, in bytes, that is waited for. */
+const longestString = 1 << 24
+
+/** Encodes the stream in pieces. The caller may do other work in between. */
+export function* writeSnapshotStream(tree: DataTree, sessions: readonly SessionEntry[]): Generator<Buffer> {
+  const writer = new JuteWriter(1 << 20)
+  yield* writeContent(writer, tree, sessions)
+  writer.string(signature)
+  yield writer.take()
+}
+
+/** A tree copies short data, and keeps long data. */
+const toKeep = (data: Buffer): Uint8Array => (isLong(data.length) ? ownCopy(data) : data)
+
+function ownCopy(data: Buffer): Buffer {
+  const copy = Buffer.allocUnsafeSlow(data.length)
+  copy.set(data)
+  return copy
+}
+
+/** Receives the stream in pieces. Its tree must not be used before it is complete. */
+export class SnapshotIntake {
+  readonly tree: DataTree
+  readonly sessions: SessionEntry[] = []
+  /** The bytes that are not read yet begin at `at`. They lie in one buffer, which new ones go into. */
+  private bytes: Buffer = Buffer.alloc(0)
+  private at = 0
+  private window = Buffer.allocUnsafeSlow(windowSize)
+  /** Bytes read before `bytes`. */
+  private before = 0
+  private readonly reading: Generator<void, void>
+  private readonly reader = new JuteReader(Buffer.alloc(0))
+  private failure: unknown
+  private hasRoot = false
+
+  /**
+   * @param zxid that of SNAP, which the tree is as of
+   * @param longestData bytes that a znode may have
+   */
+  constructor(
+    private readonly zxid: Zxid,
+    options: TreeOptions,
+    private readonly longestData: number,
+    private readonly from: 'leader' | 'file' = 'leader',
+    /** Instead of the tree, which stays empty then: for files that are only looked through. Data is valid during the call. */
+    private readonly visit?: (path: string, node: StoredZnode) => void,
+  ) {
+    this.tree = new DataTree(options, 'nothing')
+    this.reading = this.read()
+  }
+
+  /**
+   * Adds bytes. @returns the bytes after the stream once it is complete, undefined before @throws MarshallingError for
+   * invalid bytes: the connection must be closed
+   */
+  push(bytes: Buffer): Buffer | undefined {
+    const left = this.bytes.subarray(this.at)
+    const size = left.length + bytes.length
+    if (size > this.window.length) this.window = Buffer.allocUnsafeSlow(2 * size)
+    this.window.set(left)
+    this.window.set(bytes, left.length)
+    this.before += this.at
+    this.bytes = this.window.subarray(0, size)
+    this.at = 0
+    // A generator that has thrown would report that it is done.
+    if (this.failure !== undefined) throw this.failure
+    try {
+      return this.reading.next().done === true ? this.bytes.subarray(this.at) : undefined
+    } catch (error) {
+      this.failure = error
+      throw error
+    }
+  }
+
+  private *read(): Generator<void, void> {
+    for (let left = yield* this.count('sessions'); left > 0; left--) {
+      const at = yield* this.take(12)
+      this.sessions.push([this.bytes.readBigInt64BE(at), this.bytes.readInt32BE(at + 8)])
+    }
+    const acls = yield* this.readAclLists()
+    while (!this.readNodes(acls)) yield
+    if (!this.hasRoot) throw this.error('the root', 'the end of the znodes', this.offset - 5)
+    if (this.from === 'leader') yield* this.readSignature()
+    this.tree.restored()
+    this.tree.lastProcessedZxid = this.zxid
+  }
+
+  private *readSignature(): Generator<void> {
+    const start = this.offset
+    const found = yield* this.string('the signature', signature.length)
+    if (found !== signature) throw this.error(`the signature "${signature}"`, JSON.stringify(found), start)
+  }
+
+  private *readAclLists(): Generator<void, Map<number, readonly Acl[]>> {
+    const lists = new Map<number, readonly Acl[]>([[openNumber, openAcl]])
+    for (let left = yield* this.count('ACLs'); left > 0; left--) {
+      const at = yield* this.take(8)
+      const number = this.reader.reset(this.bytes, at, at + 8).time()
+      lists.set(number, yield* this.readAclList())
+    }
+    return lists
+  }
+
+  private *readAclList(): Generator<void, readonly Acl[]> {
+    // Its size is only known after all its strings.
+    const pieces: Buffer[] = []
+    const keep = (at: number) => void pieces.push(Buffer.from(this.bytes.subarray(at, this.at)))
+    const count = yield* this.count('entries of an ACL')
+    for (let left = count; left > 0; left--) {
+      keep(yield* this.take(4))
+      for (let part = 0; part < 2; part++) {
+        const length = Math.max(yield* this.length('a scheme or an id', longestString), 0)
+        const head = Buffer.alloc(4)
+        head.writeInt32BE(length)
+        pieces.push(head)
+        keep(yield* this.take(length))
+      }
+    }
+    const head = Buffer.alloc(4)
+    head.writeInt32BE(count)
+    return readAcls(new JuteReader(Buffer.concat([head, ...pieces]))) ?? unknownAcl
+  }
+
+  /** Reads the complete znodes. @returns whether the last one was among them */
+  private readNodes(acls: ReadonlyMap<number, readonly Acl[]>): boolean {
+    const { bytes, reader, tree } = this
+    const words = viewOf(bytes)
+    // Reports an invalid znode before all of it has arrived.
+    for (;;) {
+      const { at } = this
+      const pathEnd = this.endOf(at, 'a path', longestString)
+      if (pathEnd > bytes.length) return false
+      const path = bytes.toString('utf8', at + 4, pathEnd)
+      if (path === '/') {
+        this.at = pathEnd
+        return true
+      }
+      if (this.from === 'leader') this.checkPlace(path, this.offset)
+      const end = this.endOf(pathEnd, 'data', this.longestData) + fieldsSize
+      if (end > bytes.length) return false
+      const dataEnd = end - fieldsSize
+      const data = words.getInt32(pathEnd) < 0 ? null : bytes.subarray(pathEnd + 4, dataEnd)
+      const acl = acls.get(reader.reset(bytes, dataEnd, end).time()) ?? unknownAcl // ACL-25
+      if (path === '') this.hasRoot = true
+      if (this.visit !== undefined) this.visit(path, readNode(reader, data, acl))
+      else tree.restore(path, data && toKeep(data), acl, words, end - storedStatSize)
+      this.at = end
+    }
+  }
+
+  /** The end of a string or buffer; Infinity while its length is incomplete. */
+  private endOf(at: number, what: string, most: number): number {
+    if (this.bytes.length < at + 4) return Infinity
+    const length = this.bytes.readInt32BE(at)
+    this.checkLength(length, what, most, this.before + at)
+    return at + 4 + Math.max(length, 0)
+  }
+
+  /** A path must be new and below an earlier znode; the root's is empty. */
+  private checkPlace(path: string, at: number): void {
+    const { tree } = this
+    const refuse = (expected: string) => this.error(expected, JSON.stringify(path), at)
+    // Names are not checked: servers have accepted different ones.
+    if (path !== '' && (!path.startsWith('/') || path.endsWith('/') || path.includes('//')))
+      throw refuse('a path')
+    if (tree.get(path) !== undefined) throw refuse('a path that no znode has yet')
+    if (path !== '' && !tree.hasRestoredParent(path)) throw refuse('a path whose parent came before')
+  }
+
+  private *count(what: string): Generator<void, number> {
+    const at = yield* this.take(4)
+    const count = this.bytes.readInt32BE(at)
+    if (count < -1) throw this.error(`a count of ${what}`, String(count), this.offset - 4)
+    return count
+  }
+
+  private *length(what: string, most: number): Generator<void, number> {
+    const at = yield* this.take(4)
+    const length = this.bytes.readInt32BE(at)
+    this.checkLength(length, what, most, this.offset - 4)
+    return length
+  }
+
+  private checkLength(length: number, what: string, most: number, at: number): void {
+    if (length < -1 || length > most)
+      throw this.error(`the length of ${what}, -1 to ${most}`, String(length), at)
+  }
+
+  private *string(what: string, most = longestString): Generator<void, string> {
+    const length = Math.max(yield* this.length(what, most), 0)
+    const at = yield* this.take(length)
+    return this.bytes.toString('utf8', at, at + length)
+  }
+
+  /** Waits for some bytes, and skips them. @returns their offset */
+  private *take(count: number): Generator<void, number> {
+    while (this.bytes.length - this.at < count) yield
+    this.at += count
+    return this.at - count
+  }
+
+  /** Bytes of the stream that were read. */
+  private get offset(): number {
+    return this.before + this.at
+  }
+
+  private error(expected: string, found: string, at: number): MarshallingError {
+    return new MarshallingError(at, expected, found)
+  }
+}

@@ -1,0 +1,79 @@
+/** Makes servers follow the steps of a scenario, then lets them run freely and checks their final state. */
+import { changesBetween } from '../../check/model/changes.js'
+import type { PathStep } from '../../check/model/counterexample.js'
+import { followAction, type Match, type StepTaker } from './follow-action.js'
+import type { WalkedStep } from './walked-path.js'
+
+export interface BrokenRule {
+  readonly rule: string
+  readonly found: string
+}
+
+/** Servers that follow a scenario. */
+export interface LedServers extends StepTaker {
+  /** The first violated rule. */
+  readonly broken: BrokenRule | undefined
+  /** Acknowledged writes of the scenario. */
+  readonly acknowledged: number
+  /** The state of servers and clients, for the reader. */
+  readonly states: Readonly<Record<string, string>>
+  /** Lets the servers run freely after the last step, and checks them. A violation is in `broken`. */
+  letGo(last: WalkedStep): Promise<void>
+}
+
+/** A step of the scenario, with the changes of the servers. */
+export interface FollowedStep extends PathStep {
+  readonly match: Match
+}
+
+export interface Broken extends BrokenRule {
+  /** The step after which it was found; null if the servers were running freely. */
+  readonly step: number | null
+}
+
+export interface Followed {
+  readonly steps: readonly FollowedStep[]
+  /** The number of steps taken as in the scenario. */
+  readonly matched: number
+  readonly broken: Broken | null
+  /** Acknowledged writes. */
+  readonly acknowledged: number
+}
+
+/** @param later for a step, an earlier one that is postponed to it @param taken is called after each step */
+export async function followPath(
+  path: readonly WalkedStep[],
+  later: ReadonlyMap<WalkedStep, WalkedStep>,
+  servers: LedServers,
+  taken: (count: number) => void = () => {},
+): Promise<Followed> {
+  const postponedTo = new Set(later.values())
+  const matches = new Map<WalkedStep, Match>()
+  const steps: Omit<FollowedStep, 'match'>[] = []
+  for (const step of path) {
+    if (servers.broken !== undefined) break
+    const { states } = servers
+    const before = later.get(step)
+    if (before !== undefined) {
+      const match = await followAction(servers, before)
+      matches.set(before, match.as === 'same' ? takenLater : match)
+    }
+    matches.set(step, postponedTo.has(step) ? notYet : await followAction(servers, step))
+    steps.push({ ...step.step, changes: changesBetween(states, servers.states) })
+    taken(steps.length)
+  }
+  const followed = steps.map((step, at): FollowedStep => ({ ...step, match: matches.get(path[at]!)! }))
+  const step = servers.broken === undefined ? null : steps.length
+  await servers.letGo(path[steps.length - 1]!)
+  const { broken, acknowledged } = servers
+  return {
+    steps: followed,
+    matched: followed.filter(({ match }) => match.as === 'same').length,
+    broken: broken === undefined ? null : { ...broken, step },
+    acknowledged,
+  }
+}
+
+const takenLater: Match = { as: 'same', why: 'when it synchronizes: a server does both at once' }
+/** The violation of an earlier step. */
+const notYet: Match = { as: 'none', why: 'it was to be taken when the server synchronizes' }

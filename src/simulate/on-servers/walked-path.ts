@@ -1,0 +1,81 @@
+/** A counterexample's steps on the spec, with the state before and after each. */
+import type { Disk } from '../../../spec/broadcast/broadcast-types.js'
+import type { ComposedEvent, ComposedLocal, Message } from '../../../spec/ensemble/composed-server.js'
+import type { Server } from '../../../spec/ensemble/ensemble-server.js'
+import type { World, WorldAction } from '../../../spec/ensemble/ensemble-world.js'
+import type { Counterexample, PathStep } from '../../check/model/counterexample.js'
+import type { NetworkAction, NetworkState } from '../../check/model/network.js'
+import { type ModelWalk, isRefusal } from '../../check/replay/model-walk.js'
+
+/** Lane 1 has notifications, if elections go message by message. */
+export type EnsembleState = NetworkState<Server, Message, World>
+type ComposedState = NetworkState<ComposedLocal, Message, World>
+export type EnsembleAction = NetworkAction<ComposedEvent>
+export type EnsembleWalk = ModelWalk<EnsembleState | ComposedState, EnsembleAction>
+/** The actions of the world. `find` chooses the disks at the start of an epoch. */
+export type WorldDoes = WorldAction | { readonly do: 'find'; readonly disks: readonly Disk[] }
+
+export interface WalkedStep {
+  readonly action: EnsembleAction
+  readonly step: PathStep
+  readonly before: EnsembleState
+  readonly after: EnsembleState
+}
+
+/** The steps that the spec allows. */
+export function walkPath({ start, steps }: Counterexample, spec: EnsembleWalk): readonly WalkedStep[] {
+  spec.start(start)
+  const walked: WalkedStep[] = []
+  for (const { action } of steps) {
+    const before = withoutElections(spec.state)
+    const taken = spec.step(action)
+    if (isRefusal(taken)) break
+    const after = withoutElections(spec.state)
+    walked.push({ action: taken.action as EnsembleAction, step: taken, before, after })
+  }
+  return walked
+}
+
+/** In `composed`, a process has a server and its election. Only the server is returned. */
+function withoutElections(state: EnsembleState | ComposedState): EnsembleState {
+  const locals = state.locals.map((local) => ('server' in local ? local.server : local))
+  return { ...state, locals } as EnsembleState
+}
+
+/**
+ * Steps that servers take later than the spec does. A leader of the spec takes a late learner's ACKEPOCH, and synchronizes it when it
+ * likes; a server does both at once. So ACKEPOCH waits for the second, unless the learner is to be cut to what was committed at the
+ * first.
+ * @returns for each synchronization the delivery that it has to make up for
+ */
+export function postponed(path: readonly WalkedStep[]): ReadonlyMap<WalkedStep, WalkedStep> {
+  const found = new Map<WalkedStep, WalkedStep>()
+  path.forEach((step, at) => {
+    const { action, before, after } = step
+    if (action.kind !== 'deliver') return
+    const { from, to } = action
+    if (typeOfFirst(before, from, to) !== 'ACKEPOCH' || !isLate(before.locals[to]!, after.locals[to]!)) return
+    const then = path
+      .slice(at + 1)
+      .find(
+        (later) =>
+          later.action.kind === 'local' &&
+          later.action.process === to &&
+          later.action.event.type === 'SYNCHRONIZED' &&
+          later.action.event.to === from + 1,
+      )
+    if (then !== undefined && typeOfFirst(then.after, to, from) !== 'TRUNC') found.set(then, step)
+  })
+  return found
+}
+
+/** Whether the leader's phase is that of a learner that comes later than a quorum did. */
+export function isLate(before: Server, after: Server): boolean {
+  if (before.life !== 'leading' || after.life !== 'leading') return false
+  return before.state === after.state && !before.state.startsWith('discovery.')
+}
+
+function typeOfFirst({ channels }: EnsembleState, from: number, to: number): string | undefined {
+  const first = channels[0]?.[from]?.[to]?.[0]
+  return first && 'type' in first ? first.type : undefined
+}

@@ -1,0 +1,171 @@
+/** An interactive election: users set each server's zxid, start and crash servers, and see the votes. */
+import { useEffect, useMemo, useState } from 'preact/hooks'
+import { isValue, type ShownPart, type ShownState, type ShownValue } from '../../../check/model/shown.js'
+import { AllowedList } from '../explorer/allowed-list.js'
+import { useArrowKeys } from '../explorer/arrow-keys.js'
+import { Drawing } from '../explorer/drawing.js'
+import { PathView } from '../explorer/path-view.js'
+import { RuleLinks } from '../explorer/rule-links.js'
+import { SequenceView } from '../explorer/sequence-view.js'
+import { StateView } from '../explorer/state-view.js'
+import {
+  allowedAfter,
+  choose,
+  chooseAll,
+  cutAt,
+  startOf,
+  type Walked,
+  within,
+} from '../explorer/walked-path.js'
+import { keepAddress, onWayBack } from '../kept-addresses.js'
+import { CandidatesForm } from './candidates-form.js'
+import {
+  type Candidate,
+  electionOf,
+  having,
+  most,
+  readCandidates,
+  writeCandidates,
+} from './election-setup.js'
+import { examples, playExample } from './examples.js'
+import { doTo, runElection } from './run-election.js'
+
+export interface Played {
+  readonly candidates: readonly Candidate[]
+  readonly walked: Walked
+  readonly at: number
+  readonly about: string | null
+}
+
+export function playedAt(hash: string): Played {
+  const fields = new URLSearchParams(hash.replace(/^#/, ''))
+  const candidates = readCandidates(fields.get('zxids') ?? '0.0.0')
+  const choices = (fields.get('path') ?? '').split('.').filter((text) => /^\d+$/.test(text))
+  const walked = chooseAll(startOf(electionOf(candidates)), choices.map(Number))
+  return { candidates, walked, at: walked.steps.length, about: null }
+}
+
+export function ElectionPage({ first }: { first: Played }) {
+  const [played, setPlayed] = useState(first)
+  const { candidates, walked, at, about } = played
+  const { model, states, steps } = walked
+  useEffect(() => {
+    const fields = new URLSearchParams({ zxids: writeCandidates(candidates) })
+    if (steps.length > 0) fields.set('path', walked.choices.join('.'))
+    keepAddress(`#${fields.toString()}`)
+  }, [candidates, walked])
+  useEffect(() => onWayBack(() => setPlayed(playedAt(location.hash))), [])
+  const go = (step: number) => setPlayed((now) => ({ ...now, at: within(now.walked, step) }))
+  useArrowKeys((by) => setPlayed((now) => ({ ...now, at: within(now.walked, now.at + by) })))
+  const here = useMemo(() => cutAt(walked, at), [walked, at])
+  const allowed = useMemo(() => allowedAfter(here), [here])
+  const state = useMemo(() => model.show(states[at]), [model, states[at]])
+  const before = at === 0 ? undefined : model.show(states[at - 1])
+  const goOn = (next: Walked) => setPlayed({ ...played, walked: next, at: next.steps.length })
+  const begin = (next: readonly Candidate[]) =>
+    setPlayed({ candidates: next, walked: startOf(electionOf(next)), at: 0, about: begunAnew })
+  return (
+    <>
+      <h1>Play an election</h1>
+      <div class="tools">
+        {examples.map((example) => (
+          <button
+            key={example.title}
+            onClick={() => {
+              const walked = playExample(example)
+              setPlayed({
+                candidates: example.candidates,
+                walked: walked,
+                at: 0,
+                about: example.about,
+              })
+            }}
+          >
+            {example.title}
+          </button>
+        ))}
+        <label>
+          servers{' '}
+          <input
+            type="number"
+            min={1}
+            max={most.servers}
+            value={candidates.length}
+            onChange={({ currentTarget: { valueAsNumber: count } }) => {
+              if (count >= 1 && count <= most.servers)
+                begin(Array.from({ length: count }, (_, server) => candidates[server] ?? having(0)))
+            }}
+          />
+        </label>
+      </div>
+      {about !== null && <p class="remark">{about}</p>}
+      <div class="explored">
+        <section aria-label="Servers">
+          <h2>
+            {at === 0 ? 'At the start' : `After step ${at} of ${steps.length}`}
+            <span class="moves">
+              <button onClick={() => go(at - 1)} disabled={at === 0}>
+                ← Back
+              </button>
+              <button onClick={() => go(at + 1)} disabled={at === steps.length}>
+                Next →
+              </button>
+              <button
+                onClick={() => (at < steps.length ? go(steps.length) : goOn(runElection(here)))}
+                title="Take all steps that happen by themselves"
+              >
+                To the end
+              </button>
+            </span>
+          </h2>
+          <p class="step" aria-live="polite">
+            {steps[at - 1]?.text ??
+              (steps.length === 0
+                ? 'Start some servers.'
+                : 'Next →, or the arrow key, shows the first step.')}{' '}
+            <RuleLinks rules={steps[at - 1]?.rules ?? []} />
+          </p>
+          <CandidatesForm
+            candidates={candidates}
+            state={state}
+            before={before}
+            change={begin}
+            toggle={(server) => {
+              const started = doTo(here, 'start', server)
+              goOn(started === here ? doTo(here, 'crash', server) : started)
+            }}
+          />
+          <StateView state={heardIn(state)} before={before && heardIn(before)} />
+        </section>
+        <section aria-label="Possible steps">
+          <h2>Possible steps</h2>
+          <AllowedList allowed={allowed} take={(number) => goOn(choose(here, number))} />
+        </section>
+        <section aria-label="Path">
+          <h2>Path</h2>
+          <PathView walked={walked} at={at} opening={null} go={go} />
+        </section>
+      </div>
+      <Drawing
+        title="Sequence diagram"
+        draw={() => <SequenceView walked={walked} violation={null} opening={null} />}
+      />
+    </>
+  )
+}
+
+const begunAnew = 'The servers’ data has changed, so the election starts again.'
+
+/** Fields that the table of servers already shows. */
+const inTable = ['election', 'vote']
+
+/** The other fields: received votes, and messages in transit. */
+const heardIn = (state: ShownState): ShownState =>
+  Object.fromEntries(
+    Object.entries(state)
+      .map(([name, part]): [string, ShownPart] => [name, isValue(part) ? part : withoutTable(part)])
+      .filter(([, part]) => Object.keys(part).length > 0),
+  )
+
+const withoutTable = (part: Exclude<ShownPart, ShownValue>) =>
+  Object.fromEntries(Object.entries(part).filter(([field]) => !inTable.includes(field)))

@@ -1,0 +1,212 @@
+/** A model of the spec, taken step by step, with the path so far in the page's address. */
+import { useEffect, useMemo, useState } from 'preact/hooks'
+import { openingOf } from '../../../check/replay/opening.js'
+import { FileDrop } from '../file-drop.js'
+import { RecipeView } from '../recipe/recipe-view.js'
+import { type Address, readAddress, writeAddress } from './address.js'
+import { AllowedList } from './allowed-list.js'
+import { useArrowKeys } from './arrow-keys.js'
+import { besideSpec } from './beside-spec.js'
+import { BesideView } from './beside-view.js'
+import { CheckPanel } from './check-panel.js'
+import { Drawing } from './drawing.js'
+import { keepAddress, onWayBack } from '../kept-addresses.js'
+import { InvariantList, violationsIn } from './invariant-list.js'
+import { KnownFiles } from './known-files.js'
+import { clientsIn, MachineView, runningIn } from './machine-view.js'
+import { type Opened, openText } from './open-file.js'
+import { PathView } from './path-view.js'
+import { RuleLinks } from './rule-links.js'
+import { savePath } from './save-path.js'
+import { SequenceView } from './sequence-view.js'
+import { modelOf, type Setup, variantsOf } from './setup.js'
+import { SetupAbout, SetupForm } from './setup-form.js'
+import { variants } from './shipped-variants.js'
+import { StateView } from './state-view.js'
+import {
+  allowedAfter,
+  choose,
+  chooseAll,
+  cutAt,
+  pictureAt,
+  startOf,
+  type Walked,
+  within,
+} from './walked-path.js'
+
+/** What the page shows. */
+export interface Shown {
+  readonly setup: Setup
+  readonly walked: Walked
+  readonly at: number
+  readonly remark: string | null
+}
+
+export function shownAt({ setup: asked, start, choices, at }: Address): Shown {
+  const wrong = whyNot(asked)
+  const setup = wrong === null ? asked : { ...asked, variant: null }
+  const walked = chooseAll(startOf(modelOf(setup), start), choices)
+  const remark = wrong === null ? null : `${wrong}, so this is the unchanged spec.`
+  return { setup, walked, at: within(walked, at), remark }
+}
+
+/** Why a variant can't be shown; null where it can. */
+function whyNot({ model, variant }: Setup): string | null {
+  if (variant === null || variantsOf(model).includes(variant)) return null
+  return variants.has(variant)
+    ? `The variant ${variant} changes no machine of the model ${model}`
+    : `The page doesn't have the variant ${variant}`
+}
+
+export const shownOf = ({ setup, walked, remark }: Opened): Shown => ({
+  setup,
+  walked,
+  remark,
+  at: walked.steps.length,
+})
+
+export function ExplorerPage({ first }: { first: Shown }) {
+  const [shown, setShown] = useState(first)
+  const [isBeside, setBeside] = useState(false)
+  const { setup, walked, at, remark } = shown
+  const { model, states, steps } = walked
+  useEffect(() => {
+    keepAddress(writeAddress({ setup, start: walked.start, choices: walked.choices, at }))
+  }, [shown])
+  useEffect(() => onWayBack(() => setShown(shownAt(readAddress(location.hash)))), [])
+  const go = (step: number) => setShown((now) => ({ ...now, at: within(now.walked, step) }))
+  useArrowKeys((by) => setShown((now) => ({ ...now, at: within(now.walked, now.at + by) })))
+  const here = useMemo(() => cutAt(walked, at), [walked, at])
+  const allowed = useMemo(() => allowedAfter(here), [here])
+  const possible = allowed.filter(({ isFailure }) => isFailure !== true)
+  const violations = useMemo(() => violationsIn(model, states[at]), [model, states[at]])
+  const state = useMemo(() => model.show(states[at]), [model, states[at]])
+  const picture = useMemo(() => pictureAt(walked, at), [walked, at])
+  const opening = useMemo(() => openingIn(walked), [walked])
+  const beside = useMemo(
+    () => (isBeside && setup.variant !== null ? besideSpec(setup, walked) : null),
+    [isBeside, setup, walked],
+  )
+  const inSpec = beside?.walked.states[at]
+  const take = (number: number) =>
+    setShown({ ...shown, walked: choose(here, number), at: at + 1, remark: null })
+  const [violation = null] = violations
+  return (
+    <>
+      <h1>Explore</h1>
+      <div class="tools">
+        <SetupForm
+          setup={setup}
+          change={(next) => setShown({ setup: next, walked: startOf(modelOf(next)), at: 0, remark: null })}
+        />
+        <CheckPanel
+          setup={setup}
+          show={(found) => setShown(shownOf(openText(JSON.stringify(found), 'found.json')))}
+        />
+        <KnownFiles />
+        <FileDrop
+          label="or a file"
+          accept=".txt,.json"
+          open={(text, name) => setShown({ ...shownOf(openText(text, name)), at: 0 })}
+        />
+      </div>
+      <SetupAbout setup={setup} />
+      {remark !== null && <p class="remark">{remark}</p>}
+      <div class="explored">
+        <section aria-label="State">
+          <h2>
+            {at === 0 ? 'At the start' : `After step ${at} of ${steps.length}`}
+            <span class="moves">
+              <button onClick={() => go(at - 1)} disabled={at === 0}>
+                ← Back
+              </button>
+              <button onClick={() => go(at + 1)} disabled={at === steps.length}>
+                Next →
+              </button>
+            </span>
+          </h2>
+          <p class="step" aria-live="polite">
+            {steps[at - 1]?.text ??
+              (steps.length === 0
+                ? 'No steps yet. Choose the first one.'
+                : 'The start. Next →, or the arrow key, shows the first step.')}{' '}
+            <RuleLinks rules={steps[at - 1]?.rules ?? []} />
+          </p>
+          <InvariantList model={model} violations={violations} />
+          {setup.variant !== null && (
+            <label>
+              <input
+                type="checkbox"
+                checked={isBeside}
+                onChange={(event) => setBeside(event.currentTarget.checked)}
+              />{' '}
+              compare with the spec
+            </label>
+          )}
+          {beside !== null && <BesideView beside={beside} go={go} />}
+          {picture !== null && (
+            <RecipeView
+              picture={picture}
+              before={at === 0 ? undefined : (pictureAt(walked, at - 1) ?? undefined)}
+              actor={steps[at - 1]?.process ?? null}
+              step={at}
+            />
+          )}
+          {(picture === null || beside !== null) && (
+            <StateView
+              state={state}
+              before={at === 0 ? undefined : model.show(states[at - 1])}
+              spec={inSpec === undefined ? undefined : beside!.walked.model.show(inSpec)}
+            />
+          )}
+        </section>
+        <section aria-label="Possible steps" class="next">
+          <h2>
+            Possible steps
+            <span class="moves">
+              <button
+                onClick={() => take(possible[Math.floor(Math.random() * possible.length)]!.number)}
+                disabled={possible.length === 0}
+              >
+                Random step
+              </button>
+            </span>
+          </h2>
+          <AllowedList allowed={allowed} take={take} />
+        </section>
+        <section aria-label="Path">
+          <h2>
+            Path
+            <span class="moves">
+              <button onClick={() => savePath(setup, walked)} disabled={steps.length === 0}>
+                Save
+              </button>
+            </span>
+          </h2>
+          <PathView walked={walked} at={at} opening={opening} go={go} />
+        </section>
+      </div>
+      <Drawing
+        title="Sequence diagram"
+        draw={() => (
+          <SequenceView
+            walked={walked}
+            violation={at === steps.length ? violation : null}
+            opening={opening}
+          />
+        )}
+      />
+      <Drawing
+        title="Machines"
+        draw={() => <MachineView running={picture === null ? runningIn(state) : clientsIn(picture)} />}
+      />
+    </>
+  )
+}
+
+const openingIn = ({ model, states, steps }: Walked) =>
+  openingOf(
+    model,
+    states[0],
+    steps.map(({ action }) => action),
+  )

@@ -1,0 +1,49 @@
+/** Opens counterexamples, and repeats their steps on the variant that the file names. */
+import { readJson } from '../../../check/files/counterexample-json.js'
+import { readScenario } from '../../../check/files/counterexample-scenario.js'
+import type { Counterexample } from '../../../check/model/counterexample.js'
+import { loadRecipe } from './own-recipe.js'
+import { modelOf, type Setup, usualSetup } from './setup.js'
+import { nameOf, variants } from './shipped-variants.js'
+import { follow, startOf, type Walked } from './walked-path.js'
+
+export interface Opened {
+  readonly setup: Setup
+  readonly walked: Walked
+  readonly counterexample: Counterexample
+  /** A warning: the page lacks the variant, or the model doesn't allow all steps. */
+  readonly remark: string | null
+}
+
+const readText = (text: string, name: string): Counterexample =>
+  text.trimStart().startsWith('{') ? readJson(text, name) : readScenario(text, name)
+
+/** Opens a file that the server has, with the recipe that it names. */
+export async function openServed(text: string, name: string): Promise<Opened> {
+  await loadRecipe(readText(text, name).request.model)
+  return openText(text, name)
+}
+
+/** Throws an InputError for a file that is neither a scenario nor a counterexample's JSON. */
+export function openText(text: string, name: string): Opened {
+  const counterexample = readText(text, name)
+  const { request, start, steps } = counterexample
+  const id = request.variant === undefined ? null : nameOf(request.variant)
+  const isKnown = id === null || variants.has(id)
+  const usual = usualSetup(request.model)
+  const setup: Setup = {
+    model: usual.model,
+    bounds: { ...usual.bounds, ...(request.bounds as Setup['bounds']) },
+    variant: isKnown ? id : null,
+  }
+  const walked = follow(
+    startOf(modelOf(setup), start),
+    steps.map(({ action }) => action),
+  )
+  const remark = !isKnown
+    ? `The page doesn't have the variant ${id}, so these steps are taken on the unchanged spec.`
+    : walked.steps.length < steps.length
+      ? `${id === null ? 'The spec' : `The variant ${id}`} allows ${walked.steps.length} of the ${steps.length} steps.`
+      : null
+  return { setup, walked, counterexample, remark }
+}

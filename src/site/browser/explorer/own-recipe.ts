@@ -1,0 +1,34 @@
+/** The recipe or the procedure that `zoospec explore` was given: the server on this machine has it as a module. */
+import { spaceOfModel } from '../../../check/systems/recipes/recipe-space.js'
+import { procedures, procedureSpace } from '../../../check/systems/lists/procedure-space.js'
+import { ownBoundOptions, ownRecipeModel } from '../../../check/systems/recipes/own-recipe.js'
+import { addSystem, systemNamed } from '../../../check/systems/systems-table.js'
+import { isFile } from './shipped-variants.js'
+
+/** Makes it known by its file's name, where a server has it. Other names are those of models that the page has. */
+export async function loadRecipe(name: string | null): Promise<void> {
+  if (name === null || !isFile(name) || systemNamed(name) !== undefined) return
+  const module = new URL('modules/own.js', location.href).href
+  if (!(await fetch(module)).ok) return
+  const { file, recipe, procedure } = (await import(module)) as {
+    readonly file: string
+    readonly recipe?: unknown
+    readonly procedure?: string
+  }
+  if (procedure !== undefined)
+    addSystem({
+      name: file,
+      about: 'a procedure of your own',
+      machines: [],
+      bounds: procedures.bounds,
+      make: (bounds) => procedureSpace(file, procedure, bounds),
+    })
+  if (recipe === undefined) return
+  addSystem({
+    name: file,
+    about: 'a recipe of your own',
+    machines: [],
+    bounds: ownBoundOptions,
+    make: (bounds) => spaceOfModel(ownRecipeModel(file, recipe, bounds)),
+  })
+}

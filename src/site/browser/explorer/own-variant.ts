@@ -1,0 +1,25 @@
+/** The variant that `zoospec explore --variant` was given: the server on this machine has it as a module. */
+import type { Variant } from '../../../../spec/variants/variant.js'
+import { changedMachines, modelsFor } from '../../../check/model/model-options.js'
+import { systems } from '../../../check/systems/systems-table.js'
+import { type Setup, usualSetup } from './setup.js'
+import { isFile, variants } from './shipped-variants.js'
+
+/** Makes it known by its file's name, where a server has it. Other names are those of variants that the page has. */
+export async function loadVariant(name: string | null): Promise<void> {
+  if (name === null || !isFile(name) || variants.has(name)) return
+  const module = new URL('modules/own.js', location.href).href
+  if (!(await fetch(module)).ok) return
+  const { file, variant } = (await import(module)) as { readonly file: string; readonly variant: Variant }
+  variants.set(file, variant)
+}
+
+/** A variant at the bounds that it names, by the model that shows it. Null for one that nobody has. */
+export function setupOf(name: string): Setup | null {
+  const variant = variants.get(name)
+  if (variant === undefined) return null
+  const { model: named, ...given } = variant.bounds as Readonly<Record<string, number | boolean | string>>
+  const [shown] = modelsFor(systems, changedMachines(variant), Object.keys(given))
+  const usual = usualSetup(typeof named === 'string' ? named : (shown?.name ?? 'ensemble'))
+  return { ...usual, bounds: { ...usual.bounds, ...(given as Setup['bounds']) }, variant: name }
+}

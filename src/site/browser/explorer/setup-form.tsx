@@ -1,0 +1,66 @@
+/** The form for the model, its bounds and a variant. */
+import { systems } from '../../../check/systems/systems-table.js'
+import { BoundField } from './bound-field.js'
+import { type Setup, systemOf, usualSetup, variantsOf } from './setup.js'
+import { variants } from './shipped-variants.js'
+
+export function SetupForm({ setup, change }: { setup: Setup; change: (setup: Setup) => void }) {
+  const system = systemOf(setup.model)
+  const withBound = (name: string, value: number | boolean) =>
+    change({ ...setup, bounds: { ...setup.bounds, [name]: value } })
+  return (
+    <form class="setup" aria-label="What is explored" onSubmit={(event) => event.preventDefault()}>
+      <label>
+        model{' '}
+        <select value={setup.model} onChange={(event) => change(usualSetup(event.currentTarget.value))}>
+          {systems.map(({ name }) => (
+            <option value={name}>{name}</option>
+          ))}
+        </select>
+      </label>
+      <label>
+        variant{' '}
+        <select
+          value={setup.variant ?? ''}
+          onChange={(event) => change({ ...setup, variant: event.currentTarget.value || null })}
+        >
+          <option value="">the unchanged spec</option>
+          {variantsOf(setup.model).map((id) => (
+            <option value={id}>{id}</option>
+          ))}
+        </select>
+      </label>
+      <details>
+        <summary>bounds</summary>
+        <div class="bounds">
+          <p>The maximum of each event. Larger bounds have more states.</p>
+          {Object.entries(system.bounds).map(([name, bound]) => (
+            <BoundField
+              key={`${system.name} ${name}`}
+              name={name}
+              bound={bound}
+              value={setup.bounds[name] ?? bound.default}
+              change={(value) => withBound(name, value)}
+            />
+          ))}
+        </div>
+      </details>
+    </form>
+  )
+}
+
+/** Explains the model and the variant. */
+export function SetupAbout({ setup: { model, variant } }: { setup: Setup }) {
+  const changed = variant === null ? undefined : variants.get(variant)
+  return (
+    <p class="about">
+      <b>{model}</b>: {systemOf(model).about}.
+      {changed !== undefined && (
+        <>
+          {' '}
+          <b>{variant}</b> changes it: {changed.title}.
+        </>
+      )}
+    </p>
+  )
+}

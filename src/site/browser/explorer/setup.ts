@@ -1,0 +1,50 @@
+/** The explored model, its bounds, and a variant of the protocol. */
+import type { ModelRequest } from '../../../check/model/counterexample.js'
+import { changedMachines } from '../../../check/model/model-options.js'
+import type { AnyModel, Space } from '../../../check/model/space.js'
+import { type System, systemNamed, systems } from '../../../check/systems/systems-table.js'
+import { fileOf, variants } from './shipped-variants.js'
+
+export interface Setup {
+  readonly model: string
+  readonly bounds: Readonly<Record<string, number | boolean>>
+  /** The id of a shipped variant, or the file of a user's own; null for the unchanged spec. */
+  readonly variant: string | null
+}
+
+/** The model's system; the first one for an unknown name. */
+export const systemOf = (model: string): System => systemNamed(model) ?? systems[0]!
+
+export function usualSetup(model: string): Setup {
+  const { name, bounds } = systemOf(model)
+  const usual = Object.fromEntries(
+    Object.entries(bounds).map(([bound, { default: value }]) => [bound, value]),
+  )
+  return { model: name, bounds: usual, variant: null }
+}
+
+export function spaceOf({ model, bounds, variant }: Setup): Space {
+  const given = variant === null ? undefined : variants.get(variant)
+  return systemOf(model).make(bounds, given)
+}
+
+/** The model for readers. */
+export function modelOf(setup: Setup): AnyModel {
+  const { plain } = spaceOf(setup)
+  return plain.forReaders?.() ?? plain
+}
+
+/** As counterexamples have it. */
+export const requestOf = ({ model, bounds, variant }: Setup): ModelRequest => ({
+  model,
+  bounds,
+  ...(variant === null ? {} : { variant: fileOf(variant) }),
+})
+
+/** Variants that change a machine of a model. */
+export function variantsOf(model: string): readonly string[] {
+  const { machines } = systemOf(model)
+  return [...variants]
+    .filter(([, variant]) => changedMachines(variant).some((machine) => machines.includes(machine)))
+    .map(([name]) => name)
+}

@@ -1,0 +1,139 @@
+/** A path through a model: its states, and the steps that the last one allows. */
+import type { Told } from '../../../check/model/model.js'
+import type { PathStep } from '../../../check/model/counterexample.js'
+import type { RecipePicture } from '../../../check/model/recipe-picture.js'
+import type { ShownState } from '../../../check/model/shown.js'
+import type { AnyModel } from '../../../check/model/space.js'
+import { ModelWalk, isRefusal } from '../../../check/replay/model-walk.js'
+import { isSameState } from '../../../check/replay/same-step.js'
+import { canonical } from '../../../check/values/canonical.js'
+
+export interface Walked {
+  readonly model: AnyModel
+  /** Which of the model's first states it begins with. */
+  readonly start: number
+  /** One more than steps. */
+  readonly states: readonly unknown[]
+  readonly steps: readonly PathStep[]
+  /** The number of each step's action among those that its state allows: an address has these. */
+  readonly choices: readonly number[]
+}
+
+/** A step that a state allows. */
+export interface Allowed {
+  readonly number: number
+  readonly text: string
+  readonly rules: readonly string[]
+  readonly process: number | undefined
+  /** The step's cause, if the model names it. */
+  readonly by?: Told['by']
+  /** A function of a variant throws here: the step can't be taken. */
+  readonly isFailure?: boolean
+}
+
+/** @param which the number of a first state, or how it is shown; the first one where there is no such */
+export function startOf(model: AnyModel, which: ShownState | number = 0): Walked {
+  const states = model.initial()
+  const found =
+    typeof which === 'number' ? which : states.findIndex((state) => isSameState(model.show(state), which))
+  const start = found in states ? found : 0
+  return { model, start, states: [states[start]], steps: [], choices: [] }
+}
+
+export function allowedAfter({ model, states }: Walked): readonly Allowed[] {
+  const state = states.at(-1)
+  const failure = (error: unknown, number: number): Allowed => ({
+    number,
+    text: `a function fails: ${(error as Error).message}`,
+    rules: [],
+    process: undefined,
+    isFailure: true,
+  })
+  try {
+    return model.actions(state).map((action, number) => {
+      try {
+        const { text, rules, process, by } = model.tell(state, action, model.next(state, action))
+        return { number, text, rules, process, by }
+      } catch (error) {
+        return failure(error, number)
+      }
+    })
+  } catch (error) {
+    return [failure(error, 0)]
+  }
+}
+
+/** The path with one more step; the same path for an invalid choice. */
+export function choose(walked: Walked, number: number): Walked {
+  const { model, start, states, steps, choices } = walked
+  const action = actionsAt(walked)[number]
+  if (action === undefined) return walked
+  const walk = new ModelWalk(model, states.at(-1))
+  const step = unlessThrown(() => walk.step(action))
+  if (step === null || isRefusal(step)) return walked
+  return {
+    model,
+    start,
+    states: [...states, walk.state],
+    steps: [...steps, step],
+    choices: [...choices, number],
+  }
+}
+
+/** Null if a variant's function throws. The list of allowed steps shows the error. */
+function unlessThrown<T>(work: () => T): T | null {
+  try {
+    return work()
+  } catch {
+    return null
+  }
+}
+
+const actionsAt = ({ model, states }: Walked): readonly unknown[] =>
+  unlessThrown(() => model.actions(states.at(-1))) ?? []
+
+/** Stops at the first invalid choice, because later ones belong to another state. */
+export function chooseAll(walked: Walked, choices: readonly number[]): Walked {
+  let path = walked
+  for (const number of choices) {
+    const next = choose(path, number)
+    if (next === path) return path
+    path = next
+  }
+  return path
+}
+
+/** Takes actions as long as the model allows them. */
+export function follow(walked: Walked, actions: readonly unknown[]): Walked {
+  let path = walked
+  for (const action of actions) {
+    const text = canonical(action)
+    const number = actionsAt(path).findIndex((each) => canonical(each) === text)
+    // There is no choice -1 either.
+    const next = choose(path, number)
+    if (next === path) return path
+    path = next
+  }
+  return path
+}
+
+/** The path up to a step. */
+export const cutAt = ({ model, start, states, steps, choices }: Walked, length: number): Walked => ({
+  model,
+  start,
+  states: states.slice(0, length + 1),
+  steps: steps.slice(0, length),
+  choices: choices.slice(0, length),
+})
+
+/** The picture of a recipe's clients. Null for other models, and if the model throws. */
+export const pictureAt = ({ model, states, steps }: Walked, step: number): RecipePicture | null =>
+  unlessThrown(() =>
+    model.picture?.(
+      states[step],
+      step === 0 ? undefined : { before: states[step - 1], action: steps[step - 1]!.action },
+    ),
+  ) ?? null
+
+/** Limits a step's number to the path: from 0, its start, to its last step. */
+export const within = ({ steps }: Walked, step: number): number => Math.max(0, Math.min(step, steps.length))

@@ -1,0 +1,57 @@
+/** The selected server or client: its commands, and its state machine. */
+import type { Doable } from '../../film/film-maker.js'
+import type { Picture, Place } from '../../film/picture.js'
+import { MachineDrawing } from '../explorer/machine-view.js'
+import { roleText } from '../../film/role-text.js'
+
+interface DetailsProps {
+  readonly picture: Picture
+  readonly selected: Place | null
+  readonly doable: readonly Doable[]
+  act(command: string): void
+}
+
+export function Details({ picture, selected, doable, act }: DetailsProps) {
+  if (selected === null && doable.length === 0) return null
+  const hasServers = doable.some(({ to }) => to.some((place) => place.startsWith('server')))
+  if (selected === null)
+    return (
+      <p class="about">
+        Intervene, while it plays or not: choose {hasServers && 'a server or '}a client, and what happens to
+        it. {doable.some(({ to }) => to.length === 2) && 'Click on a link to cut it. '}Click on a message to
+        see what is in it.
+      </p>
+    )
+  const [kind, at] = selected.split(' ')
+  const server = kind === 'server' ? picture.servers[Number(at)] : undefined
+  const client = kind === 'client' ? picture.clients[Number(at)] : undefined
+  if (server === undefined && client === undefined) return null
+  const own = doable.filter(({ to }) => to.includes(selected))
+  return (
+    <section class="details" aria-label="Selected">
+      <h3>
+        {server === undefined
+          ? `Client ${client!.name}: ${client!.says || 'not connected'}`
+          : `Server ${server.name}: ${roleText(server)}`}
+      </h3>
+      <div class="actions">
+        {own.map(({ command, label, to }) => (
+          <button key={command} onClick={() => act(command)}>
+            {label}
+            {to.length === 2 && ` to ${Number(to.find((each) => each !== selected)!.split(' ')[1]) + 1}`}
+          </button>
+        ))}
+      </div>
+      {server !== undefined && server.machine !== 'service' && (
+        <details>
+          <summary>{`Its state machine: ${server.machine}, ${server.state}`}</summary>
+          <MachineDrawing
+            name={`${server.machine}, ${server.state}`}
+            machine={server.machine}
+            state={server.state}
+          />
+        </details>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,48 @@
+/** Moves the heartbeats between leaders and followers, and the time that a server still waits for one. */
+import { type Layout, isCutOff, type Point } from '../../film/layout.js'
+import type { Picture } from '../../film/picture.js'
+
+/** Seconds between two heartbeats, and for one way. */
+const interval = 1.8
+const way = 0.6
+
+const isStill = matchMedia('(prefers-reduced-motion: reduce)')
+
+/** The links on which heartbeats travel: leader and follower. */
+export const heartbeatsOf = ({ servers }: Picture): readonly (readonly [number, number])[] =>
+  servers.flatMap(({ leader, isServing }, at) =>
+    leader !== null && isServing && servers[leader]!.role !== 'down' ? [[leader, at] as const] : [],
+  )
+
+/** @param time of the film @param pulse seconds for which it has played */
+export function moveHeartbeats(
+  stage: Element | null,
+  picture: Picture,
+  layout: Layout,
+  time: number,
+  pulse: number,
+): void {
+  for (const [leader, follower] of heartbeatsOf(picture)) {
+    const dot = stage?.querySelector<SVGElement>(`[data-beat="${leader} ${follower}"]`)
+    if (!dot) continue
+    const phase = (pulse + follower * 0.25) % interval
+    const isBack = phase > way
+    const [from, to] = isBack ? [follower, leader] : [leader, follower]
+    const progress = (isBack ? phase - way : phase) / way
+    const isLost = isCutOff(picture, from, to)
+    dot.style.display = isStill.matches || progress > (isLost ? 0.36 : 1) ? 'none' : ''
+    const { x, y } = between(layout.servers[from]!, layout.servers[to]!, progress)
+    dot.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`)
+  }
+  picture.servers.forEach(({ patience }, at) => {
+    const ring = stage?.querySelector<SVGElement>(`[data-patience="${at}"]`)
+    if (!ring || patience === undefined) return
+    const left = Math.max(0, Math.min(1, (patience.until - time) / (patience.until - patience.since)))
+    ring.setAttribute('stroke-dasharray', `${left.toFixed(3)} 1`)
+  })
+}
+
+const between = (a: Point, b: Point, progress: number): Point => ({
+  x: a.x + (b.x - a.x) * progress,
+  y: a.y + (b.y - a.y) * progress,
+})

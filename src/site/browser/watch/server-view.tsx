@@ -1,0 +1,94 @@
+/** A server: its number, its role in shape, colour and words, and its log. */
+import type { Point } from '../../film/layout.js'
+import type { LogEntry, ServerPicture } from '../../film/picture.js'
+import { roleText } from '../../film/role-text.js'
+import { pressable } from './pressable.js'
+
+interface ServerProps {
+  readonly server: ServerPicture
+  readonly at: Point
+  readonly radius: number
+  /** Its number in the picture. */
+  readonly place: number
+  /** It has just taken a step. */
+  readonly isActor: boolean
+  readonly isSelected: boolean
+  select(): void
+}
+
+/** The number of writes that fit below a server. The newest are shown. */
+const most = 6
+
+export function ServerView({ server, at, radius, place, isActor, isSelected, select }: ServerProps) {
+  const { name, role, log, epoch, promised = epoch, isServing, machine, patience } = server
+  const classes = ['server', role, isActor && 'is-actor', isSelected && 'is-selected']
+    .filter(Boolean)
+    .join(' ')
+  const shown = log.slice(-most)
+  const block = Math.max(17, 7 * Math.max(0, ...shown.map(({ write }) => write.length)) + 6)
+  return (
+    <g class={classes} transform={`translate(${at.x} ${at.y})`}>
+      <g aria-hidden="true">
+        <circle class="halo" r={radius + 7} />
+        {patience !== undefined && (
+          <circle
+            class="patience"
+            r={radius + 7}
+            pathLength={1}
+            stroke-dasharray="1 1"
+            transform="rotate(-90)"
+            data-patience={place}
+          />
+        )}
+        <circle class="body" r={radius} />
+        {role === 'leading' && (epoch > 0 || !isServing) && (
+          <path
+            class={isServing ? 'crown' : 'crown is-claimed'}
+            d={`M-13 ${-radius - 3}l-3 -13l8 6l8 -10l8 10l8 -6l-3 13z`}
+          />
+        )}
+        <text class="sid" dy="0.35em">
+          {machine === 'model' ? '' : name}
+        </text>
+        <text class="role" y={radius + 22}>
+          {roleText(server)}
+        </text>
+        {promised > 0 && machine !== 'service' && (
+          <text class="epoch" x={(-shown.length * (block + 2)) / 2 - 4} y={radius + 41}>
+            {promised > epoch ? `e${epoch}→${promised}` : `e${epoch}`}
+          </text>
+        )}
+        <g transform={`translate(${(-shown.length * (block + 2)) / 2} ${radius + 28})`}>
+          {shown.map((entry, column) => (
+            <Write key={entry.write} entry={entry} x={column * (block + 2)} width={block} />
+          ))}
+        </g>
+      </g>
+      <circle
+        class="press"
+        r={radius + 7}
+        {...pressable(select)}
+        aria-label={`Server ${name}: ${roleText(server)}${log.length === 0 ? '' : `, writes ${log.map(({ write }) => write).join(' ')}`}`}
+        aria-pressed={isSelected}
+      />
+    </g>
+  )
+}
+
+interface WriteProps {
+  readonly entry: LogEntry
+  readonly x: number
+  readonly width: number
+}
+
+/** Dashed: in memory. Framed: on disk. Filled: applied, so that clients can read it. */
+function Write({ entry: { write, isOnDisk, isApplied }, x, width }: WriteProps) {
+  return (
+    <g class={`entry${isOnDisk ? ' on-disk' : ''}${isApplied ? ' is-applied' : ''}`}>
+      <rect x={x} width={width} height="17" rx="3" />
+      <text x={x + width / 2} y="8.5" dy="0.35em">
+        {write}
+      </text>
+    </g>
+  )
+}

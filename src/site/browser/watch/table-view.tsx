@@ -1,0 +1,98 @@
+/** The table in the middle: the writes that are committed, or the tree that clients share. */
+import type { Layout } from '../../film/layout.js'
+import { lostWrites } from '../../film/lost-writes.js'
+import type { Picture, Znode } from '../../film/picture.js'
+
+interface TableProps {
+  readonly picture: Picture
+  readonly layout: Layout
+}
+
+const line = 19
+const block = 20
+
+export function TableView({ picture: { tree, facts, committed, servers }, layout: { table } }: TableProps) {
+  return (
+    <g class="table" transform={`translate(${table.x} ${table.y})`}>
+      <ellipse rx={table.width / 2} ry={table.height / 2} />
+      {facts !== undefined ? (
+        <Facts facts={facts} width={table.width * 0.8} height={table.height * 0.8} />
+      ) : tree !== undefined ? (
+        <Tree tree={tree} />
+      ) : (
+        <Committed writes={committed} lost={lostWrites({ committed, servers })} />
+      )}
+    </g>
+  )
+}
+
+interface CommittedProps {
+  readonly writes: readonly string[]
+  readonly lost: readonly string[]
+}
+
+/** A write that no server has any more is crossed out. */
+function Committed({ writes, lost }: CommittedProps) {
+  const shown = writes.slice(-6)
+  const isLost = (write: string): boolean => lost.includes(write)
+  const title = lost.length === 0 ? 'committed' : `committed; lost: ${lost.join(', ')}`
+  return (
+    <>
+      <text class="title" y="-14">
+        {writes.length === 0 ? 'no commits yet' : title}
+      </text>
+      {shown.map((write, at) => (
+        <g
+          class={`entry on-disk ${isLost(write) ? 'is-lost' : 'is-applied'}`}
+          key={write}
+          transform={`translate(${(at - shown.length / 2) * (block + 3)} -4)`}
+        >
+          <rect width={block} height={block} rx="3" />
+          <text x={block / 2} y={block / 2} dy="0.35em">
+            {write}
+          </text>
+          {isLost(write) && <path d={`M${block + 3} -3l${-block - 6} ${block + 6}`} />}
+        </g>
+      ))}
+    </>
+  )
+}
+
+function Tree({ tree }: { readonly tree: readonly Znode[] }) {
+  const top = (-(tree.length + 1) * line) / 2 + line / 2
+  return (
+    <>
+      <text class="title" y={top} dy="0.35em">
+        {tree.length === 0 ? 'no znodes' : 'znodes'}
+      </text>
+      {tree.map(({ path, data, version, owner }, at) => (
+        <text class="znode" key={path} y={top + (at + 1) * line} dy="0.35em">
+          <tspan class="path">{path}</tspan>
+          {data === '' ? '' : ` = ${data}`}
+          <tspan class="more">
+            {owner !== null ? ` of session ${owner}` : version === undefined ? '' : ` v${version}`}
+          </tspan>
+        </text>
+      ))}
+    </>
+  )
+}
+
+/** The changes of a step, one a line. */
+const Facts = ({
+  facts,
+  width,
+  height,
+}: {
+  readonly facts: readonly string[]
+  readonly width: number
+  readonly height: number
+}) => (
+  <foreignObject x={-width / 2} y={-height / 2} width={width} height={height}>
+    <div class="facts">
+      {facts.map((fact) => (
+        <p key={fact}>{fact}</p>
+      ))}
+    </div>
+  </foreignObject>
+)

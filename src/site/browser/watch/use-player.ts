@@ -1,0 +1,38 @@
+/** Advances a player's time with each screen refresh, and renders the page after a step. */
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { Player } from '../../film/player.js'
+
+/** How long a lost message stays visible, in seconds. */
+export const fading = 0.35
+
+/**
+ * @param move called for each screen refresh
+ * @returns a function that renders the page again after a command to the player
+ */
+export function usePlayer(player: Player, move: () => void): () => void {
+  const [, setDrawn] = useState(0)
+  const redraw = (): void => setDrawn((count) => count + 1)
+  const moving = useRef(move)
+  moving.current = move
+  useEffect(() => {
+    let last: number | undefined
+    let shown = ''
+    let request = 0
+    const tick = (now: number): void => {
+      // A hidden page continues where it stopped.
+      player.advance(last === undefined ? 0 : Math.min(now - last, 100) / 1000)
+      last = now
+      const key = `${player.isPlaying} ${player.at} ${player
+        .flights(fading)
+        .map(({ id }) => id)
+        .join()}`
+      if (key !== shown) redraw()
+      shown = key
+      moving.current()
+      request = requestAnimationFrame(tick)
+    }
+    request = requestAnimationFrame(tick)
+    return () => cancelAnimationFrame(request)
+  }, [player])
+  return redraw
+}

@@ -1,0 +1,208 @@
+/** The page of films: ZooKeeper at work in chapters, in which users can intervene. */
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { layoutOf } from '../../film/layout.js'
+import type { Place } from '../../film/picture.js'
+import type { Player } from '../../film/player.js'
+import { RecipeView } from '../recipe/recipe-view.js'
+import { Details } from './details.js'
+import { moveHeartbeats } from './heartbeats.js'
+import { LogsTable } from './logs-table.js'
+import { MessageMeanings } from './message-meanings.js'
+import { moveMessages } from './moving-messages.js'
+import { NextSteps } from './next-steps.js'
+import { SingleSteps } from './single-steps.js'
+import { MessageDetails } from './message-details.js'
+import { type Selected, Stage } from './stage.js'
+import { TimeLine } from './time-line.js'
+import { usePlayKeys } from './play-keys.js'
+import { fading, usePlayer } from './use-player.js'
+
+interface WatchProps {
+  readonly player: Player
+  /** Keeps the address of the moment that is shown. */
+  keep(): void
+  /** Plays the story again, without the user's commands. */
+  restart(): void
+  /** The chapter after this one. */
+  readonly following: Following | null
+}
+
+export interface Following {
+  readonly title: string
+  open(): void
+}
+
+export function WatchPage({ player, keep, restart, following }: WatchProps) {
+  const box = useRef<HTMLDivElement>(null)
+  const slider = useRef<HTMLInputElement>(null)
+  const [size, setSize] = useState({ width: 760, height: 560 })
+  const [selected, select] = useState<Selected | null>(null)
+  const { frame } = player
+  const clients = Math.max(...player.frames.map(({ picture }) => picture.clients.length))
+  const servers = frame.picture.servers.length
+  const hasTree = frame.picture.tree !== undefined
+  const layout = useMemo(
+    () => layoutOf({ servers, clients, hasTree }, size.width, size.height),
+    [servers, clients, hasTree, size],
+  )
+  const flights = player.flights(fading)
+  const place = (): void => {
+    moveMessages(box.current, player.flights(fading), player.frame.picture, layout, player.time)
+    moveHeartbeats(box.current, player.frame.picture, layout, player.time, player.pulse)
+    if (slider.current) slider.current.valueAsNumber = player.time
+  }
+  const redraw = usePlayer(player, place)
+  useLayoutEffect(place)
+  useLayoutEffect(() => {
+    const measure = (): void => {
+      const { clientWidth: width } = box.current!
+      setSize({
+        width,
+        height: width < 560 ? (servers > 3 ? 440 : 370) : Math.min(620, Math.max(400, innerHeight - 330)),
+      })
+    }
+    const observer = new ResizeObserver(measure)
+    observer.observe(box.current!)
+    return () => observer.disconnect()
+  }, [])
+  const changed = (): void => {
+    redraw()
+    keep()
+    // On a phone, the whole film is on the screen while it is used.
+    const film = box.current!.closest('.watched')!
+    if (layout.isNarrow && film.querySelector('.film')!.getBoundingClientRect().bottom > innerHeight)
+      film.scrollIntoView()
+  }
+  // A shared address opens at its moment, with the film on the screen.
+  useLayoutEffect(() => {
+    const film = box.current!.closest('.watched')!
+    if (layout.isNarrow && player.time > 0) film.scrollIntoView()
+  }, [player, layout.isNarrow])
+  // Whoever copies the address while the film plays shares this sentence.
+  useEffect(keep, [player.isPlaying, player.caption])
+  // On a phone, the buttons of the server are on the screen, and the server too.
+  useLayoutEffect(() => {
+    const film = box.current!.closest('.film')!
+    if (layout.isNarrow && selected !== null && film.getBoundingClientRect().bottom > innerHeight)
+      film.scrollIntoView({ block: 'end' })
+  }, [selected])
+  usePlayKeys(player, changed)
+  const act = (command: string): void => {
+    player.do(command)
+    changed()
+  }
+  const doable = useMemo(() => player.doable(), [player.frames, player.at])
+  const choose = (chosen: Selected | null): void => {
+    select(chosen)
+    // It would arrive before it is read.
+    if (chosen?.startsWith('message') !== true) return
+    player.pause()
+    changed()
+  }
+  const scene = player.scenes[player.scene]!
+  const next = player.isOwn ? undefined : player.scenes[player.scene + 1]
+  const { recipe } = frame.picture
+  const hasWrites = frame.picture.servers.some(({ log }) => log.length > 0)
+  const isOver = !player.isPlaying && player.isAtEnd
+  const goOn = (): void => {
+    if (next === undefined) return following?.open()
+    player.toScene(player.scene + 1)
+    changed()
+  }
+  const message =
+    selected?.startsWith('message') === true ? player.message(Number(selected.slice(8))) : undefined
+  const isInTransit = message !== undefined && flights.some(({ id }) => id === message.id)
+  const details =
+    message === undefined ? (
+      <Details picture={frame.picture} selected={selected as Place | null} doable={doable} act={act} />
+    ) : (
+      <MessageDetails
+        message={message}
+        picture={frame.picture}
+        hold={
+          player.canHold && isInTransit
+            ? () => act(`${message.isHeld === true ? 'release' : 'hold'} ${message.id}`)
+            : undefined
+        }
+      />
+    )
+
+  return (
+    <div class="watched">
+      <div class="told">
+        <h2>{player.isOwn ? 'Your own film' : scene.title}</h2>
+        <p>
+          {player.isOwn
+            ? recipe === undefined
+              ? 'You have intervened. From here on, the servers continue by themselves, and follow the rules.'
+              : 'From here on, you choose each step. The rules decide which are possible.'
+            : scene.text}
+        </p>
+        {!player.isOwn && player.isAtEnd && scene.outcome !== undefined && (
+          <p class="outcome">{scene.outcome}</p>
+        )}
+        {player.isOwn && <button onClick={restart}>Back to the chapter</button>}
+        {isOver && (next !== undefined || following !== null) && (
+          <button class="next" onClick={goOn}>
+            {next === undefined ? `Next chapter: ${following!.title}` : `Next: ${next.title}`}
+          </button>
+        )}
+      </div>
+      <div class="film">
+        <div ref={box} class="stage-box">
+          {recipe === undefined ? (
+            <Stage
+              frame={frame}
+              flights={flights}
+              layout={layout}
+              selected={selected}
+              links={doable.filter(({ to }) => to.length === 2)}
+              select={choose}
+              act={act}
+            />
+          ) : (
+            <RecipeView
+              picture={recipe}
+              before={player.frames[player.at - 1]?.picture.recipe}
+              actor={frame.actor === null ? null : Number(frame.actor.split(' ')[1])}
+              step={player.at}
+            />
+          )}
+        </div>
+        <p class="step" aria-live="polite">
+          {player.caption.text}
+        </p>
+        {layout.isNarrow && selected !== null && recipe === undefined && details}
+        <TimeLine player={player} slider={slider} changed={changed} />
+      </div>
+      <div class="beside-film">
+        {recipe === undefined ? (
+          (!layout.isNarrow || selected === null) && details
+        ) : (
+          <NextSteps doable={doable} act={act} />
+        )}
+        {hasWrites && <WritesLegend />}
+        <MessageMeanings messages={player.messages} />
+        <SingleSteps steps={player.steps} />
+        <LogsTable picture={frame.picture} />
+        {hasWrites && <EpochsLegend />}
+      </div>
+    </div>
+  )
+}
+
+/** Explains the boxes below a server. */
+const WritesLegend = () => (
+  <p class="legend">
+    A server’s write is <span class="in-memory">1</span> in memory, <span class="on-disk">1</span> on disk, or{' '}
+    <span class="on-disk is-applied">1</span> readable: it is committed, and this server serves clients.
+  </p>
+)
+
+const EpochsLegend = () => (
+  <p class="legend">
+    An epoch is the time of one leader. <b>e2</b>: the server has the data of epoch 2’s leader. <b>e2→3</b>:
+    it has also promised to follow no leader before epoch 3. Green dots are heartbeats. A yellow ring marks
+    the server that took the last step.
+  </p>
+)

@@ -1,0 +1,86 @@
+/** Starts the page of films. */
+import { render } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import { chapters } from '../../film/chapters/index.js'
+import { Player } from '../../film/player.js'
+import { keepAddress, onOtherAddress, onWayBack } from '../kept-addresses.js'
+import { readWatched, type Watched, writeWatched } from './watch-address.js'
+import { WatchPage } from './watch-page.js'
+import { scenarioSource } from '../../scenario-links.js'
+
+function Watch({ first }: { readonly first: Watched }) {
+  const [watched, setWatched] = useState(first)
+  useEffect(() => {
+    const show = (): void => void readWatched(location.hash).then(setWatched)
+    onOtherAddress(show)
+    return onWayBack(show)
+  }, [])
+  const { source } = watched
+  const current = 'chapter' in source ? source.chapter : null
+  const open = (id: string): void => {
+    const player = new Player(chapters.find((each) => each.id === id)!.tell())
+    const next = { source: { chapter: id }, player }
+    keepAddress(writeWatched(next))
+    setWatched(next)
+    // The space bar plays it.
+    document.querySelector<HTMLElement>('.play')?.focus({ preventScroll: true })
+  }
+  const following =
+    current === null ? undefined : chapters[chapters.findIndex(({ id }) => id === current) + 1]
+  return (
+    <>
+      <nav class="chapters" aria-label="Chapters">
+        {chapters.map(({ id, title }, at) => (
+          <button
+            key={id}
+            aria-current={id === current ? 'true' : undefined}
+            title={title}
+            onClick={() => open(id)}
+          >
+            <b>{at + 1}</b> <span>{title}</span>
+          </button>
+        ))}
+      </nav>
+      {'file' in source && (
+        <p class="opened-file">
+          <a
+            href={
+              scenarioSource(source.file) ??
+              `${pageOf(source.file)}.html#file=${encodeURIComponent(source.file)}`
+            }
+          >
+            {source.file}: every value, step by step
+          </a>
+        </p>
+      )}
+      <WatchPage
+        key={JSON.stringify(source)}
+        player={watched.player}
+        following={
+          following === undefined ? null : { title: following.title, open: () => open(following.id) }
+        }
+        restart={() => {
+          const { story, intervention } = watched.player
+          const player = new Player(story)
+          player.seek(intervention?.from ?? 0)
+          setWatched({ source, player })
+        }}
+        keep={() => history.replaceState(history.state, '', writeWatched(watched))}
+      />
+    </>
+  )
+}
+
+/** The page that shows all values of a file. */
+const pageOf = (file: string): string => (/\.(ndjson|jsonl|trace)$/.test(file) ? 'play-trace' : 'explorer')
+
+const box = document.querySelector<HTMLElement>('#watch')!
+const first = await readWatched(location.hash).catch((error: Error) => {
+  const remark = document.createElement('p')
+  remark.className = 'remark'
+  remark.textContent = `This can't be opened: ${error.message}`
+  box.before(remark)
+  return readWatched('')
+})
+box.replaceChildren()
+render(<Watch first={first} />, box)

@@ -1,0 +1,78 @@
+/** Draws the service as clients see it: one tree on all servers. */
+import type { Service } from '../../../../spec/service/service-state.js'
+import type { Tree } from '../../../../spec/tree/tree-types.js'
+import type { Watches } from '../../../../spec/watcher/watcher-model.js'
+import type { ClientPicture, Picture, ServerPicture, Znode } from '../picture.js'
+import type { Client } from './client.js'
+import type { ServingServers } from './serving-servers.js'
+
+export function drawClients(
+  service: Service<Watches>,
+  clients: readonly Client[],
+  servers: ServingServers,
+  now: number,
+  timeOut: number,
+): Picture {
+  return {
+    servers: servers.isUp.map((_, at) => drawServer(at, servers)),
+    clients: clients.map((client) => drawClient(service, client, now, timeOut)),
+    cut: [],
+    committed: [],
+    tree: treeOf(service.tree, clients),
+  }
+}
+
+/** The servers agree on each write before a client sees it, so clients see one service. */
+export function drawServer(at: number, { isUp, leader, epoch }: ServingServers): ServerPicture {
+  const isFollowing = isUp[at]! && leader !== null && leader !== at
+  return {
+    name: String(at + 1),
+    role: !isUp[at]! ? 'down' : leader === null ? 'looking' : isFollowing ? 'following' : 'leading',
+    leader: isFollowing ? leader : null,
+    vote: null,
+    epoch,
+    isServing: isUp[at]! && leader !== null,
+    log: [],
+    machine: 'service',
+    state: isUp[at]! && leader !== null ? 'serving' : 'stopped',
+  }
+}
+
+function drawClient(
+  { sessions, watches }: Service<Watches>,
+  { name, session, connection, server, says, mood }: Client,
+  now: number,
+  timeOut: number,
+): ClientPicture {
+  const own = sessions.get(session)
+  const watched = [watches.data, watches.child].flatMap((table) =>
+    [...table].flatMap(([path, watchers]) => (connection !== null && watchers.has(connection) ? [path] : [])),
+  )
+  return {
+    name,
+    server: connection === null ? null : server,
+    says,
+    mood,
+    watches: [...new Set(watched)],
+    sessionLeft:
+      own === undefined ? null : own.connection === null ? Math.max(0, 1 - (now - own.heard) / timeOut) : 1,
+  }
+}
+
+const text = new TextDecoder()
+/** The number of znodes that fit on the table. */
+const most = 6
+
+/** The first znodes that clients created. */
+export function treeOf(tree: Tree, clients: readonly Pick<Client, 'name' | 'session'>[]): readonly Znode[] {
+  return [...tree]
+    .filter(([path]) => path !== '/' && !path.startsWith('/zookeeper'))
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .slice(0, most)
+    .map(([path, { data, version, ephemeralOwner }]) => ({
+      path,
+      data: data === null ? '' : text.decode(data),
+      version,
+      owner: clients.find(({ session }) => session !== 0n && session === ephemeralOwner)?.name ?? null,
+    }))
+}

@@ -1,0 +1,192 @@
+/** Films a run of an ensemble's model: every step with its time, its explanation, and the messages in transit. */
+import type { WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
+import type { AnyModel } from '../../../check/model/space.js'
+import { canonical } from '../../../check/values/canonical.js'
+import type { Doable, FilmMaker, Upcoming } from '../film-maker.js'
+import type { Film, Flight, Frame, Picture, ServerPicture } from '../picture.js'
+import { type Asked, clientsOf, followAsked } from './clients-of-ensemble.js'
+import { commandOf, doableOf } from './ensemble-commands.js'
+import { drawEnsemble, type EnsembleState } from './ensemble-picture.js'
+import { followMessages, type OnTheirWay } from './follow-messages.js'
+import { narrate } from './narrate.js'
+import { durationOf, type EnsembleAction } from './natural-pace.js'
+
+/** The least time between two steps, so that each can be seen. */
+const gap = 0.15
+/** The time before a user's command. */
+const pause = 0.8
+
+/** An action that the model allows now. */
+interface Possible {
+  readonly action: EnsembleAction
+  readonly key: string
+  /** When it became possible, in seconds from the start. */
+  readonly since: number
+}
+
+/** The whole state after a step. It is immutable, so a film can continue from any of them. */
+interface Moment {
+  readonly frame: Frame
+  readonly state: EnsembleState
+  readonly flights: readonly Flight[]
+  readonly onTheirWay: OnTheirWay
+  readonly asked: readonly Asked[]
+  readonly possible: readonly Possible[]
+}
+
+export class EnsembleFilm implements FilmMaker {
+  readonly canHold = true
+  private readonly moments: Moment[]
+
+  constructor(
+    private readonly model: AnyModel,
+    first: unknown = model.initial()[0],
+    moments: readonly Moment[] = [],
+    /** Messages that the user holds back. */
+    private readonly held = new Set<number>(),
+  ) {
+    this.moments = [...moments]
+    if (moments.length === 0)
+      this.add(first as EnsembleState, [], new Map(), [], { at: 0, text: '', rules: [], actor: null })
+  }
+
+  get film(): Film {
+    const { flights } = this.last
+    const shown =
+      this.held.size === 0
+        ? flights
+        : flights.map((flight) => (this.held.has(flight.id) ? { ...flight, isHeld: true } : flight))
+    return { frames: this.moments.map(({ frame }) => frame), flights: shown }
+  }
+
+  get end(): number {
+    return this.last.frame.at
+  }
+
+  /** The model's state after the last step: another film can begin with it. */
+  get state(): unknown {
+    return this.last.state
+  }
+
+  next(withRoutine: boolean): Upcoming | undefined {
+    let first: Upcoming | undefined
+    for (const { action, since } of this.last.possible) {
+      if (!withRoutine && action.kind === 'local' && action.event.type === 'RESEND') continue
+      if (action.kind === 'deliver' && this.held.has(this.oldestOn(action) ?? -1)) continue
+      const duration = durationOf(action, this.last.state)
+      if (duration === null || (first !== undefined && first.due <= since + duration)) continue
+      first = { due: since + duration, take: () => this.take(action) }
+    }
+    return first
+  }
+
+  doable(): readonly Doable[] {
+    return this.last.possible.flatMap(({ action }) =>
+      action.kind === 'world' ? doableOf(action.action as WorldAction) : [],
+    )
+  }
+
+  do(command: string, moment?: number): void {
+    const [, message] = /^(?:hold|release) (\d+)$/.exec(command) ?? []
+    if (message !== undefined) return this.hold(Number(message), command.startsWith('hold'))
+    const found = this.last.possible.find(
+      ({ action }) => action.kind === 'world' && commandOf(action.action as WorldAction) === command,
+    )
+    if (found === undefined) throw new Error(`"${command}" is not possible here`)
+    this.take(found.action, moment)
+  }
+
+  upTo(moment: number): EnsembleFilm {
+    const moments = this.moments.filter(({ frame }) => frame.at <= moment)
+    return new EnsembleFilm(this.model, undefined, moments, new Set(this.held))
+  }
+
+  /** Takes a step at a moment, or when it comes by itself. Throws an Error for one that the model does not allow. */
+  take(action: EnsembleAction, moment?: number): void {
+    const { state: before, possible, flights, onTheirWay, asked } = this.last
+    const key = canonical(action)
+    const allowed = possible.find((each) => each.key === key)
+    if (allowed === undefined) throw new Error(`the model does not allow ${key} here`)
+    const duration = durationOf(action, before)
+    const natural = duration === null ? this.end + pause : allowed.since + duration
+    const at = Math.max(this.end + gap, moment ?? natural)
+    const after = this.model.next(before, allowed.action) as EnsembleState
+    const told = this.model.tell(before, allowed.action, after)
+    const followed = followMessages(flights, onTheirWay, before, action, after, at)
+    const actor = told.process === undefined ? null : (`server ${told.process}` as const)
+    this.add(
+      after,
+      followed.flights,
+      followed.onTheirWay,
+      followAsked(asked, action, after),
+      {
+        at,
+        ...narrate(before, action, after, told),
+        actor,
+      },
+      key,
+    )
+  }
+
+  private get last(): Moment {
+    return this.moments.at(-1)!
+  }
+
+  private add(
+    state: EnsembleState,
+    flights: readonly Flight[],
+    onTheirWay: OnTheirWay,
+    asked: readonly Asked[],
+    step: Omit<Frame, 'picture'>,
+    taken?: string,
+  ): void {
+    const earlier = new Map(this.moments.at(-1)?.possible.map(({ key, since }) => [key, since]))
+    // A step that is possible again after it was taken waits its full time again.
+    if (taken !== undefined) earlier.delete(taken)
+    const sinceOf = (action: EnsembleAction, key: string): number => {
+      const [oldest] = action.kind === 'deliver' ? (onTheirWay.get(channelOf(action)) ?? []) : []
+      return oldest === null || oldest === undefined ? (earlier.get(key) ?? step.at) : flights[oldest]!.sentAt
+    }
+    const possible = (this.model.actions(state) as readonly EnsembleAction[]).map((action) => {
+      const key = canonical(action)
+      return { action, key, since: sinceOf(action, key) }
+    })
+    const { servers, ...drawn } = drawEnsemble(state)
+    const picture: Picture = {
+      ...drawn,
+      servers: servers.map((server, at) => withPatience(server, at + 1, possible, state)),
+      clients: clientsOf(asked),
+    }
+    this.moments.push({ frame: { ...step, picture }, state, flights, onTheirWay, asked, possible })
+  }
+
+  private oldestOn(action: Extract<EnsembleAction, { readonly kind: 'deliver' }>): number | null | undefined {
+    return this.last.onTheirWay.get(channelOf(action))?.[0]
+  }
+
+  private hold(message: number, isHeld: boolean): void {
+    if (isHeld) this.held.add(message)
+    else this.held.delete(message)
+  }
+}
+
+/** A server that serves, and gives up when it hears nothing of its leader, or too few followers, for too long. */
+function withPatience(
+  server: ServerPicture,
+  sid: number,
+  possible: readonly Possible[],
+  state: EnsembleState,
+): ServerPicture {
+  const givesUp = possible.find(
+    ({ action }) =>
+      action.kind === 'world' &&
+      (action.action as WorldAction).do === 'give up' &&
+      (action.action as { readonly server?: number }).server === sid,
+  )
+  if (givesUp === undefined || !server.isServing) return server
+  const { action, since } = givesUp
+  return { ...server, patience: { since, until: since + durationOf(action, state)! } }
+}
+
+const channelOf = ({ lane, from, to }: Extract<EnsembleAction, { readonly kind: 'deliver' }>): string =>
+  `${lane} ${from} ${to}`

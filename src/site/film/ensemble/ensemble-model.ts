@@ -1,0 +1,20 @@
+/** Models of ensembles for films, which have no bounds on events. */
+import type { Variant } from '../../../../spec/variants/variant.js'
+import type { ModelRequest } from '../../../check/model/counterexample.js'
+import type { AnyModel } from '../../../check/model/space.js'
+import { systems } from '../../../check/systems/systems-table.js'
+
+const many = 999
+const endless = {
+  ...{ rounds: many, epochs: many, transactions: many, forwarded: many },
+  ...{ crashes: many, partitions: many, silences: many },
+}
+
+/** @param bounds of the ensemble's size; events are unlimited */
+export function endlessModel(name: string, bounds: ModelRequest['bounds'], variant?: Variant): AnyModel {
+  const system = systems.find((each) => each.name === name)!
+  const usual = Object.entries(system.bounds).map(([bound, { default: value }]) => [bound, value])
+  const limits = Object.entries(endless).filter(([bound]) => bound in system.bounds)
+  const all = { ...Object.fromEntries(usual), ...bounds, ...Object.fromEntries(limits) }
+  return system.make(all, variant).plain
+}

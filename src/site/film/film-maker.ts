@@ -1,0 +1,50 @@
+/** The common interface of films: they continue by themselves, and users can intervene. */
+import type { Told } from '../../check/model/model.js'
+import type { Film, Place } from './picture.js'
+
+/** A step that happens by itself. */
+export interface Upcoming {
+  /** Seconds from the start. */
+  readonly due: number
+  take(): void
+}
+
+/** A command that is possible now. */
+export interface Doable {
+  /** As {@link FilmMaker.do} takes it, and as addresses keep it: `crash 2`. */
+  readonly command: string
+  readonly label: string
+  /** The server or client that it affects; both ends of a link. */
+  readonly to: readonly Place[]
+  /** Of a model's step: what causes it, and its rules. */
+  readonly by?: NonNullable<Told['by']>
+  readonly rules?: readonly string[]
+}
+
+export interface FilmMaker {
+  readonly film: Film
+  /** The time of the last step. */
+  readonly end: number
+  /** The next step that happens by itself. @param withRoutine also steps that repeat while nothing else happens */
+  next(withRoutine: boolean): Upcoming | undefined
+  doable(): readonly Doable[]
+  /**
+   * Executes a user's command. Throws an Error if it isn't possible.
+   * @param moment seconds from the start; by default shortly after the last step
+   */
+  do(command: string, moment?: number): void
+  /** Whether messages can be held back: `hold 7`, `release 7`. */
+  readonly canHold: boolean
+  /** The film up to a moment, to continue it differently. */
+  upTo(moment: number): FilmMaker
+}
+
+/** Continues until only routine steps are left, or the time is over. */
+export function settle(maker: FilmMaker, seconds = 120): void {
+  const until = maker.end + seconds
+  for (;;) {
+    const next = maker.next(false)
+    if (next === undefined || next.due > until) return
+    next.take()
+  }
+}

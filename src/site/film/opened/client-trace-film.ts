@@ -1,0 +1,165 @@
+/** Films the clients of a recorded trace: their requests, the replies, and the resulting tree. */
+import type { Tree } from '../../../../spec/tree/tree-types.js'
+import type { Request } from '../../../../spec/vocabulary/index.js'
+import type { ServiceOutput } from '../../../../spec/service/service-events.js'
+import type { TraceEvent } from '../../../server/trace/trace-event.js'
+import { labelOfOutput, labelOfRequest, narrateOutput } from '../clients/narrate-clients.js'
+import { treeOf } from '../clients/clients-picture.js'
+import type { ClientMood, Film, Flight, Frame } from '../picture.js'
+
+const gap = 0.6
+const longest = 1.5
+const travel = 0.5
+/** The number of clients that fit. A new one replaces the one that was silent for longest. */
+const mostClients = 4
+
+/** An event, the rules that it followed, and the tree after it. */
+export interface RecordedEvent {
+  readonly event: TraceEvent
+  readonly rules: readonly string[]
+  readonly tree: Tree
+  /** It is an election or a fault, or soon after one. */
+  readonly isHighlight?: boolean
+}
+
+interface Client {
+  readonly connection: number
+  readonly requests: Map<number, Request>
+  session: bigint
+  says: string
+  mood: ClientMood
+  isOpen: boolean
+  heard: number
+}
+
+export function filmOfClients(events: readonly RecordedEvent[]): Film {
+  const clients: Client[] = []
+  const flights: Flight[] = []
+  const draw = (tree: Tree | undefined): Frame['picture'] => ({
+    servers: [
+      {
+        name: '1',
+        role: 'leading',
+        leader: null,
+        vote: null,
+        epoch: 0,
+        isServing: true,
+        log: [],
+        machine: 'service',
+        state: 'serving',
+      },
+    ],
+    clients: clients.map(({ connection, says, mood, isOpen }) => ({
+      name: `connection ${connection}`,
+      server: isOpen ? 0 : null,
+      says,
+      mood,
+      watches: [],
+      sessionLeft: null,
+    })),
+    cut: [],
+    committed: [],
+    tree:
+      tree === undefined
+        ? []
+        : treeOf(
+            tree,
+            clients.map(({ connection, session }) => ({ name: String(connection), session })),
+          ),
+  })
+  const frames: Frame[] = [{ at: 0, text: '', rules: [], actor: null, picture: draw(undefined) }]
+  let last = events[0]?.event.time ?? 0
+  for (const { event, rules, tree } of events) {
+    const { input, time } = event
+    if (event.subsystem !== 'service' || typeof input['connection'] !== 'number') continue
+    const at = frames.at(-1)!.at + Math.max(gap, Math.min((time - last) / 1000, longest))
+    const place = placeOf(clients, input['connection'], at)
+    const told = take(clients[place]!, event)
+    if (told === null) continue
+    last = time
+    const ends = told.isRequest
+      ? ({ from: `client ${place}`, to: 'server 0' } as const)
+      : ({ from: 'server 0', to: `client ${place}` } as const)
+    if (told.label !== '')
+      flights.push({
+        id: flights.length,
+        ...ends,
+        label: told.label,
+        kind: told.isRequest ? 'client' : 'notice',
+        sentAt: at,
+        endsAt: at + travel,
+      })
+    frames.push({ at, text: told.text, rules, actor: ends.from, picture: draw(tree) })
+  }
+  return { frames, flights }
+}
+
+/** The place of a connection; a new one takes that of the client that has been silent longest. */
+function placeOf(clients: Client[], connection: number, at: number): number {
+  const known = clients.findIndex((each) => each.connection === connection)
+  const oldest = clients.reduce(
+    (first, { heard }, place) => (heard < clients[first]!.heard ? place : first),
+    0,
+  )
+  const place = known !== -1 ? known : clients.length < mostClients ? clients.length : oldest
+  if (known === -1)
+    clients[place] = {
+      connection,
+      requests: new Map(),
+      session: 0n,
+      says: '',
+      mood: 'idle',
+      isOpen: true,
+      heard: at,
+    }
+  clients[place]!.heard = at
+  return place
+}
+
+interface Told {
+  readonly text: string
+  readonly label: string
+  readonly isRequest: boolean
+}
+
+function take(client: Client, { input }: TraceEvent): Told | null {
+  const name = `on connection ${client.connection}`
+  switch (input.type) {
+    case 'connect':
+      Object.assign(client, { says: 'connecting', mood: 'waiting' })
+      return {
+        text: `A client connects: connection ${client.connection}.`,
+        label: 'connect',
+        isRequest: true,
+      }
+    case 'request': {
+      const request = (input['request'] ?? { op: `operation ${String(input['opcode'])}` }) as Request
+      client.requests.set(Number(input['xid']), request)
+      if (request.op === 'ping') return null
+      Object.assign(client, { says: labelOfRequest(request), mood: 'waiting' })
+      return {
+        text: `The client ${name} requests: ${labelOfRequest(request)}.`,
+        label: labelOfRequest(request),
+        isRequest: true,
+      }
+    }
+    case 'connected':
+    case 'reply':
+    case 'notification':
+    case 'closed': {
+      const output = input as unknown as ServiceOutput
+      const request = output.type === 'reply' ? client.requests.get(output.reply.xid) : undefined
+      if (request?.op === 'ping') return null
+      if (output.type === 'connected') client.session = output.response.sessionId
+      if (output.type === 'closed') client.isOpen = false
+      const { says, mood, text } = narrateOutput(name, output, request)
+      Object.assign(client, { says, mood })
+      return { text, label: labelOfOutput(output, request).label, isRequest: false }
+    }
+    case 'disconnect':
+      Object.assign(client, { isOpen: false, says: 'disconnected', mood: 'failed' })
+      return { text: `The client ${name} disconnects.`, label: '', isRequest: true }
+    default:
+      return null
+  }
+}

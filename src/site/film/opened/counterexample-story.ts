@@ -1,0 +1,118 @@
+/** A counterexample of the checker as a story: what will go wrong, the usual beginning, the steps of the failure, and the broken rule. */
+import type { WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
+import type { Variant } from '../../../../spec/variants/variant.js'
+import type { Counterexample } from '../../../check/model/counterexample.js'
+import { nothingBroken } from '../../../check/model/counterexample.js'
+import { isSameState } from '../../../check/replay/same-step.js'
+import type { Scene, Story } from '../chapters/chapter.js'
+import { EnsembleFilm } from '../ensemble/ensemble-film.js'
+import { endlessModel } from '../ensemble/ensemble-model.js'
+import type { EnsembleAction } from '../ensemble/natural-pace.js'
+import type { FilmMaker } from '../film-maker.js'
+import type { Picture } from '../picture.js'
+import { modelForReaders } from '../recipes/recipe-model.js'
+import { RecipeFilm } from '../recipes/recipe-film.js'
+import { filmOfSteps } from './steps-film.js'
+import { explain } from './explained-words.js'
+import { whatGoesWrong } from './what-goes-wrong.js'
+import { whatItMeans } from './what-it-means.js'
+
+/** Models whose processes are servers of an ensemble. */
+const ensembles = ['ensemble', 'broadcast', 'composed', 'election', 'reconfiguration', 'restoration']
+
+/** @param about what the file says of a path that breaks no rule: `An unanswered write survives: the leader crashes` */
+export function counterexampleStory(counterexample: Counterexample, variant?: Variant, about = ''): Story {
+  const { steps, opening } = counterexample
+  const isAllowed = counterexample.violation.rule === nothingBroken.rule
+  const [, shown = 'A path that breaks no rule', happens = ''] = /^(.*?): (.*)$/.exec(about) ?? []
+  const isEnsemble = ensembles.includes(counterexample.request.model)
+  const maker = isEnsemble
+    ? filmOfEnsemble(counterexample, variant)
+    : (filmOfRecipe(counterexample, variant) ?? filmOfSteps(counterexample))
+  const { frames } = maker.film
+  const begins = opening?.steps ?? 0
+  const hasBeginning = begins > 0 && begins < steps.length
+  const scenes: Scene[] = [
+    {
+      from: 0,
+      title: isAllowed ? shown : titleOf(counterexample, variant),
+      text: [
+        variant === undefined ? '' : `The bug: ${variant.title}. ${explain(variant.title)}`.trim(),
+        isAllowed
+          ? `${capital(happens)} This takes ${steps.length} steps.`.trim()
+          : `${steps.length} steps lead there.`,
+        isAllowed
+          ? ''
+          : `Each is allowed${variant === undefined ? '' : ' by the rules with this bug'}. Together, they break a promise.`,
+        hasBeginning ? 'First, the servers elect a leader, as usual.' : '',
+        isAnyTieWon(counterexample)
+          ? 'The search ignores server numbers, so between equal data any can win here. That is not the bug.'
+          : '',
+      ]
+        .filter(Boolean)
+        .join(' '),
+      detail: hasBeginning ? 'brief' : 'steps',
+    },
+    ...(hasBeginning
+      ? [
+          {
+            from: frames[begins]!.at,
+            title: 'What happens',
+            text: 'Now each step counts.',
+            detail: 'steps',
+          } as const,
+        ]
+      : []),
+    isAllowed
+      ? { from: maker.end, title: shown, text: capital(happens), outcome: 'This breaks no rule.' }
+      : { from: maker.end, ...verdictOf(counterexample, frames.at(-1)!.picture) },
+  ]
+  return { maker, scenes }
+}
+
+/** Models with elections in one step check one winner for all that are alike, unless their bounds say otherwise. */
+const isAnyTieWon = ({ request, steps }: Counterexample): boolean =>
+  request.bounds['symmetry'] !== false &&
+  steps.some(
+    ({ action }) => (action as Partial<EnsembleAction & { action: WorldAction }>).action?.do === 'elect',
+  )
+
+/** `ZOOKEEPER-4643: a committed write disappears`. */
+function titleOf({ violation: { rule, name } }: Counterexample, variant: Variant | undefined): string {
+  const wrong = whatGoesWrong(rule, name)
+  // Bugs have the numbers of their projects; other variants are named for their cause.
+  const isNumbered = variant !== undefined && /^[a-z0-9]+-\d+$/.test(variant.id)
+  return isNumbered ? `${variant.id.toUpperCase()}: ${wrong}` : capital(wrong)
+}
+
+/** As the checker says it, with a capital letter and a full stop. */
+const sentence = (text: string): string => `${capital(text)}${text.endsWith('.') ? '' : '.'}`
+
+const capital = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`
+
+function filmOfEnsemble({ request, start, steps }: Counterexample, variant: Variant | undefined): FilmMaker {
+  const model = endlessModel(request.model, request.bounds, variant)
+  const first = model.initial().find((state) => isSameState(model.show(state), start))
+  const film = new EnsembleFilm(model, first)
+  for (const { action } of steps) film.take(action as EnsembleAction)
+  return film
+}
+
+/** Null for other models, and for steps that aren't possible any more. */
+function filmOfRecipe({ request, steps }: Counterexample, variant: Variant | undefined): FilmMaker | null {
+  const model = modelForReaders(request, variant)
+  if (model === null) return null
+  const film = new RecipeFilm(model)
+  return steps.every(({ action }) => film.takes(action)) ? film : null
+}
+
+function verdictOf(
+  { violation: { kind, rule, name, found } }: Counterexample,
+  picture: Picture,
+): Omit<Scene, 'from'> {
+  const title = kind === 'deadlock' ? 'No step is possible' : capital(whatGoesWrong(rule, name))
+  const meaning = whatItMeans(rule, picture)
+  // Some invariants report only their own name, which the outcome has.
+  const text = found.includes(name) ? 'The rules forbid the state after this step.' : sentence(found)
+  return { title, text: meaning ?? text, outcome: `This breaks ${rule}: ${name}.` }
+}

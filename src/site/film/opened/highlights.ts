@@ -1,0 +1,24 @@
+/** Finds the elections and faults of a trace that is too long for a film, one event after the other. */
+import type { TraceEvent } from '../../../server/trace/trace-event.js'
+
+/** The maximum number of events in a film. */
+export const filmed = 2000
+/** How many events after an election or a fault belong to it. */
+const aftermath = 150
+
+/** Steps of servers and clients that begin something unusual. */
+const unusual: ReadonlySet<string> = new Set(['START', 'LOOK', 'GIVE_UP', 'CLOSED', 'closed', 'disconnect'])
+
+export class Highlights {
+  private left = 0
+  private budget = filmed
+
+  /** Whether an event is an election or a fault, or soon after one. */
+  isNear({ input }: TraceEvent): boolean {
+    if (unusual.has(input.type)) this.left = aftermath
+    if (this.left === 0 || this.budget === 0) return false
+    this.left--
+    this.budget--
+    return true
+  }
+}

@@ -1,0 +1,251 @@
+/** Films the servers of a recorded trace: their elections, their leader, the packets between them. */
+import type { TraceEvent } from '../../../server/trace/trace-event.js'
+import type { Film, Flight, Frame, LogEntry, MessageKind, ServerPicture } from '../picture.js'
+import { sentenceOf } from './member-sentences.js'
+
+/** Seconds between two steps; real ones are too quick to see. */
+const gap = 0.45
+/** The longest pause between two steps. */
+const longest = 1.5
+
+/** The writes of each server that a picture has. */
+const kept = 40
+
+/** Events that repeat all the time. */
+const routine = ['HALF_TICK', 'PING', 'SYNC', 'REVALIDATE', 'ENSEMBLE', 'RECONFIGURED']
+const commits: readonly unknown[] = ['COMMIT', 'COMMITANDACTIVATE']
+const informs: readonly unknown[] = ['INFORM', 'INFORMANDACTIVATE']
+
+type Fields = Readonly<Record<string, unknown>>
+
+interface Server {
+  readonly sid: number
+  role: ServerPicture['role']
+  leader: number | null
+  vote: string | null
+  epoch: number
+  isServing: boolean
+  log: LogEntry[]
+  machine: string
+  state: string
+  /** Of a leader: the servers behind its connections. */
+  readonly learners: Map<number, number>
+}
+
+/**
+ * @param events of members of an ensemble, of one server or of several
+ * @param shown the events that the film shows; the others only change the servers
+ */
+export function filmOfMembers(
+  events: readonly TraceEvent[],
+  shown: ReadonlySet<TraceEvent> = new Set(events),
+): Film {
+  const turns = events
+    .filter(({ subsystem }) => ['election', 'learner', 'leader'].includes(subsystem))
+    .toSorted((a, b) => a.time - b.time)
+  const sids = [...new Set(turns.flatMap(membersOf))].sort((a, b) => a - b)
+  const servers = new Map(sids.map((sid) => [sid, newServer(sid)]))
+  const flights = new Flights(sids)
+  const writes = new Map<unknown, string>()
+  const frames: Frame[] = [frameOf(0, '', null, servers, writes)]
+  let last = turns[0]?.time ?? 0
+  for (const event of turns) {
+    const server = servers.get(Number(event.instance))!
+    const waited = Math.min((event.time - last) / 1000, longest)
+    last = event.time
+    const at = frames.at(-1)!.at + Math.max(gap, waited)
+    take(server, event, writes)
+    if (!shown.has(event)) continue
+    flights.follow(server, event, writes, at)
+    if (routine.includes(event.input.type)) continue
+    const text = sentenceOf(server.sid, event, writeOf(event.input, writes))
+    if (text !== null) frames.push(frameOf(at, text, sids.indexOf(server.sid), servers, writes))
+  }
+  return { frames, flights: flights.all }
+}
+
+/** The servers that an event names. */
+function membersOf({ instance, input }: TraceEvent): readonly number[] {
+  const { voters = [], observers = [] } = input as {
+    voters?: readonly number[]
+    observers?: readonly number[]
+  }
+  return [Number(instance), ...voters, ...observers]
+}
+
+const newServer = (sid: number): Server => ({
+  sid,
+  role: 'down',
+  leader: null,
+  vote: null,
+  epoch: 0,
+  isServing: false,
+  log: [],
+  machine: 'server',
+  state: 'down',
+  learners: new Map(),
+})
+
+function take(
+  server: Server,
+  { subsystem, input, after = '', vars }: TraceEvent,
+  writes: Map<unknown, string>,
+): void {
+  const { type } = input
+  if (subsystem === 'election') {
+    const { vote } = (vars ?? {}) as { readonly vote?: { readonly leader: number } }
+    const isLooking = after.startsWith('looking')
+    server.vote = isLooking && vote !== undefined ? String(vote.leader) : null
+    if (isLooking)
+      Object.assign(server, {
+        role: 'looking',
+        leader: null,
+        isServing: false,
+        machine: 'election',
+        state: after,
+      })
+    else if (vote !== undefined) {
+      server.role = vote.leader === server.sid ? 'leading' : 'following'
+      server.leader = vote.leader === server.sid ? null : vote.leader
+    }
+    return
+  }
+  server.machine = subsystem === 'leader' ? 'leader' : 'follower'
+  server.state = after
+  server.isServing = after === 'broadcast' || after.startsWith('broadcast.')
+  if (typeof input['epoch'] === 'number') server.epoch = input['epoch']
+  if (type === 'BEGIN') server.learners.clear()
+  if (typeof input['sid'] === 'number') server.learners.set(input['learner'] as number, input['sid'])
+  for (const each of (vars?.['sent'] ?? []) as readonly Fields[])
+    if (each['type'] === 'LEADERINFO' || each['type'] === 'NEWLEADER') server.epoch = each['epoch'] as number
+  const proposed = [input, ...((vars?.['sent'] ?? []) as readonly Fields[])].filter(
+    (each) => each['type'] === 'PROPOSAL' || informs.includes(each['type']),
+  )
+  for (const each of proposed) {
+    const zxid = each['zxid']
+    if (!writes.has(zxid)) writes.set(zxid, String(writes.size + 1))
+    const write = writes.get(zxid)!
+    if (!server.log.some((entry) => entry.write === write))
+      server.log = [...server.log.slice(-kept), { write, isOnDisk: false, isApplied: informs.includes(type) }]
+  }
+  // A leader applies the writes for which it sends a COMMIT.
+  const told = ((vars?.['sent'] ?? []) as readonly Fields[]).find((each) => commits.includes(each['type']))
+  const write = writes.get((told ?? input)['zxid'])
+  if (write === undefined) return
+  const upTo = server.log.findIndex((entry) => entry.write === write)
+  if (type === 'LOGGED')
+    server.log = server.log.map((entry, at) => (at <= upTo ? { ...entry, isOnDisk: true } : entry))
+  if (commits.includes(type) || told !== undefined)
+    server.log = server.log.map((entry, at) => (at <= upTo ? { ...entry, isApplied: true } : entry))
+}
+
+const writeOf = (fields: Fields, writes: ReadonlyMap<unknown, string>): string =>
+  writes.get(fields['zxid']) ?? ''
+
+function frameOf(
+  at: number,
+  text: string,
+  actor: number | null,
+  servers: ReadonlyMap<number, Server>,
+  writes: ReadonlyMap<unknown, string>,
+): Frame {
+  const all = [...servers.values()]
+  const applied = [...writes.values()]
+    .slice(-kept)
+    .filter((write) => all.some(({ log }) => log.some((entry) => entry.write === write && entry.isApplied)))
+  return {
+    at,
+    text,
+    rules: [],
+    actor: actor === null ? null : `server ${actor}`,
+    picture: {
+      servers: all.map(({ sid, role, vote, epoch, isServing, log, machine, state, leader }) => ({
+        ...{ role, vote, epoch, isServing, log, machine, state },
+        name: String(sid),
+        leader: leader === null ? null : all.findIndex((each) => each.sid === leader),
+      })),
+      clients: [],
+      cut: [],
+      committed: applied,
+    },
+  }
+}
+
+/** Messages by sender and receiver. Each ends when its receiver processes it, if the trace contains that. */
+class Flights {
+  readonly all: Flight[] = []
+
+  constructor(private readonly sids: readonly number[]) {}
+
+  follow(server: Server, event: TraceEvent, writes: ReadonlyMap<unknown, string>, at: number): void {
+    const { subsystem, input, vars } = event
+    const from =
+      subsystem === 'election'
+        ? input['from']
+        : subsystem === 'leader'
+          ? server.learners.get(input['learner'] as number)
+          : server.leader
+    if (typeof from === 'number') this.end(from, server.sid, labelOf(input, writes), at)
+    for (const sent of (vars?.['sent'] ?? []) as readonly Fields[]) {
+      if (routine.includes(String(sent['type']))) continue
+      const to =
+        subsystem === 'election'
+          ? sent['to']
+          : subsystem === 'leader'
+            ? server.learners.get(sent['to'] as number)
+            : server.leader
+      if (typeof to === 'number') this.begin(server.sid, to, sent, writes, at)
+    }
+  }
+
+  private begin(
+    from: number,
+    to: number,
+    fields: Fields,
+    writes: ReadonlyMap<unknown, string>,
+    at: number,
+  ): void {
+    this.all.push({
+      id: this.all.length,
+      from: `server ${this.sids.indexOf(from)}`,
+      to: `server ${this.sids.indexOf(to)}`,
+      label: labelOf(fields, writes),
+      kind: kindOf(fields),
+      sentAt: at,
+      endsAt: at + longest,
+    })
+  }
+
+  private end(from: number, to: number, label: string, at: number): void {
+    const [sender, receiver] = [from, to].map((sid) => `server ${this.sids.indexOf(sid)}`)
+    const sent = this.all.findIndex(
+      (each) => each.from === sender && each.to === receiver && each.label === label && each.endsAt! >= at,
+    )
+    if (sent !== -1) this.all[sent] = { ...this.all[sent]!, endsAt: at }
+  }
+}
+
+function labelOf(fields: Fields, writes: ReadonlyMap<unknown, string>): string {
+  const { vote, state } = fields as { readonly vote?: { readonly leader: number }; readonly state?: string }
+  if (vote !== undefined) return state === 'looking' ? `vote ${vote.leader}` : `${vote.leader} leads`
+  const epoch = typeof fields['epoch'] === 'number' ? ` ${fields['epoch']}` : ''
+  return `${String(fields['type'])}${epoch} ${writeOf(fields, writes)}`.trimEnd()
+}
+
+function kindOf(fields: Fields): MessageKind {
+  if ('vote' in fields) return 'vote'
+  const kinds: Readonly<Record<string, MessageKind>> = {
+    PROPOSAL: 'write',
+    INFORM: 'write',
+    INFORMANDACTIVATE: 'write',
+    REQUEST: 'write',
+    ACK: 'ack',
+    COMMIT: 'commit',
+    COMMITANDACTIVATE: 'commit',
+    DIFF: 'sync',
+    TRUNC: 'sync',
+    SNAP: 'sync',
+    UPTODATE: 'sync',
+  }
+  return kinds[String(fields['type'])] ?? 'epoch'
+}

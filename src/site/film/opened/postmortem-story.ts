@@ -1,0 +1,95 @@
+/** The time line of `zoospec postmortem --json` as a story: a scene for each epoch, and one for the verdict. */
+import type { Epoch, Moment, Report } from '../../../postmortem/report.js'
+import { utcTime } from '../../../base/text/utc-time.js'
+import type { Scene, Story } from '../chapters/chapter.js'
+import type { Frame, ServerPicture } from '../picture.js'
+import { RecordedFilm } from './recorded-film.js'
+
+/** Seconds between two moments. */
+const gap = 1.5
+/** The epochs that a film has: those around the first fault, or the last ones. */
+const mostEpochs = 6
+
+export const isPostmortem = (text: string): boolean => /^\s*\{\s*"format":\s*"zoospec-postmortem\//.test(text)
+
+export function postmortemStory(text: string): Story {
+  const { epochs, servers, sentence } = JSON.parse(text) as Pick<Report, 'epochs' | 'servers' | 'sentence'>
+  const names = servers.map(({ name }) => name)
+  let pictures = names.map((name): ServerPicture => ({
+    ...{ name, role: 'looking', leader: null, vote: null, epoch: 0, isServing: false, log: [] },
+    ...{ machine: 'election', state: 'looking' },
+  }))
+  const frames: Frame[] = []
+  const scenes: Scene[] = []
+  const committed: string[] = []
+  const show = (caption: string, server: string | null): void => {
+    const picture = { servers: pictures, clients: [], cut: [], committed: [...committed] }
+    const actor =
+      server === null || !names.includes(server) ? null : (`server ${names.indexOf(server)}` as const)
+    frames.push({ at: gap * frames.length, text: caption, rules: [], actor, picture })
+  }
+  show('', null)
+  const faulty = epochs.findIndex(({ moments }) => moments.some(({ kind }) => kind === 'fault'))
+  for (const epoch of faulty === -1
+    ? epochs.slice(-mostEpochs)
+    : epochs.slice(Math.max(0, faulty - 2)).slice(0, mostEpochs)) {
+    const led =
+      epoch.leader === null ? 'No log of a server tells who led it.' : `Server ${epoch.leader} leads it.`
+    scenes.push({
+      from: frames.at(-1)!.at,
+      title: `Epoch ${epoch.epoch}`,
+      text: `${led} A block stands for all its transactions.`,
+    })
+    for (const moment of epoch.moments) {
+      if (moment.kind === 'writes') committed.push(blockOf(epoch))
+      pictures = pictures.map((picture) => after(picture, moment, epoch, names))
+      const said = moment.text.charAt(0).toUpperCase() + moment.text.slice(1)
+      show(`${moment.time === null ? '' : `${utcTime(moment.time)}: `}${said}.`, moment.server)
+    }
+  }
+  scenes.push({ from: frames.at(-1)!.at, title: 'What the files say', text: sentence })
+  return { maker: new RecordedFilm({ frames, flights: [] }), scenes }
+}
+
+const blockOf = ({ epoch }: Epoch): string => `e${epoch}`
+
+function after(
+  server: ServerPicture,
+  { kind, server: name }: Moment,
+  epoch: Epoch,
+  names: readonly string[],
+): ServerPicture {
+  const leader = epoch.leader === null ? null : names.indexOf(epoch.leader)
+  const following = {
+    role: 'following',
+    leader,
+    machine: 'follower',
+    state: 'broadcast',
+    epoch: epoch.epoch,
+  } as const
+  if (kind === 'writes') {
+    if (!epoch.loggedBy.includes(server.name)) return server
+    const log = [
+      ...server.log,
+      { write: blockOf(epoch), isOnDisk: true, isApplied: true, epoch: epoch.epoch },
+    ]
+    // Without the servers' own logs, only their files show that they took part.
+    return epoch.leader === null ? { ...server, ...following, isServing: true, log } : { ...server, log }
+  }
+  if (name !== server.name) return server
+  const alone = { ...server, leader: null, isServing: false, machine: 'election', state: 'looking' }
+  if (kind === 'stop') return { ...alone, role: 'down' }
+  if (kind === 'start' || kind === 'looking') return { ...alone, role: 'looking' }
+  if (kind === 'leads')
+    return {
+      ...alone,
+      role: 'leading',
+      machine: 'leader',
+      state: 'broadcast',
+      epoch: epoch.epoch,
+      isServing: true,
+    }
+  return kind === 'sync' || kind === 'follows'
+    ? { ...server, ...following, isServing: kind === 'follows' }
+    : server
+}

@@ -1,0 +1,43 @@
+/** A recorded trace as a story: of a server's clients, or of the servers of an ensemble. */
+import type { Story } from '../chapters/chapter.js'
+import { filmOfClients, type RecordedEvent } from './client-trace-film.js'
+import { filmOfMembers } from './member-trace-film.js'
+import type { Rejection } from '../../../compare/traces/rejection.js'
+import { filmed } from './highlights.js'
+import { RecordedFilm } from './recorded-film.js'
+
+/** @param rejection of the first event that no rule allows */
+export function traceStory(events: readonly RecordedEvent[], rejection: Rejection | null): Story {
+  const unusual = events.filter(({ isHighlight }) => isHighlight === true)
+  const shown = events.length <= filmed ? events : unusual.length > 0 ? unusual : events.slice(0, filmed)
+  const isOfMembers = events.some(
+    ({ event }) => event.subsystem === 'leader' || event.subsystem === 'learner',
+  )
+  const maker = new RecordedFilm(
+    isOfMembers
+      ? filmOfMembers(
+          events.map(({ event }) => event),
+          new Set(shown.map(({ event }) => event)),
+        )
+      : filmOfClients(shown),
+  )
+  const part = shown === unusual ? 'its elections and faults, and what follows them' : 'its beginning'
+  const cut = shown.length < events.length ? ` It has ${events.length} events. The film shows ${part}.` : ''
+  const text = isOfMembers
+    ? 'The steps that the servers recorded. Pauses are shortened, and messages are slowed down.'
+    : 'The requests of a server’s clients, and the replies.'
+  return {
+    maker,
+    scenes: [
+      { from: 0, title: 'A recorded trace', text: text + cut },
+      ...(rejection === null
+        ? []
+        : [{ from: maker.end, title: 'No rule allows this', text: whyRejected(rejection) }]),
+    ],
+  }
+}
+
+function whyRejected({ rule, why, fields = [] }: Rejection): string {
+  const differences = fields.map(({ path, found, due }) => `${path} is ${found}, but must be ${due}`)
+  return `${rule}: ${differences.length === 0 ? why : differences.join('; ')}.`
+}

@@ -1,0 +1,35 @@
+/** Folders are created, or refused at once. */
+import { spawnSync } from 'node:child_process'
+import { existsSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import test from 'ava'
+import { makeFolder } from '../../../src/base/io/make-folder.js'
+import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
+import { skipUnless } from '../../support/skips.js'
+
+test('a folder is created with those above it, and stays if it exists', (t) => {
+  const scratch = new ScratchFolder('make-folder')
+  t.teardown(() => scratch.remove())
+  const folder = join(scratch.path, 'a/b/c')
+  makeFolder(folder)
+  makeFolder(folder)
+  t.true(existsSync(folder))
+  writeFileSync(join(folder, 'file'), '')
+  t.throws(() => makeFolder(join(folder, 'file')), { code: 'EEXIST' })
+})
+
+skipUnless(
+  process.platform === 'linux',
+  'needs /proc of Linux',
+  test,
+)('a folder where nothing can be created is refused at once', (t) => {
+  const module = new URL('../../../src/base/io/make-folder.js', import.meta.url).href
+  const script = `import(${JSON.stringify(module)}).then(({ makeFolder }) => makeFolder('/proc/zoospec/version-2'))`
+  // In a process of its own: a call that never returns would stop the tests.
+  const { status, stderr } = spawnSync(process.execPath, ['-e', script], {
+    encoding: 'utf8',
+    timeout: 20_000,
+  })
+  t.is(status, 1)
+  t.regex(stderr, /ENOENT.*mkdir '\/proc\/zoospec'/)
+})

@@ -1,0 +1,60 @@
+/** Files as people, Windows and spreadsheets save them come to the same text. */
+import test from 'ava'
+import {
+  decodePieces,
+  decodeText,
+  EncodingError,
+  decodeLeniently,
+} from '../../../src/base/text/decode-text.js'
+
+const utf16 = (text: string, isBig = false): Buffer => {
+  const bytes = Buffer.from(`\uFEFF${text}`, 'utf16le')
+  return isBig ? bytes.swap16() : bytes
+}
+
+test('UTF-8 and UTF-16 with a mark, and all line ends, are one text', (t) => {
+  const text = 'dataDir=/däta\n# 日本\n'
+  const windows = text.replaceAll('\n', '\r\n')
+  for (const bytes of [
+    Buffer.from(text),
+    Buffer.from(windows),
+    Buffer.from(text.replaceAll('\n', '\r')),
+    Buffer.from(`\uFEFF${windows}`),
+    utf16(windows),
+    utf16(text, true),
+  ])
+    t.is(decodeText(bytes), text)
+  t.is(decodeText(new Uint8Array()), '')
+})
+
+test('a line that is not UTF-8 is read as ISO-8859-1, and the others are not', (t) => {
+  const bytes = Buffer.concat([Buffer.from('# größe\n', 'latin1'), Buffer.from('name=größe')])
+  t.is(decodeText(bytes), '# größe\nname=größe')
+})
+
+test('UTF-16 without a mark is refused by its name', (t) => {
+  const bytes = Buffer.from('tickTime=2000\n', 'utf16le')
+  t.throws(() => decodeText(bytes, 'zoo.cfg'), {
+    instanceOf: EncodingError,
+    message: /^zoo\.cfg has zero bytes, as UTF-16 without a byte order mark does/,
+  })
+  t.is(decodeLeniently(Buffer.from('1\0')), '1\0')
+})
+
+test('a file in pieces is the same text, wherever it is cut', async (t) => {
+  const text = '{"path":"/däta"}\n'
+  for (const bytes of [Buffer.from(text), Buffer.from(`\uFEFF${text}`), utf16(text), utf16(text, true)]) {
+    for (const size of [3, 4, 1000]) {
+      async function* pieces() {
+        for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size)
+      }
+      const read: string[] = []
+      for await (const piece of decodePieces(pieces())) read.push(piece)
+      t.is(read.join(''), text)
+    }
+  }
+  async function* zeros() {
+    yield Buffer.alloc(4)
+  }
+  await t.throwsAsync(decodePieces(zeros()).next(), { instanceOf: EncodingError })
+})

@@ -1,0 +1,82 @@
+/** The traces of servers whose ensemble changes are steps of the spec's machines. */
+import test from 'ava'
+import { ErrorCode } from '../../../spec/vocabulary/index.js'
+import { membersAtFirst } from '../../../src/compare/traces/leader-members.js'
+import { MemberValidator } from '../../../src/compare/traces/member-validator.js'
+import type { TraceEvent } from '../../../src/server/trace/trace-event.js'
+import { ChangingMembers, line } from '../../support/changing-members.js'
+
+const tellsMembers = new Set(['ENSEMBLE', 'RECONFIGURED'])
+
+/** Why the spec refuses a step; undefined if it allows all of them. */
+function refusalOf(steps: readonly TraceEvent[]): string | undefined {
+  const servers = new Map<string, MemberValidator>()
+  for (const event of steps) {
+    if (event.subsystem === 'election' && !tellsMembers.has(event.input.type)) continue
+    const validator = servers.get(event.instance) ?? new MemberValidator()
+    servers.set(event.instance, validator)
+    const refused = validator.read(event)
+    if (refused !== undefined) {
+      const { rule, why, allowed } = refused
+      return `${rule}: ${why}; allowed: ${allowed.join(', ')}`
+    }
+  }
+  return undefined
+}
+
+async function three(): Promise<ChangingMembers> {
+  const members = new ChangingMembers()
+  members.start([1, 2, 3])
+  await members.until('a leader', () => members.modes === '1 following, 2 following, 3 leading')
+  return members
+}
+
+test('RECONFIGURATION-20 to RECONFIGURATION-34: servers join, leave and change their roles', async (t) => {
+  const members = await three()
+  members.start(
+    [4],
+    [1, 2, 3, 4].map((sid) => line(sid)),
+  )
+  await members.until('4 follows', () => members.server(4).mode === 'following')
+  let client = await members.client(1)
+  const change = async (asked: Parameters<typeof members.reconfigure>[1]) => {
+    t.is((await members.reconfigure(client, asked)).err, ErrorCode.Ok)
+    await members.pass(1000)
+  }
+  await change({ joiningServers: line(4) })
+  await change({ joiningServers: line(2, 'observer') })
+  client = await members.client(1)
+  await change({ leavingServers: '3' }) // the leader
+  client = await members.client(1)
+  await change({ leavingServers: '2' })
+  await change({ joiningServers: line(1, 'participant', 2999) }) // the leader moves
+  t.is(refusalOf(members.steps), undefined)
+  t.deepEqual(members.failures, [])
+})
+
+test('RECONFIGURATION-33: a server that has missed the change of its role learns of it from its leader', async (t) => {
+  const members = await three()
+  const client = await members.client(1)
+  members.crash(2)
+  const { err } = await members.reconfigure(client, { joiningServers: line(2, 'observer') })
+  t.is(err, ErrorCode.Ok)
+  members.start(
+    [2],
+    [1, 2, 3].map((sid) => line(sid)),
+  )
+  await members.until('2 observes', () => members.server(2).mode === 'observing')
+  t.is(refusalOf(members.steps), undefined)
+})
+
+test('QUORUM-30: a trace begins with the active members and the pending ones, each with their own groups', (t) => {
+  const members = membersAtFirst({
+    ...{ member: 1, voters: [1, 2], observers: [], groups: [] },
+    next: { voters: [1], observers: [2], groups: [[{ sid: 1, weight: 2 }]] },
+  })
+  t.deepEqual(members, {
+    participants: [1, 2],
+    observers: [],
+    version: 0,
+    pending: { version: 1, participants: [1], observers: [2], groups: [[{ sid: 1, weight: 2 }]] },
+  })
+})

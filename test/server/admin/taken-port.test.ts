@@ -1,0 +1,19 @@
+/** A server works without its admin server, and says how to get one. */
+import { type AddressInfo, createServer } from 'node:net'
+import test from 'ava'
+import { openAdmin } from '../../../src/server/io/admin/open-admin.js'
+import { serveFor } from '../../support/server.js'
+
+test('a port that another program has is warned about with its key', async (t) => {
+  const other = createServer()
+  await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve))
+  t.teardown(() => other.close())
+  const { port } = other.address() as AddressInfo
+  const { server } = await serveFor(t)
+  const warnings: string[] = []
+  const logger = { debug() {}, info() {}, error() {}, warn: (_: object, text: string) => warnings.push(text) }
+  t.is(await openAdmin(server, { ...server.config, adminPort: port }, logger, null), undefined)
+  t.deepEqual(warnings, [
+    `the admin server is off: port ${port} is in use; set admin.serverPort to a free port, or admin.enableServer=false`,
+  ])
+})

@@ -1,0 +1,96 @@
+/** The log and the trace with a full disk or without a reader. */
+import { spawn } from 'node:child_process'
+import { existsSync, openSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { fileURLToPath } from 'node:url'
+import test from 'ava'
+import { connectClient } from '../../../src/client/io/client-socket.js'
+import { freePort } from '../../../src/base/io/free-ports.js'
+import { LogStream } from '../../../src/server/io/log-stream.js'
+import { openTrace } from '../../../src/server/io/trace-file.js'
+import { temporaryFolder } from '../../support/data-directory.js'
+import { skipUnless } from '../../support/skips.js'
+
+/** A file on a disk that is sometimes full, and accepts a limited number of bytes at a time. */
+class Device {
+  code: string | undefined
+  text = ''
+  readonly write = (bytes: Buffer): number => {
+    if (this.code !== undefined) throw Object.assign(new Error(this.code), { code: this.code })
+    this.text += bytes.subarray(0, 70_001).toString()
+    return Math.min(70_001, bytes.length)
+  }
+}
+
+for (const code of ['ENOSPC', 'EPIPE', 'EAGAIN', 'EIO'])
+  test(`lines that can't be written (${code}) wait, and too many are counted`, (t) => {
+    const device = new Device()
+    const lost: [number, string][] = []
+    const stream = new LogStream(device.write, (lines, reason) => void lost.push([lines, reason]))
+    stream.write('before\n')
+    device.code = code
+    stream.write('meanwhile\n')
+    for (let line = 0; line < 5; line++) stream.write(`${'x'.repeat(300_000)}\n`)
+    device.code = undefined
+    stream.end()
+    t.is(device.text.replaceAll(/x+\n/g, 'x'), 'before\nmeanwhile\nxxx')
+    t.deepEqual(lost, [[2, code]])
+  })
+
+test('a trace that can’t be written ends with a complete event, and the server continues', (t) => {
+  const file = join(temporaryFolder(t), 'trace')
+  const failures: string[] = []
+  let room = 100_000
+  const trace = openTrace(
+    file,
+    's',
+    (message) => void failures.push(message),
+    (_, bytes) => {
+      if (room === 0) throw new Error('ENOSPC: no space left on device')
+      const count = Math.min(room, bytes.length)
+      room -= count
+      return count
+    },
+  )
+  for (let time = 0; time < 5000; time++)
+    trace.tracer({ time, subsystem: 'service', instance: 'x', input: { type: 'stop' } })
+  trace.close()
+  t.is(failures.length, 1)
+  t.regex(
+    failures[0]!,
+    /trace: the trace can't be written \(ENOSPC: no space left on device\), and ends here$/,
+  )
+  // The writer above writes nowhere: the file's length is that of all complete lines.
+  const { length } = readFileSync(file)
+  t.true(length > 0 && length < 100_000)
+})
+
+const full = '/dev/full'
+const testFull = skipUnless(existsSync(full), 'this system has no /dev/full', test)
+testFull(
+  'a server whose log and trace are on a full disk serves, warns, and stops when it is asked',
+  async (t) => {
+    const port = await freePort()
+    const command = fileURLToPath(new URL('../../../src/cli/main.js', import.meta.url))
+    const disk = openSync(full, 'w')
+    const flags = ['--client-port', String(port), '--data-dir', temporaryFolder(t), '--trace', full]
+    const child = spawn(process.execPath, [command, 'serve', ...flags], { stdio: ['ignore', disk, disk] })
+    const ended = new Promise((resolve) => child.once('exit', (code, signal) => resolve(code ?? signal)))
+    t.teardown(() => child.kill('SIGKILL'))
+    const attempt = () => connectClient({ port }).catch(() => undefined)
+    let first = await attempt()
+    for (; first === undefined; first = await attempt()) await sleep(50)
+    const refused = first
+    // Worth a warning, and the end of the connection.
+    await t.throwsAsync(async () => {
+      await refused.request({ op: 'auth', authType: 0, scheme: 'none', auth: null }, -4)
+      await refused.request({ op: 'ping' })
+    })
+    const client = await connectClient({ port })
+    t.is((await client.request({ op: 'exists', path: '/', watch: false })).err, 0)
+    client.destroy()
+    child.kill('SIGTERM')
+    t.is(await ended, 0)
+  },
+)

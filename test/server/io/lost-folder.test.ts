@@ -1,0 +1,16 @@
+/** A server whose folder is missing doesn't start, and stops no other server. */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import test from 'ava'
+import { ServerProcess } from '../../../src/base/io/server-process.js'
+
+test('a server that can’t be started reports the reason, and can be killed', async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'zoospec-launch-'))
+  const server = new ServerProcess({ command: 'true', folder, settings: [], clientPort: 2181 })
+  rmSync(folder, { recursive: true })
+  server.start()
+  await server.kill()
+  t.false(server.isRunning)
+  t.regex(server.output, /ENOENT/)
+})

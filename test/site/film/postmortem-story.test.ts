@@ -1,0 +1,21 @@
+/** The output of `postmortem --json` plays as a film. */
+import test from 'ava'
+import { isPostmortem, postmortemStory } from '../../../src/site/film/opened/postmortem-story.js'
+import { Player } from '../../../src/site/film/player.js'
+import { archiveOf } from '../../postmortem/known-incidents.js'
+import { run } from '../../postmortem/run-postmortem.js'
+
+test('the film of an incident shows who leads, the fault, and ends with the verdict', async (t) => {
+  const { text } = await run(archiveOf('trunc-kept-in-memory'), '--json')
+  t.true(isPostmortem(text))
+  const story = postmortemStory(text)
+  const { frames } = story.maker.film
+  for (const { text: caption, picture } of frames) {
+    const [, leader] = /Server (\d) leads\./.exec(caption) ?? []
+    if (leader !== undefined) t.is(picture.servers[Number(leader) - 1]!.role, 'leading')
+  }
+  t.true(frames.some((frame) => /^The log of server \d lacks/.test(frame.text)))
+  const player = new Player(story)
+  for (let steps = 0; steps <= frames.length; steps++) player.step(1)
+  t.regex(story.scenes[player.scene]!.text, /ZOOKEEPER-5094/)
+})

@@ -1,0 +1,14 @@
+/** Every scenario of ensembles is a film of the steps that the spec takes. */
+import { readdirSync, readFileSync } from 'node:fs'
+import test from 'ava'
+import { tellScenario } from '../../../src/check/scenario/told-scenario.js'
+import { scenarioStory } from '../../../src/site/film/opened/scenario-story.js'
+
+for (const subsystem of ['ensemble', 'reconfiguration', 'restoration'])
+  test(`scenarios of ${subsystem} are films`, (t) => {
+    for (const name of readdirSync(`spec/${subsystem}/scenarios`)) {
+      const text = readFileSync(`spec/${subsystem}/scenarios/${name}`, 'utf8')
+      const steps = tellScenario(text, name).blocks.flatMap((block) => block.steps)
+      t.is(scenarioStory(text, name).maker.film.frames.length, steps.length + 1, name)
+    }
+  })
