@@ -1,5 +1,8 @@
 /** The types of the client's API. */
-import type { Acl, EventTypeName, SessionId, Stat } from '../../spec/vocabulary/index.js'
+import type { Acl, EventTypeName, SessionId, Stat, Request, Result } from '../../spec/vocabulary/index.js'
+
+/** Sends a request that is part of a call. Its paths are the server's. Rejects with a ZooKeeperError. */
+export type Ask = (request: Request) => Promise<Result>
 
 export type { Acl, ErrorName, Stat } from '../../spec/vocabulary/index.js'
 

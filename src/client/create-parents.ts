@@ -1,7 +1,6 @@
 /** Creates a znode whose parents may be missing. */
 import { CreateMode, Perms } from '../../spec/vocabulary/index.js'
-import type { Acl } from './client-types.js'
-import type { Ask } from './ask.js'
+import type { Acl, Ask } from './client-types.js'
 import { hasCode, ZooKeeperError } from './zookeeper-error.js'
 
 interface NewZnode {

@@ -1,8 +1,7 @@
 /**
  * Deletes a znode and everything below it. Each znode is a request of its own: a transaction for all of them could be longer than servers take.
  */
-import type { Ask } from './ask.js'
-import { forEachOf } from './for-each-of.js'
+import type { Ask } from './client-types.js'
 import { freshStat } from './fresh-stat.js'
 import { wasNeverSent } from './session/lost-writes.js'
 import { orNull } from './result-of.js'
@@ -69,4 +68,30 @@ export async function deleteTree(ask: Ask, path: string, asked: string): Promise
 async function childrenOf(ask: Ask, path: string): Promise<readonly string[]> {
   const result = await orNull(ask({ op: 'getChildren', path, watch: false }))
   return result !== null && 'children' in result ? result.children : []
+}
+
+/** Runs a task for each item of a stack, several at a time; tasks may push further items. After an error, it begins no other task. */
+function forEachOf<Item>(items: Item[], most: number, task: (item: Item) => Promise<void>): Promise<void> {
+  return new Promise((resolve, reject) => {
+    let running = 0
+    let failure: { readonly error: unknown } | undefined
+    const proceed = (): void => {
+      while (failure === undefined && running < most && items.length > 0) {
+        running++
+        task(items.pop()!).then(ended, failed)
+      }
+      if (running > 0) return
+      if (failure === undefined) resolve()
+      else reject(failure.error as Error)
+    }
+    const ended = (): void => {
+      running--
+      proceed()
+    }
+    const failed = (error: unknown): void => {
+      failure ??= { error }
+      ended()
+    }
+    proceed()
+  })
 }

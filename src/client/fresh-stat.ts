@@ -1,5 +1,5 @@
 import type { Stat } from '../../spec/vocabulary/index.js'
-import type { Ask } from './ask.js'
+import type { Ask } from './client-types.js'
 import { hasCode } from './zookeeper-error.js'
 
 /** CLIENT-36: a znode's stat after all writes without an answer; undefined if there is no znode. */

@@ -1,8 +1,17 @@
 /** Turns calls of the API into requests, and refuses what no server takes. */
-import { CreateMode, openAcl } from '../../spec/vocabulary/index.js'
+import { CreateMode, openAcl, type MultiOp } from '../../spec/vocabulary/index.js'
 import { pathProblem } from '../core/tree/paths.js'
-import type { Acl, Creation, Data } from './client-types.js'
-import { checkOptions, creationOptions, type Options } from './check-options.js'
+import type { Acl, Creation, Data, Operation } from './client-types.js'
+import {
+  checkOptions,
+  creationOptions,
+  type Options,
+  amongOthers,
+  type OptionKind,
+  optionProblem,
+  partCreationOptions,
+  version,
+} from './check-options.js'
 import { ZooKeeperError } from './zookeeper-error.js'
 
 /** The path below the client's root. Throws a {@link ZooKeeperError} for what is no path. */
@@ -68,4 +77,57 @@ export function creationOf(
     } as const
   const flags = Number(ephemeral) + 2 * Number(sequential)
   return { op: 'create2', ...fields, flags } as const
+}
+
+/** Checked with the request. */
+const later: OptionKind = { text: '', is: () => true }
+
+type Kind = 'create' | 'setData' | 'delete' | 'check'
+const known: Readonly<Record<Kind, Options>> = {
+  create: amongOthers({ create: later, data: later, options: later }),
+  setData: amongOthers({ setData: later, data: later, version }),
+  delete: amongOthers({ delete: later, version }),
+  check: amongOthers({ check: later, version }),
+}
+const kinds = Object.keys(known) as readonly Kind[]
+
+/** Turns the parts of `multi` into operations, and refuses what would be ignored without a word. */
+export function partOf(operation: Operation, chroot: string): MultiOp {
+  const op = checkPart(operation)
+  if (op === 'create')
+    return creationOf(
+      operation.create!,
+      operation.data ?? '',
+      operation.options ?? {},
+      chroot,
+      partCreationOptions,
+    )
+  const { version = -1 } = operation
+  const path = absolute(operation[op]!, chroot, op)
+  return op === 'setData'
+    ? { op, path, data: bytesOf(operation.data!, op, path), version }
+    : { op, path, version }
+}
+
+/** A part may have fields of the program's own. @returns its operation */
+function checkPart(operation: unknown): Kind {
+  const refuse = (hint: string): never => {
+    throw new ZooKeeperError('BadArguments', 'multi', { hint })
+  }
+  const part = Object(operation) as Readonly<Record<string, unknown>>
+  const names = Object.keys(part)
+  // A field such as `check: true` names no path, so it is the program's own.
+  const named = kinds.filter((each) => typeof part[each] === 'string')
+  if (named.length > 1) refuse(`each part is one operation, not ${named.join(' and ')}`)
+  const kind =
+    named[0] ??
+    kinds.find((each) => each in part) ??
+    refuse(`each part is a create, setData, delete or check, not ${names[0] ?? 'empty'}`)
+  const misplaced = names.find((name) => name !== 'signal' && Object.hasOwn(partCreationOptions, name))
+  if (kind === 'create' && misplaced !== undefined)
+    refuse(`${misplaced} belongs into options: { create: PATH, options: { ${misplaced}: ... } }`)
+  if (kind !== 'create' && 'version' in Object(part['options']))
+    refuse(`${kind}: there is no option options; version belongs beside the path`)
+  const problem = optionProblem(part, known[kind])
+  return problem === undefined ? kind : refuse(`${kind}: ${problem}`)
 }

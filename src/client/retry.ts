@@ -1,6 +1,5 @@
 /** Repeats calls that fail because of the connection, unless that could repeat an effect. */
-import type { Ask } from './ask.js'
-import type { Call, RetryOptions } from './client-types.js'
+import type { Ask, Call, RetryOptions } from './client-types.js'
 import { hadNoEffect, wasNeverSent } from './session/lost-writes.js'
 import { orAborted } from './or-aborted.js'
 import { ZooKeeperError } from './zookeeper-error.js'

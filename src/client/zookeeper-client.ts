@@ -23,8 +23,8 @@ import type {
   VersionedCall,
   WatchEvent,
   Znode,
+  Ask,
 } from './client-types.js'
-import type { Ask } from './ask.js'
 import { ChangeLoops } from './watches/change-loops.js'
 import {
   callOptions,
@@ -40,8 +40,7 @@ import { withJson } from './json.js'
 import { hadNoEffect } from './session/lost-writes.js'
 import { isMarked, type MarkedCall, type RecipeClient } from './recipes/recipe-client.js'
 import { canChangeEphemerals } from './session/own-ephemerals.js'
-import { partOf } from './parts-of-multi.js'
-import { absolute, aclOf, bytesOf, creationOf, relative } from './requests-of-api.js'
+import { partOf, absolute, aclOf, bytesOf, creationOf, relative } from './requests-of-api.js'
 import { failureOf, orNull, resultOf } from './result-of.js'
 import { retry } from './retry.js'
 import { type Shared, stateOf } from './shared-session.js'

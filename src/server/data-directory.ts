@@ -16,8 +16,7 @@ import type { DataTree, TreeOptions } from '../core/tree/data-tree.js'
 import type { Transaction } from '../core/tree/txn.js'
 import type { ServerConfig } from './config/config.js'
 import { treeOptions } from './tree-options.js'
-import type { DiskMetrics } from './metrics/disk-metrics.js'
-import { measuredRecovery } from './metrics/measured-recovery.js'
+import { type DiskMetrics, measuredRecovery } from './metrics/disk-metrics.js'
 import type { Outside } from './outside.js'
 
 export interface DataDirectoryOptions {

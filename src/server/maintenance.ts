@@ -2,10 +2,9 @@
 import type { Clock } from '../base/platform/clock.js'
 import type { Logger } from '../base/platform/logger.js'
 import type { ServerConfig } from './config/config.js'
-import { pauseMonitor } from './metrics/pause-monitor.js'
 import type { ServerMetrics } from './metrics/server-metrics.js'
 import type { ServerTimers } from './server-timers.js'
-import { StallNotice } from './stall-notice.js'
+import type { Summary } from './metrics/summary.js'
 
 const hour = 3_600_000
 
@@ -32,4 +31,54 @@ export function startMaintenance(
   // At once too: a server that is restarted more often than that would never purge.
   purge()
   timers.every(config.purgeInterval * hour, purge)
+}
+
+/** Milliseconds that are worth a line. */
+const worthALine = 2000
+
+/** Logs when the process was paused, so that its delays aren't blamed on the disk or another server. */
+export class StallNotice {
+  private reported: number
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly logger: Logger,
+  ) {
+    this.reported = clock.stoodStill?.() ?? 0
+  }
+
+  tick(): void {
+    const total = this.clock.stoodStill?.() ?? 0
+    const ms = total - this.reported
+    this.reported = total
+    if (ms >= worthALine)
+      this.logger.warn(
+        { ms: Math.round(ms) },
+        `this process did not run for ${(ms / 1000).toFixed(1)} s: it was stopped, or starved of CPU time; other servers may have dropped it`,
+      )
+  }
+}
+
+/**
+ * Measures and logs how late the event loop is (`jvm.pause.monitor`): all requests waited for as long.
+ * @returns what to call every `jvm.pause.sleep.time.ms`; undefined where pauses are not measured
+ */
+function pauseMonitor(
+  clock: Clock,
+  config: ServerConfig,
+  logger: Logger,
+  pauses: Summary,
+): (() => void) | undefined {
+  const { pauseIntervalMs, pauseInfoMs, pauseWarningMs } = config
+  let due = clock.elapsed() + pauseIntervalMs
+  if (!config.pauseMonitor) return undefined
+  return () => {
+    const now = clock.elapsed()
+    const late = Math.max(0, now - due)
+    due = now + pauseIntervalMs
+    pauses.add(late)
+    if (late <= pauseInfoMs) return
+    const level = late > pauseWarningMs ? 'warn' : 'info'
+    logger[level]({ ms: Math.round(late) }, 'the event loop paused')
+  }
 }

@@ -1,18 +1,16 @@
 /** Builds the site's pages from the repository's files. A pure function: files in, files out. */
 import { escape } from '../diagram/svg.js'
-import type { SpecIndex } from '../base/rules/spec-index.js'
+import type { SpecIndex, IndexedRule, Place, PlaceKind } from '../base/rules/spec-index.js'
+import { machines } from '../diagram/machines.js'
+import { posterFileOf } from '../diagram/poster/posters.js'
 import { chapters } from './film/chapters/index.js'
 import { homePage } from './home-page.js'
 import { drawnInText, inlineDiagram } from './inline-diagram.js'
-import { machineFigures } from './machine-figures.js'
-import { withContents } from './page-contents.js'
 import { pageFrame } from './page-frame.js'
-import { plainText } from './plain-text.js'
-import { type Rendering, renderMarkdown } from './render-markdown.js'
-import { ruleNotes } from './rule-notes.js'
-import { openedScenarios, scenarioSection } from './scenario-links.js'
+import { plainText, type Rendering, renderMarkdown } from './render-markdown.js'
+import { openedScenarios, scenarioSection, scenarioLinks } from './scenario-links.js'
 import { searchRows } from './search-rows.js'
-import { isPicture, siteLink, type SiteLinks } from './site-links.js'
+import { isPicture, siteLink, type SiteLinks, sourceLink } from './site-links.js'
 import { movedPages, programPages, type SitePage, sitePages } from './site-pages.js'
 
 /** The checkout's files. */
@@ -154,3 +152,107 @@ const abstracts = ({ read }: SiteSources): ReadonlyMap<string, string> =>
       ([, name = '', about = '']): [string, string] => [name, plainText(about)],
     ),
   ])
+
+interface Drawings {
+  /** The names in `docs/diagrams`. */
+  readonly diagrams: readonly string[]
+  read(path: string): string
+}
+
+/**
+ * The drawings of a subsystem's machines, beside its rules: for each machine the poster, then all of its transitions.
+ * @param page the page's Markdown: its own pictures aren't repeated
+ */
+function machineFigures(subsystem: string, { diagrams, read }: Drawings, page: string): readonly string[] {
+  const shown = new Set<string>()
+  const figure = (file: string, name: string, caption: string): string =>
+    `<figure><figcaption>${escape(caption)}</figcaption><div tabindex="0">${inlineDiagram(read(`docs/diagrams/${file}`), name.replaceAll('.', '-'))}</div></figure>`
+  const figures = machines
+    .filter((each) => each.layer === 'spec' && each.subsystem === subsystem)
+    .flatMap(({ machine, file }) => {
+      const base = diagrams.includes(`spec-${machine.id}.svg`)
+        ? machine.id
+        : file.replace(/^.*\/|-machine\.ts$/g, '')
+      const references = diagrams
+        .filter((name) => name === `spec-${base}.svg` || name.startsWith(`spec-${base}.`))
+        .toSorted((a, b) => a.length - b.length)
+        .map((name) => figure(name, name.slice(5, -4), `${name.slice(5, -4)}, all transitions`))
+      const poster = posterFileOf(machine.id)
+      if (poster === undefined || shown.has(poster) || page.includes(poster)) return references
+      shown.add(poster)
+      return [figure(poster, `poster-${machine.id}`, machine.id), ...references]
+    })
+  return figures.length === 0 ? [] : [referenceLegend, ...figures]
+}
+
+const referenceLegend = `<details class="key"><summary>How to read the drawings</summary>
+<p>First the poster of a machine: its states, and a plain phrase for each arrow. Then the same machine with everything that it does:</p>
+<dl>
+<dt><b>EVENT</b> <i>#2</i></dt><dd>the event that starts a transition; the first of several whose condition holds is taken</dd>
+<dt class="guard">[isQuorum]</dt><dd>its condition</dd>
+<dt>/ sendAck</dt><dd>its effects</dd>
+<dt class="id">SESSION-12</dt><dd>its rule; a click goes there</dd>
+<dt>●→</dt><dd>the first state; a double border is an end</dd>
+<dt class="dashed">any state</dt><dd>the transition is possible in all states around it</dd>
+</dl></details>`
+
+/** Pages with fewer sections need no table of contents. */
+const least = 4
+
+/**
+ * The table of contents of a long page.
+ * @param hasMachines whether the page has drawings of machines, which come last on a phone
+ */
+function withContents(html: string, hasMachines: boolean): string {
+  const sections = [...html.matchAll(/<h2 id="([^"]*)">(.*?)<\/h2>/g)]
+  if (sections.length < least && !hasMachines) return html
+  const items = sections.map(
+    ([, id, name = '']) => `<li><a href="#${id}">${name.replaceAll(/<\/?a\b[^>]*>/g, '')}</a></li>`,
+  )
+  if (hasMachines) items.unshift('<li><a href="#machines">State machines</a></li>')
+  const list = `<nav class="contents" aria-label="On this page"><ul>${items.join('')}</ul></nav>`
+  return html.replace('</h1>', () => `</h1>\n${list}`)
+}
+
+const kinds: Readonly<Record<PlaceKind, readonly [one: string, more: string]>> = {
+  machine: ['machine', 'machines'],
+  code: ['place in the code', 'places in the code'],
+  test: ['test', 'tests'],
+  scenario: ['scenario', 'scenarios'],
+  case: ['conformance case', 'conformance cases'],
+}
+
+/** The notes below a rule: how real servers differ, and the code, tests and scenarios that carry the rule. */
+function ruleNotes({ places, transitions, without, otherwise }: IndexedRule): string {
+  const notes = otherwise.map(
+    ({ server, does }) => `<p class="otherwise"><b>${escape(server)}</b> ${escape(does)}</p>\n`,
+  )
+  const rows = (Object.keys(kinds) as PlaceKind[]).flatMap((kind) => {
+    const found = places[kind]
+    const why = without.find((each) => each.kind === kind)?.because
+    if (found.length === 0)
+      return why === undefined ? [] : [[kinds[kind][0], `<span class="none">none: ${escape(why)}</span>`]]
+    return [
+      [
+        kinds[kind][found.length === 1 ? 0 : 1],
+        found.map((place) => placeLink(place) + linksOf(place)).join(' '),
+      ],
+    ]
+  })
+  const counted = (Object.keys(kinds) as PlaceKind[])
+    .filter((kind) => places[kind].length > 0)
+    .map((kind) => `${places[kind].length} ${kinds[kind][places[kind].length === 1 ? 0 : 1]}`)
+  const taken = transitions.length === 0 ? '' : ` data-transitions="${transitions.length}"`
+  return `${notes.join('')}<details class="carried"${taken}><summary>${counted.join(', ')}</summary>
+<dl>${rows.map(([name, what]) => `<dt>${name}</dt><dd>${what}</dd>`).join('\n')}</dl>
+</details>
+`
+}
+
+const linksOf = ({ path }: Place): string => {
+  const links = scenarioLinks(path)
+  return links === '' ? '' : ` (${links})`
+}
+
+const placeLink = ({ path, line }: Place): string =>
+  `<a class="place" href="${sourceLink(path, line)}">${escape(path.replace(/^(spec|src|test)\//, ''))}:${line}</a>`

@@ -2,7 +2,6 @@
 import { Marked, type Tokens } from 'marked'
 import { escape } from '../diagram/svg.js'
 import { readSpecPage } from '../base/rules/spec-page.js'
-import { plainText } from './plain-text.js'
 
 export interface Rendering {
   /** The notes below a rule's text. */
@@ -102,3 +101,11 @@ export const slug = (heading: string): string =>
 /** The anchor of a table's row, from its first cell; the heading's anchor if the cell is empty. */
 export const rowAnchor = (heading: string, first: string): string =>
   [slug(heading), slug(first)].filter((part) => part !== '').join('.')
+
+/** Markdown as plain text: without marks and link addresses. */
+export const plainText = (markdown: string): string =>
+  markdown
+    .replaceAll(/\[([^\]]*)\]\([^)]*\)/g, '$1')
+    .replaceAll(/\*\*([^*]+)\*\*|(?<!\w)\*([^*\s][^*]*)\*(?!\w)/g, '$1$2')
+    .replaceAll('`', '')
+    .replaceAll(/\s+/g, ' ')

@@ -1,8 +1,7 @@
 /** The index of the search: terms, guides, films, rules, and rows of tables. */
 import type { SpecIndex } from '../base/rules/spec-index.js'
 import { chapters } from './film/chapters/index.js'
-import { plainText } from './plain-text.js'
-import { rowAnchor, slug } from './render-markdown.js'
+import { plainText, rowAnchor, slug } from './render-markdown.js'
 import { programPages, sitePages } from './site-pages.js'
 
 /** A place of the site that can be found. Chapters are films, and the page that explains all terms. */

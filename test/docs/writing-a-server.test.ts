@@ -1,12 +1,12 @@
 /** `docs/writing-a-server.md` lists the server's four-letter words and keys, with their defaults. */
 import { readFileSync } from 'node:fs'
 import test from 'ava'
-import { offeredKeys } from '../../src/server/config/keys.js'
+import { offeredKeys } from '../../src/server/config/config.js'
 import { service } from '../../spec/service/standard-service.js'
 import { casesOfLevel, type PeerLevel, peerLevels } from '../../src/conform/peer/cases/index.js'
 import { validateTrace } from '../../src/compare/traces/validate-trace.js'
 import { processInfo } from '../../src/server/io/process-info.js'
-import { modes } from '../../src/server/ensemble/member-inspection.js'
+import { modes } from '../../src/server/ensemble/member-clients.js'
 import { notAllowed, words } from '../../src/server/four-letter/commands.js'
 
 const page = readFileSync('docs/writing-a-server.md', 'utf8')

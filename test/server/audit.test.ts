@@ -2,7 +2,7 @@
 import test from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
-import { formatRecord } from '../../src/server/audit/audit-record.js'
+import { formatRecord } from '../../src/server/audit/audit-log.js'
 import { defaultConfig } from '../../src/server/config/config.js'
 import { create, until } from './keys/keyed-server.js'
 import { serveFor } from '../support/server.js'

@@ -1,6 +1,6 @@
 /** Each key of `docs/configuration.md` changes the server's behaviour. */
 import test from 'ava'
-import { offeredKeys } from '../../src/server/config/keys.js'
+import { offeredKeys } from '../../src/server/config/config.js'
 import { accessKeys } from './keys/access-keys.js'
 import { adminKeys } from './keys/admin-keys.js'
 import { connectionKeys } from './keys/connection-keys.js'

@@ -1,6 +1,6 @@
 /** A server that has lost the order of its transactions stops before it promises anything. No input leads here: only a mistake in the code. */
 import test from 'ava'
-import { Acknowledgements } from '../../src/core/broadcast/acknowledgements.js'
+import { Acknowledgements } from '../../src/core/broadcast/learner-role.js'
 import { Proposals } from '../../src/core/broadcast/proposals.js'
 import { silent } from '../../src/base/platform/logger.js'
 import { outsideOf } from '../../src/server/io/server.js'

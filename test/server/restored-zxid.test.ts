@@ -3,7 +3,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import { epochStride, restoredZxid as specified } from '../../spec/restoration/stopped-servers.js'
 import { BackupError } from '../../src/server/backup/backup.js'
-import { restoredZxid, type StoppedState } from '../../src/server/backup/restored-zxid.js'
+import { restoredZxid, type StoppedState } from '../../src/server/backup/stopped-restoration.js'
 import { counterOf, epochOf, makeZxid } from '../../src/core/tree/zxid.js'
 import { runs } from '../support/runs.js'
 

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { ServerControl } from '../../src/conform/suite/target/server-control.js'
+import type { ServerControl } from '../../src/conform/suite/target/target.js'
 import { connectWhenReady } from '../../src/conform/suite/suite-sessions.js'
 import { type Logger, silent } from '../../src/base/platform/logger.js'
 import { freePorts } from '../../src/base/io/free-ports.js'

@@ -1,5 +1,5 @@
 /** A server in this process on its own simulated machine: a crash is a power failure, which loses everything that was not synced. */
-import type { ServerControl } from '../../src/conform/suite/target/server-control.js'
+import type { ServerControl } from '../../src/conform/suite/target/target.js'
 import { silent } from '../../src/base/platform/logger.js'
 import { Random } from '../../src/base/random/random.js'
 import { outsideOf } from '../../src/server/io/server.js'

@@ -4,9 +4,8 @@
  */
 import { FrameError, FrameSplitter } from '../../src/core/wire/frames.js'
 import { readConnectRequest, writeConnectRequest } from '../../src/core/wire/handshake.js'
-import { JuteReader } from '../../src/core/wire/jute-reader.js'
+import { JuteReader, MarshallingError } from '../../src/core/wire/jute-reader.js'
 import { JuteWriter } from '../../src/core/wire/jute-writer.js'
-import { MarshallingError } from '../../src/core/wire/marshalling-error.js'
 import { readRequest, requestNames, writeRequest } from '../../src/core/wire/requests.js'
 import { readTransaction, writeTransaction } from '../../src/core/wire/transactions.js'
 import { Random } from '../../src/base/random/random.js'

@@ -1,5 +1,4 @@
 /** AUTHENTICATION-30: DIGEST-MD5 (RFC 2831) without protection of later messages, as ZooKeeper's clients and servers speak it: both sides. */
-import { need, quoted, readDirectives } from './digest-directives.js'
 import { type SaslExchange, SaslError, type SaslStep } from './exchange.js'
 
 /** What the exchange needs from outside. */
@@ -173,4 +172,39 @@ function isSame(a: string, b: string): boolean {
   let difference = 0
   for (let i = 0; i < a.length; i++) difference |= a.charCodeAt(i) ^ b.charCodeAt(i)
   return difference === 0
+}
+
+// The text of DIGEST-MD5's tokens: `name="value",name=value` (RFC 2831, section 7.1).
+
+/** Directives by name. A name that occurs more than once keeps its first value, as a client chooses among realms. */
+type Directives = ReadonlyMap<string, string>
+
+const directive = /[\s,]*([\w-]+)\s*=\s*(?:"((?:[^"\\]|\\[^])*)"|([^\s",]*))\s*(?=,|$)/y
+
+/** Reads a token. Each character of a value is a byte. */
+function readDirectives(token: Uint8Array): Directives {
+  const text = Buffer.from(token).toString('latin1')
+  const found = new Map<string, string>()
+  let at = 0
+  while (!/^[\s,]*$/.test(text.slice(at))) {
+    directive.lastIndex = at
+    const [all, name, quoted, plain] = directive.exec(text) ?? []
+    if (all === undefined)
+      throw new SaslError(`byte ${at} of the token begins no directive; expected name=value`)
+    if (!found.has(name!)) found.set(name!, quoted?.replace(/\\([^])/g, '$1') ?? plain!)
+    at += all.length
+  }
+  return found
+}
+
+/** A directive that the exchange can't do without. */
+function need(directives: Directives, name: string): string {
+  const value = directives.get(name)
+  if (value === undefined) throw new SaslError(`the token lacks ${name}`)
+  return value
+}
+
+/** A value between quotes; its characters are bytes. */
+function quoted(value: string): string {
+  return `"${value.replace(/["\\]/g, '\\$&')}"`
 }

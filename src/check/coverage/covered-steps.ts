@@ -5,7 +5,6 @@ import { compilePure } from '../../core/machine/compile-pure.js'
 import { type Steady, steadyByXstate, stepOf, withOneState } from '../../core/machine/compile-steady.js'
 import type { Transition } from '../../core/machine/structure.js'
 import type { Coverage } from './coverage.js'
-import { frozen } from './frozen.js'
 import { failingIn, isSameOutcome, type Pure, PureSteps } from './pure-steps.js'
 
 /** @param coverage counts the transitions */
@@ -96,4 +95,15 @@ function orNull<Result>(step: () => Result): Result | null {
   } catch {
     return null
   }
+}
+
+/**
+ * Deep-freezes plain data, so that no guard or action can change a shared state.
+ * The value itself, frozen with all that it holds. What is frozen already is taken for frozen throughout.
+ */
+function frozen<Value>(value: Value): Value {
+  if (typeof value !== 'object' || value === null || Object.isFrozen(value) || ArrayBuffer.isView(value)) return value
+  Object.freeze(value)
+  for (const inner of Object.values(value)) frozen(inner)
+  return value
 }

@@ -2,7 +2,6 @@
 import type { Covered } from '../coverage/coverage.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { SpaceSource } from '../model/space.js'
-import { statesLeft } from './states-left.js'
 import type { Verdict } from './verdict.js'
 
 /** What a run is asked for. */
@@ -115,4 +114,18 @@ export const violationsIn = ({ violations, inSpec = [] }: CheckResult): readonly
 /** What to expect of collisions, as TLC reckons it: distinct * (generated - distinct) / 2^bits. */
 export function collisionProbability(distinct: number, generated: number, bits: number): number {
   return Math.min(1, (distinct * Math.max(0, generated - distinct)) / 2 ** bits)
+}
+
+/**
+ * Estimates how many states are left, from the sizes of the levels: they fall about as they rose.
+ * The estimated number of states left; null while the levels grow. @param levels new states at each depth
+ */
+export function statesLeft(levels: readonly number[]): number | null {
+  const largest = Math.max(...levels)
+  const now = levels.at(-1) ?? 0
+  if (now >= largest) return null
+  return levels
+    .slice(0, levels.indexOf(largest))
+    .filter((size) => size < now)
+    .reduce((sum, size) => sum + size, 0)
 }

@@ -2,7 +2,6 @@
 import type { Counterexample } from '../model/counterexample.js'
 import { didYouMean, InputError } from '../model/input-error.js'
 import { isFields } from '../values/canonical.js'
-import { currentActionName } from './renamed-actions.js'
 
 export const format = 'zoospec-counterexample/2'
 const formats: readonly unknown[] = [format, 'zoospec-counterexample/1']
@@ -74,4 +73,14 @@ export function readJson(text: string, file: string): Counterexample {
     wrong('loop', 'the number of a step')
   const read = value as Counterexample
   return { ...read, steps: read.steps.map((step) => ({ ...step, action: currentActionName(step.action) })) }
+}
+
+/** Maps names of actions in files of earlier versions to the current ones. */
+const names: Readonly<Record<string, string>> = { past: 'find' }
+
+export function currentActionName(action: unknown): unknown {
+  const step = Object(action) as { readonly kind?: unknown; readonly action?: { readonly do?: unknown } }
+  const name = step.kind === 'world' ? step.action?.do : undefined
+  if (typeof name !== 'string' || !Object.hasOwn(names, name)) return action
+  return { ...step, action: { ...step.action, do: names[name] } }
 }

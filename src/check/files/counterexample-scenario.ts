@@ -34,8 +34,7 @@ import {
 import { InputError } from '../model/input-error.js'
 import type { ShownChange, ShownState } from '../model/shown.js'
 import { oneLine, stepLines } from '../model/step-lines.js'
-import { format } from './counterexample-json.js'
-import { currentActionName } from './renamed-actions.js'
+import { format, currentActionName } from './counterexample-json.js'
 
 export function writeScenario(counterexample: Counterexample): string {
   const { request, processes, violation, start, end, steps, opening, loop } = counterexample

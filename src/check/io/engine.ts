@@ -1,10 +1,6 @@
 /** The functions of the checker that the command line uses. Tests pass another {@link Engine}. */
+import { once } from 'node:events'
 import type { ModelRequest } from '../model/counterexample.js'
-import { isModelFile } from './counterexample-files.js'
-import { optionsOfFile } from './file-options.js'
-import { check } from './explore-space.js'
-import { checkMutant } from './check-mutant.js'
-import { boundedWalks, type BoundedWalkOptions } from './bounded-walks.js'
 import type { CheckMutant } from '../mutate/run-mutants.js'
 import type { ModelOption } from '../model/model-options.js'
 import { ModelWalk } from '../replay/model-walk.js'
@@ -12,10 +8,66 @@ import type { CheckResult, Progress } from '../engine/check-result.js'
 import type { Space } from '../model/space.js'
 import type { Shard } from '../../base/shards/shard.js'
 import type { WalkedSteps } from '../../base/shards/walked-steps.js'
+import { systems } from '../systems/systems-table.js'
+import { makeSharedCounters } from '../engine/shared-counters.js'
+import { procedures } from '../systems/lists/procedure-space.js'
+import { ownBoundOptions } from '../systems/recipes/own-recipe.js'
+import { isModelFile, isProcedureFile } from './counterexample-files.js'
+import { check } from './explore-space.js'
+import { checkMutant } from './check-mutant.js'
 import { sourceOf, spaceOf } from './requested-space.js'
 import { memoryTaken } from './memory.js'
-import { systems } from '../systems/systems-table.js'
-import { type ThreadWalks, walk } from './walk-space.js'
+import { type ThreadWalks, walk, type BoundedWalksStart } from './walk-space.js'
+import { startThread } from './worker-pool.js'
+import { importFile } from './source-file.js'
+
+/** The heap limit in megabytes. */
+const heap = 1500
+/** Milliseconds for the walks at one of the bounds. Only a function that never returns takes as long. */
+const patience = 300_000
+
+interface BoundedWalkOptions {
+  /** The number and the length of walks at each bounds. */
+  readonly walks: number
+  readonly depth: number
+  /** Whether to stop at bounds where a variant has made a difference. */
+  readonly untilExercised?: boolean
+  readonly signal: AbortSignal
+}
+
+/**
+ * Takes random walks at several bounds within a memory limit, in a thread that can be terminated.
+ * Yields the result for each request in order. There are fewer if memory runs out, or a function never returns.
+ */
+async function* boundedWalks(
+  requests: readonly ModelRequest[],
+  { walks, depth, untilExercised = false, signal }: BoundedWalkOptions,
+): AsyncGenerator<ThreadWalks> {
+  if (requests.length === 0) return
+  const thread = startThread(
+    {
+      task: 'walk each',
+      tries: requests.map((request) => ({ source: sourceOf(request), request })),
+      options: { seed: 1, walks, depth, untilExercised },
+      shared: makeSharedCounters(1),
+    } satisfies BoundedWalksStart,
+    heap,
+  )
+  const received: ThreadWalks[] = []
+  thread.on('message', (walks: ThreadWalks) => received.push(walks))
+  try {
+    for (let at = 0; at < requests.length; at++) {
+      const ends = AbortSignal.any([signal, AbortSignal.timeout(patience)])
+      while (received.length <= at) await once(thread, 'message', { signal: ends })
+      yield received[at]!
+    }
+  } catch (error) {
+    const { code = '' } = error as { readonly code?: string }
+    if (!['ABORT_ERR', 'ERR_WORKER_OUT_OF_MEMORY'].includes(code)) throw error
+  } finally {
+    await thread.terminate()
+  }
+}
 
 /** The options of a run. */
 export interface CheckOptions {
@@ -160,3 +212,16 @@ async function walks(
 
 /** What walks know nothing of. */
 const unknown = { distinct: 0, queue: 0, depth: 0, left: null, levels: [] }
+
+/**
+ * The bounds of a model that is named by a file.
+ * Undefined if only the file itself knows its bounds. Throws an {@link InputError} for an invalid file.
+ */
+async function optionsOfFile(model: string): Promise<ModelOption | undefined> {
+  if (!isModelFile(model)) return undefined
+  if (isProcedureFile(model)) return { ...procedures, name: model }
+  const { recipe } = await importFile(model, 'model')
+  return recipe === undefined
+    ? undefined
+    : { name: model, about: 'a recipe of your own', machines: [], bounds: ownBoundOptions }
+}

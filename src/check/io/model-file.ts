@@ -1,8 +1,12 @@
 /** Loads a model of one's own: a module that exports `model`, a function from bounds to a model, or a `recipe`. */
+import { existsSync, readFileSync, statSync } from 'node:fs'
 import type { ModelRequest } from '../model/counterexample.js'
 import { InputError } from '../model/input-error.js'
 import type { Model } from '../model/model.js'
 import { ownRecipeModel } from '../systems/recipes/own-recipe.js'
+import type { Space } from '../model/space.js'
+import { procedureSpace } from '../systems/lists/procedure-space.js'
+import { decodeText } from '../../base/text/decode-text.js'
 import { importFile } from './source-file.js'
 
 const parts = ['name', 'processes', 'initial', 'actions', 'next', 'invariants', 'tell', 'show'] as const
@@ -23,4 +27,14 @@ export async function loadModel({ model: path, bounds }: ModelRequest): Promise<
     if (typeof made !== 'object' || made === null || !(part in made))
       throw new InputError(`${path}: the model has no ${part}; it needs ${parts.join(', ')}`)
   return made as Model<unknown, unknown>
+}
+
+/**
+ * Loads an operator's procedure, to be checked.
+ * Throws an {@link InputError} for an invalid file or bound.
+ */
+export function loadProcedure({ model: file, bounds }: ModelRequest): Space {
+  if (!existsSync(file)) throw new InputError(`${file}: no such file`)
+  if (!statSync(file).isFile()) throw new InputError(`${file}: expected a file, found a folder`)
+  return procedureSpace(file, decodeText(readFileSync(file), file), bounds)
 }

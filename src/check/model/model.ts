@@ -2,10 +2,9 @@
  * A model to explore: a few functions over immutable plain data (numbers, strings, booleans, null, arrays, objects). Two
  * states are equal if their JSON with sorted keys is.
  */
+import type { Coverage } from '../coverage/coverage.js'
 import type { RecipePicture } from './recipe-picture.js'
 import type { ShownState } from './shown.js'
-
-import type { Coverage } from '../coverage/coverage.js'
 
 /** The description of a step. */
 export interface Told {
@@ -135,3 +134,10 @@ export interface Goal<State, Action> {
   /** Whether an action is a fault, or a repair that the path to the goal may not need. */
   isFault(action: Action, state: State): boolean
 }
+
+// Comparisons of a machine with the spec's plain model or machine. A variant that fails one differs from the spec, and breaks no rule by that.
+
+/** Their names begin with it, also in saved counterexamples. */
+export const comparing = 'machine and model '
+
+export const isComparison = ({ name }: { readonly name: string }): boolean => name.startsWith(comparing)

@@ -4,8 +4,7 @@
  * the XOR of its components' hashes, each mixed with its slot.
  */
 import type { Covered, Taken } from '../coverage/coverage.js'
-import type { Hashes } from '../values/fingerprint.js'
-import { SlotHashes } from '../values/slot-hashes.js'
+import { type Hashes, SlotHashes } from '../values/fingerprint.js'
 import type { Excuse, Model } from './model.js'
 
 /** A model of any types. */

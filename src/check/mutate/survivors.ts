@@ -2,12 +2,198 @@
  * Mutants that no invariant detects, each with the reason why that is right. `zoospec mutate` fails for a survivor that is
  * missing here, and for an entry that doesn't survive.
  */
-
-import { answersSurvivors } from './answers-survivors.js'
-import { clientSurvivors } from './client-survivors.js'
-import { recipeSurvivors } from './recipe-survivors.js'
-import { restorationSurvivors } from './restoration-survivors.js'
 import { because, type Survivor } from './survivor.js'
+
+/** Mutants of the recipes' machines that no invariant detects, with reasons. */
+const recipeSurvivors: readonly Survivor[] = [
+  ...because('equivalent', 'the client asks again, and acts on the answer that it gets then')(
+    'lock/acquiring.watching.ZNODE#1/remove',
+    'queue/returning.checking.ZNODE#1/remove',
+    'queue/taking.checking.ZNODE#1/remove',
+    'topic/cleaning.looking.CHILDREN#1/remove',
+    'topic/following.reading.ZNODE#1/remove',
+  ),
+  ...because('equivalent', 'the next session answers what was asked, and has none of the client’s znodes')(
+    'barrier/entering.ENDED/remove',
+    'lock/leaving.ENDED/remove',
+    'semaphore/leaving.ENDED/remove',
+    'topic/cleaning.ENDED/remove',
+    'value/replacing.ENDED/remove',
+    'value/setting.ENDED/remove',
+  ),
+  ...because('equivalent', 'what the client remembers is replaced before it is used')(
+    'barrier/entering.opening.DONE/drop-action-pass',
+    'barrier/entering.opening.REFUSED/drop-action-forget',
+    'barrier/in.ENDED/drop-action-forget',
+    'barrier/leaving.ENDED/drop-action-forget',
+    'barrier/leaving.looking.CHILDREN#1/drop-action-forget',
+    'barrier/leaving.closing.DONE/drop-action-forgetEmpty',
+    'barrier/leaving.closing.LOST/drop-action-forgetEmpty',
+    'barrier/leaving.closing.REFUSED/drop-action-forgetEmpty',
+    'lock/acquiring.ENDED/drop-action-forget',
+    'lock/holding.ENDED/drop-action-forget',
+    'lock/leaving.ENDED/drop-action-forget',
+    'lock/leaving.deleting.DONE/drop-action-forget',
+    'lock/leaving.deleting.REFUSED/drop-action-forget',
+    'lock/leaving.looking.CHILDREN#1/drop-action-forget',
+    'queue/handling.ENDED/drop-action-letGo',
+    'queue/returning.ENDED/drop-action-letGo',
+    'queue/returning.checking.ZNODE#2/drop-action-letGo',
+    'queue/returning.deleting.DONE/drop-action-letGo',
+    'queue/taking.ENDED/drop-action-letGo',
+    'queue/taking.RELEASE/drop-action-letGo',
+    'queue/taking.checking.ZNODE#2/drop-action-letGo',
+    'queue/taking.claiming.REFUSED/drop-action-letGo',
+    'semaphore/holding.ENDED/drop-action-forget',
+    'semaphore/leaving.ENDED/drop-action-forget',
+    'semaphore/leaving.deleting.DONE/drop-action-forget',
+    'semaphore/leaving.deleting.REFUSED/drop-action-forget',
+    'topic/cleaning.deleting.DONE/drop-action-letGo',
+    'topic/cleaning.deleting.LOST/drop-action-letGo',
+    'topic/cleaning.deleting.REFUSED/drop-action-letGo',
+  ),
+  ...because('equivalent', 'the two change different variables')(
+    'queue/handling.ENDED/swap-letGo-forgetMark',
+    'queue/returning.ENDED/swap-letGo-forgetMark',
+    'queue/taking.ENDED/swap-letGo-forgetMark',
+  ),
+  ...because(
+    'liveness only',
+    'whether a client wants something, and when it leaves, is the application’s choice',
+  )(
+    'barrier/in.LEAVE/remove',
+    'barrier/out.ENTER/remove',
+    'counter/idle.ADD/remove',
+    'lock/acquiring.RELEASE/remove',
+    'lock/acquiring.creating.RELEASE/remove',
+    'lock/holding.RELEASE/remove',
+    'lock/idle.ACQUIRE/remove',
+    'lock/idle.SHARE/remove',
+    'queue/handling.FINISH/remove',
+    'queue/handling.RELEASE/remove',
+    'queue/idle.PUT/remove',
+    'queue/idle.TAKE/remove',
+    'queue/taking.RELEASE/remove',
+    'queue/taking.checking.RELEASE/remove',
+    'queue/taking.claiming.RELEASE/remove',
+    'queue/taking.reading.RELEASE/remove',
+    'queue/taking.syncing.RELEASE/remove',
+    'semaphore/acquiring.RELEASE/remove',
+    'semaphore/acquiring.creating.RELEASE/remove',
+    'semaphore/holding.RELEASE/remove',
+    'semaphore/idle.ACQUIRE/remove',
+    'topic/idle.CLEAN/remove',
+    'topic/idle.PUBLISH/remove',
+    'topic/idle.SUBSCRIBE/remove',
+    'value/idle.REPLACE/remove',
+    'value/idle.SET/remove',
+    'value/idle.WATCH/remove',
+  ),
+  ...because(
+    'out of reach',
+    'the invariants know readers by their znodes, not by what the application has called',
+  )('lock/idle.ACQUIRE/drop-action-asWriter', 'lock/idle.SHARE/drop-action-asReader'),
+  ...because('out of reach', 'it shows in the third call of a client, and the bounds have two')(
+    'queue/handling.ENDED/drop-action-forgetMark',
+    'queue/returning.ENDED/drop-action-forgetMark',
+    'queue/taking.ENDED/drop-action-forgetMark',
+    'topic/cleaning.ENDED/drop-action-restart',
+    'topic/following.ENDED/drop-action-restart',
+    'topic/joining.ENDED/drop-action-restart',
+    'topic/publishing.ENDED/drop-action-forgetMark',
+  ),
+  ...because('liveness only', 'the place stays behind, so that fewer events are deleted')(
+    'topic/following.telling.DONE/drop-action-tell',
+    'topic/following.telling.REFUSED/drop-action-tell',
+  ),
+  ...because(
+    'equivalent',
+    'a lost answer is always reported before the end of the session',
+  )('counter/writing.ENDED/drop-action-doubt'),
+  ...because('equivalent', 'the same value is shown again')('value/watching.reading.ZNODE#1/drop-guard'),
+  ...because(
+    'equivalent',
+    'an event stays until its readers have seen it',
+  )('topic/following.reading.ZNODE#2/drop-guard'),
+]
+
+/** Mutants of the restoration's machine that no invariant detects. */
+const restorationSurvivors: readonly Survivor[] = because(
+  'liveness only',
+  'the restoration has no result, or fails although it could continue; no result is wrong. A test compares the results of a server with the machine',
+)(
+  'restoration/requested.LEADS#1/drop-guard',
+  'restoration/requested.LEADS#2/remove',
+  'restoration/requested.SERVES/remove',
+  'restoration/requested.ENDED/remove',
+  'restoration/endingEpoch.SERVES#1/negate-guard',
+  'restoration/endingEpoch.SERVES#1/drop-guard',
+  'restoration/endingEpoch.SERVES#1/remove',
+  'restoration/endingEpoch.SERVES#2/remove',
+  'restoration/endingEpoch.ENDED/remove',
+  'restoration/replaced.SERVES#2/remove',
+  'restoration/replaced.SERVES#3/remove',
+  'restoration/replaced.ENDED/remove',
+)
+
+/** Mutants of the client's machine that no invariant detects, with reasons. */
+const clientSurvivors: readonly Survivor[] = [
+  ...because('equivalent', 'a request may be sent just before it is cancelled')(
+    'client/CANCEL/drop-action-withdraw',
+    'client/CANCEL/remove',
+  ),
+  ...because('equivalent', 'the action is a name, and the world beside the machine does what it says')(
+    'client/waiting.ATTEMPT/drop-action-greet',
+    'client/connected.CLOSE/drop-action-closeSession',
+    'client/greeting.WELCOME#1/drop-action-setWatches',
+    'client/greeting.WELCOME#1/swap-setWatches-sendReads',
+    'client/greeting.WELCOME#2/drop-action-setWatches',
+    'client/greeting.WELCOME#2/swap-takeSession-setWatches',
+    'client/greeting.WELCOME#2/swap-setWatches-sendWaiting',
+    'client/greeting.WELCOME#3/drop-action-setWatches',
+    'client/greeting.WELCOME#3/swap-takeSession-setWatches',
+    'client/greeting.WELCOME#3/swap-setWatches-sendWaiting',
+  ),
+  ...because(
+    'liveness only',
+    'the client gives up a session that it could keep',
+  )('client/greeting.WELCOME#2/remove'),
+  ...because('liveness only', 'reads wait until there is a server with a quorum')(
+    'client/greeting.WELCOME#1/drop-action-sendReads',
+    'client/readOnly.ASK/drop-action-sendReads',
+    'client/readOnly.ASK/swap-enqueue-sendReads',
+    'client/readOnly.ASK/remove',
+  ),
+  ...because(
+    'equivalent',
+    'only reads are sent, and the next server gets them again',
+  )('client/readOnly.LOST/drop-action-failWrites'),
+  ...because('liveness only', 'whether a client is closed is the application’s choice')(
+    'client/waiting.CLOSE/remove',
+    'client/greeting.CLOSE/remove',
+    'client/connected.CLOSE/remove',
+    'client/readOnly.CLOSE/remove',
+    'client/expired.CLOSE/remove',
+  ),
+]
+
+/** Mutants of the machine `answers` that no invariant detects. */
+const answersSurvivors: readonly Survivor[] = [
+  ...because('liveness only', 'clients have the other servers')('answers/away.FOLLOW/remove'),
+  ...because('equivalent', 'the two actions change different variables')(
+    'answers/following.ASK#2/swap-keep-forwardSync',
+    'answers/leading.ASK#2/swap-keep-delaySync',
+    'answers/leading.WRITTEN/swap-finishWrite-finishSyncs',
+  ),
+  ...because(
+    'equivalent',
+    'a sync that waits for no proposal still comes after everything that was committed before it',
+  )('answers/leading.ASK#2/remove', 'answers/leading.SYNC#1/remove'),
+  ...because(
+    'out of reach',
+    'a SYNC too many does harm only if a quorum without its learner commits the next write, which takes three servers',
+  )('answers/leading.CLOSED/drop-action-dropSyncs', 'answers/leading.CLOSED/remove'),
+]
 
 export type { Survivor } from './survivor.js'
 

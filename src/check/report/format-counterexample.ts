@@ -1,14 +1,12 @@
 /** Formats a counterexample for the terminal: numbered steps with their changes, then the violation. */
 import { formatPart } from '../model/changes.js'
 import type { Counterexample, ModelRequest, Opening, PathStep, Violation } from '../model/counterexample.js'
-import type { ToldMessage } from '../model/model.js'
+import { type ToldMessage, isComparison } from '../model/model.js'
 import type { ShownChange, ShownState } from '../model/shown.js'
 import { byPart, sentBy } from '../model/step-lines.js'
-import { isComparison } from '../model/comparison.js'
 import { changeWords } from '../../base/text/changed-part.js'
-import { colored, type ColoredWord, wrapPhrases } from '../../base/text/colored-words.js'
+import { colored, type ColoredWord, wrapPhrases, type Look } from '../../base/text/colors.js'
 import { padTo, widthOf, wrapWords } from '../../base/text/wrap-lines.js'
-import type { Look } from '../../base/text/colors.js'
 
 /** The whole counterexample. */
 export function formatCounterexample(counterexample: Counterexample, look: Look): string {

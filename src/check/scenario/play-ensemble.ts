@@ -1,11 +1,21 @@
 /** Plays a scenario of the ensemble on the spec, and prints what the machines did below each command. */
 import type { Variant } from '../../../spec/variants/variant.js'
+import type { Members } from '../../../spec/broadcast/broadcast-types.js'
+import type { EnsembleSetup } from '../../../spec/ensemble/ensemble-network.js'
+import { changingNetwork } from '../../../spec/reconfiguration/changing-network.js'
+import { restorationMachine } from '../../../spec/restoration/restoration-machine.js'
+import { restoringNetwork } from '../../../spec/restoration/restoring-network.js'
 import type { Scenario } from '../../compare/scenario/scenario-file.js'
 import type { PathStep } from '../model/counterexample.js'
 import { brokenIn } from '../model/findings.js'
 import { InputError } from '../model/input-error.js'
 import type { Model } from '../model/model.js'
 import type { AnyModel } from '../model/space.js'
+import { Coverage } from '../coverage/coverage.js'
+import { coveredMachine } from '../coverage/covered-steps.js'
+import { inParts } from '../model/in-parts.js'
+import { networkModel } from '../spaces/network-model.js'
+import { machinesOf, unboundedEnsemble } from '../systems/ensemble-system.js'
 import {
   commandOf,
   type EnsembleAction,
@@ -14,7 +24,6 @@ import {
   parseEnsembleCommand,
 } from './ensemble-command.js'
 import { type Change, changesBetween, type EnsembleState } from './format-ensemble-changes.js'
-import { playedNetwork, type PlayedSetup } from './played-network.js'
 
 /** A step of a scenario, for diagrams and text. */
 export interface PlayedStep {
@@ -223,3 +232,28 @@ function isAmong(action: EnsembleAction, among: readonly number[] | null): boole
   const { process, event } = action
   return among.includes(process) && (event.type !== 'SYNCHRONIZED' || among.includes(event.to - 1))
 }
+
+interface PlayedSetup extends EnsembleSetup {
+  /** The members at first, and those that clients ask for, if they change. */
+  readonly members: readonly Members[]
+  /** The epoch of the backup that is restored, if any. */
+  readonly backup: number | undefined
+}
+
+/** The network that a scenario plays on: an ensemble, one whose members change, or one that restores a backup. */
+function playedNetwork(
+  { members, backup, ...setup }: PlayedSetup,
+  variant: Variant | undefined,
+): Model<EnsembleState, EnsembleAction> {
+  const made = (network: { readonly worldSteps: readonly unknown[] }) =>
+    modelOf({ ...network, worldSteps: inParts(network.worldSteps as readonly never[]) })
+  const [first, ...later] = members
+  if (first !== undefined)
+    return made(changingNetwork(machinesOf(variant), { ...setup, members: [first, ...later] }))
+  if (backup === undefined) return modelOf(unboundedEnsemble(setup, variant))
+  const restoration = coveredMachine(restorationMachine, variant, new Coverage())
+  return made(restoringNetwork({ ...machinesOf(variant), restoration }, { ...setup, backupEpoch: backup }))
+}
+
+const modelOf = (network: { readonly worldSteps: (...args: never[]) => unknown }) =>
+  networkModel(network as ReturnType<typeof unboundedEnsemble>) as Model<EnsembleState, EnsembleAction>

@@ -6,9 +6,8 @@ import { canonical, deedOf, kindOf } from '../values/canonical.js'
 import type { Invariant, Model, Told, ToldMessage, TracedEvent } from '../model/model.js'
 import { channelName, formatPart } from '../model/changes.js'
 import type { ShownPart, ShownState } from '../model/shown.js'
-import { allInvariants } from './network-invariants.js'
-import { NetworkStepper } from './network-stepper.js'
 import type { Network, NetworkAction, NetworkState, Step, WorldStep } from '../model/network.js'
+import { NetworkStepper } from './network-stepper.js'
 
 /** The outcome of an action. */
 interface Outcome<Local, Message, World> {
@@ -276,4 +275,48 @@ function formatNetwork<Local, Event, Message, World, Note, View>(
     shown[name] = [...((shown[name] as readonly string[] | undefined) ?? []), ...texts]
   }
   return shown
+}
+
+/**
+ * A network's invariants, as invariants of whole states.
+ * Checks each invariant for every process or pair. The first violation is reported.
+ */
+function allInvariants<Local, Event, Message, World, Note, View>({
+  invariants,
+  view,
+}: Network<Local, Event, Message, World, Note, View>): Invariant<NetworkState<Local, Message, World>>[] {
+  type State = NetworkState<Local, Message, World>
+  const whole = <Subject>(
+    kind: readonly Invariant<Subject>[],
+    subjects: (state: State) => Subject[],
+  ): Invariant<State>[] =>
+    kind.map((invariant) => ({
+      rule: invariant.rule,
+      name: invariant.name,
+      broken: (state) => firstBroken(invariant, subjects(state)),
+    }))
+  return [
+    ...whole(invariants.world, ({ world }) => [world]),
+    ...whole(invariants.each, ({ locals }) => locals.map((local, process) => ({ process, local }))),
+    ...whole(invariants.pair, ({ locals }) => pairsOf(locals)),
+    ...whole(invariants.known, ({ locals, world }) =>
+      locals.map((local, process) => ({ process, local, world })),
+    ),
+    ...whole(invariants.views, ({ locals, world }) => [
+      { views: locals.map((local, process) => view(process, local)), world },
+    ]),
+    ...whole(invariants.all, (state) => [state]),
+  ]
+}
+
+function firstBroken<Subject>(invariant: Invariant<Subject>, subjects: readonly Subject[]): string | null {
+  for (const subject of subjects) {
+    const found = invariant.broken(subject)
+    if (found !== null) return found
+  }
+  return null
+}
+
+function pairsOf<Local>(locals: readonly Local[]) {
+  return locals.flatMap((second, b) => locals.slice(0, b).map((first, a) => ({ a, b, first, second })))
 }

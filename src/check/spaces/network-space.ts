@@ -2,18 +2,19 @@
  * A network as the engine explores it. A row has the number of each process's state, of each channel's content (by lane,
  * sender, receiver) and of the world. Tests compare it with `network-model.ts`.
  */
-import { empty } from './channels.js'
 import type { Covered, Taken } from '../coverage/coverage.js'
 import type { Network, NetworkAction } from '../model/network.js'
-import { actionOf, codeOf, decodeRow, endsOfChannels, type StepClass } from './network-decode.js'
 import type { Excuse } from '../model/model.js'
+import type { AnyModel, Components, Emit, Space } from '../model/space.js'
+import { type Hashes, mixLow } from '../values/fingerprint.js'
+import { Column } from '../values/int-tables.js'
+import { empty } from './channels.js'
+import { actionOf, codeOf, decodeRow, endsOfChannels, type StepClass } from './network-decode.js'
 import { networkModel } from './network-model.js'
 import { NetworkRow } from './network-row.js'
 import { refusal } from './network-tables.js'
-import type { AnyNetwork } from './network-values.js'
+import type { AnyNetwork, NetworkValues } from './network-values.js'
 import { NetworkVerdicts } from './network-verdicts.js'
-import { Regions } from './regions.js'
-import type { AnyModel, Components, Emit, Space } from '../model/space.js'
 import {
   doneFlag,
   endFlag,
@@ -23,6 +24,7 @@ import {
   type NumberedWorldStep,
   overFlag,
 } from './world-steps.js'
+import type { NetworkSymmetry } from './network-symmetry.js'
 
 /** Options for comparisons in tests. */
 export interface NetworkSpaceOptions {
@@ -256,3 +258,53 @@ export class NetworkSpace extends NetworkRow {
     this.restore()
   }
 }
+
+/**
+ * Regions of a network's states: in one region the world is the same, and sees the same of the processes, whatever their names. Most
+ * steps stay in their region, and a region needs only a part of the cached steps. So the processes of a cluster keep whole regions.
+ */
+class Regions {
+  /** What the world and each process add to the number of their region. */
+  private readonly ofWorlds = new Column()
+  private readonly ofProcesses = new Column()
+
+  constructor(
+    private readonly tables: NetworkValues,
+    private readonly symmetry: NetworkSymmetry | null,
+  ) {}
+
+  /** The number of a row's region, the same in every thread. */
+  of(row: Int32Array): number {
+    const { n } = this.tables
+    let sum = this.ofWorld(row[row.length - 1]!)
+    for (let process = 0; process < n; process++) sum += this.ofProcess(row[process]! * n + process)
+    return sum | 0
+  }
+
+  private ofWorld(world: number): number {
+    const known = this.ofWorlds.get(world)
+    if (known !== -1) return known
+    const { symmetry, tables } = this
+    const renamed = symmetry?.renamedWorlds(world) ?? [world]
+    const sum = sumOf(renamed.map((other) => hashOf(tables.worlds, other, tables.n)))
+    this.ofWorlds.set(world, sum)
+    return sum
+  }
+
+  private ofProcess(key: number): number {
+    const known = this.ofProcesses.get(key)
+    if (known !== -1) return known
+    const { symmetry, tables } = this
+    const renamed = symmetry?.renamingsOf(key) ?? [key]
+    const sum = sumOf(renamed.map((other) => hashOf(tables.views, tables.view(other), other % tables.n)))
+    this.ofProcesses.set(key, sum)
+    return sum
+  }
+}
+
+function hashOf({ hashes }: { readonly hashes: Hashes }, number: number, slot: number): number {
+  return mixLow(slot, hashes.low[number]!, hashes.high[number]!)
+}
+
+/** Over all renamings, so that it's the same for each of them. */
+const sumOf = (terms: readonly number[]): number => terms.reduce((sum, term) => (sum + term) | 0, 0)

@@ -1,5 +1,5 @@
 /** The rules that a variant can replace: those with an invariant or a goal, and those of machines that are compared with a model. */
-import { isComparison } from '../model/comparison.js'
+import { isComparison } from '../model/model.js'
 import { systems } from './systems-table.js'
 import { defaultsOf } from '../model/model-options.js'
 

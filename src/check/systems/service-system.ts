@@ -3,7 +3,15 @@
  * for silent clients, whose sessions then expire. A step that violates a rule records it in the state, which then has no
  * successors.
  */
+import type { ServiceEvent } from '../../../spec/service/service-events.js'
+import type { Service } from '../../../spec/service/service-state.js'
+import type { Variant } from '../../../spec/variants/variant.js'
+import type { Watches } from '../../../spec/watcher/watcher-model.js'
 import { type BoundOptions, type BoundValues, clientSymmetry, withDefaults } from '../model/model-options.js'
+import { Coverage } from '../coverage/coverage.js'
+import { coveredSteady } from '../coverage/covered-steps.js'
+import type { Model } from '../model/model.js'
+import { canonical, byKey } from '../values/canonical.js'
 import {
   isOpen,
   formatAction,
@@ -18,19 +26,18 @@ import { container, node } from './service/client-requests.js'
 import { brokenGuarantees, statements, allWatched, inOrder } from './service/guarantees.js'
 import { decode } from './service/decode-service.js'
 import { encode, watchedBy, type Known } from './service/encode-service.js'
-import { kept, sessionOf, viewOf } from './service/plain-state.js'
-import type { PlainConnection, PlainNode, ServiceState, ServiceView } from './service/plain-state.js'
-import { canonicalPlaces, rename } from './service/service-symmetry.js'
+import {
+  kept,
+  sessionOf,
+  viewOf,
+  type PlainConnection,
+  type PlainNode,
+  type ServiceState,
+  type ServiceView,
+  nodesOf,
+} from './service/plain-state.js'
 import { formatService, messagesOf } from './service/format-service.js'
 import { followWatches, type Taken } from './service/client-watches.js'
-import { Coverage } from '../coverage/coverage.js'
-import { coveredSteady } from '../coverage/covered-steps.js'
-import type { ServiceEvent } from '../../../spec/service/service-events.js'
-import type { Service } from '../../../spec/service/service-state.js'
-import type { Variant } from '../../../spec/variants/variant.js'
-import type { Watches } from '../../../spec/watcher/watcher-model.js'
-import type { Model } from '../model/model.js'
-import { canonical } from '../values/canonical.js'
 import { rulesOf, type Broken, brokenOf } from './statements.js'
 
 export const serviceBounds = {
@@ -255,4 +262,32 @@ function unwatched(service: Service<Watches>, known: readonly Known[]): readonly
       })
   }
   return broken
+}
+
+// Clients are interchangeable, so states that differ only in their names are one: the one with sorted clients.
+
+/** The old places of the clients, in their new order. */
+function canonicalPlaces(state: ServiceState): readonly number[] {
+  const nodes = nodesOf(state)
+  const keyed = state.clients.map((client, at) => {
+    const owned = nodes.filter(({ owner }) => owner === at + 1).map(({ path }) => path)
+    return { at, key: owned.length === 0 ? client : `${client} ${owned.join(' ')}` }
+  })
+  return keyed.sort(byKey).map(({ at }) => at)
+}
+
+/** The state with reordered clients. */
+function rename(state: ServiceState, places: readonly number[]): ServiceState {
+  if (places.every((from, to) => from === to)) return state
+  return {
+    ...state,
+    clients: places.map((from) => state.clients[from]!),
+    nodes: JSON.stringify(
+      nodesOf(state).map((node) =>
+        typeof node.owner === 'number' && node.owner > 0
+          ? { ...node, owner: places.indexOf(node.owner - 1) + 1 }
+          : node,
+      ),
+    ),
+  }
 }

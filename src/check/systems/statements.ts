@@ -1,7 +1,6 @@
 /** Checks of single steps, for models that record the violation in the state. */
 import type { Invariant as SpecInvariant } from '../../../spec/notation/invariant.js'
-import { comparing } from '../model/comparison.js'
-import type { Invariant } from '../model/model.js'
+import { comparing, type Invariant } from '../model/model.js'
 
 /** A condition for a step. */
 export interface Statement {

@@ -2,9 +2,8 @@
 import type { OwnGoal } from '../../../spec/variants/own-goals.js'
 import type { ModelStates, OwnInvariant } from '../../../spec/variants/own-invariants.js'
 import type { Variant } from '../../../spec/variants/variant.js'
-import { isComparison } from '../model/comparison.js'
+import { isComparison, type Invariant, type Model, type Unreduced } from '../model/model.js'
 import { didYouMean, InputError } from '../model/input-error.js'
-import type { Invariant, Model, Unreduced } from '../model/model.js'
 import type { Network } from '../model/network.js'
 import type { Broken, Statement } from './statements.js'
 

@@ -33,3 +33,23 @@ function eventsApart(one: AnyStateMachine, other: AnyStateMachine): readonly str
     ({ event }) => event,
   )
 }
+
+/** Where a machine's timeouts lead, and when they count. Other actions on the way don't change them. */
+const timeoutsOf = (machine: AnyStateMachine): string =>
+  JSON.stringify(
+    transitionsOf(machine)
+      .filter(({ event }) => event === 'GIVE_UP')
+      .map(({ source, guard, does: [target] }) => [source, guard, target]),
+  )
+
+const changesTimeouts = (variant: Variant): boolean =>
+  [followerMachine, leaderMachine].some(
+    (machine) => timeoutsOf(machine) !== timeoutsOf(varied<AnyStateMachine>(machine, variant)),
+  )
+
+/**
+ * Chooses the faults for a variant that changes when servers give up a silent peer: without silence, no run shows it.
+ * Default bounds that differ for this variant: a silent server in place of a crash.
+ */
+export const faultsFor = (variant: Variant | undefined, { bounds }: ModelOption): Record<string, number> =>
+  variant !== undefined && 'silences' in bounds && changesTimeouts(variant) ? { silences: 1, crashes: 0 } : {}

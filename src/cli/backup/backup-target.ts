@@ -6,7 +6,7 @@ import { InputError } from '../../check/model/input-error.js'
 import type { AdminAddress } from '../../server/io/admin-client/admin-client.js'
 import { adminTls } from '../../server/io/admin-client/admin-tls.js'
 import type { StoppedData } from '../../server/io/disk/stopped-data.js'
-import { TlsError } from '../../base/tls/tls-error.js'
+import { TlsError } from '../../base/tls/tls-settings.js'
 import { type Flags, UsageError } from '../usage.js'
 
 export type BackupTarget =

@@ -1,17 +1,20 @@
 /** Turns the command line of `zoospec check` into models, bounds and options. */
 import { availableParallelism } from 'node:os'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { CheckOptions } from '../../check/io/engine.js'
 import { smallestFirst } from '../../check/larger-bounds/state-growth.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import type { ModelOption } from '../../check/model/model-options.js'
-import { checkHelpFor } from './check-help.js'
-import { earlierWalks } from './earlier-walks.js'
-import { givenVariant, modelRequests } from './model-requests.js'
 import { checkWritableFolder } from '../arguments/output-files.js'
 import { type Flags, UsageError } from '../usage.js'
-import { variantFiles } from './variant-files.js'
 import { readWhole } from '../arguments/whole-number.js'
+import type { WalkedSteps } from '../../base/shards/walked-steps.js'
+import { readMerged } from '../part/merged-report.js'
+import { decodeText } from '../../base/text/decode-text.js'
+import { checkHelpFor } from './check-help.js'
+import { givenVariant, modelRequests } from './model-requests.js'
 
 /** The default of `--minutes`. */
 const defaultMinutes = 5
@@ -97,4 +100,43 @@ async function planCheck(flags: Flags, models: readonly ModelOption[]): Promise<
     beyond: !flags.has('no-beyond'),
     all: flags.has('all'),
   }
+}
+
+interface EarlierWalks {
+  /** By model. */
+  readonly walked: Readonly<Record<string, WalkedSteps>>
+  /** The first seed that wasn't used. */
+  readonly next: number
+}
+
+/**
+ * Reads which steps earlier random walks took, for `check --walk --after`.
+ * Undefined without the flag. Throws an {@link InputError} for another file.
+ */
+function earlierWalks(flags: Flags, help: string): EarlierWalks | undefined {
+  const file = flags.get('after')
+  if (typeof file !== 'string') return undefined
+  if (!flags.has('walk'))
+    throw new UsageError('--after needs --walk: only random walks continue from others', help)
+  const { walked = {}, run } = readMerged(file, 'check', 'walk')
+  return { walked, next: Number(run.flags['seed']) + 1 }
+}
+
+const exportsVariant = /\bexport\s+(?:const|let|var)\s+variant\b|\bexport\s*\{[^}]*\bvariant\b/
+
+/**
+ * The variants in the folder that `--variant` names.
+ * Sorted by name; files that export no variant are left out. Empty if the flag names no folder. Throws a {@link UsageError}.
+ */
+function variantFiles(flags: Flags, help: string): readonly string[] {
+  const folder = flags.get('variant')
+  if (typeof folder !== 'string' || statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
+    return []
+  const files = readdirSync(folder)
+    .filter((name) => /(?<!\.d)\.[mc]?[jt]s$/.test(name))
+    .sort()
+    .map((name) => join(folder, name))
+    .filter((file) => exportsVariant.test(decodeText(readFileSync(file), file)))
+  if (files.length > 0) return files
+  throw new UsageError(`--variant: no file in ${folder} exports a variant`, help)
 }

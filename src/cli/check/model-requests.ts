@@ -14,8 +14,7 @@ import {
   runs,
 } from '../../check/model/model-options.js'
 import { procedures } from '../../check/systems/lists/procedure-space.js'
-import { neverTests } from '../../check/variants/changed-events.js'
-import { faultsFor } from '../../check/variants/changed-timeouts.js'
+import { neverTests, faultsFor } from '../../check/variants/changed-events.js'
 import { isModelFile } from '../../check/io/counterexample-files.js'
 import { loadVariant } from '../../check/io/variant-file.js'
 import { type Flags, UsageError } from '../usage.js'

@@ -1,7 +1,19 @@
 /** `zoospec configuration`: prints the keys of `zoo.cfg`, from the table that reads them, or checks a file. */
+import { resolve } from 'node:path'
 import { configurationPage } from '../../server/config/configuration-page.js'
 import { parseArguments } from '../usage.js'
-import { checkSettings } from './check-settings.js'
+import { clientSasl } from '../../server/io/client-sasl.js'
+import { readSid } from '../../server/io/member.js'
+import { TlsContext } from '../../server/io/tls/tls-context.js'
+import { checkTls, takeClientAddress } from '../../server/config/client-addresses.js'
+import { acceptsTls, type ServerConfig } from '../../server/config/config.js'
+import { ConfigError } from '../../server/config/config-error.js'
+import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
+import type { Environment } from '../../server/config/environment/environment.js'
+import type { ReadConfig } from '../../server/config/read-config.js'
+import { reportOpenAccess } from '../../server/report-open-access.js'
+import { TlsError } from '../../base/tls/tls-settings.js'
+import { serverSettings } from '../serve/server-settings.js'
 import { configurationHelp } from './configuration-help.js'
 
 export async function configuration(
@@ -18,4 +30,50 @@ export async function configuration(
   const count = `${warnings.length} warning${warnings.length === 1 ? '' : 's'}`
   output.write(`${file}: ${count}, ${error === undefined ? 'no error' : 'and an error: no server starts'}\n`)
   return error === undefined ? 0 : 1
+}
+
+interface Checked {
+  readonly warnings: readonly string[]
+  /** Why a server would not start; undefined if it would. */
+  readonly error: string | undefined
+}
+
+/** Reads everything that a server reads of its settings, and reports what its log would. */
+async function checkSettings(file: string, environment: Environment): Promise<Checked> {
+  const warnings: string[] = []
+  const warn = (_: object, message: string): void => void warnings.push(message)
+  const logger = { debug() {}, info() {}, warn, error: warn }
+  try {
+    const { config, ...read } = serverSettings(file, environment)
+    warnings.push(...read.warnings)
+    reportOpenAccess(config, logger)
+    if (read.ensemble !== undefined) warnings.push(...takeOwnLine(config, read, read.ensemble))
+    const { sslQuorum, portUnification, tls, quorumTls } = config
+    if (acceptsTls(config)) await TlsContext.load(tls, logger)
+    if (sslQuorum || portUnification) await TlsContext.load(quorumTls, logger)
+    await clientSasl(config, logger)
+    return { warnings, error: undefined }
+  } catch (error) {
+    if (error instanceof ConfigError || error instanceof TlsError) return { warnings, error: error.message }
+    throw error
+  }
+}
+
+/** Takes the ports for clients from the member's own line. @returns warnings, one of them if its number isn't known here */
+function takeOwnLine(
+  config: ServerConfig,
+  { membersFile, places }: Pick<ReadConfig, 'membersFile' | 'places'>,
+  ensemble: EnsembleConfig,
+): readonly string[] {
+  let sid: bigint
+  try {
+    sid = readSid(resolve(config.dataDir), ensemble, membersFile)
+  } catch (error) {
+    if (error instanceof ConfigError) return [error.message]
+    throw error
+  }
+  const name = `server.${sid}`
+  const place = places.get(name) ?? membersFile
+  takeClientAddress(config, { name, place, ...ensemble.members.get(sid)! }, places)
+  return checkTls(config, places)
 }

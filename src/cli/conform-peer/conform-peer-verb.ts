@@ -5,17 +5,21 @@ import { PortRange, portsPerCase } from '../../conform/peer/port-range.js'
 import { runPeerSuite } from '../../conform/peer/run-peer-suite.js'
 import { runSchedules } from '../../conform/peer/schedules/run-schedules.js'
 import { UnusableTarget } from '../../conform/suite/suite-root.js'
-import { conformPeerFlags, conformPeerHelp, realFlags } from './conform-peer-help.js'
-import { conformReal } from './conform-real.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { printReport, tryReportFiles } from '../conform/write-report.js'
 import { formatShard, ownOf } from '../../base/shards/shard.js'
 import type { Result } from '../../conform/suite/result.js'
-import { partOf } from '../part/part-flags.js'
-import { earlierSchedules, findingsOf, groupsOf, recordOf } from './conform-part.js'
+import { partOf, type Part } from '../part/part-flags.js'
 import { type Flags, parseArguments, requireShell, UsageError } from '../usage.js'
 import { waiversOf } from '../conform/waivers-argument.js'
 import { wholeNumber } from '../arguments/whole-number.js'
+import { levelOf, type Waivers, waiverOf } from '../../conform/suite/verdict.js'
+import { digestOfFiles, digestOfFolders } from '../../check/io/source-digest.js'
+import type { PartFinding } from '../../base/shards/part-report.js'
+import { readMerged } from '../part/merged-report.js'
+import { PartRecord, sharedRun } from '../part/part-record.js'
+import { conformPeerFlags, conformPeerHelp, realFlags } from './conform-peer-help.js'
+import { conformReal } from './conform-real.js'
 
 export function conformPeer(args: readonly string[]): Promise<number> {
   // Without a listener Ctrl-C would skip the cleanup at exit. The servers end with this process.
@@ -131,4 +135,66 @@ function casesOf(flags: Flags): readonly PeerCase[] {
   if (cases.length > 0) return cases
   const where = level === undefined ? '' : ` of level ${level}`
   throw new UsageError(`no case${where} has "${String(only)}" in its name`, conformPeerHelp)
+}
+
+// `zoospec conform peer --shard I/N`: plays a part of the cases and schedules.
+
+/** Schedules of one seed: later ones build on earlier ones. */
+const groupSize = 10
+
+/** Schedules in groups that don't depend on each other. */
+function groupsOf(
+  seed: number,
+  schedules: number,
+): readonly { readonly seed: number; readonly schedules: number }[] {
+  return Array.from({ length: Math.ceil(schedules / groupSize) }, (_, at) => ({
+    seed: seed + at,
+    schedules: Math.min(groupSize, schedules - at * groupSize),
+  }))
+}
+
+/** What earlier runs played, and the first seed that they didn't use; undefined without `--after`. */
+export function earlierSchedules(
+  flags: Flags,
+): { readonly reached: readonly string[]; readonly next: number } | undefined {
+  const file = flags.get('after')
+  if (typeof file !== 'string') return undefined
+  if (!flags.has('walks'))
+    throw new UsageError(
+      '--after needs --walks: only generated schedules continue from others',
+      conformPeerHelp,
+    )
+  const { run, reached } = readMerged(file, 'conform peer', 'walks')
+  const groups = groupsOf(Number(run.flags['seed']), Number(run.flags['walks']))
+  return { reached, next: Number(run.flags['seed']) + groups.length }
+}
+
+function recordOf(
+  part: Part,
+  flags: Flags,
+  chosen: Readonly<Record<string, string>>,
+  planned: number,
+): PartRecord {
+  const waivers = flags.get('waive')
+  const files = {
+    'zoospec itself': digestOfFolders(['spec', 'src/compare', 'src/conform']),
+    ...digestOfFiles([waivers, flags.get('after')].filter((file) => typeof file === 'string')),
+  }
+  return new PartRecord(part, sharedRun('conform peer', flags, files, chosen), planned, 'cases and schedules')
+}
+
+/** Violations of binding rules that are not waived. */
+function findingsOf(result: Result, waivers: Waivers, command: string): readonly PartFinding[] {
+  const { outcome, deviation, case: played } = result
+  if (outcome !== 'broken' || deviation === undefined) return []
+  if (waiverOf(result, waivers) !== undefined || levelOf(deviation.rule) !== 'must') return []
+  const [, seed] = /^schedule \d+ of seed (\d+)$/.exec(played.name) ?? []
+  const which = seed === undefined ? `--only '${played.name}'` : `--seed ${seed} --walks ${groupSize}`
+  return [
+    {
+      key: deviation.rule,
+      text: `${deviation.rule}: ${deviation.why}`,
+      again: `npx zoospec conform peer --launch '${command.replaceAll("'", `'\\''`)}' ${which}`,
+    },
+  ]
 }

@@ -1,19 +1,21 @@
 /** The parsed command line of `zoospec conform`. Throws `UsageError`. */
+import { readFileSync } from 'node:fs'
 import type { Case } from '../../conform/suite/case.js'
 import type { SuiteOptions } from '../../conform/suite/run-suite.js'
-import { type Address, type Feature, features } from '../../conform/suite/target/target.js'
+import { type Address, type Feature, features, serverActions } from '../../conform/suite/target/target.js'
 import type { Waivers } from '../../conform/suite/verdict.js'
 import { releases } from '../../conform/suite/target/releases.js'
-import { serverActions } from '../../conform/suite/target/server-control.js'
 import { commandedTarget, namesServer } from '../../conform/io/commanded-target.js'
 import { addressOf } from '../arguments/address-argument.js'
-import { textFlag } from '../arguments/text-flag.js'
-import { chosenCases } from './chosen-cases.js'
-import { configuredOf } from './configured-argument.js'
-import { conformFlags, conformHelp } from './conform-help.js'
 import { type Flags, parseArguments, requireShell, UsageError } from '../usage.js'
-import { waiversOf } from './waivers-argument.js'
 import { wholeNumber } from '../arguments/whole-number.js'
+import { CaseFileError, parseProgram } from '../../conform/suite/case-file.js'
+import { isCore } from '../../conform/suite/core-cases.js'
+import { readCases } from '../../conform/suite/io/read-cases.js'
+import { decodeText } from '../../base/text/decode-text.js'
+import { type Configured, configuredKeys } from '../../conform/suite/target/configured.js'
+import { conformFlags, conformHelp } from './conform-help.js'
+import { waiversOf } from './waivers-argument.js'
 
 export interface ConformArguments {
   /** Several addresses are one ensemble; empty where `launch` starts the servers. */
@@ -122,4 +124,83 @@ function missing(flags: Flags): readonly Feature[] {
     `--without has "${wrong}"; expected one or more of ${Object.keys(features).join(', ')}`,
     conformHelp,
   )
+}
+
+/** The cases that `--case`, `--level`, `--only` and `--except` select. Throws `UsageError`. */
+export function chosenCases(flags: Flags, help: string): readonly Case[] {
+  const [file, level, only, except] = ['case', 'level', 'only', 'except'].map((name) => textFlag(flags, name))
+  if (level !== undefined && level !== 'core')
+    throw new UsageError(`--level is "${level}"; expected core, or no --level for all cases`, help)
+  const all = file === undefined ? readCases() : ownCases(file, help)
+  const levelled = level === undefined ? all : all.filter(isCore)
+  const named = levelled.filter(({ name }) => only === undefined || name.includes(only))
+  if (named.length === 0) throw new UsageError(`no case has "${String(only)}" in its name`, help)
+  if (except === undefined) return named
+  const remaining = named.filter((each) => !isNamed(each, except))
+  if (remaining.length === named.length) throw new UsageError(`--except "${except}" matches no case`, help)
+  if (remaining.length === 0) throw new UsageError(`--except "${except}" excludes all cases`, help)
+  return remaining
+}
+
+/** A rule's id has to match completely, other text only a part of the name. */
+function isNamed({ name, rules }: Case, text: string): boolean {
+  return /^[A-Z]+-\d+$/.test(text) ? rules.includes(text) : name.includes(text)
+}
+
+function ownCases(file: string, help: string): readonly Case[] {
+  try {
+    const cases = parseProgram(decodeText(readFileSync(file)), file)
+    if (cases.length > 0) return cases
+  } catch (error) {
+    if (error instanceof CaseFileError) throw new UsageError(error.message, help)
+    throw new UsageError(`--case: ${(error as Error).message}`, help)
+  }
+  throw new UsageError(`--case: ${file} has no case; expected lines such as "a: create /x"`, help)
+}
+
+interface ConfiguredArgument {
+  readonly configured: Configured
+  /** Lines of zoo.cfg with the same content. */
+  readonly lines: readonly string[]
+}
+
+/** Reads `--configured KEY=VALUE,...`, the server's configuration. Throws `UsageError`. */
+function configuredOf(flags: Flags, help: string): ConfiguredArgument {
+  const given = flags.get('configured')
+  const lines = typeof given === 'string' ? given.split(',') : []
+  const configured = Object.fromEntries(
+    lines.map((line) => {
+      const [, key = '', text = ''] = /^([^=]*)=?(.*)$/.exec(line)!
+      const name = Object.hasOwn(configuredKeys, key) ? configuredKeys[key] : undefined
+      const value = name === undefined ? undefined : valueOf(name, text)
+      if (name !== undefined && value !== undefined) return [name, value]
+      const keys = Object.keys(configuredKeys).join(', ')
+      throw new UsageError(
+        `--configured has "${line}"; expected KEY=VALUE, where KEY is one of ${keys}`,
+        help,
+      )
+    }),
+  )
+  return { configured, lines }
+}
+
+function valueOf(name: keyof Configured, text: string): string | number | boolean | undefined {
+  if (name === 'enforceQuota') return ['true', 'false'].includes(text) ? text === 'true' : undefined
+  if (name === 'superDigest') return text.includes(':') ? text : undefined
+  return (numbers[name] ?? /^[1-9]\d{0,9}$/).test(text) ? Number(text) : undefined
+}
+
+/** Numbers that may be 0 or hexadecimal. */
+const numbers: Partial<Record<keyof Configured, RegExp>> = {
+  maxClientCnxns: /^\d{1,9}$/,
+  maxBuffer: /^([1-9]\d{1,8}|0x[\da-f]{2,7})$/i,
+}
+
+/**
+ * Reads a flag with a value.
+ * Undefined without the flag.
+ */
+function textFlag(flags: Flags, name: string): string | undefined {
+  const value = flags.get(name)
+  return typeof value === 'string' ? value : undefined
 }

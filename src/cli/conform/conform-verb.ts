@@ -9,12 +9,12 @@ import { type Address, nameOf } from '../../conform/suite/target/target.js'
 import { Interrupted, visitTarget } from '../../conform/suite/visit-target.js'
 import { connectWhenReady } from '../../conform/suite/suite-sessions.js'
 import { LaunchedTarget } from '../../conform/io/launched-target.js'
-import { conformArguments, type ConformArguments } from './conform-arguments.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
-import { conformHelp } from './conform-help.js'
-import { failurePrinter } from './report-broken-cases.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
+import { levelOf, waiverOf, type Waivers } from '../../conform/suite/verdict.js'
+import { conformArguments, type ConformArguments } from './conform-arguments.js'
+import { conformHelp } from './conform-help.js'
 import { printReport, tryReportFiles } from './write-report.js'
 
 export function conform(args: readonly string[]): Promise<number> {
@@ -145,4 +145,18 @@ function playCases(
     progress(output, count())
   }
   return withProgressLines(output, count, () => runSuite(addresses, cases, { ...options, ended }))
+}
+
+/** Prints failed cases to the standard error output as they occur, one line for each cause. */
+function failurePrinter(output: Output, waivers: Waivers): (result: Result) => void {
+  const printed = new Set<string>()
+  return (result) => {
+    const { case: of, deviation } = result
+    if (deviation === undefined || waiverOf(result, waivers) !== undefined) return
+    const cause = deviation.cause ?? of.name
+    if (printed.has(cause)) return
+    printed.add(cause)
+    progress(output, '')
+    output.aside.write(`${levelOf(deviation.rule).toUpperCase()} ${of.name}: ${deviation.why}\n`)
+  }
 }

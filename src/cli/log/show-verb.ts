@@ -1,7 +1,7 @@
 /** `zoospec log show`: prints transactions. */
 import type { Transaction } from '../../core/tree/txn.js'
 import { dataForm, idOf, isWithin, pathOf } from '../arguments/stored-values.js'
-import { type LongOutput, standardOutput } from '../terminal/long-output.js'
+import { type LongOutput, standardOutput } from '../terminal/output.js'
 import { type Flags, parseArguments, UsageError } from '../usage.js'
 import { pathsOf, transactionJson, transactionLine } from './format-transaction.js'
 import { logParts, logsAt } from './log-files.js'

@@ -2,7 +2,7 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { numbered } from '../../base/text/format-numbers.js'
 import { followsOnDisk, formatHex } from '../../core/tree/zxid.js'
-import { type LongOutput, standardOutput } from '../terminal/long-output.js'
+import { type LongOutput, standardOutput } from '../terminal/output.js'
 import { parseArguments, UsageError } from '../usage.js'
 import { logParts, logsAt } from './log-files.js'
 import { logVerifyFlags, logVerifyHelp } from './verify-help.js'

@@ -1,12 +1,22 @@
 /** `zoospec merge`: makes one verdict of the parts of a run. */
-import { join } from 'node:path'
+import { join, dirname } from 'node:path'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { formatMerged } from '../../base/shards/format-merged.js'
-import { type Merged, mergeParts } from '../../base/shards/merge-parts.js'
+import { type Merged, mergeParts, differenceOf } from '../../base/shards/merge-parts.js'
 import { checkWritable, writeOrReport } from '../arguments/output-files.js'
 import { type Output, terminal } from '../terminal/output.js'
 import { parseArguments, UsageError } from '../usage.js'
+import { InputError } from '../../check/model/input-error.js'
+import {
+  isNamedLikePart,
+  isPartReport,
+  partFormat,
+  type PartFinding,
+  type PartReport,
+} from '../../base/shards/part-report.js'
+import { decodeText } from '../../base/text/decode-text.js'
+import { shellWord } from '../../base/text/shell-word.js'
 import { mergeFlags, mergeHelp } from './merge-help.js'
-import { readParts } from './read-parts.js'
 
 const exitCodes: Readonly<Record<Merged['verdict'], number>> = { 'found nothing': 0, found: 1, incomplete: 3 }
 
@@ -20,4 +30,46 @@ export async function merge(args: readonly string[], output: Output = terminal()
   writeOrReport(String(flags.get('out') ?? join(folder, 'merged.json')), text, output)
   output.write(flags.has('json') ? text : formatMerged(merged, output.look))
   return exitCodes[merged.verdict]
+}
+
+/**
+ * Finds and reads the reports of a run's parts.
+ * Throws an {@link InputError} if there are none, if one is damaged, or if they are of different runs.
+ */
+function readParts(folder: string): readonly PartReport[] {
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
+    throw new InputError(`${folder} is no folder; expected the folder of --report`)
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()
+  const reports = names.filter((name) => name.endsWith('.json')).map((name) => reportIn(join(folder, name)))
+  const parts = reports.filter((report) => report !== undefined)
+  if (parts.length === 0)
+    throw new InputError(`${folder} has no reports of parts; expected those that --shard I/N writes`)
+  const difference = differenceOf(parts)
+  if (difference !== undefined)
+    throw new InputError(
+      `${folder} has parts of different runs: ${difference}. Expected one version of zoospec and the same flags for all parts, and a folder for each run`,
+    )
+  return parts
+}
+
+/** Undefined for another file. */
+function reportIn(file: string): PartReport | undefined {
+  const text = decodeText(readFileSync(file), file)
+  let value: unknown
+  try {
+    value = JSON.parse(text)
+  } catch (error) {
+    if (!isNamedLikePart(file) && !text.includes(partFormat)) return undefined
+    const why = (error as Error).message
+    throw new InputError(`${file} is damaged: ${why}. Copy it again, or run its part again`)
+  }
+  if (!isPartReport(value)) return undefined
+  const here = ({ again, ...finding }: PartFinding): PartFinding =>
+    again === undefined
+      ? finding
+      : {
+          ...finding,
+          again: again.replace(/\{dir\}\S*/g, (path) => shellWord(path.replace('{dir}', dirname(file)))),
+        }
+  return { ...value, findings: value.findings.map(here) }
 }

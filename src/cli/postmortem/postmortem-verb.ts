@@ -1,6 +1,7 @@
 /** `zoospec postmortem`: of files, or of running servers. */
-import { existsSync } from 'node:fs'
-import { basename, sep } from 'node:path'
+import { existsSync, mkdirSync, statSync } from 'node:fs'
+import { basename, sep, join, resolve } from 'node:path'
+import { spawnSync } from 'node:child_process'
 import { saving } from '../../postmortem/advice.js'
 import type { Reading } from '../../postmortem/files/server-files.js'
 import { postmortem } from '../../postmortem/postmortem.js'
@@ -14,13 +15,13 @@ import { pathOf } from '../arguments/stored-values.js'
 import { wholeNumber } from '../arguments/whole-number.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { type Flags, parseArguments, UsageError } from '../usage.js'
+import { InputError } from '../../check/model/input-error.js'
 import { askEnsemble } from './ask-ensemble.js'
 import { findServers } from './find-servers.js'
 import { formatReport, printable } from './format-report.js'
 import { postmortemFlags, postmortemHelp as help } from './postmortem-help.js'
 import { withServerLogs } from './read-server-logs.js'
 import { requireEmpty, saveLost } from './save-lost.js'
-import { unpacked } from './unpack.js'
 
 export async function postmortemVerb(args: readonly string[], output: Output = terminal()): Promise<number> {
   const { positional, flags } = parseArguments(args, postmortemFlags, Infinity, help)
@@ -117,4 +118,34 @@ function readingWith(output: Output): Reading {
       else output.aside.write(`${line}\n`)
     },
   }
+}
+
+const archive = /\.(tar(\.\w+)?|tgz|txz|tbz2?|zip)$/i
+
+/**
+ * Unpacks an archive into a temporary folder, with the system's `tar` or `unzip`.
+ * @returns the folder with its content; a folder itself. Throws {@link InputError}
+ */
+function unpacked(path: string, scratch: () => string): string {
+  const found = statSync(path, { throwIfNoEntry: false })
+  if (found === undefined) throw new InputError(`${path}: there is no such file or folder`)
+  if (found.isDirectory()) return path
+  if (!archive.test(path))
+    throw new InputError(
+      `${path}: expected a folder, or an archive such as .tar.gz or .zip; a server’s own log needs --log`,
+    )
+  const folder = join(scratch(), basename(path))
+  mkdirSync(folder)
+  const [program, ...args] = /\.zip$/i.test(path)
+    ? ['unzip', '-q', resolve(path)]
+    : ['tar', '--no-same-owner', '-xf', resolve(path)]
+  const { status, stderr, error } = spawnSync(program!, args, {
+    cwd: folder,
+    encoding: 'utf8',
+    stdio: ['ignore', 'ignore', 'pipe'],
+  })
+  if (status === 0) return folder
+  throw new InputError(
+    `${path}: ${program} can't unpack it (${error?.message ?? stderr.trim().split('\n')[0]}); unpack it yourself, and name the folder`,
+  )
 }

@@ -1,8 +1,7 @@
 /** `zoospec proxy`: forwards connections to a server and reports violated rules. */
 import { ConnectionReader } from '../../compare/traffic/connection-reader.js'
-import { formatMessage } from '../../compare/traffic/format-message.js'
+import { formatMessage, type ProxiedMessage } from '../../compare/traffic/proxied-message.js'
 import { TrafficChecker } from '../../compare/traffic/traffic-checker.js'
-import type { ProxiedMessage } from '../../compare/traffic/proxied-message.js'
 import { indentedText } from '../../base/io/read-rules.js'
 import { withoutSecrets } from '../../compare/traffic/without-secrets.js'
 import { startTcpProxy, type Onlooker } from '../../conform/io/tcp-proxy.js'

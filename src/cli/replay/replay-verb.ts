@@ -14,9 +14,12 @@ import { unknownAction } from '../../check/replay/known-actions.js'
 import { judgeReplay } from '../../check/replay/replay-counterexample.js'
 import { formatReplay } from '../../check/report/format-replay.js'
 import { terminal, type Output } from '../terminal/output.js'
-import { replayFlags, replayHelp } from './replay-help.js'
-import { replayOnServers } from './replay-on-servers.js'
 import { type Arguments, parseArguments, UsageError } from '../usage.js'
+import { followCounterexample } from '../../simulate/on-servers/follow-counterexample.js'
+import { followedJson, formatFollowed } from '../../simulate/on-servers/format-followed.js'
+import { spaceOf } from '../../check/io/requested-space.js'
+import { logLines } from '../terminal/server-log.js'
+import { replayFlags, replayHelp } from './replay-help.js'
 
 type Flags = Arguments['flags']
 
@@ -104,4 +107,24 @@ function varied(counterexample: Counterexample, variant: string | true | undefin
   const { variant: recorded, ...request } = counterexample.request
   void recorded
   return { ...counterexample, request: variant === 'none' ? request : { ...request, variant } }
+}
+
+/** `zoospec replay --on-servers`: makes simulated servers follow a counterexample. */
+async function replayOnServers(
+  counterexample: Counterexample,
+  flags: Arguments['flags'],
+  output: Output,
+): Promise<number> {
+  const { plain } = await spaceOf(counterexample.request)
+  const followed = await followCounterexample(
+    counterexample,
+    plain,
+    flags.has('log') ? logLines(output) : undefined,
+  )
+  output.write(
+    flags.has('json')
+      ? followedJson(counterexample, followed)
+      : formatFollowed(counterexample, followed, output.look),
+  )
+  return followed.broken === null ? 0 : 1
 }

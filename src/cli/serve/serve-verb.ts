@@ -15,7 +15,7 @@ import { ConfigError, type ReadConfig, setKey } from '../../server/config/read-c
 import type { Logger } from '../../base/platform/logger.js'
 import { StorageError } from '../../server/storage/errors.js'
 import { mountedFile, readText, writeMyid, writeZooCfg } from './container-files.js'
-import { TlsError } from '../../base/tls/tls-error.js'
+import { TlsError } from '../../base/tls/tls-settings.js'
 import { serveFlags, serveHelp } from './serve-help.js'
 import { serverSettings } from './server-settings.js'
 import { type Arguments, parseArguments, UsageError } from '../usage.js'

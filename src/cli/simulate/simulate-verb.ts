@@ -1,25 +1,34 @@
 /** `zoospec simulate`: runs ensembles of the real server on a simulated clock, network and disk. */
 import { readFileSync, writeFileSync } from 'node:fs'
-import { faultTypes } from '../../simulate/ensemble/draw-schedule.js'
+import { join } from 'node:path'
+import { faultTypes, type Size } from '../../simulate/ensemble/draw-schedule.js'
 import type { Schedule } from '../../simulate/ensemble/fault.js'
 import type { Violation } from '../../simulate/ensemble/judge/violation.js'
-import { type RunOptions, runSchedule } from '../../simulate/ensemble/run-schedule.js'
+import { type RunOptions, runSchedule, type RunResult } from '../../simulate/ensemble/run-schedule.js'
 import { readSchedule, ScheduleError, scheduleText } from '../../simulate/ensemble/schedule-file.js'
-import { search, type SearchRun } from '../../simulate/ensemble/search.js'
+import {
+  search,
+  type SearchRun,
+  type SearchOptions,
+  type EarlierRuns,
+} from '../../simulate/ensemble/search.js'
 import { workloads } from '../../simulate/recipes/workloads.js'
 import { type Output, terminal } from '../terminal/output.js'
 import { requireFile } from '../arguments/input-file.js'
 import { checkWritable, writeOrReport } from '../arguments/output-files.js'
 import { logLines } from '../terminal/server-log.js'
-import { partOf } from '../part/part-flags.js'
-import { readEarlier } from './earlier-runs.js'
-import { reportRun, ruleOf, shortened } from './report-run.js'
-import { simulateFlags, simulateHelp } from './simulate-help.js'
-import { simulatePart } from './simulate-part.js'
+import { partOf, type Part } from '../part/part-flags.js'
 import { type Flags, parseArguments, UsageError } from '../usage.js'
 import { wholeNumber } from '../arguments/whole-number.js'
 import { encodeEvent } from '../../server/trace/trace-codec.js'
 import { decodeText, EncodingError } from '../../base/text/decode-text.js'
+import { digestOfFiles, digestOfFolders } from '../../check/io/source-digest.js'
+import type { PartFinding } from '../../base/shards/part-report.js'
+import { formatShard, isOwn } from '../../base/shards/shard.js'
+import { PartRecord, sharedRun } from '../part/part-record.js'
+import { readMerged } from '../part/merged-report.js'
+import { reportRun, ruleOf, shortened } from './report-run.js'
+import { simulateFlags, simulateHelp } from './simulate-help.js'
 
 export async function simulate(args: readonly string[], output: Output = terminal()): Promise<number> {
   const { flags } = parseArguments(args, simulateFlags, 0, simulateHelp)
@@ -179,3 +188,101 @@ async function fails(
     )
   return 1
 }
+
+/** The work of all parts. */
+interface SimulatedSeeds extends Pick<SearchOptions, 'only'> {
+  readonly size: Size
+  readonly seed: number
+  readonly seeds: number
+  readonly earlier: ReadEarlier | undefined
+}
+
+/**
+ * `zoospec simulate --shard I/N`: runs a part of the seeds, and reports what it found to `zoospec merge`.
+ * Continues after a violation: other seeds may find another. @returns the exit code
+ */
+async function simulatePart(part: Part, work: SimulatedSeeds, flags: Flags, output: Output): Promise<number> {
+  checkFlags(flags)
+  const { size, seed, seeds, only, earlier } = work
+  const { shard } = part
+  const own = Array.from({ length: seeds }, (_, at) => at).filter((at) => isOwn(shard, at)).length
+  const after = flags.get('after')
+  const files = {
+    'zoospec itself': digestOfFolders(['spec', 'src']),
+    ...(typeof after === 'string' ? digestOfFiles([after]) : {}),
+  }
+  const run = sharedRun('simulate', flags, files, { seed: String(seed), seeds: String(seeds) })
+  const record = new PartRecord(part, run, own, 'seeds')
+  // The next run continues from all earlier ones.
+  const reached = new Set(earlier?.reached)
+  const schedules = [...(earlier?.schedules ?? [])]
+  record.covers(() => ({ reached: [...reached], schedules }))
+  const rules = new Set<string>()
+  for await (const { schedule, result, added } of search(size, seed, seeds, { only, earlier, shard })) {
+    for (const step of result.reached) reached.add(step)
+    if (added > 0) schedules.push(schedule)
+    reportRun(schedule, result, flags, output, '')
+    const { violation } = result
+    if (violation === undefined) {
+      record.ran()
+      continue
+    }
+    const name = `simulation-${schedule.seed}.json`
+    const isNew = !rules.has(violation.rule)
+    rules.add(violation.rule)
+    const finding: PartFinding = {
+      key: violation.rule,
+      text: `${violation.rule}: ${violation.message}`,
+      again: `npx zoospec simulate --schedule {dir}/${name} --log`,
+    }
+    record.ran([finding])
+    await keep(join(part.folder, name), schedule, result, isNew && !flags.has('no-shrink'), output)
+  }
+  const file = record.end()
+  const idle = own === 0 ? `: it has none of the ${seeds} seeds` : ''
+  if (!flags.has('json')) output.write(`part ${formatShard(shard)}${idle}: wrote ${file}\n`)
+  return rules.size === 0 ? 0 : 1
+}
+
+/** Writes the schedule of a violation, and again when it is shortened: that may take minutes. */
+async function keep(
+  file: string,
+  schedule: Schedule,
+  result: RunResult,
+  shortens: boolean,
+  output: Output,
+): Promise<void> {
+  if (!writeOrReport(file, scheduleText(schedule), output) || !shortens) return
+  writeOrReport(file, scheduleText((await shortened(schedule, result, output)).schedule), output)
+}
+
+function checkFlags(flags: Flags): void {
+  const other = ['out', 'trace', 'log'].find((name) => flags.has(name))
+  if (other === undefined) return
+  throw new UsageError(
+    `--${other} is for a single run; a part writes its schedules into the folder of --report`,
+    simulateHelp,
+  )
+}
+
+interface ReadEarlier extends EarlierRuns {
+  /** The first seed that didn't run. */
+  readonly next: number
+}
+
+/**
+ * Reads what earlier runs reached, for `simulate --after`.
+ * Throws an {@link InputError} for another file. @param size only schedules of this size can be varied
+ */
+function readEarlier(file: string, size: Size): ReadEarlier {
+  const { run, reached, schedules } = readMerged(file, 'simulate')
+  const known = schedules.map((schedule) => readSchedule(JSON.stringify(schedule)))
+  return {
+    reached,
+    schedules: known.filter((schedule) => sizeOf(schedule) === sizeOf(size)),
+    next: Number(run.flags['seed']) + Number(run.flags['seeds']),
+  }
+}
+
+const sizeOf = ({ servers, observers, clients, duration, localSessions, recipes }: Size): string =>
+  JSON.stringify([servers, observers, clients, duration, localSessions, recipes])

@@ -2,7 +2,7 @@
 import { InputError } from '../../check/model/input-error.js'
 import { numbered } from '../../base/text/format-numbers.js'
 import { formatHex } from '../../core/tree/zxid.js'
-import { type LongOutput, standardOutput } from '../terminal/long-output.js'
+import { type LongOutput, standardOutput } from '../terminal/output.js'
 import { parseArguments, UsageError } from '../usage.js'
 import { snapshotsAt } from './snapshot-file.js'
 import { verifyFlags, verifyHelp } from './verify-help.js'

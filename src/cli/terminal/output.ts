@@ -1,4 +1,5 @@
 /** A verb's output: the terminal with its width and colours, or a test's list. */
+import { once } from 'node:events'
 import { paintFor, type Look } from '../../base/text/colors.js'
 import type { ProgressSink } from '../../check/report/progress-line.js'
 
@@ -25,4 +26,27 @@ export function terminal(): Output {
 /** Overwrites the progress line; does nothing if the output is not a terminal. */
 export function progress({ aside }: Pick<Output, 'aside'>, text: string): void {
   if (aside.isTTY === true) aside.write(`\r\u001b[2K${text}`)
+}
+
+export interface LongOutput {
+  line(text: string): void
+  /** Writes the lines so far, and waits until the reader can take more. */
+  flush(): Promise<void>
+}
+
+/**
+ * Writes output of any length at the speed of its reader, so that it doesn't pile up in memory.
+ * The standard output.
+ */
+export function standardOutput(): LongOutput {
+  let lines: string[] = []
+  return {
+    line: (text) => void lines.push(text),
+    async flush() {
+      if (lines.length === 0) return
+      const text = `${lines.join('\n')}\n`
+      lines = []
+      if (!process.stdout.write(text)) await once(process.stdout, 'drain')
+    },
+  }
 }

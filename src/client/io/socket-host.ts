@@ -7,8 +7,6 @@ import type { ServerAddress } from '../connection-string.js'
 import type { SessionConnection } from '../session/session-connection.js'
 import type { Runtime } from '../start-client.js'
 import type { TracedCall } from '../shared-session.js'
-import { bootClock } from './boot-clock.js'
-import { serverFault } from './server-fault.js'
 import {
   clearInterval,
   clearTimeout,
@@ -17,6 +15,7 @@ import {
   setTimeout,
   type Timer,
 } from '../../base/io/real-time.js'
+import * as real from '../../base/io/real-time.js'
 
 /** Milliseconds that a server has for the answer to `isro`. */
 const longestAnswer = 1000
@@ -146,4 +145,47 @@ function holdProcess(): Runtime['holding'] {
     if (count++ === 0) timer = setInterval(() => {}, longest)
     return promise.then(done, failed)
   }
+}
+
+/** Smaller differences between the two clocks come from corrections of the time of day. */
+const shortestSleep = 1000
+
+/**
+ * A monotonic clock that counts the time in which the machine sleeps, like Linux's CLOCK_BOOTTIME. Node's own one stands still.
+ * @returns a function with the milliseconds since any time
+ */
+export function bootClock(steady = real.elapsed, timeOfDay = real.timeOfDay): () => number {
+  let [asleep, difference] = [0, timeOfDay() - steady()]
+  return () => {
+    const now = steady()
+    const ahead = timeOfDay() - now - difference
+    difference += ahead
+    // A time of day that is set forward looks the same: then a lease ends early, which is safe.
+    if (ahead > shortestSleep) asleep += ahead
+    return now + asleep
+  }
+}
+
+/** Codes of Node.js for certificates that no trusted authority has signed. */
+const untrusted =
+  /^(SELF_SIGNED_CERT_IN_CHAIN|DEPTH_ZERO_SELF_SIGNED_CERT|UNABLE_TO_(VERIFY_LEAF_SIGNATURE|GET_ISSUER_CERT(_LOCALLY)?))$/
+
+const wantsCertificate =
+  /alert (certificate required|bad certificate|handshake failure|unknown ca|certificate unknown)/
+
+/**
+ * Why a client has no TLS connection to a server, and what to change, in words instead of OpenSSL's.
+ * @param error of a connection by `node:tls`
+ */
+function serverFault(error: Error & { readonly reason?: string; readonly code?: string }): string {
+  const { code = '', reason = '', message } = error
+  if (untrusted.test(code))
+    return `its certificate isn't signed by a trusted authority (${message}); expected the authority's certificate as the option tls.ca`
+  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
+    return `its certificate is for another name (${message}); the option tls.servername can name the one in the certificate`
+  if (wantsCertificate.test(reason))
+    return `it serves only clients with a certificate that it accepts (${reason}); expected the options tls.cert and tls.key`
+  if (reason === 'wrong version number' || /before secure TLS connection/.test(message))
+    return `it doesn't answer by TLS; expected a port for TLS (secureClientPort), or no option tls`
+  return message
 }

@@ -2,11 +2,10 @@
 import type { Call } from '../client-types.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { contend } from './contend.js'
-import { childOf } from './contenders.js'
+import { childOf, bySequence } from './contenders.js'
 import { Held } from './held.js'
 import type { OwnZnode } from './own-znode.js'
 import type { RecipeClient } from './recipe-client.js'
-import { bySequence } from './sequence.js'
 import { tryDelete } from './try-delete.js'
 
 /** Waits until as many clients have come. Its release waits until all of them have left. */

@@ -2,7 +2,7 @@
 import { onAbort } from '../or-aborted.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import type { RecipeClient } from './recipe-client.js'
-import { bySequence } from './sequence.js'
+import { bySequence } from './contenders.js'
 
 interface Taker {
   /** The number of the list that had a wrong item for it; 0 at first. */

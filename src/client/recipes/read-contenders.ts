@@ -1,5 +1,5 @@
 /** Who holds a lock and who waits for it, for those who want to know (LOCK-51). */
-import type { Call } from '../client-types.js'
+import type { Call, Znode } from '../client-types.js'
 import { orNull } from '../result-of.js'
 import { childOf, contendersIn, lastAhead } from './contenders.js'
 import { childrenOf } from './lock.js'
@@ -32,4 +32,24 @@ export async function readContenders(
     isHolder: lastAhead(queue, place) === undefined,
     token: stat.czxid,
   }))
+}
+
+/**
+ * Who leads a group, for those who don't (LOCK-51).
+ * The leader's znode, null while there is none, then each next leader's.
+ */
+export async function* watchLeader(
+  client: RecipeClient,
+  folder: string,
+  call: Call,
+): AsyncGenerator<Znode | null, void> {
+  let last: string | null | undefined
+  for await (const children of client.watchChildren(folder, call)) {
+    const first = contendersIn(children ?? [])[0] ?? null
+    if (first === last) continue
+    const znode = first === null ? null : await orNull(client.getData(childOf(folder, first), call))
+    if (first !== null && znode === null) continue // Its end is the next change.
+    last = first
+    yield znode
+  }
 }

@@ -1,6 +1,6 @@
 /** What is known of writes that failed with their connection or session. */
 import type { MultiOp, Request } from '../../../spec/vocabulary/index.js'
-import type { Ask } from '../ask.js'
+import type { Ask } from '../client-types.js'
 import { freshStat } from '../fresh-stat.js'
 import type { ZooKeeperError } from '../zookeeper-error.js'
 

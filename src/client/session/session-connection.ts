@@ -12,18 +12,16 @@ import {
   readWatcherEvent,
 } from '../../core/wire/index.js'
 import type { ClientEvents, ClientHost, SessionOptions } from '../client-host.js'
+import { ZooKeeperError } from '../zookeeper-error.js'
+import type { Cancel } from '../../base/platform/clock.js'
 import { clientConnectionMachine, type SessionContext, type SessionEvent } from './connection-machine.js'
 import { KeepAlive } from './keep-alive.js'
-import { LateTimer } from './late-timer.js'
 import { type Asked, isForEveryServer, RequestQueue } from './request-queue.js'
 import { RequestWriter } from './request-writer.js'
 import { type LoginHost, saslXid, ServerLogin } from './server-login.js'
-import { closedSilently, notYet, otherProtocol } from './server-problems.js'
 import { SessionHandshake } from './session-handshake.js'
-import { longestWait, SessionLease } from './session-lease.js'
-import { SessionOutage } from './session-outage.js'
+import { longestWait, SessionLease, type LeaseClock } from './session-lease.js'
 import { WritableSearch } from './writable-search.js'
-import { ZooKeeperError } from '../zookeeper-error.js'
 
 const machine = compile(clientConnectionMachine)
 /** Errors that tell of the session's end. */
@@ -381,5 +379,79 @@ export class SessionConnection implements SessionContext, LoginHost {
   private drop(): void {
     this.isOpen = false
     this.host.close()
+  }
+}
+
+/** Milliseconds. Timers of a process that runs are less late. */
+const shortestStandstill = 50
+
+/** The one thing that a connection does later. It knows when the client didn't run in time: its process was busy, or the machine slept (CLIENT-26). */
+export class LateTimer {
+  cancel: Cancel = () => {}
+
+  constructor(private readonly clock: LeaseClock) {}
+
+  /** Replaces what was planned before. @param action learns for how many milliseconds the client didn't run when it should have acted */
+  after(ms: number, action: (standstill: number) => void): void {
+    this.cancel()
+    const due = this.clock.now() + ms
+    this.cancel = this.clock.after(ms, () => {
+      const late = this.clock.now() - due
+      action(late < shortestStandstill ? 0 : late)
+    })
+  }
+
+  /** Acts when the client has run for so long. */
+  afterRunning(ms: number, action: () => void): void {
+    this.after(ms, (standstill) => {
+      if (standstill > 0) this.afterRunning(Math.min(standstill, ms), action)
+      else action()
+    })
+  }
+}
+
+// What is wrong with a server that gives no connection, for people.
+
+/** Ports for TLS do so, too. */
+const closedSilently =
+  'it closed the connection without an answer; if its port is for TLS, the client needs the option tls'
+
+/** The client still waits. */
+const notYet = (isAccepted: boolean): string =>
+  isAccepted ? "it accepts the connection, and doesn't answer" : "it hasn't accepted the connection yet"
+
+const tlsAlert = 0x15
+
+/** A server of another protocol often answers with text, or with an alert of TLS. */
+function otherProtocol(bytes: Buffer): string | undefined {
+  if (bytes[0] === tlsAlert && bytes[1] === 3) return 'it speaks TLS; expected the option tls'
+  const [line = ''] = bytes.toString('latin1', 0, 100).split('\r\n')
+  return /^[\x20-\x7e]{4,}$/.test(line) ? `it isn't a ZooKeeper server; it answers "${line}"` : undefined
+}
+
+/** How long a session can survive without a connection (CLIENT-25). */
+class SessionOutage {
+  private ending = new AbortController()
+  private cancelTimer: Cancel = () => {}
+
+  constructor(private readonly clock: LeaseClock) {}
+
+  /** Aborts when a working ensemble has ended the session. */
+  get signal(): AbortSignal {
+    return this.ending.signal
+  }
+
+  /** The connection has ended. @param sentAt when the client sent something for the last time */
+  begin(sentAt: number, timeout: number): void {
+    this.cancelTimer()
+    this.cancelTimer = this.clock.after(Math.max(0, sentAt + 2 * timeout - this.clock.now()), () =>
+      this.ending.abort(new ZooKeeperError('SessionExpired', 'a working ensemble has ended the session')),
+    )
+  }
+
+  /** A server has renewed the session, or opened the next one. */
+  end(): void {
+    this.cancelTimer()
+    if (this.signal.aborted) this.ending = new AbortController()
   }
 }

@@ -1,17 +1,15 @@
 /** The client's loops: over the events of watched znodes, over the newest values of one, and over the client's states. */
-import { EventType } from '../../../spec/vocabulary/index.js'
-import { checkOptions, waitOptions } from '../check-options.js'
+import { EventType, type EventTypeName, type Stat } from '../../../spec/vocabulary/index.js'
+import { checkOptions, waitOptions, watchOptions, callOptions } from '../check-options.js'
 import type { Call, ClientState, WatchEvent, Znode } from '../client-types.js'
-import { EventLoop, type WatchOptions } from './event-loop.js'
-import { Latest } from './latest.js'
-import type { LoopHost, Reader } from './loop-host.js'
 import { onAbort } from '../or-aborted.js'
-import { absolute } from '../requests-of-api.js'
+import { absolute, relative } from '../requests-of-api.js'
 import { orNull, resultOf } from '../result-of.js'
 import { type Shared, stateOf } from '../shared-session.js'
-import { childrenSource, dataSource, ValueLoop } from './value-loop.js'
 import { Waits } from '../waits.js'
-import type { Heard, WatchedPaths } from './watched-paths.js'
+import { Latest } from './latest.js'
+import { type LoopHost, type Reader, type Children, WatchLoop } from './watch-loop.js'
+import type { Heard, WatchedPaths, Waiting } from './watched-paths.js'
 
 export class ChangeLoops implements LoopHost {
   readonly waits: Waits
@@ -101,5 +99,143 @@ export class ChangeLoops implements LoopHost {
 
   get isClosed(): boolean {
     return this.shared.connection.isClosed
+  }
+}
+
+type WatchOptions = Call & { readonly recursive?: boolean }
+
+/** The newest events that a slow loop is given; of more it is told that it has missed some. */
+const mostEvents = 1000
+
+const eventNames: ReadonlyMap<number, EventTypeName> = new Map(
+  Object.entries(EventType).map(([name, type]) => [type, name as EventTypeName]),
+)
+
+/** Yields every change of a znode, or of all below it too. */
+class EventLoop extends WatchLoop<WatchEvent> {
+  /** Those that the application has yet to see; undefined for none. */
+  private events: WatchEvent[] | undefined = undefined
+
+  heard(event: Heard): void {
+    if (event !== null || !this.client.isClosed) this.add(event)
+    if (this.stage !== 'waiting') return
+    this.wake()
+    // What arrives together is counted together.
+    void Promise.resolve().then(() => {
+      if (this.canContinue()) this.resume()
+    })
+  }
+
+  protected resume(): void {
+    if (this.stage === 'new') {
+      if (this.canBegin(watchOptions)) void this.begin()
+      return
+    }
+    const event = this.events?.shift()
+    if (this.events?.length === 0) this.events = undefined
+    if (event !== undefined) {
+      this.stage = 'suspended'
+      this.answer({ value: event, done: false })
+    } else if (this.canContinue()) this.wait('waiting')
+  }
+
+  private async begin(): Promise<void> {
+    try {
+      const { recursive = false } = this.options as WatchOptions
+      await this.watch(recursive ? 'recursive' : 'persistent')
+    } catch (error) {
+      return this.fail(error)
+    }
+    if (this.canContinue()) this.resume()
+  }
+
+  private add(event: Heard): void {
+    const type = event === null ? undefined : eventNames.get(event.type)
+    if (type === undefined || this.events?.length === mostEvents) this.events = [{ type: 'missed' }]
+    else (this.events ??= []).push({ type, path: relative(event!.path, this.client.chroot) })
+  }
+}
+
+// CLIENT-42, VALUE-11 to VALUE-13: reads a znode after each change and each reconnection, and yields what is new.
+
+/** What a loop reads of a znode, and shows. */
+interface Source<Value, Shown> {
+  read(reader: Reader, path: string, call: Call): Promise<Value>
+  /** The zxid of the last change. */
+  changedAt(stat: Stat): bigint
+  shown(value: Value): Shown
+}
+
+const dataSource: Source<Znode, Znode> = {
+  read: (reader, path, call) => reader.getData(path, call),
+  changedAt: ({ mzxid }) => mzxid,
+  shown: (znode) => znode,
+}
+
+const childrenSource: Source<Children, readonly string[]> = {
+  read: (reader, path, call) => reader.getChildren(path, call),
+  changedAt: ({ pzxid }) => pzxid,
+  shown: ({ children }) => children,
+}
+
+class ValueLoop<Value extends { readonly stat: Stat }, Shown>
+  extends WatchLoop<Shown | null>
+  implements Waiting
+{
+  private hasChanged = false
+  /** The zxids of the newest value's creation and last change, in one number; null if there was no znode. */
+  private newest: bigint | null | undefined = undefined
+
+  constructor(
+    client: LoopHost,
+    path: string,
+    call: Call,
+    private readonly source: Source<Value, Shown>,
+  ) {
+    super(client, path, call)
+  }
+
+  heard(): void {
+    this.hasChanged = true
+    if (this.stage === 'waiting' && this.canContinue()) this.takeTurn()
+  }
+
+  begin(): boolean {
+    if (this.stage !== 'queued') return false
+    void this.read()
+    return true
+  }
+
+  protected resume(): void {
+    if (this.stage === 'new') {
+      if (this.canBegin(callOptions)) this.takeTurn()
+    } else if (!this.hasChanged) this.wait('waiting')
+    else if (this.canContinue()) this.takeTurn()
+  }
+
+  private takeTurn(): void {
+    this.wake()
+    if (this.client.watched.turns.take(this)) void this.read()
+    else this.wait('queued')
+  }
+
+  private async read(): Promise<void> {
+    this.wake()
+    try {
+      if (this.newest === undefined) await this.watch('persistent')
+      else await Promise.resolve() // Changes that arrive together are one.
+      this.hasChanged = false
+      const value = await orNull(this.source.read(this.client.reader, this.path, this.options))
+      const newest = value === null ? null : (value.stat.czxid << 64n) | this.source.changedAt(value.stat)
+      this.stage = 'suspended'
+      // VALUE-12
+      if (newest === this.newest) return this.resume()
+      this.newest = newest
+      this.answer({ value: value === null ? null : this.source.shown(value), done: false })
+    } catch (error) {
+      this.fail(error)
+    } finally {
+      this.client.watched.turns.pass()
+    }
   }
 }

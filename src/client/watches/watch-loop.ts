@@ -1,12 +1,33 @@
 /** What the loops over the changes of a znode share: the watch, the signal, and the wait for a change. */
+import type { Stat } from '../../../spec/vocabulary/index.js'
 import { checkOptions, type Options } from '../check-options.js'
-import type { Call } from '../client-types.js'
-import type { LoopHost } from './loop-host.js'
+import type { Call, Znode } from '../client-types.js'
 import { onAbort, orAborted } from '../or-aborted.js'
 import { absolute } from '../requests-of-api.js'
-import { SmallGenerator } from './small-generator.js'
 import type { Waits } from '../waits.js'
-import type { Heard, WatchMode } from './watched-paths.js'
+import { SmallGenerator } from './small-generator.js'
+import type { Heard, WatchMode, WatchedPaths } from './watched-paths.js'
+
+// What loops over changes use of their client.
+
+export interface Reader {
+  getData(path: string, call: Call): Promise<Znode>
+  getChildren(path: string, call: Call): Promise<Children>
+}
+
+export interface Children {
+  readonly children: string[]
+  readonly stat: Stat
+}
+
+export interface LoopHost {
+  /** The znode below which all paths are. */
+  readonly chroot: string
+  readonly reader: Reader
+  readonly watched: WatchedPaths
+  readonly waits: Waits
+  readonly isClosed: boolean
+}
 
 /** `queued` waits for a turn to read, `waiting` for a change; both end with the signal. */
 type Stage = 'new' | 'suspended' | 'queued' | 'waiting' | 'busy' | 'over'

@@ -7,8 +7,8 @@ import {
   type Request,
 } from '../../../spec/vocabulary/index.js'
 import { parentOf } from '../../core/tree/paths.js'
+import { Fifo } from '../../base/collections/fifo.js'
 import type { WatchedLists } from './set-watches.js'
-import { Turns } from './turns.js'
 
 /** A change; `null` after a reconnection, when some may have been missed (CLIENT-42), and when the client is closed. */
 export type Heard = Notification['event'] | null
@@ -152,4 +152,34 @@ function hear(listener: Listener, event: Heard): void {
 function* ancestorsOf(path: string): Generator<string> {
   for (let end = path.length; end > 0; end = path.lastIndexOf('/', end - 1)) yield path.slice(0, end)
   if (path !== '/') yield '/'
+}
+
+/** More don't make it faster. */
+const most = 200
+
+export interface Waiting {
+  /** Its turn has come. @returns whether it still wants it */
+  begin(): boolean
+}
+
+/** Lets few loops read at a time, since each takes some kB meanwhile: all of them read after a reconnection. */
+class Turns {
+  private free = most
+  private readonly waiting = new Fifo<Waiting>()
+
+  /** @returns whether it is its turn now; otherwise `begin` is called later */
+  take(one: Waiting): boolean {
+    if (this.free === 0) {
+      this.waiting.push(one)
+      return false
+    }
+    this.free--
+    return true
+  }
+
+  /** A turn has ended. */
+  pass(): void {
+    while (this.waiting.length > 0) if (this.waiting.shift()!.begin()) return
+    this.free++
+  }
 }

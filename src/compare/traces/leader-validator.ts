@@ -3,18 +3,20 @@
  * packets in order. A leader may close a connection at any time, but must not use it afterwards.
  */
 import type { LeaderPacket, Txn } from '../../../spec/broadcast/broadcast-types.js'
-import { type LeaderEvent, learnerOf } from '../../../spec/broadcast/leader-context.js'
-import { makeZxid, type Sid } from '../../../spec/broadcast/zxid.js'
+import { type LeaderEvent, learnerOf, type Learner, put } from '../../../spec/broadcast/leader-context.js'
+import { makeZxid, type Sid, follows, type Zxid, formatZxid } from '../../../spec/broadcast/zxid.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import type { EnsembleInput, MemberList } from './ensemble-input.js'
 import { formatValue } from './format-event.js'
-import { reconfigOf } from './leader-members.js'
-import { chooseAsSent } from './held-packets.js'
-import { isSamePacket, packetText, type SentPacket } from './leader-packets.js'
-import { olderLog } from './older-log.js'
+import {
+  reconfigOf,
+  beginLeader,
+  type LeaderBegins,
+  type LeaderTurn,
+  type SpecLeader,
+} from './spec-leader.js'
 import { Rejected, type Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
-import { beginLeader, type LeaderBegins, type LeaderTurn, type SpecLeader } from './spec-leader.js'
 
 /** The default rule of a violation. */
 const general = 'BROADCAST-67'
@@ -291,3 +293,86 @@ interface LearnerInfo {
 }
 
 const nameOfSid = (sid: Sid): string => (sid < 0 ? `the observer on connection ${-sid}` : `server ${sid}`)
+
+/** Packets that a leader may hold back. */
+const forwarded: readonly SentPacket['type'][] = [
+  'PROPOSAL',
+  'COMMIT',
+  'INFORM',
+  'COMMITANDACTIVATE',
+  'INFORMANDACTIVATE',
+]
+
+/**
+ * BROADCAST-36: whether a leader holds back proposals and commits until UPTODATE. A trace doesn't say it; the leader's packets show it.
+ * Lets the spec's leader choose for a learner as the real one has. @param sent to this learner, in the next turn
+ */
+function chooseAsSent(spec: SpecLeader, sid: Sid, sent: readonly SentPacket[]): void {
+  const place = sent.findIndex(({ type }) => type === 'NEWLEADER')
+  if (place === -1) release(spec, sid, sent)
+  else if (sent.slice(0, place).some((packet) => isOutstanding(spec, packet))) spec.holding.delete(sid)
+  else spec.holding.add(sid)
+}
+
+/** Nothing was to be held back so far, and now the leader sends such a packet before UPTODATE. */
+function release(spec: SpecLeader, sid: Sid, [first]: readonly SentPacket[]): void {
+  const { isHeld, ...learner } = learnerOf(spec.context, sid) ?? { queue: [] }
+  if (isHeld !== true || learner.queue.length > 0 || first === undefined) return
+  if (forwarded.includes(first.type)) spec.context = put(spec.context, learner as Learner)
+}
+
+const isOutstanding = ({ context }: SpecLeader, { type, zxid }: SentPacket): boolean =>
+  type === 'PROPOSAL' && context.outstanding.some(({ txn }) => txn.zxid === Number(zxid))
+
+/**
+ * Checks the log that a leader sends to a learner from disk, before its committed log (BROADCAST-34): it must have no gaps and reach up to
+ * the committed log.
+ * @param lastOf the last zxid of the learner on a connection, where it is about to be synchronized
+ */
+function olderLog(
+  committedLog: readonly Txn[],
+  sent: readonly SentPacket[],
+  lastOf: (connection: number) => Zxid | undefined,
+): readonly Txn[] {
+  const first = committedLog[0]?.zxid
+  if (first === undefined) return []
+  const known = new Set<Zxid>()
+  for (const { type, to, zxid } of sent) {
+    const last = lastOf(to)
+    if (last === undefined || last >= first) continue
+    // The last common transaction: the learner's last one, or the one that it is truncated to.
+    if (type === 'DIFF') known.add(last)
+    if (type === 'TRUNC' || type === 'PROPOSAL') known.add(Number(zxid))
+  }
+  const older = [...known].filter((zxid) => zxid < first).sort((a, b) => a - b)
+  const isWhole = older.every((zxid, at) => follows(older[at + 1] ?? first, zxid))
+  return isWhole ? older.map((zxid) => ({ zxid, request: zxid })) : []
+}
+
+// Compares a leader's packets in a trace with the spec's.
+
+/** Of a transaction it has the zxid; `to` is the learner's connection. */
+interface SentPacket {
+  readonly to: number
+  readonly type: LeaderPacket['type']
+  readonly zxid?: bigint
+  readonly epoch?: number
+}
+
+function isSamePacket(due: LeaderPacket, sent: SentPacket): boolean {
+  if (due.type !== sent.type) return false
+  if ('epoch' in due) return due.epoch === sent.epoch
+  const zxid = zxidOf(due)
+  return zxid === undefined || zxid === Number(sent.zxid)
+}
+
+function packetText(packet: LeaderPacket | SentPacket): string {
+  if ('epoch' in packet) return `${packet.type} ${packet.epoch}`
+  const zxid = 'to' in packet ? packet.zxid : zxidOf(packet)
+  return zxid === undefined ? packet.type : `${packet.type} ${formatZxid(Number(zxid))}`
+}
+
+function zxidOf(packet: LeaderPacket): number | undefined {
+  if ('txn' in packet) return packet.txn.zxid
+  return 'zxid' in packet ? packet.zxid : undefined
+}

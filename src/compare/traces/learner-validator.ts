@@ -20,7 +20,7 @@ import type { TraceEvent } from '../../server/trace/trace-event.js'
 import { type MemberList, peerAtFirst, type RoleBegins } from './ensemble-input.js'
 import { formatValue } from './format-event.js'
 import type { Rejection } from './rejection.js'
-import { membersIn } from './leader-members.js'
+import { membersIn } from './spec-leader.js'
 import type { Coverage } from './rule-coverage.js'
 
 const spec = compilePure(followerMachine)

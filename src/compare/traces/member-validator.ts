@@ -1,4 +1,6 @@
 /** Validates one server's turns on the spec's machines, each subsystem on its own. Other subsystems are ignored. */
+import type { AnyStateNode } from 'xstate'
+import { wireMachine } from '../../../spec/wire/wire-machine.js'
 import type { TraceEvent } from '../../server/trace/trace-event.js'
 import { ElectionValidator } from './election-validator.js'
 import type { EnsembleInput } from './ensemble-input.js'
@@ -7,7 +9,6 @@ import { checkMemberEvent } from './member-inputs.js'
 import { LearnerValidator } from './learner-validator.js'
 import type { Rejection } from './rejection.js'
 import type { Coverage } from './rule-coverage.js'
-import { checkTransition } from './state-mapping.js'
 
 export class MemberValidator {
   private readonly election: ElectionValidator
@@ -49,4 +50,61 @@ export class MemberValidator {
       return leaderRejection(event, 'the trace has no BEGIN event for the leader')
     return this.leader.accept(event)
   }
+}
+
+/** The spec's names for the implementation's. A name that is not listed means the same in both. */
+type Names = Readonly<Record<string, readonly string[]>>
+
+const states: Names = {
+  finishing: ['finishing', 'closing'],
+  closing: ['closing', 'closed'],
+}
+
+const events: Names = {
+  CONNECT: ['HANDSHAKE'],
+  ALIVE: ['REVALIDATED'],
+  NOT_ALIVE: ['REVALIDATED'],
+  BAD_INPUT: ['BAD_LENGTH', 'HANDSHAKE', 'REQUEST', 'END'],
+  LATE: ['IDLE'],
+  FINISH: ['REQUEST'],
+  ANSWERED: ['REPLY', 'SESSION_CLOSED'],
+}
+
+/**
+ * Maps a connection's states and events to the spec's machine, and checks that the spec allows a recorded transition. An
+ * implementation's state may stand for several of the spec's, and one of its steps for none.
+ * Checks a `connection` event; events of other subsystems are not checked.
+ */
+export function checkTransition(event: TraceEvent): Rejection | undefined {
+  const { before, after, input } = event
+  if (event.subsystem !== 'connection' || before === undefined || after === undefined) return undefined
+  const root = wireMachine.root as AnyStateNode
+  const from = states[before] ?? [before]
+  const to = states[after] ?? [after]
+  const types = events[input.type] ?? [input.type]
+  if (from.some((state) => to.includes(state))) return undefined // no step of the spec
+  const possible = from.flatMap((state) => transitionsFrom(root, state))
+  const isReached = (target: string) => to.some((state) => state === target || state.startsWith(`${target}.`))
+  if (possible.some(({ type, target }) => types.includes(type) && isReached(target))) return undefined
+  return {
+    event,
+    rule: 'SERVICE-10',
+    why: `${event.subsystem} ${event.instance}: ${before} on ${input.type} went to ${after}`,
+    allowed: [...new Set(possible.map(({ type, target }) => `${before} on ${type}: ${target}`))],
+  }
+}
+
+/** The transitions of a state and its parents: events and targets. */
+function transitionsFrom(root: AnyStateNode, path: string): { type: string; target: string }[] {
+  const found: { type: string; target: string }[] = []
+  let state: AnyStateNode | undefined = root
+  for (const key of ['', ...path.split('.')]) {
+    if (key !== '') state = state.states[key]
+    if (state === undefined) return []
+    for (const [type, transitions] of state.transitions) {
+      for (const { target } of transitions)
+        found.push({ type: String(type), target: target?.[0]?.path.join('.') ?? path })
+    }
+  }
+  return found
 }

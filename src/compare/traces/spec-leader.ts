@@ -2,14 +2,13 @@
  * The spec's leader with the steps of a real one: it synchronizes a learner at once if it needs no snapshot, and otherwise sends the SNAP
  * when the snapshot's transfer begins.
  */
-import type { LeaderPacket } from '../../../spec/broadcast/broadcast-types.js'
+import type { LeaderPacket, Ensemble, Members } from '../../../spec/broadcast/broadcast-types.js'
 import { noEffects } from '../../../spec/broadcast/effects.js'
 import { type LeaderContext, type LeaderEvent, leaderOf } from '../../../spec/broadcast/leader-context.js'
 import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
 import { lastCounter, type Sid } from '../../../spec/broadcast/zxid.js'
 import { compilePure, type PureTransition } from '../../core/machine/compile-pure.js'
-import { type EnsembleInput, peerAtFirst, type RoleBegins } from './ensemble-input.js'
-import { membersAtFirst } from './leader-members.js'
+import { type EnsembleInput, peerAtFirst, type RoleBegins, type MemberList } from './ensemble-input.js'
 
 const spec = compilePure(leaderMachine)
 
@@ -108,4 +107,34 @@ const joined = (turns: readonly LeaderTurn[]): LeaderTurn => ({
   closes: turns.flatMap(({ closes }) => closes),
   notes: turns.flatMap(({ notes }) => notes),
   transitions: turns.flatMap(({ transitions }) => transitions),
+})
+
+// The members of a traced leader's ensemble while they change.
+
+/**
+ * The members at the beginning of a role. A trace doesn't have their versions, which only need to be less than that of a later
+ * change.
+ */
+export function membersAtFirst({
+  next,
+  ...active
+}: EnsembleInput): Pick<Ensemble, 'participants' | 'observers' | 'version' | 'pending' | 'groups'> {
+  return {
+    ...membersIn(active),
+    version: 0,
+    pending: next === undefined ? null : { version: 1, ...membersIn(next) },
+  }
+}
+
+/** RECONFIGURATION-20: a PROPOSE event with new members. */
+export const reconfigOf = ({ lastProposed }: LeaderContext, list: MemberList): LeaderEvent => ({
+  type: 'RECONFIG',
+  request: lastProposed + 1,
+  members: membersIn(list),
+})
+
+export const membersIn = ({ voters, observers, groups = [] }: MemberList): Members => ({
+  participants: voters,
+  observers,
+  ...(groups.length === 0 ? {} : { groups }),
 })

@@ -2,7 +2,6 @@
  * Checks the traffic between clients and a server against the rules that hold without knowledge of the tree. Other clients may write past
  * the proxy, so it reports only certain violations.
  */
-import { formatHex } from '../../core/tree/zxid.js'
 import {
   ErrorCode,
   EventType,
@@ -14,9 +13,11 @@ import {
   type Zxid,
 } from '../../../spec/vocabulary/index.js'
 import { isWriteRequest } from '../../../spec/service/serve-requests.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import { formatError } from '../traces/format-event.js'
+import { readSpecPage } from '../../base/rules/spec-page.js'
+import { specPage } from '../../base/io/read-rules.js'
 import type { ProxiedMessage } from './proxied-message.js'
-import { isPossible } from './possible-errors.js'
 import { type SeenRequest, SessionView } from './session-view.js'
 
 export interface Finding {
@@ -181,4 +182,32 @@ function statsOf({ result }: Reply): readonly Stat[] {
   if (result.op === 'multi' || result.op === 'multiRead')
     return result.results.flatMap((part) => ('stat' in part ? [part.stat] : []))
   return 'stat' in result ? [result.stat] : []
+}
+
+/** The operations in a row of the table; `any` if the row describes them in words. */
+type Possible = readonly string[] | 'any'
+
+let table: ReadonlyMap<number, Possible> | undefined
+
+function readTable(): ReadonlyMap<number, Possible> {
+  const { rows } = readSpecPage(specPage('spec/wire/README.md'))
+  return new Map(
+    rows.flatMap(({ cells: { err: code, 'answered to': where } }): (readonly [number, Possible])[] => {
+      if (code === undefined || where === undefined) return []
+      if (where.startsWith('none')) return [[Number(code), []]]
+      const names = where.split(', ')
+      const isList = names.every((name) => /^\w+$/.test(name))
+      return [[Number(code), isList ? names : 'any']]
+    }),
+  )
+}
+
+/**
+ * The errors that each operation may return, from the table of errors in `spec/wire/README.md`.
+ * Whether an operation may return an error in some state of a service.
+ */
+function isPossible(op: Request['op'], err: number): boolean {
+  table ??= readTable()
+  const possible = table.get(err) ?? []
+  return possible === 'any' || possible.includes(op)
 }

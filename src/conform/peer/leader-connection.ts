@@ -1,16 +1,15 @@
 /** A scripted learner's connection to the server under test, which leads. */
-import { formatHex } from '../../core/tree/zxid.js'
 import type { LeaderPacket } from '../../../spec/broadcast/broadcast-types.js'
 import { OpCode } from '../../../spec/vocabulary/index.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import { SnapshotIntake } from '../../server/storage/snapshot/snapshot-stream.js'
 import type { DataTree } from '../../core/tree/data-tree.js'
 import { readLeaderMessage } from '../../core/wire/peer/leader-message-bytes.js'
 import { learnerPacket } from '../../core/wire/peer/learner-message-bytes.js'
 import type { LeaderMessage, LearnerMessage } from '../../core/wire/peer/quorum-message.js'
 import { DeviationError } from '../suite/judge/deviation.js'
-import { longestData, PacketConnection } from './packet-connection.js'
 import { nameOfMessage } from '../../simulate/on-servers/spec-packets.js'
-import { longestSession } from './longest-session.js'
+import { longestData, PacketConnection } from './packet-connection.js'
 import { writesOf } from './transactions.js'
 
 /** A learner's history when it gets NEWLEADER. */
@@ -103,3 +102,6 @@ export class LeaderConnection extends PacketConnection<LeaderMessage, LearnerMes
     return rest
   }
 }
+
+/** The timeout of sessions that must not expire during a case, in milliseconds. */
+export const longestSession = 3_600_000

@@ -4,8 +4,11 @@
  */
 import type { BrokenRule } from '../../simulate/on-servers/follow-path.js'
 import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
-import { differenceOf, readTree, type Tree } from './compare-trees.js'
-import { leadersOfOneEpoch } from './two-leaders.js'
+import { epochOf } from '../../core/tree/zxid.js'
+import { PacketType, type QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
+import type { Client } from '../../client/recording-client.js'
+import { connectClient } from '../../client/io/client-socket.js'
+import { withLimit } from '../suite/with-limit.js'
 import { untilServing } from './until-serving.js'
 import { ephemeralOf, pathOf, type Writers } from './writers.js'
 
@@ -63,4 +66,103 @@ async function ephemeralLeft(ensemble: ProxiedEnsemble, writers: Writers): Promi
       if (tree.has(path))
         return { rule: 'SERVICE-56', found: `server ${name} has ${path}, whose session has ended` }
   return undefined
+}
+
+/** All packets between the servers of an ensemble, the oldest first. */
+interface PassedPackets {
+  readonly names: readonly number[]
+  readonly quorum: {
+    passed(from: number, to: number): readonly Pick<QuorumPacket, 'type' | 'zxid'>[]
+  }
+}
+
+/**
+ * Checks whether two servers led in the same epoch, from their packets to learners (BROADCAST-70).
+ * The sender of UPTODATE is established in the epoch of its NEWLEADER.
+ */
+export function leadersOfOneEpoch({ quorum, names }: PassedPackets): BrokenRule | undefined {
+  const leaders = new Map<number, number>()
+  for (const leader of names)
+    for (const learner of names) {
+      let epoch = 0
+      for (const { type, zxid } of quorum.passed(leader, learner)) {
+        if (type === PacketType.NEWLEADER) epoch = epochOf(zxid)
+        if (type !== PacketType.UPTODATE) continue
+        const first = leaders.get(epoch) ?? leader
+        if (first !== leader)
+          return { rule: 'BROADCAST-70', found: `servers ${first} and ${leader} both lead epoch ${epoch}` }
+        leaders.set(epoch, leader)
+      }
+    }
+  return undefined
+}
+
+// Reads the tree of each server and compares them.
+
+/** Data, Stat and ACL of each znode, as text, by its path. */
+type Tree = ReadonlyMap<string, string>
+
+/** Each server has its own list of servers there. */
+const own = ['/zookeeper/config']
+
+/** Time limit for reading a server's tree, in milliseconds. */
+const patience = 20_000
+
+/** Undefined if the server doesn't answer. */
+function readTree(port: number): Promise<Tree | undefined> {
+  return withLimit(read(port), patience).catch(() => undefined)
+}
+
+async function read(port: number): Promise<Tree> {
+  const client = await connectClient({ port })
+  const tree = new Map<string, string>()
+  try {
+    // After `sync`, the server has all earlier commits (SERVICE-33).
+    await client.request({ op: 'sync', path: '/' })
+    await walk(client, '/', tree)
+  } finally {
+    await client.close()
+  }
+  return tree
+}
+
+async function walk(client: Client, path: string, tree: Map<string, string>): Promise<void> {
+  const [data, acl, children] = await Promise.all([
+    client.request({ op: 'getData', path, watch: false }),
+    client.request({ op: 'getACL', path }),
+    client.request({ op: 'getChildren', path, watch: false }),
+  ])
+  if (!own.includes(path)) tree.set(path, textOf([data.err, data.result, acl.err, acl.result]))
+  if (children.result?.op !== 'getChildren') return
+  for (const name of children.result.children)
+    await walk(client, path === '/' ? `/${name}` : `${path}/${name}`, tree)
+}
+
+function textOf(found: unknown): string {
+  return JSON.stringify(found, (_, value: unknown) =>
+    typeof value === 'bigint' ? `0x${value.toString(16)}` : value,
+  )
+}
+
+/** Describes the first difference between servers; undefined if all trees are equal. */
+export function differenceOf(trees: ReadonlyMap<number, Tree>): string | undefined {
+  const paths = new Set([...trees.values()].flatMap((tree) => [...tree.keys()]))
+  // A missing znode is reported before its parent's different Stat.
+  for (const path of paths) {
+    const lacking = [...trees].filter(([, tree]) => !tree.has(path)).map(([name]) => name)
+    const having = [...trees.keys()].filter((name) => !lacking.includes(name))
+    if (lacking.length > 0) return `${serversOf(having)} ${path}, which ${serversOf(lacking, 'lack')}`
+  }
+  for (const path of paths) {
+    const [one, ...others] = [...trees].map(([name, tree]) => ({ name, text: tree.get(path) }))
+    const another = others.find(({ text }) => text !== one?.text)
+    if (one !== undefined && another !== undefined)
+      return `${path} differs between server ${one.name} and server ${another.name}: ${one.text} and ${another.text}`
+  }
+  return undefined
+}
+
+function serversOf(names: readonly number[], verb: 'have' | 'lack' = 'have'): string {
+  const one = { have: 'has', lack: 'lacks' }[verb]
+  return names.length === 1 ? `server ${names[0]} ${one}` : `servers ${names.join(', ')} ${verb}`
 }

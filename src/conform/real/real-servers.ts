@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Txn } from '../../../spec/broadcast/broadcast-types.js'
 import type { Notification } from '../../../spec/election/election-types.js'
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
+import { isQuorum } from '../../../spec/broadcast/ensemble-quorums.js'
 import {
   type Expected,
   kindOf,
@@ -25,8 +26,8 @@ import { Elections } from './elections.js'
 import { HeldPackets } from './held-packets.js'
 import type { Election } from './settled-elections.js'
 import { type SharedHistory, describePacket } from './shared-zxids.js'
-import { crashAround, electWithout, serversWithLastWrite } from './worst-end.js'
 import type { Writers } from './writers.js'
+import { untilServing } from './until-serving.js'
 
 /** Time for a server to finish its own steps before it is killed, in milliseconds. */
 const settlingTime = 500
@@ -291,4 +292,43 @@ function nameOf(packet: Expected, { before, after }: WalkedStep): string {
   if (packet === null) return 'its end'
   const writes: readonly Txn[] = [...before.world.proposed, ...after.world.proposed]
   return describePacket(packet, writes)
+}
+
+// Extends a scenario that ends with a committed write on too few disks: the other servers crash, a client reads the write, and the others
+// elect a leader before the rest is back.
+
+/** The servers with the last committed write on disk, if one of them leads and the others are a quorum. */
+export function serversWithLastWrite({ after }: WalkedStep): readonly number[] {
+  const { committed, established } = after.world
+  const last = committed.at(-1)
+  const holders = after.locals.flatMap(({ peer: { disk } }, at) =>
+    [...disk.snapshot.txns, ...disk.log].some(({ request }) => request === last?.request) ? [at + 1] : [],
+  )
+  const leads = holders.includes(established.at(-1)?.leader ?? 0)
+  const { ensemble } = after.locals[0]!.peer
+  const others = ensemble.participants.filter((sid) => !holders.includes(sid))
+  return leads && isQuorum(ensemble, others) ? holders : []
+}
+
+/** Crashes the others, and then the holders. */
+async function crashAround(
+  { names, server }: ProxiedEnsemble,
+  writers: Writers,
+  holders: readonly number[],
+): Promise<void> {
+  const others = names.filter((name) => !holders.includes(name))
+  await Promise.all(others.map((name) => server(name).kill()))
+  for (const name of holders) if (server(name).isRunning) await writers.readWrites(server(name).clientPort)
+  await Promise.all(holders.map((name) => server(name).kill()))
+}
+
+/** The others elect a leader without them. */
+function electWithout(
+  ensemble: ProxiedEnsemble,
+  holders: readonly number[],
+): Promise<BrokenRule | undefined> {
+  return untilServing(
+    ensemble,
+    ensemble.names.filter((name) => !holders.includes(name)),
+  )
 }

@@ -26,7 +26,7 @@
  */
 import { CommandError, parseCommand } from '../../compare/scenario/scenario-command.js'
 import type { Case, CaseCommand, Step } from './case.js'
-import { serverActions } from './target/server-control.js'
+import { serverActions } from './target/target.js'
 
 /** An unreadable file of cases, with the line and the reason. */
 export class CaseFileError extends Error {

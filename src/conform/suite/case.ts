@@ -1,7 +1,7 @@
 /** The type of a conformance case: what clients do, and which rules it tests. The spec computes the expected results. */
 import type { Asked } from '../../../spec/service/service-events.js'
 import type { Command } from '../../compare/scenario/scenario-command.js'
-import type { ServerAction } from './target/server-control.js'
+import type { ServerAction } from './target/target.js'
 import type { Exchange } from './bytes/exchange.js'
 import type { Crashes } from './crashes/crashes.js'
 

@@ -1,6 +1,6 @@
 /** Plays a case on a target and on the spec, step by step, and compares their outputs. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Request } from '../../../spec/vocabulary/index.js'
+import type { Request, Reply } from '../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../spec/service/service-events.js'
 import { isWriteRequest } from '../../../spec/service/serve-requests.js'
 import { parentOf } from '../../../spec/tree/paths.js'
@@ -12,9 +12,8 @@ import { placed, placedRequest, unplaced } from './case-paths.js'
 import { DeviationError, type Deviation, deviationOf } from './judge/deviation.js'
 import { earlyExpiry, lateExpiry } from './judge/ended-sessions.js'
 import { OutputComparison } from './judge/output-comparison.js'
-import { type Answered, inServedOrder } from './judge/order-of-replies.js'
 import { type ReapingOptions, refill, untilReaped } from './judge/reaping.js'
-import type { ServerAction } from './target/server-control.js'
+import type { ServerAction } from './target/target.js'
 import type { ParallelSpec } from './judge/parallel-spec.js'
 import type { Subtree } from './judge/read-subtree.js'
 import { raceSync } from './judge/sync-race.js'
@@ -271,4 +270,29 @@ export class CasePlay {
     if (!('relativeZxid' in placed)) return placed
     return { ...placed, relativeZxid: this.spec.zxid + placed.relativeZxid }
   }
+}
+
+/** A request that has been answered, or will never be: `reply` is undefined then. */
+interface Answered {
+  readonly from: CaseClient
+  readonly xid: number
+  readonly request: Asked
+  readonly reply: Reply | undefined
+}
+
+/**
+ * Finds the order in which concurrent requests took effect. Writes have zxids, a read saw the write with its reply's zxid (SERVICE-30), and
+ * each client's requests take effect in order (SERVICE-11).
+ * @param answered in the order in which they were sent
+ */
+function inServedOrder(answered: readonly Answered[]): readonly Answered[] {
+  const reached = new Map<CaseClient, bigint>()
+  const placed = answered.map((each) => {
+    // Some replies have no zxid; their requests were served after the client's earlier ones.
+    const earlier = reached.get(each.from) ?? 0n
+    const zxid = each.reply === undefined || each.reply.zxid < earlier ? earlier : each.reply.zxid
+    reached.set(each.from, zxid)
+    return { each, place: 2n * zxid + (isWriteRequest(each.request) ? 0n : 1n) }
+  })
+  return placed.sort((a, b) => (a.place < b.place ? -1 : a.place > b.place ? 1 : 0)).map(({ each }) => each)
 }

@@ -2,7 +2,6 @@
 import type { Case } from './case.js'
 import { DeviationError, deviationOf, notReached } from './judge/deviation.js'
 import { type Result, skipped } from './result.js'
-import { severalAtOnce } from './several-at-once.js'
 
 export interface PlayedCase {
   /** Unique, for example `ELECTION-40: a better vote replaces the proposal`. */
@@ -76,4 +75,24 @@ export async function resultOf(
 /** A case as the reports know it. */
 export function headingOf({ name, rules, file }: PlayedCase): Case {
   return { name, rules, file, source: undefined, destructive: undefined, steps: [] }
+}
+
+/**
+ * Works through a list, several items at once.
+ * Starts the items in their order. Rejects as soon as `work` does, and starts no other item then.
+ */
+export async function severalAtOnce<T>(
+  items: Iterable<T>,
+  atOnce: number,
+  work: (item: T) => Promise<void>,
+): Promise<void> {
+  const waiting = [...items]
+  const worker = async (): Promise<void> => {
+    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) await work(next)
+  }
+  try {
+    await Promise.all(Array.from({ length: atOnce }, worker))
+  } finally {
+    waiting.length = 0
+  }
 }

@@ -2,7 +2,7 @@
 import type { Case } from './case.js'
 import { type Result, skipped } from './result.js'
 import { needsTargetAlone } from './cases-on-target.js'
-import { severalAtOnce } from './several-at-once.js'
+import { severalAtOnce } from './played-cases.js'
 import type { Address, Target } from './target/target.js'
 import type { VisitOptions } from './visit-options.js'
 import { Interrupted, visitTarget } from './visit-target.js'

@@ -3,8 +3,7 @@ import type { Coverage } from '../../compare/traces/rule-coverage.js'
 import type { Case } from './case.js'
 import type { Configured } from './target/configured.js'
 import type { Release } from './target/releases.js'
-import type { ServerControl } from './target/server-control.js'
-import type { Feature } from './target/target.js'
+import type { ServerControl, Feature } from './target/target.js'
 
 export interface VisitOptions {
   /** The cases to play, if they are known: only the operations that they need are tried before. */

@@ -2,6 +2,7 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
 import type { LeaderMessage, LearnerMessage } from '../wire/peer/quorum-message.js'
+import { counterOf, lastCounter, makeZxid } from '../tree/zxid.js'
 import { acceptedBy, aheadText, silenceText, unexpectedText } from './admission.js'
 import { Commits } from './commits.js'
 import type { HalfTicks } from './half-ticks.js'
@@ -14,9 +15,7 @@ import type { LearnerHandlerEvent } from './learner-handler-machine.js'
 import { Learners } from './learners.js'
 import type { Proposals } from './proposals.js'
 import { choose } from './synchronize.js'
-import { VotersSet } from './voters-set.js'
-import { reasonOf } from './why-leader-left.js'
-import { counterOf, lastCounter, makeZxid } from '../tree/zxid.js'
+import { VotersSet } from './quorums.js'
 
 /** RECONFIGURATION-35: how long a write waits for a silent voter of the previous configuration. */
 const earlierVoterTicks = 2
@@ -388,5 +387,34 @@ export class LeaderRole implements LearnersLeader {
       learner.forward(message)
       if (learner.isQueueing) this.checkBacklog(learner, learner.queuedSize)
     }
+  }
+}
+
+/** What the leader knew then. */
+interface Left {
+  readonly epoch: number
+  readonly isEstablished: boolean
+  /** This server, and the followers that are here and have a vote. */
+  readonly heard: readonly bigint[]
+  /** The voters that have reached these points. */
+  readonly connected: VotersSet
+  readonly accepted: VotersSet
+  readonly synced: VotersSet
+}
+
+/** Why a server stopped leading, for the log. */
+function reasonOf(event: LeaderEvent, left: Left): string {
+  const { epoch, isEstablished, heard, connected, accepted, synced } = left
+  switch (event.type) {
+    case 'GIVE_UP':
+    case 'LOG_FAILED':
+      return event.why
+    case 'PROPOSE':
+      return `epoch ${epoch} has used all its zxids`
+    default:
+      return isEstablished
+        ? `lost the quorum: left are servers ${heard.join(', ')}`
+        : `no quorum in time: connected ${connected.toString()}; ` +
+            `accepted epoch ${epoch}: ${accepted.toString()}; synchronized: ${synced.toString()}`
   }
 }

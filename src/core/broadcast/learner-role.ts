@@ -1,7 +1,9 @@
 /** The state of a learner, and the guards and actions of its machine. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
-import { Acknowledgements } from './acknowledgements.js'
+import type { LearnerMessage } from '../wire/peer/quorum-message.js'
+import { counterOf, formatHex, makeZxid, mustBeLater } from '../tree/zxid.js'
+import { Fifo } from '../../base/collections/fifo.js'
 import type { HalfTicks } from './half-ticks.js'
 import { KeptProposals } from './kept-proposals.js'
 import { protocolVersion } from './learner-handler.js'
@@ -10,9 +12,6 @@ import type { LearnerOptions } from './hosted/learner-host.js'
 import type { Activation, Committed, Informed, LearnerEvent, On, Proposed } from './learner-event.js'
 import type { DatabaseAfter } from './leaving.js'
 import { configurationOf } from './reconfigured.js'
-import { reasonOf } from './why-learner-left.js'
-import type { LearnerMessage } from '../wire/peer/quorum-message.js'
-import { counterOf } from '../tree/zxid.js'
 
 /**
  * Whether a configuration gives this server another role (RECONFIGURATION-33), or another leader. `nextLeader`: named by the leader, or
@@ -395,5 +394,79 @@ export class LearnerRole {
   private commit(transaction: Transaction): void {
     this.options.committedLog.add(transaction)
     this.effects.push({ type: 'COMMIT', transaction })
+  }
+}
+
+/** What it knew then. */
+interface Left {
+  /** The leader's epoch; 0 before LEADERINFO. */
+  readonly epoch: number
+  readonly acceptedEpoch: number
+  readonly truncateTo: Zxid
+  readonly kept: Pick<KeptProposals, 'nextCommit' | 'lastZxid'>
+  /** Ticks since the leader's last message. */
+  readonly silent: number
+  readonly state: string
+}
+
+/** Why a learner left its leader, for the log. */
+function reasonOf(event: LearnerEvent, left: Left): string {
+  const { epoch, acceptedEpoch, truncateTo, silent, state } = left
+  switch (event.type) {
+    case 'CLOSED':
+      return 'the connection to the leader closed'
+    case 'GIVE_UP':
+    case 'LOG_FAILED':
+      return event.why
+    case 'HALF_TICK':
+      return `no message from the leader for ${silent} ticks`
+    case 'TRUNCATED':
+      return `can't truncate the log to ${formatHex(truncateTo)}, as the leader requests: synchronizing again as an empty server`
+    default:
+      return epoch === 0 && event.type === 'LEADERINFO'
+        ? `the leader proposes epoch ${event.epoch} with protocol version 0x${event.protocolVersion.toString(16)}; ` +
+            `expected epoch ${acceptedEpoch} or later, and version 0x${protocolVersion.toString(16)} or later`
+        : `unexpected ${describe(event)} from the leader in ${state}: ${expected(left)}`
+  }
+}
+
+function expected({ kept, epoch }: Left): string {
+  const { nextCommit, lastZxid } = kept
+  const due = nextCommit === undefined ? 'no commit is due' : `the next commit is ${formatHex(nextCommit)}`
+  return `the last proposal was ${formatHex(lastZxid)}, ${due}, the epoch is ${epoch}`
+}
+
+function describe(event: LearnerEvent): string {
+  if (event.type === 'PROPOSAL' || event.type === 'INFORM')
+    return `${event.type} ${formatHex(event.transaction.header.zxid)}`
+  if ('zxid' in event) return `${event.type} ${formatHex(event.zxid)}`
+  return 'epoch' in event ? `${event.type} of epoch ${event.epoch}` : event.type
+}
+
+/** Sends a learner's ACKs once the log or the epoch is on disk (BROADCAST-47, 52). No other code sends them. */
+export class Acknowledgements {
+  private readonly waiting = new Fifo<Zxid>()
+  private last: Zxid = 0n
+
+  constructor(private readonly send: (message: LearnerMessage) => void) {}
+
+  /** A proposal is on its way to the log. */
+  expect(zxid: Zxid): void {
+    mustBeLater(zxid, this.last, 'the proposals')
+    this.last = zxid
+    this.waiting.push(zxid)
+  }
+
+  /** The log is durable up to a zxid: each proposal so far is acknowledged, in order. */
+  logged(durable: Zxid): void {
+    for (let zxid = this.waiting.peek(); zxid !== undefined && zxid <= durable; zxid = this.waiting.peek()) {
+      this.waiting.shift()
+      this.send({ type: 'ACK', zxid })
+    }
+  }
+
+  /** `currentEpoch`, and the data that it refers to, is on disk. */
+  epochWritten(epoch: number): void {
+    this.send({ type: 'ACK', zxid: makeZxid(epoch, 0n) })
   }
 }

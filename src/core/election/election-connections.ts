@@ -10,13 +10,9 @@ import type {
   PeerNetwork,
   PeerPort,
 } from '../../base/platform/peer-network.js'
-import { ElectionPeer } from './election-peer.js'
-import { seenFrom, without } from './known-addresses.js'
-import { reachPeer } from './reach-peer.js'
-import { UnusedLinks } from './unused-links.js'
 import { FrameError } from '../wire/frames.js'
 import { strangerToServers } from '../wire/foreign-protocol.js'
-import { MarshallingError } from '../wire/marshalling-error.js'
+import { MarshallingError } from '../wire/jute-reader.js'
 import { ElectionStream } from '../wire/peer/election-stream.js'
 import {
   type HostPort,
@@ -25,6 +21,9 @@ import {
   unnumberedObserver,
 } from '../wire/peer/initial-message.js'
 import { type Notification, notificationBytes, readNotification } from '../wire/peer/notification.js'
+import { connectFirst } from '../../base/platform/connect-first.js'
+import { ElectionPeer } from './election-peer.js'
+import { seenFrom, without, namedBy } from './known-addresses.js'
 
 /** The first byte of a server's first message: of a sid, of the largest one, or of a version (ELECTION-71). */
 const initialBytes = [0, 0x7f, 0xff]
@@ -332,4 +331,62 @@ function framed(bytes: Buffer): Buffer {
   const head = Buffer.alloc(4)
   head.writeInt32BE(bytes.length)
   return Buffer.concat([head, bytes])
+}
+
+interface PeerAddresses {
+  readonly announced: readonly PeerAddress[]
+  readonly configured: readonly PeerAddress[]
+}
+
+/** Milliseconds for connecting to an announced address that is not in this server's configuration. */
+const announcedTimeout = 500
+
+/**
+ * Connects to another server's election port, which has configured and announced addresses.
+ * ELECTION-71: announced addresses come first. They may be unreachable from here. @param timeout milliseconds; 0: the system's
+ */
+export async function reachPeer(
+  network: PeerNetwork,
+  { announced, configured }: PeerAddresses,
+  timeout: number,
+  listen: (link: Link) => LinkListener,
+): Promise<Link> {
+  const others = without(announced, configured).map((address) => namedBy(configured, address))
+  if (others.length > 0) {
+    const patience = timeout > 0 ? Math.min(timeout, announcedTimeout) : announcedTimeout
+    try {
+      return await connectFirst(network, others, patience, listen)
+    } catch (error) {
+      if (configured.length === 0) throw error
+    }
+  }
+  return connectFirst(network, configured, timeout, listen)
+}
+
+/** Connections that no server uses: those that have not identified themselves yet, and those that are left (ELECTION-79). */
+class UnusedLinks {
+  /** Since when, in milliseconds of a monotonic clock; undefined until the next look at the clock. */
+  private readonly since = new Map<Link, number | undefined>()
+
+  add(link: Link): void {
+    this.since.set(link, undefined)
+  }
+
+  delete(link: Link): void {
+    this.since.delete(link)
+  }
+
+  get all(): readonly Link[] {
+    return [...this.since.keys()]
+  }
+
+  /** Those that have been unused for `timeout` milliseconds. */
+  overdue(now: number, timeout: number): readonly Link[] {
+    const links: Link[] = []
+    for (const [link, since] of this.since) {
+      if (since === undefined) this.since.set(link, now)
+      else if (now - since >= timeout) links.push(link)
+    }
+    return links
+  }
 }

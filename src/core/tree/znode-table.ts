@@ -8,16 +8,16 @@ import {
   unknownAcl,
   type Zxid,
 } from '../../../spec/vocabulary/index.js'
-import { copyBytes } from '../../base/collections/copy-bytes.js'
+import { copyBytes, viewOf } from '../../base/collections/copy-bytes.js'
 import { type DigestCheck, TreeDigest } from './digest/tree-digest.js'
 import { FrozenTree } from './frozen-tree.js'
 import type { TtlOptions } from './ephemeral-owner.js'
 import { NodeLifecycle } from './node-lifecycle.js'
 import { configPath, parentOf } from './paths.js'
 import { QuotaCounts } from './quota-counts.js'
-import { childNames } from './records/child-names.js'
 import { ZnodeRecords } from './records/znode-records.js'
 import { Field, storedStatSize, type Znode } from './znode.js'
+import { eachChild } from './records/families.js'
 
 /** The settings of a tree. */
 export interface TreeOptions extends TtlOptions {
@@ -241,4 +241,31 @@ export class ZnodeTable {
     this.quotas.restored()
     if (this.nodes.get(configPath) === undefined) this.insertOwn(configPath, readOnlyAcl, -1)
   }
+}
+
+const scratch = Buffer.alloc(1 << 13)
+const scratchWords = viewOf(scratch)
+
+/** Lists the names of a znode's children. They are decoded together, since each call of the decoder costs more than its name. */
+export function childNames({ families, heap }: ZnodeRecords, parent: Znode): string[] {
+  const names: string[] = []
+  // Each name comes with the slash before it.
+  const skipped = parent.pathLength
+  let end = 0
+  const decode = (): void => {
+    if (end > 0) for (const name of scratch.toString('utf8', 1, end).split('/')) names.push(name)
+    end = 0
+  }
+  eachChild(families, parent.id, (id) => {
+    const { words, bytes } = heap.chunkOf(id)
+    const at = heap.offsetOf(id)
+    const start = at + Field.path + skipped
+    const length = words.getInt32(at + Field.pathLength) - skipped
+    if (end + length > scratch.length) decode()
+    if (length > scratch.length) return void names.push(bytes.toString('utf8', start + 1, start + length))
+    copyBytes(words, start, length, scratchWords, end)
+    end += length
+  })
+  decode()
+  return names
 }

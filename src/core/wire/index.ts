@@ -2,7 +2,7 @@
  * Bytes: jute, framing, and every record of the client protocol and the log.
  * @module
  */
-export * from './marshalling-error.js'
+export * from './jute-reader.js'
 export * from './jute-reader.js'
 export * from './jute-writer.js'
 export * from './frames.js'

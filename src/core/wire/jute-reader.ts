@@ -2,9 +2,9 @@
  * Reads jute, ZooKeeper's big-endian serialization. It checks every length against the bytes that exist (WIRE-10, WIRE-11,
  * WIRE-12).
  */
+import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { viewOf } from '../../base/collections/copy-bytes.js'
 import { isLong } from '../tree/znode.js'
-import { MarshallingError } from './marshalling-error.js'
 
 /** A cursor over bytes. One may be reused for frame after frame with {@link JuteReader.reset}. */
 export class JuteReader {
@@ -169,5 +169,30 @@ export class JuteReader {
     const elements: T[] = []
     for (let i = 0; i < count; i++) elements.push(element(this))
     return elements
+  }
+}
+
+// Thrown for bytes that violate the protocol.
+
+/** Says what was found, what was expected, and the offset in the record. */
+export class MarshallingError extends Error {
+  override readonly name: string = 'MarshallingError'
+  readonly code = ErrorCode.MarshallingError
+
+  constructor(
+    readonly offset: number,
+    readonly expected: string,
+    readonly found: string,
+  ) {
+    super(`at byte ${offset}: expected ${expected}, found ${found}`)
+  }
+}
+
+/** A valid request whose path is null. Its result depends on the operation (WIRE-45). */
+export class NullPathError extends MarshallingError {
+  override readonly name = 'NullPathError'
+
+  constructor(offset: number) {
+    super(offset, 'a path', 'null')
   }
 }

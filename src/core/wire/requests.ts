@@ -1,8 +1,7 @@
 /** Encodes and decodes requests (WIRE-30, WIRE-50, WIRE-60). */
 import { OpCode, type MultiOp, type MultiReadOp, type Request } from '../../../spec/vocabulary/index.js'
-import type { JuteReader } from './jute-reader.js'
+import { type JuteReader, NullPathError } from './jute-reader.js'
 import type { JuteWriter } from './jute-writer.js'
-import { NullPathError } from './marshalling-error.js'
 import { readAskedAcls, writeAcls, writeStrings } from './records.js'
 
 /** Operations that no client requests. */

@@ -1,10 +1,10 @@
 /** Answers HTTP requests: Apache's commands, and the status page. */
+import { type Id, Perms } from '../../../spec/vocabulary/index.js'
 import type { Logger } from '../../base/platform/logger.js'
+import type { ServerCore } from '../core.js'
 import type { Administered } from './administered.js'
 import { type AdminRequest, type AdminResponse, plainText } from './admin-message.js'
-import { authorize } from './authorize.js'
 import { backupCommands } from './backup-commands.js'
-import { refusalOf } from './browser-guard.js'
 import { type Command, type Parameters, result } from './command.js'
 import { ensembleCommands } from './ensemble-commands.js'
 import { serverCommands } from './server-commands.js'
@@ -94,4 +94,71 @@ function decode(text: string): string {
   } catch {
     return text
   }
+}
+
+/** The status and the message of a refusal. */
+interface Refusal {
+  readonly status: 401 | 403
+  readonly error: string
+}
+
+/**
+ * Decides who may take and restore snapshots: clients with all permissions on the root, as in Apache 3.9.
+ * Checks the header `Authorization: SCHEME [CREDENTIALS]`.
+ */
+function authorize(request: AdminRequest, { state }: Pick<ServerCore, 'state'>): Refusal | undefined {
+  const { authorization } = request.headers
+  if (authorization === undefined) return { status: 401, error: 'Auth info is missing for the command' }
+  const identities = identitiesOf(authorization, request, state)
+  if (identities.length === 0) return { status: 401, error: 'Not authenticated' }
+  const { acl } = state.tree.get('/')!
+  const all = [Perms.READ, Perms.WRITE, Perms.CREATE, Perms.DELETE, Perms.ADMIN]
+  return all.every((perm) => state.access.permits(acl, perm, identities))
+    ? undefined
+    : { status: 403, error: 'Not authorized' }
+}
+
+function identitiesOf(
+  authorization: string,
+  { address, identities }: AdminRequest,
+  state: ServerCore['state'],
+): readonly Id[] {
+  const [scheme = '', credentials, ...more] = authorization.split(' ')
+  if (more.length > 0) return []
+  const auth = credentials === undefined ? null : new TextEncoder().encode(credentials)
+  return state.authenticate(scheme, auth, [{ scheme: 'ip', id: address }, ...identities]) ?? []
+}
+
+/** An IPv4 address, or an IPv6 one in brackets. */
+const address = /^(\d+\.\d+\.\d+\.\d+|\[[\da-f:.]+\])$/i
+
+/**
+ * Rejects requests from pages of other sites: a browser could run commands for them, or read responses through DNS
+ * rebinding.
+ * Why a request is refused; undefined if it is allowed. @param changes whether it would change something @param names this
+ * server's own, in lowercase
+ */
+export function refusalOf(
+  { headers, isLocal }: Pick<AdminRequest, 'headers' | 'isLocal'>,
+  changes: boolean,
+  names: ReadonlySet<string>,
+): string | undefined {
+  const { host = '' } = headers
+  const name = host.replace(/:\d+$/, '').toLowerCase()
+  const isKnown = address.test(name) || name === 'localhost' || names.has(name)
+  const isBrowser = comesFromBrowser(headers)
+  if (!isKnown && (changes || isLocal || isBrowser))
+    return `This server doesn't know the name "${name}". Use its address, such as 127.0.0.1`
+  if (changes && isBrowser)
+    return 'Browsers may not run commands that change something, because other sites could start them. Use curl'
+  return undefined
+}
+
+/** Pages can't hide these headers when they send a request to another site. */
+function comesFromBrowser(headers: AdminRequest['headers']): boolean {
+  return (
+    headers['origin'] !== undefined ||
+    headers['sec-fetch-site'] !== undefined ||
+    headers['user-agent']?.startsWith('Mozilla/') === true
+  )
 }

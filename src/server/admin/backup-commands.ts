@@ -5,7 +5,6 @@ import type { ServerConfig } from '../config/config.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import type { AdminResponse } from './admin-message.js'
 import { type GuardedCommand, result } from './command.js'
-import { RateLimit } from './rate-limit.js'
 
 /** HTTP's status for each problem. */
 const statuses = { busy: 409, invalid: 400, unavailable: 503, unknown: 504 } as const
@@ -71,4 +70,19 @@ export function backupCommands(
         }),
     },
   ]
+}
+
+/** Allows one command in each interval. */
+class RateLimit {
+  private last = -Infinity
+
+  /** @param interval milliseconds */
+  constructor(private readonly interval: number) {}
+
+  /** @param now milliseconds of a monotonic clock @returns whether this is the interval's first command */
+  allows(now: number): boolean {
+    if (now - this.last < this.interval) return false
+    this.last = now
+    return true
+  }
 }

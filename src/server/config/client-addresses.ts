@@ -1,8 +1,7 @@
 /** Where clients connect: by the keys of `zoo.cfg`, or by the server's own line. */
-import type { ServerConfig } from './config.js'
+import { type ServerConfig, offeredKeys } from './config.js'
 import { ConfigError } from './config-error.js'
 import { type ClientAddress, isEverywhere, type Member } from './members.js'
-import { offeredKeys } from './keys.js'
 
 /** A server's line, and its place for messages. */
 export type OwnLine = { readonly name: string; readonly place: string } & Pick<

@@ -1,5 +1,5 @@
 /** Generates `docs/configuration.md` from the tables of keys. */
-import { memberKeys, type OfferedKey, offeredKeys } from './keys.js'
+import { memberKeys, type OfferedKey, offeredKeys } from './config.js'
 import { knownKeys } from './known-keys.js'
 import { refusedKeys } from './refused-keys.js'
 

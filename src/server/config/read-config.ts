@@ -2,20 +2,25 @@
  * Parses a `zoo.cfg` into a {@link ServerConfig}. Warns about ignored keys, and rejects invalid values and unsupported
  * restrictions with their place.
  */
-import { type ServerConfig, defaultConfig, sessionTimeouts } from './config.js'
-import { memberKeys, type OfferedKey, offeredKeys } from './keys.js'
+import {
+  type ServerConfig,
+  defaultConfig,
+  sessionTimeouts,
+  memberKeys,
+  type OfferedKey,
+  offeredKeys,
+} from './config.js'
 import { checkAccess, checkAdmin, checkPeerSecurity } from './check-access.js'
 import { checkTls, dropUnnamedPort, takeClientAddress } from './client-addresses.js'
 import type { EnsembleConfig } from './ensemble-config.js'
 import { ConfigError } from './config-error.js'
 import { bareKey, countingLines, notesOnRepeatedMembers, type PlacedLine } from './counting-lines.js'
-import { idleReason } from './idle-metrics.js'
 import { isOfMembers, type MemberLine, readMembers } from './read-members.js'
-import { misreadPath } from './misread-path.js'
 import { parseProperties } from './properties.js'
-import { complaint, takeValue } from './take-value.js'
 import { notesOn } from './unoffered-line.js'
 import { dynamicFileOf, readDynamicFile, versionInName } from './dynamic-config.js'
+import { harmlessMeaning } from './refused-keys.js'
+import { isExact, mustBeValid, restrictsAccess } from './strict-keys.js'
 
 export { ConfigError } from './config-error.js'
 
@@ -162,4 +167,56 @@ function checkTogether(config: ServerConfig, file: string, warnings: string[]): 
     warnings.push(`${file}: snapshotSizeFactor is ${config.snapshotSizeFactor}; 0.33 is used`)
     config.snapshotSizeFactor = 0.33
   }
+}
+
+/**
+ * Keys for Prometheus that restrict nothing, because the server offers it no metrics, or offers them without TLS, too.
+ * Why a key restricts nothing; undefined if it may. @param lines those that count
+ */
+function idleReason(name: string, lines: readonly PlacedLine[]): string | undefined {
+  if (!name.startsWith('metricsProvider.')) return undefined
+  const valueOf = (wanted: string) => lines.find(({ key }) => bareKey(key) === wanted)?.value.trim()
+  if (!/\.PrometheusMetricsProvider$/.test(valueOf('metricsProvider.className') ?? ''))
+    return 'metricsProvider.className is not that of Prometheus'
+  const isOfTls = name === 'metricsProvider.httpsPort'
+  return isOfTls && valueOf('metricsProvider.httpPort') !== undefined
+    ? 'Prometheus can only be answered without TLS, by metricsProvider.httpPort'
+    : undefined
+}
+
+/**
+ * Detects paths in a `zoo.cfg` that mean a different folder than intended. Apache would create that folder and start without
+ * the data.
+ * The correction, after "expected "; undefined for a correct path.
+ */
+function misreadPath(path: string): string | undefined {
+  if (/\s#/.test(path)) return 'the path alone, and the comment on its own line'
+  if (/^(["']).*\1$/.test(path)) return 'the path without quotes, which would become part of it'
+  // `C:\data` is parsed as `C:data`.
+  if (/^[a-z]:(?![\\/])/i.test(path)) return '\\\\ or / instead of each \\'
+  return undefined
+}
+
+// Sets a key of a `zoo.cfg`, and decides what an invalid value means.
+
+/**
+ * Sets a key. With an invalid value it warns, and uses what Apache makes of it or the default. Throws {@link ConfigError} if the
+ * value must be valid.
+ */
+function takeValue(config: ServerConfig, key: OfferedKey, value: string, place: string): readonly string[] {
+  const changed = { ...config }
+  if (isExact(key.key, value) && key.set(changed, value)) {
+    Object.assign(config, changed)
+    return []
+  }
+  const problem = complaint(key, value, place)
+  const otherwise = restrictsAccess(key.key) ? harmlessMeaning(key, value) : key.otherwise
+  if (otherwise === undefined && mustBeValid(key.key)) throw new ConfigError(problem)
+  if (otherwise === undefined || otherwise === '') return [`${problem}. The line is ignored`]
+  key.set(config, otherwise)
+  return [`${problem}. It counts as ${otherwise}`]
+}
+
+function complaint({ key, expects, missedLimit }: OfferedKey, value: string, place: string): string {
+  return `${place}: ${key} is "${value}"; expected ${missedLimit?.(value) ?? expects}`
 }

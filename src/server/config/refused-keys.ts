@@ -1,5 +1,5 @@
 /** Keys of Apache's `zoo.cfg` that restrict access in a way that zoospec doesn't support: the server doesn't start with them. */
-import { plainValue } from './harmless-value.js'
+import { defaultConfig, type OfferedKey } from './config.js'
 
 export interface RefusedKey {
   readonly key: string
@@ -29,4 +29,34 @@ export function refusalOf(name: string, value: string): string | undefined {
   const isOff = found?.harmless.includes('false') === true && ['', 'no', 'off', '0'].includes(word)
   if (found === undefined || isOff || found.harmless.includes(word)) return undefined
   return `${name} is "${value}", but ${found.why}: the server would accept connections that this line forbids; expected ${[...found.harmless, 'no such line'].join(' or ')}`
+}
+
+// Values that restrict nothing, though their key could. The server starts with them, however they are written.
+
+/** A value without its quotes and the comment behind it, which Apache takes for parts of it. */
+function plainValue(value: string): string {
+  return value
+    .replace(/\s+#.*$/, '')
+    .replace(/^(["'])(.*)\1$/, '$2')
+    .trim()
+}
+
+/** What an invalid value means if it restricts nothing: '' for the default. Undefined if it may restrict access. */
+export function harmlessMeaning(key: OfferedKey, value: string): string | undefined {
+  // Without an address Java listens on the loopback address alone.
+  if (value === '') return /(PortAddress|Host|Port)$/.test(key.key) ? undefined : ''
+  if (key.expects !== 'true or false') return undefined
+  const word = plainValue(value)
+  if (/^(false|no|off|0)$/i.test(word)) return 'false'
+  return key.default === 'true' && /^(true|yes|on|1)$/i.test(word) ? 'true' : undefined
+}
+
+/** Whether a line restricts nothing, so that the server may ignore it with a mistyped key. */
+export function isHarmless(key: OfferedKey, value: string): boolean {
+  const meaning = harmlessMeaning(key, value)
+  if (meaning === '' || meaning === key.default) return true
+  // A file that names no address means them all.
+  const initial = { ...defaultConfig(), clientPortAddress: null, secureClientPortAddress: null }
+  const changed = { ...initial }
+  return key.set(changed, value) && JSON.stringify(changed) === JSON.stringify(initial)
 }

@@ -1,11 +1,10 @@
 /** Lines of a `zoo.cfg` with a key that zoospec doesn't offer: ignored, mistyped, or a server of the ensemble. */
+import { closest } from '../../base/text/nearest-name.js'
 import { ConfigError } from './config-error.js'
 import { bareKey } from './counting-lines.js'
-import { isHarmless } from './harmless-value.js'
-import { memberKeys, offeredKeys } from './keys.js'
-import { knownKey } from './known-keys.js'
-import { meantKey } from './mistyped-key.js'
-import { refusalOf, refusedKeys } from './refused-keys.js'
+import { isHarmless, refusalOf, refusedKeys } from './refused-keys.js'
+import { memberKeys, offeredKeys } from './config.js'
+import { knownKey, knownKeys } from './known-keys.js'
 import { mustBeNamed } from './strict-keys.js'
 
 /** `zk1:2888:3888`, or such an address without its host, which is then in the key. */
@@ -45,3 +44,25 @@ function restrictsNothing(name: string, value: string): boolean {
   if (key !== undefined) return isHarmless(key, value)
   return refusedKeys.some((refused) => refused.key === name) && refusalOf(name, value) === undefined
 }
+
+const families = knownKeys.filter(({ prefix }) => prefix).map(({ key }) => key)
+const names: readonly string[] = [
+  ...[...offeredKeys, ...memberKeys, ...refusedKeys].map(({ key }) => key),
+  ...knownKeys.filter(({ prefix }) => !prefix).map(({ key }) => key),
+  'dynamicConfigFile',
+]
+
+/**
+ * Detects mistyped keys in a `zoo.cfg`. Apache takes them for system properties, and starts without the setting.
+ * The key that a mistyped one probably means, if any.
+ */
+function meantKey(name: string): string | undefined {
+  const [number = ''] = /\d+$/.exec(name) ?? []
+  const ofMembers = number === '' ? [] : ['server', 'group', 'weight'].map((kind) => `${kind}.${number}`)
+  const family = families.find((start) => name.toLowerCase().startsWith(start.toLowerCase()))
+  if (family !== undefined) return family + name.slice(family.length)
+  return closest(name, [...names, ...ofMembers], slipsIn(name))
+}
+
+/** Of a short name one letter makes another word. */
+const slipsIn = ({ length }: { length: number }): number => (length < 5 ? 0 : length < 8 ? 1 : 2)

@@ -6,17 +6,19 @@ import { type ClientPorts, openClientPorts, openPortsOf } from '../client-ports.
 import type { ServerCore } from '../core.js'
 import type { Availability } from '../metrics/availability.js'
 import type { ServerMetrics } from '../metrics/server-metrics.js'
-import { NoReplication } from '../replication/no-replication.js'
+import { NoReplication, type Replication } from '../replication/replication.js'
 import type { ProposerParts } from '../replication/proposer.js'
-import type { Replication } from '../replication/replication.js'
 import { createCore } from '../create-core.js'
 import { startTrace, stopTrace } from '../trace-start.js'
+import type { ServerConfig } from '../config/config.js'
+import { readOnlyMode } from '../four-letter/format-answer.js'
+import type { MemberView } from '../inspect.js'
+import { gauge } from '../metrics/family.js'
 import type { EnsembleOptions, EnsembleOutside } from './ensemble-options.js'
-import { memberView } from './member-inspection.js'
 import type { MemberData } from './member-data.js'
 import { currentMembership } from './membership.js'
 import { NotServing } from './not-serving.js'
-import type { Role } from './role.js'
+import type { Role, Membership } from './role.js'
 
 export class MemberClients implements ClientPorts {
   port = -1
@@ -146,5 +148,40 @@ export class MemberClients implements ClientPorts {
       isReadOnly,
       epochZxid: makeZxid(epochs.current),
     })
+  }
+}
+
+// The data behind the four-letter words of a member of an ensemble.
+
+/** The roles as `srvr` shows them. */
+export const modes = {
+  leading: 'leader',
+  following: 'follower',
+  observing: 'observer',
+  readOnly: readOnlyMode,
+} as const
+
+/** Apache's number of fast leader election. */
+const fastLeaderElection = 3
+
+/** @param role undefined in read-only mode */
+function memberView(config: ServerConfig, members: Membership, role: Role | undefined): MemberView {
+  return {
+    sid: Number(members.sid),
+    mode: modes[role?.name ?? 'readOnly'],
+    // Clients are served in broadcast alone.
+    peerState: role && `${role.name} - broadcast`,
+    metrics: () =>
+      role === undefined ? [] : [gauge('quorum_size', members.voterCount, 'Voters'), ...role.metrics],
+    configuration: () => [
+      ['initLimit', config.initLimit],
+      ['syncLimit', config.syncLimit],
+      ['electionAlg', fastLeaderElection],
+      ['electionPort', members.electionPorts.join('|')],
+      ['quorumPort', members.ownQuorumAddresses.map(({ port }) => port).join('|')],
+      ['peerType', members.isObserver ? 1 : 0],
+    ],
+    membership: members.configText,
+    proposalSizes: role?.proposalSizes,
   }
 }

@@ -1,10 +1,9 @@
 /** The SASL mechanism for clients, as the JAAS file configures it. */
 import type { Logger } from '../../base/platform/logger.js'
 import { clientService, DigestMd5Server } from '../../base/sasl/digest-md5.js'
-import { SaslError, type SaslMechanism } from '../../base/sasl/exchange.js'
+import { SaslError, type SaslMechanism, NamedExchange } from '../../base/sasl/exchange.js'
 import { GssapiServer } from '../../base/sasl/gssapi.js'
 import type { JaasKey } from '../../base/sasl/jaas.js'
-import { NamedExchange } from '../../base/sasl/named-exchange.js'
 import { ignoresRealm, nameOf } from '../../base/sasl/principal-name.js'
 import { demandedSchemes } from '../config/check-access.js'
 import { ConfigError } from '../config/config-error.js'

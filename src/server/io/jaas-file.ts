@@ -1,12 +1,13 @@
 /** Reads a section of the file that `java.security.auth.login.config` names. */
 import { existsSync, readFileSync } from 'node:fs'
+import { EOL, homedir, tmpdir, type UserInfo, userInfo } from 'node:os'
+import { delimiter, sep } from 'node:path'
 import { JaasError, type JaasLogin, readLogin } from '../../base/sasl/jaas.js'
 import { expandProperties, type PropertyOf, UnknownProperty } from '../../base/sasl/java-text.js'
 import { ConfigError } from '../config/config-error.js'
 import type { ServerConfig } from '../config/config.js'
 import { reasonOf } from '../storage/errors.js'
 import { decodeText } from '../../base/text/decode-text.js'
-import { systemProperties } from './system-properties.js'
 
 const setting = 'java.security.auth.login.config'
 
@@ -60,4 +61,33 @@ function decodedPath(path: string): string {
   } catch {
     return path
   }
+}
+
+const own: Readonly<Record<string, () => string>> = {
+  '/': () => sep,
+  'file.separator': () => sep,
+  'path.separator': () => delimiter,
+  'line.separator': () => EOL,
+  'java.io.tmpdir': () => tmpdir(),
+  'user.dir': () => process.cwd(),
+  'user.home': () => user()?.homedir ?? homedir(),
+  'user.name': () => user()?.username ?? '?',
+}
+
+/** Undefined in a container whose user has no name. */
+function user(): UserInfo<string> | undefined {
+  try {
+    return userInfo()
+  } catch {
+    return undefined
+  }
+}
+
+/**
+ * The system properties that a Java process with the same options would have.
+ * @param options those of `-DNAME=VALUE`, which override Java's own
+ */
+function systemProperties(options: Readonly<Record<string, string>>): PropertyOf {
+  return (name) =>
+    Object.hasOwn(options, name) ? options[name] : Object.hasOwn(own, name) ? own[name]!() : undefined
 }

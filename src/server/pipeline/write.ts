@@ -1,6 +1,6 @@
 /** A write of a session before it has a zxid. */
 import type { Id, Request, SessionId } from '../../../spec/vocabulary/index.js'
-import type { MalformedOutcome } from '../requests/malformed.js'
+import type { MalformedOutcome } from '../requests/outcome.js'
 
 export interface Write {
   readonly sessionId: SessionId

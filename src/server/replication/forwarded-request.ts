@@ -8,7 +8,7 @@ import {
   requestNames,
 } from '../../core/wire/index.js'
 import type { LearnerMessage } from '../../core/wire/peer/quorum-message.js'
-import { malformedOutcome, type MalformedOutcome } from '../requests/malformed.js'
+import { malformedOutcome, type MalformedOutcome } from '../requests/outcome.js'
 import type { Write } from '../pipeline/write.js'
 import { Kind, kindOf } from '../requests/request-kinds.js'
 

@@ -66,3 +66,19 @@ export interface Replication {
   /** The log's records up to a zxid are on disk; absent where that alone makes nothing final (BROADCAST-53). */
   durable?(zxid: Zxid): readonly Decision[]
 }
+
+/** Replication of a read-only server: there is none, because writes are rejected before (SERVICE-82). */
+export class NoReplication implements Replication {
+  readonly leads = false
+  readonly outstanding = 0
+  readonly proposedCount = 0
+
+  propose = refuse
+  proposeSession = refuse
+  proposeOwn = refuse
+  sync = refuse
+}
+
+function refuse(): never {
+  throw new Error('a server without a quorum can order no write')
+}

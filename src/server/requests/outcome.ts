@@ -1,5 +1,5 @@
 /** The results of requests, as the pipeline passes them to clients. */
-import { ErrorCode, type Result } from '../../../spec/vocabulary/index.js'
+import { ErrorCode, type Result, OpCode } from '../../../spec/vocabulary/index.js'
 import type { Answer } from '../../core/tree/data-tree.js'
 
 /** A request's result. */
@@ -24,4 +24,33 @@ export const done = {
 /** What the tree has answered to a read or a transaction. */
 export function outcomeOf(answer: Answer): Outcome {
   return answer.op === 'error' ? { err: answer.err } : success(answer)
+}
+
+/** A result that doesn't depend on the tree. */
+export interface MalformedOutcome extends Outcome {
+  /** Whether a write has a zxid all the same. */
+  readonly takesZxid: boolean
+}
+
+const marshalling: MalformedOutcome = { err: ErrorCode.MarshallingError, takesZxid: true }
+const badArguments: MalformedOutcome = { err: ErrorCode.BadArguments, takesZxid: true }
+const withoutZxid: MalformedOutcome = { err: ErrorCode.MarshallingError, takesZxid: false }
+
+const nullPaths: ReadonlyMap<number, MalformedOutcome> = new Map<number, MalformedOutcome>([
+  [OpCode.setData, badArguments],
+  [OpCode.setACL, badArguments],
+  [OpCode.check, badArguments],
+  [OpCode.sync, { err: ErrorCode.Ok, result: { op: 'sync', path: null }, takesZxid: false }],
+  [OpCode.addWatch, { err: ErrorCode.Ok, result: { op: 'addWatch' }, takesZxid: false }],
+  [OpCode.removeWatches, { err: ErrorCode.NoWatcher, takesZxid: false }],
+  [OpCode.multi, withoutZxid],
+])
+
+/**
+ * The result of a request whose record can't be read, or whose path is null (WIRE-42, WIRE-45, WIRE-56, SERVICE-39).
+ * The result of a malformed request.
+ */
+export function malformedOutcome(type: number, isPathNull: boolean): MalformedOutcome {
+  if (isPathNull) return nullPaths.get(type) ?? marshalling
+  return type === OpCode.reconfig ? withoutZxid : marshalling
 }

@@ -9,14 +9,13 @@ import {
 } from '../../core/wire/index.js'
 import { asksForEphemeral } from '../../core/tree/create-modes.js'
 import { demandedSchemes } from '../config/check-access.js'
-import { letOwn } from './let-own.js'
-import { malformedOutcome, type MalformedOutcome } from './malformed.js'
 import { isHot } from '../pipeline/hot-reads.js'
 import type { Client, Pending } from '../pipeline/session-order.js'
+import type { ServerContext, ServerParts } from '../server-context.js'
+import { malformedOutcome, type MalformedOutcome } from './outcome.js'
 import type { Replies } from './replies.js'
 import { Kind, kindOf } from './request-kinds.js'
 import { SaslRequests, type Settled } from './sasl-requests.js'
-import type { ServerContext, ServerParts } from '../server-context.js'
 
 const noBytes = Buffer.alloc(0)
 
@@ -244,4 +243,25 @@ export class RequestDispatch {
     )
     connection.step({ type: 'FINISH' })
   }
+}
+
+/**
+ * Lets a local session create an ephemeral znode, or prevents it.
+ * The session becomes global first (SESSION-96), or its write gets an error (SESSION-97).
+ */
+function letOwn(
+  pending: Pending,
+  { config, replication, sessions }: Pick<ServerParts, 'config' | 'replication' | 'sessions'>,
+  now: number,
+): void {
+  const { sessionId, connection } = pending
+  if (!config.localSessionsUpgradingEnabled) {
+    if (sessions.local!.has(sessionId)) pending.localErr = ErrorCode.EphemeralOnLocalSession
+    return
+  }
+  const timeout = sessions.makeGlobal(sessionId, now)
+  if (timeout === undefined) return
+  // Its client may have reconnected with another timeout (SESSION-26).
+  sessions.touch(sessionId, connection.timeout, now)
+  replication.proposeGlobal!(sessionId, timeout)
 }

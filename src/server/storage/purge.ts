@@ -2,12 +2,13 @@
  * Deletes snapshots and logs that no restart needs. It counts only readable snapshots, and deletes nothing if there are too
  * few.
  */
-import type { Clock } from '../../base/platform/clock.js'
+import { type Clock, nextTurn } from '../../base/platform/clock.js'
 import type { Compression } from '../../base/platform/compression.js'
 import { type Disk, inFolder } from './disk.js'
 import type { Folders } from './folders.js'
 import { lastDropped, logsAfter, sorted } from './names.js'
-import { isReadableSnapshot } from './snapshot/snapshot-check.js'
+import { Sealed, snapshotPieces } from './snapshot/read-snapshot.js'
+import { isSnapshotHeader } from './snapshot/snapshot-format.js'
 
 export interface PurgeOptions {
   readonly disk: Disk
@@ -57,4 +58,28 @@ export async function purge(options: PurgeOptions): Promise<Purged> {
   ]
   for (const file of gone) disk.remove(file)
   return { removed: gone, unreadable }
+}
+
+interface SnapshotCheck {
+  readonly disk: Disk
+  readonly clock: Clock
+  readonly compression: Compression
+}
+
+/** Verifies a snapshot's checksum in pieces, without blocking the server. */
+export async function isReadableSnapshot(check: SnapshotCheck, path: string): Promise<boolean> {
+  const { disk, clock, compression } = check
+  const sealed = new Sealed()
+  let isFirst = true
+  try {
+    for (const piece of sealed.contentOf(snapshotPieces(disk, path, compression))) {
+      if (isFirst && !isSnapshotHeader(piece)) return false
+      isFirst = false
+      await nextTurn(clock)
+    }
+    sealed.check()
+    return !isFirst
+  } catch {
+    return false
+  }
 }

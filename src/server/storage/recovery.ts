@@ -2,22 +2,22 @@
  * Opens a data directory: loads the newest complete snapshot and the later transactions of the logs (SERVICE-70). Rejects
  * incomplete data.
  */
-import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
+import { type SessionId, type Zxid, OpCode } from '../../../spec/vocabulary/index.js'
 import type { Compression } from '../../base/platform/compression.js'
 import type { Logger } from '../../base/platform/logger.js'
 import { DataTree, type TreeOptions } from '../../core/tree/data-tree.js'
 import type { Transaction } from '../../core/tree/txn.js'
+import { formatHex } from '../../core/tree/zxid.js'
+import { isTtlOwner } from '../../core/tree/ephemeral-owner.js'
 import { type Disk, inFolder } from './disk.js'
 import { reasonOf, StorageError } from './errors.js'
 import { checkFolders, type Folders } from './folders.js'
 import { type LogReader, readLog } from './log/log-reader.js'
 import { readSnapshot, snapshotPieces } from './snapshot/read-snapshot.js'
 import { LogReplay } from './log/log-replay.js'
-import { formatHex } from '../../core/tree/zxid.js'
 import { logsAfter, type NamedFile, replacedFolder, sorted, unknownSnapshots } from './names.js'
 import { draftPrefix } from './snapshot/snapshot-file.js'
 import { finishInstalling } from './snapshot/install-snapshot.js'
-import { removeStaleEphemerals } from './stale-ephemerals.js'
 
 /** The result of a recovery. */
 export interface Recovered {
@@ -151,4 +151,46 @@ function loadSnapshot({ disk, compression, folders, tree: treeOptions, logger }:
     }
   }
   return { tree: new DataTree(treeOptions), sessions: new Map(), zxid: undefined }
+}
+
+/**
+ * Logs znodes whose ACL is missing, which only a super user can access (ACL-25).
+ * To be called after replaying the log or synchronizing, since both may add ACLs.
+ */
+export function reportUnknownAcls({ withoutAcl }: DataTree, logger: Logger): void {
+  if (withoutAcl.size === 0) return
+  logger.error(
+    { paths: [...withoutAcl] },
+    `no ACL found for ${withoutAcl.size} znodes: only the super user can access them and set one (DigestAuthenticationProvider.superDigest)`,
+  )
+}
+
+/**
+ * Deletes ephemeral znodes whose session no longer exists.
+ * SERVICE-59: deletes the znodes of missing sessions. @returns how many
+ */
+export function removeStaleEphemerals(
+  tree: DataTree,
+  sessions: ReadonlyMap<SessionId, number>,
+  logger: Logger,
+): number {
+  let removed = 0
+  for (const [owner, owned] of [...tree.ephemerals]) {
+    if (sessions.has(owner)) continue
+    const paths = [...owned]
+    const session = formatHex(owner)
+    if (isTtlOwner(owner)) {
+      logger.warn(
+        { paths },
+        'kept znodes without a session that look like TTL nodes: set extendedTypesEnabled=true',
+      )
+      continue
+    }
+    const zxid = tree.lastProcessedZxid
+    const header = { clientId: owner, cxid: 0, zxid, time: 0, type: OpCode.closeSession }
+    tree.apply({ header, txn: { op: 'closeSession', paths: null } }, () => {})
+    removed += paths.length
+    logger.warn({ session, paths }, 'deleted ephemeral znodes: their session does not exist')
+  }
+  return removed
 }

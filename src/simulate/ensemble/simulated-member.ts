@@ -5,7 +5,7 @@ import type { Random } from '../../base/random/random.js'
 import { nodeHash } from '../../server/io/hash.js'
 import { defaultConfig, type ServerConfig } from '../../server/config/config.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
-import { Configuration } from '../../server/ensemble/configuration.js'
+import { Configuration, type ConfigurationFiles } from '../../server/ensemble/configuration.js'
 import { openElection } from '../../server/ensemble/election-service.js'
 import type { ElectionService } from '../../server/ensemble/ensemble-options.js'
 import { EnsembleServer } from '../../server/ensemble/ensemble-server.js'
@@ -17,9 +17,10 @@ import type { Transaction } from '../../core/tree/txn.js'
 import { SimulatedDisk } from '../simulated-disk.js'
 import type { PeerNetwork } from '../../base/platform/peer-network.js'
 import type { CrashKind } from '../simulated-file.js'
+import { readConfigText } from '../../server/config/dynamic-config.js'
+import type { Member } from '../../server/config/members.js'
 import { ClientPort } from './client-port.js'
 import { type ClockError, MachineClock } from './machine-clock.js'
-import { KeptConfiguration } from './kept-configuration.js'
 import type { SimulatedNetwork } from './network.js'
 
 /** A crash after which nothing is left that was not synced. */
@@ -259,5 +260,41 @@ export class SimulatedMember {
         if (this.server === serverOf()) established(sid, epoch, role === 'leading', data)
       },
     }
+  }
+}
+
+/** The ensemble's configurations that a simulated machine has stored (BROADCAST-100). They survive crashes. */
+class KeptConfiguration implements ConfigurationFiles {
+  seen: EnsembleConfig | undefined
+  isInLog = false
+
+  /** @param active the list of its first `zoo.cfg` */
+  constructor(public active: EnsembleConfig) {}
+
+  /** A removed server doesn't start. The administrator lists it as an observer in its file, which keeps its version. */
+  putBack(sid: bigint, own: Member): void {
+    if (this.active.members.has(sid)) return
+    const members = [...this.active.members, [sid, { ...own, role: 'observer' }] as const].sort(([a], [b]) =>
+      a < b ? -1 : 1,
+    )
+    this.active = { ...this.active, members: new Map(members) }
+  }
+
+  keepSeen(text: string): void {
+    this.seen = readConfigText(text, 'the proposed configuration')
+    this.isInLog = false
+  }
+
+  keepActive(ensemble: EnsembleConfig): void {
+    this.active = ensemble
+  }
+
+  dropSeen(): void {
+    this.seen = undefined
+    this.isInLog = false
+  }
+
+  leaveToLog(): void {
+    this.isInLog = true
   }
 }

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { openedNamed } from '../../../src/cli/explore/explored-page.js'
+import { openedNamed } from '../../../src/cli/explore/explore-verb.js'
 import { waiversOf } from '../../../src/cli/conform/waivers-argument.js'
 import { findRoot, readRules } from '../../../src/base/io/read-rules.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { X509Certificate } from 'node:crypto'
 import test from 'ava'
 import { certifiedIdentities } from '../../../src/base/tls/certified-identities.js'
-import { openSslCipher } from '../../../src/base/tls/cipher-names.js'
+import { openSslCipher } from '../../../src/base/tls/tls-settings.js'
 import { withOpenSsl } from '../../support/skips.js'
 
 /** A certificate with this subject, in OpenSSL's notation. */

@@ -1,6 +1,6 @@
 /** What `--cluster` accepts, and what it answers to the rest. */
 import test from 'ava'
-import { parseRedisUrl } from '../../../src/check/io/cluster/redis-url.js'
+import { parseRedisUrl } from '../../../src/check/io/cluster/redis-connection.js'
 
 test('a Redis server has a host, a port, a database and a password', (t) => {
   t.deepEqual(parseRedisUrl('redis://head'), { host: 'head', port: 6379, db: 0 })

@@ -1,7 +1,7 @@
 /** People learn once what a run waits for, and again when it changes. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
-import { tellAbsent } from '../../../src/check/io/cluster/tell-absent.js'
+import { tellAbsent } from '../../../src/check/io/cluster/check-in-cluster.js'
 
 test('absent processes and an absent server are named once each', async (t) => {
   const polls = [

@@ -1,6 +1,6 @@
 /** The estimate of the states left. */
 import test from 'ava'
-import { statesLeft } from '../../../src/check/engine/states-left.js'
+import { statesLeft } from '../../../src/check/engine/check-result.js'
 
 test('nothing is said while the levels grow', (t) => {
   t.is(statesLeft([1, 3, 9, 27]), null)

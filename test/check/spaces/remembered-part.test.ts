@@ -1,7 +1,7 @@
 /** Steps of the world that are remembered by what they have read. */
 import test from 'ava'
 import { type AnyNetwork, NetworkValues } from '../../../src/check/spaces/network-values.js'
-import { type AnyPart, RememberedPart } from '../../../src/check/spaces/remembered-part.js'
+import { type AnyPart, RememberedPart } from '../../../src/check/spaces/world-steps.js'
 
 test('a field that is read only later still tells states apart, and one that is never read does not', (t) => {
   const view = (_: number, local: unknown) => local

@@ -1,7 +1,7 @@
 /** Values under renamings. */
 import test from 'ava'
 import fc from 'fast-check'
-import { RenamedValues, Renamings } from '../../../src/check/spaces/renamed-values.js'
+import { RenamedValues, Renamings } from '../../../src/check/spaces/network-symmetry.js'
 import { Interner } from '../../../src/check/values/interner.js'
 import { permutationsOf } from '../../../src/check/systems/ensemble-symmetry.js'
 

@@ -1,7 +1,7 @@
 /** Operators' procedures: verdicts of small ones, and mistakes in their files. */
 import test from 'ava'
 import { members } from '../../../src/check/systems/lists/members-system.js'
-import { withPromptSteps } from '../../../src/check/systems/lists/prompt-steps.js'
+import { withPromptSteps } from '../../../src/check/systems/lists/procedure-network-space.js'
 import { procedureSpace } from '../../../src/check/systems/lists/procedure-space.js'
 import { readProcedure } from '../../../src/check/systems/lists/read-procedure.js'
 import { check, requestOf } from '../../../src/check/io/explore-space.js'

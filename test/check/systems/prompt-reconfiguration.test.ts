@@ -1,7 +1,7 @@
 /** The model `reconfiguration` without slow servers, `--no-messages`. */
 import test from 'ava'
 import { leftOut } from '../../../src/check/larger-bounds/raise-bounds.js'
-import { withPromptSteps } from '../../../src/check/systems/lists/prompt-steps.js'
+import { withPromptSteps } from '../../../src/check/systems/lists/procedure-network-space.js'
 import { reconfiguration } from '../../../src/check/systems/reconfiguration/reconfiguration-system.js'
 import { systemNamed } from '../../../src/check/systems/systems-table.js'
 import { explore } from './explore-system.js'

@@ -3,7 +3,7 @@ import test from 'ava'
 import { patch } from '../../../spec/variants/patch.js'
 import { defineVariant, type Variant } from '../../../spec/variants/variant.js'
 import { systems } from '../../../src/check/systems/systems-table.js'
-import { faultsFor } from '../../../src/check/variants/changed-timeouts.js'
+import { faultsFor } from '../../../src/check/variants/changed-events.js'
 
 const changing = (machines: Variant['machines']) =>
   defineVariant({ id: 'v', title: 'v', forbidden: [], bounds: {}, machines })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import { bootClock } from '../../../src/client/io/boot-clock.js'
+import { bootClock } from '../../../src/client/io/socket-host.js'
 
 test('CLIENT-23: the clock counts sleep, and never goes back when the time of day is set', (t) => {
   let [steady, timeOfDay] = [0, 1_000_000]

@@ -1,7 +1,7 @@
 /** The traces of servers whose ensemble changes are steps of the spec's machines. */
 import test from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
-import { membersAtFirst } from '../../../src/compare/traces/leader-members.js'
+import { membersAtFirst } from '../../../src/compare/traces/spec-leader.js'
 import { MemberValidator } from '../../../src/compare/traces/member-validator.js'
 import type { TraceEvent } from '../../../src/server/trace/trace-event.js'
 import { ChangingMembers, line } from '../../support/changing-members.js'

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import { request } from '../../../src/conform/suite/random-requests.js'
+import { request } from '../../../src/conform/suite/random-programs.js'
 import { formatRequest } from '../../../src/compare/traces/format-request.js'
 import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
 

@@ -1,7 +1,7 @@
 /** Compares the recorded transitions of a server's machines with the spec's. */
 import test from 'ava'
 import type { TraceEvent } from '../../../src/server/trace/trace-event.js'
-import { checkTransition } from '../../../src/compare/traces/state-mapping.js'
+import { checkTransition } from '../../../src/compare/traces/member-validator.js'
 import { wireMachine } from '../../../spec/wire/wire-machine.js'
 import { connectionMachine } from '../../../src/server/connection/connection-machine.js'
 

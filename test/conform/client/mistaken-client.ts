@@ -1,10 +1,9 @@
 /** `zoospec/client` with a mistake, for the cases that have to find it: `node mistaken-client.js MISTAKE HOST:PORT`. */
 import { ErrorCode, type Reply, type Request, Xid } from '../../../spec/vocabulary/index.js'
 import { KeepAlive } from '../../../src/client/session/keep-alive.js'
-import { LateTimer } from '../../../src/client/session/late-timer.js'
+import { LateTimer, SessionConnection } from '../../../src/client/session/session-connection.js'
 import { RequestQueue } from '../../../src/client/session/request-queue.js'
 import { ServerLogin } from '../../../src/client/session/server-login.js'
-import { SessionConnection } from '../../../src/client/session/session-connection.js'
 import { SessionHandshake } from '../../../src/client/session/session-handshake.js'
 import { WatchedPaths } from '../../../src/client/watches/watched-paths.js'
 import { WritableSearch } from '../../../src/client/session/writable-search.js'

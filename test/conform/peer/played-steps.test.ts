@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test from 'ava'
-import { earlierSchedules } from '../../../src/cli/conform-peer/conform-part.js'
+import { earlierSchedules } from '../../../src/cli/conform-peer/conform-peer-verb.js'
 import { ScheduleGenerator } from '../../../src/conform/peer/schedules/generate-schedule.js'
-import { stepOf } from '../../../src/conform/peer/schedules/played-steps.js'
+import { stepOf } from '../../../src/conform/peer/schedules/run-schedules.js'
 import { replaySchedule } from '../../../src/conform/peer/schedules/schedule.js'
 
 test('steps are named with the faults before them', async (t) => {

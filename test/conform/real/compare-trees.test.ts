@@ -1,5 +1,5 @@
 import test from 'ava'
-import { differenceOf } from '../../../src/conform/real/compare-trees.js'
+import { differenceOf } from '../../../src/conform/real/final-state.js'
 
 const tree = (nodes: Record<string, string>) => new Map(Object.entries(nodes))
 

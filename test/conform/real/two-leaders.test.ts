@@ -1,5 +1,5 @@
 import test from 'ava'
-import { leadersOfOneEpoch } from '../../../src/conform/real/two-leaders.js'
+import { leadersOfOneEpoch } from '../../../src/conform/real/final-state.js'
 import { PacketType } from '../../../src/core/wire/peer/quorum-packet.js'
 
 type Passed = Parameters<typeof leadersOfOneEpoch>[0]

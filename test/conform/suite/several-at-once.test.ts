@@ -1,7 +1,7 @@
 /** Cases and schedules are played several at once. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import test from 'ava'
-import { severalAtOnce } from '../../../src/conform/suite/several-at-once.js'
+import { severalAtOnce } from '../../../src/conform/suite/played-cases.js'
 
 test('no more items begin after one has thrown', async (t) => {
   const begun: number[] = []

@@ -1,6 +1,6 @@
 import test from 'ava'
 import { ofOneLine, seenFrom } from '../../../src/core/election/known-addresses.js'
-import { reachPeer } from '../../../src/core/election/reach-peer.js'
+import { reachPeer } from '../../../src/core/election/election-connections.js'
 import { ignoreEvents } from '../../../src/base/platform/connect-first.js'
 import type { Link, PeerAddress, PeerNetwork } from '../../../src/base/platform/peer-network.js'
 

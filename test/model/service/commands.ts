@@ -1,6 +1,6 @@
 /** Random commands of several clients for a server without other clients. */
 import fc from 'fast-check'
-import { request as usual } from '../../../src/conform/suite/random-requests.js'
+import { request as usual } from '../../../src/conform/suite/random-programs.js'
 
 /** Commands for a server without other clients. */
 const own = fc.oneof(

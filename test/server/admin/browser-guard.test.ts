@@ -1,6 +1,6 @@
 /** Pages of other sites can't use a visitor's browser to run commands, or read answers under a name of theirs. */
 import test from 'ava'
-import { refusalOf } from '../../../src/server/admin/browser-guard.js'
+import { refusalOf } from '../../../src/server/admin/admin-server.js'
 import { adminFor, ask } from '../../support/admin.js'
 import { serveFor } from '../../support/server.js'
 

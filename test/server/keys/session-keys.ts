@@ -1,6 +1,6 @@
 /** Keys for ticks and sessions. */
 import { CreateMode, type Request } from '../../../spec/vocabulary/index.js'
-import { offeredKeys } from '../../../src/server/config/keys.js'
+import { offeredKeys } from '../../../src/server/config/config.js'
 import { Replicas } from '../../support/replicas.js'
 import { configOf, create, type Effects, run } from './keyed-server.js'
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { recordAt } from '../../../src/server/storage/log/log-format.js'
-import { nextRecord } from '../../../src/server/storage/log/next-record.js'
+import { nextRecord } from '../../../src/server/storage/log/log-reader.js'
 import { create, filesOf, pathsOf, refused, start, temporaryFolder } from '../../support/data-directory.js'
 import { recordStarts } from '../../support/log-files.js'
 

@@ -8,8 +8,8 @@ import {
   readSnappyStream,
   snappyBlocks,
   snappyHeader,
-} from '../../../src/server/storage/snapshot/snappy-stream.js'
-import { isReadableSnapshot } from '../../../src/server/storage/snapshot/snapshot-check.js'
+} from '../../../src/server/storage/snapshot/snapshot-compression.js'
+import { isReadableSnapshot } from '../../../src/server/storage/purge.js'
 import { FileDisk } from '../../../src/server/io/disk/file-disk.js'
 import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { create, filesOf, pathsOf, refused, start, temporaryFolder } from '../../support/data-directory.js'

@@ -54,7 +54,7 @@ export const localSessionMutants: readonly Mutant[] = [
   },
   {
     id: 'global-session-loses-its-time',
-    file: 'src/server/requests/let-own.ts',
+    file: 'src/server/requests/request-dispatch.ts',
     find: 'sessions.touch(sessionId, connection.timeout, now);',
     replace: '',
     rules: ['SESSION-26', 'SESSION-96'],

@@ -76,14 +76,14 @@ export const serviceMutants: readonly Mutant[] = [
   },
   {
     id: 'null-path-is-any-malformed-record',
-    file: 'src/server/requests/malformed.ts',
+    file: 'src/server/requests/outcome.ts',
     find: 'if (isPathNull)',
     replace: 'if (false)',
     rules: ['WIRE-45'],
   },
   {
     id: 'unreadable-reconfig-takes-a-zxid',
-    file: 'src/server/requests/malformed.ts',
+    file: 'src/server/requests/outcome.ts',
     find: 'type === OpCode.reconfig ? withoutZxid : marshalling',
     replace: 'marshalling',
     rules: ['WIRE-56'],

@@ -86,7 +86,7 @@ export const storageMutants: readonly Mutant[] = [
   },
   {
     id: 'stale-ephemeral-kept',
-    file: 'src/server/storage/stale-ephemerals.ts',
+    file: 'src/server/storage/recovery.ts',
     find: 'if (sessions.has(owner))',
     replace: 'if (true)',
     rules: ['SERVICE-59'],
@@ -215,7 +215,7 @@ export const storageMutants: readonly Mutant[] = [
   },
   {
     id: 'folders-restored-at-different-zxids',
-    file: 'src/server/backup/restored-zxid.ts',
+    file: 'src/server/backup/stopped-restoration.ts',
     find: 'latest % stride < stride / 2 ? next',
     replace: 'true ? next',
     rules: ['RESTORATION-42'],

@@ -14,7 +14,7 @@ export const zabMutants: readonly Mutant[] = [
   },
   {
     id: 'sync-acks-all-that-waits',
-    file: 'src/core/broadcast/acknowledgements.ts',
+    file: 'src/core/broadcast/learner-role.ts',
     find: 'zxid !== undefined && zxid <= durable',
     replace: 'zxid !== undefined',
     rules: ['BROADCAST-52'],

@@ -1,10 +1,21 @@
 /** Coordinates the processes of a cluster, level by level, and makes one result of what they find. */
 import { randomUUID } from 'node:crypto'
-import type { ClusterMessage, Mailboxes, Task, TaskResult } from '../../cluster/cluster-messages.js'
+import type {
+  ClusterMessage,
+  Mailboxes,
+  Task,
+  TaskResult,
+  PartProgress,
+} from '../../cluster/cluster-messages.js'
 import { ClusterPaths } from '../../cluster/cluster-paths.js'
 import { whyOtherStart } from '../../cluster/other-run.js'
 import { coveredByAll } from '../../coverage/coverage.js'
-import { type CheckResult, collisionProbability, type Progress } from '../../engine/check-result.js'
+import {
+  type CheckResult,
+  collisionProbability,
+  type Progress,
+  progressOf,
+} from '../../engine/check-result.js'
 import type { Identity } from '../../engine/checkpoint-format.js'
 import { growthOnPath } from '../../engine/endless-growth.js'
 import type { Fingerprint } from '../../engine/explorer.js'
@@ -12,7 +23,7 @@ import { verdictOf } from '../../engine/verdict.js'
 import type { Counterexample, ModelRequest } from '../../model/counterexample.js'
 import { type Finding, keyOf } from '../../model/findings.js'
 import type { Space } from '../../model/space.js'
-import { RunProgress } from './run-progress.js'
+import { rateMeter } from '../memory.js'
 
 export interface CoordinatorOptions {
   readonly of: number
@@ -294,4 +305,40 @@ const isBefore = (one: Fingerprint, other: Fingerprint): boolean =>
 function sumOf(lists: readonly (readonly number[])[]): number[] {
   const longest = Math.max(...lists.map(({ length }) => length))
   return Array.from({ length: longest }, (_, at) => lists.reduce((sum, list) => sum + (list[at] ?? 0), 0))
+}
+
+/** Makes one line of progress of what the processes of a cluster say. */
+class RunProgress {
+  private readonly parts = new Map<number, PartProgress>()
+  private readonly rate = rateMeter()
+
+  /** The memory that all processes take. */
+  get bytes(): number {
+    return this.sum(({ bytes }) => bytes)
+  }
+
+  take(part: number, progress: PartProgress): void {
+    this.parts.set(part, progress)
+  }
+
+  /** Null before any process has said something. @param levels new states at each depth so far */
+  overall(levels: readonly number[]): Progress | null {
+    if (this.parts.size === 0) return null
+    const generated = this.sum((part) => part.generated)
+    const distinct = this.sum((part) => part.distinct)
+    const [slowest] = [...this.parts].reduce((least, each) =>
+      each[1].waiting < least[1].waiting ? each : least,
+    )
+    return {
+      ...progressOf(levels, distinct),
+      generated,
+      ratePerSecond: this.rate(generated),
+      memoryBytes: this.bytes,
+      cluster: { waiting: this.sum(({ waiting }) => waiting) / this.parts.size, slowest: slowest + 1 },
+    }
+  }
+
+  private sum(of: (part: PartProgress) => number): number {
+    return [...this.parts.values()].reduce((total, part) => total + of(part), 0)
+  }
 }

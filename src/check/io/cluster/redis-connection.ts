@@ -2,7 +2,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from 'ioredis'
 import { InputError } from '../../model/input-error.js'
-import { parseRedisUrl, type RedisAddress } from './redis-url.js'
 
 /** Milliseconds that a server has for its first answer, and those in which it may refuse connections: it may be starting. */
 const [patience, startTime] = [15_000, 5000]
@@ -70,4 +69,51 @@ async function requireKeptMessages(client: Redis): Promise<void> {
     throw new InputError(
       `deletes messages when its memory is full (maxmemory-policy ${policy}); expected maxmemory-policy noeviction`,
     )
+}
+
+const usualPort = 6379
+
+interface RedisAddress {
+  readonly host: string
+  readonly port: number
+  readonly db: number
+  readonly username?: string
+  readonly password?: string
+  /** With `rediss:`. */
+  readonly tls?: object
+}
+
+/**
+ * The Redis server that `--cluster` names. Other text is refused: the Redis client would guess an address from it.
+ * Throws an {@link InputError} that doesn't repeat the password.
+ */
+export function parseRedisUrl(text: string): RedisAddress {
+  const url = URL.canParse(text) ? new URL(text) : null
+  const found = text.replace(/\/\/.*@/, '//...@')
+  const expected = 'expected redis://HOST:PORT, with a password redis://:PASSWORD@HOST:PORT'
+  if (url === null || !/^rediss?:\/\//i.test(text) || url.hostname === '')
+    throw new InputError(`--cluster is "${found}"; ${expected} (write # / ? @ in it as %23 %2F %3F %40)`)
+  const db = url.pathname.replace(/^\/|\/$/g, '')
+  if (!/^\d*$/.test(db) || url.search !== '' || url.hash !== '')
+    throw new InputError(
+      `--cluster is "${found}"; expected nothing but the number of a database after the port, as in redis://HOST:PORT/1`,
+    )
+  const [username, password] = [url.username, url.password].map(decoded)
+  return {
+    host: url.hostname.replace(/^\[|\]$/g, ''),
+    port: Number(url.port || usualPort),
+    db: Number(db),
+    ...(username ? { username } : {}),
+    ...(password ? { password } : {}),
+    ...(url.protocol === 'rediss:' ? { tls: {} } : {}),
+  }
+}
+
+/** A lone % stands for itself. */
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text)
+  } catch {
+    return text
+  }
 }

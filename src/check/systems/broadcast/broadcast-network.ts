@@ -11,8 +11,14 @@ import type { Step } from '../../model/network.js'
 import { type BudgetedStep, type BudgetedWorld, type Counts, noCounts } from '../ensemble-bounds.js'
 import { broadcastStages } from '../ensemble-stages.js'
 import { ensembleOf } from '../ensemble-system.js'
-import { firstServer, firstWorld } from './first-servers.js'
-import { initialDisksOf, requestsOf, type InitialDisks, type InitialDisksBounds } from './initial-disks.js'
+import {
+  firstServer,
+  firstWorld,
+  initialDisksOf,
+  requestsOf,
+  type InitialDisks,
+  type InitialDisksBounds,
+} from './initial-disks.js'
 import { serverName } from '../../../../spec/quorum/server-name.js'
 import type { Disk, Ensemble, Packet } from '../../../../spec/broadcast/broadcast-types.js'
 

@@ -5,6 +5,9 @@
 import { isQuorum } from '../../../../spec/broadcast/ensemble-quorums.js'
 import type { Disk, Ensemble, Txn } from '../../../../spec/broadcast/broadcast-types.js'
 import { makeZxid, type Sid } from '../../../../spec/broadcast/zxid.js'
+import { restore } from '../../../../spec/broadcast/store.js'
+import type { Server } from '../../../../spec/ensemble/ensemble-server.js'
+import type { World } from '../../../../spec/ensemble/ensemble-world.js'
 
 export interface InitialDisksBounds {
   /** Writes that epoch 1 committed. */
@@ -202,3 +205,26 @@ const sidsOf = (disks: readonly Disk[], is: (disk: Disk) => boolean): readonly S
 
 const isSaved = ({ snapshot }: Disk, txns: readonly Txn[]): boolean =>
   txns.some(({ request }) => snapshot.txns.some((other) => other.request === request))
+
+// The servers and the world at the start of an epoch, from the disks that earlier epochs left.
+
+export function firstServer(server: Server, disk: Disk): Server {
+  const database = restore(disk, server.peer.ensemble)
+  return { ...server, peer: { ...server.peer, disk, database } } as Server
+}
+
+/** @param requests the number of writes on the disks */
+export function firstWorld<Known extends World>(
+  world: Known,
+  { established, committed, proposed }: InitialDisks,
+  requests: number,
+): Known {
+  return {
+    ...world,
+    requests,
+    committed,
+    proposed,
+    // The leaders of earlier epochs do not matter: no server has sid 0.
+    established: established.map((epoch) => ({ epoch, leader: 0 })),
+  }
+}

@@ -1,6 +1,7 @@
 /** The states of a procedure, as the engine explores them. `prompt-steps.ts` has the same steps as a plain model; tests compare the two. */
 import type { Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'
+import { isServing } from '../../../../spec/ensemble/ensemble-invariants.js'
 import type { AnyModel, Emit } from '../../model/space.js'
 import { empty, mark } from '../../spaces/channels.js'
 import { slotOf } from '../../spaces/network-decode.js'
@@ -8,7 +9,9 @@ import { NetworkSpace } from '../../spaces/network-space.js'
 import { refusal } from '../../spaces/network-tables.js'
 import type { AnyNetwork } from '../../spaces/network-values.js'
 import { Column, PairTable } from '../../values/int-tables.js'
-import { isPromptEvent, isPromptPacket, withPromptSteps } from './prompt-steps.js'
+import type { Model, ToldMessage } from '../../model/model.js'
+import type { NetworkAction, NetworkState } from '../../model/network.js'
+import { networkModel } from '../../spaces/network-model.js'
 
 export class ProcedureNetworkSpace extends NetworkSpace {
   override readonly reductions: readonly string[] = [
@@ -84,4 +87,70 @@ export class ProcedureNetworkSpace extends NetworkSpace {
     this.promptTokens.add(local, token, isPrompt ? 1 : 0)
     return isPrompt
   }
+}
+
+// An ensemble with fewer states: only what a slow server can delay is a step. That is a follower that takes a proposal or finds its
+// leader gone, a leader that writes to its log, and every step of the world. All else, such as a whole synchronization, follows at once.
+
+type State = NetworkState<Server, Packet, unknown>
+type Action = NetworkAction<Event>
+
+/** Whether a server takes an event by itself at once. */
+const isPromptEvent = (server: Server, { type }: Event): boolean =>
+  type !== 'LOG' || server.life !== 'leading'
+
+/** Whether a server takes a packet at once; null is the end of a connection. */
+function isPromptPacket(server: Server, packet: Packet | null): boolean {
+  if (!isServing(server)) return true
+  return packet === null ? server.life === 'leading' : packet.type !== 'PROPOSAL'
+}
+
+/** The plain model, which describes steps. `procedure-network-space.ts` explores the same. */
+export function withPromptSteps(network: AnyNetwork): Model<State, Action> {
+  const plain = networkModel(network) as unknown as Model<State, Action>
+
+  function isPrompt({ locals, channels }: State, action: Action): boolean {
+    if (action.kind === 'local') return isPromptEvent(locals[action.process]!, action.event)
+    if (action.kind !== 'deliver') return false
+    const { from, to, lane } = action
+    return isPromptPacket(locals[to]!, channels[lane]![from]![to]![0]!)
+  }
+
+  const nextPrompt = (state: State): Action | undefined =>
+    plain.actions(state).find((action) => isPrompt(state, action))
+
+  /** The steps that one leads to, itself first, and the state after them. */
+  function stepsFrom(state: State, action: Action) {
+    const steps = []
+    let at = state
+    for (let next: Action | undefined = action; next !== undefined; next = nextPrompt(at)) {
+      const before = at
+      at = plain.next(before, next)
+      steps.push({ before, action: next, after: at })
+    }
+    return { steps, end: at }
+  }
+
+  return {
+    ...plain,
+    next: (state, action) => stepsFrom(state, action).end,
+    tell(state, action) {
+      const told = stepsFrom(state, action).steps.map((step) =>
+        plain.tell(step.before, step.action, step.after),
+      )
+      return { ...told[0]!, messages: withoutPrompt(told.flatMap(({ messages = [] }) => messages)) }
+    },
+  }
+}
+
+/** Messages that were sent before a step, or are under way after it. */
+function withoutPrompt(messages: readonly ToldMessage[]): readonly ToldMessage[] {
+  const left: ToldMessage[] = []
+  for (const message of messages) {
+    const { from, to, as } = message
+    const sent = left.findIndex((each) => each.as === 'sent' && each.from === from && each.to === to)
+    if (as === 'taken' && sent !== -1) left.splice(sent, 1)
+    else left.push(message)
+  }
+  return left
 }

@@ -1,7 +1,6 @@
 /** What `zoospec check --model FILE` explores for an operator's procedure. */
-import { givenBounds } from '../../model/given-bounds.js'
+import { givenBounds, type ModelOption } from '../../model/model-options.js'
 import { InputError } from '../../model/input-error.js'
-import type { ModelOption } from '../../model/model-options.js'
 import type { Space } from '../../model/space.js'
 import { networkSpace } from '../../spaces/network-space.js'
 import type { AnyNetwork } from '../../spaces/network-values.js'

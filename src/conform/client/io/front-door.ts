@@ -10,8 +10,7 @@ import { firstByte } from '../../../server/io/tls/first-byte.js'
 import { FrameSplitter } from '../../../core/wire/index.js'
 import { clipped } from '../transcript.js'
 import { ConnectionReader } from '../../../compare/traffic/connection-reader.js'
-import { formatMessage } from '../../../compare/traffic/format-message.js'
-import type { ProxiedMessage, Side } from '../../../compare/traffic/proxied-message.js'
+import { formatMessage, type ProxiedMessage, type Side } from '../../../compare/traffic/proxied-message.js'
 
 /** `hold`: it waits for {@link DoorConnection.release} or {@link DoorConnection.drip}, with everything behind it. `cut`: the connection ends instead. Bytes replace it. */
 export type Fate = 'pass' | 'drop' | 'hold' | 'cut' | Buffer

@@ -8,8 +8,9 @@ import type { Server } from '../../../../spec/ensemble/ensemble-server.js'
 import type { World } from '../../../../spec/ensemble/ensemble-world.js'
 import type { NetworkState } from '../../../check/model/network.js'
 import { networkModel } from '../../../check/spaces/network-model.js'
-import { firstServer, firstWorld } from '../../../check/systems/broadcast/first-servers.js'
 import {
+  firstServer,
+  firstWorld,
   type InitialDisks,
   initialDisksOf,
   requestsOf,

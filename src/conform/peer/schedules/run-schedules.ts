@@ -1,13 +1,11 @@
 /** Plays generated schedules on the server under test, and shortens those that find a deviation. */
 import { DeviationError } from '../../suite/judge/deviation.js'
-import { headingOf, type RunOptions } from '../../suite/played-cases.js'
+import { headingOf, type RunOptions, severalAtOnce } from '../../suite/played-cases.js'
 import type { Result } from '../../suite/result.js'
-import { severalAtOnce } from '../../suite/several-at-once.js'
 import { Stage, type StageOptions } from '../stage.js'
-import { ScheduleGenerator } from './generate-schedule.js'
-import { stepOf } from './played-steps.js'
+import { ScheduleGenerator, situationOf } from './generate-schedule.js'
 import { replaySchedule } from './schedule.js'
-import type { Schedule } from './turn.js'
+import type { Schedule, Action, Turn } from './turn.js'
 import { SchedulePlay } from './schedule-play.js'
 
 export interface ScheduleOptions extends StageOptions, RunOptions {
@@ -95,4 +93,19 @@ async function shorten(
     }
   }
   return found
+}
+
+const faults: readonly string[] = ['crash', 'cut', 'disk error']
+
+/**
+ * Names what the server under test did in a schedule, for reports of what was covered.
+ * The situation of a turn, with the kinds of faults before it. @param choices those of its schedule
+ */
+export function stepOf(turn: Turn, choices: readonly Action[]): string {
+  const before = choices
+    .slice(0, turn.choices)
+    .flatMap((choice) => (choice.kind === 'world' ? [(choice.action as { readonly do: string }).do] : []))
+  const found = faults.filter((fault) => before.includes(fault))
+  const situation = situationOf(turn).replace(/ +/g, ' ').trim()
+  return found.length === 0 ? situation : `${situation} after ${found.join(', ')}`
 }

@@ -2,27 +2,34 @@
  * Plays a schedule on a real server. The server gets the packets, clients and crashes that the spec's server gets, and must send the same
  * packets and votes.
  */
+import type {
+  Disk,
+  LeaderPacket,
+  LearnerPacket,
+  Packet,
+  Txn,
+} from '../../../../spec/broadcast/broadcast-types.js'
+import { lastLogged } from '../../../../spec/broadcast/store.js'
+import { epochOf, makeZxid } from '../../../../spec/broadcast/zxid.js'
 import { formatHex } from '../../../core/tree/zxid.js'
-import type { Disk, LeaderPacket, LearnerPacket, Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import { nameOfMessage, nameOfPacket } from '../../../simulate/on-servers/spec-packets.js'
 import { DeviationError } from '../../suite/judge/deviation.js'
-import { firstVote, joinLeader } from '../electing.js'
+import { firstVote, joinLeader, dropLeader } from '../electing.js'
 import { LeaderConnection } from '../leader-connection.js'
 import { LearnerConnection } from '../learner-connection.js'
-import { ownVote } from '../served.js'
+import { ownVote, expectVote, visibleWrites } from '../served.js'
 import { initLimit, type Stage } from '../stage.js'
 import type { Vote } from '../scripted-voter.js'
 import { holdsWithin } from '../wait-until.js'
+import { acceptEpoch, finishSynchronization, joinEpoch, logProposals, sendDiff } from '../synchronizing.js'
+import { nameOfWrite } from '../transactions.js'
 import { DiskTracker, type History, historyOf } from './disk-tracker.js'
 import { expectFromLeader, expectFromLearner } from './expected-packets.js'
 import { isSameHistory } from './same-history.js'
-import { sendAsLeader, sendAsLearner } from './sent-packets.js'
+import { sendAsLeader, sendAsLearner, writeOf } from './sent-packets.js'
 import { testedOf } from './initial-disks.js'
-import { installDisk } from './install-disk.js'
-import { mayGiveUp } from './quorum-left.js'
-import { expectReads } from './read-writes.js'
+import { mayGiveUp, type ScheduledEnsemble } from './schedule.js'
 import { ruleOfPacket, ruleOfSent, ruleOfVote } from './known-deviations.js'
-import type { ScheduledEnsemble } from './schedule.js'
 import type { Turn } from './turn.js'
 
 /** Time to wait for a packet that must not come, in milliseconds. */
@@ -278,3 +285,67 @@ function stateOf(sid: number, leader: number, world: Turn['world']): Vote['state
   if (world?.do === 'elect') return world.quorum.includes(sid) ? 'LOOKING' : undefined
   return sid === leader ? 'LEADING' : 'FOLLOWING'
 }
+
+/** Gives the server under test its initial disk: scripted leaders of earlier epochs replicate it. */
+async function installDisk(stage: Stage, disk: Disk): Promise<void> {
+  const { acceptedEpoch, currentEpoch, snapshot, log } = disk
+  if (acceptedEpoch === 0) return
+  stage.transcript.note('leaders of earlier epochs write its disk')
+  const epochs = [...new Set([...log.map(({ zxid }) => epochOf(zxid)), currentEpoch])]
+  for (const [at, epoch] of epochs.entries())
+    await replicate(stage, epoch, {
+      snapshot: at === 0 ? snapshot : { zxid: 0, txns: [] },
+      log: log.filter(({ zxid }) => epochOf(zxid) === epoch),
+    })
+  if (acceptedEpoch > currentEpoch) {
+    const learner = await joinEpoch(stage, acceptedEpoch)
+    dropLeader(stage, learner)
+  }
+  await stage.kill()
+  await stage.start()
+  await expectVote(stage, 'BROADCAST-12', currentEpoch, BigInt(lastLogged(disk)))
+}
+
+/** A leader sends a snapshot, if there is one, and proposals, which the server logs. Then the connection is lost. */
+async function replicate(
+  stage: Stage,
+  epoch: number,
+  { snapshot, log }: Pick<Disk, 'snapshot' | 'log'>,
+): Promise<void> {
+  const transactionsOf = (txns: readonly Txn[]) => txns.map(writeOf)
+  const learner = await joinLeader(stage)
+  const { lastZxid } = await acceptEpoch(learner, epoch)
+  if (snapshot.txns.length === 0) sendDiff(learner, [], lastZxid)
+  else learner.sendSnapshot(BigInt(snapshot.zxid), transactionsOf(snapshot.txns))
+  await finishSynchronization(learner, epoch)
+  await logProposals(learner, transactionsOf(log))
+  dropLeader(stage, learner)
+}
+
+/** At the end of a schedule, clients must read the writes of the spec's server. */
+async function expectReads(
+  stage: Stage,
+  links: ReadonlyMap<number, LearnerConnection | LeaderConnection>,
+  ensemble: ScheduledEnsemble,
+): Promise<void> {
+  const server = ensemble.turns.at(-1)?.after
+  const link = server?.life === 'following' ? links.get(server.peer.leader) : undefined
+  if (server?.life !== 'following' || !(link instanceof LearnerConnection)) return
+  const { database, epoch } = server.peer
+  // The client's session is the leader's next transaction.
+  link.answerSessions(BigInt(Math.max(database.lastProcessed, makeZxid(epoch, 0))))
+  const own = new Set(ensemble.turns.flatMap(proposedBy).map(nameOf))
+  const isOthers = (name: string): boolean => !own.has(name)
+  const wanted = database.txns.map(nameOf).filter(isOthers).toSorted()
+  const found = (await visibleWrites(stage)).filter(isOthers)
+  if (found.join() === wanted.join()) return
+  const [known] = ensemble.mistakesShownBy('read', ensemble.taken.length)
+  stage.deviates(known?.rule ?? 'BROADCAST-74', `clients see ${listed(found)}`, [listed(wanted)])
+}
+
+/** The server's own proposals create no znode, unless another leader repeats them. */
+const proposedBy = ({ before, after }: Turn): readonly Txn[] =>
+  before.life === 'leading' && after.life === 'leading' ? after.peer.outstanding.map(({ txn }) => txn) : []
+
+const nameOf = ({ zxid }: Txn): string => nameOfWrite(BigInt(zxid))
+const listed = (names: readonly string[]): string => names.join(', ') || 'nothing'

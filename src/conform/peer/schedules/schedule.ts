@@ -4,9 +4,9 @@
  */
 import type { Event, Server } from '../../../../spec/ensemble/ensemble-server.js'
 import type { View, WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
+import { isQuorum } from '../../../../spec/broadcast/ensemble-quorums.js'
 import { canonical } from '../../../check/values/canonical.js'
 import { type InitialEnsemble, ensembleOf, initialOf, type State, testedOf } from './initial-disks.js'
-import { mayGiveUp } from './quorum-left.js'
 import { canBeRead, exposedBy } from './questions.js'
 import type { Action, Ending, Question, Schedule, Turn } from './turn.js'
 import { afterEvent, type KnownMistake, type FaultyServer } from './mistaken-servers.js'
@@ -301,4 +301,15 @@ export class ScheduledEnsemble {
     const isOfNetwork = ['cut', 'heal', 'silence', 'hear'].includes(action.do)
     return !isOfNetwork && !this.isOwn(action, 'snapshot') && !this.isOwn(action, 'disk error')
   }
+}
+
+/**
+ * Whether a leader still has a quorum.
+ * A serving leader without a quorum of up-to-date learners may step down at any time (BROADCAST-62).
+ */
+export function mayGiveUp(server: Server): boolean {
+  if (server.life !== 'leading' || server.state !== 'broadcast') return false
+  const { sid, ensemble, learners } = server.peer
+  const upToDate = learners.filter(({ stage }) => stage === 'uptodate').map((learner) => learner.sid)
+  return !isQuorum(ensemble, [sid, ...upToDate])
 }

@@ -5,8 +5,7 @@ import { type Cause, causesOf } from '../causes.js'
 import type { Result } from '../result.js'
 import { levelOf, waiverOf } from '../verdict.js'
 import { escapeMarkup as text } from './escape-markup.js'
-import { headlineOf } from './headline.js'
-import type { Report } from './report.js'
+import { headlineOf, type Report } from './report.js'
 import { picturesOfRules, type RulePicture } from '../io/rule-pictures.js'
 
 const style = `

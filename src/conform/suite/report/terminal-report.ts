@@ -5,8 +5,7 @@ import { indentedText } from '../../../base/io/read-rules.js'
 import { type Cause, causesOf } from '../causes.js'
 import { choicesOf, type Result } from '../result.js'
 import { levelOf, unusedWaivers } from '../verdict.js'
-import { headlineOf } from './headline.js'
-import type { Report } from './report.js'
+import { headlineOf, type Report } from './report.js'
 
 /** Lines of a rule's text. */
 const ruleLines = 6

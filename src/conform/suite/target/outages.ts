@@ -3,7 +3,6 @@
  * the running cases one at a time.
  */
 import { NoAnswer } from '../ask-within.js'
-import { Gate } from './gate.js'
 import { UnusableTarget } from '../suite-root.js'
 import type { TargetServers } from './target-servers.js'
 
@@ -87,4 +86,30 @@ async function attempt<T>(work: () => Promise<T>): Promise<Attempt<T>> {
 function valueOf<T>(found: Attempt<T>): Finished<T> {
   if ('value' in found) return found
   throw found.error
+}
+
+/** A lock for shared and exclusive work: exclusive work waits for all running work, and later work waits for it. */
+class Gate {
+  private readonly under = new Set<Promise<unknown>>()
+  private last: Promise<unknown> = Promise.resolve()
+
+  async together<T>(work: () => Promise<T>): Promise<T> {
+    for (let last: unknown; last !== this.last;) {
+      last = this.last
+      await last
+    }
+    const doing = work()
+    this.under.add(doing)
+    try {
+      return await doing
+    } finally {
+      this.under.delete(doing)
+    }
+  }
+
+  alone<T>(work: () => Promise<T>): Promise<T> {
+    const doing = this.last.then(() => Promise.allSettled([...this.under])).then(work)
+    this.last = doing.catch(() => {})
+    return doing
+  }
 }

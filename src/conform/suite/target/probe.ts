@@ -3,13 +3,17 @@ import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { defaultSettings } from '../../../../spec/tree/default-settings.js'
 import { askWithin, NoAnswer } from '../ask-within.js'
 import { quotas } from '../case-paths.js'
-import type { Configured } from './configured.js'
 import { creation, UnusableTarget } from '../suite-root.js'
-import { detectBehaviour, notifiesOfUnreadable, behaviourOf } from './releases.js'
 import { connect, disconnect } from '../suite-sessions.js'
+import type { VisitOptions } from '../visit-options.js'
+import type { SessionIds } from '../judge/session-ids.js'
+import { exchange } from '../../io/exchange.js'
+import { defaultMaxBuffer } from '../../../core/wire/index.js'
+import { hello, int } from '../bytes/by-hand.js'
+import type { Configured } from './configured.js'
+import { detectBehaviour, notifiesOfUnreadable, behaviourOf } from './releases.js'
 import type { Address, Feature, Target } from './target.js'
 import type { Tried } from './try-operations.js'
-import type { VisitOptions } from '../visit-options.js'
 
 /** What is already known about a target. */
 export interface Probed {
@@ -122,4 +126,37 @@ async function enforcesQuota(address: Address, path: string, patience: number): 
   const { err } = await make(`${path}/second`)
   await disconnect(client)
   return err === ErrorCode.QuotaExceeded
+}
+
+// WIRE-18: measures how many connections a target accepts from this machine (`maxClientCnxns`).
+
+/** The limit if `maxClientCnxns` is known, without the suite's own connection. */
+export const availableConnections = (most: number): number => (most === 0 ? Infinity : Math.max(1, most - 1))
+
+/** Opens up to `wanted` connections and closes them. Returns how many the target accepted: at least 1, Infinity for all. */
+export async function countAcceptedConnections(
+  address: Address,
+  wanted: number,
+  patience: number,
+  sessionIds: SessionIds,
+): Promise<number> {
+  const tried = await Promise.all(
+    Array.from({ length: wanted }, () => connect(address, undefined, patience).catch(() => undefined)),
+  )
+  for (const client of tried) if (client !== undefined) sessionIds.add(client.sessionId)
+  // A server may accept a connection and close it a moment later.
+  const accepted = tried.filter((client) => client !== undefined).filter(({ isClosed }) => !isClosed)
+  await Promise.all(accepted.map(disconnect))
+  return accepted.length === wanted ? Infinity : Math.max(1, accepted.length)
+}
+
+/**
+ * WIRE-16: tests whether a target accepts longer frames than the default (`jute.maxbuffer`).
+ * A valid `ping` that is one byte longer than the default limit.
+ */
+export async function acceptsLongFrames(address: Address, patience: number): Promise<boolean> {
+  const length = defaultMaxBuffer + 1
+  const then = [int(length), int(-2), int(11), Buffer.alloc(length - 8)]
+  const { frames } = await exchange(address, [hello()], 2, { then, patience })
+  return frames.length === 2
 }

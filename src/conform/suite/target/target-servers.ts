@@ -7,10 +7,9 @@ import type { Client } from '../../../client/recording-client.js'
 import { DeviationError } from '../judge/deviation.js'
 import type { SuiteRoot } from '../suite-root.js'
 import type { Heartbeat } from './heartbeat.js'
-import type { ServerAction, ServerControl } from './server-control.js'
+import type { ServerAction, ServerControl, Address } from './target.js'
 import type { SessionIds } from '../judge/session-ids.js'
 import { connect, disconnect, connectWhenReady, startLimit } from '../suite-sessions.js'
-import type { Address } from './target.js'
 import { succeeds } from '../with-limit.js'
 
 /** What happened to a server that doesn't answer. */

@@ -1,5 +1,5 @@
 /** The packets by which servers authenticate each other before they speak (AUTHENTICATION-61). */
-import { MarshallingError } from '../marshalling-error.js'
+import { MarshallingError } from '../jute-reader.js'
 
 export type AuthenticationStatus = 'in progress' | 'success' | 'error'
 

@@ -1,6 +1,6 @@
 /** Splits the stream of an election connection into its initial message and notifications (ELECTION-71, ELECTION-72). */
 import { FrameSplitter } from '../frames.js'
-import { MarshallingError } from '../marshalling-error.js'
+import { MarshallingError } from '../jute-reader.js'
 import { type InitialMessage, readInitialMessage } from './initial-message.js'
 
 /** The longest message, in bytes. */

@@ -1,5 +1,5 @@
 /** The first message on an election connection: the sender's sid and election addresses (ELECTION-71). */
-import { MarshallingError } from '../marshalling-error.js'
+import { MarshallingError } from '../jute-reader.js'
 
 /** A host, by name or number (an IPv6 one without its brackets), and a port from 0 to 65535. */
 export interface HostPort {

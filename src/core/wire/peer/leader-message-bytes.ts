@@ -1,7 +1,6 @@
 /** Encodes and decodes a leader's messages to learners (BROADCAST-92, BROADCAST-93). */
 import { epochOf, makeZxid } from '../../tree/zxid.js'
-import { JuteReader } from '../jute-reader.js'
-import { MarshallingError } from '../marshalling-error.js'
+import { JuteReader, MarshallingError } from '../jute-reader.js'
 import { readTransaction, writeTransaction } from '../transactions.js'
 import type { LeaderMessage } from './quorum-message.js'
 import { packetBytes, PacketType, type QuorumPacket } from './quorum-packet.js'

@@ -1,7 +1,6 @@
 /** Encodes and decodes a learner's messages to its leader (BROADCAST-92, BROADCAST-94). */
 import { OpCode } from '../../../../spec/vocabulary/index.js'
-import type { JuteReader } from '../jute-reader.js'
-import { MarshallingError } from '../marshalling-error.js'
+import { type JuteReader, MarshallingError } from '../jute-reader.js'
 import { epochOf, makeZxid } from '../../tree/zxid.js'
 import { reader } from './leader-message-bytes.js'
 import type { LearnerMessage, TouchedSession } from './quorum-message.js'

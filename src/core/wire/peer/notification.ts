@@ -1,5 +1,5 @@
 /** The notification of fast leader election: the sender's vote and state (ELECTION-73, ELECTION-74). */
-import { MarshallingError } from '../marshalling-error.js'
+import { MarshallingError } from '../jute-reader.js'
 
 /** A server's states, each at the place that is its number on the wire. */
 export const peerStates = ['LOOKING', 'FOLLOWING', 'LEADING', 'OBSERVING'] as const

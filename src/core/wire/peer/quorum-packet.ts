@@ -4,9 +4,8 @@
  */
 import type { Id, Zxid } from '../../../../spec/vocabulary/index.js'
 import { viewOf } from '../../../base/collections/copy-bytes.js'
-import { JuteReader } from '../jute-reader.js'
+import { JuteReader, MarshallingError } from '../jute-reader.js'
 import { JuteWriter } from '../jute-writer.js'
-import { MarshallingError } from '../marshalling-error.js'
 import { readId, writeId } from '../records.js'
 
 /** The packets' numbers on the wire. */

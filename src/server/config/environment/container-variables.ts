@@ -2,7 +2,7 @@
  * The environment variables of container images, as keys of `zoo.cfg`. `ZOO_…` are those of the official image and of Bitnami's,
  * `ZOOKEEPER_…` those of Confluent's.
  */
-import { memberKeys, offeredKeys } from '../keys.js'
+import { memberKeys, offeredKeys } from '../config.js'
 import { knownKeys } from '../known-keys.js'
 import { refusedKeys } from '../refused-keys.js'
 

@@ -1,6 +1,8 @@
 /** Settings from environment variables alone: those of container images, and Java's options. */
 import { demandedSchemes } from '../check-access.js'
 import { ConfigError } from '../config-error.js'
+import type { PlacedLine } from '../counting-lines.js'
+import { type ReadConfig, readConfig } from '../read-config.js'
 import {
   defaultTimes,
   isOfConfluent,
@@ -9,12 +11,9 @@ import {
   namesOfConfluent,
   ownNumber,
   variables as keys,
+  variables,
 } from './container-variables.js'
-import type { PlacedLine } from '../counting-lines.js'
 import { type Environment, linesOfJavaOptions } from './java-options.js'
-import { memberLines, numberedLines } from './member-list.js'
-import { type ReadConfig, readConfig } from '../read-config.js'
-import { rejectUnknown } from './unknown-variables.js'
 
 export { type Environment, linesOfJavaOptions } from './java-options.js'
 
@@ -169,4 +168,79 @@ export function readDefaults(options: readonly PlacedLine[]): ReadConfig {
   for (const key of ['clientPortAddress', 'secureClientPortAddress'] as const)
     if (!read.places.has(key)) read.config[key] = '127.0.0.1'
   return read
+}
+
+// Lists of servers in container variables: those of the official image, of Bitnami's and of Confluent's.
+
+const member = String.raw`[^;,\s=]+:\d+:\d+`
+/** A semicolon also precedes a client port, so it only separates servers. */
+const separator = new RegExp(String.raw`[\s,]+|;+(?=["']?(?:server\.|${member})|[\s,]|$)`, 'i')
+/** `HOST:PORT:PORT[:ROLE][::N]` */
+const unnamed = new RegExp(String.raw`^(${member}(?::[a-z]+)?)(?:::(\d+))?$`, 'i')
+
+/**
+ * The lines `server.N=…` of a list. Servers without a number are numbered from 1 in their order. Throws {@link ConfigError} for
+ * anything else. @param from the variable @param clientPort added to servers that aren't lines already
+ */
+function memberLines(list: string, from: string, clientPort: string | undefined): readonly string[] {
+  const entries = list.split(separator).flatMap((entry) => entry.replace(/^["']+|["']+$/g, '') || [])
+  const isOfMembers = (entry: string) => /^dynamicConfigFile|^[^#].*:\d+/.test(entry)
+  if (!entries.some(isOfMembers)) throw wrong(from, list)
+  // The official image takes any line of zoo.cfg.
+  if (entries.every((entry) => /=|^server\.\d+:/i.test(entry))) return entries
+  const servers = entries.map((entry) => {
+    const [, address, number] = unnamed.exec(entry) ?? []
+    if (address === undefined) throw wrong(from, entry)
+    return { address, number }
+  })
+  const hasNumbers = servers.some(({ number }) => number !== undefined)
+  const without = servers.find(({ number }) => number === undefined)
+  if (hasNumbers && without !== undefined) throw wrong(from, without.address)
+  const client = clientPort === undefined ? '' : `;${clientPort}`
+  return servers.map(({ address, number }, at) => `server.${number ?? at + 1}=${address}${client}`)
+}
+
+/** The lines `KEY.1=…`, `KEY.2=…` for Confluent's lists of groups and weights, whose entries semicolons separate. */
+function numberedLines(key: string, list: string): readonly string[] {
+  const plain = list.replace(/^[\s"']+|[\s"';]+$/g, '')
+  return plain === '' ? [] : plain.split(';').map((entry, at) => `${key}.${at + 1}=${entry.trim()}`)
+}
+
+function wrong(from: string, found: string): ConfigError {
+  return new ConfigError(
+    `${from} has "${found}"; expected servers such as server.1=zk1:2888:3888;2181 or zk1:2888:3888::1, separated by spaces`,
+  )
+}
+
+/** Variables that mean something elsewhere: the folder of `zoo.cfg`, the file `myid`, and Apache's log. */
+const others =
+  /^ZOO_(CFG_\w+|SERVERS|CONF_DIR|MY_ID|SERVER_ID|LOG_\w+|LOG4J_PROP|USER|DATADIR_AUTOCREATE_DISABLE)$/
+const othersOfConfluent = /^ZOOKEEPER_(SERVERS|SERVER_ID|GROUPS|WEIGHTS)$/
+/** Variables that may restrict access, and the values with which they don't. */
+const restricting = /AUTH|TLS|SSL|SASL|USER|PASSWORD|ACL/
+const harmless = ['', '0', 'no', 'false', 'none']
+
+/**
+ * Variables of container images that zoospec doesn't know.
+ * Warnings for variables without an effect. Throws {@link ConfigError} for one that may restrict access or lists servers.
+ */
+function rejectUnknown(environment: Environment, names: readonly string[]): readonly string[] {
+  const unknown = names.filter((name) => !(name in variables) && !others.test(name))
+  const ofConfluent = namesOfConfluent(environment).filter(
+    (name) => !othersOfConfluent.test(name) && keyOfConfluent(name) === undefined,
+  )
+  // Other programs have variables ZOOKEEPER_… too, such as the servers of a client.
+  for (const name of [...unknown, ...ofConfluent.filter((each) => restricting.test(each))]) {
+    const value = environment[name]!.trim()
+    if (/SERVERS/.test(name) || /:\d{3,5}:\d{3,5}/.test(value))
+      throw new ConfigError(
+        `the variable ${name} is unknown, and may list the servers of an ensemble; expected them in ZOO_SERVERS`,
+      )
+    if (restricting.test(name) && !harmless.includes(value.toLowerCase()))
+      throw new ConfigError(
+        `the variable ${name} is unknown, and may restrict access; expected the keys of zoo.cfg in ZOO_CFG_EXTRA, or no such variable`,
+      )
+  }
+  const ignored = [...unknown, ...ofConfluent]
+  return ignored.map((name) => `the variable ${name} is unknown, and ignored`)
 }

@@ -2,8 +2,6 @@
  * Reads the assignments of a shell script, such as `java.env`, without running it. Commands and conditions are not evaluated;
  * they are returned, so that the caller can judge them.
  */
-import { separateHereDocuments } from './here-documents.js'
-import { ShellBlocks } from './shell-blocks.js'
 
 /** A statement that isn't an assignment, or depends on a condition, or an assignment with a part that only the shell can tell. */
 export interface OtherStatement {
@@ -218,4 +216,97 @@ function nestedLength(text: string): number {
     else if ((part === ')' || part === '}') && --depth === 0) return index + 1
   }
   return text.length
+}
+
+interface HereDocument {
+  /** Its first line, from 1. */
+  readonly line: number
+  readonly text: string
+}
+
+const operator = /<<(-?)[ \t]*(?:"([^"\n]+)"|'([^'\n]+)'|\\?([\w.-]+))/
+
+/**
+ * Separates the here-documents of a shell script from its statements: their lines are text, whatever they look like.
+ * @returns the script with empty lines for its documents, so that all others keep their numbers
+ */
+function separateHereDocuments(text: string): {
+  readonly script: string
+  readonly documents: readonly HereDocument[]
+} {
+  const lines = text.split('\n')
+  const documents: HereDocument[] = []
+  for (let at = 0; at < lines.length; at++) {
+    if (/^\s*#/.test(lines[at]!)) continue
+    const [found, tabs, ...names] = operator.exec(lines[at]!.replaceAll('<<<', '')) ?? []
+    if (found === undefined) continue
+    const name = names.find((each) => each !== undefined)
+    const end = lines.findIndex(
+      (line, index) => index > at && (tabs === '' ? line : line.replace(/^\t+/, '')) === name,
+    )
+    // Without its last line it is a shift in arithmetic, or words in quotes.
+    if (end === -1) continue
+    documents.push({ line: at + 2, text: lines.slice(at + 1, end).join('\n') })
+    lines.fill('', at + 1, end + 1)
+    at = end
+  }
+  return { script: lines.join('\n'), documents }
+}
+
+const opening = new Set(['if', 'while', 'until', '{'])
+/** After these come names or patterns, not a command. */
+const openingWithNames = new Set(['for', 'case', 'select'])
+const closing = new Set(['fi', 'done', 'esac', '}'])
+const between = new Set(['then', 'else', 'elif', 'do', '!', 'time'])
+
+interface Block {
+  readonly isSubshell: boolean
+  readonly isInFunction: boolean
+}
+
+/** Follows the blocks and functions of a shell script, to find the statements that run in any case. */
+class ShellBlocks {
+  private readonly open: Block[] = []
+  /** Whether a function was named, so that its body comes next. */
+  private isNamed = false
+  private mayHaveEnded = false
+
+  /** Reads the next statement. @returns whether it runs in any case, and in the shell itself */
+  enter(words: readonly string[], isConditional: boolean): boolean {
+    let isCertain = this.open.length === 0 && !isConditional && !this.mayHaveEnded
+    let isCommand = true
+    for (const [at, word] of words.entries()) {
+      const isFunction = word === '(' && words[at + 1] === ')'
+      if (isFunction || (isCommand && word === 'function')) {
+        this.isNamed = true
+        isCertain = isCommand = false
+      } else if (word === ')') {
+        // It also ends a pattern of `case`.
+        if (this.open.at(-1)?.isSubshell === true) this.open.pop()
+        isCommand = true
+      } else if (this.opens(word, isCommand)) {
+        const isInFunction = this.isNamed || this.open.at(-1)?.isInFunction === true
+        this.open.push({ isSubshell: word === '(', isInFunction })
+        this.isNamed = isCertain = false
+        isCommand = !openingWithNames.has(word)
+      } else if (isCommand && closing.has(word)) {
+        this.open.pop()
+        isCertain = false
+      } else if (isCommand && !between.has(word)) {
+        this.run(word, isCertain)
+        isCommand = false
+      }
+    }
+    return isCertain
+  }
+
+  private opens(word: string, isCommand: boolean): boolean {
+    return word === '(' || ((isCommand || this.isNamed) && (opening.has(word) || openingWithNames.has(word)))
+  }
+
+  /** After `return` the rest of a script doesn't run. After `exit` under a condition it does, or no server starts. */
+  private run(command: string, isCertain: boolean): void {
+    if (this.open.at(-1)?.isInFunction === true) return
+    if (command === 'return' || (command === 'exit' && isCertain)) this.mayHaveEnded = true
+  }
 }

@@ -1,11 +1,298 @@
 /** The settings of all servers, with their keys in `zoo.cfg`. */
-import { accessSettings } from './access-settings.js'
-import { adminSettings } from './admin-settings.js'
-import { metricsSettings } from './metrics-settings.js'
-import { saslSettings } from './sasl-settings.js'
-import { address, decodedInt, flag, int, optional, parsed, text } from './setting.js'
-import { throttleSettings } from './throttle-settings.js'
+import { plainHost } from '../addresses.js'
+import { areRules } from '../../../base/sasl/principal-name.js'
+import { address, decodedInt, flag, int, optional, parsed, text, listOf, either, decimal } from './setting.js'
 import { tlsSettings } from './tls-settings.js'
+
+/**
+ * The settings that limit how much clients may ask for.
+ * In the order of the documentation.
+ */
+const throttleSettings = {
+  requestThrottleMaxRequests: decodedInt('request_throttle_max_requests', 0, {
+    about: 'Writes in progress beyond which further requests of all connections wait; 0 for no limit.',
+  }),
+  throttledOpWaitTime: decodedInt('throttled_op_wait_time', 0, {
+    about:
+      'Milliseconds. A request that has waited longer for `request_throttle_max_requests` fails with ThrottledOp; 0 for never.',
+  }),
+  requestStaleLatencyCheck: flag('request_stale_latency_check', false, {
+    about: 'Whether a request is stale that has waited longer than its session’s timeout.',
+  }),
+  requestThrottleDropStale: flag('request_throttle_drop_stale', true, {
+    about: 'Whether a stale request is dropped, and its connection closed.',
+  }),
+  largeRequestThreshold: decodedInt('largeRequestThreshold', -1, {
+    min: -1,
+    about: 'Bytes beyond which a request is large; -1 for never.',
+  }),
+  largeRequestMaxBytes: decodedInt('largeRequestMaxBytes', 104_857_600, {
+    min: 1,
+    about:
+      'Bytes that all large requests in progress may have. A request that exceeds them closes its connection.',
+  }),
+  connectionThrottleTokens: decodedInt('connection_throttle_tokens', 0, {
+    about:
+      'Sessions that clients may open or renew at once. Each takes a token; without one, the connection is closed. 0 for no limit.',
+  }),
+  connectionThrottleFillTime: decodedInt('connection_throttle_fill_time', 1, {
+    min: 1,
+    about: 'Milliseconds after which tokens are added.',
+  }),
+  connectionThrottleFillCount: decodedInt('connection_throttle_fill_count', 1, {
+    about: 'Tokens that are added each time.',
+  }),
+  connectionThrottleFreezeTime: decodedInt('connection_throttle_freeze_time', -1, {
+    min: -1,
+    about:
+      'Milliseconds between changes of a probability with which connections are closed although there are tokens; -1 for no such probability.',
+  }),
+  connectionThrottleDropIncrease: decimal('connection_throttle_drop_increase', 0.02, {
+    about: 'The increase of that probability when all tokens are taken.',
+  }),
+  connectionThrottleDropDecrease: decimal('connection_throttle_drop_decrease', 0.002, {
+    about: 'Its decrease when few tokens are taken.',
+  }),
+  connectionThrottleDecreaseRatio: decimal('connection_throttle_decrease_ratio', 0, {
+    about: 'The part of the tokens that counts as few.',
+  }),
+  connectionThrottleWeightEnabled: flag('connection_throttle_weight_enabled', false, {
+    about:
+      'Whether sessions take different numbers of tokens. `connection_throttle_tokens` and `…fill_count` then count global sessions.',
+  }),
+  connectionThrottleGlobalSessionWeight: decodedInt('connection_throttle_global_session_weight', 3, {
+    min: 1,
+    about: 'The tokens for a new session.',
+  }),
+  connectionThrottleRenewSessionWeight: decodedInt('connection_throttle_renew_session_weight', 2, {
+    min: 1,
+    about: 'The tokens for a session that is renewed.',
+  }),
+  connectionThrottleLocalSessionWeight: decodedInt('connection_throttle_local_session_weight', 1, {
+    min: 1,
+    about: 'The tokens for a new local session.',
+  }),
+}
+
+const superUsers = (key: string, about: string) =>
+  parsed<readonly string[]>(key, [], {
+    ...{ expects: 'the name of a SASL user', default: 'none', about },
+    read: (value, earlier) => (value === '' ? undefined : [...earlier, value]),
+  })
+
+/**
+ * The settings for clients that authenticate by SASL.
+ * In the order of the documentation.
+ */
+const saslSettings = {
+  jaasFile: optional('java.security.auth.login.config', {
+    expects: 'the path of a file',
+    about:
+      'The JAAS file with users and passwords, or with a key for Kerberos. See [Authenticating clients](authenticating-clients.md).',
+  }),
+  saslSection: text('sasl.serverconfig', 'Server', {
+    expects: 'the name of a section',
+    about: 'The section of the JAAS file for clients.',
+  }),
+  /** AUTHENTICATION-50 */
+  requiresSasl: flag('sessionRequireClientSASLAuth', false, {
+    about:
+      'Whether clients must authenticate by SASL before any other request, whatever `enforce.auth.schemes` has.',
+  }),
+  requiresSaslScheme: parsed('requireClientAuthScheme', false, {
+    default: 'none',
+    expects: 'sasl or none',
+    about:
+      '`sasl` has the effect of `sessionRequireClientSASLAuth=true`. (Apache ignores this key, so the server warns about it.)',
+    read: (value) => (/^(sasl|none)$/i.test(value) ? value.toLowerCase() === 'sasl' : undefined),
+  }),
+  /** AUTHENTICATION-41 */
+  allowSaslFailedClients: flag('allowSaslFailedClients', false, {
+    about:
+      'Whether a client that fails to authenticate by SASL may continue without, unless SASL is required.',
+  }),
+  /** AUTHENTICATION-23 */
+  saslSuperUsers: either(
+    superUsers('superUser', 'A SASL user who may do everything.'),
+    superUsers('superUser.*', 'More of them.'),
+  ),
+  saslSuperPassword: optional('SASLAuthenticationProvider.superPassword', {
+    default: 'that of the JAAS file',
+    expects: 'a password',
+    about: 'The password of the SASL user `super`, who matches every ACL for SASL users.',
+  }),
+  /** ACL-24 */
+  anySaslUser: optional('letAnySaslUserDoX', {
+    expects: 'an id',
+    about: 'An ACL with the scheme `sasl` and this id is for all SASL users.',
+  }),
+  /** AUTHENTICATION-32 */
+  authToLocal: parsed('security.auth_to_local', 'DEFAULT', {
+    expects: 'rules such as RULE:[2:$1], or DEFAULT',
+    about: 'How the first part of a Kerberos principal becomes a name.',
+    read: (value) => (areRules(value) ? value : undefined),
+  }),
+  removeHostFromPrincipal: flag('kerberos.removeHostFromPrincipal', false, {
+    about: 'Whether a SASL user’s id lacks the host of the principal.',
+  }),
+  removeRealmFromPrincipal: flag('kerberos.removeRealmFromPrincipal', false, {
+    about:
+      'Whether a SASL user’s id lacks the realm of the principal. With the rule `DEFAULT` this concerns the default realm of krb5.conf only.',
+  }),
+}
+
+const javaPackage = 'org.apache.zookeeper.metrics.'
+/** Apache's providers by their Java class: whether they answer Prometheus. `mntr` has all figures with each. */
+const providers: Readonly<Record<string, boolean>> = {
+  [`${javaPackage}prometheus.PrometheusMetricsProvider`]: true,
+  [`${javaPackage}impl.DefaultMetricsProvider`]: false,
+  [`${javaPackage}impl.NullMetricsProvider`]: false,
+}
+
+/**
+ * The settings for metrics.
+ * In the order of the documentation.
+ */
+const metricsSettings = {
+  prometheus: parsed('metricsProvider.className', false, {
+    default: `${javaPackage}impl.DefaultMetricsProvider`,
+    expects: Object.keys(providers).join(' or '),
+    about:
+      'Whether [Prometheus](metrics.md) can read the metrics by HTTP: `org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider` allows it. The word `mntr` always has them.',
+    read: (value) => providers[value],
+  }),
+  metricsPort: int('metricsProvider.httpPort', 7000, {
+    max: 65_535,
+    about: 'The port for Prometheus; 0 picks a free one.',
+  }),
+  metricsHost: address('metricsProvider.httpHost', null, {
+    about: 'The address to listen on for Prometheus.',
+  }),
+  exportProcessInfo: flag('metricsProvider.exportJvmInfo', true, {
+    about: 'Whether Prometheus gets figures of the process too: memory, CPU, garbage collections.',
+  }),
+  pauseMonitor: flag('jvm.pause.monitor', false, {
+    about: 'Whether pauses of the event loop are measured (`jvm_pause_time_ms`) and logged.',
+  }),
+  pauseIntervalMs: int('jvm.pause.sleep.time.ms', 500, {
+    min: 1,
+    about: 'Milliseconds between two of these measurements.',
+  }),
+  pauseInfoMs: int('jvm.pause.info-threshold.ms', 1000, { about: 'Milliseconds of a pause that is logged.' }),
+  pauseWarningMs: int('jvm.pause.warn-threshold.ms', 10_000, {
+    about: 'Milliseconds of a pause that is logged as a warning.',
+  }),
+}
+
+/**
+ * The settings of the admin server and the audit log.
+ * In the order of the documentation.
+ */
+const adminSettings = {
+  adminEnabled: flag('admin.enableServer', true, {
+    about: 'Whether the server offers [commands and a page](admin.md) by HTTP.',
+  }),
+  adminPort: int('admin.serverPort', -1, {
+    max: 65_535,
+    default: '8080; any free one if `clientPort` is 0',
+    about: 'The port for HTTP. If another program has it, the server warns and runs without.',
+  }),
+  adminAddress: parsed('admin.serverAddress', '127.0.0.1', {
+    expects: 'an address of this machine',
+    about: 'The address for HTTP. Anyone who can connect to it can read sessions, paths and settings.',
+    read: plainHost,
+  }),
+  adminCommandUrl: parsed('admin.commandURL', '/commands', {
+    expects: 'a path such as /commands',
+    about: 'The path of the commands.',
+    read: (value) => /^((?:\/[\w.~-]+)+)\/*$/.exec(value)?.[1],
+  }),
+  adminIdleTimeoutMs: int('admin.idleTimeout', 30_000, {
+    min: 1,
+    about: 'Milliseconds until a silent HTTP connection is closed.',
+  }),
+  adminPortUnification: flag('admin.portUnification', false, {
+    about:
+      'Whether the port for HTTP accepts HTTPS too, with the certificate and settings of `ssl.quorum.…`.',
+  }),
+  adminForceHttps: flag('admin.forceHttps', false, {
+    about: 'Whether that port accepts only HTTPS, with the certificate and settings of `ssl.quorum.…`.',
+  }),
+  adminNeedClientAuth: flag('admin.needClientAuth', false, {
+    about: 'Whether clients of that port need a certificate; only with `admin.forceHttps`.',
+  }),
+  adminSnapshotEnabled: flag('admin.snapshot.enabled', true, {
+    about: 'Whether the command `snapshot` is offered.',
+  }),
+  adminRestoreEnabled: flag('admin.restore.enabled', true, {
+    about: 'Whether the command `restore` is offered.',
+  }),
+  adminRateIntervalMs: int('admin.rateLimiterIntervalInMS', 300_000, {
+    about: 'Milliseconds between two commands `snapshot`, and between two `restore`.',
+  }),
+  auditEnabled: flag('audit.enable', false, {
+    about: 'Whether each change of the data is logged with its client, by the logger `audit`.',
+  }),
+}
+
+/** Java's names of a hash, in capitals, by Node's name. */
+const digests: Readonly<Record<string, readonly string[]>> = {
+  md5: ['MD5'],
+  sha1: ['SHA', 'SHA1', 'SHA-1'],
+  sha224: ['SHA224', 'SHA-224'],
+  sha256: ['SHA256', 'SHA-256'],
+  sha384: ['SHA384', 'SHA-384'],
+  sha512: ['SHA512', 'SHA-512'],
+  'sha512-224': ['SHA512/224', 'SHA-512/224'],
+  'sha512-256': ['SHA512/256', 'SHA-512/256'],
+  'sha3-224': ['SHA3-224'],
+  'sha3-256': ['SHA3-256'],
+  'sha3-384': ['SHA3-384'],
+  'sha3-512': ['SHA3-512'],
+}
+
+/**
+ * The settings for access control.
+ * In the order of the documentation.
+ */
+const accessSettings = {
+  fourLetterWords: parsed<readonly string[]>('4lw.commands.whitelist', [], {
+    default: 'srvr',
+    expects: 'four-letter words separated by commas, or *',
+    about: 'The four-letter words that the server answers.',
+    read: listOf,
+  }),
+  superDigest: parsed<string | null>('DigestAuthenticationProvider.superDigest', null, {
+    expects: 'user:digest, where digest is the base64 of the hash of user:password',
+    about: 'The super user, who may do everything.',
+    read: (value) => (/^[^:]+:.+$/.test(value) ? value : undefined),
+  }),
+  /** By its name in Node. */
+  digestAlgorithm: parsed('DigestAuthenticationProvider.digestAlg', 'sha1', {
+    default: 'SHA1',
+    expects: 'a hash by its name in Java: SHA1, SHA-256, SHA3-256, ...',
+    about: 'The hash of the digest scheme.',
+    read: (value) => Object.keys(digests).find((name) => digests[name]!.includes(value.toUpperCase())),
+  }),
+  lacksDigest: parsed('DigestAuthenticationProvider.enabled', false, {
+    default: 'true',
+    otherwise: 'false',
+    expects: 'true or false',
+    about: 'Whether the digest scheme is offered. Without it, nobody has the permissions of its users.',
+    read: (value) => (/^(true|false)$/i.test(value) ? value.toLowerCase() === 'false' : undefined),
+  }),
+  /** WIRE-58 */
+  enforceAuth: flag('enforce.auth.enabled', false, {
+    about: 'Whether clients must authenticate by one of `enforce.auth.schemes` before any other request.',
+  }),
+  enforcedSchemes: parsed<readonly string[]>('enforce.auth.schemes', [], {
+    default: 'none',
+    expects: 'digest, ip, sasl or x509, or several of them, separated by commas',
+    about: 'The schemes for `enforce.auth.enabled`. Every client satisfies `ip` by its address.',
+    read: listOf, // another scheme matters only where it is enforced
+  }),
+  skipAcl: flag('skipACL', false, { word: 'yes', about: 'Whether access control lists are ignored.' }),
+}
 
 type Compression = 'checked' | 'gz' | 'snappy'
 const compressions: Readonly<Record<string, Compression>> = { '': 'checked', gz: 'gz', snappy: 'snappy' }

@@ -1,6 +1,6 @@
 /** The settings for TLS: the same table for clients (`ssl.X`) and between servers (`ssl.quorum.X`). */
-import { openSslCipher } from '../../../base/tls/cipher-names.js'
 import {
+  openSslCipher,
   defaultTls,
   type StoreSettings,
   type StoreType,

@@ -12,12 +12,15 @@ import {
   PeerRefusal,
 } from '../../../base/platform/peer-network.js'
 import { type SaslExchange, type SaslMechanism, SaslError } from '../../../base/sasl/exchange.js'
-import { beginsAuthentication } from '../../../core/wire/peer/authentication-packet.js'
+import {
+  beginsAuthentication,
+  type AuthenticationStatus,
+  authenticationPacketBytes,
+  readAuthenticationPacket,
+} from '../../../core/wire/peer/authentication-packet.js'
 import { readInitialMessage } from '../../../core/wire/peer/initial-message.js'
-import { DeferredListener } from './deferred-listener.js'
-import { demandIdentity, proveIdentity } from './exchange-in-packets.js'
 import { GreetingLink } from './greeting-link.js'
-import type { IncomingBytes } from './incoming-bytes.js'
+import { IncomingBytes } from './incoming-bytes.js'
 
 export interface AuthenticationOptions {
   /** AUTHENTICATION-62: on the election port the initial message comes first. */
@@ -163,4 +166,73 @@ function after(clock: Clock, ms: number, action: () => void): Cancel {
     action()
   })
   return cancel
+}
+
+/** Passes a connection's events on to its user, who comes after the authentication. */
+class DeferredListener implements LinkListener {
+  readonly incoming = new IncomingBytes()
+  private user: LinkListener | undefined
+  private ending: { readonly why: string | undefined } | undefined
+
+  received(bytes: Buffer): void {
+    if (this.user === undefined) this.incoming.push(bytes)
+    else this.user.received(bytes)
+  }
+
+  drained(): void {
+    this.user?.drained()
+  }
+
+  ended(why?: string): void {
+    if (this.user !== undefined) return this.user.ended(why)
+    this.ending = { why }
+    this.incoming.close(why ?? 'the other server closed the connection during the authentication')
+  }
+
+  /** The user gets all events from now on, and first what has arrived already. @param before bytes that were read */
+  passTo(user: LinkListener, before: Buffer = Buffer.alloc(0)): void {
+    this.user = user
+    const bytes = Buffer.concat([before, this.incoming.takeRest()])
+    if (bytes.length > 0) user.received(bytes)
+    if (this.ending !== undefined) user.ended(this.ending.why)
+  }
+}
+
+// Both sides of a SASL exchange between servers, in packets (AUTHENTICATION-61).
+
+const empty = new Uint8Array(0)
+
+/** The connecting server proves who it is. Rejects if the other one isn't convinced, or can't prove itself. */
+async function proveIdentity(link: Link, incoming: IncomingBytes, exchange: SaslExchange): Promise<void> {
+  let step = await exchange.step(empty)
+  for (;;) {
+    send(link, 'in progress', step.token ?? empty)
+    const { packet } = await incoming.take(readAuthenticationPacket)
+    if (packet.status === 'error')
+      throw new SaslError("the other server refuses this server's user or password; its log has the reason")
+    // Kerberos' client is done before the server has confirmed it.
+    if (step.identity === undefined) step = await exchange.step(packet.token ?? empty)
+    if (packet.status === 'in progress') continue
+    if (step.identity === undefined) throw new SaslError('the other server ended the exchange too early')
+    return
+  }
+}
+
+/** The accepting server demands the proof. @returns the name of the other server's user */
+async function demandIdentity(link: Link, incoming: IncomingBytes, exchange: SaslExchange): Promise<string> {
+  try {
+    for (;;) {
+      const { packet } = await incoming.take(readAuthenticationPacket)
+      const { token, identity } = await exchange.step(packet.token ?? empty)
+      send(link, identity === undefined ? 'in progress' : 'success', token)
+      if (identity !== undefined) return identity
+    }
+  } catch (error) {
+    send(link, 'error', empty)
+    throw error
+  }
+}
+
+function send(link: Link, status: AuthenticationStatus, token: Uint8Array | null): void {
+  link.send(authenticationPacketBytes({ status, token }))
 }

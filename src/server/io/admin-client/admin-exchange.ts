@@ -2,10 +2,9 @@
 import { request as http, type ClientRequest, type IncomingMessage } from 'node:http'
 import { request as https } from 'node:https'
 import type { Readable } from 'node:stream'
-import type { ConnectionOptions } from 'node:tls'
+import { type ConnectionOptions, connect } from 'node:tls'
+import type { Socket } from 'node:net'
 import { reasonOf } from '../../storage/errors.js'
-import { needsHttps, probeAdmin } from './ask-signs-of-work.js'
-import { type Patience, usualPatience, watchOver } from './admin-silence.js'
 import { processing } from '../admin/signs-of-work.js'
 
 /** The admin server refused a command, or its answer is missing. */
@@ -124,3 +123,104 @@ const hints: readonly (readonly [RegExp, string])[] = [
   [/wrong version number|packet length/i, 'It takes HTTP: name it with http://'],
   [/hang up|ECONNRESET|alert/i, 'If it demands a certificate, name one that it accepts with --cert'],
 ]
+
+// Ends a request to an admin server that gives no sign of life. A server that works for long is no silent one.
+
+/** In milliseconds. */
+interface Patience {
+  /** Without a sign of life. */
+  readonly silent: number
+  /** Without a byte, if the server answers on other connections, but shows no work: Apache's doesn't. */
+  readonly working: number
+}
+
+const usualPatience: Patience = { silent: 60_000, working: 600_000 }
+
+/** @param ruok the address of a command that every server answers @param onProbe called with the bytes so far @returns ends it */
+function watchOver(
+  request: ClientRequest,
+  ruok: URL,
+  tls: ConnectionOptions,
+  { silent, working }: Patience,
+  onProbe: (bytes: number) => void,
+): () => void {
+  const pause = Math.min(5000, silent / 4)
+  let socket: Socket | undefined
+  let bytes = 0
+  // Counted, not measured: this process may have been paused itself.
+  let [quiet, unanswered] = [0, 0]
+  let showsWork = false
+  const probes = new AbortController()
+  request.on('socket', (found) => {
+    socket = found
+    // The system notices a machine that is switched off.
+    found.setKeepAlive(true, 10_000)
+  })
+  const end = (limit: number) =>
+    request.destroy(new Error(`no sign of life for ${Math.round(limit / 1000)} s`))
+  const timer = setInterval(() => {
+    const total = (socket?.bytesRead ?? 0) + (socket?.bytesWritten ?? 0) - (socket?.writableLength ?? 0)
+    onProbe(total)
+    ;[quiet, unanswered] = total === bytes ? [quiet + pause, unanswered + pause] : [0, 0]
+    bytes = total
+    if (quiet >= silent && (showsWork || unanswered >= silent)) end(silent)
+    else if (quiet >= working) end(working)
+    else if (quiet >= pause)
+      void probeAdmin(ruok, tls, silent, probes.signal).then((probe) => {
+        if (probe.failure !== undefined) return
+        unanswered = 0
+        showsWork = probe.showsWork
+      })
+  }, pause)
+  return () => {
+    clearInterval(timer)
+    probes.abort()
+  }
+}
+
+// Asks an admin server for a sign of life, beside a command that takes long or has failed.
+
+interface Probe {
+  /** Why there is no answer; undefined if there is any. */
+  readonly failure: Error | undefined
+  /** Whether the server sends signs of work: then a silent connection is lost. */
+  readonly showsWork: boolean
+}
+
+/** @param url a command that every server answers @param timeout in milliseconds */
+function probeAdmin(url: URL, tls: ConnectionOptions, timeout: number, signal?: AbortSignal): Promise<Probe> {
+  return new Promise((resolve) => {
+    const ask = url.protocol === 'https:' ? https : http
+    const options = { ...tls, agent: false, headers: { prefer: processing }, ...(signal && { signal }) }
+    const request = ask(url, options, (answer) => {
+      clearTimeout(timer)
+      answer.resume()
+      resolve({ failure: undefined, showsWork: answer.headers['preference-applied'] === processing })
+    })
+    const timer = setTimeout(
+      () => request.destroy(new Error(`no answer for ${Math.round(timeout / 1000)} s`)),
+      timeout,
+    )
+    request.on('error', (failure) => {
+      clearTimeout(timer)
+      resolve({ failure, showsWork: false })
+    })
+    request.end()
+  })
+}
+
+/** Whether a port that closes connections without an answer takes HTTPS only. It has got no request by HTTP then. */
+async function needsHttps(url: URL, timeout: number): Promise<boolean> {
+  if (url.protocol === 'https:' || (await probeAdmin(url, {}, timeout)).failure === undefined) return false
+  return new Promise((resolve) => {
+    const host = url.hostname.replace(/^\[|\]$/g, '')
+    // Nothing is sent: any certificate shows that it is TLS.
+    const socket = connect({ host, port: Number(url.port || 80), rejectUnauthorized: false })
+    const end = (result: boolean) => {
+      socket.destroy()
+      resolve(result)
+    }
+    socket.setTimeout(timeout, () => end(false))
+    socket.on('secureConnect', () => end(true)).on('error', () => end(false))
+  })
+}

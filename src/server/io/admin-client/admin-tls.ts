@@ -1,7 +1,7 @@
 /** The certificates with which a command connects to an admin server. */
 import type { ConnectionOptions } from 'node:tls'
 import { reasonOf } from '../../storage/errors.js'
-import { TlsError } from '../../../base/tls/tls-error.js'
+import { TlsError } from '../../../base/tls/tls-settings.js'
 import { ownCertificates } from '../tls/own-certificates.js'
 import type { StoreContent } from '../tls/store-content.js'
 import { readStore } from '../tls/store-file.js'

@@ -8,8 +8,7 @@ import type { TlsContext } from '../tls/tls-context.js'
 import { isTls } from '../../../core/wire/foreign-protocol.js'
 import { subjectName } from '../../../base/tls/subject-name.js'
 import { firstByte } from '../tls/first-byte.js'
-import { handshakeFault } from '../tls/handshake-fault.js'
-import type { Refused } from '../tls/handshakes.js'
+import { handshakeFault, type Refused } from '../tls/handshakes.js'
 
 /** Milliseconds in which a request's headers must arrive. */
 const headersTimeout = 10_000

@@ -1,19 +1,20 @@
 /** Opens the admin server of a server in this process. */
+import { existsSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
 import type { AdminResponse } from '../../admin/admin-message.js'
 import { AdminServer } from '../../admin/admin-server.js'
 import { History } from '../../admin/history.js'
-import { collectOverview } from '../../admin/collect-overview.js'
+import { collectOverview, type AskMembers, type Reported } from '../../admin/collect-overview.js'
 import { addressText } from '../../../base/platform/connect-first.js'
 import type { Logger } from '../../../base/platform/logger.js'
 import type { ServerConfig } from '../../config/config.js'
 import { kindOf, RepeatLimit } from '../../repeat-limit.js'
 import { reasonOf } from '../../storage/errors.js'
 import { TlsContext } from '../tls/tls-context.js'
-import { memberSurvey } from './ask-members.js'
+import { statusOf } from '../../../base/io/four-letter-words.js'
 import { listenerFor } from './http-messages.js'
 import { type HttpOptions, type HttpPort, openHttpPort } from './http-port.js'
 import { administered, namesOf, type OwnServer } from './own-server.js'
-import { pageFile } from './page-files.js'
 
 /** Where Apache's admin server listens. */
 const usualPort = 8080
@@ -106,4 +107,48 @@ function explain(error: unknown, port: number, host: string): string {
     return `admin.serverAddress is ${host}, which is no address of this machine`
   if (code === 'EACCES') return `port ${port} is not permitted; set admin.serverPort to 1024 or more`
   return reasonOf(error)
+}
+
+const period = 1000
+
+/**
+ * Asks the other members of an ensemble for their modes and zxids, at most once a second.
+ * By the four-letter word `srvr`, which every server allows.
+ */
+function memberSurvey(): AskMembers {
+  let asked: { readonly at: number; readonly answers: Promise<ReadonlyMap<bigint, Reported>> } | undefined
+  return (members) => {
+    if (asked === undefined || performance.now() - asked.at > period)
+      asked = { at: performance.now(), answers: ask(members) }
+    return asked.answers
+  }
+}
+
+async function ask(members: Parameters<AskMembers>[0]): Promise<ReadonlyMap<bigint, Reported>> {
+  const answers = new Map<bigint, Reported>()
+  await Promise.all(
+    members.map(async ([sid, { host, port }]) => {
+      const status = await statusOf(port, host)
+      if (status !== undefined) answers.set(sid, status)
+    }),
+  )
+  return answers
+}
+
+const types: Readonly<Record<string, string>> = {
+  'index.html': 'text/html; charset=utf-8',
+  'page.js': 'text/javascript; charset=utf-8',
+  'page.css': 'text/css; charset=utf-8',
+}
+
+/**
+ * The files of the page for people, as the build writes them.
+ * Undefined where the page has no such file, or isn't built.
+ */
+function pageFile(path: string): AdminResponse | undefined {
+  const name = path === '/' ? 'index.html' : path.slice(1)
+  const type = Object.hasOwn(types, name) ? types[name] : undefined
+  if (type === undefined) return undefined
+  const file = fileURLToPath(new URL(`../../../../admin/${name}`, import.meta.url))
+  return existsSync(file) ? { status: 200, type, body: { file } } : undefined
 }

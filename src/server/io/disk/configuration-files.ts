@@ -2,16 +2,26 @@
  * Stores the ensemble's configuration beside `zoo.cfg` as Apache does (BROADCAST-100): `zoo.cfg.dynamic.VERSION` is active,
  * `zoo.cfg.dynamic.next` is only proposed. Where that fails, the data directory has it.
  */
-import { accessSync, constants, copyFileSync, existsSync, readFileSync, rmSync } from 'node:fs'
-import { dirname, resolve } from 'node:path'
+import {
+  accessSync,
+  constants,
+  copyFileSync,
+  existsSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+  chmodSync,
+  statSync,
+} from 'node:fs'
+import { dirname, resolve, join } from 'node:path'
 import type { Logger } from '../../../base/platform/logger.js'
 import { dynamicFileText, readConfigText, withDynamicFile } from '../../config/dynamic-config.js'
 import { configText, type EnsembleConfig, hasSameVotes } from '../../config/ensemble-config.js'
 import type { ConfigurationFiles } from '../../ensemble/configuration.js'
 import { reasonOf, StorageError } from '../../storage/errors.js'
 import { decodeText } from '../../../base/text/decode-text.js'
-import { ConfigurationInData, type State } from './configuration-in-data.js'
-import { writeWhole } from './write-whole.js'
+import { memberText } from '../../config/members.js'
+import { FileDisk } from './file-disk.js'
 
 export interface ConfigurationPlaces {
   /** Its path; undefined for a server that has none. */
@@ -171,3 +181,90 @@ const wayOut = (error: unknown, folder: string): string =>
 const nextOf = (zooCfg: string): string => `${zooCfg}.dynamic.next`
 
 const versionOf = (ensemble: EnsembleConfig | undefined): bigint => ensemble?.version ?? 0n
+
+type State = 'active' | 'next'
+
+/**
+ * The ensemble's configuration in the data directory, for a server that can't write beside its `zoo.cfg`, or has none:
+ * `ensemble.active`, and `ensemble.next` for one that is only proposed. An empty file `ensemble.logged` means that the disk was
+ * full, and the log has a later one.
+ */
+class ConfigurationInData {
+  /** The first line. On another machine, a copy of the directory must not join this server's ensemble. */
+  private readonly heading: string
+
+  /** @param listed the servers in `zoo.cfg`, this one among them */
+  constructor(
+    private readonly dataDir: string,
+    sid: bigint,
+    listed: EnsembleConfig,
+    private readonly logger: Logger,
+  ) {
+    const { quorum, election } = listed.members.get(sid)!
+    this.heading = `# of server.${sid}=${memberText({ role: 'participant', quorum, election, client: undefined })}`
+  }
+
+  /** Throws ConfigError for invalid text. */
+  read(state: State): EnsembleConfig | undefined {
+    const file = this.fileOf(state)
+    if (!existsSync(file)) return undefined
+    const text = decodeText(readFileSync(file), file)
+    if (text.split('\n')[0] === this.heading) return readConfigText(text, file)
+    this.logger.warn({}, `${file} is ignored: it begins with "${text.split('\n')[0]}", not "${this.heading}"`)
+    return undefined
+  }
+
+  write(state: State, text: string): void {
+    writeWhole(this.fileOf(state), `${this.heading}\n${text}\n`)
+  }
+
+  remove(state: State | 'logged'): void {
+    rmSync(this.fileOf(state), { force: true })
+  }
+
+  get isInLog(): boolean {
+    return existsSync(this.fileOf('logged'))
+  }
+
+  /** A full disk has room for an empty file. */
+  leaveToLog(): void {
+    writeFileSync(this.fileOf('logged'), '', { flush: true })
+    new FileDisk().syncFolder(this.dataDir)
+  }
+
+  fileOf(state: State | 'logged'): string {
+    return join(this.dataDir, `ensemble.${state}`)
+  }
+}
+
+const disk = new FileDisk()
+
+/** Replaces a file durably: a crash leaves the old one or the new one. */
+function writeWhole(path: string, text: string): void {
+  const half = `${path}.tmp`
+  try {
+    const file = disk.create(half)
+    try {
+      // The old file may have passwords, and be readable for this server alone.
+      const old = statSync(path, { throwIfNoEntry: false })
+      if (old !== undefined) chmodSync(half, old.mode)
+      file.append(Buffer.from(text))
+    } finally {
+      file.close()
+    }
+    disk.syncFile(half)
+    disk.rename(half, path)
+  } catch (error) {
+    removeHalf(half)
+    throw error
+  }
+  disk.syncFolder(dirname(path))
+}
+
+function removeHalf(half: string): void {
+  try {
+    rmSync(half, { force: true })
+  } catch {
+    // The first error says why.
+  }
+}

@@ -1,9 +1,8 @@
 /** Compresses snapshots with Node's zlib and the snappy package, which is loaded on first use. */
 import { createRequire } from 'node:module'
+import { crc32, gzipSync, constants, createGunzip, gunzipSync } from 'node:zlib'
 import type * as SnappyModule from 'snappy'
-import { crc32, gzipSync } from 'node:zlib'
 import type { Compression } from '../../../base/platform/compression.js'
-import { gunzipPieces } from './gunzip-pieces.js'
 
 type Snappy = typeof SnappyModule
 
@@ -20,4 +19,40 @@ export const nodeCompression: Compression = {
   compressBlock: (bytes) => snappy().compressSync(Buffer.from(bytes)),
   crc32: (bytes, checksum) => crc32(bytes, checksum),
   uncompressBlock: (bytes) => Buffer.from(snappy().uncompressSync(Buffer.from(bytes))),
+}
+
+/** Undocumented parts of the result of `createGunzip`. */
+interface Engine {
+  _handle: { close(): void } | null
+  _processChunk?(bytes: Buffer, flush: number): Buffer
+  removeAllListeners(event: 'error'): void
+}
+
+/**
+ * Decompresses gzip synchronously in pieces. Node only offers that for whole files, so this uses its internal step, as npm's
+ * archive reader does.
+ */
+export function* gunzipPieces(pieces: Iterable<Buffer>): Generator<Buffer> {
+  const engine = createGunzip({ chunkSize: 1 << 18 }) as unknown as Engine
+  const handle = engine._handle
+  if (engine._processChunk === undefined || handle === null) {
+    // A Node without it: as large as a file may be.
+    yield gunzipSync(Buffer.concat(Array.from(pieces, (piece) => Buffer.from(piece))))
+    return
+  }
+  const { close } = handle
+  handle.close = () => {}
+  try {
+    for (const piece of pieces) {
+      // Its buffer is used again.
+      const bytes = Buffer.from(engine._processChunk(piece, constants.Z_SYNC_FLUSH))
+      // Each run drops its handle, and leaves a listener.
+      engine._handle = handle
+      engine.removeAllListeners('error')
+      if (bytes.length > 0) yield bytes
+    }
+  } finally {
+    handle.close = close
+    handle.close()
+  }
 }

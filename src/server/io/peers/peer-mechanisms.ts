@@ -1,9 +1,8 @@
 /** How servers prove to each other who they are, as `zoo.cfg` and the JAAS file configure it (AUTHENTICATION-66, AUTHENTICATION-68). */
 import { DigestMd5Client, DigestMd5Server, quorumService } from '../../../base/sasl/digest-md5.js'
-import { SaslError, type SaslMechanism } from '../../../base/sasl/exchange.js'
+import { SaslError, type SaslMechanism, NamedExchange } from '../../../base/sasl/exchange.js'
 import { GssapiClient, GssapiServer } from '../../../base/sasl/gssapi.js'
 import type { JaasLogin } from '../../../base/sasl/jaas.js'
-import { NamedExchange } from '../../../base/sasl/named-exchange.js'
 import { ConfigError } from '../../config/config-error.js'
 import type { ServerConfig } from '../../config/config.js'
 import type { AuthenticationOptions } from '../../ensemble/authentication/authenticated-network.js'

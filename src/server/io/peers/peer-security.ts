@@ -9,7 +9,7 @@ import {
   type AuthenticationOptions,
 } from '../../ensemble/authentication/authenticated-network.js'
 import { introductionTimeout } from '../../ensemble/election-service.js'
-import { TlsError } from '../../../base/tls/tls-error.js'
+import { TlsError } from '../../../base/tls/tls-settings.js'
 import { peerMechanisms } from './peer-mechanisms.js'
 import { PeerTls } from './peer-tls.js'
 import { SocketPeerNetwork } from './socket-peer-network.js'

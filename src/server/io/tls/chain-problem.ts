@@ -1,11 +1,10 @@
 /** Judges a chain of certificates whose signatures fit: each may do what it does there, and is valid now (TLS-24). */
-import type { X509Certificate } from 'node:crypto'
+import type { X509Certificate, KeyObject } from 'node:crypto'
 import { type CertificateFields, certificateFields, isTrue } from '../../../base/tls/certificate-fields.js'
 import { contentOf, derValues, oidOf } from '../../../base/tls/der.js'
 import { permitsNames } from '../../../base/tls/name-constraints.js'
 import { hasDemandedPolicy, policyIds } from '../../../base/tls/policies.js'
 import { subjectName } from '../../../base/tls/subject-name.js'
-import { keyProblem } from './key-strength.js'
 import { timeOfDay } from '../../../base/io/real-time.js'
 
 /** The side that shows the certificate. */
@@ -128,3 +127,21 @@ function allows(extensions: CertificateFields['extensions'], bit: number): boole
 const firstBits = (value: Uint8Array): number => contentOf(value)[1] ?? 0
 
 const sameBytes = (one: Uint8Array, other: Uint8Array): boolean => Buffer.compare(one, other) === 0
+
+const [leastBits, leastCurve] = [1024, 224]
+
+/**
+ * Which keys are too weak for certificates: those that `jdk.tls.disabledAlgorithms` excludes.
+ * Undefined if the key is strong enough.
+ */
+function keyProblem({ asymmetricKeyType, asymmetricKeyDetails = {} }: KeyObject): string | undefined {
+  const { modulusLength, namedCurve } = asymmetricKeyDetails
+  if (asymmetricKeyType === 'dsa') return 'has a key for DSA, which TLS no longer uses'
+  // The names of curves contain their sizes, as prime192v1 does. All without a number are small.
+  const isCurve = asymmetricKeyType === 'ec'
+  const bits = isCurve ? Number(/\d{3}/.exec(namedCurve ?? '') ?? 0) : modulusLength
+  const least = isCurve ? leastCurve : leastBits
+  return bits !== undefined && bits < least
+    ? `has a key of only ${bits} bits; expected ${least} or more`
+    : undefined
+}

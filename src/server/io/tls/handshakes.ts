@@ -4,10 +4,10 @@ import type { Socket } from 'node:net'
 import { createServer, type Server, type TLSSocket } from 'node:tls'
 import { foreignProtocol, isTls } from '../../../core/wire/foreign-protocol.js'
 import { subjectName } from '../../../base/tls/subject-name.js'
-import { firstBytes } from './first-byte.js'
-import { handshakeFault } from './handshake-fault.js'
-import type { TlsContext } from './tls-context.js'
 import { setTimeout } from '../../../base/io/real-time.js'
+import { reasonOf } from '../../../base/platform/connect-first.js'
+import { firstBytes } from './first-byte.js'
+import type { TlsContext } from './tls-context.js'
 
 /** A client, for log lines. */
 export interface Refused {
@@ -134,3 +134,28 @@ const hungUp = Object.assign(new Error('closed'), { code: 'ECONNRESET' })
 
 const addressesOf = ({ localAddress, localPort, remoteAddress, remotePort }: Socket): string =>
   `${localAddress} ${localPort} ${remoteAddress} ${remotePort}`
+
+/** What a client's alert says about the server's certificate. */
+const distrust =
+  /alert (unknown ca|bad certificate|certificate unknown|certificate expired|certificate revoked|unsupported certificate|access denied)/
+
+/**
+ * Why a TLS handshake has failed, in words for an operator instead of OpenSSL's.
+ * @param error of `node:tls`; OpenSSL's have a `reason`
+ */
+export function handshakeFault(error: Error & { readonly reason?: string; readonly code?: string }): string {
+  const { reason, code } = error
+  if (reason === undefined) {
+    if (code === 'ERR_TLS_HANDSHAKE_TIMEOUT') return 'its TLS handshake takes too long'
+    return code === 'ECONNRESET' ? 'it ended the connection during the TLS handshake' : reasonOf(error)
+  }
+  if (reason === 'peer did not return a certificate') return 'it shows no certificate'
+  if (reason === 'http request') return 'it speaks HTTP, and this port takes TLS'
+  if (reason === 'wrong version number') return 'it speaks plain text, and this port takes TLS'
+  const alert = distrust.exec(reason)
+  if (alert !== null)
+    return `it doesn't accept this server's certificate (${alert[1]}); its trust store must have the authority that signed it`
+  if (reason === 'unsupported protocol' || reason === 'no shared cipher')
+    return `no version or cipher of TLS suits both sides (${reason})`
+  return `no TLS connection (${reason})`
+}

@@ -3,8 +3,12 @@ import type { X509Certificate } from 'node:crypto'
 import { createSecureContext, getCiphers, type SecureContextOptions } from 'node:tls'
 import type { Logger } from '../../../base/platform/logger.js'
 import { reasonOf } from '../../storage/errors.js'
-import { TlsError } from '../../../base/tls/tls-error.js'
-import type { StoreSettings, TlsSettings, TlsVersion } from '../../../base/tls/tls-settings.js'
+import {
+  TlsError,
+  type StoreSettings,
+  type TlsSettings,
+  type TlsVersion,
+} from '../../../base/tls/tls-settings.js'
 import { type CertifiedUse, datesProblem } from './chain-problem.js'
 import { ownCertificates, reportOwn } from './own-certificates.js'
 import { Revocations } from './revocations.js'

@@ -2,7 +2,7 @@
 import type { KeyObject, X509Certificate } from 'node:crypto'
 import type { Logger } from '../../../base/platform/logger.js'
 import { certificateFields } from '../../../base/tls/certificate-fields.js'
-import { TlsError } from '../../../base/tls/tls-error.js'
+import { TlsError } from '../../../base/tls/tls-settings.js'
 import { type CertifiedUse, datesProblem, useProblem } from './chain-problem.js'
 import type { StoreContent } from './store-content.js'
 import { isSignedBy } from './trust.js'

@@ -2,8 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { reasonOf } from '../../storage/errors.js'
 import { decodeText } from '../../../base/text/decode-text.js'
-import { TlsError } from '../../../base/tls/tls-error.js'
-import type { StoreSettings, StoreType } from '../../../base/tls/tls-settings.js'
+import { TlsError, type StoreSettings, type StoreType } from '../../../base/tls/tls-settings.js'
 import { PasswordError, type ReadStore, type StoreContent } from './store-content.js'
 
 /** A store that `zoo.cfg` names. */

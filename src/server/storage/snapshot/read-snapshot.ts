@@ -13,9 +13,10 @@ import {
   sealOf,
   sealSize,
   type SessionEntry,
+  readTrailer,
+  type Trailer,
 } from './snapshot-format.js'
 import { SnapshotIntake } from './snapshot-stream.js'
-import { readTrailer, type Trailer } from './snapshot-trailer.js'
 
 /** Bytes that are read at a time. */
 const pieceSize = 1 << 16

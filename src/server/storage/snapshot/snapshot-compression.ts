@@ -1,6 +1,5 @@
 /** The compression of a snapshot (`snapshot.compression.method`), by its file extension. */
 import type { Compression } from '../../../base/platform/compression.js'
-import { readSnappyStream, snappyBlocks, snappyHeader } from './snappy-stream.js'
 
 /** `checked` is not compressed. */
 export type CompressionMethod = 'checked' | 'gz' | 'snappy'
@@ -63,4 +62,60 @@ export function* uncompressedByContent(
 function methodByContent(bytes: Buffer): CompressionMethod {
   if (bytes[0] === 0x1f && bytes[1] === 0x8b) return 'gz'
   return bytes[0] === snappyHeader[0] && bytes[1] === snappyHeader[1] ? 'snappy' : 'checked'
+}
+
+// FILES-48: the stream format of snappy-java, in which Apache writes snapshots. It is not snappy's own framing format.
+
+/** 0x82 `SNAPPY` 0, then two versions of 4 bytes: this one's, and the oldest that can read it. */
+const magic = Buffer.from([0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0])
+export const snappyHeader = Buffer.concat([magic, Buffer.from([0, 0, 0, 1, 0, 0, 0, 1])])
+/** Uncompressed bytes of a block, as snappy-java makes them. */
+const blockSize = 32 * 1024
+
+/** Compresses bytes to blocks of a stream, without its header. */
+export function snappyBlocks(bytes: Buffer, { compressBlock }: Compression): Buffer {
+  const parts: Buffer[] = []
+  for (let at = 0; at < bytes.length; at += blockSize) {
+    const block = compressBlock(bytes.subarray(at, at + blockSize))
+    const length = Buffer.alloc(4)
+    length.writeInt32BE(block.length)
+    parts.push(length, block)
+  }
+  return Buffer.concat(parts)
+}
+
+/** Decompresses a stream in pieces. Throws for an invalid or truncated one. */
+export function* readSnappyStream(
+  stored: Iterable<Buffer>,
+  { uncompressBlock }: Compression,
+): Generator<Buffer> {
+  let bytes: Buffer = Buffer.alloc(0)
+  let hasBegun = false
+  for (const piece of stored) {
+    bytes = Buffer.concat([bytes, piece])
+    let at = 0
+    if (!hasBegun) {
+      if (bytes.length < snappyHeader.length) continue
+      if (!bytes.subarray(0, magic.length).equals(magic)) break
+      hasBegun = true
+      at = snappyHeader.length
+    }
+    const blocks: Buffer[] = []
+    for (let end = endOfBlock(bytes, at); end <= bytes.length; end = endOfBlock(bytes, at)) {
+      blocks.push(uncompressBlock(bytes.subarray(at + 4, end)))
+      at = end
+    }
+    bytes = bytes.subarray(at)
+    if (blocks.length > 0) yield Buffer.concat(blocks)
+  }
+  if (!hasBegun) throw new Error('it does not begin as a snappy stream does')
+  if (bytes.length > 0) throw new Error('its snappy stream is cut')
+}
+
+/** The end of the block that begins here; Infinity while its length is incomplete. */
+function endOfBlock(bytes: Buffer, at: number): number {
+  if (at + 4 > bytes.length) return Infinity
+  const length = bytes.readInt32BE(at)
+  if (length < 0) throw new Error(`its snappy stream has a block of length ${length}`)
+  return at + 4 + length
 }

@@ -2,7 +2,13 @@
  * The format of Apache's snapshots: header, sessions, ACLs and znodes, then the tree's digest and the zxid, each part with a
  * checksum of all before it. The tree may change while it is written: the snapshot is as of its beginning.
  */
-import { type Acl, openAcl, type SessionId, unknownAcl } from '../../../../spec/vocabulary/index.js'
+import {
+  type Acl,
+  openAcl,
+  type SessionId,
+  unknownAcl,
+  type Zxid,
+} from '../../../../spec/vocabulary/index.js'
 import type { DataTree } from '../../../core/tree/data-tree.js'
 import { digestVersion } from '../../../core/tree/digest/znode-digest.js'
 import type { FrozenTree } from '../../../core/tree/frozen-tree.js'
@@ -10,6 +16,7 @@ import { Field, storedStatSize, type StoredZnode, type Znode } from '../../../co
 import { type JuteReader, JuteWriter, writeAcls } from '../../../core/wire/index.js'
 import { writeDataOf, writePathOf } from '../../../core/wire/znode-bytes.js'
 import { adler32 } from '../adler32.js'
+import type { ZxidDigest } from '../../../core/tree/digest/tree-digest.js'
 
 /** `ZKSN`. */
 const magic = 0x5a4b_534e
@@ -144,4 +151,29 @@ export function readNode(reader: JuteReader, data: Buffer | null, acl: readonly 
     ephemeralOwner: reader.long(),
     pzxid: reader.long(),
   }
+}
+
+export interface Trailer {
+  readonly digest?: ZxidDigest
+  /** The last transaction that is at least in part in the snapshot. */
+  readonly zxid?: Zxid
+}
+
+const digestSize = 20
+
+/**
+ * What servers since 3.6 append to a snapshot: the tree's digest, and the last zxid. Each part ends with a checksum.
+ * @param bytes all after the znodes but the last checksum. Unknown parts of newer servers are ignored
+ */
+export function readTrailer(bytes: Buffer): Trailer {
+  const ends = (size: number) => bytes.length === sealSize + size
+  const zxid =
+    ends(8) || ends(digestSize + sealSize + 8) ? { zxid: bytes.readBigInt64BE(bytes.length - 8) } : {}
+  if (!ends(digestSize) && !ends(digestSize + sealSize + 8)) return zxid
+  const digest = {
+    zxid: bytes.readBigInt64BE(sealSize),
+    version: bytes.readInt32BE(sealSize + 8),
+    digest: bytes.readBigInt64BE(sealSize + 12),
+  }
+  return { ...zxid, digest }
 }

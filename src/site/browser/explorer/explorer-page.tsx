@@ -3,16 +3,14 @@ import { useEffect, useMemo, useState } from 'preact/hooks'
 import { openingOf } from '../../../check/replay/opening.js'
 import { FileDrop } from '../file-drop.js'
 import { RecipeView } from '../recipe/recipe-view.js'
+import { keepAddress, onWayBack } from '../kept-addresses.js'
+import type { Counterexample, Violation } from '../../../check/model/counterexample.js'
+import { brokenIn, thrown } from '../../../check/model/findings.js'
+import type { AnyModel } from '../../../check/model/space.js'
 import { type Address, readAddress, writeAddress } from './address.js'
 import { AllowedList } from './allowed-list.js'
 import { useArrowKeys } from './arrow-keys.js'
-import { besideSpec } from './beside-spec.js'
-import { BesideView } from './beside-view.js'
-import { CheckPanel } from './check-panel.js'
 import { Drawing } from './drawing.js'
-import { keepAddress, onWayBack } from '../kept-addresses.js'
-import { InvariantList, violationsIn } from './invariant-list.js'
-import { KnownFiles } from './known-files.js'
 import { clientsIn, MachineView, runningIn } from './machine-view.js'
 import { type Opened, openText } from './open-file.js'
 import { PathView } from './path-view.js'
@@ -32,7 +30,10 @@ import {
   startOf,
   type Walked,
   within,
+  type Allowed,
+  follow,
 } from './walked-path.js'
+import { useCheck } from './use-check.js'
 
 /** What the page shows. */
 export interface Shown {
@@ -210,3 +211,122 @@ const openingIn = ({ model, states, steps }: Walked) =>
     states[0],
     steps.map(({ action }) => action),
   )
+
+/** The first step of a variant's path that the spec doesn't allow, and the steps that it allows there. */
+function BesideView({ beside, go }: { beside: BesideSpec; go: (step: number) => void }) {
+  const { parted, instead } = beside
+  if (parted === null) return <p class="remark">The spec allows all of these steps.</p>
+  return (
+    <div class="remark">
+      <p>
+        The spec allows the steps up to {parted - 1}, but not{' '}
+        <button onClick={() => go(parted)}>step {parted}</button>.
+        {instead.length > 0 && ' Instead, it allows:'}
+      </p>
+      <ul>
+        {instead.map(({ number, text, rules }) => (
+          <li key={number}>
+            {text} <RuleLinks rules={rules} />
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
+}
+
+/** Runs the checker within the bounds, and opens the counterexample that it finds. */
+function CheckPanel({ setup, show }: { setup: Setup; show: (found: Counterexample) => void }) {
+  const { answer, isRunning, start, stop } = useCheck(setup, show)
+  return (
+    <div class="check" role="status">
+      <button onClick={isRunning ? stop : start}>{isRunning ? 'Stop' : 'Check every state'}</button>{' '}
+      {answer !== null && (
+        <span class={`verdict ${answer.verdict ?? ''}`}>
+          {answer.verdict ?? 'checking'}:{' '}
+          {answer.why ?? `${answer.distinct.toLocaleString('en')} states, depth ${answer.depth}`}
+          {answer.verdict === 'not exercised' && '; the change makes no difference in any of them'}
+        </span>
+      )}
+    </div>
+  )
+}
+
+// The invariants, and whether they hold in the shown state; broken ones first.
+
+/** If an invariant throws, only that error. */
+function violationsIn(model: AnyModel, state: unknown): readonly Violation[] {
+  try {
+    return brokenIn(model, state)
+  } catch (error) {
+    return [thrown(error)]
+  }
+}
+
+function InvariantList({ model, violations }: { model: AnyModel; violations: readonly Violation[] }) {
+  const named = model.invariants.filter(({ rule }) => rule !== '')
+  const isBroken = (rule: string, name: string) =>
+    violations.some((each) => each.rule === rule && each.name === name)
+  return (
+    <>
+      {violations.map(({ rule, name, found }) => (
+        <div class="violation" role="alert" key={`${rule} ${name}`}>
+          <b>Broken:</b> {name} <RuleLinks rules={[rule]} />
+          <p>{found}</p>
+        </div>
+      ))}
+      <details class="invariants">
+        <summary>{`${named.length - violations.length} of ${named.length} invariants hold`}</summary>
+        <ul>
+          {named.map(({ rule, name }) => (
+            <li class={isBroken(rule, name) ? 'broken' : 'holds'} key={`${rule} ${name}`}>
+              <RuleLinks rules={[rule]} /> {name}
+            </li>
+          ))}
+        </ul>
+      </details>
+    </>
+  )
+}
+
+/** The counterexamples that the site has: known bugs, and findings. */
+const files = document.querySelector<HTMLElement>('#explorer')?.dataset['opened']?.split(' ') ?? []
+
+const KnownFiles = () => (
+  <label>
+    counterexample{' '}
+    <select
+      onChange={({ currentTarget: { value } }) => {
+        if (value !== '') location.hash = `file=${value}`
+      }}
+    >
+      <option value="">choose one</option>
+      {files.map((name) => (
+        <option value={name}>{name.replace(/\.txt$/, '')}</option>
+      ))}
+    </select>
+  </label>
+)
+
+interface BesideSpec {
+  readonly walked: Walked
+  /** The first step that the spec doesn't allow; null if it allows all. */
+  readonly parted: number | null
+  /** The steps that the spec allows instead. */
+  readonly instead: readonly Allowed[]
+}
+
+/** Takes the steps of a variant's path on the unchanged spec, as far as it allows them. */
+function besideSpec(setup: Setup, { model, states, steps }: Walked): BesideSpec {
+  const start = startOf(modelOf({ ...setup, variant: null }), model.show(states[0]))
+  const walked = follow(
+    start,
+    steps.map(({ action }) => action),
+  )
+  const taken = walked.steps.length
+  const isWhole = taken === steps.length
+  return {
+    walked,
+    parted: isWhole ? null : taken + 1,
+    instead: isWhole ? [] : allowedAfter(cutAt(walked, taken)),
+  }
+}

@@ -1,6 +1,6 @@
 /** The form for the model, its bounds and a variant. */
 import { systems } from '../../../check/systems/systems-table.js'
-import { BoundField } from './bound-field.js'
+import type { ModelOption } from '../../../check/model/model-options.js'
 import { type Setup, systemOf, usualSetup, variantsOf } from './setup.js'
 import { variants } from './shipped-variants.js'
 
@@ -62,5 +62,44 @@ export function SetupAbout({ setup: { model, variant } }: { setup: Setup }) {
         </>
       )}
     </p>
+  )
+}
+
+interface BoundProps {
+  readonly name: string
+  readonly bound: ModelOption['bounds'][string]
+  readonly value: number | boolean
+  change(value: number | boolean): void
+}
+
+/** A field for a model's bound, with its explanation. */
+function BoundField({ name, bound: { about, min = 0, max = 99 }, value, change }: BoundProps) {
+  const id = `about-${name}`
+  return (
+    <div class="bound">
+      <label>
+        {typeof value === 'boolean' ? (
+          <input
+            type="checkbox"
+            aria-describedby={id}
+            checked={value}
+            onChange={(event) => change(event.currentTarget.checked)}
+          />
+        ) : (
+          <input
+            type="number"
+            aria-describedby={id}
+            min={min}
+            max={max}
+            value={value}
+            onChange={({ currentTarget: { valueAsNumber: given } }) =>
+              change(Math.max(min, Math.min(Math.trunc(given) || min, max)))
+            }
+          />
+        )}{' '}
+        {name}
+      </label>
+      <span id={id}>{about}</span>
+    </div>
   )
 }

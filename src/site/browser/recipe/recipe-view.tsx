@@ -1,9 +1,14 @@
 /** The clients of a recipe side by side, their messages, and the service's znodes below. */
 import { useEffect, useRef } from 'preact/hooks'
-import type { PicturedClient, RecipePicture } from '../../../check/model/recipe-picture.js'
+import type {
+  PicturedClient,
+  RecipePicture,
+  Exchange,
+  ExchangedMessage,
+  OlderView,
+  PicturedZnode,
+} from '../../../check/model/recipe-picture.js'
 import { breakable, Changing } from '../explorer/state-view.js'
-import { ExchangeView } from './exchange-view.js'
-import { ZnodeList } from './znode-list.js'
 
 interface RecipeProps {
   readonly picture: RecipePicture
@@ -80,4 +85,87 @@ function Client({ client: { name, state, isOver, asks, variables }, before, isAc
       </dl>
     </section>
   )
+}
+
+interface ExchangeProps {
+  readonly name: string
+  readonly isOver: boolean
+  /** Of the last step; null if it sent nothing here. */
+  readonly exchange: Exchange | null
+}
+
+/** The connection between a client and the service: the step's request down, and its answer up. Lost ones end half way. */
+function ExchangeView({ name, isOver, exchange }: ExchangeProps) {
+  if (exchange === null)
+    return <div class={`exchange is-idle${isOver ? ' is-cut' : ''}`}>{isOver && <span>no session</span>}</div>
+  const { request, answer } = exchange
+  return (
+    <div class="exchange" role="group" aria-label={`${name} and the service`}>
+      {request !== null && <Message kind="request" message={request} />}
+      {answer !== null && <Message kind="answer" message={answer} />}
+    </div>
+  )
+}
+
+interface MessageProps {
+  readonly kind: 'request' | 'answer'
+  readonly message: ExchangedMessage
+}
+
+const Message = ({ kind, message: { text, isLost } }: MessageProps) => (
+  <p class={`${kind}${isLost ? ' is-lost' : ''}`}>
+    <i aria-hidden="true" />
+    <span>
+      <span class="unseen">{kind}: </span>
+      {isLost && <b>lost: </b>}
+      {text}
+    </span>
+  </p>
+)
+
+interface ZnodesProps {
+  readonly znodes: readonly PicturedZnode[]
+  readonly before: readonly PicturedZnode[]
+}
+
+/** The service's znodes, with their owners, and older values that clients of a lagging server may see. */
+const ZnodeList = ({ znodes, before }: ZnodesProps) => (
+  <section class="znodes" aria-label="The service">
+    <h3>The service</h3>
+    {znodes.length === 0 && <p>It has no znodes.</p>}
+    <ul>
+      {znodes.map((znode, at) => {
+        const { path, data, owner, isGone, older } = znode
+        const was = before.find((each) => each.path === path)
+        return (
+          <li class={isGone ? 'is-gone' : undefined} key={at}>
+            <span class="znode-path">
+              <Changing text={path} before={was?.path} />
+            </span>
+            {data !== '' && (
+              <>
+                {' = '}
+                <Changing text={data} before={was?.data} />
+              </>
+            )}
+            {owner !== null && <span class="owner"> of {owner}</span>}
+            {isGone && <b>, deleted</b>}
+            {older.map((view) => (
+              <p class="older" key={String(view.data)}>
+                {olderText(view, isGone)}
+              </p>
+            ))}
+          </li>
+        )
+      })}
+    </ul>
+  </section>
+)
+
+const list = new Intl.ListFormat('en-GB')
+
+function olderText({ clients, data }: OlderView, isGone: boolean): string {
+  const who = list.format(clients)
+  if (data === null) return `${who} may not see it yet`
+  return `${who} may still see ${isGone || data === '' ? 'it' : data}`
 }

@@ -5,8 +5,9 @@ import { revealCurrent } from '../explorer/reveal-current.js'
 import { RuleLinks } from '../explorer/rule-links.js'
 import { StateView } from '../explorer/state-view.js'
 import { FileDrop } from '../file-drop.js'
+import type { DifferingField } from '../../../compare/traces/differing-fields.js'
+import type { Rejection } from '../../../compare/traces/rejection.js'
 import { type PlayedTrace, playTrace } from './played-trace.js'
-import { RejectionView } from './rejection-view.js'
 import { showClients, tellEvent, whoOf } from './describe-event.js'
 
 export interface Opened {
@@ -134,3 +135,61 @@ function Played({ trace: { events, rejection, unread } }: { trace: PlayedTrace }
     </>
   )
 }
+
+/** The event that no rule allows, and the allowed values. */
+function RejectionView({ rejection }: { rejection: Rejection }) {
+  const { event, rule, fields = [] } = rejection
+  return (
+    <div class="violation" role="alert">
+      <b>{event === undefined ? 'The end' : `Event ${event.seq}`}</b> breaks <RuleLinks rules={[rule]} />
+      {fields.length === 0 ? (
+        <Records {...rejection} />
+      ) : (
+        <>
+          <FieldTable fields={fields} />
+          <details>
+            <summary>the complete event, and everything that is allowed</summary>
+            <Records {...rejection} />
+          </details>
+        </>
+      )}
+    </div>
+  )
+}
+
+const FieldTable = ({ fields }: { fields: readonly DifferingField[] }) => (
+  <table>
+    <thead>
+      <tr>
+        <th>field</th>
+        <th>recorded</th>
+        <th>allowed</th>
+      </tr>
+    </thead>
+    <tbody>
+      {fields.map(({ path, found, due }) => (
+        <tr key={path}>
+          <th scope="row">{path}</th>
+          <td>{found}</td>
+          <td>{due}</td>
+        </tr>
+      ))}
+    </tbody>
+  </table>
+)
+
+const Records = ({ why, allowed }: Rejection) => (
+  <>
+    <p>{why}</p>
+    {allowed.length > 0 && (
+      <>
+        <p>Allowed instead:</p>
+        <ul>
+          {allowed.map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ul>
+      </>
+    )}
+  </>
+)

@@ -3,8 +3,6 @@ import { besideServer, clientWidth, isCutOff, type Layout, type Point, pointOf }
 import type { Doable } from '../../film/film-maker.js'
 import type { ClientPicture, Flight, Frame, Picture, Place } from '../../film/picture.js'
 import { heartbeatsOf } from './heartbeats.js'
-import { ClientView } from './client-view.js'
-import { MessageView } from './message-view.js'
 import { pressable } from './pressable.js'
 import { ServerView } from './server-view.js'
 import { TableView } from './table-view.js'
@@ -125,6 +123,116 @@ function Link({ from, to, isCut, isSilent, names, doable, act }: LinkProps) {
       <line class={isCut ? 'wire is-cut' : isSilent ? 'wire is-silent' : 'wire'} {...ends} />
       <line class="reach" {...ends} />
       {isCut && <path class="cut-mark" d={`M${x - 6} ${y - 6}l12 12m0 -12l-12 12`} />}
+    </g>
+  )
+}
+
+interface MessageProps {
+  readonly flight: Flight
+  readonly isNarrow: boolean
+  readonly isSelected: boolean
+  select(): void
+}
+
+/** About as wide as the letters are drawn. */
+const widthOf = (label: string): number =>
+  [...label].reduce((sum, letter) => sum + (/[A-Z]/.test(letter) ? 8.4 : 6.6), 14)
+
+/** A phone has no space for more. The details have the whole text. */
+const longest = { narrow: 22, wide: 60 }
+
+/** A message in transit. `moving-messages.ts` sets its position for each screen refresh. */
+function MessageView({
+  flight: { id, label: whole, kind, isLost, isHeld },
+  isNarrow,
+  isSelected,
+  select,
+}: MessageProps) {
+  const most = isNarrow ? longest.narrow : longest.wide
+  const label = whole.length > most ? `${whole.slice(0, most)}…` : whole
+  const width = widthOf(label)
+  return (
+    <g
+      class={`message ${kind}${isLost === true ? ' is-lost' : ''}${isHeld === true ? ' is-held' : ''}${isSelected ? ' is-selected' : ''}`}
+      data-flight={id}
+      data-width={width}
+    >
+      <g aria-hidden="true">
+        <rect x={-width / 2} y="-10" width={width} height="20" rx={kind === 'vote' ? 10 : 4} />
+        <text dy="0.35em">{label}</text>
+        {isHeld === true && <path d={`M${width / 2 + 4} -5v10m5 -10v10`} />}
+      </g>
+      <rect
+        class="press"
+        x={-width / 2}
+        y="-12"
+        width={width}
+        height="24"
+        {...pressable(select)}
+        aria-label={`Message ${whole}${isHeld === true ? ', held back' : ''}`}
+        aria-pressed={isSelected}
+      />
+    </g>
+  )
+}
+
+interface ClientProps {
+  readonly client: ClientPicture
+  readonly at: Point
+  /** Pixels that it may be wide. */
+  readonly room: number
+  /** Only what it says. */
+  readonly isSmall: boolean
+  readonly isSelected: boolean
+  select(): void
+}
+
+const marks = { idle: '', waiting: '…', done: '✓', failed: '✗' }
+
+/** A client: its last request or reply, its watches, and the remaining time of its session. */
+function ClientView({ client, at, room, isSmall, isSelected, select }: ClientProps) {
+  const { name, says, mood, watches, sessionLeft } = client
+  const width = isSmall ? Math.max(92, says.length * 6.6 + 28) : Math.min(room - 8, 230)
+  const half = isSmall ? 11 : 22
+  // What is cut off here is in the details.
+  const most = Math.floor((width - 28) / 6.6)
+  const shown = says.length > most ? `${says.slice(0, most)}…` : says
+  const watching = watches.length === 0 ? '' : ` · watches ${watches.join(' ')}`
+  return (
+    <g class={`client ${mood}${isSelected ? ' is-selected' : ''}`} transform={`translate(${at.x} ${at.y})`}>
+      <g aria-hidden="true">
+        <rect class="card" x={-width / 2} y={-half} width={width} height={half * 2} rx="8" />
+        {!isSmall && (
+          <text class="name" y="-6">
+            {name.length === 1 ? `client ${name}` : name}
+            {watching}
+          </text>
+        )}
+        <text class="says" y={isSmall ? 4 : 12}>
+          {shown} {marks[mood]}
+        </text>
+        {sessionLeft !== null && (
+          <rect
+            class="session"
+            x={-width / 2 + 8}
+            y="18"
+            width={(width - 16) * sessionLeft}
+            height="2.5"
+            rx="1"
+          />
+        )}
+      </g>
+      <rect
+        class="press"
+        x={-width / 2}
+        y={-half}
+        width={width}
+        height={half * 2}
+        rx="8"
+        {...pressable(select)}
+        aria-label={`${name.length === 1 ? `Client ${name}` : name}: ${says}${watching}`}
+        aria-pressed={isSelected}
+      />
     </g>
   )
 }

@@ -1,20 +1,20 @@
 /** The page of films: ZooKeeper at work in chapters, in which users can intervene. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { layoutOf } from '../../film/layout.js'
-import type { Place } from '../../film/picture.js'
+import type { Place, Frame } from '../../film/picture.js'
 import type { Player } from '../../film/player.js'
 import { RecipeView } from '../recipe/recipe-view.js'
+import type { Doable } from '../../film/film-maker.js'
+import { AllowedList } from '../explorer/allowed-list.js'
+import { RuleLinks } from '../explorer/rule-links.js'
+import { useArrowKeys } from '../explorer/arrow-keys.js'
 import { Details } from './details.js'
 import { moveHeartbeats } from './heartbeats.js'
 import { LogsTable } from './logs-table.js'
-import { MessageMeanings } from './message-meanings.js'
+import { MessageMeanings, MessageDetails } from './message-details.js'
 import { moveMessages } from './moving-messages.js'
-import { NextSteps } from './next-steps.js'
-import { SingleSteps } from './single-steps.js'
-import { MessageDetails } from './message-details.js'
 import { type Selected, Stage } from './stage.js'
 import { TimeLine } from './time-line.js'
-import { usePlayKeys } from './play-keys.js'
 import { fading, usePlayer } from './use-player.js'
 
 interface WatchProps {
@@ -206,3 +206,62 @@ const EpochsLegend = () => (
     the server that took the last step.
   </p>
 )
+
+interface NextStepsProps {
+  readonly doable: readonly Doable[]
+  act(command: string): void
+}
+
+/** The possible next steps of a recipe's clients. A click takes one, and ends the film's script. */
+const NextSteps = ({ doable, act }: NextStepsProps) => (
+  <section aria-label="Possible steps">
+    <h2>Possible next steps</h2>
+    <AllowedList
+      allowed={doable.map(({ label: text, rules = [], by }, number) => ({
+        ...{ number, text, rules, by },
+        process: undefined,
+      }))}
+      take={(number) => act(doable[number]!.command)}
+    />
+  </section>
+)
+
+/** The single steps that a caption tells, each with its rules. */
+function SingleSteps({ steps }: { readonly steps: readonly Frame[] }) {
+  // The caption itself is the only step, and recordings have no rules.
+  if (steps.length < 2 && steps.every(({ rules }) => rules.length === 0)) return null
+  return (
+    <details class="single-steps">
+      <summary>
+        {steps.length === 1 ? 'The rule of this step' : `Its ${steps.length} steps, and their rules`}
+      </summary>
+      <ol>
+        {steps.map(({ at, text, rules }) => (
+          <li key={at}>
+            {text} <RuleLinks rules={rules} />
+          </li>
+        ))}
+      </ol>
+    </details>
+  )
+}
+
+/** Space plays and pauses, and the arrow keys step, except in fields and on buttons. */
+function usePlayKeys(player: Player, changed: () => void): void {
+  useArrowKeys((by) => {
+    player.step(by)
+    changed()
+  })
+  useEffect(() => {
+    const press = (event: KeyboardEvent): void => {
+      if (event.key !== ' ' || (event.target as Element).closest('button, a, input, select, [role=button]'))
+        return
+      event.preventDefault()
+      if (player.isPlaying) player.pause()
+      else player.play()
+      changed()
+    }
+    addEventListener('keydown', press)
+    return () => removeEventListener('keydown', press)
+  }, [player])
+}

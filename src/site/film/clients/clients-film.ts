@@ -6,14 +6,13 @@ import { passwordOf } from '../../../../spec/session/password.js'
 import { defaultSettings } from '../../../../spec/tree/default-settings.js'
 import type { Request, SessionId } from '../../../../spec/vocabulary/index.js'
 import type { Watches } from '../../../../spec/watcher/watcher-model.js'
+import type { Tree } from '../../../../spec/tree/tree-types.js'
 import { parseRequest } from '../../../compare/scenario/scenario-command.js'
 import type { Doable, FilmMaker, Upcoming } from '../film-maker.js'
 import type { Film, Frame, Place } from '../picture.js'
 import { Agenda, gap, type Pending } from './agenda.js'
-import type { Client } from './client.js'
+import { type Client, drawClients } from './clients-picture.js'
 import { ServingServers } from './serving-servers.js'
-import { doableNow } from './clients-commands.js'
-import { drawClients } from './clients-picture.js'
 import {
   labelOfOutput,
   labelOfRequest,
@@ -343,4 +342,48 @@ export class ClientsFilm implements FilmMaker {
   private timeAt(at: number): number {
     return Math.max(this.state.now, start + Math.round(at * 1000))
   }
+}
+
+/** Requests that make sense with a tree, with their labels. */
+function requestsFor(tree: Tree): readonly (readonly [string, string])[] {
+  const path = [...tree.keys()].find((each) => each !== '/' && !each.startsWith('/zookeeper'))
+  if (path === undefined)
+    return [
+      ['create /config data=1', 'Create /config'],
+      ['create /lock mode=ephemeral', 'Create /lock, ephemeral'],
+    ]
+  const { version } = tree.get(path)!
+  return [
+    [`getData ${path} watch`, `Read ${path} and watch it`],
+    [`setData ${path} data=${version + 2}`, `Change ${path}`],
+    [`delete ${path}`, `Delete ${path}`],
+  ]
+}
+
+/** What users can do to clients and their servers: `A connect 2`, `crash 1`. */
+function doableNow(
+  clients: readonly Client[],
+  { isUp, leader }: ServingServers,
+  tree: Tree,
+): readonly Doable[] {
+  const ofServers = isUp.map((isRunning, at): Doable => ({
+    command: `${isRunning ? 'crash' : 'start'} ${at + 1}`,
+    label: isRunning ? 'Crash' : 'Start',
+    to: [`server ${at}`],
+  }))
+  const ofClients = clients.flatMap((client, place) => {
+    const { name, connection } = client
+    const ways =
+      connection === null
+        ? isUp.flatMap((isRunning, at) =>
+            isRunning && leader !== null ? [[`connect ${at + 1}`, `Connect to server ${at + 1}`]] : [],
+          )
+        : [['disconnect', 'Break the connection'], ...requestsFor(tree)]
+    return ways.map(([command, label]) => ({
+      command: `${name} ${command}`,
+      label: label!,
+      to: [`client ${place}` as const],
+    }))
+  })
+  return [...ofServers, ...ofClients]
 }

@@ -2,9 +2,23 @@
 import type { Service } from '../../../../spec/service/service-state.js'
 import type { Tree } from '../../../../spec/tree/tree-types.js'
 import type { Watches } from '../../../../spec/watcher/watcher-model.js'
-import type { ClientPicture, Picture, ServerPicture, Znode } from '../picture.js'
-import type { Client } from './client.js'
+import type { SessionId } from '../../../../spec/vocabulary/index.js'
+import type { ClientPicture, Picture, ServerPicture, Znode, ClientMood } from '../picture.js'
 import type { ServingServers } from './serving-servers.js'
+
+/** The state of a client in a film. */
+export interface Client {
+  readonly name: string
+  session: SessionId
+  /** Null while it is not connected. */
+  connection: number | null
+  /** The server that it is connected to, from 0. */
+  server: number
+  /** It connects again by itself: it lost its server, not its network. */
+  comesBack: boolean
+  says: string
+  mood: ClientMood
+}
 
 export function drawClients(
   service: Service<Watches>,

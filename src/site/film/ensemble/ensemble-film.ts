@@ -1,12 +1,11 @@
 /** Films a run of an ensemble's model: every step with its time, its explanation, and the messages in transit. */
 import type { WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
+import type { ChangingStep } from '../../../../spec/reconfiguration/own-elections.js'
 import type { AnyModel } from '../../../check/model/space.js'
 import { canonical } from '../../../check/values/canonical.js'
 import type { Doable, FilmMaker, Upcoming } from '../film-maker.js'
-import type { Film, Flight, Frame, Picture, ServerPicture } from '../picture.js'
-import { type Asked, clientsOf, followAsked } from './clients-of-ensemble.js'
-import { commandOf, doableOf } from './ensemble-commands.js'
-import { drawEnsemble, type EnsembleState } from './ensemble-picture.js'
+import type { Film, Flight, Frame, Picture, ServerPicture, ClientMood, ClientPicture } from '../picture.js'
+import { drawEnsemble, type EnsembleState, partsOf } from './ensemble-picture.js'
 import { followMessages, type OnTheirWay } from './follow-messages.js'
 import { narrate } from './narrate.js'
 import { durationOf, type EnsembleAction } from './natural-pace.js'
@@ -190,3 +189,91 @@ function withPatience(
 
 const channelOf = ({ lane, from, to }: Extract<EnsembleAction, { readonly kind: 'deliver' }>): string =>
   `${lane} ${from} ${to}`
+
+// The user's commands to an ensemble: `crash 2`, `cut 1-3`. Addresses and chapters contain them.
+
+/** Null for steps that an ensemble takes by itself. */
+function commandOf(action: WorldAction): string | null {
+  switch (action.do) {
+    case 'start':
+    case 'crash':
+    case 'snapshot':
+    case 'silence':
+    case 'hear':
+      return `${action.do} ${action.server}`
+    case 'request':
+      return `write ${action.server}`
+    case 'cut':
+    case 'heal':
+      return `${action.do} ${action.between.join('-')}`
+    default:
+      return null
+  }
+}
+
+const labels: Readonly<Partial<Record<WorldAction['do'], string>>> = {
+  start: 'Start',
+  crash: 'Crash',
+  request: 'Write',
+  snapshot: 'Take a snapshot',
+  silence: 'Unplug its network',
+  hear: 'Plug its network in',
+  cut: 'Cut the link',
+  heal: 'Restore the link',
+}
+
+function doableOf(action: WorldAction): readonly Doable[] {
+  const command = commandOf(action)
+  if (command === null) return []
+  const servers = 'between' in action ? action.between : 'server' in action ? [action.server] : []
+  return [{ command, label: labels[action.do]!, to: servers.map((sid) => `server ${sid - 1}` as const) }]
+}
+
+// Clients of an ensemble: their requests, and whether they were answered. The model has only the requests.
+
+/** A write that a client asked a server for. */
+interface Asked {
+  readonly write: number
+  /** From 0. */
+  readonly server: number
+  readonly mood: ClientMood
+}
+
+type ChangeOfMembers = Extract<ChangingStep['action'], { readonly do: 'reconfigure' }>
+
+function followAsked(
+  asked: readonly Asked[],
+  action: EnsembleAction,
+  { locals, world }: EnsembleState,
+): readonly Asked[] {
+  const wanted = action.kind === 'world' ? (action.action as WorldAction | ChangeOfMembers) : null
+  const all: readonly Asked[] =
+    wanted?.do === 'request' || wanted?.do === 'reconfigure'
+      ? [...asked, { write: world.requests!, server: wanted.server - 1, mood: 'waiting' }]
+      : asked
+  return all.map((each) => {
+    const { server } = partsOf(locals[each.server]!)
+    if (each.mood !== 'waiting' || server === undefined) return each
+    if (server.life === 'down' || server.life === 'looking') return { ...each, mood: 'failed' }
+    const isDone = server.peer.database.txns.some(({ request }) => request === each.write)
+    return isDone ? { ...each, mood: 'done' } : each
+  })
+}
+
+/** One client for each server that was asked, with its last request. */
+function clientsOf(asked: readonly Asked[]): readonly ClientPicture[] {
+  const last = new Map(asked.map((each) => [each.server, each]))
+  return [...last.values()].map(({ write, server, mood }) => ({
+    name: 'client',
+    server,
+    says: {
+      waiting: `write ${write}`,
+      done: `write ${write} is done`,
+      failed: `no answer to ${write}`,
+      idle: '',
+    }[mood],
+    mood,
+    watches: [],
+    sessionLeft: null,
+  }))
+}

@@ -1,11 +1,12 @@
 /** Follows each message from its sending to its end, by comparing the channels before and after a step. */
 import type { Message } from '../../../../spec/ensemble/composed-server.js'
+import type { Txn } from '../../../../spec/broadcast/broadcast-types.js'
+import { nobody } from '../../../../spec/election/vote.js'
+import { counterOf, type Zxid, epochOf, formatZxid } from '../../../../spec/broadcast/zxid.js'
 import type { NetworkAction } from '../../../check/model/network.js'
 import { canonical } from '../../../check/values/canonical.js'
-import type { Flight } from '../picture.js'
+import type { Flight, MessageKind, MessageContent } from '../picture.js'
 import type { EnsembleState } from './ensemble-picture.js'
-import { contentOf } from './message-content.js'
-import { labelOf } from './message-labels.js'
 
 /** The messages on their way by channel, oldest first, as `lane from to`. Null stands for a connection's end, which isn't drawn. */
 export type OnTheirWay = ReadonlyMap<string, readonly (number | null)[]>
@@ -68,4 +69,122 @@ function goneFrom(was: readonly (Message | null)[], now: readonly (Message | nul
       return gone
   }
   return was.length
+}
+
+interface Label {
+  readonly label: string
+  readonly kind: MessageKind
+}
+
+/**
+ * Messages between servers as short labels: the protocol's own names, with the write or the server that they are about.
+ * @param txns all writes that leaders have proposed, to name a write by its zxid
+ */
+function labelOf(message: Message, txns: readonly Txn[]): Label {
+  if ('round' in message) {
+    const { state, vote } = message
+    if (state !== 'looking') return { kind: 'vote', label: `${vote.leader} leads` }
+    return { kind: 'vote', label: vote.leader === nobody ? 'who leads?' : `vote ${vote.leader}` }
+  }
+  const write = (zxid: Zxid): string => String(txns.find((txn) => txn.zxid === zxid)?.request ?? '')
+  switch (message.type) {
+    case 'FOLLOWERINFO':
+    case 'OBSERVERINFO':
+    case 'ACKEPOCH':
+      return { kind: 'epoch', label: message.type }
+    case 'LEADERINFO':
+    case 'NEWLEADER':
+      return { kind: 'epoch', label: `${message.type} ${message.epoch}` }
+    case 'DIFF':
+    case 'TRUNC':
+    case 'SNAP':
+    case 'UPTODATE':
+      return { kind: 'sync', label: message.type }
+    case 'PROPOSAL':
+    case 'INFORM':
+      return { kind: 'write', label: `${message.type} ${message.txn.request}` }
+    case 'REQUEST':
+      return { kind: 'write', label: `REQUEST ${message.request}` }
+    case 'ACK':
+      return { kind: 'ack', label: counterOf(message.zxid) === 0 ? 'ACK' : `ACK ${write(message.zxid)}` }
+    case 'COMMIT':
+      return { kind: 'commit', label: `COMMIT ${write(message.zxid)}` }
+    default:
+      // A variant may have packets of its own.
+      return { kind: 'sync', label: (message as { readonly type: string }).type }
+  }
+}
+
+/**
+ * What a message between servers asks its receiver to do, in plain words, and its fields.
+ * @param txns all writes that leaders have proposed, to name a write by its zxid
+ * @param committed the writes that are committed when the message is sent
+ */
+function contentOf(message: Message, txns: readonly Txn[], committed: readonly Txn[] = txns): MessageContent {
+  const last = (zxid: Zxid): string => {
+    const request = txns.find((txn) => txn.zxid === zxid)?.request
+    return request === undefined ? formatZxid(zxid) : `${formatZxid(zxid)}, which is write ${request}`
+  }
+  if ('round' in message) {
+    const { state, vote, round } = message
+    return {
+      meaning:
+        state === 'looking'
+          ? vote.leader === nobody
+            ? 'I am an observer. Who leads?'
+            : `I vote for server ${vote.leader}. Do you know a better one?`
+          : `We have a leader: server ${vote.leader}.`,
+      fields: [
+        ['sender', state],
+        ['vote for', vote.leader === nobody ? 'nobody' : `server ${vote.leader}`],
+        ['its last epoch', String(vote.peerEpoch)],
+        ['its last write', last(vote.zxid)],
+        ['round', String(round)],
+      ],
+    }
+  }
+  // A new leader's data can contain a write that is committed only when a quorum has all of it.
+  const isEarly = message.type === 'COMMIT' && committed.every(({ zxid }) => zxid !== message.zxid)
+  const meaning = isEarly ? 'This write belongs to my data. Apply it before you serve clients.' : null
+  const isKnown = message.type === 'PROPOSAL' && committed.some(({ zxid }) => zxid === message.txn.zxid)
+  if (isKnown)
+    return {
+      meaning: 'You lack this write, which is committed. Write it to disk.',
+      fields: fieldsOf(message, last),
+    }
+  return { meaning: meaning ?? meanings[message.type] ?? '', fields: fieldsOf(message, last) }
+}
+
+const meanings: Readonly<Record<string, string>> = {
+  FOLLOWERINFO: 'I follow you. This is the last epoch that I have promised.',
+  OBSERVERINFO: 'I observe you. This is the last epoch that I have promised.',
+  LEADERINFO: 'I lead this new epoch. Promise on your disk to follow no older leader.',
+  ACKEPOCH: 'I have promised it. This is the last write that I have.',
+  DIFF: 'You lack only the writes that follow.',
+  TRUNC: 'Cut your log back to the write that I name. I will send you all that follows it.',
+  SNAP: 'Take a copy of all my data.',
+  NEWLEADER: 'This was all. Write it to disk, and acknowledge it.',
+  UPTODATE: 'A quorum has the same data. You can serve clients.',
+  PROPOSAL: 'Write this to disk, and acknowledge it. It isn’t committed yet.',
+  ACK: 'I have this on disk.',
+  COMMIT: 'This write is committed. Apply it, so that clients can read it.',
+  INFORM: 'This write is committed. Apply it, so that clients can read it.',
+  REQUEST: 'A client asks me for this write. Propose it to all.',
+}
+
+function fieldsOf(packet: object, last: (zxid: Zxid) => string): MessageContent['fields'] {
+  return Object.entries(packet).flatMap(([name, value]): readonly (readonly [string, string])[] => {
+    if (name === 'type') return []
+    if (name === 'txn') {
+      const { request, zxid } = value as Txn
+      return [
+        ['write', String(request)],
+        ['zxid', `${formatZxid(zxid)}: epoch ${epochOf(zxid)}, number ${counterOf(zxid)}`],
+      ]
+    }
+    if (name.toLowerCase().includes('zxid'))
+      return [[name === 'zxid' ? 'zxid' : 'its last write', last(value as Zxid)]]
+    if (Array.isArray(value)) return [[name, `${value.length}`]]
+    return typeof value === 'object' ? [] : [[name, String(value)]]
+  })
 }

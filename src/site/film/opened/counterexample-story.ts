@@ -1,21 +1,17 @@
 /** A counterexample of the checker as a story: what will go wrong, the usual beginning, the steps of the failure, and the broken rule. */
 import type { WorldAction } from '../../../../spec/ensemble/ensemble-world.js'
 import type { Variant } from '../../../../spec/variants/variant.js'
-import type { Counterexample } from '../../../check/model/counterexample.js'
-import { nothingBroken } from '../../../check/model/counterexample.js'
+import { type Counterexample, nothingBroken } from '../../../check/model/counterexample.js'
 import { isSameState } from '../../../check/replay/same-step.js'
 import type { Scene, Story } from '../chapters/chapter.js'
 import { EnsembleFilm } from '../ensemble/ensemble-film.js'
 import { endlessModel } from '../ensemble/ensemble-model.js'
 import type { EnsembleAction } from '../ensemble/natural-pace.js'
 import type { FilmMaker } from '../film-maker.js'
-import type { Picture } from '../picture.js'
+import type { Picture, ServerPicture } from '../picture.js'
 import { modelForReaders } from '../recipes/recipe-model.js'
 import { RecipeFilm } from '../recipes/recipe-film.js'
 import { filmOfSteps } from './steps-film.js'
-import { explain } from './explained-words.js'
-import { whatGoesWrong } from './what-goes-wrong.js'
-import { whatItMeans } from './what-it-means.js'
 
 /** Models whose processes are servers of an ensemble. */
 const ensembles = ['ensemble', 'broadcast', 'composed', 'election', 'reconfiguration', 'restoration']
@@ -116,3 +112,120 @@ function verdictOf(
   const text = found.includes(name) ? 'The rules forbid the state after this step.' : sentence(found)
   return { title, text: meaning ?? text, outcome: `This breaks ${rule}: ${name}.` }
 }
+
+/** Explains the protocol's own words where a text needs them. */
+const meanings: Readonly<Record<string, string>> = {
+  learner: 'A learner is a server that follows a leader.',
+  currentEpoch: 'currentEpoch is a server’s note on disk that it has all data of an epoch.',
+  DIFF: 'With DIFF, a server gets the writes that it lacks.',
+  TRUNC: 'With TRUNC, a leader makes a server remove writes.',
+  SNAP: 'With SNAP, a server gets a copy of all data.',
+  NEWLEADER: 'NEWLEADER tells a server that it has received everything, and has to confirm that.',
+  UPTODATE: 'UPTODATE tells a server that it can serve clients.',
+}
+
+/** One sentence for each word that a text contains. */
+const explain = (text: string): string =>
+  Object.entries(meanings)
+    .flatMap(([word, meaning]) => (new RegExp(`\\b${word}s?\\b`).test(text) ? [meaning] : []))
+    .join(' ')
+
+/** What a reader sees when a rule is broken, in plain words. */
+const consequences: Readonly<Record<string, string>> = {
+  'BARRIER-30': 'a gate opens too early',
+  'BROADCAST-35': 'a server keeps a write that it must remove',
+  'BROADCAST-41': 'a server can’t continue after a write is removed',
+  'BROADCAST-74': 'two servers have different data',
+  'BROADCAST-77': 'a committed write can get lost',
+  'BROADCAST-80': 'a server can’t start again',
+  'BROADCAST-81': 'a server restarts with data that never existed',
+  'BROADCAST-82': 'a server gets a message that it can’t handle',
+  'CLIENT-62': 'writes take effect in the wrong order',
+  'CLIENT-64': 'a client mixes two sessions up',
+  'COUNTER-20': 'an addition counts twice',
+  'LOCK-41': 'two clients can hold the same lock',
+  'LOCK-44': 'nobody can get the lock any more',
+  'LOCK-45': 'a client waits for its own lock',
+  'MEMBERSHIP-30': 'a member isn’t listed',
+  'MEMBERSHIP-31': 'a member that has left stays listed',
+  'QUEUE-30': 'two clients handle the same item',
+  'QUEUE-32': 'an item is never handled',
+  'RECONFIGURATION-24': 'a server uses an old list of members',
+  'RECONFIGURATION-80': 'servers disagree about who is a member',
+  'RECONFIGURATION-85': 'the new members can never serve',
+  'RESTORATION-31': 'a backup is restored after it was reported as failed',
+  'RESTORATION-80': 'a server misses the restored data',
+  'SEMAPHORE-30': 'more clients have a lease than may',
+  'SEMAPHORE-33': 'a client takes two leases',
+  'SERVICE-28': 'a request takes effect twice',
+  'VALUE-21': 'a client never learns the newest value',
+}
+
+/** @param name of the rule's invariant, for a rule without plain words */
+const whatGoesWrong = (rule: string, name: string): string =>
+  consequences[rule] ?? `${rule} is broken: ${name}`
+
+const tellers: Readonly<Record<string, (picture: Picture) => string | null>> = {
+  'BROADCAST-77': tellRareWrite,
+  'BROADCAST-81': ({ servers, committed }) =>
+    tellGap(servers, committed) ??
+    'A server would restart with data that the service never had. No server reports an error: clients notice it when they read.',
+  'BROADCAST-74': () => 'Clients of different servers read different data, and no server reports an error.',
+  'BROADCAST-82': () => 'The server can’t continue, and its operator finds the error in its log.',
+  'RECONFIGURATION-80': ({ servers }) => tellLists(servers),
+}
+
+/**
+ * What is wrong at the end of a counterexample, and who notices it, in plain words.
+ * Null where the picture doesn't show it. @param picture the last one
+ */
+const whatItMeans = (rule: string, picture: Picture): string | null => tellers[rule]?.(picture) ?? null
+
+/** A committed write that too few servers have on disk. */
+function tellRareWrite({ servers, clients, committed }: Picture): string | null {
+  const owners = (write: string) => servers.filter((server) => hasOnDisk(server, write))
+  const write = committed.find((each) => owners(each).length * 2 <= servers.length)
+  if (write === undefined) return null
+  const told = clients.some(({ says }) => says === `write ${write} is done`)
+    ? `The client was told that write ${write} is done`
+    : `Write ${write} is committed`
+  const having = owners(write)
+  const [first] = having
+  if (first === undefined) return `${told}, and no server has it.`
+  const name = `server ${first.name}`
+  if (having.length > 1) return `${told}, and too few servers have it on disk.`
+  const leader = servers.find((server) => server.role === 'leading' && !hasOnDisk(server, write))
+  const then =
+    leader !== undefined
+      ? `Server ${leader.name} leads without it, so ${name} will have to remove it.`
+      : `If ${name} fails now, the others can go on without it, and it is gone.`
+  return `${told}, and only ${name} has it on disk. ${then} No server reports an error: a client notices it when it reads.`
+}
+
+/** A later write on a disk that lacks an earlier one. */
+function tellGap(servers: readonly ServerPicture[], committed: readonly string[]): string | null {
+  for (const server of servers) {
+    const last = server.log.findLast(({ isOnDisk }) => isOnDisk)
+    const missing = committed.find(
+      (write) => Number(write) < Number(last?.write) && !hasOnDisk(server, write),
+    )
+    if (missing !== undefined)
+      return `Server ${server.name} has write ${last!.write} on disk, and lacks write ${missing}, which was committed before. After its next restart, its clients miss that write, and no server reports an error.`
+  }
+  return null
+}
+
+/** Servers that count votes by different lists of members. */
+function tellLists(servers: readonly ServerPicture[]): string | null {
+  const lists = [...new Set(servers.map(({ members = '' }) => members))]
+  if (lists.length < 2) return null
+  const told = servers.map(({ name, members }) => `server ${name} by {${members}}`).join(', ')
+  const [first, second] = lists.map((members) => members.split(' '))
+  const then = first!.some((sid) => second!.includes(sid))
+    ? 'So they may not agree on what is committed.'
+    : 'If the network breaks now, each list can elect a leader of its own. Both confirm writes to their clients, and neither has the other’s. No server reports an error.'
+  return `The servers count votes by different lists of members: ${told}. ${then}`
+}
+
+const hasOnDisk = ({ log }: ServerPicture, write: string): boolean =>
+  log.some((entry) => entry.write === write && entry.isOnDisk)
