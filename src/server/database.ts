@@ -8,7 +8,7 @@ import {
   type WatcherEvent,
 } from '../../spec/vocabulary/index.js'
 import type { Access } from '../core/acl/access.js'
-import { clientInfoOf } from '../core/acl/schemes.js'
+import { describeIdentities } from '../core/acl/schemes.js'
 import type { DataTree } from '../core/tree/data-tree.js'
 import type { Preparer } from '../core/tree/prepare.js'
 import { type Asker, read, type ReadRequest } from '../core/tree/evaluate-read.js'
@@ -81,7 +81,7 @@ export class Database {
       case 'whoAmI':
         return {
           err: ErrorCode.Ok,
-          result: { op: 'whoAmI', clientInfo: clientInfoOf(by.identities, this.access.schemes) },
+          result: { op: 'whoAmI', clientInfo: describeIdentities(by.identities, this.access.schemes) },
         }
       case 'addWatch':
         return this.watchRequests.addWatch(request.path, request.mode, connection)

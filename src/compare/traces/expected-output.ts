@@ -8,14 +8,14 @@ import { formatError, formatOutput } from './format-event.js'
 /** An output of the spec that the trace must still contain. */
 export interface ExpectedOutput {
   readonly output: ServiceOutput
-  /** The number of its step: {@link unordered} says which outputs of one step may have any order. */
+  /** The number of the output's step. {@link unordered} decides which outputs of one step may have any order. */
   readonly step: number
   readonly unordered: boolean
   /** The rules that decided the step. */
   readonly rules: readonly string[]
 }
 
-/** What is wrong with an output, and what was expected. */
+/** The fault of an output, and the expected output. */
 export interface Mismatch {
   readonly rule: string
   readonly why: string

@@ -16,10 +16,10 @@ const usualAcl = 'world:anyone:cdrwa'
 
 /** One line. */
 export function formatRequest(request: Request): string {
-  return [request.op, ...wordsOf(request)].filter((word) => word !== '').join(' ')
+  return [request.op, ...formatWords(request)].filter((word) => word !== '').join(' ')
 }
 
-function wordsOf(request: Request): readonly string[] {
+function formatWords(request: Request): readonly string[] {
   const { op } = request
   switch (op) {
     case 'exists':
@@ -34,7 +34,7 @@ function wordsOf(request: Request): readonly string[] {
     case 'getEphemerals':
       return [quoted(request.prefixPath)]
     case 'setACL':
-      return [quoted(request.path), aclOf(request.acl), versionOf(request.version)]
+      return [quoted(request.path), formatAclOption(request.acl), formatVersion(request.version)]
     case 'addWatch':
       return [quoted(request.path), option('mode', nameOf(AddWatchMode, request.mode), 'persistent')]
     case 'checkWatches':
@@ -55,9 +55,9 @@ function wordsOf(request: Request): readonly string[] {
           : []),
       ]
     case 'auth':
-      return [quoted(request.scheme), quoted(textOf(request.auth))]
+      return [quoted(request.scheme), quoted(formatNullable(request.auth))]
     case 'sasl':
-      return [quoted(textOf(request.token))]
+      return [quoted(formatNullable(request.token))]
     case 'reconfig':
       return [quoted(request.joiningServers ?? '')]
     case 'multi':
@@ -65,9 +65,9 @@ function wordsOf(request: Request): readonly string[] {
       return [request.ops.map((part) => formatRequest(part)).join('; ')]
     case 'delete':
     case 'check':
-      return [quoted(request.path), versionOf(request.version)]
+      return [quoted(request.path), formatVersion(request.version)]
     case 'setData':
-      return [quoted(request.path), dataOf(request.data), versionOf(request.version)]
+      return [quoted(request.path), formatData(request.data), formatVersion(request.version)]
     case 'create':
     case 'create2':
     case 'createContainer':
@@ -76,9 +76,9 @@ function wordsOf(request: Request): readonly string[] {
         op === 'createContainer' ? 'container' : op === 'createTTL' ? 'persistentWithTTL' : 'persistent'
       return [
         quoted(request.path),
-        dataOf(request.data),
+        formatData(request.data),
         option('mode', nameOf(CreateMode, request.flags), usual),
-        aclOf(request.acl),
+        formatAclOption(request.acl),
         op === 'createTTL' ? option('ttl', String(request.ttl), '1000') : '',
       ]
     }
@@ -93,16 +93,17 @@ function wordsOf(request: Request): readonly string[] {
 const option = (name: string, value: string, usual: string): string =>
   value === usual ? '' : `${name}=${quoted(value)}`
 
-const versionOf = (version: number): string => option('version', String(version), '-1')
+const formatVersion = (version: number): string => option('version', String(version), '-1')
 
-const dataOf = (data: Bytes | null): string => option('data', data === null ? 'null' : textOf(data), '')
+const formatData = (data: Bytes | null): string =>
+  option('data', data === null ? 'null' : formatNullable(data), '')
 
-const aclOf = (acl: readonly AskedAcl[] | null): string =>
+const formatAclOption = (acl: readonly AskedAcl[] | null): string =>
   option('acl', acl === null ? 'null' : acl.map(formatAcl).join(';'), usualAcl)
 
 const paths = (name: string, list: readonly string[]): string => option(name, list.join(','), '')
 
-const textOf = (bytes: Bytes | null): string => (bytes === null ? '' : formatBytes(bytes))
+const formatNullable = (bytes: Bytes | null): string => (bytes === null ? '' : formatBytes(bytes))
 
 /** A word, in quotes if necessary. */
 function quoted(text: string): string {

@@ -39,7 +39,7 @@ export class LeaderValidator {
   /** Connections that the spec's leader closes in the current turn. */
   private ending: readonly Sid[] = []
 
-  /** @param begins the input of the BEGIN event @param ensemble what the trace's last election said of it */
+  /** @param begins the input of the BEGIN event @param ensemble the members in the trace's last election */
   constructor(
     begins: TraceEvent['input'],
     ensemble: EnsembleInput,
@@ -79,7 +79,7 @@ export class LeaderValidator {
       )
     const { committedLog } = spec.context.database
     if (input.type === 'ACKEPOCH') this.useLog([...this.olderLog(input, sent), ...committedLog])
-    for (const each of this.eventsOf(input, before !== after && after === 'left')) {
+    for (const each of this.mapInput(input, before !== after && after === 'left')) {
       const turn = spec.take(each)
       if (turn !== null) this.expect(turn, due)
       else if (isClosed) this.rule = general
@@ -97,7 +97,7 @@ export class LeaderValidator {
   }
 
   /** The spec's events for a turn of the server: usually one; none if time passes or the server forwards a request. */
-  private eventsOf(input: Input, hasLeft: boolean): readonly LeaderEvent[] {
+  private mapInput(input: Input, hasLeft: boolean): readonly LeaderEvent[] {
     const { spec } = this
     const { learner = -1, zxid } = input
     const from = this.sids.get(learner)
@@ -106,7 +106,7 @@ export class LeaderValidator {
         return [{ type: 'LEAD' }]
       case 'ACCEPTED_EPOCH_WRITTEN':
       case 'CURRENT_EPOCH_WRITTEN':
-        return spec.value === 'left' ? [] : [{ type: 'WRITE' }] // it gave up while it wrote to disk
+        return spec.value === 'left' ? [] : [{ type: 'WRITE' }] // the leader gave up during a write to disk
       case 'PROPOSE':
         if (spec.value === 'left') return []
         if (input.members !== undefined) return [reconfigOf(spec.context, input.members)]
@@ -304,7 +304,7 @@ const forwarded: readonly SentPacket['type'][] = [
 ]
 
 /**
- * BROADCAST-36: whether a leader holds back proposals and commits until UPTODATE. A trace doesn't say it; the leader's packets show it.
+ * BROADCAST-36: whether a leader holds back proposals and commits until UPTODATE. A trace has no field for that, but the leader's packets show it.
  * Lets the spec's leader choose for a learner as the real one has. @param sent to this learner, in the next turn
  */
 function chooseAsSent(spec: SpecLeader, sid: Sid, sent: readonly SentPacket[]): void {
@@ -345,13 +345,13 @@ function olderLog(
     if (type === 'TRUNC' || type === 'PROPOSAL') known.add(Number(zxid))
   }
   const older = [...known].filter((zxid) => zxid < first).sort((a, b) => a - b)
-  const isWhole = older.every((zxid, at) => follows(older[at + 1] ?? first, zxid))
-  return isWhole ? older.map((zxid) => ({ zxid, request: zxid })) : []
+  const hasNoGap = older.every((zxid, at) => follows(older[at + 1] ?? first, zxid))
+  return hasNoGap ? older.map((zxid) => ({ zxid, request: zxid })) : []
 }
 
 // Compares a leader's packets in a trace with the spec's.
 
-/** Of a transaction it has the zxid; `to` is the learner's connection. */
+/** A packet in a trace, with a zxid in place of its transaction. `to` is the learner's connection. */
 interface SentPacket {
   readonly to: number
   readonly type: LeaderPacket['type']

@@ -62,7 +62,7 @@ export class LearnerValidator {
     if (input.type === 'BEGIN') return this.begin(input as unknown as LearnerBegins)
     if (this.context === undefined) return this.reject(event, 'the trace has no BEGIN event for the learner')
     this.sent = []
-    for (const each of this.eventsOf(event, input)) {
+    for (const each of this.mapInput(event, input)) {
       const refused = this.step(each)
       if (refused !== undefined) return this.reject(event, refused, this.possible())
     }
@@ -92,7 +92,7 @@ export class LearnerValidator {
   }
 
   /** The spec's events for a turn of the server: usually one; none if it waits or time passes. */
-  private eventsOf({ before, after }: TraceEvent, input: Input): readonly FollowerEvent[] {
+  private mapInput({ before, after }: TraceEvent, input: Input): readonly FollowerEvent[] {
     const hasLeft = after === 'left' && before !== 'left'
     switch (input.type) {
       case 'HALF_TICK':
@@ -109,8 +109,8 @@ export class LearnerValidator {
         return this.logs(Number(input.zxid), before !== after)
       case 'TRUNC':
       case 'SNAP':
-        if (!waits.has(after ?? '')) return [this.packetOf(input)]
-        this.waiting = this.packetOf(input)
+        if (!waits.has(after ?? '')) return [this.mapPacket(input)]
+        this.waiting = this.mapPacket(input)
         return []
       case 'TRUNCATED':
         return this.truncates(input, hasLeft)
@@ -121,7 +121,7 @@ export class LearnerValidator {
       case 'CURRENT_EPOCH_WRITTEN':
         return [{ type: 'WRITE' }]
       default:
-        return [this.packetOf(input)]
+        return [this.mapPacket(input)]
     }
   }
 
@@ -144,7 +144,7 @@ export class LearnerValidator {
   private truncates(input: Input, hasLeft: boolean): readonly FollowerEvent[] {
     const context = this.context!
     const [packet] = this.finishPacket()
-    if (packet?.type !== 'TRUNC') return [this.packetOf(input)]
+    if (packet?.type !== 'TRUNC') return [this.mapPacket(input)]
     const isCut = !hasLeft && input.zxid !== undefined
     const zxid = isCut ? Number(input.zxid) : packet.zxid + 1
     this.context = { ...context, disk: { ...context.disk, snapshot: { zxid, txns: [] }, log: [] } }
@@ -183,7 +183,7 @@ export class LearnerValidator {
     ]
   }
 
-  private packetOf(input: Input): FollowerEvent {
+  private mapPacket(input: Input): FollowerEvent {
     const { type, zxid, epoch, members, version = 0n, nextLeader } = input
     const { leader: from, ensemble } = this.context!
     const isAdopted = ensemble.version !== undefined

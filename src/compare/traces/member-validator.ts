@@ -17,7 +17,7 @@ export class MemberValidator {
   private leader: LeaderValidator | undefined
   private ensemble: EnsembleInput | undefined
 
-  /** @param coverage counts the rules that decide, where somebody wants to know */
+  /** @param coverage counts the rules that decide each step */
   constructor(private readonly coverage?: Coverage) {
     this.election = new ElectionValidator(coverage)
     this.learner = new LearnerValidator(coverage)

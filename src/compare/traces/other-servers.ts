@@ -44,7 +44,7 @@ export function writeElsewhere(
     const failed = { ...state, now, zxid, history, outputs: [], rules: ['SERVICE-20'] }
     return { ok: true, state: failed, outputs: [], rules: failed.rules, transition: '' }
   }
-  const request = configuration === undefined ? requestOf(txn) : reconfig
+  const request = configuration === undefined ? rebuildRequest(txn) : reconfig
   const waiting = [{ xid: 0, request, isLate: false }]
   const identities = [{ scheme: 'super', id: '' }]
   const asking: Connection = { id: elsewhere, session, identities, waiting, life: 'open' }
@@ -139,21 +139,21 @@ function hasFailed(txn: Txn): boolean {
   return txn.op === 'error' || (txn.op === 'multi' && txn.txns.some(({ op }) => op === 'error'))
 }
 
-/** A client's request that results in a transaction, with whole paths and the existing versions. */
-function requestOf(txn: Txn): Request {
+/** A client's request that results in a transaction, with full paths and the existing versions. */
+function rebuildRequest(txn: Txn): Request {
   switch (txn.op) {
     case 'closeSession':
       return { op: 'closeSession' }
     case 'setACL':
       return { op: 'setACL', path: txn.path, acl: txn.acl, version: txn.version - 1 }
     case 'multi':
-      return { op: 'multi', ops: txn.txns.map(partOf) }
+      return { op: 'multi', ops: txn.txns.map(rebuildPart) }
     default:
-      return partOf(txn)
+      return rebuildPart(txn)
   }
 }
 
-function partOf(txn: Txn): MultiOp {
+function rebuildPart(txn: Txn): MultiOp {
   switch (txn.op) {
     case 'create':
     case 'create2': {

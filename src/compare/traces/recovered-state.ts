@@ -6,7 +6,7 @@ import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { isSame } from './compare-outputs.js'
 import type { Input } from './trace-inputs.js'
 
-/** Sessions start with their whole timeout ahead (SERVICE-70). */
+/** Sessions start with their full timeout ahead (SERVICE-70). */
 export function recovered({ zxid, sessions, nodes }: Extract<Input, { type: 'start' }>, now: number) {
   return {
     zxid,

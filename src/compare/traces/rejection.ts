@@ -4,7 +4,7 @@ import type { DifferingField } from './differing-fields.js'
 
 /** Why a trace is rejected. */
 export interface Rejection {
-  /** The event that no rule allows; the last one when something is missing at the end. */
+  /** The event that no rule allows; the last event if an output is missing at the end. */
   readonly event: TraceEvent | undefined
   readonly rule: string
   readonly why: string

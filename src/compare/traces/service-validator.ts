@@ -49,15 +49,15 @@ export class ServiceValidator {
   /** Checks the next event. After a rejection, no more events may follow. */
   accept(event: TraceEvent): Rejection | undefined {
     this.replay.time = event.time
-    return this.rejectionOf(event, () => this.take(readInput(event.input)))
+    return this.catchRejection(event, () => this.take(readInput(event.input)))
   }
 
   /** Checks at the end of the trace that no expected output is missing. */
   end(): Rejection | undefined {
-    return this.rejectionOf(undefined, () => this.replay.checkNothingMissing())
+    return this.catchRejection(undefined, () => this.replay.checkNothingMissing())
   }
 
-  private rejectionOf(event: TraceEvent | undefined, work: () => void): Rejection | undefined {
+  private catchRejection(event: TraceEvent | undefined, work: () => void): Rejection | undefined {
     try {
       work()
       return undefined

@@ -43,7 +43,7 @@ export type Commit = Cause & {
 
   /** For `request`: the write is refused, because its session has moved to another server (SESSION-51). */
   readonly isMoved?: boolean
-  /** Of a successful `reconfig`: the new text. */
+  /** The new configuration after a successful `reconfig`. */
   readonly configuration?: Bytes
 }
 
@@ -85,7 +85,7 @@ export type Input =
       readonly request?: Request
       /** The record was read, but for a path that is null. */
       readonly isPathNull?: boolean
-      /** Of a `sasl` request, where there is a mechanism. */
+      /** The mechanism's result for a `sasl` request. */
       readonly finding?: Finding
     }
   | Commit

@@ -75,7 +75,7 @@ export class TraceValidator {
 }
 
 /**
- * Checks a whole trace. Throws {@link TraceFormatError} for an unreadable line.
+ * Checks a complete trace. Throws {@link TraceFormatError} for an unreadable line.
  * @param progress called every 10,000 events
  */
 export async function validateTrace(

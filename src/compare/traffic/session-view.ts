@@ -1,5 +1,5 @@
 /**
- * What a proxy knows about one session: its replies, and its watches. A proxy can't always know which watches exist, so possible and
+ * A proxy's view of one session: its replies and its watches. A proxy can't always know which watches exist, so possible and
  * certain ones are separate.
  */
 import {

@@ -145,7 +145,7 @@ export class TrafficChecker {
     const isDone = result?.op !== 'multi' || result.results.every((part) => part.op !== 'error')
     const writes = request.op === 'multi' ? (isDone ? request.ops : []) : [request]
     for (const write of writes) {
-      // It is no longer known who may read the znode (WATCHER-39).
+      // The proxy can't tell which clients may still read the znode (WATCHER-39).
       if (write.op === 'setACL') this.watchers.delete(write.path)
       if (write.op !== 'setData' && write.op !== 'delete') continue
       for (const watcher of this.watchers.get(write.path) ?? []) {

@@ -10,12 +10,13 @@ export function withoutSecrets(message: ProxiedMessage): ProxiedMessage {
   if (message.type !== 'request') return message
   const { request } = message
   if (request?.op === 'sasl') return { ...message, request: { ...request, token: none } }
-  if (request?.op === 'auth') return { ...message, request: { ...request, auth: userOf(request.auth) } }
+  if (request?.op === 'auth')
+    return { ...message, request: { ...request, auth: stripPassword(request.auth) } }
   return message
 }
 
-/** `user:password` without the password; another scheme's proof is left out whole. */
-function userOf(auth: Bytes | null): Bytes {
+/** `user:password` without the password; another scheme's proof is omitted. */
+function stripPassword(auth: Bytes | null): Bytes {
   const end = auth?.indexOf(':'.charCodeAt(0)) ?? -1
   return auth === null || end === -1 ? none : auth.subarray(0, end + 1)
 }

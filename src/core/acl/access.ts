@@ -1,6 +1,6 @@
 /** Decides whether a client may access a znode, and validates the ACLs that clients set. */
 import { type Acl, type AskedAcl, ErrorCode, type Id, openAcl } from '../../../spec/vocabulary/index.js'
-import { schemesOf, type Scheme, type SchemeOptions } from './schemes.js'
+import { buildSchemes, type Scheme, type SchemeOptions } from './schemes.js'
 
 /** The settings for access control. */
 export interface AccessOptions extends SchemeOptions {
@@ -13,7 +13,7 @@ export class Access {
   readonly schemes: ReadonlyMap<string, Scheme>
 
   constructor(readonly options: AccessOptions = { skipAcl: false, x509: false }) {
-    this.schemes = schemesOf(options)
+    this.schemes = buildSchemes(options)
   }
 
   /** Whether one of the identities has one of the permissions (bits of `Perms`, ACL-10). */

@@ -94,7 +94,7 @@ export interface SchemeOptions {
 }
 
 /** The schemes of a server, by name. */
-export function schemesOf(options: SchemeOptions): ReadonlyMap<string, Scheme> {
+export function buildSchemes(options: SchemeOptions): ReadonlyMap<string, Scheme> {
   const schemes = new Map<string, Scheme>([['ip', ip]])
   if (options.lacksDigest !== true) schemes.set('digest', digest)
   if (options.sasl !== undefined) schemes.set('sasl', sasl(options.sasl.anyUser))
@@ -103,7 +103,7 @@ export function schemesOf(options: SchemeOptions): ReadonlyMap<string, Scheme> {
 }
 
 /** SERVICE-38: the result of `whoAmI`: each identity with the part that names a user. */
-export function clientInfoOf(identities: readonly Id[], schemes: ReadonlyMap<string, Scheme>) {
+export function describeIdentities(identities: readonly Id[], schemes: ReadonlyMap<string, Scheme>) {
   return identities.map(({ scheme, id }) => ({
     authScheme: scheme,
     user: schemes.get(scheme)?.userOf(id) ?? id,

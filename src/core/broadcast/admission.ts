@@ -8,7 +8,7 @@ import { formatHex, lastEpoch } from '../tree/zxid.js'
 export type Info = Extract<LearnerMessage, { readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO' }>
 
 /** Why a learner is refused; undefined where it is not. */
-export function refusalOf(
+export function findRefusal(
   info: Info,
   { sid, configVersion = 0n }: Pick<LeaderOptions, 'sid' | 'configVersion'>,
 ): string | undefined {

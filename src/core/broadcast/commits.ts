@@ -9,7 +9,7 @@ import type { LeaderOptions, LeaderQueries } from './hosted/leader-host.js'
 import type { LearnerHandler } from './learner-handler.js'
 import type { Learners } from './learners.js'
 import { Proposals } from './proposals.js'
-import { configurationOf } from './reconfigured.js'
+import { readConfiguration } from './reconfigured.js'
 
 export class Commits {
   readonly proposals: Proposals
@@ -52,7 +52,7 @@ export class Commits {
       throw new RangeError(
         `a transaction with zxid ${formatHex(transaction.header.zxid)}: must be ${formatHex(zxid)}`,
       )
-    if (configurationOf(transaction) !== undefined) this.pendingReconfiguration = zxid
+    if (readConfiguration(transaction) !== undefined) this.pendingReconfiguration = zxid
     this.proposals.add(transaction)
     this.want({ type: 'APPEND', transaction })
     this.forward(this.learners.followers, { type: 'PROPOSAL', transaction })
@@ -86,7 +86,7 @@ export class Commits {
   private commit(transaction: Transaction): void {
     const { zxid } = transaction.header
     const { followers, observers } = this.learners
-    const config = configurationOf(transaction)
+    const config = readConfiguration(transaction)
     if (config !== undefined) this.activate(zxid, config)
     this.lastProcessed = zxid
     this.options.committedLog.add(transaction)

@@ -1,5 +1,5 @@
 /**
- * What a leader wants to be done, in this order. A message that promises something is an effect of the report that this is on disk, so
+ * A leader's effects, which the host performs in order. A promise is sent in reaction to the report that its write is on disk, so
  * it never comes before the write.
  */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
@@ -10,7 +10,7 @@ import type { Synchronized } from './hosted/leader-host.js'
 import type { Leaving } from './leaving.js'
 import type { Choice } from './synchronize.js'
 
-/** What the server itself answers, or wants to know. */
+/** The learners' messages that the host handles. */
 export type Received = Extract<LearnerMessage, { readonly type: 'REQUEST' | 'SYNC' | 'REVALIDATE' | 'PING' }>
 
 /** Learners are named by their connections. */

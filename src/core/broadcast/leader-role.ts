@@ -21,7 +21,7 @@ import { VotersSet } from './quorums.js'
 const earlierVoterTicks = 2
 
 export class LeaderRole implements LearnersLeader {
-  /** Those of the present step. */
+  /** The effects of the current step. */
   effects: LeaderEffect[] = []
   /** The epoch that it proposes. */
   epoch = 0
@@ -348,7 +348,7 @@ export class LeaderRole implements LearnersLeader {
     for (const { id } of this.learners.all())
       this.effects.push({ type: 'CLOSE', to: id, why: 'this server stops leading' })
     const { nextLeader } = this.commits
-    const leaving: Leaving = { why: reasonOf(event, this), database: 'withLog', nextLeader }
+    const leaving: Leaving = { why: explainLeaving(event, this), database: 'withLog', nextLeader }
     this.effects.push({ type: 'LEFT', leaving })
   }
 
@@ -390,7 +390,7 @@ export class LeaderRole implements LearnersLeader {
   }
 }
 
-/** What the leader knew then. */
+/** The leader's state when it left its role. */
 interface Left {
   readonly epoch: number
   readonly isEstablished: boolean
@@ -403,7 +403,7 @@ interface Left {
 }
 
 /** Why a server stopped leading, for the log. */
-function reasonOf(event: LeaderEvent, left: Left): string {
+function explainLeaving(event: LeaderEvent, left: Left): string {
   const { epoch, isEstablished, heard, connected, accepted, synced } = left
   switch (event.type) {
     case 'GIVE_UP':

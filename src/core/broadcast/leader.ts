@@ -5,7 +5,7 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { compile } from '../machine/compile.js'
 import type { LearnerMessage } from '../wire/peer/quorum-message.js'
-import { refusalOf } from './admission.js'
+import { findRefusal } from './admission.js'
 import { HalfTicks } from './half-ticks.js'
 import type { LeaderEffect } from './leader-effects.js'
 import type { LeaderOptions, LeaderQueries } from './hosted/leader-host.js'
@@ -24,7 +24,7 @@ const nothing: readonly LeaderEffect[] = []
 export interface Census {
   readonly learners: number
   readonly followers: number
-  /** Those of them that are no participants. */
+  /** The number of followers that are not participants. */
   readonly withoutVote: number
   readonly observers: number
   readonly pendingSyncs: number
@@ -32,7 +32,7 @@ export interface Census {
 
 /** A learner for monitoring. */
 export interface ConnectedLearner {
-  /** Its connection. */
+  /** The learner's connection. */
   readonly id: number
   readonly sid: bigint
   readonly isFollower: boolean
@@ -146,7 +146,7 @@ export class Leader {
     if (learner !== undefined) learner.heardAt = this.clock.count
   }
 
-  /** The whole snapshot is sent: later messages follow it. */
+  /** Reports that the snapshot is sent, so later messages can follow. */
   snapshotSent(id: number): readonly LeaderEffect[] {
     return this.ofLearner(id, (learner) => this.take({ type: 'SNAPSHOT_SENT', learner }))
   }
@@ -181,13 +181,13 @@ export class Leader {
     return this.takeEffects()
   }
 
-  /** What has happened, but for the learners' connections. */
+  /** Handles an event that doesn't come from a learner's connection. */
   step(event: LeaderEvent): readonly LeaderEffect[] {
     if (event.type !== 'PROPOSE' || this.retiring === undefined) this.take(event)
     return this.takeEffects()
   }
 
-  /** What is to be done so far, for a server that can't wait for the end of the step. */
+  /** Returns the effects so far, for a server that can't wait for the end of the step. */
   takeEffects(): readonly LeaderEffect[] {
     const { effects } = this.role
     if (effects.length === 0) return nothing
@@ -205,7 +205,7 @@ export class Leader {
       this.role.refuseMessage({ type: info.type, learner, message: info })
       return false
     }
-    const refusal = refusalOf(info, this.options)
+    const refusal = findRefusal(info, this.options)
     if (refusal !== undefined) {
       this.role.drop(learner, refusal)
       return false

@@ -1,5 +1,5 @@
 /**
- * What a learner wants to be done, in this order. A message that promises something is an effect of the report that this is on disk, so
+ * A learner's effects, which the host performs in order. A promise is sent in reaction to the report that its write is on disk, so
  * it never comes before the write.
  */
 import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'

@@ -15,17 +15,17 @@ export interface LearnerHandlerContext {
 }
 
 export type LearnerHandlerEvent =
-  /** It has identified itself. */
+  /** The learner has identified itself. */
   | { readonly type: 'INFO' }
   /** The epoch is proposed to it. */
   | { readonly type: 'OFFER' }
-  /** It has accepted the epoch, and a quorum has not. */
+  /** The learner has accepted the epoch, and a quorum has not. */
   | { readonly type: 'WAIT' }
-  /** It gets the transactions that it lacks. */
+  /** The learner gets the transactions that it lacks. */
   | { readonly type: 'SYNCHRONIZE' }
   /** All of them are sent. */
   | { readonly type: 'SENT' }
-  /** It has all up to NEWLEADER on disk. */
+  /** The learner has all transactions up to NEWLEADER on disk. */
   | { readonly type: 'ACKED' }
   /** The leader is established, and reports that to it. */
   | { readonly type: 'UPTODATE' }
@@ -38,7 +38,7 @@ export const learnerHandlerMachine = setup({
   initial: 'connected',
   context: {} as LearnerHandlerContext,
   states: {
-    // It has not identified itself.
+    // The learner has not identified itself.
     connected: { on: { INFO: { target: 'informed', meta: { rule: 'BROADCAST-20' } } } },
     informed: {
       on: { OFFER: { target: 'offered', actions: 'sendEpoch', meta: { rule: 'BROADCAST-23' } } },
@@ -77,7 +77,7 @@ export const learnerHandlerMachine = setup({
     acked: {
       on: { UPTODATE: { target: 'uptodate', actions: 'sendUptodate', meta: { rule: 'BROADCAST-39' } } },
     },
-    // It serves; its acknowledgements are those of proposals (BROADCAST-54).
+    // The learner serves, and acknowledges proposals (BROADCAST-54).
     uptodate: {},
   },
 })

@@ -13,7 +13,7 @@ import type { LogChoice } from './synchronize.js'
 /** The protocol's version (BROADCAST-20): Zab 1.0. */
 export const protocolVersion = 0x10000
 
-/** What a connection needs from its leader. */
+/** The leader's interface for a learner's connection. */
 export interface LearnersLeader {
   readonly epoch: number
   /** The text of the ensemble's configuration, for NEWLEADER. */
@@ -51,9 +51,9 @@ export class LearnerHandler implements LearnerHandlerContext {
   stage: StateNumber = machine.initial
   /** Undefined until the learner has identified itself. */
   info: LearnerInfo | undefined
-  /** It follows, and does not observe: it is sent proposals. */
+  /** Whether the learner is a follower. Observers get no proposals. */
   isFollower = false
-  /** Its last zxid, from ACKEPOCH. */
+  /** The learner's last zxid, from ACKEPOCH. */
   lastZxid: Zxid = 0n
   /** The last proposal that it acknowledged on this connection (BROADCAST-61). */
   acknowledged: Zxid = 0n
@@ -82,7 +82,7 @@ export class LearnerHandler implements LearnerHandlerContext {
     return this.info?.sid ?? -1n
   }
 
-  /** Its acknowledgements count: it follows, and is a participant (BROADCAST-68). */
+  /** Whether the learner's acknowledgements count: it follows, and is a participant (BROADCAST-68). */
   get isVoter(): boolean {
     return this.isFollower && this.leader.isVoter(this.sid)
   }

@@ -11,16 +11,15 @@ import type { LearnerEffect } from './learner-effects.js'
 import type { LearnerOptions } from './hosted/learner-host.js'
 import type { Activation, Committed, Informed, LearnerEvent, On, Proposed } from './learner-event.js'
 import type { DatabaseAfter } from './leaving.js'
-import { configurationOf } from './reconfigured.js'
+import { readConfiguration } from './reconfigured.js'
 
 /**
- * Whether a configuration gives this server another role (RECONFIGURATION-33), or another leader. `nextLeader`: named by the leader, or
- * absent if that goes on.
+ * Whether a configuration gives this server another role (RECONFIGURATION-33), or another leader. `nextLeader`: named by the leader, or absent if the leader stays.
  */
 export type IsMovedBy = (text: string, nextLeader?: bigint) => boolean
 
 export class LearnerRole {
-  /** Those of the present step. */
+  /** The effects of the current step. */
   effects: LearnerEffect[] = []
   /** The leader's epoch; 0 before LEADERINFO. */
   epoch = 0
@@ -192,9 +191,9 @@ export class LearnerRole {
     this.config = config ?? ''
     if (this.config === '') return
     this.effects.push({ type: 'CONFIGURED', text: this.config })
-    // RECONFIGURATION-40: its proposal has come without a commit. Apache's leaders send UPTODATE all the same.
+    // RECONFIGURATION-40: the configuration's proposal has arrived without a commit. Apache's leaders send UPTODATE all the same.
     const proposed = this.kept.list().slice(this.kept.committed)
-    if (proposed.some((each) => configurationOf(each) === this.config)) this.config = ''
+    if (proposed.some((each) => readConfiguration(each) === this.config)) this.config = ''
   }
 
   /** BROADCAST-45 */
@@ -237,7 +236,7 @@ export class LearnerRole {
 
   /** Whether the configurations that UPTODATE activates give this server another role, or its leader no vote. */
   isMisplaced(): boolean {
-    const committed = this.kept.list(this.kept.committed).map(configurationOf)
+    const committed = this.kept.list(this.kept.committed).map(readConfiguration)
     const config = [this.config || undefined, ...committed].findLast((each) => each !== undefined)
     return config !== undefined && this.wouldMove(config)
   }
@@ -281,7 +280,7 @@ export class LearnerRole {
   }
 
   private isMovedBy(transaction: Transaction | undefined, { nextLeader }: Activation): boolean {
-    const config = transaction && configurationOf(transaction)
+    const config = transaction && readConfiguration(transaction)
     return config !== undefined && this.wouldMove(config, nextLeader)
   }
 
@@ -291,7 +290,7 @@ export class LearnerRole {
   }
 
   private activateFrom(transaction: Transaction | undefined): void {
-    const config = transaction && configurationOf(transaction)
+    const config = transaction && readConfiguration(transaction)
     if (config !== undefined) this.effects.push({ type: 'ACTIVATED', text: config })
   }
 
@@ -336,7 +335,7 @@ export class LearnerRole {
   closeConnection(event: LearnerEvent): void {
     const { clock, heardAt, truncateTo, epoch, kept } = this
     const { acceptedEpoch } = this.options
-    this.whyLeft = reasonOf(event, {
+    this.whyLeft = explainLeaving(event, {
       ...{ epoch, acceptedEpoch, truncateTo, kept },
       silent: (clock.count - heardAt) / 2,
       state: this.stateName(),
@@ -373,7 +372,7 @@ export class LearnerRole {
     })
   }
 
-  /** Its last zxid; an empty server's, where it starts over (BROADCAST-41). */
+  /** The learner's last zxid, or an empty server's if the learner starts over (BROADCAST-41). */
   private get lastZxid(): Zxid {
     return this.isStartingOver ? 0n : this.options.lastZxid
   }
@@ -384,7 +383,7 @@ export class LearnerRole {
 
   /** An observer acknowledges nothing. */
   private log(transaction: Transaction): void {
-    const config = configurationOf(transaction)
+    const config = readConfiguration(transaction)
     // RECONFIGURATION-22
     if (config !== undefined && !this.isObserver) this.effects.push({ type: 'CONFIGURED', text: config })
     if (!this.isObserver) this.acks.expect(transaction.header.zxid)
@@ -397,7 +396,7 @@ export class LearnerRole {
   }
 }
 
-/** What it knew then. */
+/** The learner's state when it left its role. */
 interface Left {
   /** The leader's epoch; 0 before LEADERINFO. */
   readonly epoch: number
@@ -410,7 +409,7 @@ interface Left {
 }
 
 /** Why a learner left its leader, for the log. */
-function reasonOf(event: LearnerEvent, left: Left): string {
+function explainLeaving(event: LearnerEvent, left: Left): string {
   const { epoch, acceptedEpoch, truncateTo, silent, state } = left
   switch (event.type) {
     case 'CLOSED':

@@ -14,7 +14,7 @@ import { type IsMovedBy, LearnerRole } from './learner-role.js'
 const machine = compile(learnerMachine)
 const broadcast = machine.stateOf('broadcast')
 const receivingSnapshot = machine.stateOf('synchronization.receivingSnapshot')
-/** States in which a durable effect is under way, or the tree is not whole. */
+/** States in which a durable effect is under way, or the tree is incomplete. */
 const busy = new Set([
   receivingSnapshot,
   ...[
@@ -71,7 +71,7 @@ export class Learner {
   /** Call it several times in half a tick. @param now milliseconds of a monotonic clock */
   tick(now: number): readonly LearnerEffect[] {
     if (this.hasLeft || !this.clock.passed(now)) return nothing
-    // Its own disk keeps it from reading. While it receives a snapshot, silence is the leader's.
+    // A learner that waits for its disk doesn't read. While it receives a snapshot, silence is the leader's.
     if (busy.has(this.at) && this.at !== receivingSnapshot) this.progress()
     return this.step({ type: 'HALF_TICK' })
   }

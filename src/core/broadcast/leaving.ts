@@ -1,7 +1,7 @@
 /** How a role ends, and what the host does with its state then (BROADCAST-63 to 66). */
 
 /**
- * What the host does with the tree in memory. `kept`: nothing. `fromDisk`: loads it from disk again, because it may have
+ * The host's treatment of the tree in memory. `kept`: nothing. `fromDisk`: loads it from disk again, because it may have
  * transactions that are not on disk (BROADCAST-64). `withLog`: flushes its log and applies all logged transactions; if
  * it has applied more than that, it loads the tree from disk (BROADCAST-63). Transactions that could not be written are
  * lost (BROADCAST-66).

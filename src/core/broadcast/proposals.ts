@@ -16,7 +16,7 @@ export class Proposals {
   private readonly outstanding = new Fifo<Transaction>()
   /** This server's log is durable so far. */
   private logged: Zxid = 0n
-  /** RECONFIGURATION-21: what was proposed during the last change of the quorums needs the earlier ones too. */
+  /** RECONFIGURATION-21: proposals made during the last change of the quorums need the earlier quorums too. */
   private earlier: { readonly quorums: Quorums; readonly upTo: Zxid } | undefined
 
   constructor(
@@ -60,7 +60,7 @@ export class Proposals {
     return earlier === undefined || zxid > earlier.upTo || earlier.quorums.isQuorum(sids)
   }
 
-  /** Those later than a zxid, oldest first. */
+  /** The proposals after a zxid, oldest first. */
   after(zxid: Zxid): readonly Transaction[] {
     const later: Transaction[] = []
     for (let place = 0; place < this.outstanding.length; place++) {

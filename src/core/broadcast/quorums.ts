@@ -9,7 +9,7 @@ export interface Quorums {
    * acknowledged, because a pending configuration decides about itself and later proposals only (RECONFIGURATION-21).
    */
   isQuorum(sids: ReadonlySet<bigint>, zxid?: Zxid): boolean
-  /** Those of the active configuration alone, while another one is pending. */
+  /** The quorums of the active configuration alone, while another one is pending. */
   readonly active?: Quorums | undefined
 }
 
@@ -19,7 +19,7 @@ export class VotersSet {
 
   constructor(private readonly quorums: Quorums) {}
 
-  /** Words of observers never count: only voters are added. */
+  /** Observers never count: only voters are added. */
   add(sid: bigint): void {
     this.sids.add(sid)
   }

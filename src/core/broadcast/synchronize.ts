@@ -32,7 +32,7 @@ export interface LogChoice {
   readonly upTo: Zxid
 }
 
-/** What to send to a learner whose last zxid is `peer`. */
+/** Chooses how to synchronize a learner whose last zxid is `peer`. */
 export function choose(supply: Supply, peer: Zxid): Choice {
   const { lastProcessed, committedLog, forceSnapSync } = supply
   const { min, max } = committedLog.bounds(lastProcessed)

@@ -11,7 +11,7 @@ import type {
   PeerPort,
 } from '../../base/platform/peer-network.js'
 import { FrameError } from '../wire/frames.js'
-import { strangerToServers } from '../wire/foreign-protocol.js'
+import { detectNonServer } from '../wire/foreign-protocol.js'
 import { MarshallingError } from '../wire/jute-reader.js'
 import { ElectionStream } from '../wire/peer/election-stream.js'
 import {
@@ -104,7 +104,7 @@ export class ElectionConnections {
   /** Closes the ports, and ends every connection. */
   async close(): Promise<void> {
     this.isClosed = true
-    // ENSEMBLE-62: the others reconnect at once, and must find that nobody listens.
+    // ENSEMBLE-62: the others reconnect at once, and must find the port closed.
     const closed = this.closePorts()
     for (const { link } of this.peers.values()) link?.close()
     for (const link of new Set([...this.accepted, ...this.unused.all])) link.close()
@@ -165,7 +165,7 @@ export class ElectionConnections {
       else peer.use(link)
       this.connectSucceeded(to, peer)
     } catch (error) {
-      // It may be down: the notification is sent again later (ELECTION-35).
+      // The peer may be down: the notification is sent again later (ELECTION-35).
       if (!isStale()) this.connectFailed(to, peer, (error as Error).message)
     } finally {
       if (--attempt.count === 0 && peer.attempt === attempt) peer.attempt = undefined
@@ -215,9 +215,9 @@ export class ElectionConnections {
     })
     return {
       received: (bytes) => {
-        const stranger = isNew ? strangerToServers(bytes, initialBytes) : undefined
+        const mismatch = isNew ? detectNonServer(bytes, initialBytes) : undefined
         isNew = false
-        if (stranger !== undefined) return this.refuse(link, stranger)
+        if (mismatch !== undefined) return this.refuse(link, mismatch)
         try {
           stream.push(bytes)
         } catch (error) {
@@ -274,7 +274,7 @@ export class ElectionConnections {
       peer.isFresh = false
       return peer.repeat() // a dead connection ends by that
     }
-    // An attempt from before goes on: with slow handshakes none would succeed otherwise.
+    // An earlier attempt continues: with slow handshakes none would succeed otherwise.
     if (peer.link !== undefined) peer.disconnect()
     void this.connect(to, peer)
   }
@@ -297,7 +297,7 @@ export class ElectionConnections {
   /** Forgets a server that is not in the configuration: anybody can claim any sid. */
   private forgetUnknown(sid: bigint, peer: ElectionPeer): void {
     const isUsed = peer.link !== undefined || peer.attempt !== undefined || this.known.has(sid)
-    // It may have been forgotten already, and have connected again.
+    // The peer may have been forgotten already, and have connected again.
     if (!isUsed && this.peers.get(sid) === peer) this.peers.delete(sid)
   }
 
@@ -380,7 +380,7 @@ class UnusedLinks {
     return [...this.since.keys()]
   }
 
-  /** Those that have been unused for `timeout` milliseconds. */
+  /** The links that have been unused for `timeout` milliseconds. */
   overdue(now: number, timeout: number): readonly Link[] {
     const links: Link[] = []
     for (const [link, since] of this.since) {

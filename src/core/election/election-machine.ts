@@ -86,7 +86,7 @@ export const electionMachine = setup({
           on: {
             NOTIFICATION: [
               { guard: 'isNothingBetter', actions: 'restartWait', meta: { rule: 'ELECTION-44' } },
-              // Its vote of this round is on its way.
+              // The sender's vote of this round has yet to arrive.
               {
                 guard: 'isLaggingVoter',
                 actions: ['answerLagging', 'restartWait'],

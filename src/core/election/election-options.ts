@@ -1,4 +1,4 @@
-/** What an election knows of its ensemble. */
+/** The ensemble's description for an election. */
 
 /** The server and its ensemble (ELECTION-10). */
 export interface ElectionOptions {
@@ -10,7 +10,7 @@ export interface ElectionOptions {
   /** Whether the ensemble has observers. They need the vote of the previous round. */
   readonly hasObservers: boolean
   isQuorum(sids: ReadonlySet<bigint>): boolean
-  /** RECONFIGURATION-44: of the active configuration alone. Absent where none can be pending. */
+  /** RECONFIGURATION-44: whether servers are a quorum of the active configuration alone. Absent where none can be pending. */
   isActiveQuorum?(sids: ReadonlySet<bigint>): boolean
   /** Whether a server votes by the active configuration, and not only by a pending one. */
   isActive(sid: bigint): boolean

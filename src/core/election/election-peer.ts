@@ -9,7 +9,7 @@ export class ElectionPeer {
   announced: readonly PeerAddress[] = []
   /** Whether the last attempt to connect failed. */
   isLost = false
-  /** Whether a connection that ends is made again at once: one time for each notification, or two servers could go on for ever. */
+  /** Whether a connection that ends is made again at once: one time for each notification, or two servers could reconnect for ever. */
   mayReconnect = false
   /**
    * Whether nothing has arrived on the connection yet. An initial message may be older than it, and doesn't end it then; the

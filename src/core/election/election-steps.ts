@@ -1,4 +1,4 @@
-/** What a server tells its election, and what the election then wants to be done, in this order. */
+/** An election's inputs, and its effects, which the server performs in order. */
 import type { Notification } from '../wire/peer/notification.js'
 import type { ElectionEvent } from './election-event.js'
 import type { History, Vote } from './vote.js'

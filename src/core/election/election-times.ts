@@ -1,4 +1,4 @@
-/** When an election's wait ends (ELECTION-44), and when its vote is sent again (ELECTION-35). The caller says the time. */
+/** When an election's wait ends (ELECTION-44), and when its vote is sent again (ELECTION-35). The caller passes the time. */
 
 /** ELECTION-44: milliseconds. */
 export const wait = 200

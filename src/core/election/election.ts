@@ -25,7 +25,7 @@ export class Election {
   private readonly voting: Voting
   /** When a connection to a server failed (ELECTION-49). */
   private readonly unreachableAt = new Map<bigint, number>()
-  /** Those of the present step. */
+  /** The effects of the current step. */
   private effects: ElectionEffect[] = []
 
   constructor(options: ElectionOptions, intervals?: RepetitionIntervals) {

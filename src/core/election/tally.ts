@@ -6,9 +6,9 @@ import { isSameVote, type Vote } from './vote.js'
 type Votes = Map<bigint, Heard>
 
 export class Tally {
-  /** Of this round, by sender. */
+  /** The votes of this round, by sender. */
   private readonly received: Votes = new Map()
-  /** Of leading and following servers in any round, by sender. */
+  /** The votes of leading and following servers in any round, by sender. */
   private readonly established: Votes = new Map()
 
   clear(): void {

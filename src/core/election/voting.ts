@@ -14,7 +14,7 @@ export class Voting {
   round = 0n
   /** While looking, the proposal; afterwards, the vote for the elected leader. */
   vote: Vote | undefined
-  /** Its data when the round began. */
+  /** The server's history when the round began. */
   own: History = { zxid: 0n, peerEpoch: 0n }
   /** The voters that still support this server, until its epoch is established. */
   readonly supporters = new Set<bigint>()
@@ -168,7 +168,7 @@ export class Voting {
     this.send(heard.from, this.notification('LOOKING', this.vote!))
   }
 
-  /** ELECTION-36: its state is that of its role (ELECTION-15). */
+  /** ELECTION-36: the answer has the state of the server's role (ELECTION-15). */
   answer({ heard }: Notified): void {
     const state = this.isElected() ? 'LEADING' : this.isVoter() ? 'FOLLOWING' : 'OBSERVING'
     this.send(heard.from, this.notification(state, this.vote!))

@@ -7,7 +7,7 @@ import {
   actionsOf,
   CompileError,
   descend,
-  effectOf,
+  resolveTransition,
   guardOf,
   leavesOf,
   lineage,
@@ -95,7 +95,7 @@ export function compilePure<Machine extends AnyStateMachine>(
   type Context = ContextFrom<Machine>
   type Event = EventFrom<Machine>
   const nodes = leavesOf(machine.root, (node) => refuseUncompiled(node, true))
-  const leaves = new Map(nodes.map((node) => [pathOf(node), leafOf(machine, node)]))
+  const leaves = new Map(nodes.map((node) => [pathOf(node), compileLeaf(machine, node)]))
   const first = descend(machine.root)
   const entering = running(machine, entryActionsOf(first), first)
 
@@ -196,9 +196,9 @@ function followedBy(one: PureTransition, next: PureTransition): PureTransition {
   return { from, to: next.to, eventType, guard, actions, rules: [...one.rules, ...next.rules] }
 }
 
-function leafOf(machine: AnyStateMachine, leaf: AnyStateNode): Leaf {
+function compileLeaf(machine: AnyStateMachine, leaf: AnyStateNode): Leaf {
   const rows = (transitions: readonly Transition[]) =>
-    transitions.map((transition) => rowOf(machine, leaf, transition))
+    transitions.map((transition) => compileRow(machine, leaf, transition))
   const types = new Set(lineage(leaf).flatMap((node) => [...node.transitions.keys()]))
   types.delete('*')
   return {
@@ -209,8 +209,8 @@ function leafOf(machine: AnyStateMachine, leaf: AnyStateNode): Leaf {
   }
 }
 
-function rowOf(machine: AnyStateMachine, leaf: AnyStateNode, transition: Transition): Row {
-  const { after, actions } = effectOf(machine.root, leaf, transition)
+function compileRow(machine: AnyStateMachine, leaf: AnyStateNode, transition: Transition): Row {
+  const { after, actions } = resolveTransition(machine.root, leaf, transition)
   const guard = guardOf(machine, transition)
   return {
     definition: transition,
@@ -239,13 +239,13 @@ function running(
         `${at.id}: action ${type} is not an assign, and xstate's others are not compiled`,
       )
     }
-    return [{ type, assignment: assignmentOf(action.assignment), params }]
+    return [{ type, assignment: compileAssignment(action.assignment), params }]
   })
   return { actions: found.map(({ type }) => type), run }
 }
 
 /** An assignment in its one form: a function to the fields that change. */
-function assignmentOf(assignment: unknown): Assignment {
+function compileAssignment(assignment: unknown): Assignment {
   if (typeof assignment === 'function') return assignment as Assignment
   const fields = Object.entries(assignment as Record<string, unknown>)
   return (args, params) =>

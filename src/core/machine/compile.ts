@@ -7,7 +7,7 @@ import {
   actionsOf,
   CompileError,
   descend,
-  effectOf,
+  resolveTransition,
   guardOf,
   leavesOf,
   lineage,
@@ -134,11 +134,11 @@ function compileTransition(
   transition: Transition,
   numbers: ReadonlyMap<AnyStateNode, StateNumber>,
 ): Row {
-  const { after, actions } = effectOf(machine.root, leaf, transition)
+  const { after, actions } = resolveTransition(machine.root, leaf, transition)
   const guard = guardOf(machine, transition)
   return {
     definition: transition,
-    check: guard && callOf(guard.check as Given, guard.params),
+    check: guard && bindCall(guard.check as Given, guard.params),
     run: actionCalls(machine, actions, transition.source),
     target: numberOf(numbers, after),
   }
@@ -152,7 +152,7 @@ function actionCalls(machine: AnyStateMachine, actions: readonly unknown[], at: 
         `${at.id}: action ${type} is one of xstate's own; implementation actions change the context in place`,
       )
     }
-    return callOf(action as Given, params)
+    return bindCall(action as Given, params)
   })
 }
 
@@ -163,7 +163,7 @@ interface Given {
 }
 
 /** Finds a method once for each class of contexts: a lookup by name in each call would slow down every request. */
-function callOf(given: Given, params: Params): Call {
+function bindCall(given: Given, params: Params): Call {
   const { method: name } = given
   if (name === undefined) return (context, event) => given({ context, event }, params)
   let known: unknown

@@ -83,7 +83,7 @@ export function transitionsOf(leaf: AnyStateNode, type: string): Transition[] {
 }
 
 /** The target of a transition from a leaf state, and its actions: exit, transition, entry. */
-export function effectOf(
+export function resolveTransition(
   root: AnyStateNode,
   leaf: AnyStateNode,
   transition: Transition,

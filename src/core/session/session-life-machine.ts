@@ -28,7 +28,7 @@ export const sessionLifeMachine = setup({
   initial: 'opening',
   context: {} as LifeContext,
   states: {
-    // It has an id, but its creation is not committed: no client can use it.
+    // The session has an id, but its creation is not committed: no client can use it.
     opening: {
       on: {
         ADMIT: { target: 'admitted', meta: { rule: 'SESSION-98' } },
@@ -36,7 +36,7 @@ export const sessionLifeMachine = setup({
         OVERDUE: { actions: 'reschedule', meta: { rule: 'SESSION-10' } },
       },
     },
-    // Its transaction is on its way too, but its client may have it already, as a local session.
+    // The creation isn't committed either, but the client may have it already, as a local session.
     admitted: {
       on: {
         CREATED: { target: 'open', meta: { rule: 'SESSION-10' } },
@@ -53,7 +53,7 @@ export const sessionLifeMachine = setup({
         REMOVE: { target: 'ended', actions: 'unschedule', meta: { rule: 'SESSION-33' } },
       },
     },
-    // Its end is decided: there is no way back.
+    // The session's end is decided, and can't be revoked.
     closing: {
       on: {
         REMOVE: { target: 'ended', actions: 'unschedule', meta: { rule: ['SESSION-33', 'SESSION-61'] } },

@@ -35,7 +35,7 @@ export class SessionTracker implements LifeContext {
   private current!: Session
   private nextDue = 0
   private reported: SessionId[] = []
-  /** Active sessions with their timeouts since the last report; undefined where nobody needs them. */
+  /** Active sessions with their timeouts since the last report; undefined on a server that doesn't report them. */
   private heard: Map<SessionId, number> | undefined
 
   /** @param local the sessions that only this server knows (SESSION-90), if any */
@@ -129,7 +129,7 @@ export class SessionTracker implements LifeContext {
     return owner === through ? ErrorCode.Ok : ErrorCode.SessionMoved
   }
 
-  /** Its client is active: false if the session doesn't exist or is closing. */
+  /** Records activity of a session's client. Returns false if the session doesn't exist or is closing. */
   touch(id: SessionId, timeout: number, now: number): boolean {
     const session = this.sessions.get(id)
     if (session === undefined) return this.local?.touch(id, timeout, now) ?? false // SESSION-91

@@ -20,7 +20,7 @@ export class AclTable {
   private readonly unused: number[] = []
 
   constructor() {
-    for (const acl of permanent) this.add(acl, textOf(acl))
+    for (const acl of permanent) this.add(acl, encodeKey(acl))
   }
 
   /** Adds a use of an ACL. @returns its number */
@@ -52,7 +52,7 @@ export class AclTable {
   }
 
   private equalTo(acl: readonly Acl[]): Entry {
-    const text = textOf(acl)
+    const text = encodeKey(acl)
     return this.byText.get(text) ?? this.add(acl, text)
   }
 
@@ -65,7 +65,7 @@ export class AclTable {
 }
 
 /** A text that only equal lists share: lengths keep ids with separators apart. */
-function textOf(acl: readonly Acl[]): string {
+function encodeKey(acl: readonly Acl[]): string {
   let text = ''
   for (const { perms, id } of acl)
     text += `${perms}:${id.scheme.length}:${id.scheme}:${id.id.length}:${id.id};`

@@ -37,7 +37,7 @@ export function isTtlMode(flags: number): boolean {
  * TREE-82: the operation of a multi's part. For a creation its flags decide, not its type. Undefined if they ask for a
  * time to live, which the part's record has no field for (TREE-83).
  */
-export function partOf(op: MultiOp): MultiOp | undefined {
+export function normalizePart(op: MultiOp): MultiOp | undefined {
   if (!('flags' in op)) return op
   const { path, data, acl, flags } = op
   if (isTtlMode(flags)) return op.op === 'createTTL' ? op : undefined

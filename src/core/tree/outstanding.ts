@@ -3,7 +3,7 @@ import type { Acl, Bytes, SessionId, Zxid } from '../../../spec/vocabulary/index
 import type { DataTree } from './data-tree.js'
 import { Sum } from './digest/sum.js'
 import type { TxnDigest } from './digest/tree-digest.js'
-import { contentOf, digestVersion, digestWith, isDigested } from './digest/znode-digest.js'
+import { checksumContent, digestVersion, digestWith, isDigested } from './digest/znode-digest.js'
 
 /** A znode after all proposed transactions; `exists` is false for a deleted one. */
 export interface ExpectedZnode {
@@ -24,7 +24,7 @@ export interface ExpectedZnode {
   pzxid: Zxid
   ctime: number
   mtime: number
-  /** Its part of the tree's digest; 0 before it is recorded. */
+  /** The znode's part of the tree's digest; 0 before it is recorded. */
   digest: number
 }
 
@@ -110,7 +110,7 @@ export class OutstandingChanges {
   setData(next: ExpectedZnode, data: Bytes | null): void {
     const { digest } = this.tree
     next.dataLength = data?.length ?? 0
-    if (digest !== undefined) next.content = contentOf(digest.crc32, next.path, data)
+    if (digest !== undefined) next.content = checksumContent(digest.crc32, next.path, data)
   }
 
   /** Records a change of a znode. */

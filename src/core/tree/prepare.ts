@@ -1,9 +1,9 @@
-/** Turns a write into its transaction or its error. A multi succeeds or fails as a whole. */
+/** Turns a write into its transaction or its error. A multi is atomic. */
 import { ErrorCode, type MultiOp, OpCode, type Request } from '../../../spec/vocabulary/index.js'
 import type { Access } from '../acl/access.js'
 import type { DataTree } from './data-tree.js'
 import { OutstandingChanges } from './outstanding.js'
-import { partOf } from './create-modes.js'
+import { normalizePart } from './create-modes.js'
 import {
   Operations,
   type Place,
@@ -86,7 +86,7 @@ export class Preparer {
         txns.push({ op: 'error', err: ErrorCode.RuntimeInconsistency })
         continue
       }
-      const part = partOf(op)
+      const part = normalizePart(op)
       if (part === undefined) {
         this.outstanding.rollback(mark)
         return { op: 'error', err: ErrorCode.MarshallingError } // TREE-83

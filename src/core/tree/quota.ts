@@ -35,13 +35,13 @@ export interface QuotaNumbers {
 /** TREE-95: parses `count=5,bytes=10=;byteHardLimit=20;countHardLimit=6`. Unreadable parts count as absent. */
 export function parseQuota(data: Uint8Array | null): QuotaNumbers {
   const numbers: QuotaNumbers = { count: -1, bytes: -1, countHardLimit: -1, byteHardLimit: -1 }
-  for (const [key, value] of pairsOf(data)) {
+  for (const [key, value] of parsePairs(data)) {
     if (key in numbers) numbers[key as keyof QuotaNumbers] = value
   }
   return numbers
 }
 
-function pairsOf(data: Uint8Array | null): [string, number][] {
+function parsePairs(data: Uint8Array | null): [string, number][] {
   let text = ''
   for (const unit of data ?? []) text += String.fromCharCode(unit)
   return text.split(/[,;]+/).flatMap((pair): [string, number][] => {
@@ -52,7 +52,7 @@ function pairsOf(data: Uint8Array | null): [string, number][] {
 
 /** Formats a usage. Other keys in `before` are kept, in alphabetical order. */
 export function formatCounts(count: number, bytes: number, before: Uint8Array | null): Uint8Array {
-  const others = new Map(pairsOf(before).filter(([key]) => key !== 'count' && key !== 'bytes'))
+  const others = new Map(parsePairs(before).filter(([key]) => key !== 'count' && key !== 'bytes'))
   const rest = [...others].sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, value]) => `;${key}=${value}`)
   const text = `count=${count},bytes=${bytes}${rest.length === 0 ? '' : `=${rest.join('')}`}`
   return Uint8Array.from(text, (character) => character.charCodeAt(0))

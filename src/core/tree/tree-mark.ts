@@ -12,7 +12,7 @@ export interface TreeMark {
   readonly children: ReadonlyMap<string, Zxid>
 }
 
-export function markOf(tree: DataTree): TreeMark {
+export function markTree(tree: DataTree): TreeMark {
   const root = tree.get('')
   const children = new Map<string, Zxid>()
   if (root !== undefined) tree.eachChild(root, ({ path, czxid }) => void children.set(path, czxid))
@@ -21,7 +21,7 @@ export function markOf(tree: DataTree): TreeMark {
 
 /** Whether a tree surely lacks transactions that the marked one had. */
 export function lacks(tree: DataTree, before: TreeMark): boolean {
-  const now = markOf(tree)
+  const now = markTree(tree)
   if (now.zxid < before.zxid || now.creations < before.creations) return true
   const missing = [...before.children].filter(([name, czxid]) => now.children.get(name) !== czxid).length
   const deleted = now.creations - before.creations - (now.children.size - before.children.size)

@@ -75,7 +75,7 @@ export type Txn =
 export interface Transaction {
   readonly header: TxnHeader
   readonly txn: Txn
-  /** That of the tree after it, where the server that proposed it writes one. */
+  /** The tree's digest after the transaction, if the proposing server writes one. */
   readonly digest?: TxnDigest | undefined
 }
 

@@ -37,7 +37,7 @@ export class ZnodeTable {
   protected readonly listless = new Set<string>()
   readonly digest: TreeDigest | undefined
   private readonly kinds: NodeLifecycle
-  /** What snapshots that are being written still need. */
+  /** The earlier versions of the tree that unfinished snapshots still need. */
   private readonly frozen: FrozenTree[] = []
   private bytes = 0
   /** The parent of the znode that was restored last. */

@@ -80,7 +80,7 @@ export class Znode implements StoredZnode {
   /** The checksum of path and data, which the digest continues. */
   get content(): number { return this.int(Field.content) }
   set content(value: number) { this.setInt(Field.content, value) }
-  /** Its part of the tree's digest. */
+  /** The znode's part of the tree's digest. */
   get digest(): number { return this.int(Field.digest) }
   set digest(value: number) { this.setInt(Field.digest, value) }
   get czxid(): Zxid { return this.long(Field.czxid) }

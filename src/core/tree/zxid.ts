@@ -36,7 +36,7 @@ export function formatHex(value: bigint): string {
 }
 
 /**
- * What no input can break: transactions reach each place in the order of their zxids. A server that has lost this order stops before it
+ * Asserts that transactions reach each place in the order of their zxids. A server that has lost this order stops before it
  * promises anything. @throws Error naming the place
  */
 export function mustBeLater(zxid: Zxid, last: Zxid, place: string): void {

@@ -10,7 +10,7 @@ export interface WatchContext {
   /** From now on, and no longer, paths below have to be looked up. */
   reachBelow(): void
   reachNoMore(): void
-  /** Its connection must be notified. */
+  /** Notifies the watch's connection. */
   hit(): void
 }
 
@@ -20,7 +20,7 @@ export type WatchEvent =
   | { type: 'SET_RECURSIVE' }
   /** The znode was created, deleted, or its data changed. */
   | { type: 'CHANGED' }
-  /** Its set of children did. */
+  /** The znode's set of children has changed. */
   | { type: 'CHILDREN_CHANGED' }
   /** A znode below was created, deleted, or its data changed. */
   | { type: 'CHANGED_BELOW' }

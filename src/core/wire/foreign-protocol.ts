@@ -35,7 +35,7 @@ export function foreignProtocol(head: Buffer): string | undefined {
  * Why the first bytes on a port for plain text can't be a client's: no greeting is longer than `most` bytes.
  * @param head at least 4 bytes, which are no four-letter word
  */
-export function strangerIn(head: Buffer, most: number): string | undefined {
+export function detectNonClient(head: Buffer, most: number): string | undefined {
   const length = head.readInt32BE(0)
   if (length >= 0 && length <= most) return undefined
   if (isTls(head)) return 'it speaks TLS, and this port takes plain text'
@@ -47,7 +47,7 @@ export function strangerIn(head: Buffer, most: number): string | undefined {
  * Why the first bytes on a port for the servers of an ensemble can't be a server's.
  * @param starts the first byte of what servers send there
  */
-export function strangerToServers(head: Buffer, starts: readonly number[]): string | undefined {
+export function detectNonServer(head: Buffer, starts: readonly number[]): string | undefined {
   if (isGreeting(head)) return 'it is a client of ZooKeeper, and this port takes other servers'
   if (starts.includes(head[0]!)) return undefined
   const found = foreignProtocol(head) ?? `it begins with the bytes ${head.toString('hex', 0, mostQuoted)}`

@@ -3,7 +3,7 @@
 /** Apache's default of `jute.maxbuffer`: bytes. */
 export const defaultMaxBuffer = 0xfffff
 
-/** A length that no frame may have. The connection can't go on: where the next frame starts is unknown. */
+/** A length that no frame may have. The connection must end, because the next frame's start is unknown. */
 export class FrameError extends Error {
   override readonly name = 'FrameError'
 
@@ -17,11 +17,11 @@ export class FrameError extends Error {
 
 const nothing: Buffer = Buffer.alloc(0)
 
-/** Splits the bytes of a connection into frames: `push` gives it a chunk, and `next` finds the frames that are now whole. */
+/** Splits the bytes of a connection into frames: `push` gives it a chunk, and `next` finds the frames that are now complete. */
 export class FrameSplitter {
   private chunk = nothing
   private at = 0
-  /** The start of a frame that isn't whole. */
+  /** The start of an incomplete frame. */
   private pending: Buffer | undefined
   private filled = 0
   /** The bytes that hold the frame, where it starts and ends. Valid until the next call. */
@@ -32,7 +32,7 @@ export class FrameSplitter {
   /** @param max the longest frame, in bytes */
   constructor(public max: number = defaultMaxBuffer) {}
 
-  /** Bytes of a frame that is not yet whole. */
+  /** Bytes of an incomplete frame. */
   get buffered(): number {
     return this.filled
   }
@@ -51,10 +51,10 @@ export class FrameSplitter {
     const { chunk, at } = this
     if (this.pending !== undefined) {
       this.at = this.fill(this.pending, chunk)
-      const whole = this.pending
-      if (this.filled >= 4 && this.filled === 4 + whole.readInt32BE(0)) {
+      const frame = this.pending
+      if (this.filled >= 4 && this.filled === 4 + frame.readInt32BE(0)) {
         this.pending = undefined
-        this.found(whole, 4, this.filled)
+        this.found(frame, 4, this.filled)
         this.filled = 0
         return true
       }

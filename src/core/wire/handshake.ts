@@ -15,7 +15,7 @@ export function readConnectRequest(reader: JuteReader): ConnectRequest {
     : { protocolVersion, lastZxidSeen, timeOut, sessionId, passwd }
 }
 
-/** Writes the first frame of a connection, whole. */
+/** Writes the first frame of a connection, with its length. */
 export function writeConnectRequest(writer: JuteWriter, request: ConnectRequest): void {
   const frame = writer.beginFrame()
   writer.int(request.protocolVersion)
@@ -38,7 +38,7 @@ export function readConnectResponse(reader: JuteReader): ConnectResponse {
   return reader.remaining > 0 ? { ...response, readOnly: reader.bool() } : response
 }
 
-/** Writes the answer's frame, whole. */
+/** Writes the response's frame, with its length. */
 export function writeConnectResponse(writer: JuteWriter, response: ConnectResponse): void {
   const frame = writer.beginFrame()
   writer.int(response.protocolVersion)

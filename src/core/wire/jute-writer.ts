@@ -138,7 +138,7 @@ export class JuteWriter {
     this.words.setInt32(start, this.position - start - 4)
   }
 
-  /** The whole memory, with the content at its beginning. The next write may replace it. */
+  /** The writer's memory, with the content at its beginning. The next write may replace it. */
   get memory(): DataView {
     return this.words
   }

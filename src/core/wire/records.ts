@@ -83,9 +83,9 @@ export function writeAcls(writer: JuteWriter, acls: readonly AskedAcl[] | null):
   else writer.vector(acls, writeAcl)
 }
 
-const openBytes = bytesOf(openAcl)
+const openBytes = encodeAcls(openAcl)
 
-function bytesOf(acls: readonly Acl[]): Uint8Array {
+function encodeAcls(acls: readonly Acl[]): Uint8Array {
   const writer = new JuteWriter(64)
   writer.vector(acls, writeAcl)
   return writer.take()

@@ -15,7 +15,7 @@ import type { JuteWriter } from './jute-writer.js'
 import { readAcls, readStat, readStrings, writeAcls, writeStat, writeStrings } from './records.js'
 import { writeMultiHeader } from './requests.js'
 
-/** Writes a whole frame: length, header, and the record if there is one. @param type the request's opcode */
+/** Writes a complete frame: length, header, and the record if there is one. @param type the request's opcode */
 export function writeReply(writer: JuteWriter, reply: Reply, type?: number): void {
   const frame = writer.beginFrame()
   writeReplyHeader(writer, reply.xid, reply.zxid, reply.err)
@@ -31,7 +31,7 @@ export function writeReplyHeader(writer: JuteWriter, xid: number, zxid: bigint, 
   writer.int(err)
 }
 
-/** Writes a notification's whole frame. */
+/** Writes a notification's frame. */
 export function writeNotification(writer: JuteWriter, { zxid, event }: Notification): void {
   const frame = writer.beginFrame()
   writeReplyHeader(writer, Xid.notification, zxid, ErrorCode.Ok)

@@ -114,7 +114,7 @@ function readPaths(reader: JuteReader): string[] {
   return paths
 }
 
-/** Of persistent watches: a null path among them does no harm (WIRE-45). */
+/** Reads the paths of persistent watches. A null path among them does no harm (WIRE-45). */
 function readLastingPaths(reader: JuteReader): string[] {
   const paths = reader.vector(4, (each) => each.nullableString())
   if (paths === null) throw reader.error('a list of paths', 'null')
@@ -188,7 +188,7 @@ function readMultiRead(reader: JuteReader): MultiReadOp[] {
   return ops
 }
 
-/** Writes a whole frame: length, header, record. */
+/** Writes a complete frame: length, header, record. */
 export function writeRequest(writer: JuteWriter, xid: number, request: Request): void {
   const frame = writer.beginFrame()
   writer.int(xid)

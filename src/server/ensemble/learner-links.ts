@@ -8,7 +8,7 @@ import { nextTurn } from '../../base/platform/clock.js'
 import type { Link, LinkListener } from '../../base/platform/peer-network.js'
 import { MarshallingError } from '../../core/wire/index.js'
 import { leaderPacket } from '../../core/wire/peer/leader-message-bytes.js'
-import { strangerToServers } from '../../core/wire/foreign-protocol.js'
+import { detectNonServer } from '../../core/wire/foreign-protocol.js'
 import { readLearnerMessage } from '../../core/wire/peer/learner-message-bytes.js'
 import type { LeaderMessage } from '../../core/wire/peer/quorum-message.js'
 import { QuorumPacketStream } from '../../core/wire/peer/quorum-packet.js'
@@ -62,10 +62,10 @@ export class LearnerLinks {
     let isNew = true
     return {
       received: (bytes) => {
-        const stranger = isNew ? strangerToServers(bytes, [0]) : undefined
+        const mismatch = isNew ? detectNonServer(bytes, [0]) : undefined
         isNew = false
-        if (stranger === undefined) this.receive(id, bytes)
-        else this.refuse(id, stranger)
+        if (mismatch === undefined) this.receive(id, bytes)
+        else this.refuse(id, mismatch)
       },
       drained: () => {},
       ended: (why = 'closed by the other side') => {

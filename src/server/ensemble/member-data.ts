@@ -16,7 +16,7 @@ import type { SessionEntry } from '../storage/snapshot/snapshot-format.js'
 import { SnapshotIntake, writeSnapshotStream } from '../storage/snapshot/snapshot-stream.js'
 import { truncateLog } from '../storage/log/truncate-log.js'
 import { DataTree } from '../../core/tree/data-tree.js'
-import { lacks, markOf, type TreeMark } from '../../core/tree/tree-mark.js'
+import { lacks, markTree, type TreeMark } from '../../core/tree/tree-mark.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { counterOf, lastCounter, makeZxid, mustBeLater, mustBeWithin } from '../../core/tree/zxid.js'
 import { DataDirectory, type DataDirectoryOptions } from '../data-directory.js'
@@ -183,7 +183,7 @@ export class MemberData {
 
   /** BROADCAST-41: clears the tree in memory. The disk doesn't change. */
   beginEmpty(): void {
-    this.replaced ??= markOf(this.tree)
+    this.replaced ??= markTree(this.tree)
     this.committedLog.clear()
     this.use(new DataTree(this.directory.treeOptions), new Map())
   }

@@ -3,7 +3,7 @@ import type { Logger } from '../../base/platform/logger.js'
 import type { ServerConfig } from '../config/config.js'
 import type { ConnectionNumber } from '../effects.js'
 import { isAllowed, notAllowed, wordOf } from '../four-letter/commands.js'
-import { strangerIn } from '../../core/wire/foreign-protocol.js'
+import { detectNonClient } from '../../core/wire/foreign-protocol.js'
 import type { Inbound, Listener, Secured } from '../outside.js'
 import { kindOf, RepeatLimit } from '../repeat-limit.js'
 
@@ -108,9 +108,9 @@ export class NotServing implements Inbound {
   private turnAway({ id, opened: [address, port], bytes }: WaitingClient): void {
     const peer = `${address}:${port}`
     this.waiting.delete(id)
-    const stranger = strangerIn(bytes, this.config.juteMaxBuffer)
-    if (stranger !== undefined)
-      this.notes.write(kindOf(stranger), this.now, { peer }, `connection closed: ${stranger}`)
+    const mismatch = detectNonClient(bytes, this.config.juteMaxBuffer)
+    if (mismatch !== undefined)
+      this.notes.write(kindOf(mismatch), this.now, { peer }, `connection closed: ${mismatch}`)
     else this.notes.write('no-leader', this.now, { peer }, 'session refused: no leader; connection closed')
     this.listener.drop(id)
   }

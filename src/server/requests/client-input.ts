@@ -1,7 +1,7 @@
 /** Splits a connection's bytes into a four-letter word, or into frames. Frames that arrive while reading is paused wait in the backlog. */
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import { FrameError, FrameSplitter, MarshallingError } from '../../core/wire/index.js'
-import { strangerIn } from '../../core/wire/foreign-protocol.js'
+import { detectNonClient } from '../../core/wire/foreign-protocol.js'
 import type { ClientSessions } from './client-sessions.js'
 import type { Client } from '../pipeline/session-order.js'
 import type { ServerContext, ServerParts } from '../server-context.js'
@@ -58,8 +58,8 @@ export class ClientInput {
     const word = wordOf(head.readInt32BE(0))
     if (word === undefined) {
       const { juteMaxBuffer } = this.parts.config
-      const stranger = strangerIn(head, juteMaxBuffer)
-      if (stranger !== undefined) return this.close(connection, stranger)
+      const mismatch = detectNonClient(head, juteMaxBuffer)
+      if (mismatch !== undefined) return this.close(connection, mismatch)
       connection.head = undefined
       connection.splitter = new FrameSplitter(juteMaxBuffer)
       return head

@@ -1,9 +1,9 @@
 /** Ids of SASL users in ACLs, by the spec and by the server. */
 import test from 'ava'
 import { isValidId, matches } from '../../../spec/acl/acl-model.js'
-import { schemesOf } from '../../../src/core/acl/schemes.js'
+import { buildSchemes } from '../../../src/core/acl/schemes.js'
 
-const sasl = schemesOf({ x509: false, sasl: { anyUser: 'all' } }).get('sasl')!
+const sasl = buildSchemes({ x509: false, sasl: { anyUser: 'all' } }).get('sasl')!
 
 test('ACL-46: an id with an @ is a principal', (t) => {
   const ids: Readonly<Record<string, boolean>> = {

@@ -2,7 +2,7 @@
 import test from 'ava'
 import { isBlock, isInBlock } from '../../../spec/acl/addresses.js'
 import { digestOf } from '../../../spec/acl/acl-model.js'
-import { schemesOf } from '../../../src/core/acl/schemes.js'
+import { buildSchemes } from '../../../src/core/acl/schemes.js'
 import { nodeHash } from '../../../src/server/io/hash.js'
 import { authenticator } from '../../../src/server/requests/authenticate.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
@@ -26,7 +26,7 @@ const ids: Readonly<Record<string, boolean | undefined>> = {
   '127.0.0.1 ': undefined,
   '127.0.0.0x1': undefined,
 }
-const ip = schemesOf({ x509: false }).get('ip')!
+const ip = buildSchemes({ x509: false }).get('ip')!
 
 for (const [id, matches] of Object.entries(ids))
   test(`ACL-24, ACL-43: ip:${id} ${matches === undefined ? 'is invalid' : `matches: ${matches}`}`, (t) => {

@@ -87,7 +87,7 @@ export class HostedLeader extends HostedRole<LeaderEffect> {
     this.leader.progress(id)
   }
 
-  /** The whole snapshot is sent: later messages follow it. */
+  /** Reports that the snapshot is sent, so later messages can follow. */
   snapshotSent(id: number): void {
     this.loop.run(() => this.leader.snapshotSent(id))
   }

@@ -1,4 +1,4 @@
-/** What a hosted leader and a hosted learner share: the loop around their steps, and what their host reports of its disk. */
+/** The base of hosted leaders and learners: the loop around their steps, and the host's reports about its disk. */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import { EffectLoop } from '../effect-loop.js'
 import type { LeaderEffect } from '../leader-effects.js'

@@ -1,4 +1,4 @@
-/** What a leader asks of the server that runs it, and its settings. The host numbers the connections and keeps the order of each. */
+/** The interface of a leader's host, and the leader's settings. The host numbers the connections and keeps the order of each. */
 import type { SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../tree/txn.js'
 import type { LeaderMessage, LearnerMessage, TouchedSession } from '../../wire/peer/quorum-message.js'
@@ -54,7 +54,7 @@ export interface LeaderHost extends RoleHost, OlderLog {
   readonly stepped?: ((event: LeaderEvent, before: string, after: string) => void) | undefined
 }
 
-/** What a leader asks in the middle of a step. The answers change nothing. */
+/** A leader's queries during a step. They have no side effects. */
 export interface LeaderQueries extends OlderLog {
   /** The approximate size of a transaction on the wire, in bytes, for `backlogLimit`. */
   sizeOf?(transaction: Transaction): number

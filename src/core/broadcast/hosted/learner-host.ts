@@ -1,4 +1,4 @@
-/** What a learner asks of the server that runs it, and its settings. */
+/** The interface of a learner's host, and the learner's settings. */
 import type { SessionId, Zxid } from '../../../../spec/vocabulary/index.js'
 import type { LearnerMessage, TouchedSession } from '../../wire/peer/quorum-message.js'
 import type { LearnerEvent } from '../learner-event.js'
@@ -30,7 +30,7 @@ export interface LearnerHost extends RoleHost {
   readonly activated?: (text: string) => void
   /**
    * Whether this server has another role by a configuration (RECONFIGURATION-33), or another leader. `nextLeader`: named by the
-   * leader, or absent if that goes on.
+   * leader, or absent if the leader stays.
    */
   readonly isMovedBy?: (text: string, nextLeader?: bigint) => boolean
   /** The role has ended, and the connection was closed. */

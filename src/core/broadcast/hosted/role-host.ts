@@ -24,7 +24,7 @@ export interface RoleOptions {
   readonly currentEpoch: number
   /** The last transaction that is applied, which is the log's last too (BROADCAST-63). */
   readonly lastZxid: Zxid
-  /** One for the whole life of the server: each role adds the transactions that it commits. */
+  /** The server keeps one log through all roles: each role adds the transactions that it commits. */
   readonly committedLog: CommittedLog
   /** Milliseconds. */
   readonly tickTime: number

@@ -1,10 +1,10 @@
 /**
- * The digest of a whole tree: the sum of its znodes' digests. Servers with the same tree have the same one, so it shows with
+ * The digest of a tree: the sum of its znodes' digests. Servers with the same tree have the same one, so it shows with
  * which transaction they began to differ.
  */
 import type { Zxid } from '../../../../spec/vocabulary/index.js'
 import type { Crc32 } from './crc32.js'
-import { contentOfRecord, digestOfRecord, digestVersion, isDigested } from './znode-digest.js'
+import { checksumRecord, digestOfRecord, digestVersion, isDigested } from './znode-digest.js'
 import type { Znode } from '../znode.js'
 import { digestOf, type Halves, halvesOf, Sum } from './sum.js'
 
@@ -20,7 +20,7 @@ export interface TxnDigest extends Halves {
   readonly version: number
 }
 
-/** What the digests of a server's trees share. */
+/** The settings and counters that a server's trees share. */
 export interface DigestCheck {
   readonly crc32: Crc32
   /** Transactions after which a tree had another digest than the server that proposed or logged them. */
@@ -51,14 +51,14 @@ export class TreeDigest {
     return digestOf(this.sum)
   }
 
-  /** Of all trees of the server, since its start. */
+  /** The mismatches in all trees of the server, since its start. */
   get mismatches(): number {
     return this.check.mismatches
   }
 
   /** A znode has new data. */
   readContent(node: Znode): void {
-    node.content = contentOfRecord(this.check.crc32, node)
+    node.content = checksumRecord(this.check.crc32, node)
   }
 
   add(path: string, node: Znode): void {

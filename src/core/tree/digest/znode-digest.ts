@@ -23,10 +23,10 @@ export function isDigested(path: string): boolean {
 
 /** @param path the root's is `''` */
 export function znodeDigest(crc32: Crc32, path: string, node: StoredZnode): number {
-  return digestWith(contentOf(crc32, path, node.data), node)
+  return digestWith(checksumContent(crc32, path, node.data), node)
 }
 
-export function contentOf(crc32: Crc32, path: string, data: Bytes | null): number {
+export function checksumContent(crc32: Crc32, path: string, data: Bytes | null): number {
   const length = writePath(path)
   if (length >= 0 && (data === null || data.length < longData)) {
     if (data !== null) scratch.set(data, length)
@@ -49,8 +49,8 @@ export function digestWith(content: number, stat: StoredStat): number {
   return shortCrc32(fields, 0, storedStatSize, content)
 }
 
-/** The same as {@link contentOf}, read in place. */
-export function contentOfRecord(crc32: Crc32, { chunk, at, size, longData }: Znode): number {
+/** The same as {@link checksumContent}, read in place. */
+export function checksumRecord(crc32: Crc32, { chunk, at, size, longData }: Znode): number {
   const checksum = shortCrc32(chunk.words, at + Field.path, at + size, 0)
   return longData === undefined ? checksum : crc32(longData, checksum >>> 0) | 0
 }

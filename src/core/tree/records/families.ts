@@ -27,7 +27,7 @@ export class Families implements Descent {
     return id
   }
 
-  /** Its children stay, without a parent. */
+  /** Unlinks a znode. Its children stay, without a parent. */
   delete(id: number): void {
     this.leaveParent(id)
     while (this.lastChild[id] !== none) this.leaveParent(this.lastChild[id]!)

@@ -5,7 +5,7 @@ export type AuthenticationStatus = 'in progress' | 'success' | 'error'
 
 export interface AuthenticationPacket {
   readonly status: AuthenticationStatus
-  /** Of the SASL exchange; null: none. */
+  /** The next token of the SASL exchange, or null. */
   readonly token: Uint8Array | null
 }
 

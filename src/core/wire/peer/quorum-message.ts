@@ -10,7 +10,7 @@ export interface LearnerInfo {
   readonly protocolVersion: number
   /** The version of the ensemble's configuration that it has; 0 for the one it started with. */
   readonly configVersion: bigint
-  /** It drops its log for a leader's snapshot (RESTORATION-12). Only zoospec's servers report that they do. */
+  /** The learner drops its log for a leader's snapshot (RESTORATION-12). Only zoospec's servers report that they do. */
   readonly dropsLog?: true
 }
 

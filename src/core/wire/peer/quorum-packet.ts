@@ -122,7 +122,7 @@ export class QuorumPacketStream {
     }
   }
 
-  /** Bytes of a packet that isn't whole yet. */
+  /** Bytes of an incomplete packet. */
   get incomplete(): number {
     return this.size
   }
