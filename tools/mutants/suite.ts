@@ -34,7 +34,14 @@ export function passes(tap: string): number {
 
 /** ava, on test files as globs relative to the workspace. */
 export function testsIn(folder: string, files: readonly string[]): readonly string[] {
-  return [join(folder, 'node_modules/ava/entrypoints/cli.mjs'), '--tap', '--fail-fast', ...files]
+  // ava's TAP reporter crashes at ava's own timeout, so only the suite's limit may end a test that hangs.
+  return [
+    join(folder, 'node_modules/ava/entrypoints/cli.mjs'),
+    '--tap',
+    '--fail-fast',
+    '--timeout=1h',
+    ...files,
+  ]
 }
 
 /** The checkout's `zoospec conform` on the workspace's server. */
