@@ -1,4 +1,6 @@
-/** `zoospec/spec/watcher/watch-tables`: functions for one table, which are now those for both. */
+/** `zoospec/spec/{acl/model,tree/checks,watcher/tables,watcher/watch-tables}`. */
+import { fixup as fixupOrError } from '../../spec/acl/acl-model.js'
+import type { Acl, Id } from '../../spec/vocabulary/index.js'
 import {
   type ConnectionId,
   type Mode,
@@ -9,7 +11,18 @@ import {
 } from '../../spec/watcher/watch-tables.js'
 import { fire, forget } from '../../spec/watcher/watcher-model.js'
 
+export * from '../../spec/acl/acl-model.js'
+export * from '../../spec/tree/checks.js'
+export * from '../../spec/tree/multi-checks.js'
 export * from '../../spec/watcher/watch-tables.js'
+
+/** Returns undefined for an invalid ACL. */
+export function fixup(asked: readonly Acl[] | null, identities: readonly Id[]): readonly Acl[] | undefined {
+  const fixed = fixupOrError(asked, identities)
+  return 'acl' in fixed ? fixed.acl : undefined
+}
+
+// These functions take one watch table, while the spec's take both.
 
 const alone = (data: WatchTable) => ({ ...noWatches, data })
 
