@@ -2,28 +2,27 @@
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
+import { isStub } from '../../src/check/io/source-digest.js'
 import { root } from '../checkout.js'
 import { type FileCoverage, judgeCoverage } from './folder-coverage.js'
 
 process.chdir(root)
 
-/** A module with nothing but types is never loaded, so `--all` would count its lines as missed. */
-const onlyTypes = ['dist/src', 'dist/spec']
+/** Stubs and modules with nothing but types are not loaded, so `--all` would count their lines as missed. */
+const withoutCode = ['dist/src', 'dist/spec']
   .flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
   )
   .filter((file) => file.endsWith('.js'))
-  .filter(
-    (file) =>
-      readFileSync(file, 'utf8')
-        .replace(/\/\*[^]*?\*\/|\/\/.*/g, '')
-        .trim() === 'export {};',
-  )
+  .filter((file) => {
+    const text = readFileSync(file, 'utf8')
+    return isStub(text) || text.replace(/\/\*[^]*?\*\/|\/\/.*/g, '').trim() === 'export {};'
+  })
 
 rmSync('coverage', { recursive: true, force: true })
 const c8 = [
   ...['--all', '--src=dist', '--include=dist/src/**/*.js', '--include=dist/spec/**/*.js'],
-  ...onlyTypes.map((file) => `--exclude=${file}`),
+  ...withoutCode.map((file) => `--exclude=${file}`),
   ...['--merge-async', '--reporter=json-summary', '--reporter=lcov'],
 ]
 // Counting slows computations down.

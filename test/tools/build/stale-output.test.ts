@@ -16,12 +16,15 @@ test('what was compiled from a moved test goes, all else stays', (t) => {
       writeFileSync(join(checkout, file), '')
     }
   }
-  write('test/core/tree/new.test.ts', 'src/cli/main.ts')
+  write('test/core/tree/new.test.ts', 'src/cli/main.ts', 'tools/build/old-names.json')
+  writeFileSync(join(checkout, 'tools/build/old-names.json'), '{ "spec/tree/old": "spec/tree/new" }')
   const kept = [
     'dist/test/core/tree/new.test.js',
     'dist/src/cli/main.js',
     'dist/src/cli/main.d.ts',
     'dist/site/pages.js',
+    'dist/spec/tree/old.js',
+    'dist/spec/tree/old.d.ts',
   ]
   const gone = ['dist/test/old.test.js', 'dist/test/old.test.js.map', 'dist/test/old.test.d.ts']
   write(...kept, ...gone)
