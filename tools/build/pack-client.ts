@@ -2,14 +2,13 @@
  * `npm run pack:client`: the client as a package of its own, `zoospec-client`. Its manifest, changelog and the beginning of its README
  * are in `pack-client/`. Arguments go to `npm pack`.
  */
-import { execFileSync } from 'node:child_process'
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { build } from 'esbuild'
 import { root } from '../checkout.js'
 import { commonJs } from './common-js.js'
 import { typesInOne } from './pack-client-types.js'
+import { packStaged } from './pack-staged.js'
 
 const source = join(root, 'tools/build/pack-client')
 const entry = join(root, 'dist/src/client/io/connect')
@@ -55,8 +54,7 @@ const manifest = {
   peerDependenciesMeta: { koffi: { optional: true } },
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'zoospec-client-'))
-try {
+async function fill(folder: string): Promise<void> {
   await build({
     entryPoints: [`${entry}.js`],
     outfile: join(folder, 'index.js'),
@@ -73,8 +71,6 @@ try {
   copyFileSync(join(root, 'LICENSE'), join(folder, 'LICENSE'))
   copyFileSync(join(source, 'CHANGELOG.md'), join(folder, 'CHANGELOG.md'))
   writeFileSync(join(folder, 'README.md'), `${readFileSync(join(source, 'README.md'), 'utf8')}\n${manual()}`)
-  writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
-  execFileSync('npm', ['pack', folder, ...process.argv.slice(2)], { stdio: 'inherit' })
-} finally {
-  rmSync(folder, { recursive: true, force: true })
 }
+
+await packStaged(manifest, fill, process.argv.slice(2))
