@@ -7,11 +7,10 @@ interface Kept {
 const isKept = (state: unknown): state is Kept => (state as Kept | null)?.isKept === true
 
 export function keepAddress(hash: string): void {
-  if (hash === location.hash) return
   const state: Kept = { isKept: true }
   // The first address only completes the one with which the page was opened.
-  if (isKept(history.state)) history.pushState(state, '', hash)
-  else history.replaceState(state, '', hash)
+  if (!isKept(history.state)) history.replaceState(state, '', hash)
+  else if (hash !== location.hash) history.pushState(state, '', hash)
 }
 
 /** Calls back when the reader goes back or forward to an earlier address of the page. */
