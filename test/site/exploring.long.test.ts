@@ -188,6 +188,18 @@ readerTest('zxids are given as ZooKeeper writes them, and votes name them so', a
   t.is(await leaderOn(page), '2 leading (2, 0x200000008, epoch 3)')
 })
 
+readerTest('a shared election opens at its end, and continues from any step', async (t, { go, page }) => {
+  await go('play-election.html#zxids=9.0x200000008%3A3.0&path=0.2.2.3.0.0')
+  t.is(await leaderOn(page), '2 leading (2, 0x200000008, epoch 3)')
+  await page.getByRole('button', { name: '← Back' }).click()
+  const table = (await page.locator('.candidates').boundingBox())!
+  t.true(table.x + table.width < (await page.locator('.allowed').boundingBox())!.x)
+  await page.locator('.allowed').getByRole('button', { name: 'server 1 crashes' }).click()
+  await page.waitForURL(/path=0\.2\.2\.3\.0\.1$/)
+  await page.goBack()
+  t.is(await leaderOn(page), '2 leading (2, 0x200000008, epoch 3)')
+})
+
 readerTest(
   'a trace shows its sessions, and the event that breaks a rule',
   async (t, { go, page, complaints }) => {

@@ -1,8 +1,7 @@
 /** The table of servers: editable data, state, vote, and a button to start or crash each. */
 import { formatZxid } from '../../../../spec/election/format-election.js'
 import type { ShownState } from '../../../check/model/shown.js'
-import { type Candidate, most, withEpoch, withZxid } from './election-setup.js'
-import { readZxid, zxidPattern } from './zxid-text.js'
+import { type Candidate, most, readZxid, withEpoch, withZxid, zxidPattern } from './election-setup.js'
 
 interface CandidatesProps {
   readonly candidates: readonly Candidate[]

@@ -1,12 +1,11 @@
 /** The servers that a user has set up for an election, and their model. */
 import { formatZxid } from '../../../../spec/election/format-election.js'
-import { epochOf, serverOf } from '../../../../spec/election/vote.js'
+import { epochOf, serverOf, zxidOf } from '../../../../spec/election/vote.js'
 import { majority } from '../../../../spec/quorum/quorum.js'
 import type { AnyModel } from '../../../check/model/space.js'
 import { networkSpace } from '../../../check/spaces/network-space.js'
 import { networkWithChecks } from '../../../check/systems/variant-checks.js'
 import { electionSystem } from '../../../check/systems/election-system.js'
-import { readZxid } from './zxid-text.js'
 
 /** A server's data on disk. Its sid is its position, from 1. */
 export interface Candidate {
@@ -59,3 +58,14 @@ export const readCandidates = (text: string): readonly Candidate[] =>
       const candidate = having(readZxid(zxid) ?? 0)
       return epoch === undefined ? candidate : withEpoch(candidate, Number(epoch))
     })
+
+/** A zxid is typed as `0x200000009`, as epoch and counter `2,9`, or as `9`. More digits would not fit a number exactly. */
+export const zxidPattern = String.raw`0x[0-9a-fA-F]{1,13}|\d{1,15}|\d{1,6}\s*,\s*\d{1,9}`
+
+/** Returns null for text that doesn't match the pattern. */
+export function readZxid(text: string): number | null {
+  const written = text.trim()
+  if (!new RegExp(`^(?:${zxidPattern})$`).test(written)) return null
+  const [epoch = '', counter] = written.split(',')
+  return counter === undefined ? Number(epoch) : zxidOf(Number(epoch), Number(counter))
+}

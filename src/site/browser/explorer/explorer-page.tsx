@@ -1,29 +1,24 @@
 /** A model of the spec, taken step by step, with the path so far in the page's address. */
-import { useEffect, useMemo, useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import { openingOf } from '../../../check/replay/opening.js'
 import { FileDrop } from '../file-drop.js'
 import { RecipeView } from '../recipe/recipe-view.js'
-import { keepAddress, onWayBack } from '../kept-addresses.js'
 import type { Counterexample, Violation } from '../../../check/model/counterexample.js'
 import { brokenIn, thrown } from '../../../check/model/findings.js'
 import type { AnyModel } from '../../../check/model/space.js'
 import { type Address, readAddress, writeAddress } from './address.js'
-import { AllowedList } from './allowed-list.js'
-import { useArrowKeys } from './arrow-keys.js'
 import { Drawing } from './drawing.js'
 import { clientsIn, MachineView, runningIn } from './machine-view.js'
 import { type Opened, openText } from './open-file.js'
-import { PathView } from './path-view.js'
+import { PathPanes, type Position, usePosition } from './path-panes.js'
 import { RuleLinks } from './rule-links.js'
 import { savePath } from './save-path.js'
-import { SequenceView } from './sequence-view.js'
 import { modelOf, type Setup, variantsOf } from './setup.js'
 import { SetupAbout, SetupForm } from './setup-form.js'
 import { variants } from './shipped-variants.js'
 import { StateView } from './state-view.js'
 import {
   allowedAfter,
-  choose,
   chooseAll,
   cutAt,
   pictureAt,
@@ -36,10 +31,8 @@ import {
 import { useCheck } from './use-check.js'
 
 /** What the page shows. */
-export interface Shown {
+export interface Shown extends Position {
   readonly setup: Setup
-  readonly walked: Walked
-  readonly at: number
   readonly remark: string | null
 }
 
@@ -66,22 +59,19 @@ export const shownOf = ({ setup, walked, remark }: Opened): Shown => ({
   at: walked.steps.length,
 })
 
+const addressOf = ({ setup, walked: { start, choices }, at }: Shown) =>
+  writeAddress({ setup, start, choices, at })
+
 export function ExplorerPage({ first }: { first: Shown }) {
-  const [shown, setShown] = useState(first)
+  const { shown, setShown, go, state, before } = usePosition(
+    first,
+    (hash) => shownAt(readAddress(hash)),
+    addressOf,
+  )
   const [isBeside, setBeside] = useState(false)
   const { setup, walked, at, remark } = shown
   const { model, states, steps } = walked
-  useEffect(() => {
-    keepAddress(writeAddress({ setup, start: walked.start, choices: walked.choices, at }))
-  }, [shown])
-  useEffect(() => onWayBack(() => setShown(shownAt(readAddress(location.hash)))), [])
-  const go = (step: number) => setShown((now) => ({ ...now, at: within(now.walked, step) }))
-  useArrowKeys((by) => setShown((now) => ({ ...now, at: within(now.walked, now.at + by) })))
-  const here = useMemo(() => cutAt(walked, at), [walked, at])
-  const allowed = useMemo(() => allowedAfter(here), [here])
-  const possible = allowed.filter(({ isFailure }) => isFailure !== true)
   const violations = useMemo(() => violationsIn(model, states[at]), [model, states[at]])
-  const state = useMemo(() => model.show(states[at]), [model, states[at]])
   const picture = useMemo(() => pictureAt(walked, at), [walked, at])
   const opening = useMemo(() => openingIn(walked), [walked])
   const beside = useMemo(
@@ -89,9 +79,6 @@ export function ExplorerPage({ first }: { first: Shown }) {
     [isBeside, setup, walked],
   )
   const inSpec = beside?.walked.states[at]
-  const take = (number: number) =>
-    setShown({ ...shown, walked: choose(here, number), at: at + 1, remark: null })
-  const [violation = null] = violations
   return (
     <>
       <h1>Explore</h1>
@@ -113,90 +100,45 @@ export function ExplorerPage({ first }: { first: Shown }) {
       </div>
       <SetupAbout setup={setup} />
       {remark !== null && <p class="remark">{remark}</p>}
-      <div class="explored">
-        <section aria-label="State">
-          <h2>
-            {at === 0 ? 'At the start' : `After step ${at} of ${steps.length}`}
-            <span class="moves">
-              <button onClick={() => go(at - 1)} disabled={at === 0}>
-                ← Back
-              </button>
-              <button onClick={() => go(at + 1)} disabled={at === steps.length}>
-                Next →
-              </button>
-            </span>
-          </h2>
-          <p class="step" aria-live="polite">
-            {steps[at - 1]?.text ??
-              (steps.length === 0
-                ? 'No steps yet. Choose the first one.'
-                : 'The start. Next →, or the arrow key, shows the first step.')}{' '}
-            <RuleLinks rules={steps[at - 1]?.rules ?? []} />
-          </p>
-          <InvariantList model={model} violations={violations} />
-          {setup.variant !== null && (
-            <label>
-              <input
-                type="checkbox"
-                checked={isBeside}
-                onChange={(event) => setBeside(event.currentTarget.checked)}
-              />{' '}
-              compare with the spec
-            </label>
-          )}
-          {beside !== null && <BesideView beside={beside} go={go} />}
-          {picture !== null && (
-            <RecipeView
-              picture={picture}
-              before={at === 0 ? undefined : (pictureAt(walked, at - 1) ?? undefined)}
-              actor={steps[at - 1]?.process ?? null}
-              step={at}
-            />
-          )}
-          {(picture === null || beside !== null) && (
-            <StateView
-              state={state}
-              before={at === 0 ? undefined : model.show(states[at - 1])}
-              spec={inSpec === undefined ? undefined : beside!.walked.model.show(inSpec)}
-            />
-          )}
-        </section>
-        <section aria-label="Possible steps" class="next">
-          <h2>
-            Possible steps
-            <span class="moves">
-              <button
-                onClick={() => take(possible[Math.floor(Math.random() * possible.length)]!.number)}
-                disabled={possible.length === 0}
-              >
-                Random step
-              </button>
-            </span>
-          </h2>
-          <AllowedList allowed={allowed} take={take} />
-        </section>
-        <section aria-label="Path">
-          <h2>
-            Path
-            <span class="moves">
-              <button onClick={() => savePath(setup, walked)} disabled={steps.length === 0}>
-                Save
-              </button>
-            </span>
-          </h2>
-          <PathView walked={walked} at={at} opening={opening} go={go} />
-        </section>
-      </div>
-      <Drawing
-        title="Sequence diagram"
-        draw={() => (
-          <SequenceView
-            walked={walked}
-            violation={at === steps.length ? violation : null}
-            opening={opening}
+      <PathPanes
+        {...{ walked, at, opening, go }}
+        violation={violations[0] ?? null}
+        hint="No steps yet. Choose the first one."
+        extend={(next) => setShown({ setup, walked: next, at: next.steps.length, remark: null })}
+        pathButton={
+          <button onClick={() => savePath(setup, walked)} disabled={steps.length === 0}>
+            Save
+          </button>
+        }
+      >
+        <InvariantList model={model} violations={violations} />
+        {setup.variant !== null && (
+          <label>
+            <input
+              type="checkbox"
+              checked={isBeside}
+              onChange={(event) => setBeside(event.currentTarget.checked)}
+            />{' '}
+            compare with the spec
+          </label>
+        )}
+        {beside !== null && <BesideView beside={beside} go={go} />}
+        {picture !== null && (
+          <RecipeView
+            picture={picture}
+            before={at === 0 ? undefined : (pictureAt(walked, at - 1) ?? undefined)}
+            actor={steps[at - 1]?.process ?? null}
+            step={at}
           />
         )}
-      />
+        {(picture === null || beside !== null) && (
+          <StateView
+            state={state}
+            before={before}
+            spec={inSpec === undefined ? undefined : beside!.walked.model.show(inSpec)}
+          />
+        )}
+      </PathPanes>
       <Drawing
         title="Machines"
         draw={() => <MachineView running={picture === null ? runningIn(state) : clientsIn(picture)} />}
