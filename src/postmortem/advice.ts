@@ -110,8 +110,10 @@ function protect(kept: readonly Scanned[], found: Found, { servers, compared, hi
     .filter((server) => !kept.includes(server) && hasFiles(server))
     .flatMap((server) => {
       const { name, runs, dropped, snapshotFiles } = server
+      // A leader has had the server drop these proposals. They matter only if a quorum had them.
+      const wasOnQuorum = found.lost.some(({ servers }) => servers.includes(name))
       const [newest] = [
-        ...[...runs, ...dropped].map(({ last }) => last),
+        ...[...runs, ...(wasOnQuorum ? dropped : [])].map(({ last }) => last),
         ...snapshotFiles.map(({ zxid }) => zxid),
         ...found.differences.flatMap(({ wrong, since }) =>
           wrong.includes(name) && since !== null ? since : [],
