@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { withEveryStep } from '../../check/replay/opening.js'
 import { engine, type Engine } from '../../check/io/engine.js'
-import type { Counterexample } from '../../check/model/counterexample.js'
+import { type Counterexample, nothingBroken } from '../../check/model/counterexample.js'
 import { placeOfStep, readCounterexampleFile } from '../../check/io/counterexample-files.js'
 import { retrace } from '../../check/io/retrace.js'
 import { formatReplayTest } from '../../check/io/replay-test-file.js'
@@ -48,7 +48,8 @@ export async function replayWith(on: Engine, args: readonly string[], output: Ou
     )
     return 0
   }
-  const replayed = judgeReplay(counterexample, spec)
+  const judged = flags.get('variant') === 'none' ? withoutOwnRule(counterexample, spec.plain) : counterexample
+  const replayed = judgeReplay(judged, spec)
   if (replayed.diverged !== null) {
     const { at, refusal } = replayed.diverged
     const allowed = refusal.allowed.map((each) => each.action)
@@ -61,7 +62,7 @@ export async function replayWith(on: Engine, args: readonly string[], output: Ou
   }
   const taken = { ...counterexample, start: replayed.start, steps: replayed.steps }
   const { opening } = flags.has('all') ? {} : (await retrace(on, taken)).counterexample
-  output.write(formatReplay(counterexample, replayed, output.look, opening))
+  output.write(formatReplay(judged, replayed, output.look, opening))
   if (flags.has('sequence')) {
     const shown = {
       ...withEveryStep(taken),
@@ -127,4 +128,12 @@ async function replayOnServers(
       : formatFollowed(counterexample, followed, output.look),
   )
   return followed.broken === null ? 0 : 1
+}
+
+/** A variant's own rule means nothing to the unchanged spec, so `--variant none` judges the path by the spec's rules alone. */
+function withoutOwnRule(counterexample: Counterexample, { invariants, goal }: AnyModel): Counterexample {
+  const { kind, rule } = counterexample.violation
+  const isOwn =
+    (kind === 'invariant' || kind === 'goal') && ![...invariants, goal].some((each) => each?.rule === rule)
+  return isOwn ? { ...counterexample, violation: nothingBroken } : counterexample
 }
