@@ -1,5 +1,6 @@
 /** Arguments of a command, its help, and the usage error. */
 import { nearest } from '../base/text/nearest-name.js'
+import { alignColumns } from '../base/text/wrap-lines.js'
 import { shippedFile } from './arguments/shipped-file.js'
 import { InputError } from '../check/model/input-error.js'
 
@@ -79,11 +80,9 @@ function splitOnce(argument: string): [string, string | undefined] {
 /** The help of a verb: its syntax, its purpose, its flags. */
 export function formatHelp(usage: string, about: string, flags: Readonly<Record<string, Flag>>): string {
   const rows = Object.entries({ ...flags, help: { about: 'show this help' } as Flag }).map(
-    ([name, { value, about }]) => [`--${name}${value === undefined ? '' : ` ${value}`}`, about] as const,
+    ([name, { value, about }]) => [`  --${name}${value === undefined ? '' : ` ${value}`}`, about],
   )
-  const width = Math.max(...rows.map(([flag]) => flag.length))
-  const lines = rows.map(([flag, text]) => `  ${flag.padEnd(width)}  ${text}`)
-  return `usage: zoospec ${usage}\n\n${about}\n\n${lines.join('\n')}\n`
+  return `usage: zoospec ${usage}\n\n${about}\n\n${alignColumns(rows).join('\n')}\n`
 }
 
 /** Throws an {@link InputError} on Windows. @param what the verb or flag that starts commands */

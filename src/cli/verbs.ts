@@ -1,4 +1,5 @@
 /** The verbs, by what people want to do. Each is a file or a folder, which is loaded on demand. */
+import { alignColumns } from '../base/text/wrap-lines.js'
 import { loadServe } from './serve/load-serve.js'
 import type { Verb } from './verb.js'
 
@@ -206,8 +207,8 @@ export function findVerb(args: readonly string[]): { verb: Verb; rest: readonly 
 
 /** The help of the command itself. */
 export function overview(): string {
-  const width = Math.max(...verbs.map(({ name }) => name.length))
-  const rowOf = ({ name, about }: Verb) => `  ${name.padEnd(width)}  ${about}\n`
+  const rows = alignColumns(verbs.map(({ name, about }) => [`  ${name}`, about]))
+  const rowOf = (verb: Verb) => `${rows[verbs.indexOf(verb)]}\n`
   const lists = Object.entries(groups).map(([title, some]) => `${title}:\n${some.map(rowOf).join('')}`)
   return `usage: zoospec <verb> [...]\n\n${lists.join('\n')}\nzoospec <verb> --help shows a verb's arguments.\n`
 }

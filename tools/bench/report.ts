@@ -1,4 +1,5 @@
 /** The bench's table and its JSON: medians side by side, the ratio, the target, and whether it is met. */
+import { alignColumns } from '../../src/base/text/wrap-lines.js'
 import { median } from './histogram.js'
 import { idle, type Load, startup } from './loads.js'
 import { megabytes, perSecond, type BenchOptions, type Results } from './rounds.js'
@@ -93,13 +94,7 @@ export function table(lines: readonly Row[], results: Pick<Results, 'ceiling'>):
     isMet === null ? '' : isMet ? 'met' : 'MISSED',
   ])
   const all = [['load', 'Apache', 'zoospec', 'ratio', 'target', ''], ...cells]
-  const widths = all[0]!.map((_, column) => Math.max(...all.map((line) => line[column]!.length)))
-  const text = all.map((line) =>
-    line
-      .map((cell, column) => (column === 0 ? cell.padEnd(widths[column]!) : cell.padStart(widths[column]!)))
-      .join('  ')
-      .trimEnd(),
-  )
+  const text = alignColumns(all, (column) => column > 0).map((line) => line.trimEnd())
   const ceilings = [...results.ceiling].map(
     ([shape, { throughput }]) => `the generator reaches ${perSecond(throughput)} on an echo with ${shape}`,
   )

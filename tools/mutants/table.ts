@@ -1,4 +1,5 @@
 /** Formats the mutants' table: the mistake, the test that noticed it, and the time. */
+import { alignColumns, columnWidths } from '../../src/base/text/wrap-lines.js'
 import type { Mutant } from './mutant.js'
 import { subsystemOf } from './subsystems.js'
 import type { Verdict } from './suite.js'
@@ -67,19 +68,9 @@ export function formatTable(rows: readonly Row[]): string {
     resultText(row),
   ])
   const head = ['mutant', 'rules', 'seconds', 'noticed by']
-  const widths = head.map((title, column) =>
-    Math.max(title.length, ...cells.map((row) => row[column]?.length ?? 0)),
-  )
-  const line = (row: readonly string[]) =>
-    row.map((cell, column) => (column === 3 ? cell : cell.padEnd(widths[column] ?? 0))).join('  ')
+  const dashes = columnWidths([head, ...cells]).map((width) => '-'.repeat(Math.min(width, 40)))
   const killed = rows.filter(isKilled).length
   const excused = rows.filter(isExcused).length
   const sum = `${rows.length} mutants: ${killed} killed, ${excused} survive with a reason, ${rows.length - killed - excused} unnoticed`
-  return [
-    line(head),
-    line(widths.map((width) => '-'.repeat(Math.min(width, 40)))),
-    ...cells.map(line),
-    '',
-    sum,
-  ].join('\n')
+  return [...alignColumns([head, dashes, ...cells]), '', sum].join('\n')
 }

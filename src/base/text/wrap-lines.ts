@@ -1,4 +1,4 @@
-/** Wraps text to a width. Escape sequences have no width. */
+/** Wraps, pads and cuts text to a width. Escape sequences have no width. */
 
 const escapes = /\u001b\[[0-9;]*m/g
 
@@ -11,6 +11,25 @@ export function widthOf(text: string): number {
 export function padTo(text: string, width: number): string {
   return text + ' '.repeat(Math.max(0, width - widthOf(text)))
 }
+
+/**
+ * Formats a table: each column is as wide as its longest cell, and two spaces separate columns. Cells are plain text.
+ * @param isRight whether a column is aligned to the right; a last column that isn't gets no padding
+ */
+export function alignColumns(
+  rows: readonly (readonly string[])[],
+  isRight: (column: number) => boolean = () => false,
+): string[] {
+  const widths = columnWidths(rows)
+  const pad = (cell: string, column: number) => {
+    if (isRight(column)) return cell.padStart(widths[column]!)
+    return column === widths.length - 1 ? cell : cell.padEnd(widths[column]!)
+  }
+  return rows.map((row) => row.map(pad).join('  '))
+}
+
+export const columnWidths = (rows: readonly (readonly string[])[]): number[] =>
+  (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)))
 
 /** Wraps words into lines of at most this width; a longer word is cut. */
 export function wrapWords(text: string, width: number): string[] {

@@ -1,6 +1,6 @@
 /** Formats the result of mutation testing: killed mutants by machine and kind, then the survivors with their reasons. */
 import { amount, duration } from '../../base/text/format-numbers.js'
-import { wrapWords } from '../../base/text/wrap-lines.js'
+import { alignColumns, wrapWords } from '../../base/text/wrap-lines.js'
 import type { Look } from '../../base/text/colors.js'
 import { operators } from './mutants.js'
 import type { MutantRow, MutationReport } from './run-mutants.js'
@@ -72,14 +72,7 @@ function shareLines(rows: readonly MutantRow[]): string[] {
       cell(rows),
     ],
   ]
-  const widths = table[0]?.map((_, column) => Math.max(...table.map((row) => row[column]?.length ?? 0))) ?? []
-  return table.map((row) =>
-    row
-      .map((text, column) =>
-        column === 0 ? text.padEnd(widths[column] ?? 0) : text.padStart(widths[column] ?? 0),
-      )
-      .join('  '),
-  )
+  return alignColumns(table, (column) => column > 0)
 }
 
 /** How many mutants each rule kills: an invariant that kills none may be useless. */

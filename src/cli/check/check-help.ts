@@ -1,4 +1,5 @@
 /** Flags and help of `zoospec check`. */
+import { alignColumns } from '../../base/text/wrap-lines.js'
 import { boundsOf, type ModelOption } from '../../check/model/model-options.js'
 import { procedures } from '../../check/systems/lists/procedure-space.js'
 import { systems } from '../../check/systems/systems-table.js'
@@ -81,8 +82,7 @@ const formatDefault = (value: number | boolean): string =>
   typeof value === 'number' ? String(value) : value ? 'on' : 'off'
 
 export function checkHelpFor(models: readonly ModelOption[]): string {
-  const width = Math.max(0, ...models.map(({ name }) => name.length))
-  const list = models.map(({ name, about }) => `  ${name.padEnd(width)}  ${about}`).join('\n')
+  const list = alignColumns(models.map(({ name, about }) => [`  ${name}`, about])).join('\n')
   return formatHelp(
     'check [--model NAME] [--variant FILE] [--BOUND N ...] [--walk]',
     `Explores every state that the spec can reach within the bounds, and checks invariants and goals. Models:

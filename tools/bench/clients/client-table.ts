@@ -1,4 +1,5 @@
 /** The results of `npm run bench -- clients`, for people and for programs. */
+import { alignColumns } from '../../../src/base/text/wrap-lines.js'
 import { median } from '../histogram.js'
 import { megabytes, perSecond } from '../rounds.js'
 import { type ClientLoad, type ClientName, clientNames, noWorse } from './client-loads.js'
@@ -50,17 +51,7 @@ export function clientTable(rows: readonly ClientRow[]): string {
     missed.length === 0 ? 'met' : `MISSED: ${missed.join(', ')}`,
   ])
   const all = [['', ...clientNames, 'target'], ...cells]
-  const widths = all[0]!.map((_, column) => Math.max(...all.map((line) => line[column]!.length)))
-  const lines = all.map((line) =>
-    line
-      .map((cell, column) =>
-        column === 0 || column === line.length - 1
-          ? cell.padEnd(widths[column]!)
-          : cell.padStart(widths[column]!),
-      )
-      .join('  ')
-      .trimEnd(),
-  )
+  const lines = alignColumns(all, (column) => column > 0 && column <= clientNames.length)
   return [
     lines[0]!,
     '-'.repeat(Math.max(...lines.map(({ length }) => length))),
