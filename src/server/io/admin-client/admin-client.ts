@@ -3,6 +3,7 @@ import type { IncomingMessage } from 'node:http'
 import type { Readable, Writable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { reasonOf } from '../../storage/errors.js'
+import { readText } from '../http.js'
 import { type AdminAddress, AdminError, Exchange, type Transfer } from './admin-exchange.js'
 
 export { type AdminAddress, AdminError, type Transfer }
@@ -18,7 +19,7 @@ export async function downloadSnapshot(
   try {
     const answer = await exchange.answer()
     if (answer.statusCode !== 200 || /json/.test(answer.headers['content-type'] ?? ''))
-      throw new AdminError(`${origin} refuses ${reasonIn(answer, await textOf(answer))}`)
+      throw new AdminError(`${origin} refuses ${reasonIn(answer, await readText(answer))}`)
     await pipeline(answer, into())
     const zxid = answer.headers['last_zxid']
     return typeof zxid === 'string' ? zxid : undefined
@@ -43,7 +44,7 @@ export async function uploadSnapshot(
   const { origin } = exchange
   try {
     const answer = await exchange.answer(snapshot)
-    const text = await textOf(answer)
+    const text = await readText(answer)
     if (answer.statusCode === 200 && errorIn(text) === undefined) return
     const reason = reasonIn(answer, text)
     // A server or a proxy that failed has perhaps done what was asked.
@@ -69,12 +70,6 @@ export async function uploadSnapshot(
 const unknown =
   "It isn't known whether the backup is restored: either all servers have the restored tree, or all have the earlier one. " +
   'When a leader serves again, save its data with zoospec backup --out NEW, and compare them: zoospec snapshot diff FILE NEW'
-
-async function textOf(answer: IncomingMessage): Promise<string> {
-  let text = ''
-  for await (const piece of answer) text += String(piece)
-  return text
-}
 
 function reasonIn({ statusCode }: IncomingMessage, text: string): string {
   const reason = errorIn(text) ?? (text.trim().slice(0, 300) || 'no reason given; its log has it')

@@ -1,11 +1,11 @@
 /** One command to an admin server, and the watch over it. */
-import { request as http, type ClientRequest, type IncomingMessage } from 'node:http'
-import { request as https } from 'node:https'
+import type { ClientRequest, IncomingMessage } from 'node:http'
 import type { Readable } from 'node:stream'
 import { type ConnectionOptions, connect } from 'node:tls'
 import type { Socket } from 'node:net'
 import { reasonOf } from '../../storage/errors.js'
 import { processing } from '../admin/signs-of-work.js'
+import { createRequest, sendRequest } from '../http.js'
 
 /** The admin server refused a command, or its answer is missing. */
 export class AdminError extends Error {
@@ -62,7 +62,7 @@ export class Exchange {
   ) {
     const isSecure = target.protocol === 'https:'
     const headers = { authorization, 'content-type': 'application/octet-stream', prefer: processing }
-    this.request = (isSecure ? https : http)(target, { ...tls, method, headers, agent: false })
+    this.request = createRequest(target, { ...tls, method, headers, agent: false })
     this.request.on('socket', (socket) =>
       socket.once(isSecure ? 'secureConnect' : 'connect', () => (this.hasConnected = true)),
     )
@@ -81,17 +81,8 @@ export class Exchange {
   }
 
   answer(body?: Readable): Promise<IncomingMessage> {
-    const { request } = this
-    return new Promise((resolve, reject) => {
-      request.on('response', (answer) => {
-        this.hasAnswer = true
-        resolve(answer)
-      })
-      request.on('error', reject)
-      if (body === undefined) return void request.end()
-      body.on('error', (error) => request.destroy(error))
-      body.pipe(request)
-    })
+    this.request.on('response', () => (this.hasAnswer = true))
+    return sendRequest(this.request, body)
   }
 
   /** The error for a request that was never handled; undefined if it may have been. */
@@ -188,25 +179,24 @@ interface Probe {
 }
 
 /** @param url a command that every server answers @param timeout in milliseconds */
-function probeAdmin(url: URL, tls: ConnectionOptions, timeout: number, signal?: AbortSignal): Promise<Probe> {
-  return new Promise((resolve) => {
-    const ask = url.protocol === 'https:' ? https : http
-    const options = { ...tls, agent: false, headers: { prefer: processing }, ...(signal && { signal }) }
-    const request = ask(url, options, (answer) => {
-      clearTimeout(timer)
-      answer.resume()
-      resolve({ failure: undefined, showsWork: answer.headers['preference-applied'] === processing })
-    })
-    const timer = setTimeout(
-      () => request.destroy(new Error(`no answer for ${Math.round(timeout / 1000)} s`)),
-      timeout,
-    )
-    request.on('error', (failure) => {
-      clearTimeout(timer)
-      resolve({ failure, showsWork: false })
-    })
-    request.end()
-  })
+async function probeAdmin(
+  url: URL,
+  tls: ConnectionOptions,
+  timeout: number,
+  signal?: AbortSignal,
+): Promise<Probe> {
+  const options = { ...tls, agent: false, headers: { prefer: processing }, ...(signal && { signal }) }
+  const request = createRequest(url, options)
+  const giveUp = () => request.destroy(new Error(`no answer for ${Math.round(timeout / 1000)} s`))
+  const timer = setTimeout(giveUp, timeout)
+  try {
+    const { headers } = (await sendRequest(request)).resume()
+    return { failure: undefined, showsWork: headers['preference-applied'] === processing }
+  } catch (failure) {
+    return { failure: failure as Error, showsWork: false }
+  } finally {
+    clearTimeout(timer)
+  }
 }
 
 /** Whether a port that closes connections without an answer takes HTTPS only. It has got no request by HTTP then. */

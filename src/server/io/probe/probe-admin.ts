@@ -1,8 +1,7 @@
 /** Asks a server for its mode by its admin server, zoospec's or Apache's. */
-import { request as http } from 'node:http'
-import { request as https } from 'node:https'
 import type { ConnectionOptions } from 'node:tls'
 import { reasonOf } from '../../../base/platform/connect-first.js'
+import { createRequest, readText, sendRequest } from '../http.js'
 import { type Finding, notServing, withoutQuorum } from './finding.js'
 
 /** @param commands the address of the commands: `http://127.0.0.1:8080/commands` @param timeout milliseconds */
@@ -43,16 +42,10 @@ export async function dataDirBehind(
 function textAt(url: string, tls: ConnectionOptions, timeout: number): Promise<string> {
   return new Promise((resolve, reject) => {
     const signal = AbortSignal.timeout(timeout)
-    const ask = url.startsWith('https:') ? https : http
-    const request = ask(url, { ...tls, rejectUnauthorized: false, signal }, (response) => {
-      let text = ''
-      response.on('data', (bytes: Buffer) => (text += bytes.toString()))
-      response.on('error', reject)
-      response.on('end', () => resolve(text))
-    })
+    const request = createRequest(new URL(url), { ...tls, rejectUnauthorized: false, signal })
     request.on('error', (error) =>
       reject(signal.aborted ? new Error(`no answer within ${timeout / 1000} s`) : error),
     )
-    request.end()
+    sendRequest(request).then(readText).then(resolve, reject)
   })
 }

@@ -6,7 +6,7 @@ import { ConfigError } from '../../config/config-error.js'
 import type { Family } from '../../metrics/family.js'
 import { contentType, prometheusText } from '../../metrics/prometheus-text.js'
 import { RecentQuantiles } from '../../metrics/recent-quantiles.js'
-import { createHttpServer } from '../create-http-server.js'
+import { createHttpServer } from '../http.js'
 import { listenOn, portOf } from '../../../base/io/listening.js'
 import { elapsed } from '../../../base/io/real-time.js'
 
