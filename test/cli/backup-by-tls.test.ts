@@ -7,7 +7,7 @@ import { restore } from '../../src/cli/backup/restore-verb.js'
 import { run } from '../server/keys/keyed-server.js'
 import { adminFor } from '../support/admin.js'
 import { Authority } from '../support/certificates.js'
-import { temporaryFolder } from '../support/data-directory.js'
+import { temporaryFolder } from '../support/folders.js'
 import { withSlashes } from '../support/with-slashes.js'
 
 const silent = { write() {} }

@@ -7,7 +7,8 @@ import { restore } from '../../src/cli/backup/restore-verb.js'
 import { silent } from '../../src/base/platform/logger.js'
 import { openAdmin } from '../../src/server/io/admin/open-admin.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
-import { start, temporaryFolder } from '../support/data-directory.js'
+import { start } from '../support/data-directory.js'
+import { temporaryFolder } from '../support/folders.js'
 
 const create = (path: string): Request => ({ op: 'create', path, data: null, acl: openAcl, flags: 0 })
 

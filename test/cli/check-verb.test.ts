@@ -1,8 +1,7 @@
 /** `zoospec check`: requests to the engine, output and exit codes. */
 import { atItsBounds } from '../support/at-its-bounds.js'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { spawnSync } from 'node:child_process'
-import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { engine } from '../../src/check/io/engine.js'
@@ -11,24 +10,18 @@ import { InputError } from '../../src/check/model/input-error.js'
 import { checkWith } from '../../src/cli/check/check-verb.js'
 import { replayWith } from '../../src/cli/replay/replay-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
+import { temporaryFile, temporaryFolder } from '../support/folders.js'
 import { kept, smallEngine, smallModels, type Asked } from '../support/small-engine.js'
 
 const never = new AbortController().signal
 
-function folder(t: ExecutionContext): string {
-  const path = mkdtempSync(join(tmpdir(), 'zoospec-check-'))
-  t.teardown(() => rmSync(path, { recursive: true, force: true }))
-  return path
-}
-
 function variantFile(t: ExecutionContext, bounds: string, machines = 'session: patch({})'): string {
-  const path = join(folder(t), 'change.ts')
-  writeFileSync(
-    path,
+  return temporaryFile(
+    t,
+    'change.ts',
     `import { defineVariant, patch } from 'zoospec/variant'
 export const variant = defineVariant({ id: 'change', title: 'a change', forbidden: [], bounds: ${bounds}, machines: { ${machines} } })\n`,
   )
-  return path
 }
 
 async function ask(...args: string[]): Promise<Asked> {
@@ -186,7 +179,7 @@ test('of several models that are walked, none is said to hold', async (t) => {
 })
 
 test('what is broken exits with 1, is shown, kept in files, and replays', async (t) => {
-  const out = join(folder(t), 'found')
+  const out = join(temporaryFolder(t), 'found')
   const output = kept()
   t.is(await checkWith(smallEngine(), ['--model', 'lease', '--lease', '--out', out], output, never), 1)
   t.regex(output.text(), /^violated: lease, lease, servers 1/)
@@ -216,7 +209,7 @@ test('what is broken exits with 1, is shown, kept in files, and replays', async 
 
 test('for programs: one line of JSON a model, and nothing else', async (t) => {
   const output = kept()
-  t.is(await checkWith(smallEngine(), ['--json', '--lease', '--out', folder(t)], output, never), 1)
+  t.is(await checkWith(smallEngine(), ['--json', '--lease', '--out', temporaryFolder(t)], output, never), 1)
   const results = output
     .text()
     .trim()
@@ -247,7 +240,7 @@ test('Ctrl-C: a summary of what was seen, what was not checked, and 3', async (t
 })
 
 test('--resume goes on with a variant as it was, not with one that has changed since', async (t) => {
-  const path = folder(t)
+  const path = temporaryFolder(t)
   const [file, beside, saved] = [join(path, 'change.ts'), join(path, 'beside.ts'), join(path, 'kept')]
   writeFileSync(beside, `export const title = 'a change'\n`)
   writeFileSync(

@@ -1,8 +1,6 @@
 /** `zoospec check` on changes that fail, have no effect, or never end: each gets its own verdict. Serial runs share a thread. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { checkWith } from '../../src/cli/check/check-verb.js'
@@ -10,22 +8,20 @@ import { exitCodeOf } from '../../src/check/engine/verdict.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { engine } from '../../src/check/io/engine.js'
 import { exampleFile } from '../support/example-variant.js'
+import { temporaryFile } from '../support/folders.js'
 import { kept } from '../support/small-engine.js'
 
 /** A variant of a machine, in a file. */
 function variantOf(t: ExecutionContext, change: string, machine = 'wire'): string {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-verdicts-'))
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
-  const file = join(folder, 'change.ts')
-  writeFileSync(
-    file,
+  return temporaryFile(
+    t,
+    'change.ts',
     `import { defineVariant, patch, provide } from 'zoospec/variant'
 import { assign } from 'xstate'
 export const variant = defineVariant({
   id: 'change', title: 'a change', forbidden: [], bounds: {}, machines: { ${machine}: ${change} },
 })\n`,
   )
-  return file
 }
 
 async function run(...args: string[]): Promise<{ readonly code: number; readonly text: string }> {

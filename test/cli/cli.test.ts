@@ -1,21 +1,15 @@
 /** The command line: help, errors, and starting and stopping a server. */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { parseArguments, UsageError } from '../../src/cli/usage.js'
+import { temporaryFolder } from '../support/folders.js'
 import { onPosix } from '../support/skips.js'
 import { withSlashes } from '../support/with-slashes.js'
 
 const command = resolve('dist/src/cli/main.js')
-
-function folder(t: ExecutionContext): string {
-  const path = mkdtempSync(join(tmpdir(), 'zoospec-cli-'))
-  t.teardown(() => rmSync(path, { recursive: true, force: true }))
-  return path
-}
 
 function zoospec(...args: string[]): { status: number | null; stdout: string; stderr: string } {
   const { status, stdout, stderr } = spawnSync(process.execPath, [command, ...args], { encoding: 'utf8' })
@@ -102,7 +96,7 @@ test('flags: --flag value, --flag=value, and other arguments', (t) => {
 onPosix(test)(
   'serve: names its data folder, serves, and leaves with 0 on SIGTERM, with everything kept',
   async (t) => {
-    const data = folder(t)
+    const data = temporaryFolder(t)
     const first = await serve(t, '--client-port', '0', '--data-dir', data)
     t.true(first.lines.some((line) => JSON.stringify(line).includes(`"data":"${data}"`)))
     const client = await connectClient({ port: first.port })
@@ -125,7 +119,7 @@ onPosix(test)(
 )
 
 onPosix(test)('serve: flags override zoo.cfg, and its ignored lines are warned about', async (t) => {
-  const data = folder(t)
+  const data = temporaryFolder(t)
   const file = join(data, 'zoo.cfg')
   writeFileSync(
     file,
@@ -147,7 +141,7 @@ onPosix(test)('serve: a signal at the moment of `serving` stops it cleanly', (t)
     }
     process.getBuiltinModule('node:module').syncBuiltinESMExports()`
   const preload = ['--import', `data:text/javascript,${encodeURIComponent(signals)}`]
-  const args = [...preload, command, 'serve', '--client-port=0', '--data-dir', folder(t)]
+  const args = [...preload, command, 'serve', '--client-port=0', '--data-dir', temporaryFolder(t)]
   const { status, stdout } = spawnSync(process.execPath, args, {
     encoding: 'utf8',
     timeout: 60_000,
@@ -158,7 +152,7 @@ onPosix(test)('serve: a signal at the moment of `serving` stops it cleanly', (t)
 })
 
 test('serve: an address that is not one of this machine is named with its line', (t) => {
-  const data = folder(t)
+  const data = temporaryFolder(t)
   const file = join(data, 'zoo.cfg')
   writeFileSync(file, `dataDir=${withSlashes(data)}\nclientPortAddress=no.such.host.invalid\n`)
   const { status, stderr, stdout } = zoospec('serve', file)
@@ -171,7 +165,7 @@ test('serve: an address that is not one of this machine is named with its line',
 })
 
 test('serve: an error is one line and exit code 1', async (t) => {
-  const data = folder(t)
+  const data = temporaryFolder(t)
   const file = join(data, 'zoo.cfg')
   writeFileSync(file, 'dataDir=/d\ntickTime=never\n')
   const wrong = zoospec('serve', file)
@@ -188,7 +182,7 @@ test('serve: an error is one line and exit code 1', async (t) => {
 onPosix(test)(
   'serve --trace writes a trace that trace check accepts; a modified one is rejected',
   async (t) => {
-    const data = folder(t)
+    const data = temporaryFolder(t)
     const file = join(data, 'trace.ndjson')
     const { child, port, exit } = await serve(t, '--client-port', '0', '--data-dir', data, '--trace', file)
     const client = await connectClient({ port })
@@ -214,7 +208,7 @@ onPosix(test)(
 onPosix(test)('a reader that has read enough ends the command quietly', (t) => {
   const path = JSON.stringify(command)
   for (const verb of ['configuration', 'check --help', '--help']) {
-    const data = folder(t)
+    const data = temporaryFolder(t)
     const line = `set -o pipefail; ${JSON.stringify(process.execPath)} ${path} ${verb} | head -c 1 >${data}/read; echo "status $?"`
     const { stdout, stderr } = spawnSync('bash', ['-c', line], {
       cwd: data,

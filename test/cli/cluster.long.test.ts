@@ -1,11 +1,11 @@
 /** `zoospec check --cluster`: processes that share the states, with a broker and a process that are lost on the way. */
 import { type ChildProcess, spawn } from 'node:child_process'
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { freePort } from '../../src/base/io/free-ports.js'
+import { temporaryFolder } from '../support/folders.js'
 import { hasRedis, startRedis } from '../support/redis.js'
 import { atNight, ifInstalled } from '../support/skips.js'
 
@@ -56,8 +56,7 @@ onRedisAtNight(
   'four processes come to the result of one, though one is killed and the broker restarts (Debian: redis-server)',
   async (t) => {
     t.timeout(300_000)
-    const folder = mkdtempSync(join(tmpdir(), 'zoospec-cluster-'))
-    t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+    const folder = temporaryFolder(t)
     const port = await freePort()
     let redis = await startRedis(port)
     t.teardown(() => redis.kill())
@@ -148,8 +147,7 @@ onRedisAtNight(
   'a checkpoint of other bounds is refused with the way out (Debian: redis-server)',
   async (t) => {
     t.timeout(120_000)
-    const folder = mkdtempSync(join(tmpdir(), 'zoospec-cluster-'))
-    t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+    const folder = temporaryFolder(t)
     const port = await freePort()
     const redis = await startRedis(port)
     t.teardown(() => redis.kill())

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { configuration } from '../../src/cli/configuration/configuration-verb.js'
-import { folder } from '../server/keys/keyed-server.js'
+import { temporaryFolder } from '../support/folders.js'
 import { secured } from '../support/secured-server.js'
 import { withSlashes } from '../support/with-slashes.js'
 
@@ -14,7 +14,7 @@ async function check(file: string) {
 }
 
 test('a file is checked without starting a server: warnings, errors and unusable certificates', async (t) => {
-  const place = folder(t)
+  const place = temporaryFolder(t)
   const file = join(place, 'zoo.cfg')
   const text = (lines: readonly string[]) => ['dataDir=/nowhere', 'clientPort=2181', ...lines].join('\n')
 
@@ -48,7 +48,7 @@ test('a file is checked without starting a server: warnings, errors and unusable
 })
 
 test('the check reports ignored access control lists, and reads the line of a member by its myid', async (t) => {
-  const place = folder(t)
+  const place = temporaryFolder(t)
   const file = join(place, 'zoo.cfg')
   const members = ['initLimit=5', 'syncLimit=2', 'server.1=a:1:2;2181', 'server.2=b:1:2;;2281']
   writeFileSync(file, [`dataDir=${withSlashes(place)}`, 'skipACL=yes', ...members].join('\n'))

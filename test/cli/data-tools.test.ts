@@ -17,7 +17,8 @@ import { readSnapshot } from '../../src/server/storage/snapshot/read-snapshot.js
 import { writeSnapshot } from '../../src/server/storage/snapshot/snapshot-format.js'
 import { DataTree } from '../../src/core/tree/data-tree.js'
 import { crc32Of } from '../../src/core/tree/digest/crc32.js'
-import { filesOf, start, temporaryFolder } from '../support/data-directory.js'
+import { filesOf, start } from '../support/data-directory.js'
+import { temporaryFolder } from '../support/folders.js'
 
 type Verb = (args: readonly string[], output: LongOutput) => Promise<number>
 

@@ -1,29 +1,26 @@
 /** `zoospec diff`: versions by name, file and folder; pictures; the checker's verdicts. */
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'
 import { diffWith } from '../../src/cli/diff/diff-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { engine } from '../../src/check/io/engine.js'
+import { temporaryFile } from '../support/folders.js'
 import { kept, smallEngine } from '../support/small-engine.js'
 
 const never = new AbortController().signal
 
 function variantFile(t: ExecutionContext, bounds = '{}'): string {
-  const path = mkdtempSync(join(tmpdir(), 'zoospec-diff-'))
-  t.teardown(() => rmSync(path, { recursive: true, force: true }))
-  const file = join(path, 'change.ts')
-  writeFileSync(
-    file,
+  return temporaryFile(
+    t,
+    'change.ts',
     `import { defineVariant, patch } from 'zoospec/variant'
 export const variant = defineVariant({
   id: 'never-overdue', title: 'no session ends by itself', forbidden: [], bounds: ${bounds},
   machines: { session: patch({ states: { attached: { on: { CHECK_EXPIRY: null } } } }) },
 })\n`,
   )
-  return file
 }
 
 async function diff(...args: string[]) {

@@ -1,10 +1,10 @@
 /** `zoospec explore`: the pages that it serves, and the input that it refuses. */
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { get } from 'node:http'
-import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { exploreUntil } from '../../src/cli/explore/explore-verb.js'
+import { temporaryFile, temporaryFolder } from '../support/folders.js'
 
 /** The address that is printed, while the site is served. */
 async function explored(t: ExecutionContext, ...args: string[]): Promise<URL> {
@@ -63,7 +63,7 @@ test('a variant is served as a module, and no other file', async (t) => {
 })
 
 test("a counterexample of somebody's own variant brings the variant along", async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-explore-'))
+  const folder = temporaryFolder(t)
   const variant = resolve('docs/examples/ack-early.ts')
   const scenario = readFileSync('docs/bugs/zookeeper-4643.txt', 'utf8')
   const file = join(folder, 'found.txt')
@@ -102,8 +102,7 @@ test('it ends with Ctrl-C, and that is no failure', async (t) => {
 })
 
 test('a variant that is broken while it is open says what is wrong', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-explore-'))
-  const file = join(folder, 'mine.ts')
+  const file = join(temporaryFolder(t), 'mine.ts')
   // As somebody writes it who has installed the package.
   const whole = readFileSync('test/site/throwing-variant.ts', 'utf8')
     .replace('../../spec/variants/index.js', 'zoospec/variant')
@@ -119,8 +118,7 @@ test('a variant that is broken while it is open says what is wrong', async (t) =
 })
 
 test('what cannot be opened is said', async (t) => {
-  const wrong = join(mkdtempSync(join(tmpdir(), 'zoospec-explore-')), 'wrong.txt')
-  writeFileSync(wrong, 'nothing\n')
+  const wrong = temporaryFile(t, 'wrong.txt', 'nothing\n')
   const refused = (...args: string[]) =>
     t.throwsAsync(exploreUntil(args, new AbortController().signal, () => {}))
   t.regex((await refused(wrong)).message, /wrong\.txt/)

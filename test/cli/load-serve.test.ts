@@ -1,13 +1,12 @@
 /** `zoospec serve` comes from one file where that is as new as its modules. */
-import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { isNewer } from '../../src/cli/serve/load-serve.js'
+import { temporaryFolder } from '../support/folders.js'
 
 test('a bundle is used if nothing was compiled since', (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-bundle-'))
-  t.teardown(() => rmSync(folder, { recursive: true }))
+  const folder = temporaryFolder(t)
   const [bundle, compiled] = [join(folder, 'bundle'), join(folder, 'compiled')]
   t.false(isNewer(bundle, compiled))
   writeFileSync(bundle, '')

@@ -1,14 +1,13 @@
 /** `npx zoospec` in a fresh clone starts without building again. */
 import { execFileSync, spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, rmSync, statSync, symlinkSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, statSync, symlinkSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test from 'ava'
+import { temporaryFolder } from '../support/folders.js'
 
 test('npx zoospec in a fresh clone rebuilds nothing, at the first call and at the next', (t) => {
   t.timeout(180_000)
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-clone-'))
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+  const folder = temporaryFolder(t)
   const clone = join(folder, 'zoospec')
   execFileSync('git', ['clone', '--quiet', '--depth=1', `file://${resolve('.')}`, clone])
   // What npm ci brings, and what it builds at its end.

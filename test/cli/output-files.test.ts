@@ -1,8 +1,7 @@
 /** A verb's output files: wrong names are refused before it starts, and a failed write doesn't lose the result. */
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import test, { type ExecutionContext } from 'ava'
+import test from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'
 import { checkWith } from '../../src/cli/check/check-verb.js'
 import { conformPeerWith } from '../../src/cli/conform-peer/conform-peer-verb.js'
@@ -13,19 +12,14 @@ import { checkWritable, writeOrReport } from '../../src/cli/arguments/output-fil
 import { simulate } from '../../src/cli/simulate/simulate-verb.js'
 import { traces } from '../../src/cli/traces/traces-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
+import { temporaryFile, temporaryFolder } from '../support/folders.js'
 import { type Asked, kept, smallEngine } from '../support/small-engine.js'
 import { onPosix, skipUnless } from '../support/skips.js'
 
 const never = new AbortController().signal
 
-function folder(t: ExecutionContext): string {
-  const path = mkdtempSync(join(tmpdir(), 'zoospec-output-'))
-  t.teardown(() => rmSync(path, { recursive: true, force: true }))
-  return path
-}
-
 onPosix(test)('a file that can’t be written is refused before the run', async (t) => {
-  const there = folder(t)
+  const there = temporaryFolder(t)
   const missing = join(there, 'missing', 'out')
   const launched = ['--launch', 'false']
   const verbs: readonly (readonly [name: string, run: () => Promise<number>])[] = [
@@ -48,8 +42,7 @@ onPosix(test)('a file that can’t be written is refused before the run', async 
 })
 
 test('a file where a folder is to be is refused before the run', async (t) => {
-  const file = join(folder(t), 'file')
-  writeFileSync(file, 'mine')
+  const file = temporaryFile(t, 'file', 'mine')
   const asked: Asked = []
   for (const run of [
     () => checkWith(smallEngine(asked), ['--out', file], kept(), never),
@@ -64,7 +57,7 @@ test('a file where a folder is to be is refused before the run', async (t) => {
 })
 
 test('a counterexample is printed where its folder has gone meanwhile', async (t) => {
-  const out = join(folder(t), 'out')
+  const out = join(temporaryFolder(t), 'out')
   const engine = smallEngine([])
   const output = kept()
   const spoiling: typeof engine = {
@@ -80,7 +73,7 @@ test('a counterexample is printed where its folder has gone meanwhile', async (t
 })
 
 test('a report that can’t be written any more is told of', (t) => {
-  const gone = join(folder(t), 'gone')
+  const gone = join(temporaryFolder(t), 'gone')
   const output = kept()
   t.false(writeOrReport(join(gone, 'report'), 'text', output))
   t.regex(output.said(), /gone.report is not written: ENOENT/)

@@ -1,11 +1,10 @@
 /** `--shard` and `zoospec merge`: the same work for every number of parts. */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import test, { type ExecutionContext } from 'ava'
+import test from 'ava'
 import { checkWith } from '../../src/cli/check/check-verb.js'
 import { merge } from '../../src/cli/merge/merge-verb.js'
 import { simulate } from '../../src/cli/simulate/simulate-verb.js'
@@ -19,6 +18,7 @@ import { walk } from '../../src/check/io/walk-space.js'
 import type { Merged } from '../../src/base/shards/merge-parts.js'
 import type { PartReport } from '../../src/base/shards/part-report.js'
 import { noPaint } from '../../src/base/text/colors.js'
+import { temporaryFolder } from '../support/folders.js'
 import { onPosix } from '../support/skips.js'
 
 type Verb = (args: readonly string[], output: never) => Promise<number>
@@ -42,12 +42,6 @@ const partWith = (fields: Partial<PartReport>): string =>
     ...{ findings: [], reached: [], seconds: 1, ...fields },
   })
 
-function scratch(t: ExecutionContext): string {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-parts-'))
-  t.teardown(() => rmSync(folder, { recursive: true }))
-  return folder
-}
-
 test('seeds are the same runs, however many parts there are', async (t) => {
   const size = { servers: 3, observers: 0, clients: 1, duration: 4000 }
   const earlier = { reached: [], schedules: [drawSchedule(90, size), drawSchedule(91, size)] }
@@ -64,7 +58,7 @@ test('seeds are the same runs, however many parts there are', async (t) => {
 })
 
 test('a part reports its seeds, and the next run continues after them', async (t) => {
-  const folder = scratch(t)
+  const folder = temporaryFolder(t)
   const size = ['--clients', '1', '--minutes', '1']
   const part = await run(simulate as Verb, ...size, '--shard', '1/1', '--report', folder)
   t.is(part.code, 0)
@@ -76,7 +70,7 @@ test('a part reports its seeds, and the next run continues after them', async (t
 })
 
 test('a run after others hands on what they reached', async (t) => {
-  const folder = scratch(t)
+  const folder = temporaryFolder(t)
   const size = ['--clients', '1', '--minutes', '1']
   const schedules = [drawSchedule(90, { servers: 3, observers: 0, clients: 1, duration: 60_000 })]
   const shared = { verb: 'simulate', flags: { seed: '1', seeds: '1' }, files: {} }
@@ -89,7 +83,7 @@ test('a run after others hands on what they reached', async (t) => {
 })
 
 test('random walks continue from merged ones, and their parts count once', async (t) => {
-  const folder = scratch(t)
+  const folder = temporaryFolder(t)
   const bounds = ['--model', 'election', '--servers', '2', '--states', '2000', '--workers', '1']
   const walks = async (name: string, ...more: readonly string[]) => {
     for (const shard of ['1/2', '2/2'])
@@ -123,7 +117,7 @@ test('random walks are the same, however many parts and threads there are', asyn
 })
 
 test('an interrupted part is unfinished, with the models that it has not begun', async (t) => {
-  const folder = scratch(t)
+  const folder = temporaryFolder(t)
   const output = { write: () => {}, aside: { write: () => true }, look: { width: 100, paint: noPaint } }
   const args = ['--shard', '1/1', '--report', folder]
   await checkWith(engine, args, output as never, AbortSignal.abort())
@@ -134,7 +128,7 @@ test('an interrupted part is unfinished, with the models that it has not begun',
 
 onPosix(test)('a part that a batch system ends reports its walks', async (t) => {
   t.timeout(60_000)
-  const folder = scratch(t)
+  const folder = temporaryFolder(t)
   const args = ['check', '--walk', '--model', 'election', '--states', '1000000000', '--workers', '1']
   const part = spawn(process.execPath, ['dist/src/cli/main.js', ...args, '--report', folder])
   const ended = once(part, 'exit')
@@ -150,7 +144,7 @@ onPosix(test)('a part that a batch system ends reports its walks', async (t) => 
 onPosix(test)(
   'commands that show a finding again can be pasted, whatever the folder is called',
   async (t) => {
-    const folder = join(scratch(t), "Tom's parts")
+    const folder = join(temporaryFolder(t), "Tom's parts")
     mkdirSync(folder)
     const again = 'npx zoospec simulate --schedule {dir}/simulation-4.json --log'
     writeFileSync(join(folder, 'a.json'), partWith({ findings: [{ key: 'A-1', text: 'A-1', again }] }))
@@ -166,7 +160,7 @@ onPosix(test)(
 )
 
 test('only damaged reports of parts are in the way', async (t) => {
-  const folder = scratch(t)
+  const folder = temporaryFolder(t)
   writeFileSync(join(folder, 'simulate-1-of-1.json'), partWith({}))
   writeFileSync(join(folder, 'merged.json'), '{"format": "zoospec-mer')
   writeFileSync(join(folder, 'simulation-7.json'), '{"seed"')
@@ -178,7 +172,7 @@ test('only damaged reports of parts are in the way', async (t) => {
 })
 
 test('folders without reports, and with damaged or mixed ones, are refused', async (t) => {
-  const folder = scratch(t)
+  const folder = temporaryFolder(t)
   await t.throwsAsync(run(merge as Verb, folder), {
     instanceOf: InputError,
     message: /has no reports of parts/,

@@ -1,10 +1,10 @@
 /** `zoospec replay` in another project: exit codes, both file formats, and the generated test, which fails and then passes. */
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { counterexampleFiles } from '../../src/check/io/counterexample-files.js'
+import { temporaryFolder } from '../support/folders.js'
 import { bothWork } from '../support/lease-paths.js'
 
 const command = resolve('dist/src/cli/main.js')
@@ -13,8 +13,7 @@ const file = 'lease-model-lease-9'
 
 /** A project of somebody else's, with ava, zoospec, a model and its counterexample in it. */
 function project(t: ExecutionContext): string {
-  const path = mkdtempSync(join(tmpdir(), 'zoospec-replay-'))
-  t.teardown(() => rmSync(path, { recursive: true, force: true }))
+  const path = temporaryFolder(t)
   writeFileSync(join(path, 'package.json'), '{ "type": "module" }')
   mkdirSync(join(path, 'node_modules'))
   symlinkSync(resolve('node_modules/ava'), join(path, 'node_modules/ava'))

@@ -1,7 +1,4 @@
 /** `zoospec replay --on-servers`: its JSON, and the input that it refuses. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import test from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'
 import type { Output } from '../../src/cli/terminal/output.js'
@@ -9,6 +6,7 @@ import { replayWith } from '../../src/cli/replay/replay-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { engine } from '../../src/check/io/engine.js'
 import { noPaint } from '../../src/base/text/colors.js'
+import { temporaryFile } from '../support/folders.js'
 
 const file = 'docs/bugs/zookeeper-4785.txt'
 
@@ -47,9 +45,10 @@ test('flags that say nothing beside each other are refused', async (t) => {
 })
 
 test('a scenario that has no servers is refused, with the models that have', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-replay-'))
-  t.teardown(() => rmSync(folder, { recursive: true }))
-  const other = join(folder, 'session.txt')
-  writeFileSync(other, 'model session\n----\n\nbroken invariant SESSION-11: a name\n----\nvalues\n')
+  const other = temporaryFile(
+    t,
+    'session.txt',
+    'model session\n----\n\nbroken invariant SESSION-11: a name\n----\nvalues\n',
+  )
   await t.throwsAsync(run(other, '--on-servers'), { instanceOf: InputError, message: /ensemble.*of session/ })
 })

@@ -1,11 +1,11 @@
 /** `zoospec replay`: mistakes in a file are reported with their lines, and which steps are shown. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'
 import { replayWith } from '../../src/cli/replay/replay-verb.js'
 import { engine } from '../../src/check/io/engine.js'
+import { temporaryFolder } from '../support/folders.js'
 import { kept } from '../support/small-engine.js'
 
 const mistakes: readonly (readonly [what: string, right: string, wrong: string, message: RegExp])[] = [
@@ -33,8 +33,7 @@ const mistakes: readonly (readonly [what: string, right: string, wrong: string, 
 ]
 for (const [what, right, wrong, message] of mistakes)
   test(`what a file has wrong is a mistake in it, not a violation that is gone: ${what}`, async (t) => {
-    const path = mkdtempSync(join(tmpdir(), 'zoospec-replay-'))
-    t.teardown(() => rmSync(path, { recursive: true, force: true }))
+    const path = temporaryFolder(t)
     const scenario = readFileSync('docs/bugs/zookeeper-4685.txt', 'utf8').replace(/^variant .*\n/m, '')
     t.true(scenario.includes(right))
     writeFileSync(join(path, 'x.txt'), scenario.replace(right, wrong))

@@ -1,8 +1,7 @@
 /** The first commands of a new user: the version, help for a verb, mistyped verbs. */
 import { spawnSync } from 'node:child_process'
-import { readFileSync, mkdtempSync, rmSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import { createServer, type AddressInfo } from 'node:net'
-import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import test from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'
@@ -11,6 +10,7 @@ import { exploreUntil } from '../../src/cli/explore/explore-verb.js'
 import { runCommand } from '../../src/cli/run-command.js'
 import { parseArguments, UsageError } from '../../src/cli/usage.js'
 import { verbs } from '../../src/cli/verbs.js'
+import { newFolder } from '../support/folders.js'
 import { kept } from '../support/small-engine.js'
 
 async function said(...args: string[]): Promise<string> {
@@ -80,7 +80,7 @@ test('explore on a port that is taken names the port', async (t) => {
 })
 
 test.serial('files that pages name are found from any folder', (t) => {
-  const [folder, checkout] = [mkdtempSync(join(tmpdir(), 'zoospec-elsewhere-')), resolve('.')]
+  const [folder, checkout] = [newFolder(), resolve('.')]
   process.chdir(folder)
   t.teardown(() => {
     process.chdir(checkout)

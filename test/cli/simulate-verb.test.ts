@@ -1,6 +1,5 @@
 /** `zoospec simulate`: runs, schedules from a file, and errors. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { simulate } from '../../src/cli/simulate/simulate-verb.js'
@@ -8,6 +7,7 @@ import { UsageError } from '../../src/cli/usage.js'
 import { drawSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
 import { scheduleText } from '../../src/simulate/ensemble/schedule-file.js'
 import { paintFor } from '../../src/base/text/colors.js'
+import { temporaryFile, temporaryFolder } from '../support/folders.js'
 
 /** What a run of the verb prints, and its exit code. */
 async function run(...args: readonly string[]): Promise<{ text: string; code: number }> {
@@ -33,11 +33,9 @@ test('seeds are run one after the other, and added up', async (t) => {
 })
 
 test('a schedule file runs with the servers’ logs, or as JSON', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-schedule-'))
-  t.teardown(() => rmSync(folder, { recursive: true }))
-  const file = join(folder, 's.json')
-  writeFileSync(
-    file,
+  const file = temporaryFile(
+    t,
+    's.json',
     scheduleText(drawSchedule(3, { servers: 3, observers: 0, clients: 2, duration: 10_000 })),
   )
   const logged = await run('--schedule', file, '--log')
@@ -48,9 +46,7 @@ test('a schedule file runs with the servers’ logs, or as JSON', async (t) => {
 })
 
 test('clients use recipes, and their story is a part of the log', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-schedule-'))
-  t.teardown(() => rmSync(folder, { recursive: true }))
-  const file = join(folder, 's.json')
+  const file = join(temporaryFolder(t), 's.json')
   const schedule = { seed: 1, servers: 3, observers: 0, clients: 2, duration: 2000, faults: [] }
   writeFileSync(file, scheduleText({ ...schedule, recipes: ['lock'] }))
   const { code, text } = await run('--schedule', file, '--log')
@@ -63,8 +59,7 @@ test('clients use recipes, and their story is a part of the log', async (t) => {
 })
 
 test('an error is reported with its place', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-schedule-'))
-  t.teardown(() => rmSync(folder, { recursive: true }))
+  const folder = temporaryFolder(t)
   const file = join(folder, 's.json')
   writeFileSync(file, '{"seed":1,"servers":3,"observers":0,"clients":1,"duration":1000,"faults":[{"at":-1}]}')
   const said = async (...args: readonly string[]) =>

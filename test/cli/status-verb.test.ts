@@ -9,7 +9,8 @@ import { openAdmin } from '../../src/server/io/admin/open-admin.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { freePort, freePorts } from '../../src/base/io/free-ports.js'
 import { startServer } from '../../src/server/io/server.js'
-import { configOf, folder } from '../server/keys/keyed-server.js'
+import { configOf } from '../server/keys/keyed-server.js'
+import { temporaryFile, temporaryFolder } from '../support/folders.js'
 import { ann, authority, ownKeyStore, stranger } from '../support/secured-server.js'
 import { withSlashes } from '../support/with-slashes.js'
 
@@ -23,7 +24,7 @@ async function ask(args: readonly string[], environment: Readonly<Record<string,
 
 /** A server that was started with a `zoo.cfg`. @returns the file */
 async function serve(t: ExecutionContext, lines: readonly string[], hasAdmin = false): Promise<string> {
-  const place = folder(t)
+  const place = temporaryFolder(t)
   const all = [`dataDir=${withSlashes(place)}`, 'preAllocSize=64', 'clientPortAddress=127.0.0.1', ...lines]
   const file = join(place, 'zoo.cfg')
   writeFileSync(file, all.join('\n'))
@@ -63,7 +64,10 @@ test('a port for TLS that demands certificates is alive, and ready with one', as
 test('the certificate can be named in java.env, as for the server', async (t) => {
   const port = await freePort()
   const file = await serve(t, tlsOnly(port))
-  writeFileSync(file, `dataDir=${withSlashes(folder(t))}\nsecureClientPort=${port}\nadmin.enableServer=false`)
+  writeFileSync(
+    file,
+    `dataDir=${withSlashes(temporaryFolder(t))}\nsecureClientPort=${port}\nadmin.enableServer=false`,
+  )
   t.is((await ask([file]))[0], 1)
   const options = [
     `keyStore.location=${withSlashes(ownKeyStore)}`,
@@ -107,7 +111,7 @@ test("where the server doesn't accept its own certificate, its admin server tell
 
   // The port of another server's admin server says nothing of this one.
   await serve(t, [`clientPort=${await freePort()}`, `admin.serverPort=${other}`], true)
-  writeFileSync(file, [`dataDir=${withSlashes(folder(t))}`, ...lines(other!)].join('\n'))
+  writeFileSync(file, [`dataDir=${withSlashes(temporaryFolder(t))}`, ...lines(other!)].join('\n'))
   t.is((await ask([file]))[0], 1)
 })
 
@@ -134,7 +138,7 @@ test("without arguments, the container's variables name the port", async (t) => 
 test('another address and a port in the line of a member are found in zoo.cfg', async (t) => {
   const port = await freePort()
   await serve(t, [`clientPort=${port}`, 'clientPortAddress=::1'])
-  const place = folder(t)
+  const place = temporaryFolder(t)
   const file = join(place, 'zoo.cfg')
   const lines = (client: string) =>
     `dataDir=${withSlashes(place)}\ninitLimit=5\nsyncLimit=2\nserver.1=a:1:2;3\nserver.2=b:1:2;${client}\nadmin.enableServer=false`
@@ -149,7 +153,7 @@ test('another address and a port in the line of a member are found in zoo.cfg', 
 test('a member with a port for TLS only is asked there, whether its number can be read or not', async (t) => {
   const port = await freePort()
   await serve(t, [...tlsOnly(port), 'ssl.clientAuth=none'])
-  const place = folder(t)
+  const place = temporaryFolder(t)
   const file = join(place, 'zoo.cfg')
   const members = (client: string) =>
     `initLimit=5\nsyncLimit=2\nserver.1=a:1:2${client}\nserver.2=b:1:2\nadmin.enableServer=false`
@@ -168,7 +172,7 @@ test('a member with a port for TLS only is asked there, whether its number can b
 test('a port that a reconfig has moved is found in the data directory', async (t) => {
   const port = await freePort()
   await serve(t, [`clientPort=${port}`])
-  const place = folder(t)
+  const place = temporaryFolder(t)
   const file = join(place, 'zoo.cfg')
   const members = (client: number) =>
     `server.1=a:1:2:participant;127.0.0.1:${client}\nserver.2=b:1:2:participant`
@@ -231,8 +235,7 @@ test('a member whose line a reconfig has removed is found by its admin server', 
 })
 
 test('an address that no server can have is refused, with what is expected', async (t) => {
-  const file = join(folder(t), 'zoo.cfg')
-  writeFileSync(file, 'dataDir=/nowhere\nclientPort=0\n')
+  const file = temporaryFile(t, 'zoo.cfg', 'dataDir=/nowhere\nclientPort=0\n')
   t.deepEqual(await ask([file, '--alive']), [
     2,
     `${file}:2: clientPort is 0, so the server has chosen a free port; expected the port that its log names: zoospec status PORT\n`,

@@ -5,7 +5,8 @@ import test, { type ExecutionContext } from 'ava'
 import { backup } from '../../src/cli/backup/backup-verb.js'
 import { restore } from '../../src/cli/backup/restore-verb.js'
 import { scanSnapshot } from '../../src/cli/snapshot/snapshot-file.js'
-import { fill, pathsOf, refused, start, temporaryFolder } from '../support/data-directory.js'
+import { fill, pathsOf, refused, start } from '../support/data-directory.js'
+import { temporaryFolder } from '../support/folders.js'
 
 const silent = { write() {} }
 

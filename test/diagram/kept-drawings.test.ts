@@ -5,7 +5,7 @@ import test from 'ava'
 import { createMachine } from 'xstate'
 import { drawChanged, indexName, keptIndex } from '../../src/diagram/io/kept-drawings.js'
 import { machines } from '../../src/diagram/machines.js'
-import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
+import { temporaryFolder } from '../support/folders.js'
 
 const lamp = (event: string) => ({
   ...machines[0]!,
@@ -13,11 +13,10 @@ const lamp = (event: string) => ({
 })
 
 test('a machine is laid out again only if it has changed', async (t) => {
-  const folder = new ScratchFolder('drawings')
-  t.teardown(() => folder.remove())
+  const folder = temporaryFolder(t)
   const file = { name: 'lamp.svg', part: '', text: 'as it was drawn' }
-  writeFileSync(join(folder.path, file.name), file.text)
-  writeFileSync(join(folder.path, indexName), keptIndex(new Map([[lamp('PRESS'), [file]]])))
-  t.deepEqual(await drawChanged(lamp('PRESS'), folder.path), [file])
-  t.regex((await drawChanged(lamp('PULL'), folder.path))[0]!.text, /<svg[^]*PULL/)
+  writeFileSync(join(folder, file.name), file.text)
+  writeFileSync(join(folder, indexName), keptIndex(new Map([[lamp('PRESS'), [file]]])))
+  t.deepEqual(await drawChanged(lamp('PRESS'), folder), [file])
+  t.regex((await drawChanged(lamp('PULL'), folder))[0]!.text, /<svg[^]*PULL/)
 })

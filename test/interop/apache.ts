@@ -1,6 +1,5 @@
 /** Runs Apache's server, as Debian packages it, as a process, and fills and reads the whole tree of any server. */
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client } from '../../src/client/recording-client.js'
@@ -8,6 +7,8 @@ import { connectClient } from '../../src/client/io/client-socket.js'
 import { statusOf } from '../../src/base/io/four-letter-words.js'
 import { freePort } from '../../src/base/io/free-ports.js'
 import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
+import { newFolder, removeFolder } from '../support/folders.js'
+import type { TemporaryServer } from '../support/server.js'
 
 export const apacheJar = '/usr/share/java/zookeeper.jar'
 /** Its admin server needs it. */
@@ -47,11 +48,6 @@ export const apacheCommand = (...options: readonly string[]): string =>
 /** Apache's server ended instead of serving. */
 export class ApacheRefuses extends Error {}
 
-export interface Apache {
-  readonly port: number
-  stop(): Promise<void>
-}
-
 /**
  * Starts Apache's server and waits until it serves.
  * @param dataDir a temporary folder by default @param settings lines of zoo.cfg @param options as in {@link apacheCommand}
@@ -60,9 +56,9 @@ export async function startApache(
   dataDir?: string,
   settings: readonly string[] = [],
   options: readonly string[] = [],
-): Promise<Apache> {
+): Promise<TemporaryServer> {
   const port = await freePort()
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-apache-'))
+  const folder = newFolder()
   const server = new ServerProcess({
     command: apacheCommand(...options),
     folder,
@@ -72,7 +68,7 @@ export async function startApache(
   })
   const stop = async (): Promise<void> => {
     await server.stop()
-    rmSync(folder, { recursive: true, force: true })
+    removeFolder(folder)
   }
   server.start()
   for (const until = Date.now() + 30_000; Date.now() < until; await sleep(50)) {

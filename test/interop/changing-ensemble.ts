@@ -1,6 +1,5 @@
 /** Ensembles of Apache's and zoospec's servers whose members `reconfig` changes. Servers restart with the files that they have written. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
@@ -9,6 +8,7 @@ import { connectClient } from '../../src/client/io/client-socket.js'
 import { freeMembers, type Member } from '../../src/base/io/ensemble-processes.js'
 import { statusOf } from '../../src/base/io/four-letter-words.js'
 import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
+import { newFolder, removeFolder } from '../support/folders.js'
 import { apacheCommand } from './apache.js'
 import { DividedNetwork } from './divided-network.js'
 import { demandAccepted, type Kind } from './mixed-ensemble.js'
@@ -34,7 +34,7 @@ const refusedForNow: readonly number[] = [
 
 export class ChangingEnsemble {
   /** It has a folder for each server. */
-  readonly folder = mkdtempSync(join(tmpdir(), 'zoospec-changing-'))
+  readonly folder = newFolder()
   private readonly servers = new Map<number, ServerProcess>()
   private readonly traces: string[] = []
 
@@ -158,7 +158,7 @@ export class ChangingEnsemble {
     try {
       for (const file of this.traces) demandAccepted(file)
     } finally {
-      rmSync(this.folder, { recursive: true, force: true })
+      removeFolder(this.folder)
     }
   }
 

@@ -1,12 +1,10 @@
 /** A data directory goes from Apache 3.8 to this server and back, with every znode, Stat and ACL as it was. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import test from 'ava'
 import { logVerify as verifyLogs } from '../../src/cli/log/verify-verb.js'
 import { snapshotVerify as verifySnapshots } from '../../src/cli/snapshot/verify-verb.js'
 import { ask } from '../../src/base/io/four-letter-words.js'
 import { startServer } from '../../src/server/io/server.js'
+import { temporaryFolder } from '../support/folders.js'
 import { isApacheInstalled, populate, startApache, wholeTree } from './apache.js'
 import { skipMissing } from '../support/skips.js'
 
@@ -16,8 +14,7 @@ if (!isApacheInstalled) {
   skipMissing('data directory', 'zookeeper')
 } else {
   test('a data directory goes Apache, zoospec, Apache, zoospec, with every node, Stat and ACL intact', async (t) => {
-    const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-exchange-'))
-    t.teardown(() => rmSync(dataDir, { recursive: true, force: true }))
+    const dataDir = temporaryFolder(t)
     const config = { extendedTypes: true, fourLetterWords: ['*'], snapCount: 20, preAllocSizeInKb: 64 }
     let before: Record<string, unknown> | undefined
     for (const turn of ['apache', 'zoospec', 'apache', 'zoospec'] as const) {

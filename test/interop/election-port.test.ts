@@ -1,9 +1,6 @@
 /** Apache's own bytes on the election port: a server of an ensemble of two, and this test as the other one. */
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { freeMembers, type Member, memberLine } from '../../src/base/io/ensemble-processes.js'
@@ -11,6 +8,7 @@ import { ServerProcess } from '../../src/base/io/server-process.js'
 import { ElectionStream } from '../../src/core/wire/peer/election-stream.js'
 import { initialMessageBytes, type InitialMessage } from '../../src/core/wire/peer/initial-message.js'
 import { notificationBytes, readNotification } from '../../src/core/wire/peer/notification.js'
+import { temporaryFolder } from '../support/folders.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
 import { frame } from './bytes.js'
 import { skipMissing } from '../support/skips.js'
@@ -57,7 +55,7 @@ if (!isApacheInstalled) skipMissing(name, 'zookeeper')
 else
   test(name, async (t) => {
     t.timeout(2 * patience)
-    const folder = mkdtempSync(join(tmpdir(), 'zoospec-election-'))
+    const folder = temporaryFolder(t)
     const { server, port: ourPort } = await listening()
     const [apaches, ours] = (await freeMembers(2)) as [Member, Member]
     const config = [apaches, { ...ours, election: ourPort }].map((each) => `${memberLine(each)}:participant`)
@@ -74,7 +72,6 @@ else
       for (const socket of sockets) socket.destroy()
       server.close()
       await apache.kill()
-      rmSync(folder, { recursive: true, force: true })
     })
 
     // The server with the lesser sid sends its sid and closes.

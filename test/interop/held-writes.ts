@@ -2,12 +2,10 @@
  * An ensemble whose writes can be kept uncommitted. Three of four servers run, so each write needs the ACKs of all three, and a proxy
  * holds back those of one follower.
  */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ProxiedEnsemble } from '../../src/conform/io/proxied-ensemble.js'
 import { PacketType } from '../../src/core/wire/peer/quorum-packet.js'
+import { newFolder, removeFolder } from '../support/folders.js'
 
 const running = [1, 2, 3]
 const patience = 30_000
@@ -24,7 +22,7 @@ export class HeldWrites {
 
   /** Resolves when the servers serve. @param command as in `ServerProcess` */
   static async start(command: string): Promise<HeldWrites> {
-    const folder = mkdtempSync(join(tmpdir(), 'zoospec-held-'))
+    const folder = newFolder()
     const settings = ['tickTime=1000', 'initLimit=20', 'syncLimit=20', 'admin.enableServer=false']
     const ensemble = await ProxiedEnsemble.make({
       command,
@@ -98,5 +96,5 @@ async function leaderOf(ensemble: ProxiedEnsemble): Promise<number> {
 
 async function remove(ensemble: ProxiedEnsemble, folder: string): Promise<void> {
   await ensemble.close()
-  rmSync(folder, { recursive: true, force: true })
+  removeFolder(folder)
 }

@@ -1,7 +1,7 @@
 /** Which certificates Java accepts: `test/server/io/tls/judged-chains.test.ts` holds this server to the same table. */
 import { existsSync } from 'node:fs'
 import test from 'ava'
-import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
+import { temporaryFolder } from '../support/folders.js'
 import { judgedChains } from '../support/judged-chains.js'
 import { judgedDetails } from '../support/judged-details.js'
 import { namedHosts } from '../support/named-hosts.js'
@@ -13,10 +13,9 @@ const java = '/usr/bin/java'
 if (!existsSync(java)) skipMissing('Java’s trust stores', 'default-jdk-headless')
 else
   test('TLS-23, TLS-24, TLS-25: Java accepts what the table says', async (t) => {
-    const folder = new ScratchFolder('judged-by-java')
-    t.teardown(() => folder.remove())
+    const folder = temporaryFolder(t)
     const sides = ['client', 'server'] as const
-    const chains = [...judgedChains(folder.path), ...judgedDetails(folder.path)]
+    const chains = [...judgedChains(folder), ...judgedDetails(folder)]
     const asked = chains.flatMap((chain) => sides.map((side) => ({ side, ...chain })))
     const { output } = await run(
       java,
@@ -32,9 +31,8 @@ else
 const withApache = ifInstalled(isApacheInstalled, 'zookeeper', test)
 
 withApache('TLS-27: Apache’s verifier accepts the hosts that the table says', async (t) => {
-  const folder = new ScratchFolder('named-by-apache')
-  t.teardown(() => folder.remove())
-  const asked = namedHosts(folder.path)
+  const folder = temporaryFolder(t)
+  const asked = namedHosts(folder)
   const { output } = await run(
     java,
     ['-cp', apacheJar, 'test/interop/NamedByApache.java'],

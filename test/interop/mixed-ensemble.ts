@@ -1,6 +1,5 @@
 /** Ensembles of Apache's and zoospec's servers, as processes that can be killed and restarted. */
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
@@ -11,6 +10,7 @@ import { explain } from '../../src/compare/traces/format-rejection.js'
 import { freeMembers, type Member, memberLine } from '../../src/base/io/ensemble-processes.js'
 import { statusOf } from '../../src/base/io/four-letter-words.js'
 import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
+import { newFolder, removeFolder } from '../support/folders.js'
 import { apacheCommand } from './apache.js'
 
 export type Kind = 'apache' | 'zoospec'
@@ -34,7 +34,7 @@ export function demandAccepted(file: string): void {
 
 export class MixedEnsemble {
   /** It has a folder for each server. */
-  readonly folder = mkdtempSync(join(tmpdir(), 'zoospec-mixed-'))
+  readonly folder = newFolder()
   private readonly servers = new Map<number, ServerProcess>()
   private readonly traces: string[] = []
   private constructor(
@@ -130,7 +130,7 @@ export class MixedEnsemble {
     try {
       for (const file of this.traces) demandAccepted(file)
     } finally {
-      rmSync(this.folder, { recursive: true, force: true })
+      removeFolder(this.folder)
     }
   }
 

@@ -1,11 +1,9 @@
 /** What monitoring tools read of a server, on zoospec and on Apache ZooKeeper: counts, sizes, addresses. */
-import { mkdtempSync, rmSync } from 'node:fs'
 import { createConnection } from 'node:net'
-import { networkInterfaces, tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { networkInterfaces } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
-import { startServer } from '../../src/server/io/server.js'
+import { startTemporary, type TemporaryServer } from '../support/server.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { ask, buffer, hello, int, long, no, talk } from './bytes.js'
 import { skipMissing, skipUnless } from '../support/skips.js'
@@ -13,11 +11,6 @@ import { skipMissing, skipUnless } from '../support/skips.js'
 const hasIpv6 = Object.values(networkInterfaces())
   .flat()
   .some((each) => each?.address === '::1')
-
-interface Running {
-  readonly port: number
-  stop(): Promise<void>
-}
 
 /** Sends bytes and returns the response after the server has closed the connection. */
 function say(port: number, bytes: Buffer | string, host = '127.0.0.1'): Promise<string> {
@@ -36,7 +29,7 @@ async function metric(port: number, name: string): Promise<number> {
   return Number(value)
 }
 
-function monitored(name: string, start: () => Promise<Running>): void {
+function monitored(name: string, start: () => Promise<TemporaryServer>): void {
   const running = start()
   test.after.always(async () => (await running).stop())
 
@@ -104,17 +97,7 @@ function monitored(name: string, start: () => Promise<Running>): void {
   })
 }
 
-monitored('zoospec', async () => {
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-monitoring-'))
-  const server = await startServer({ port: 0, host: null, dataDir, config: { fourLetterWords: ['*'] } })
-  return {
-    port: server.port,
-    stop: async () => {
-      await server.stop()
-      rmSync(dataDir, { recursive: true, force: true })
-    },
-  }
-})
+monitored('zoospec', () => startTemporary({ host: null, config: { fourLetterWords: ['*'] } }))
 if (isApacheInstalled)
   monitored('Apache ZooKeeper', () =>
     startApache(undefined, ['4lw.commands.whitelist=*', 'clientPortAddress=::']),

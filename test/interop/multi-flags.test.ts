@@ -1,13 +1,10 @@
 /** TREE-82's table of what the flags of a creation make in a multi: played on the model, this server and Apache ZooKeeper. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import test from 'ava'
 import { emptyTree, evaluate } from '../../spec/tree/tree-model.js'
 import { ErrorCode, OpCode, openAcl, type MultiOp } from '../../spec/vocabulary/index.js'
 import { defaultSettings } from '../../spec/tree/default-settings.js'
 import { rules } from '../../src/base/io/read-rules.js'
-import { startServer } from '../../src/server/io/server.js'
+import { startTemporary, type TemporaryServer } from '../support/server.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { ask, buffer, headerOf, hello, int, long, talk } from './bytes.js'
 import { skipMissing } from '../support/skips.js'
@@ -99,7 +96,7 @@ function cameOf(frame: Buffer, path: string): Came {
   return { type, hasStat: size === 4 + path.length + (isSequential ? 10 : 0) + 68 }
 }
 
-function plays(name: string, start: () => Promise<{ port: number; stop(): Promise<void> }>): void {
+function plays(name: string, start: () => Promise<TemporaryServer>): void {
   test(`TREE-82, TREE-83: ${name} does what the table says`, async (t) => {
     const server = await start()
     t.teardown(() => server.stop())
@@ -120,16 +117,6 @@ function plays(name: string, start: () => Promise<{ port: number; stop(): Promis
   })
 }
 
-plays('zoospec', async () => {
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-multi-'))
-  const server = await startServer({ port: 0, dataDir, config: { extendedTypes: true } })
-  return {
-    port: server.port,
-    stop: async () => {
-      await server.stop()
-      rmSync(dataDir, { recursive: true, force: true })
-    },
-  }
-})
+plays('zoospec', () => startTemporary({ config: { extendedTypes: true } }))
 if (isApacheInstalled) plays('Apache ZooKeeper', () => startApache(undefined, ['extendedTypesEnabled=true']))
 else skipMissing('TREE-82 on Apache ZooKeeper', 'zookeeper')

@@ -1,12 +1,10 @@
 /** The table "Operations at a glance" of `spec/wire`: played on this server and, where it is installed, on Apache ZooKeeper. */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { readFileSync } from 'node:fs'
 import test, { type ExecutionContext } from 'ava'
 import { ErrorCode, OpCode, openAcl, type ErrorName, type Request } from '../../spec/vocabulary/index.js'
-import { startServer } from '../../src/server/io/server.js'
 import { readSpecPage } from '../../src/base/rules/spec-page.js'
 import { Bench } from '../support/bench.js'
+import { startTemporary, type TemporaryServer } from '../support/server.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { ask, buffer, headerOf, hello, int, long, no, ping, talk } from './bytes.js'
 import { skipMissing } from '../support/skips.js'
@@ -84,7 +82,7 @@ async function outcome(port: number, op: string, record: readonly Buffer[]) {
   return { err: reply!.err, zxids: after.zxid - before!.zxid, closed: false }
 }
 
-function plays(name: string, start: () => Promise<{ port: number; stop(): Promise<void> }>): void {
+function plays(name: string, start: () => Promise<TemporaryServer>): void {
   const running = start()
   test.after.always(async () => (await running).stop())
 
@@ -175,17 +173,7 @@ for (const { op, touches } of rows) {
   })
 }
 
-plays('zoospec', async () => {
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-operations-'))
-  const server = await startServer({ port: 0, dataDir, config: { maxClientCnxns: 0 } })
-  return {
-    port: server.port,
-    stop: async () => {
-      await server.stop()
-      rmSync(dataDir, { recursive: true, force: true })
-    },
-  }
-})
+plays('zoospec', () => startTemporary({ config: { maxClientCnxns: 0 } }))
 if (isApacheInstalled)
   plays('Apache ZooKeeper', () => startApache(undefined, ['maxClientCnxns=0', 'extendedTypesEnabled=true']))
 else skipMissing('Operations at a glance on Apache ZooKeeper', 'zookeeper')

@@ -2,10 +2,10 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { ownCertificates } from '../../src/server/io/tls/own-certificates.js'
 import { readStore } from '../../src/server/io/tls/store-file.js'
 import { Authority, extendedKeyUsage } from '../support/certificates.js'
+import { temporaryFolder } from '../support/folders.js'
 import { run } from './stock.js'
 import { skipMissing } from '../support/skips.js'
 
@@ -33,9 +33,8 @@ const java = '/usr/bin/java'
 if (!existsSync(java)) skipMissing('Java’s key stores', 'default-jdk-headless')
 else
   test('TLS-26: a server shows the certificates that Java would show', async (t) => {
-    const folder = new ScratchFolder('own-certificates')
-    t.teardown(() => folder.remove())
-    const authority = new Authority(folder.path)
+    const folder = temporaryFolder(t)
+    const authority = new Authority(folder)
     const made: Readonly<Record<string, string>> = {
       good: authority.issue('good'),
       old: authority.issue('old', { years: past }),
@@ -46,7 +45,7 @@ else
       client: authority.issue('client', { extensions: [extendedKeyUsage('clientAuth')] }),
     }
     const asked = (['PKCS12', 'JKS'] as const).flatMap((type) =>
-      stores.map((entries, at) => ({ type, entries, location: join(folder.path, `${at}.${type}`) })),
+      stores.map((entries, at) => ({ type, entries, location: join(folder, `${at}.${type}`) })),
     )
     const lines = asked.map(({ type, entries, location }) => {
       const written = entries.map((entry) => {

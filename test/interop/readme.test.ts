@@ -1,10 +1,10 @@
 /** The commands of the README and of "Running a server" do what they say, on free ports in place of 2181. */
 import { spawn } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { verbs } from '../../src/cli/verbs.js'
+import { temporaryFolder } from '../support/folders.js'
 import { assertAllowed, python, run, serverFor, zkCli } from './stock.js'
 import { ifInstalled } from '../support/skips.js'
 
@@ -52,8 +52,7 @@ async function runUntil(t: ExecutionContext, command: string, expected: RegExp):
 }
 
 test('npm start serves, and zoospec status answers as the README says', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-readme-'))
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+  const folder = temporaryFolder(t)
   const output = await runUntil(t, `npm start -- --client-port 0 --data-dir ${folder}`, /"port":\d+/)
   const [, answer = ''] = /npx zoospec status\n```\n\nIt prints `(.*)`\./.exec(readme) ?? []
   const { code, output: printed } = await run(process.execPath, [
@@ -87,8 +86,7 @@ shell('the zkCli session creates, reads, and sees its watch fire', async (t) => 
 
 const script = ifInstalled(python !== undefined, 'python3-kazoo', test)
 script('the kazoo script reads what it wrote, and sees the ephemeral vanish', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-readme-'))
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+  const folder = temporaryFolder(t)
   const server = await serverFor(t)
   const file = join(folder, 'readme.py')
   writeFileSync(file, blocks(running, 'python')[0]!.replaceAll('127.0.0.1:2181', `127.0.0.1:${server.port}`))

@@ -5,7 +5,7 @@ import test, { type ExecutionContext } from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectWhenReady } from '../../src/conform/suite/suite-sessions.js'
 import { type Client, connect, ZooKeeperError } from '../../src/client/io/connect.js'
-import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
+import { temporaryFolder } from '../support/folders.js'
 import { isKdcInstalled, startKdc } from '../support/kdc.js'
 import { jaasFile } from '../support/sasl-login.js'
 import { Secrets } from '../support/secured-members.js'
@@ -17,9 +17,8 @@ const tested = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)
 
 /** Certificates and passwords, for one test. */
 function secretsFor(t: ExecutionContext): Secrets {
-  const folder = new ScratchFolder('secrets')
-  t.teardown(() => folder.remove())
-  return new Secrets(folder.path)
+  const folder = temporaryFolder(t)
+  return new Secrets(folder)
 }
 
 /** Writes through one server, and reads the same from each. */

@@ -1,8 +1,6 @@
 /** Runs stock clients against a server of ours: a program, its input, what it printed. */
 import { spawn, spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { existsSync } from 'node:fs'
 import type { ExecutionContext } from 'ava'
 import { service } from '../../spec/service/standard-service.js'
 import { startServer, type StartOptions } from '../../src/server/io/server.js'
@@ -10,6 +8,7 @@ import type { RunningServer } from '../../src/server/server.js'
 import { validateTrace } from '../../src/compare/traces/validate-trace.js'
 import { lineTracer } from '../../src/server/trace/trace-codec.js'
 import { explain } from '../../src/compare/traces/format-rejection.js'
+import { temporaryFolder } from '../support/folders.js'
 
 /** Options that halve the time of a Java program that runs briefly. */
 const briefJava = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'] as const
@@ -55,14 +54,11 @@ export async function serverFor(
   t: ExecutionContext,
   options: Partial<StartOptions> = {},
 ): Promise<TracedServer> {
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-interop-'))
+  const dataDir = temporaryFolder(t)
   const trace: string[] = []
   const tracer = lineTracer('standalone', (line) => trace.push(line))
   const server = await startServer({ port: 0, dataDir, tracer, ...options })
-  t.teardown(async () => {
-    await server.stop()
-    rmSync(dataDir, { recursive: true, force: true })
-  })
+  t.teardown(() => server.stop())
   return Object.assign(server, { trace })
 }
 

@@ -11,7 +11,8 @@ import { writeSnapshot } from '../../src/server/storage/snapshot/snapshot-format
 import { DataTree } from '../../src/core/tree/data-tree.js'
 import { later, leaveFuzzySnapshot, ofAnn, readable, readByAnn, unlisted } from '../support/fuzzy-snapshot.js'
 import { logOf, recordStarts } from '../support/log-files.js'
-import { create, fill, filesOf, refused, start, temporaryFolder } from '../support/data-directory.js'
+import { create, fill, filesOf, refused, start } from '../support/data-directory.js'
+import { temporaryFolder } from '../support/folders.js'
 import { ApacheRefuses, apacheJar, isApacheInstalled, startApache, wholeTree } from './apache.js'
 import { skipMissing } from '../support/skips.js'
 

@@ -2,36 +2,18 @@
  * The wire's rules by bytes, on this server and, where it is installed, on Apache ZooKeeper: what is sent, and what must
  * come back. Frames are written by hand here, not by the code that is under test.
  */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import test from 'ava'
 import { passwordOf } from '../../spec/session/password.js'
-import { startServer } from '../../src/server/io/server.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { exchangesBelow } from '../../src/conform/suite/bytes/byte-cases.js'
 import { playExchange } from '../../src/conform/suite/bytes/play-exchange.js'
+import { startTemporary, type TemporaryServer } from '../support/server.js'
 import { ask, buffer, headerOf, hello, int, talk } from './bytes.js'
 import { skipMissing } from '../support/skips.js'
 
-interface Running {
-  readonly port: number
-  stop(): Promise<void>
-}
+const ours = () => startTemporary({ config: { maxClientCnxns: 0 } })
 
-async function ours(): Promise<Running> {
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-wire-'))
-  const server = await startServer({ port: 0, dataDir, config: { maxClientCnxns: 0 } })
-  return {
-    port: server.port,
-    stop: async () => {
-      await server.stop()
-      rmSync(dataDir, { recursive: true, force: true })
-    },
-  }
-}
-
-function rules(name: string, start: () => Promise<Running>): void {
+function rules(name: string, start: () => Promise<TemporaryServer>): void {
   const running = start()
   test.after.always(async () => (await running).stop())
 

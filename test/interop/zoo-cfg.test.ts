@@ -1,20 +1,13 @@
 /** Lines of `zoo.cfg` that Apache takes, on both servers. */
 import { createHash } from 'node:crypto'
-import { mkdtempSync, rmSync } from 'node:fs'
 import { createConnection } from 'node:net'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import test from 'ava'
 import { connectClient } from '../../src/client/io/client-socket.js'
-import { startServer } from '../../src/server/io/server.js'
 import { readConfig } from '../../src/server/config/read-config.js'
+import { newFolder } from '../support/folders.js'
+import { startTemporary, type TemporaryServer } from '../support/server.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { skipMissing } from '../support/skips.js'
-
-interface Running {
-  readonly port: number
-  stop(): Promise<void>
-}
 
 /** Whether a server can be reached at an address. */
 function isReached(port: number, host: string): Promise<boolean> {
@@ -28,7 +21,7 @@ function isReached(port: number, host: string): Promise<boolean> {
   })
 }
 
-function takes(name: string, start: (lines: readonly string[]) => Promise<Running>): void {
+function takes(name: string, start: (lines: readonly string[]) => Promise<TemporaryServer>): void {
   test(`digestAlg in small letters, and no limit of connections, on ${name}`, async (t) => {
     const server = await start(['DigestAuthenticationProvider.digestAlg=sha3-256', 'maxClientCnxns=-1'])
     t.teardown(() => server.stop())
@@ -58,16 +51,9 @@ function takes(name: string, start: (lines: readonly string[]) => Promise<Runnin
 }
 
 takes('zoospec', async (lines) => {
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-cfg-'))
+  const dataDir = newFolder()
   const { config } = readConfig([`dataDir=${dataDir}`, ...lines].join('\n'), 'zoo.cfg')
-  const server = await startServer({ config, dataDir, port: 0 })
-  return {
-    port: server.port,
-    stop: async () => {
-      await server.stop()
-      rmSync(dataDir, { recursive: true, force: true })
-    },
-  }
+  return startTemporary({ config }, dataDir)
 })
 if (isApacheInstalled) takes('Apache ZooKeeper', (lines) => startApache(undefined, lines))
 else skipMissing('zoo.cfg on Apache ZooKeeper', 'zookeeper')

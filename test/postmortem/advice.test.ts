@@ -4,8 +4,9 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import type { Report } from '../../src/postmortem/report.js'
+import { temporaryFolder } from '../support/folders.js'
 import { type Made, makeFolders, writes } from './made-files.js'
-import { reportOf, scratch } from './run-postmortem.js'
+import { reportOf } from './run-postmortem.js'
 
 function emptiesNothing(t: ExecutionContext, { advice }: Report): void {
   t.regex(advice[0]!.text, /^Save every dataDir and dataLogDir/)
@@ -27,15 +28,15 @@ const odd: Readonly<Record<string, Made>> = {
 }
 for (const [what, server] of Object.entries(odd))
   test.serial(`a server isn't emptied if ${what}`, async (t) => {
-    const report = await reportOf(makeFolders(scratch(t), { log: agreed }, { log: agreed }, server))
+    const report = await reportOf(makeFolders(temporaryFolder(t), { log: agreed }, { log: agreed }, server))
     emptiesNothing(t, report)
     t.regex(report.advice.map(({ text }) => text).join(), /server 3 has writes up to 0x/)
   })
 
 test.serial('the first command saves the files of every server', async (t) => {
   const servers = [{ log: agreed }, { log: agreed }, { log: agreed.toSpliced(1, 1) }]
-  const { advice } = await reportOf(makeFolders(join(scratch(t), "an operator's copy"), ...servers))
-  const cwd = scratch(t)
+  const { advice } = await reportOf(makeFolders(join(temporaryFolder(t), "an operator's copy"), ...servers))
+  const cwd = temporaryFolder(t)
   execFileSync('sh', ['-c', advice[0]!.commands[0]!], { cwd, stdio: 'ignore' })
   const saved = execFileSync('tar', ['-tf', readdirSync(cwd)[0]!], { cwd, encoding: 'utf8' })
   for (const sid of [1, 2, 3]) t.true(saved.includes(`zk${sid}/data/version-2/log.100000001`), saved)

@@ -1,8 +1,9 @@
 /** `postmortem` names known bugs from the folders that Apache's servers have left. */
 import { readdirSync } from 'node:fs'
 import test from 'ava'
+import { temporaryFolder } from '../support/folders.js'
 import { archiveOf, incidents } from './known-incidents.js'
-import { reportOf, run, scratch } from './run-postmortem.js'
+import { reportOf, run } from './run-postmortem.js'
 
 for (const [name, sentence] of Object.entries(incidents))
   test.serial(`${name} is recognized from its folders`, async (t) => {
@@ -19,7 +20,7 @@ for (const [name, other] of [
   test.serial(`${name}: the story has both creations of the lock, and both sides are saved`, async (t) => {
     const { story } = await reportOf(archiveOf(name), '--path', '/lock')
     t.deepEqual(story!.changes.map(({ servers }) => servers.join('-')).sort(), ['1-2', other])
-    const { text } = await run(archiveOf(name), '--recover', scratch(t))
+    const { text } = await run(archiveOf(name), '--recover', temporaryFolder(t))
     for (const side of ['1-2', other])
       t.regex(text, new RegExp(`servers-${side}/transactions.ndjson.*\\n.*servers-${side}/snapshot`))
   })

@@ -18,9 +18,10 @@ import {
 import type { ChangingEnsemble } from '../interop/changing-ensemble.js'
 import { MixedEnsemble } from '../interop/mixed-ensemble.js'
 import { create, splitByForgotten, splitByPending } from '../interop/split-ensembles.js'
+import { temporaryFolder } from '../support/folders.js'
 import { archiveOf, incidents } from './known-incidents.js'
 import { packIncident } from './pack-incident.js'
-import { reportOf, scratch } from './run-postmortem.js'
+import { reportOf } from './run-postmortem.js'
 import { ifInstalled } from '../support/skips.js'
 
 /** Leaves a folder for each server in `to`. */
@@ -100,7 +101,7 @@ const fatal =
     const apache = await startApache(dataDir, ['preAllocSize=64'])
     await harm(apache.port)
     await apache.stop()
-    const copy = scratch(t)
+    const copy = temporaryFolder(t)
     cpSync(dataDir, copy, { recursive: true })
     await t.throwsAsync(
       startApache(copy).then((again) => again.stop()),
@@ -133,7 +134,7 @@ for (const [name, make] of Object.entries(makers))
     test.serial,
   )(`${name} on Apache’s servers is recognized`, async (t) => {
     t.timeout(900_000)
-    const folder = scratch(t)
+    const folder = temporaryFolder(t)
     await make(t, folder)
     const { sentence } = await reportOf(folder)
     if (process.env['RENEW_INCIDENTS'] !== undefined) packIncident(folder, archiveOf(name))

@@ -5,15 +5,15 @@ import { join, resolve } from 'node:path'
 import test from 'ava'
 import { connect } from '../../src/client/io/connect.js'
 import { MixedEnsemble } from '../interop/mixed-ensemble.js'
+import { temporaryFolder } from '../support/folders.js'
 import { archiveOf } from './known-incidents.js'
-import { scratch } from './run-postmortem.js'
 
 const page = readFileSync('docs/postmortem.md', 'utf8')
 const examples = [...page.matchAll(/^```console\n\$ npx zoospec (.*)\n([^]*?)^```$/gm)]
 
 test('each command prints what the page shows, and its advice repairs the ensemble', async (t) => {
   t.timeout(300_000)
-  const folder = scratch(t)
+  const folder = temporaryFolder(t)
   execFileSync('tar', ['-xf', resolve(archiveOf('rolled-back-to-apache'))], { cwd: folder })
   renameSync(join(folder, 'rolled-back-to-apache'), join(folder, 'incident'))
   const ensemble = await MixedEnsemble.of(['zoospec', 'zoospec', 'zoospec'], [], [], [], 'untraced')

@@ -1,8 +1,6 @@
 /** Runs `zoospec postmortem` in this process. */
-import type { ExecutionContext } from 'ava'
 import { postmortemVerb } from '../../src/cli/postmortem/postmortem-verb.js'
 import type { Report } from '../../src/postmortem/report.js'
-import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { noPaint } from '../../src/base/text/colors.js'
 
 export async function run(...args: readonly string[]): Promise<{ code: number; text: string }> {
@@ -18,9 +16,3 @@ export async function run(...args: readonly string[]): Promise<{ code: number; t
 /** Its zxids are text. */
 export const reportOf = async (...args: readonly string[]): Promise<Report> =>
   JSON.parse((await run(...args, '--json')).text) as Report
-
-export function scratch(t: ExecutionContext): string {
-  const folder = new ScratchFolder('incident')
-  t.teardown(() => folder.remove())
-  return folder.path
-}

@@ -15,8 +15,9 @@ import { knownBugs, possibleIn } from '../../src/postmortem/known-bugs.js'
 import type { Report } from '../../src/postmortem/report.js'
 import { FileDisk } from '../../src/server/io/disk/file-disk.js'
 import { leaveFiles } from '../../src/server/storage/left-files.js'
+import { temporaryFolder } from '../support/folders.js'
 import { at, create, type Made, makeFolders, versionOf, writes } from './made-files.js'
-import { reportOf, run, scratch } from './run-postmortem.js'
+import { reportOf, run } from './run-postmortem.js'
 
 const all = [...writes(1, 1, 4), ...writes(2, 1, 3)]
 const whole: Made = { log: all }
@@ -128,13 +129,13 @@ const cases: Readonly<
 
 for (const [title, [servers, verdict, sentence]] of Object.entries(cases))
   test(`${title}: ${verdict}`, async (t) => {
-    const report = await reportOf(makeFolders(scratch(t), ...servers))
+    const report = await reportOf(makeFolders(temporaryFolder(t), ...servers))
     t.regex(report.sentence, sentence)
     t.is(report.verdict, verdict)
   })
 
 test('a minority’s proposals are not lost where the configuration has more voters than folders are given', async (t) => {
-  const folder = makeFolders(scratch(t), whole, { log: writes(1, 1, 5) }, { log: writes(1, 1, 5) })
+  const folder = makeFolders(temporaryFolder(t), whole, { log: writes(1, 1, 5) }, { log: writes(1, 1, 5) })
   writeFileSync(
     join(folder, 'zk1/zoo.cfg'),
     [1, 2, 3, 4, 5].map((sid) => `server.${sid}=zk${sid}:2888:3888\r\n`).join(''),
@@ -144,7 +145,7 @@ test('a minority’s proposals are not lost where the configuration has more vot
 })
 
 test('a torn end is reported and harmless; damage before other records makes no difference of the trees', async (t) => {
-  const folder = makeFolders(scratch(t), whole, whole, whole)
+  const folder = makeFolders(temporaryFolder(t), whole, whole, whole)
   const log = join(versionOf(folder, 3), 'log.100000001')
   truncateSync(log, statSync(log).size - 5)
   writeFileSync(join(versionOf(folder, 2), 'snapshot.200000002'), 'half')
@@ -162,7 +163,7 @@ test('a torn end is reported and harmless; damage before other records makes no 
 })
 
 test('--recover saves a lost write with its data, and a backup; the folders stay as they are', async (t) => {
-  const folder = makeFolders(scratch(t), whole, { log: writes(1, 1, 4) }, { log: writes(1, 1, 5) })
+  const folder = makeFolders(temporaryFolder(t), whole, { log: writes(1, 1, 4) }, { log: writes(1, 1, 5) })
   const dropped = join(versionOf(folder, 2), 'dropped.100000005-100000005')
   mkdirSync(dropped)
   leaveFiles(new FileDisk(), dropped, { acceptedEpoch: 1, currentEpoch: 1, log: writes(1, 5, 5) })
@@ -171,7 +172,7 @@ test('--recover saves a lost write with its data, and a backup; the folders stay
       name,
       statSync(join(folder, String(name))).mtimeMs,
     ])
-  const [before, saved] = [listing(), scratch(t)]
+  const [before, saved] = [listing(), temporaryFolder(t)]
   t.regex(
     (await run(folder, '--recover', saved)).text,
     /snapshot\.200000003: a backup with the 11 znodes of server 1/,
@@ -195,7 +196,7 @@ test('--path tells who deleted a znode, with addresses from audit logs in any en
     at(1, 4, create('/a\u202e', true)),
     at(1, 5, { op: 'closeSession', paths: null }, 0),
   ]
-  const [folder, audit] = [makeFolders(scratch(t), { log }), join(scratch(t), 'audit.txt')]
+  const [folder, audit] = [makeFolders(temporaryFolder(t), { log }), join(temporaryFolder(t), 'audit.txt')]
   const line =
     '2026-01-01 12:01:03,000 INFO audit.Slf4jAuditLogger: session=0x100000000000001\tuser=ann\tip=10.0.0.5\toperation=delete\r\n'
   writeFileSync(audit, Buffer.from(`\uFEFF${line}`, 'utf16le'))
@@ -206,7 +207,7 @@ test('--path tells who deleted a znode, with addresses from audit logs in any en
 })
 
 test('logs in a folder of their own, and the lines of release 3.4 in another time zone', async (t) => {
-  const [folder, logs] = [makeFolders(scratch(t), whole, whole), scratch(t)]
+  const [folder, logs] = [makeFolders(temporaryFolder(t), whole, whole), temporaryFolder(t)]
   for (const sid of [1, 2]) {
     mkdirSync(join(folder, `zk${sid}/datalog/version-2`), { recursive: true })
     renameSync(
@@ -235,7 +236,7 @@ test('logs in a folder of their own, and the lines of release 3.4 in another tim
 })
 
 test('the advice has commands that work, however the folders are named', async (t) => {
-  const folder = makeFolders(scratch(t), whole, whole, { log: all.toSpliced(1, 1) })
+  const folder = makeFolders(temporaryFolder(t), whole, whole, { log: all.toSpliced(1, 1) })
   rmSync(versionOf(folder, 1), { recursive: true })
   const { advice, unknowns } = await reportOf(
     join(folder, 'zk1/'),
@@ -250,7 +251,7 @@ test('the advice has commands that work, however the folders are named', async (
 })
 
 test('what is no ensemble’s data is refused with what to do', async (t) => {
-  const [folder, other] = [makeFolders(scratch(t), whole, whole), scratch(t)]
+  const [folder, other] = [makeFolders(temporaryFolder(t), whole, whole), temporaryFolder(t)]
   for (const name of ['notes.txt', 'broken.tar.gz']) writeFileSync(join(other, name), 'no archive')
   const refused = (message: RegExp, ...args: string[]) => t.throwsAsync(run(...args), { message })
   await refused(/needs the servers’ folders/)

@@ -10,7 +10,8 @@ import type { Client } from '../../src/client/recording-client.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import type { BackupError } from '../../src/server/backup/backup.js'
 import { digestOf } from '../../src/core/tree/digest/sum.js'
-import { filesOf, start, temporaryFolder } from '../support/data-directory.js'
+import { filesOf, start } from '../support/data-directory.js'
+import { temporaryFolder } from '../support/folders.js'
 
 const create = (path: string, flags = 0): Request => ({
   op: 'create',

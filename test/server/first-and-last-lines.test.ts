@@ -7,9 +7,10 @@ import { FileDisk } from '../../src/server/io/disk/file-disk.js'
 import { outsideOf } from '../../src/server/io/server.js'
 import { Server } from '../../src/server/server.js'
 import { ChangingMembers } from '../support/changing-members.js'
+import { temporaryFolder } from '../support/folders.js'
 import { secured } from '../support/secured-server.js'
 import type { LogLine } from '../support/server.js'
-import { configOf, create, folder, run } from './keys/keyed-server.js'
+import { configOf, create, run } from './keys/keyed-server.js'
 
 /** Its files can't grow once it is full. */
 class FullDisk extends FileDisk {
@@ -39,7 +40,7 @@ function recorded(): { readonly lines: LogLine[]; readonly logger: Logger } {
 test('a full disk stops the server, and the last line of the log says so', async (t) => {
   const disk = new FullDisk()
   const { lines, logger } = recorded()
-  const config = { ...configOf(['preAllocSize=64']), dataDir: folder(t), clientPort: 0 }
+  const config = { ...configOf(['preAllocSize=64']), dataDir: temporaryFolder(t), clientPort: 0 }
   const server = new Server({ ...outsideOf(config), disk }, { config, logger })
   await server.start()
   const client = await connectClient({ port: server.port })
@@ -63,7 +64,7 @@ test('a server names the ports that it has when it serves', async (t) => {
 
 test('a server without a port for plain text names only the one for TLS', async (t) => {
   const { lines, logger } = recorded()
-  const config = { ...configOf(secured), dataDir: folder(t), clientPort: null }
+  const config = { ...configOf(secured), dataDir: temporaryFolder(t), clientPort: null }
   const server = new Server(outsideOf(config), { config, logger })
   await server.start()
   t.teardown(() => server.kill())

@@ -3,7 +3,8 @@ import { connect } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { connectClient } from '../../src/client/io/client-socket.js'
-import { start, temporaryFolder } from '../support/data-directory.js'
+import { start } from '../support/data-directory.js'
+import { temporaryFolder } from '../support/folders.js'
 
 /** Sends a word, and reads nothing for a while. */
 async function askSlowly(port: number, word: string, pause: number): Promise<Buffer> {

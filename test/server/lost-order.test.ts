@@ -16,7 +16,7 @@ import type { Transaction } from '../../src/core/tree/txn.js'
 import { importMutated } from '../../tools/mutants/import-mutated.js'
 import { mutants } from '../../tools/mutants/list/index.js'
 import { Bench, open } from '../support/bench.js'
-import { temporaryFolder } from '../support/data-directory.js'
+import { temporaryFolder } from '../support/folders.js'
 
 const transaction = (zxid: bigint): Transaction => ({
   header: { clientId: 1n, cxid: 1, zxid, time: 1000, type: 1 },

@@ -10,7 +10,7 @@ import { Server } from '../../src/server/server.js'
 import { outsideOf } from '../../src/server/io/server.js'
 import { lineTracer } from '../../src/server/trace/trace-codec.js'
 import { open } from '../support/bench.js'
-import { temporaryFolder } from '../support/data-directory.js'
+import { temporaryFolder } from '../support/folders.js'
 import { Members, until } from '../support/members.js'
 
 /** A clock that can be set, except for its monotonic time. */

@@ -1,7 +1,5 @@
 /** A data directory for one test: servers that fill it, and its content. */
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { readdirSync } from 'node:fs'
 import type { ExecutionContext } from 'ava'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { startServer, type StartOptions } from '../../src/server/io/server.js'
@@ -11,12 +9,6 @@ import { StorageError } from '../../src/server/storage/errors.js'
 import { type FileKind, sorted } from '../../src/server/storage/names.js'
 
 const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
-
-export function temporaryFolder(t: ExecutionContext): string {
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-storage-'))
-  t.teardown(() => rmSync(dataDir, { recursive: true, force: true }))
-  return dataDir
-}
 
 /** Starts a server on a folder, with small files for fast tests. */
 export function start(

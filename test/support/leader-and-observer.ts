@@ -2,8 +2,7 @@
  * The smallest ensemble: server 1 votes, and so leads as soon as it runs; server 2 observes. Both are in this process,
  * configured by a `zoo.cfg`.
  */
-import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import type { Client } from '../../src/client/recording-client.js'
@@ -13,6 +12,7 @@ import { startMember } from '../../src/server/io/member.js'
 import { readConfig } from '../../src/server/config/read-config.js'
 import type { EnsembleServer } from '../../src/server/ensemble/ensemble-server.js'
 import type { Tracer } from '../../src/server/trace/trace-event.js'
+import { newFolder, removeFolder } from './folders.js'
 import { until } from './members.js'
 import type { LogLine } from './server.js'
 import { withSlashes } from './with-slashes.js'
@@ -22,7 +22,7 @@ type Sid = 1 | 2
 export class LeaderAndObserver {
   readonly lines: LogLine[] = []
   readonly servers = new Map<Sid, EnsembleServer>()
-  private readonly folder = mkdtempSync(join(tmpdir(), 'zoospec-pair-'))
+  private readonly folder = newFolder()
 
   private constructor(
     private readonly ports: readonly number[],
@@ -34,7 +34,7 @@ export class LeaderAndObserver {
     const pair = new LeaderAndObserver(await freePorts(4), settings)
     t.teardown(async () => {
       await Promise.all([...pair.servers.values()].map((server) => server.kill()))
-      rmSync(pair.folder, { recursive: true, force: true })
+      removeFolder(pair.folder)
     })
     return pair
   }

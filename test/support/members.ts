@@ -1,6 +1,5 @@
 /** Members of an ensemble in this process, on real sockets and files. The test chooses the leader. */
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Clock } from '../../src/base/platform/clock.js'
 import { type Logger, silent } from '../../src/base/platform/logger.js'
@@ -15,6 +14,7 @@ import { EnsembleServer } from '../../src/server/ensemble/ensemble-server.js'
 import { readConfigText } from '../../src/server/config/dynamic-config.js'
 import type { EnsembleConfig } from '../../src/server/config/ensemble-config.js'
 import { Configuration } from '../../src/server/ensemble/configuration.js'
+import { newFolder, removeFolder } from './folders.js'
 
 export class Members {
   readonly servers = new Map<bigint, EnsembleServer>()
@@ -26,7 +26,7 @@ export class Members {
   /** The last leader that each server got. */
   private readonly leaders = new Map<bigint, bigint>()
   private readonly ports = new Map<bigint, number>()
-  private readonly folder = mkdtempSync(join(tmpdir(), 'zoospec-members-'))
+  private readonly folder = newFolder()
 
   constructor(
     private readonly size: number,
@@ -134,7 +134,7 @@ export class Members {
 
   async stopAll(): Promise<void> {
     await Promise.all([...this.servers.values()].map((server) => server.stop()))
-    rmSync(this.folder, { recursive: true, force: true })
+    removeFolder(this.folder)
   }
 }
 

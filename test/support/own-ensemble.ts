@@ -1,6 +1,4 @@
 /** An ensemble in this process, on real sockets and files, that elects its leaders. The suite can stop and start its servers. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ServerControl } from '../../src/conform/suite/target/target.js'
 import { connectWhenReady } from '../../src/conform/suite/suite-sessions.js'
@@ -10,11 +8,12 @@ import { startMember } from '../../src/server/io/member.js'
 import { defaultConfig, type ServerConfig } from '../../src/server/config/config.js'
 import type { EnsembleConfig } from '../../src/server/config/ensemble-config.js'
 import type { EnsembleServer } from '../../src/server/ensemble/ensemble-server.js'
+import { newFolder, removeFolder } from './folders.js'
 
 const host = '127.0.0.1'
 
 export class OwnEnsemble implements ServerControl {
-  private readonly folder = mkdtempSync(join(tmpdir(), 'zoospec-own-'))
+  private readonly folder = newFolder()
   /** That of the servers that start from now on. */
   logger: Logger = silent
   private readonly running = new Map<number, EnsembleServer>()
@@ -102,6 +101,6 @@ export class OwnEnsemble implements ServerControl {
 
   async remove(): Promise<void> {
     await Promise.all([...this.running.keys()].map((server) => this.kill(server)))
-    rmSync(this.folder, { recursive: true, force: true })
+    removeFolder(this.folder)
   }
 }

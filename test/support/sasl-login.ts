@@ -1,10 +1,11 @@
 /** Lets a client of a test authenticate by DIGEST-MD5, and writes JAAS files. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import type { ExecutionContext } from 'ava'
 import type { Client } from '../../src/client/recording-client.js'
 import { nodeDigestTools } from '../../src/base/io/digest-tools.js'
-import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { clientService, DigestMd5Client } from '../../src/base/sasl/digest-md5.js'
+import { temporaryFolder } from './folders.js'
 
 /** @returns the errors of the replies, or `no token` for one that ends the exchange too early */
 export async function login(
@@ -28,13 +29,8 @@ export async function login(
 export const digestModule = 'org.apache.zookeeper.server.auth.DigestLoginModule required'
 
 /** Writes a JAAS file for a test. @param sections by name: a login module with its options */
-export function jaasFile(
-  t: { teardown(clean: () => void): void },
-  sections: Readonly<Record<string, string>>,
-): string {
-  const folder = new ScratchFolder('jaas')
-  t.teardown(() => folder.remove())
-  const path = join(folder.path, 'jaas.conf')
+export function jaasFile(t: ExecutionContext, sections: Readonly<Record<string, string>>): string {
+  const path = join(temporaryFolder(t), 'jaas.conf')
   const text = Object.entries(sections).map(([name, module]) => `${name} {\n  ${module};\n};\n`)
   writeFileSync(path, text.join(''))
   return path

@@ -1,10 +1,8 @@
 /** A server for one test: on a free port, in its own folder, with its log lines. It ends with the test. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { startServer, type StartOptions } from '../../src/server/io/server.js'
 import type { RunningServer } from '../../src/server/server.js'
+import { newFolder, removeFolder, temporaryFolder } from './folders.js'
 
 /** One line of the server's log. */
 export interface LogLine {
@@ -18,16 +16,34 @@ export async function serveFor(
   t: ExecutionContext,
   options: Partial<StartOptions> = {},
 ): Promise<{ server: RunningServer; port: number; lines: LogLine[] }> {
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-'))
+  const dataDir = temporaryFolder(t)
   const lines: LogLine[] = []
   const log = (level: LogLine['level']) => (fields: LogLine['fields'], message: string) => {
     lines.push({ level, fields, message })
   }
   const logger = { debug: log('debug'), info: log('info'), warn: log('warn'), error: log('error') }
   const server = await startServer({ dataDir, port: 0, logger, ...options })
-  t.teardown(async () => {
-    await server.kill()
-    rmSync(dataDir, { recursive: true, force: true })
-  })
+  t.teardown(() => server.kill())
   return { server, port: server.port, lines }
+}
+
+/** A server of either implementation, which removes its files when it stops. */
+export interface TemporaryServer {
+  readonly port: number
+  stop(): Promise<void>
+}
+
+/** Starts a server on a free port that may outlive a test. */
+export async function startTemporary(
+  options: Partial<StartOptions>,
+  dataDir = newFolder(),
+): Promise<TemporaryServer> {
+  const server = await startServer({ port: 0, dataDir, ...options })
+  return {
+    port: server.port,
+    stop: async () => {
+      await server.stop()
+      removeFolder(dataDir)
+    },
+  }
 }

@@ -4,13 +4,12 @@ import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { makeFolder } from '../../../src/base/io/make-folder.js'
-import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { skipUnless } from '../../support/skips.js'
 
 test('a folder is created with those above it, and stays if it exists', (t) => {
-  const scratch = new ScratchFolder('make-folder')
-  t.teardown(() => scratch.remove())
-  const folder = join(scratch.path, 'a/b/c')
+  const scratch = temporaryFolder(t)
+  const folder = join(scratch, 'a/b/c')
   makeFolder(folder)
   makeFolder(folder)
   t.true(existsSync(folder))

@@ -1,12 +1,12 @@
 import test from 'ava'
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { freePort } from '../../../src/base/io/free-ports.js'
 import { execCommand, ServerProcess } from '../../../src/base/io/server-process.js'
 import { ask } from '../../../src/base/io/four-letter-words.js'
+import { temporaryFolder } from '../../support/folders.js'
 
 const zoospec = `"${process.execPath}" "${join(process.cwd(), 'dist/src/cli/main.js')}" serve {config}`
 
@@ -15,7 +15,7 @@ async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
 }
 
 test('a command starts a server, which is killed, started again and paused', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-launch-'))
+  const folder = temporaryFolder(t)
   const port = await freePort()
   const server = new ServerProcess({
     command: zoospec,
@@ -23,10 +23,7 @@ test('a command starts a server, which is killed, started again and paused', asy
     settings: ['tickTime=500'],
     clientPort: port,
   })
-  t.teardown(async () => {
-    await server.kill()
-    rmSync(folder, { recursive: true, force: true })
-  })
+  t.teardown(() => server.kill())
   const isServing = async () => (await ask(port, 'ruok')) === 'imok' || (await ask(port, 'srvr')) !== ''
   server.start()
   await until(isServing)
@@ -42,18 +39,17 @@ test('a command starts a server, which is killed, started again and paused', asy
 })
 
 test('a command that exits reports why', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-launch-'))
+  const folder = temporaryFolder(t)
   const command = 'echo "no such option: {port} {sid}" >&2; exit 3'
   const server = new ServerProcess({ command, folder, settings: [], clientPort: 2181, sid: 7 })
   server.start()
   await until(() => !server.isRunning)
   t.is(server.output, 'no such option: 2181 7')
   t.is(readFileSync(join(folder, 'data/myid'), 'utf8'), '7\n')
-  rmSync(folder, { recursive: true })
 })
 
 test('a stopped server may finish its work; only one that exits by itself has failed', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-launch-'))
+  const folder = temporaryFolder(t)
   const leave = join(folder, 'leave')
   const program = `process.on('SIGTERM', () => setTimeout(() => console.log('done') ?? process.exit(), 200))
     setInterval(() => require('fs').existsSync(${JSON.stringify(leave)}) && process.exit(process.env.CODE), 20)
@@ -71,11 +67,10 @@ test('a stopped server may finish its work; only one that exits by itself has fa
   server.start()
   await until(() => failures.length > 0)
   t.deepEqual(failures, [3])
-  rmSync(folder, { recursive: true })
 })
 
 test('the server ends when the process that started it is killed', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-launch-'))
+  const folder = temporaryFolder(t)
   const module = join(process.cwd(), 'dist/src/base/io/server-process.js')
   const program = `
     import { existsSync } from 'node:fs'
@@ -94,5 +89,4 @@ test('the server ends when the process that started it is killed', async (t) => 
     }
   })
   t.pass()
-  rmSync(folder, { recursive: true })
 })

@@ -1,6 +1,5 @@
 /** Text files saved on Windows (CRLF, spaces at line ends, byte order mark, UTF-16) are read like the original, by every reader. */
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { openedNamed } from '../../../src/cli/explore/explore-verb.js'
@@ -15,6 +14,7 @@ import { parseScenario } from '../../../src/compare/scenario/scenario-file.js'
 import { readConfig } from '../../../src/server/config/read-config.js'
 import { EpochFiles } from '../../../src/server/storage/epoch-files.js'
 import { decodeText } from '../../../src/base/text/decode-text.js'
+import { temporaryFolder } from '../../support/folders.js'
 
 const windows = (text: string): string => text.replaceAll(/(?<!\r)\n/g, ' \r\n')
 const savings: Readonly<Record<string, (text: string) => Buffer>> = {
@@ -27,17 +27,11 @@ const root = findRoot()
 /** Cases of the spec's files; the others are made by code. */
 const written = (checkout: string) => readCases(checkout).filter(({ file }) => file.endsWith('.txt'))
 
-function folder(t: ExecutionContext): string {
-  const path = mkdtempSync(join(tmpdir(), 'zoospec-windows-'))
-  t.teardown(() => rmSync(path, { recursive: true, force: true }))
-  return path
-}
-
 /** What a reader makes of a file, by how it was saved; `none` is the file as it is. */
 async function readings<T>(t: ExecutionContext, name: string, text: string, read: (file: string) => T) {
   const all = new Map<string, Awaited<T>>()
   for (const [how, save] of Object.entries({ none: (text: string) => Buffer.from(text), ...savings })) {
-    const file = join(folder(t), name)
+    const file = join(temporaryFolder(t), name)
     writeFileSync(file, save(text))
     all.set(how, await read(file))
   }
@@ -52,7 +46,7 @@ async function same<T>(t: ExecutionContext, name: string, text: string, read: (f
 
 for (const [how, save] of Object.entries(savings))
   test(`the spec's rules and cases in a checkout with ${how}`, (t) => {
-    const checkout = folder(t)
+    const checkout = temporaryFolder(t)
     for (const name of readdirSync(join(root, 'spec'), { recursive: true, encoding: 'utf8' })) {
       if (!/README\.md$|cases.*\.txt$/.test(name)) continue
       mkdirSync(dirname(join(checkout, 'spec', name)), { recursive: true })

@@ -1,7 +1,4 @@
 /** Coordinated processes come to the result of one process, also when one of them is lost. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import test from 'ava'
 import type { CheckResult } from '../../../src/check/engine/check-result.js'
 import type { ModelRequest } from '../../../src/check/model/counterexample.js'
@@ -10,6 +7,7 @@ import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { ClusterProcess } from '../../../src/check/io/cluster/cluster-process.js'
 import type { ProcessOptions } from '../../../src/check/io/cluster/part-tasks.js'
 import { Coordinator } from '../../../src/check/io/cluster/coordinator.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { MemoryBroker } from '../../support/memory-mailboxes.js'
 
 const identityOf = (request: ModelRequest) => ({
@@ -78,8 +76,7 @@ test('a counterexample is as short as that of one process', async (t) => {
 })
 
 test('a process that is started again joins the run, and a lost broker costs only time', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-cluster-'))
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+  const folder = temporaryFolder(t)
   const alone = await check(await spaceOf(small), { request: small })
   const { broker, start, coordinate } = cluster(small, 2, { checkpoint: folder })
   const [first, others] = [new AbortController(), new AbortController()]

@@ -2,10 +2,10 @@
 import test from 'ava'
 import { fork } from 'node:child_process'
 import * as fs from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { longSystem } from '../systems/long-run.js'
 import { sourceOf, type System } from '../systems/spaces.js'
 
@@ -15,16 +15,10 @@ const system: System = {
   bounds: { processes: 3, messages: 0, crashes: 2, cuts: 0, opens: 2 },
 }
 
-function directoryOf(t: { teardown(clean: () => void): void }): string {
-  const directory = fs.mkdtempSync(join(tmpdir(), 'zoospec-checkpoint-'))
-  t.teardown(() => fs.rmSync(directory, { recursive: true }))
-  return directory
-}
-
 test('a run that goes on from its checkpoint counts what an uninterrupted one does', async (t) => {
   const whole = await check(sourceOf(system), { request })
   for (const workers of [1, 2]) {
-    const directory = directoryOf(t)
+    const directory = temporaryFolder(t)
     const controller = new AbortController()
     const cut = await check(sourceOf(system), {
       request,
@@ -51,7 +45,7 @@ test('a run that goes on from its checkpoint counts what an uninterrupted one do
 })
 
 test('a run that is killed goes on from its last checkpoint', async (t) => {
-  const directory = directoryOf(t)
+  const directory = temporaryFolder(t)
   const child = fork(fileURLToPath(new URL('../systems/long-run.js', import.meta.url)), [directory])
   while (!fs.existsSync(join(directory, 'checkpoint.json')))
     await new Promise((resolve) => setTimeout(resolve, 10))
@@ -63,7 +57,7 @@ test('a run that is killed goes on from its last checkpoint', async (t) => {
 })
 
 test('a violation found after the checkpoint is shown from the start', async (t) => {
-  const directory = directoryOf(t)
+  const directory = temporaryFolder(t)
   const broken: System = {
     system: 'links',
     bounds: { processes: 2, messages: 2, crashes: 0, cuts: 0, opens: 2, forbidden: 4 },
@@ -77,7 +71,7 @@ test('a violation found after the checkpoint is shown from the start', async (t)
 })
 
 test('a checkpoint of something else is refused', async (t) => {
-  const directory = directoryOf(t)
+  const directory = temporaryFolder(t)
   await check(sourceOf({ system: 'bits' }), { request, checkpoint: { directory } })
   const refused = (options: Parameters<typeof check>[1], from: System = { system: 'bits' }) =>
     t.throwsAsync(check(sourceOf(from), { ...options, resume: directory }), { name: 'CheckpointError' })

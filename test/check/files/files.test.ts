@@ -1,5 +1,5 @@
 /** Counterexample files: written and read again, with errors that name the place. */
-import { mkdtempSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { isAbsolute, join } from 'node:path'
 import test from 'ava'
@@ -14,6 +14,7 @@ import { lineOfStep, readScenario, writeScenario } from '../../../src/check/file
 import { isSameState } from '../../../src/check/replay/same-step.js'
 import { InputError } from '../../../src/check/model/input-error.js'
 import { stepLines } from '../../../src/check/model/step-lines.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { bothWork, withCrash } from '../../support/lease-paths.js'
 
 test('JSON: what is written is read again', (t) => {
@@ -187,7 +188,7 @@ test('a counterexample becomes files, named by its model and rule; with its stat
 })
 
 test('a variant that the package has is found from any folder', (t) => {
-  const file = join(mkdtempSync(join(tmpdir(), 'zoospec-saved-')), 'path.txt')
+  const file = join(temporaryFolder(t), 'path.txt')
   const variant = 'spec/variants/zookeeper-4643.ts'
   writeFileSync(file, writeScenario({ ...bothWork(), request: { model: 'ensemble', bounds: {}, variant } }))
   const here = process.cwd()

@@ -1,23 +1,23 @@
 /** Violations of a variant that the unchanged spec has too. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { checkWith } from '../../../src/cli/check/check-verb.js'
 import { besideSpec } from '../../../src/check/io/beside-spec.js'
 import type { Engine } from '../../../src/check/io/engine.js'
 import type { Counterexample } from '../../../src/check/model/counterexample.js'
+import { newFolder, removeFolder } from '../../support/folders.js'
 import { kept, smallEngine } from '../../support/small-engine.js'
 
 const never = new AbortController().signal
-const folder = mkdtempSync(join(tmpdir(), 'zoospec-beside-spec-'))
+const folder = newFolder()
 const variant = join(folder, 'change.ts')
 writeFileSync(
   variant,
   `import { defineVariant, patch } from 'zoospec/variant'
 export const variant = defineVariant({ id: 'change', title: 'a change', forbidden: [], bounds: {}, machines: { session: patch({}) } })\n`,
 )
-test.after.always(() => rmSync(folder, { recursive: true, force: true }))
+test.after.always(() => removeFolder(folder))
 
 const options = { walk: false, seed: 1, workers: 1, resume: false, maxViolations: 1 }
 const violated = { model: 'lease', bounds: { lease: true, servers: 1 }, variant }

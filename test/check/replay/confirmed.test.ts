@@ -1,14 +1,13 @@
 /** Counterexamples are replayed on the plain machines, so a bug in the checker is reported as one, not as a violation. */
 import test from 'ava'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { rmSync } from 'node:fs'
 import type { CheckResult } from '../../../src/check/engine/check-result.js'
 import type { Counterexample } from '../../../src/check/model/counterexample.js'
 import { formatCounterexample } from '../../../src/check/report/format-counterexample.js'
 import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { walk } from '../../../src/check/io/walk-space.js'
 import { noPaint } from '../../../src/base/text/colors.js'
+import { newFolder } from '../../support/folders.js'
 import { makeWrongSpace, wrongSpace } from './wrong-space.js'
 
 const request = requestOf('ensemble')
@@ -17,7 +16,7 @@ const runs: Readonly<Record<string, () => Promise<Pick<CheckResult, 'verdict' | 
   'with symmetry': () => check(makeWrongSpace(), { request }),
   'several workers': () => check(wrongSpace, { request, workers: 2 }),
   async 'a checkpoint'() {
-    const directory = mkdtempSync(join(tmpdir(), 'zoospec-sabotaged-'))
+    const directory = newFolder()
     try {
       await check(makeWrongSpace(), { request, maxDepth: 8, checkpoint: { directory } })
       return await check(makeWrongSpace(), { request, resume: directory })

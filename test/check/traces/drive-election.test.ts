@@ -3,14 +3,14 @@
  * uses only the trace files.
  */
 import test from 'ava'
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { traces } from '../../../src/cli/traces/traces-verb.js'
 import { Election } from '../../../src/core/election/election.js'
 import type { ElectionEffect, ElectionInput } from '../../../src/core/election/election-steps.js'
 import type { Vote } from '../../../src/core/election/vote.js'
 import type { PeerState } from '../../../src/core/wire/peer/notification.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { kept } from '../../support/small-engine.js'
 
 interface SpecVote {
@@ -101,8 +101,7 @@ class Servers {
 }
 
 test('our election follows the walks of the spec', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-traces-'))
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+  const folder = temporaryFolder(t)
   t.is(
     await traces(
       ['--model', 'election', '--format', 'itf', '--count', '60', '--states', '3000', '--out', folder],

@@ -1,6 +1,5 @@
 /** Packets and variables of a variant are explored and shown like the spec's. */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { assign } from 'xstate'
 import test, { type ExecutionContext } from 'ava'
@@ -11,6 +10,7 @@ import type { Packet } from '../../../spec/broadcast/broadcast-types.js'
 import { ensemble } from '../../../src/check/systems/ensemble-system.js'
 import { checkWith } from '../../../src/cli/check/check-verb.js'
 import { engine } from '../../../src/check/io/engine.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { kept } from '../../support/small-engine.js'
 
 const never = new AbortController().signal
@@ -35,12 +35,7 @@ export const variant = defineVariant({
   },
 })\n`
 
-function written(t: ExecutionContext, text: string): string {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-additions-'))
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
-  writeFileSync(join(folder, 'change.mjs'), text)
-  return folder
-}
+const written = (t: ExecutionContext, text: string): string => temporaryFolder(t, { 'change.mjs': text })
 
 test('a packet that the spec does not know is told by its type and fields, and so is one with a field more', (t) => {
   t.is(

@@ -1,9 +1,9 @@
 /** The types of variants accept correct ones and reject wrong names and values. */
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test from 'ava'
+import { temporaryFolder } from '../../support/folders.js'
 
 const head = `import { add, chain, defineVariant, patch, provide } from 'zoospec/variant'
 import type { sessionMachine } from 'zoospec/spec/session/session-machine'
@@ -40,8 +40,7 @@ export const variant = defineVariant({ id: 'x', title: 'x', forbidden: [], bound
 }
 
 test("the compiler marks what is wrong in a variant's file, and nothing in one that is right", (t) => {
-  const path = mkdtempSync(join(tmpdir(), 'zoospec-types-'))
-  t.teardown(() => rmSync(path, { recursive: true, force: true }))
+  const path = temporaryFolder(t)
   writeFileSync(join(path, 'package.json'), '{ "type": "module" }')
   mkdirSync(join(path, 'node_modules'))
   symlinkSync(resolve('.'), join(path, 'node_modules/zoospec'), 'junction')

@@ -1,6 +1,4 @@
 /** A variant's own invariants and its replaced rules, in every model, with several workers, in `replay` and in `diff --check`. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { recipeNames } from '../../../spec/recipes/recipe.js'
@@ -16,6 +14,7 @@ import { diffWith } from '../../../src/cli/diff/diff-verb.js'
 import { replayWith } from '../../../src/cli/replay/replay-verb.js'
 import { engine } from '../../../src/check/io/engine.js'
 import { check } from '../../../src/check/io/explore-space.js'
+import { temporaryFile } from '../../support/folders.js'
 import { kept } from '../../support/small-engine.js'
 
 const never = new AbortController().signal
@@ -113,13 +112,7 @@ for (const system of systems) {
   })
 }
 
-function written(t: ExecutionContext, text: string): string {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-own-'))
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
-  const file = join(folder, 'change.ts')
-  writeFileSync(file, text)
-  return file
-}
+const written = (t: ExecutionContext, text: string): string => temporaryFile(t, 'change.ts', text)
 
 async function run(verb: typeof checkWith, ...args: string[]) {
   const output = kept()

@@ -1,21 +1,13 @@
 /** Loading a variant's file, on the main thread and in a worker, and the errors for invalid files. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
-import test, { type ExecutionContext } from 'ava'
+import test from 'ava'
 import { loadVariant } from '../../../src/check/io/variant-file.js'
 import { InputError } from '../../../src/check/model/input-error.js'
 import { importFile } from '../../../src/check/io/source-file.js'
 import { specMachines } from '../../../src/check/variants/spec-machines.js'
 import { allTransitions, chartOf } from '../../../src/diagram/chart.js'
-
-function folder(t: ExecutionContext, files: Readonly<Record<string, string>>): string {
-  const path = mkdtempSync(join(tmpdir(), 'zoospec-variant-'))
-  t.teardown(() => rmSync(path, { recursive: true, force: true }))
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(path, name), text)
-  return path
-}
+import { temporaryFolder } from '../../support/folders.js'
 
 const late = `import { chain, defineVariant, patch, provide } from 'zoospec/variant'
 import type { sessionMachine } from 'zoospec/spec/session/session-machine'
@@ -39,7 +31,7 @@ const bounds = 'export const bounds: Readonly<Record<string, number>> = { sessio
 const session = specMachines.find(({ id }) => id === 'session')!
 
 test('a TypeScript file outside of the repository gets zoospec and xstate from this package', async (t) => {
-  const path = folder(t, { 'late.ts': late, 'bounds.ts': bounds })
+  const path = temporaryFolder(t, { 'late.ts': late, 'bounds.ts': bounds })
   const variant = await loadVariant(join(path, 'late.ts'))
   t.is(variant.id, 'never-overdue')
   t.deepEqual(variant.bounds, { sessions: 2 })
@@ -50,13 +42,13 @@ test('a TypeScript file outside of the repository gets zoospec and xstate from t
 test('so does a JavaScript file', async (t) => {
   const text = `import { defineVariant } from 'zoospec/variant'
 export const variant = defineVariant({ id: 'plain', title: 'as it is', forbidden: [], bounds: {}, machines: {} })\n`
-  const path = folder(t, { 'plain.mjs': text, 'plain.js': text })
+  const path = temporaryFolder(t, { 'plain.mjs': text, 'plain.js': text })
   t.is((await loadVariant(join(path, 'plain.mjs'))).id, 'plain')
   t.is((await loadVariant(join(path, 'plain.js'))).id, 'plain')
 })
 
 test('a worker thread loads it too', async (t) => {
-  const path = folder(t, { 'late.ts': late, 'bounds.ts': bounds })
+  const path = temporaryFolder(t, { 'late.ts': late, 'bounds.ts': bounds })
   const module = new URL('../../../src/check/io/variant-file.js', import.meta.url).href
   const worker = new Worker(
     `const { parentPort, workerData } = require('node:worker_threads')
@@ -131,14 +123,14 @@ const broken: readonly (readonly [what: string, text: string, message: RegExp])[
 ]
 for (const [what, text, message] of broken) {
   test(`a broken file is refused: ${what}`, async (t) => {
-    const path = join(folder(t, { 'x.ts': text }), 'x.ts')
+    const path = join(temporaryFolder(t, { 'x.ts': text }), 'x.ts')
     const error = await t.throwsAsync(loadVariant(path), { instanceOf: InputError, message })
     t.true(error?.message.startsWith(path), error?.message)
   })
 }
 
 test('a file that is not there is refused, and the nearest named', async (t) => {
-  const path = folder(t, { 'late.ts': late })
+  const path = temporaryFolder(t, { 'late.ts': late })
   await t.throwsAsync(loadVariant(join(path, 'lat.ts')), { message: /no such file; did you mean late\.ts\?/ })
   await t.throwsAsync(loadVariant(join(path, 'none', 'late.ts')), { message: /nor a folder/ })
   await t.throwsAsync(loadVariant(path), { message: /found a folder/ })

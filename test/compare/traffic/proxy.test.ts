@@ -1,6 +1,5 @@
 /** The proxy changes no bytes, reports nothing on a conformant server, and finds each kind of mistake on a faulty one. */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import fc from 'fast-check'
@@ -17,12 +16,13 @@ import { noPaint } from '../../../src/base/text/colors.js'
 import { OwnEnsemble } from '../../support/own-ensemble.js'
 import { reconfigOf } from '../../support/reconfig-requests.js'
 import { type Alter, startAlteringProxy } from '../../conform/suite/altering-proxy.js'
+import { newFolder, removeFolder } from '../../support/folders.js'
 
 const server = startServer({ config: { maxClientCnxns: 0, extendedTypesEnabled: true } })
-const folder = mkdtempSync(join(tmpdir(), 'zoospec-proxy-'))
+const folder = newFolder()
 test.after.always(async () => {
   await (await server).stop()
-  rmSync(folder, { recursive: true, force: true })
+  removeFolder(folder)
 })
 
 /** Runs the proxy before a port while clients are at work; its exit code and all that it printed. */

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { runSchedules } from '../../../src/conform/peer/schedules/run-schedules.js'
 import { UnusableTarget } from '../../../src/conform/suite/suite-root.js'
-import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { conformPeer, launches } from './run-verb.js'
 import { rotate } from '../../support/skips.js'
 
@@ -92,9 +92,7 @@ test.serial('a generated schedule finds a server that does not store the accepte
 /** Plays a schedule on a server that ends at a moment. @returns the report, and for how many plays the server was started */
 async function playEnding(t: ExecutionContext, moment: 'truncate' | 'lead', ...flags: string[]) {
   t.timeout(300_000)
-  const folder = new ScratchFolder('starts')
-  t.teardown(() => folder.remove())
-  const starts = join(folder.path, 'starts')
+  const starts = join(temporaryFolder(t), 'starts')
   const ending = `echo {dir} >> ${starts}; ${launches('test/conform/peer/ending-server.js')} ${moment} {config}`
   const { code, text } = await conformPeer(ending, '--patience', '20', ...flags)
   t.is(code, 1, text)

@@ -1,12 +1,12 @@
 /** What parts report of generated schedules, and how the next run continues. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { earlierSchedules } from '../../../src/cli/conform-peer/conform-peer-verb.js'
 import { ScheduleGenerator } from '../../../src/conform/peer/schedules/generate-schedule.js'
 import { stepOf } from '../../../src/conform/peer/schedules/run-schedules.js'
 import { replaySchedule } from '../../../src/conform/peer/schedules/schedule.js'
+import { temporaryFolder } from '../../support/folders.js'
 
 test('steps are named with the faults before them', async (t) => {
   const schedules = new ScheduleGenerator(1)
@@ -19,9 +19,7 @@ test('steps are named with the faults before them', async (t) => {
 })
 
 test('the next run has seeds that no earlier one used', (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-after-'))
-  t.teardown(() => rmSync(folder, { recursive: true }))
-  const file = join(folder, 'merged.json')
+  const file = join(temporaryFolder(t), 'merged.json')
   const run = { verb: 'conform peer', flags: { seed: '5', walks: '21' }, files: {} }
   writeFileSync(file, JSON.stringify({ format: 'zoospec-merged/1', run, reached: ['a'] }))
   const after = new Map([['after', file]])

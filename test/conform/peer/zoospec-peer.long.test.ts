@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { runSchedules } from '../../../src/conform/peer/schedules/run-schedules.js'
 import { firstOfFreePorts } from '../../../src/base/io/free-ports.js'
-import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { conformPeer, launches, zoospec } from './run-verb.js'
 import { rotate } from '../../support/skips.js'
 
@@ -43,9 +43,7 @@ test.serial('a schedule is the same alone as after the earlier ones of its seed'
 
 test.serial('all members get ports of the chosen range, case after case', async (t) => {
   t.timeout(300_000)
-  const folder = new ScratchFolder('ports')
-  t.teardown(() => folder.remove())
-  const copies = join(folder.path, 'configurations')
+  const copies = join(temporaryFolder(t), 'configurations')
   const first = await firstOfFreePorts(15, 10_000 + 15 * (process.pid % 100))
   const flags = ['--only', 'ELECTION-13', '--ports', `${first}-${first + 14}`]
   const { code, text } = await conformPeer(`cat {config} >> ${copies}; ${zoospec}`, ...flags)

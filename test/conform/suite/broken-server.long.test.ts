@@ -1,6 +1,5 @@
 /** The suite on a faulty server: every report format contains the mistake and its rule. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { rules } from '../../../src/base/io/read-rules.js'
@@ -8,6 +7,7 @@ import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { runRandomPrograms } from '../../../src/conform/suite/random-programs.js'
 import { visitTarget } from '../../../src/conform/suite/visit-target.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
+import { newFolder, removeFolder } from '../../support/folders.js'
 import { startAlteringProxy } from './altering-proxy.js'
 import { runConform } from './run-conform.js'
 
@@ -19,13 +19,13 @@ const confuse = (reply: Buffer): void => {
   if (reply.readInt32BE(12) === badVersion) reply.writeInt32BE(noNode, 12)
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'zoospec-conform-'))
+const folder = newFolder()
 const server = startServer({ config: { maxClientCnxns: 0 } })
 const broken = server.then(({ port }) => startAlteringProxy(port, confuse))
 test.after.always(async () => {
   ;(await broken).close()
   await (await server).stop()
-  rmSync(folder, { recursive: true, force: true })
+  removeFolder(folder)
 })
 
 test('a wrong error is reported with its rule, in every format', async (t) => {

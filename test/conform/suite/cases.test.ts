@@ -1,7 +1,4 @@
 /** Every conformance case on a server in this process: it passes, and it tests the rules that it names. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import test from 'ava'
 import { rules } from '../../../src/base/io/read-rules.js'
 import { serverActionsOf, serversOf } from '../../../src/conform/suite/case.js'
@@ -11,12 +8,13 @@ import type { Result } from '../../../src/conform/suite/result.js'
 import { undecided } from './undecided-rules.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { startServer } from '../../../src/server/io/server.js'
+import { newFolder, removeFolder } from '../../support/folders.js'
 
 /** Cases for a single server that can run concurrently. */
 const cases = readCases().filter((each) => serversOf(each) === 1 && serverActionsOf(each).length === 0)
 
 async function played(): Promise<readonly Result[]> {
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-cases-'))
+  const dataDir = newFolder()
   const known = { enforceQuota: true, superDigest }
   const config = { maxClientCnxns: 0, extendedTypes: true, tickTime: 500, containerCheckIntervalMs: 300 }
   const server = await startServer({ port: 0, dataDir, config: { ...config, ...known } })
@@ -26,7 +24,7 @@ async function played(): Promise<readonly Result[]> {
     return (await runSuite(address, cases, { destructive: true, patience: 60_000, configured })).results
   } finally {
     await server.stop()
-    rmSync(dataDir, { recursive: true, force: true })
+    removeFolder(dataDir)
   }
 }
 

@@ -1,7 +1,4 @@
 /** A report groups failed cases by cause, the most frequent first, and its headline names that cause. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import test from 'ava'
 import { waiversOf } from '../../../src/cli/conform/waivers-argument.js'
 import { causesOf } from '../../../src/conform/suite/causes.js'
@@ -12,6 +9,7 @@ import type { Result } from '../../../src/conform/suite/result.js'
 import type { Waivers } from '../../../src/conform/suite/verdict.js'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { noPaint } from '../../../src/base/text/colors.js'
+import { temporaryFile } from '../../support/folders.js'
 
 const cases = parseCases(
   ['TREE-41', 'TREE-49', 'TREE-59', 'WATCHER-30']
@@ -116,10 +114,7 @@ test('an unused waiver is reported, unless its cases were not played', (t) => {
 })
 
 test('a waiver for an unknown rule is rejected with its line', (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-waivers-'))
-  t.teardown(() => rmSync(folder, { recursive: true }))
-  const file = join(folder, 'waived.txt')
-  writeFileSync(file, '# ours\nTREE-41: on purpose\nLAMP-999: it went\n')
+  const file = temporaryFile(t, 'waived.txt', '# ours\nTREE-41: on purpose\nLAMP-999: it went\n')
   t.throws(() => waiversOf(new Map([['waive', file]]), ''), {
     message: /waived\.txt:3: there is no rule LAMP-999/,
   })

@@ -1,15 +1,15 @@
 /** The flags of `zoospec conform` that select cases, and cases in the user's own files. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { chosenCases } from '../../../src/cli/conform/conform-arguments.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { startFaultyServer } from '../../support/faulty-server.js'
+import { newFolder, removeFolder } from '../../support/folders.js'
 import { runConform } from './run-conform.js'
 
-const folder = mkdtempSync(join(tmpdir(), 'zoospec-choosing-'))
-test.after.always(() => rmSync(folder, { recursive: true, force: true }))
+const folder = newFolder()
+test.after.always(() => removeFolder(folder))
 
 const chosen = (flags: Readonly<Record<string, string>>) => chosenCases(new Map(Object.entries(flags)), '')
 

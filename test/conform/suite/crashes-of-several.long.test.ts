@@ -1,6 +1,5 @@
 /** Crash cases on an ensemble. */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import test, { type ExecutionContext } from 'ava'
@@ -9,6 +8,7 @@ import { crashCases } from '../../../src/conform/suite/crashes/crash-cases.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { commandedTarget } from '../../../src/conform/io/commanded-target.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { OwnEnsemble } from '../../support/own-ensemble.js'
 import { runConform } from './run-conform.js'
 import { rotate } from '../../support/skips.js'
@@ -58,8 +58,7 @@ test('the suite starts an ensemble by a command, and runs cases for one server o
 })
 
 test('commands get the server’s number and address, and have to use them', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-commands-'))
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+  const folder = temporaryFolder(t)
   const tell = (deed: string) => `echo ${deed} {server} {host} {port} >>${folder}/told`
   const addresses = [
     { host: 'one', port: 2181 },

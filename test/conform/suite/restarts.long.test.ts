@@ -1,7 +1,6 @@
 /** Crashes and pauses on servers that the suite may stop, one of which loses data. */
 import { execSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
@@ -15,6 +14,7 @@ import { connectWhenReady } from '../../../src/conform/suite/suite-sessions.js'
 import { freePort } from '../../../src/base/io/free-ports.js'
 import { startServer } from '../../../src/server/io/server.js'
 import type { RunningServer } from '../../../src/server/server.js'
+import { newFolder, removeFolder, temporaryFolder } from '../../support/folders.js'
 import { runConform } from './run-conform.js'
 
 const main = fileURLToPath(new URL('../../../src/cli/main.js', import.meta.url))
@@ -22,7 +22,7 @@ const serve = `"${process.execPath}" "${main}" serve {config} --log-level warn`
 
 /** A server in this process, because one in its own process would take seconds to restart. */
 class OwnServer implements ServerControl {
-  private folder = mkdtempSync(join(tmpdir(), 'zoospec-restarts-'))
+  private folder = newFolder()
   private server: RunningServer | undefined
   port = 0
 
@@ -34,12 +34,12 @@ class OwnServer implements ServerControl {
   kill = async (): Promise<void> => this.server!.kill()
   renew = async (): Promise<void> => {
     await this.remove()
-    this.folder = mkdtempSync(join(tmpdir(), 'zoospec-restarts-'))
+    this.folder = newFolder()
     await this.start()
   }
   async remove(): Promise<void> {
     await this.kill()
-    rmSync(this.folder, { recursive: true, force: true })
+    removeFolder(this.folder)
   }
 }
 
@@ -114,7 +114,7 @@ test('destructive cases are only played on a server that the suite has started',
 })
 
 test('the suite stops and starts a user’s server by commands', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-commanded-'))
+  const folder = temporaryFolder(t)
   const port = await freePort()
   writeFileSync(join(folder, 'zoo.cfg'), `dataDir=${folder}\nclientPort=${port}\ntickTime=1000\n`)
   const start = `"${process.execPath}" "${main}" serve ${folder}/zoo.cfg >/dev/null 2>&1 & echo $! >${folder}/pid`
@@ -122,7 +122,6 @@ test('the suite stops and starts a user’s server by commands', async (t) => {
   execSync(start)
   t.teardown(() => {
     execSync(send('KILL'))
-    rmSync(folder, { recursive: true, force: true })
   })
   await (await connectWhenReady({ host: '127.0.0.1', port })).close()
   // Its port is free after its end.

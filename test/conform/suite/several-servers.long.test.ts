@@ -1,7 +1,4 @@
 /** The suite on an ensemble: it accepts the differences between servers that the rules allow, and finds the others. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import test from 'ava'
 import { serverActionsOf, serversOf } from '../../../src/conform/suite/case.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
@@ -10,6 +7,7 @@ import { startServer } from '../../../src/server/io/embedded-server.js'
 import { freePorts } from '../../../src/base/io/free-ports.js'
 import { LocalEnsemble } from '../../../src/cli/ensemble/local-ensemble.js'
 import { connectWhenReady } from '../../../src/conform/suite/suite-sessions.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { launches } from '../peer/run-verb.js'
 import { type Alter, startAlteringProxy } from './altering-proxy.js'
 import { runConform } from './run-conform.js'
@@ -18,14 +16,11 @@ import { runConform } from './run-conform.js'
 const several = readCases().filter((each) => serversOf(each) > 1 && serverActionsOf(each).length === 0)
 
 test('every case for several servers passes on an ensemble and tests one of its rules', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-cases-'))
+  const folder = temporaryFolder(t)
   const [clientPort] = await freePorts(3)
   const ensemble = await LocalEnsemble.make({ size: 3, clientPort: clientPort!, tickTime: 500, folder })
   ensemble.startAll(() => {})
-  t.teardown(async () => {
-    await ensemble.stop()
-    rmSync(folder, { recursive: true, force: true })
-  })
+  t.teardown(() => ensemble.stop())
   const addresses = ensemble.members.map((member) => ({ host: '127.0.0.1', port: member.clientPort }))
   for (const address of addresses) await (await connectWhenReady(address)).close()
   const others = readCases().filter(({ file }) => file === 'spec/watcher/cases/order.txt')

@@ -1,7 +1,4 @@
 /** Random concurrent load on a real server, which records a trace. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import fc from 'fast-check'
 import type { Client } from '../../../src/client/recording-client.js'
@@ -9,11 +6,12 @@ import { connectClient } from '../../../src/client/io/client-socket.js'
 import { startServer } from '../../../src/server/io/server.js'
 import { lineTracer } from '../../../src/server/trace/trace-codec.js'
 import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
+import { newFolder, removeFolder } from '../../support/folders.js'
 import { request } from './commands.js'
 
 /** Runs clients that send bursts of requests, and some of which reconnect. Returns the trace's lines. */
 export async function traceOfLoad(seed: number, clients = 4, bursts = 8, burst = 20): Promise<string[]> {
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-load-'))
+  const dataDir = newFolder()
   const trace: string[] = []
   const server = await startServer({
     port: 0,
@@ -27,7 +25,7 @@ export async function traceOfLoad(seed: number, clients = 4, bursts = 8, burst =
     )
   } finally {
     await server.stop()
-    rmSync(dataDir, { recursive: true, force: true })
+    removeFolder(dataDir)
   }
   return trace
 }

@@ -1,6 +1,5 @@
 /** The ensemble's configuration, compared with the spec's model, and its files beside `zoo.cfg`. */
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import fc from 'fast-check'
@@ -15,6 +14,7 @@ import { readConfig } from '../../../src/server/config/read-config.js'
 import { Configuration } from '../../../src/server/ensemble/configuration.js'
 import { LeaderConfiguration } from '../../../src/server/ensemble/leader-configuration.js'
 import { currentMembership } from '../../../src/server/ensemble/membership.js'
+import { temporaryFolder } from '../../support/folders.js'
 
 const ensemble = { forceSnapSync: false, committedLogLimit: 500, counterLimit: 0xffffffff }
 const three = [1, 2, 3].map((sid) => `server.${sid}=a${sid}:1:2:participant`)
@@ -111,8 +111,7 @@ test('BROADCAST-105, ELECTION-77: without reconfigEnabled later versions with th
 })
 
 test('BROADCAST-100: configurations are kept as Apache keeps them, and found by the next start', (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-configuration-'))
-  t.teardown(() => rmSync(folder, { recursive: true }))
+  const folder = temporaryFolder(t)
   const file = join(folder, 'zoo.cfg')
   const lines = ['# ours', 'dataDir=/d', 'initLimit=5', three[0]!, 'syncLimit=5', three[1]!, three[2]!]
   writeFileSync(file, `${lines.join('\n')}\n`)

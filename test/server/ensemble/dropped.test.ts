@@ -14,7 +14,8 @@ import { readSnapshot, snapshotPieces } from '../../../src/server/storage/snapsh
 import { writeSnapshotStream } from '../../../src/server/storage/snapshot/snapshot-stream.js'
 import { DataTree } from '../../../src/core/tree/data-tree.js'
 import type { Txn } from '../../../src/core/tree/txn.js'
-import { fill, filesOf, temporaryFolder } from '../../support/data-directory.js'
+import { fill, filesOf } from '../../support/data-directory.js'
+import { temporaryFolder } from '../../support/folders.js'
 
 interface Warning {
   readonly transactions: number

@@ -1,8 +1,5 @@
 /** The log of a member: its ports, unreachable servers, and how learners are synchronized. */
 import { connect, createServer } from 'node:net'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import type { Logger } from '../../../src/base/platform/logger.js'
 import type { PeerAddress, PeerNetwork } from '../../../src/base/platform/peer-network.js'
@@ -13,6 +10,7 @@ import { ConfigError } from '../../../src/server/config/config-error.js'
 import { readConfig } from '../../../src/server/config/read-config.js'
 import { LimitedLogger } from '../../../src/server/repeat-limit.js'
 import { StallNotice } from '../../../src/server/maintenance.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { Members, until } from '../../support/members.js'
 import { withSlashes } from '../../support/with-slashes.js'
 
@@ -105,8 +103,7 @@ test('BROADCAST-20: of a leader’s addresses the first may be silent, and the s
 })
 
 test('an address that is not this machine’s is an error with its line, and an unreachable server is logged once', async (t) => {
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-member-'))
-  t.teardown(() => rmSync(dataDir, { recursive: true }))
+  const dataDir = temporaryFolder(t)
   const [client, quorum, election, other, nobody] = await freePorts(5)
   const start = (host: string) => {
     const text = [

@@ -9,7 +9,7 @@ import { connectClient } from '../../../src/client/io/client-socket.js'
 import { freePort } from '../../../src/base/io/free-ports.js'
 import { LogStream } from '../../../src/server/io/log-stream.js'
 import { openTrace } from '../../../src/server/io/trace-file.js'
-import { temporaryFolder } from '../../support/data-directory.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { skipUnless } from '../../support/skips.js'
 
 /** A file on a disk that is sometimes full, and accepts a limited number of bytes at a time. */

@@ -1,12 +1,11 @@
 /** A server whose folder is missing doesn't start, and stops no other server. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { rmSync } from 'node:fs'
 import test from 'ava'
 import { ServerProcess } from '../../../src/base/io/server-process.js'
+import { newFolder } from '../../support/folders.js'
 
 test('a server that can’t be started reports the reason, and can be killed', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-launch-'))
+  const folder = newFolder()
   const server = new ServerProcess({ command: 'true', folder, settings: [], clientPort: 2181 })
   rmSync(folder, { recursive: true })
   server.start()

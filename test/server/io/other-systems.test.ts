@@ -4,7 +4,8 @@ import { once } from 'node:events'
 import { cpSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { fill, refused, temporaryFolder } from '../../support/data-directory.js'
+import { fill, refused } from '../../support/data-directory.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { skipUnless } from '../../support/skips.js'
 
 const imitating = skipUnless(process.platform === 'linux', 'imitates other systems on Linux', test.serial)

@@ -5,7 +5,8 @@ import type { ExecutionContext } from 'ava'
 import { adminFor, ask } from '../../support/admin.js'
 import { Authority } from '../../support/certificates.js'
 import { freePort } from '../../../src/base/io/free-ports.js'
-import { configOf, create, type Effects, folder, run } from './keyed-server.js'
+import { temporaryFolder } from '../../support/folders.js'
+import { configOf, create, type Effects, run } from './keyed-server.js'
 
 /** The admin server's port; 0 if it is off. */
 async function adminOf(t: ExecutionContext, lines: readonly string[]): Promise<number> {
@@ -14,7 +15,7 @@ async function adminOf(t: ExecutionContext, lines: readonly string[]): Promise<n
 
 /** The same with a certificate for both sides, and the authority that vouches for it. */
 async function secureAdminOf(t: ExecutionContext, lines: readonly string[]) {
-  const authority = new Authority(folder(t))
+  const authority = new Authority(temporaryFolder(t))
   const file = authority.issue('own')
   const stores = [
     `ssl.quorum.keyStore.location=${file}`,
@@ -63,7 +64,7 @@ export const adminKeys: Effects = {
   async 'admin.needClientAuth'(t) {
     const { port, own, ca } = await secureAdminOf(t, ['admin.forceHttps=true', 'admin.needClientAuth=true'])
     await t.throwsAsync(ask(port, '/commands/ruok', { tls: { ca } }))
-    const strange = readFileSync(new Authority(folder(t)).own)
+    const strange = readFileSync(new Authority(temporaryFolder(t)).own)
     await t.throwsAsync(ask(port, '/commands/ruok', { tls: { ca, cert: strange, key: strange } }))
     t.is((await ask(port, '/commands/ruok', { tls: { ca, cert: own, key: own } })).status, 200)
     const asked = { headers: { authorization: 'x509' }, tls: { ca, cert: own, key: own } }

@@ -7,7 +7,8 @@ import { ErrorCode, openAcl } from '../../../spec/vocabulary/index.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { startServer } from '../../../src/server/io/server.js'
 import { Bench } from '../../support/bench.js'
-import { configOf, create, type Effects, errOf, folder, run, say } from './keyed-server.js'
+import { temporaryFolder } from '../../support/folders.js'
+import { configOf, create, type Effects, errOf, run, say } from './keyed-server.js'
 
 const isReached = (port: number, host: string): Promise<boolean> =>
   new Promise((resolve) => {
@@ -33,13 +34,13 @@ export const connectionKeys: Effects = {
     const { port } = first.server
     await first.server.stop()
     const config = configOf([`clientPort=${port}`, 'clientPortAddress=127.0.0.1'])
-    const server = await startServer({ config, dataDir: folder(t) })
+    const server = await startServer({ config, dataDir: temporaryFolder(t) })
     t.teardown(() => server.kill())
     t.is(server.port, port)
   },
   async clientPortAddress(t) {
     const config = configOf(['clientPortAddress=127.0.0.2'])
-    const server = await startServer({ config, dataDir: folder(t), port: 0 })
+    const server = await startServer({ config, dataDir: temporaryFolder(t), port: 0 })
     t.teardown(() => server.kill())
     t.true(await isReached(server.port, '127.0.0.2'))
     t.false(await isReached(server.port, '127.0.0.1'))

@@ -1,7 +1,6 @@
 /** A server with given lines of `zoo.cfg`, for tests of keys. */
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { createConnection } from 'node:net'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ExecutionContext } from 'ava'
@@ -11,8 +10,11 @@ import { connectClient } from '../../../src/client/io/client-socket.js'
 import { startServer } from '../../../src/server/io/server.js'
 import { readConfig } from '../../../src/server/config/read-config.js'
 import type { RunningServer } from '../../../src/server/server.js'
+import { temporaryFolder } from '../../support/folders.js'
 import type { LogLine } from '../../support/server.js'
 import { withSlashes } from '../../support/with-slashes.js'
+
+export { temporaryFolder as folder }
 
 export interface Running {
   readonly server: RunningServer
@@ -22,12 +24,6 @@ export interface Running {
   readonly client: Client
 }
 
-export function folder(t: ExecutionContext): string {
-  const path = mkdtempSync(join(tmpdir(), 'zoospec-key-'))
-  t.teardown(() => rmSync(path, { recursive: true, force: true }))
-  return path
-}
-
 export const configOf = (lines: readonly string[]) =>
   readConfig(withSlashes(lines.join('\n')), 'zoo.cfg').config
 
@@ -35,7 +31,7 @@ export const configOf = (lines: readonly string[]) =>
 export async function run(
   t: ExecutionContext,
   lines: readonly string[],
-  dataDir = folder(t),
+  dataDir = temporaryFolder(t),
 ): Promise<Running> {
   const logged: LogLine[] = []
   const log = (level: LogLine['level']) => (fields: LogLine['fields'], message: string) => {

@@ -1,6 +1,4 @@
 /** The effects of the keys that encrypt and authenticate connections between servers. */
-import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { silent } from '../../../src/base/platform/logger.js'
 import { freePort } from '../../../src/base/io/free-ports.js'
@@ -8,8 +6,9 @@ import { peerNetworks } from '../../../src/server/io/peers/peer-security.js'
 import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { Authority } from '../../support/certificates.js'
 import { Ear } from '../../support/ear.js'
+import { temporaryFile, temporaryFolder } from '../../support/folders.js'
 import { startKdc } from '../../support/kdc.js'
-import { configOf, type Effects, folder, until } from './keyed-server.js'
+import { configOf, type Effects, until } from './keyed-server.js'
 
 type Lines = readonly string[]
 
@@ -26,8 +25,7 @@ async function quorumNetwork(
   lines: Lines,
   { reports = [], jaas = passwords }: { reports?: string[]; jaas?: string | undefined } = {},
 ) {
-  const jaasFile = join(folder(t), 'jaas.conf')
-  writeFileSync(jaasFile, jaas)
+  const jaasFile = temporaryFile(t, 'jaas.conf', jaas)
   const config = { ...configOf(['dataDir=/d', 'syncLimit=5', ...lines]), jaasFile }
   const report = (_: unknown, message: string) => void reports.push(message)
   const logger = { ...silent, info: report, warn: report }
@@ -59,7 +57,7 @@ async function refusal(
 }
 
 function certified(t: ExecutionContext): Lines {
-  const authority = new Authority(folder(t))
+  const authority = new Authority(temporaryFolder(t))
   return [
     `ssl.quorum.keyStore.location=${authority.issue('server')}`,
     `ssl.quorum.trustStore.location=${authority.trusted}`,
@@ -85,7 +83,7 @@ export const peerSecurityEffects: Effects = {
         t.is(await refusal(t, ['portUnification=true', line, ...files], connecting), undefined)
   },
   async sslQuorumReloadCertFiles(t) {
-    const authority = new Authority(folder(t))
+    const authority = new Authority(temporaryFolder(t))
     const own = authority.issue('server')
     const reports: string[] = []
     const lines = [

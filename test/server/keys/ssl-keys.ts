@@ -9,7 +9,8 @@ import { silent } from '../../../src/base/platform/logger.js'
 import { PeerTls } from '../../../src/server/io/peers/peer-tls.js'
 import { TlsContext } from '../../../src/server/io/tls/tls-context.js'
 import { Authority } from '../../support/certificates.js'
-import { configOf, type Effects, folder } from './keyed-server.js'
+import { temporaryFolder } from '../../support/folders.js'
+import { configOf, type Effects } from './keyed-server.js'
 
 type Prefix = 'ssl.' | 'ssl.quorum.'
 type Lines = readonly string[]
@@ -32,7 +33,7 @@ class Sides {
     private readonly t: ExecutionContext,
     private readonly prefix: Prefix,
   ) {
-    this.path = folder(t)
+    this.path = temporaryFolder(t)
     this.authority = new Authority(this.path)
     this.stranger = new Authority(this.path, 'stranger')
     this.lines = [

@@ -13,18 +13,8 @@ import { nodeCompression } from '../../../src/server/io/disk/node-compression.js
 import { processInfo } from '../../../src/server/io/process-info.js'
 import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { Server } from '../../../src/server/server.js'
-import {
-  configOf,
-  create,
-  type Effects,
-  errOf,
-  fill,
-  folder,
-  get,
-  named,
-  run,
-  until,
-} from './keyed-server.js'
+import { temporaryFolder } from '../../support/folders.js'
+import { configOf, create, type Effects, errOf, fill, get, named, run, until } from './keyed-server.js'
 
 /** The number of syncs during ten writes. */
 async function syncs(t: ExecutionContext, line: string): Promise<number> {
@@ -37,7 +27,7 @@ async function syncs(t: ExecutionContext, line: string): Promise<number> {
       return file
     }
   }
-  const dataDir = folder(t)
+  const dataDir = temporaryFolder(t)
   const config = { ...configOf([line]), dataDir, clientPort: 0, clientPortAddress: '127.0.0.1' }
   const outside = {
     disk: new CountingDisk(),
@@ -63,13 +53,13 @@ export const storageKeys: Effects = {
     t.true(existsSync(version))
   },
   async dataLogDir(t) {
-    const logs = folder(t)
+    const logs = temporaryFolder(t)
     const { version } = await run(t, [`dataLogDir=${logs}`])
     t.is(named(version, 'log.').length, 0)
     t.is(named(join(logs, 'version-2'), 'log.').length, 1)
   },
   async 'datadir.autocreate'(t) {
-    const dataDir = folder(t)
+    const dataDir = temporaryFolder(t)
     const lines = ['datadir.autocreate=false']
     await t.throwsAsync(run(t, lines, dataDir), { message: /version-2.*datadir\.autocreate=false/ })
     t.deepEqual(readdirSync(dataDir), [])
@@ -78,7 +68,7 @@ export const storageKeys: Effects = {
   },
   /** `test/simulate/lost-disks.test.ts` has its effect on members. */
   async 'db.autocreate'(t) {
-    const dataDir = folder(t)
+    const dataDir = temporaryFolder(t)
     const lines = ['db.autocreate=false']
     await t.throwsAsync(run(t, lines, dataDir), { message: /is empty, and db\.autocreate=false/ })
     writeFileSync(join(dataDir, 'initialize'), '')

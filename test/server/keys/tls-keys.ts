@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
 import { connect } from '../../../src/client/io/connect.js'
 import { startServer } from '../../../src/server/io/server.js'
+import { temporaryFolder } from '../../support/folders.js'
 import {
   ann,
   ask,
@@ -17,7 +18,7 @@ import {
   secured,
   stranger,
 } from '../../support/secured-server.js'
-import { configOf, type Effects, folder, run, say, until } from './keyed-server.js'
+import { configOf, type Effects, run, say, until } from './keyed-server.js'
 
 /** The port for TLS of a server with these lines too. */
 const portOf = async (t: ExecutionContext, ...lines: string[]): Promise<number> =>
@@ -41,7 +42,7 @@ const wrongPassword = { name: 'TlsError', message: /password/ }
 export const tlsKeys: Effects = {
   async secureClientPort(t) {
     const config = configOf(secured)
-    const server = await startServer({ config, dataDir: folder(t) })
+    const server = await startServer({ config, dataDir: temporaryFolder(t) })
     t.teardown(() => server.kill())
     t.true(await isServed(server.securePort, ann))
     t.is(server.port, -1)

@@ -3,13 +3,13 @@
  * crash) repeats it; SEED replays one.
  */
 import { spawn, type ChildProcess } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test from 'ava'
 import type { Client } from '../../../src/client/recording-client.js'
 import { Random } from '../../../src/base/random/random.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { seed } from '../../support/runs.js'
 import { withSlashes } from '../../support/with-slashes.js'
 
@@ -71,8 +71,7 @@ async function missing(port: number, acknowledged: ReadonlyMap<string, string>):
 test(`killed at random moments, ${rounds} times, a server keeps every acknowledged write (seed ${seed})`, async (t) => {
   t.timeout(20_000 * (rounds + 1))
   const random = new Random(seed)
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-crash-'))
-  t.teardown(() => rmSync(dataDir, { recursive: true, force: true }))
+  const dataDir = temporaryFolder(t)
   const file = join(dataDir, 'zoo.cfg')
   // Snapshots and purges happen under load too.
   writeFileSync(

@@ -8,7 +8,7 @@ import type { Disk } from '../../../src/server/storage/disk.js'
 import { EpochFiles } from '../../../src/server/storage/epoch-files.js'
 import { StorageError } from '../../../src/server/storage/errors.js'
 import { copyOf, CrashingDisk, crashEverywhere, writeDurably } from '../../support/crashing-disk.js'
-import { temporaryFolder } from '../../support/data-directory.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { zxidAt } from '../../support/stored-history.js'
 
 function diskWith(files: Readonly<Record<string, string>>): SimulatedDisk {

@@ -2,7 +2,8 @@
 import { copyFileSync, mkdirSync, readdirSync, renameSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { fill, pathsOf, refused, start, temporaryFolder } from '../../support/data-directory.js'
+import { fill, pathsOf, refused, start } from '../../support/data-directory.js'
+import { temporaryFolder } from '../../support/folders.js'
 
 test('a dataLogDir that is named when the logs are in dataDir already is refused', async (t) => {
   const dataDir = temporaryFolder(t)

@@ -1,7 +1,8 @@
 /** Logs of more than 2 GiB, read completely. */
 import { closeSync, ftruncateSync, openSync, readFileSync, statSync, writeSync } from 'node:fs'
 import test from 'ava'
-import { filesOf, fill, pathsOf, refused, start, temporaryFolder } from '../../support/data-directory.js'
+import { filesOf, fill, pathsOf, refused, start } from '../../support/data-directory.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { recordStarts } from '../../support/log-files.js'
 
 const large = 2 ** 31 + 100_000

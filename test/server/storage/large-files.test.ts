@@ -13,7 +13,8 @@ import { logHeaderSize } from '../../../src/server/storage/log/log-format.js'
 import { nextRecord } from '../../../src/server/storage/log/log-reader.js'
 import { purge } from '../../../src/server/storage/purge.js'
 import { snapshotPieces } from '../../../src/server/storage/snapshot/read-snapshot.js'
-import { create, filesOf, pathsOf, start, temporaryFolder } from '../../support/data-directory.js'
+import { create, filesOf, pathsOf, start } from '../../support/data-directory.js'
+import { temporaryFile, temporaryFolder } from '../../support/folders.js'
 import { logOf } from '../../support/log-files.js'
 
 const large = 2 ** 31 + 100_000
@@ -77,7 +78,6 @@ test('gzip’s members are read however a file is cut into pieces', (t) => {
   const cut = Buffer.concat([...gunzipPieces([gzipSync('x'.repeat(1000)).subarray(0, 12)])])
   t.true(cut.length < 1000)
   t.throws(() => [...gunzipPieces([Buffer.from('this is no gzip')])])
-  const ends = join(temporaryFolder(t), 'empty')
-  writeFileSync(ends, '')
+  const ends = temporaryFile(t, 'empty', '')
   t.deepEqual([...snapshotPieces(new FileDisk(), ends, nodeCompression)], [])
 })

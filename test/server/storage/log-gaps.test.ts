@@ -4,15 +4,8 @@ import { basename } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { logHeader } from '../../../src/server/storage/log/log-format.js'
 import { follows } from '../../../src/core/tree/zxid.js'
-import {
-  create,
-  fill,
-  filesOf,
-  pathsOf,
-  refused,
-  start,
-  temporaryFolder,
-} from '../../support/data-directory.js'
+import { create, fill, filesOf, pathsOf, refused, start } from '../../support/data-directory.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { logOf, recordStarts } from '../../support/log-files.js'
 
 /** Three logs without a snapshot between: zxids 1 to 3, 4 to 6, 7 to 9. */

@@ -5,7 +5,8 @@ import { mkdirSync, readdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test from 'ava'
 import { FileDisk } from '../../../src/server/io/disk/file-disk.js'
-import { create, pathsOf, refused, start, temporaryFolder } from '../../support/data-directory.js'
+import { create, pathsOf, refused, start } from '../../support/data-directory.js'
+import { temporaryFolder } from '../../support/folders.js'
 
 const sockets = (dataDir: string) =>
   readdirSync(join(dataDir, 'version-2')).filter((name) => name.endsWith('.lock'))

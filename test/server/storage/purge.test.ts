@@ -3,8 +3,9 @@ import { gzipSync } from 'node:zlib'
 import { existsSync, mkdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { create, filesOf, pathsOf, start, temporaryFolder } from '../../support/data-directory.js'
+import { create, filesOf, pathsOf, start } from '../../support/data-directory.js'
 import type { RunningServer } from '../../../src/server/server.js'
+import { temporaryFolder } from '../../support/folders.js'
 
 const names = Array.from({ length: 60 }, (_, index) => `n${index}`)
 const paths = names.map((name) => `/${name}`).sort()

@@ -5,7 +5,8 @@ import test from 'ava'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { recordAt } from '../../../src/server/storage/log/log-format.js'
 import { nextRecord } from '../../../src/server/storage/log/log-reader.js'
-import { create, filesOf, pathsOf, refused, start, temporaryFolder } from '../../support/data-directory.js'
+import { create, filesOf, pathsOf, refused, start } from '../../support/data-directory.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { recordStarts } from '../../support/log-files.js'
 
 const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]

@@ -1,14 +1,13 @@
 /** Session ids never repeat across restarts, also when the clock is set back. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { startServer } from '../../../src/server/io/server.js'
+import { temporaryFolder } from '../../support/folders.js'
 
 test('SESSION-11, SESSION-12: after a restart with a clock that was set back, no id of an ended session is generated', async (t) => {
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-ids-'))
-  t.teardown(() => rmSync(dataDir, { recursive: true, force: true }))
+  const dataDir = temporaryFolder(t)
   const given: bigint[] = []
   for (const now of [1_700_000_000_000, 1_700_000_000_000 - 30_000, 1_700_000_000_000]) {
     const server = await startServer({ port: 0, dataDir, now: () => now })

@@ -12,7 +12,8 @@ import {
 import { isReadableSnapshot } from '../../../src/server/storage/purge.js'
 import { FileDisk } from '../../../src/server/io/disk/file-disk.js'
 import { SystemClock } from '../../../src/base/io/system-clock.js'
-import { create, filesOf, pathsOf, refused, start, temporaryFolder } from '../../support/data-directory.js'
+import { create, filesOf, pathsOf, refused, start } from '../../support/data-directory.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { serveFor } from '../../support/server.js'
 
 const names = Array.from({ length: 60 }, (_, at) => `node-${at}`)

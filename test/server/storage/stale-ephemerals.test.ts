@@ -7,7 +7,8 @@ import { DataTree } from '../../../src/core/tree/data-tree.js'
 import { ownerOfTtl } from '../../../src/core/tree/ephemeral-owner.js'
 import type { Transaction } from '../../../src/core/tree/txn.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
-import { fill, filesOf, pathsOf, refused, start, temporaryFolder } from '../../support/data-directory.js'
+import { fill, filesOf, pathsOf, refused, start } from '../../support/data-directory.js'
+import { temporaryFolder } from '../../support/folders.js'
 
 const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 const dead = 0x1000_0000_000d_ead0n

@@ -8,7 +8,7 @@ import { writeSnapshot } from '../../../src/server/storage/snapshot/snapshot-for
 import { SnapshotIntake } from '../../../src/server/storage/snapshot/snapshot-stream.js'
 import { DataTree } from '../../../src/core/tree/data-tree.js'
 import type { Txn } from '../../../src/core/tree/txn.js'
-import { filesOf, start, temporaryFolder } from '../../support/data-directory.js'
+import { filesOf, start } from '../../support/data-directory.js'
 import {
   contentOf,
   later,
@@ -20,6 +20,7 @@ import {
   unlisted,
 } from '../../support/fuzzy-snapshot.js'
 import { buffer } from '../../interop/bytes.js'
+import { temporaryFolder } from '../../support/folders.js'
 
 const superDigest = 'super:7RJfAeIvrl4zdj6sS2fXrQHDvHM='
 const paths = unlisted.map(([path]) => path)

@@ -1,7 +1,4 @@
 /** Runs scenarios on a real server in this process, on a free port and in a folder of its own. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client } from '../../../src/client/recording-client.js'
 import { openClient } from '../../../src/client/io/client-socket.js'
@@ -17,6 +14,7 @@ import { SessionNaming } from './session-names.js'
 import { scenarioStart, withSetting } from './scenario-settings.js'
 import { type WorldOutput, type World, performInTurns } from './scenario-world.js'
 import { passwordOf } from '../../../spec/session/password.js'
+import { newFolder, removeFolder } from '../folders.js'
 
 /** A server that runs, whole or without its quorum. */
 interface Running {
@@ -45,7 +43,7 @@ export class ServerWorld implements World {
   /** Clients that dropped their connections themselves. */
   private readonly hungUp = new Set<Client>()
   private readonly tracer
-  private readonly dataDir = mkdtempSync(join(tmpdir(), 'zoospec-scenario-'))
+  private readonly dataDir = newFolder()
   private settings = defaultSettings
   private server: Running | undefined
   private now = scenarioStart
@@ -77,7 +75,7 @@ export class ServerWorld implements World {
 
   async end(): Promise<void> {
     await this.server?.stop()
-    rmSync(this.dataDir, { recursive: true, force: true })
+    removeFolder(this.dataDir)
   }
 
   private async do(command: Command): Promise<void> {

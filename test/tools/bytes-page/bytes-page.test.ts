@@ -2,15 +2,14 @@
  * `spec/wire/bytes.md`: the page is what the codec writes, and the conversation on it is what servers answer, this one
  * and, where it is installed, Apache ZooKeeper.
  */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { createConnection, type Socket } from 'node:net'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { conversation, volatileFields } from '../../../tools/bytes-page/conversation.js'
 import { annotate, bytesPage, type NamedField } from '../../../tools/bytes-page/bytes-page.js'
 import { startServer } from '../../../src/server/io/server.js'
 import { isApacheInstalled, startApache } from '../../interop/apache.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { skipMissing } from '../../support/skips.js'
 
 test('spec/wire/bytes.md is fresh (npm run bytes-page)', (t) => {
@@ -103,12 +102,9 @@ class FrameReader {
 }
 
 test('The conversation of spec/wire/bytes.md, on zoospec', async (t) => {
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-bytes-'))
+  const dataDir = temporaryFolder(t)
   const server = await startServer({ port: 0, dataDir })
-  t.teardown(async () => {
-    await server.stop()
-    rmSync(dataDir, { recursive: true, force: true })
-  })
+  t.teardown(() => server.stop())
   await play(t, server.port)
 })
 

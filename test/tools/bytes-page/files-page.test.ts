@@ -1,6 +1,5 @@
 /** `spec/files/bytes.md`: the page is fresh, and servers start with its files. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { openAcl, type Request } from '../../../spec/vocabulary/index.js'
@@ -13,6 +12,7 @@ import { exampleFiles, type Part } from '../../../tools/bytes-page/example-files
 import { filesPage } from '../../../tools/bytes-page/files-page.js'
 import { readFields } from '../../../tools/bytes-page/read-fields.js'
 import { isApacheInstalled, startApache } from '../../interop/apache.js'
+import { temporaryFolder } from '../../support/folders.js'
 import { ifInstalled } from '../../support/skips.js'
 
 const files = exampleFiles()
@@ -27,15 +27,9 @@ test('FILES-20 to FILES-45: each byte has a name', (t) => {
   t.throws(() => readFields(bytes, fields.slice(0, -1)), { message: '1 bytes have no name' })
 })
 
-function emptyFolder(t: ExecutionContext): string {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-files-'))
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
-  return folder
-}
-
 /** A folder with the page's files. */
 function dataFolder(t: ExecutionContext): string {
-  const folder = emptyFolder(t)
+  const folder = temporaryFolder(t)
   mkdirSync(join(folder, 'version-2'))
   const write = (name: string, parts: readonly Part[]): void =>
     writeFileSync(join(folder, 'version-2', name), Buffer.concat(parts.map(({ bytes }) => bytes)))
@@ -89,7 +83,7 @@ async function compareLog(t: ExecutionContext, port: number, folder: string): Pr
 }
 
 test('FILES-21, FILES-22: zoospec logs the transactions of the page', async (t) => {
-  const dataDir = emptyFolder(t)
+  const dataDir = temporaryFolder(t)
   const server = await startServer({ dataDir, port: 0 })
   t.teardown(() => server.stop())
   await compareLog(t, server.port, dataDir)
@@ -103,7 +97,7 @@ run('FILES-11 to FILES-50: Apache ZooKeeper starts with the files of the page', 
 })
 
 run('FILES-21, FILES-22: Apache ZooKeeper logs the transactions of the page', async (t) => {
-  const dataDir = emptyFolder(t)
+  const dataDir = temporaryFolder(t)
   const apache = await startApache(dataDir)
   t.teardown(() => apache.stop())
   await compareLog(t, apache.port, dataDir)

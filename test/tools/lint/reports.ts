@@ -1,8 +1,8 @@
 /** The linter's errors for some files, in a checkout that has nothing else. */
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
+import { newFolder, removeFolder } from '../../support/folders.js'
 
 interface Diagnostic {
   readonly filename: string
@@ -14,7 +14,7 @@ interface Diagnostic {
 
 /** @returns the errors of each file, by its path */
 export function reports(files: ReadonlyMap<string, string>): (path: string) => string[] {
-  const checkout = mkdtempSync(join(tmpdir(), 'zoospec-lint-'))
+  const checkout = newFolder()
   try {
     for (const path of ['.oxlintrc.json', 'tsconfig.json', 'package.json', 'tools/lint'])
       cpSync(path, join(checkout, path), { recursive: true })
@@ -31,6 +31,6 @@ export function reports(files: ReadonlyMap<string, string>): (path: string) => s
         .filter(({ filename, severity }) => filename.replaceAll('\\', '/') === path && severity === 'error')
         .map(({ code, message, help = '' }) => `${code}: ${message} ${help}`)
   } finally {
-    rmSync(checkout, { recursive: true, force: true })
+    removeFolder(checkout)
   }
 }

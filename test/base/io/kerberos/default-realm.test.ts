@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import test from 'ava'
 import { GssLibrary } from '../../../../src/base/io/kerberos/gss-library.js'
-import { ScratchFolder } from '../../../../src/base/io/scratch-folder.js'
+import { temporaryFolder } from '../../../support/folders.js'
 import { skipMissing } from '../../../support/skips.js'
 
 /** The value of `KRB5_CONFIG`, and Java's options. */
@@ -34,14 +34,13 @@ const isInstalled = await GssLibrary.load().then(
 if (!isInstalled) skipMissing('default realm', 'libgssapi-krb5-2')
 else
   test('AUTHENTICATION-32: the default realm is that of krb5.conf, in each form of it', async (t) => {
-    const folder = new ScratchFolder('krb5')
-    t.teardown(() => folder.remove())
+    const folder = temporaryFolder(t)
     const write = (name: string, text: string): string => {
-      const path = join(folder.path, name)
+      const path = join(folder, name)
       writeFileSync(path, `${text}\n`)
       return path
     }
-    mkdirSync(join(folder.path, 'parts'))
+    mkdirSync(join(folder, 'parts'))
     const corp = write('parts/corp', '[libdefaults]\ndefault_realm = CORP.TEST')
     const other = write('other', '[libdefaults]\n default_realm = OTHER.TEST')
     const without = write('without', '[libdefaults]\n rdns = false\n dns_lookup_realm = false')
@@ -50,7 +49,7 @@ else
       [[`${corp}:${other}`], 'CORP.TEST'],
       [[`${without}:${other}`], 'OTHER.TEST'],
       [[write('include', `include ${corp}`)], 'CORP.TEST'],
-      [[write('includedir', `includedir ${folder.path}/parts`)], 'CORP.TEST'],
+      [[write('includedir', `includedir ${folder}/parts`)], 'CORP.TEST'],
       [[without], 'none'],
       [['/none'], 'none'],
       [[corp, { 'java.security.krb5.conf': other }], 'OTHER.TEST'],

@@ -8,7 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import { downloadSnapshot, uploadSnapshot } from '../../../../src/server/io/admin-client/admin-client.js'
 import { Authority } from '../../../support/certificates.js'
-import { temporaryFolder } from '../../../support/data-directory.js'
+import { temporaryFolder } from '../../../support/folders.js'
 
 async function listening(t: ExecutionContext, server: Server) {
   const sockets = new Set<Socket>()

@@ -1,6 +1,5 @@
 /** The files of an ensemble's configuration, beside a `zoo.cfg` in a folder of the test. */
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { type Logger, silent } from '../../../../src/base/platform/logger.js'
@@ -15,18 +14,13 @@ import { parseProperties } from '../../../../src/server/config/properties.js'
 import { parseMember } from '../../../../src/server/config/members.js'
 import { readConfig } from '../../../../src/server/config/read-config.js'
 import { StorageError } from '../../../../src/server/storage/errors.js'
+import { temporaryFolder } from '../../../support/folders.js'
 import { withSlashes } from '../../../support/with-slashes.js'
 import { skipUnless } from '../../../support/skips.js'
 
 const member = (sid: number, client = '') => `server.${sid}=a${sid}:1:2:participant${client}`
 const configuration = (version: number, ...sids: number[]) =>
   [...sids.map((sid) => member(sid, ';0.0.0.0:2181')), `version=${version.toString(16)}`].join('\n')
-
-function folder(t: ExecutionContext): string {
-  const path = mkdtempSync(join(tmpdir(), 'zoospec-configuration-'))
-  t.teardown(() => rmSync(path, { recursive: true }))
-  return path
-}
 
 test('zoo.cfg is rewritten as Apache does it, but keeps comments, other lines and their ends', (t) => {
   const lines = [
@@ -69,8 +63,8 @@ class Unwritable {
   readonly errors: string[] = []
 
   constructor(t: ExecutionContext) {
-    this.dataDir = folder(t)
-    this.file = join(folder(t), 'zoo.cfg')
+    this.dataDir = temporaryFolder(t)
+    this.file = join(temporaryFolder(t), 'zoo.cfg')
     writeFileSync(this.file, 'dataDir=/d\n')
     this.close(`${this.file}.dynamic`, 'next', '2', '3')
   }
@@ -159,7 +153,7 @@ skipUnless(
   'Windows has no modes of files',
   test,
 )('a zoo.cfg that only this server may read stays so', (t) => {
-  const path = folder(t)
+  const path = temporaryFolder(t)
   const file = join(path, 'zoo.cfg')
   writeFileSync(file, 'ssl.keyStore.password=secret\n', { mode: 0o600 })
   const listed = readConfigText(configuration(0, 1, 2), 'test')
@@ -170,7 +164,7 @@ skipUnless(
 })
 
 test('a server that the configuration doesn’t list any more is told how to return', (t) => {
-  const path = folder(t)
+  const path = temporaryFolder(t)
   const file = join(path, 'zoo.cfg')
   writeFileSync(file, `dataDir=${withSlashes(path)}\ninitLimit=5\nsyncLimit=5\n${member(1)}\n${member(2)}\n`)
   writeFileSync(join(path, 'myid'), '2\n')
@@ -193,7 +187,7 @@ test('a server that the configuration doesn’t list any more is told how to ret
 })
 
 test('SESSION-12: a server’s own number fits into a byte; other servers may have greater ones', (t) => {
-  const path = folder(t)
+  const path = temporaryFolder(t)
   const { ensemble } = readConfig(
     `dataDir=${withSlashes(path)}\ninitLimit=5\nsyncLimit=5\n${member(1)}\n${member(256)}\n`,
     'zoo.cfg',

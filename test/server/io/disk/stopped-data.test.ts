@@ -13,7 +13,8 @@ import test from 'ava'
 import { silent } from '../../../../src/base/platform/logger.js'
 import { restore } from '../../../../src/cli/backup/restore-verb.js'
 import { backUpStopped, restoreStopped } from '../../../../src/server/io/disk/stopped-data.js'
-import { fill, pathsOf, start, temporaryFolder } from '../../../support/data-directory.js'
+import { fill, pathsOf, start } from '../../../support/data-directory.js'
+import { temporaryFolder } from '../../../support/folders.js'
 
 test('RESTORATION-41: members that have accepted different epochs are restored at the same zxid', async (t) => {
   const source = await start(temporaryFolder(t))

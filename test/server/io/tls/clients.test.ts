@@ -10,7 +10,8 @@ import { startServer } from '../../../../src/server/io/embedded-server.js'
 import { ask as askWord } from '../../../../src/base/io/four-letter-words.js'
 import { lineTracer } from '../../../../src/server/trace/trace-codec.js'
 import { startServer as startRunning } from '../../../../src/server/io/server.js'
-import { configOf, folder, run, say, until } from '../../keys/keyed-server.js'
+import { temporaryFolder } from '../../../support/folders.js'
+import { configOf, run, say, until } from '../../keys/keyed-server.js'
 import { ann, clientWith, isServed, secured, stranger } from '../../../support/secured-server.js'
 
 const keys = Object.fromEntries(secured.map((line) => line.split('=') as [string, string]))
@@ -64,7 +65,7 @@ test('TLS-30, TLS-32, TLS-33: a certificate is an identity of its connection, an
   const trace: string[] = []
   const server = await startRunning({
     config: configOf([...secured, 'ssl.clientAuth=want']),
-    dataDir: folder(t),
+    dataDir: temporaryFolder(t),
     tracer: lineTracer('standalone', (line) => trace.push(line)),
   })
   const address = `127.0.0.1:${server.securePort}`

@@ -4,10 +4,10 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import test from 'ava'
 import { silent } from '../../../../src/base/platform/logger.js'
 import { PeerTls } from '../../../../src/server/io/peers/peer-tls.js'
-import { ScratchFolder } from '../../../../src/base/io/scratch-folder.js'
 import { TlsContext } from '../../../../src/server/io/tls/tls-context.js'
 import { defaultTls } from '../../../../src/base/tls/tls-settings.js'
 import { Authority } from '../../../support/certificates.js'
+import { temporaryFolder } from '../../../support/folders.js'
 import { judgedChains } from '../../../support/judged-chains.js'
 
 /** Long enough for a busy machine. */
@@ -55,10 +55,9 @@ async function meet(acceptor: PeerTls, connector: PeerTls): Promise<[boolean, bo
 }
 
 test('TLS-23, TLS-24, TLS-25: a trust store accepts the certificates that it accepts in Java', async (t) => {
-  const folder = new ScratchFolder('judged')
-  t.teardown(() => folder.remove())
-  const anybody = new Authority(folder.path, 'anybody')
-  for (const { name, trusted, shown, accepted } of judgedChains(folder.path)) {
+  const folder = temporaryFolder(t)
+  const anybody = new Authority(folder, 'anybody')
+  for (const { name, trusted, shown, accepted } of judgedChains(folder)) {
     const [guard, visitor] = await Promise.all([side(anybody.own, trusted), side(shown, anybody.trusted)])
     const [[asClient], [, asServer]] = [await meet(guard, visitor), await meet(visitor, guard)]
     const found = [...(asClient ? ['client'] : []), ...(asServer ? ['server'] : [])]

@@ -1,18 +1,17 @@
 /** Which chains are accepted: `test/interop/judged-chains.long.test.ts` asks Java the same. */
 import { readFileSync } from 'node:fs'
 import test from 'ava'
-import { ScratchFolder } from '../../../../src/base/io/scratch-folder.js'
 import { readPem } from '../../../../src/server/io/tls/pem-store.js'
 import { Revocations } from '../../../../src/server/io/tls/revocations.js'
 import { Trust } from '../../../../src/server/io/tls/trust.js'
+import { temporaryFolder } from '../../../support/folders.js'
 import { judgedDetails } from '../../../support/judged-details.js'
 
 test('TLS-24: keys, signatures, demands and revocation lists count as in Java', (t) => {
-  const folder = new ScratchFolder('judged-details')
-  t.teardown(() => folder.remove())
+  const folder = temporaryFolder(t)
   const certificatesIn = (file: string) =>
     readPem(readFileSync(file), undefined).certificates.map(({ certificate }) => certificate)
-  for (const { name, trusted, shown, accepted } of judgedDetails(folder.path)) {
+  for (const { name, trusted, shown, accepted } of judgedDetails(folder)) {
     const { revoked } = readPem(readFileSync(trusted), undefined)
     const revocations = revoked.length > 0 ? new Revocations(revoked) : undefined
     const trust = new Trust(certificatesIn(trusted), revocations)

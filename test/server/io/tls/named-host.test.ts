@@ -4,14 +4,13 @@ import { readFileSync } from 'node:fs'
 import { isIP } from 'node:net'
 import test from 'ava'
 import { misnamed, nameOf } from '../../../../src/server/io/tls/named-host.js'
-import { ScratchFolder } from '../../../../src/base/io/scratch-folder.js'
 import { Authority } from '../../../support/certificates.js'
+import { temporaryFolder } from '../../../support/folders.js'
 import { namedHosts } from '../../../support/named-hosts.js'
 
 test('TLS-64: a certificate names the host by address, by its known name, or by the name that the address has', async (t) => {
-  const folder = new ScratchFolder('named')
-  t.teardown(() => folder.remove())
-  const authority = new Authority(folder.path)
+  const folder = temporaryFolder(t)
+  const authority = new Authority(folder)
   const certificateFor = (...names: string[]) =>
     new X509Certificate(readFileSync(authority.issue('server', { names })))
   const here = { address: '::ffff:127.0.0.1' }
@@ -38,9 +37,8 @@ test('TLS-64: a certificate names the host by address, by its known name, or by 
 })
 
 test('TLS-64: a certificate may have another server’s name if that one leads to the address', async (t) => {
-  const folder = new ScratchFolder('named-otherwise')
-  t.teardown(() => folder.remove())
-  const file = new Authority(folder.path).issue('server', { names: ['DNS:localhost', 'DNS:zk2.invalid'] })
+  const folder = temporaryFolder(t)
+  const file = new Authority(folder).issue('server', { names: ['DNS:localhost', 'DNS:zk2.invalid'] })
   const certificate = new X509Certificate(readFileSync(file))
   const others = ['zk1.invalid', 'zk2.invalid', 'localhost']
   const back = async () => 'container.invalid'
@@ -53,9 +51,8 @@ test('TLS-64: a certificate may have another server’s name if that one leads t
 })
 
 test('TLS-27: a certificate names the hosts that it names for Apache', async (t) => {
-  const folder = new ScratchFolder('named-hosts')
-  t.teardown(() => folder.remove())
-  for (const { about, file, host, fits } of namedHosts(folder.path)) {
+  const folder = temporaryFolder(t)
+  for (const { about, file, host, fits } of namedHosts(folder)) {
     const from = isIP(host) === 0 ? { address: '192.0.2.77', name: host } : { address: host }
     t.is(
       (await misnamed(new X509Certificate(readFileSync(file)), from, undefined)) === undefined,
