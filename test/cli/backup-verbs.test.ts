@@ -1,7 +1,7 @@
 /** `zoospec backup` and `zoospec restore`, on a running server and on the folder of a stopped one. */
 import { join } from 'node:path'
 import test from 'ava'
-import { ErrorCode, openAcl, type Request } from '../../spec/vocabulary/index.js'
+import { ErrorCode } from '../../spec/vocabulary/index.js'
 import { backup } from '../../src/cli/backup/backup-verb.js'
 import { restore } from '../../src/cli/backup/restore-verb.js'
 import { silent } from '../../src/base/platform/logger.js'
@@ -9,8 +9,7 @@ import { openAdmin } from '../../src/server/io/admin/open-admin.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { start } from '../support/data-directory.js'
 import { temporaryFolder } from '../support/folders.js'
-
-const create = (path: string): Request => ({ op: 'create', path, data: null, acl: openAcl, flags: 0 })
+import { create } from '../support/requests.js'
 
 test.serial('a backup goes from a running server to a new folder, and back to the server', async (t) => {
   const [dataDir, folder] = [temporaryFolder(t), temporaryFolder(t)]

@@ -3,9 +3,11 @@ import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
+import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { parseArguments, UsageError } from '../../src/cli/usage.js'
 import { temporaryFolder } from '../support/folders.js'
+import { create } from '../support/requests.js'
 import { onPosix } from '../support/skips.js'
 import { withSlashes } from '../support/with-slashes.js'
 
@@ -100,8 +102,7 @@ onPosix(test)(
     const first = await serve(t, '--client-port', '0', '--data-dir', data)
     t.true(first.lines.some((line) => JSON.stringify(line).includes(`"data":"${data}"`)))
     const client = await connectClient({ port: first.port })
-    const acl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
-    await client.request({ op: 'create', path: '/kept', data: Buffer.from('x'), acl, flags: 0 })
+    await client.request({ op: 'create', path: '/kept', data: Buffer.from('x'), acl: openAcl, flags: 0 })
     first.child.kill('SIGTERM')
     await client.closed
     t.is(await first.exit, 0)
@@ -186,8 +187,7 @@ onPosix(test)(
     const file = join(data, 'trace.ndjson')
     const { child, port, exit } = await serve(t, '--client-port', '0', '--data-dir', data, '--trace', file)
     const client = await connectClient({ port })
-    const acl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
-    await client.request({ op: 'create', path: '/a', data: null, acl, flags: 0 })
+    await client.request(create('/a'))
     await client.request({ op: 'exists', path: '/a', watch: false })
     await client.close()
     child.kill()

@@ -2,7 +2,7 @@
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { openAcl, type Request } from '../../spec/vocabulary/index.js'
+import { openAcl } from '../../spec/vocabulary/index.js'
 import { logRecover } from '../../src/cli/log/recover-verb.js'
 import { logShow } from '../../src/cli/log/show-verb.js'
 import { logVerify } from '../../src/cli/log/verify-verb.js'
@@ -19,6 +19,9 @@ import { DataTree } from '../../src/core/tree/data-tree.js'
 import { crc32Of } from '../../src/core/tree/digest/crc32.js'
 import { filesOf, start } from '../support/data-directory.js'
 import { temporaryFolder } from '../support/folders.js'
+import { create } from '../support/requests.js'
+
+const createSized = (path: string, size: number) => create(path, 0, openAcl, Buffer.alloc(size, 'x'))
 
 type Verb = (args: readonly string[], output: LongOutput) => Promise<number>
 
@@ -28,21 +31,13 @@ async function run(verb: Verb, ...args: readonly string[]): Promise<{ code: numb
   return { code, lines }
 }
 
-const create = (path: string, size: number): Request => ({
-  op: 'create',
-  path,
-  data: Buffer.alloc(size, 'x'),
-  acl: openAcl,
-  flags: 0,
-})
-
 /** The folder of a server that wrote `/a` with ten children, and snapshots on the way. */
 async function written(t: ExecutionContext, config: Partial<ServerConfig> = {}): Promise<string> {
   const dataDir = temporaryFolder(t)
   const server = await start(dataDir, { snapCount: 8, preAllocSizeInKb: 64, ...config })
   const client = await connectClient({ port: server.port })
-  await client.request(create('/a', 3))
-  for (let at = 0; at < 10; at++) await client.request(create(`/a/${at}`, 100 * at))
+  await client.request(createSized('/a', 3))
+  for (let at = 0; at < 10; at++) await client.request(createSized(`/a/${at}`, 100 * at))
   await client.request({ op: 'setData', path: '/a', data: Buffer.from('two'), version: -1 })
   await client.close()
   await server.stop()

@@ -7,9 +7,9 @@ import { CreateMode, ErrorCode } from '../../spec/vocabulary/index.js'
 import { firstOfFreePorts } from '../../src/base/io/free-ports.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import type { Client } from '../../src/client/recording-client.js'
-import { open } from '../support/bench.js'
 import { createServer } from 'node:net'
 import { fileURLToPath } from 'node:url'
+import { create } from '../support/requests.js'
 
 const command = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
 
@@ -45,13 +45,7 @@ test.serial(
     t.teardown(() => void child.kill('SIGKILL'))
     const client = await anyClient(ports)
     const { sessionId, passwd } = client
-    const created = await client.request({
-      op: 'create',
-      path: '/mine',
-      data: null,
-      acl: open,
-      flags: CreateMode.ephemeral,
-    })
+    const created = await client.request(create('/mine', CreateMode.ephemeral))
     t.is(created.err, ErrorCode.Ok)
     while (!/killing leader \d[^]*leads, epoch 2/.test(said)) {
       await new Promise((resolve) => setTimeout(resolve, 100))

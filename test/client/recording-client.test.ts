@@ -8,12 +8,11 @@ import {
   JuteWriter,
   readConnectRequest,
   writeConnectResponse,
+  writeNotification,
+  writeReply,
 } from '../../src/core/wire/index.js'
-import { writeNotification, writeReply } from '../../src/core/wire/index.js'
-import { EventType } from '../../spec/vocabulary/index.js'
+import { EventType, openAcl } from '../../spec/vocabulary/index.js'
 import { serveFor } from '../support/server.js'
-
-const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 
 /** A client whose link records all sent bytes. */
 function linked() {
@@ -112,7 +111,7 @@ test('it works with a server: create, watch, close, and the notification arrives
   const { port } = await serveFor(t)
   const watcher = await connectClient({ port })
   const maker = await connectClient({ port, readOnly: false })
-  await maker.request({ op: 'create', path: '/gone', data: Buffer.from('x'), acl: open, flags: 1 })
+  await maker.request({ op: 'create', path: '/gone', data: Buffer.from('x'), acl: openAcl, flags: 1 })
   const exists = await watcher.request({ op: 'exists', path: '/gone', watch: true })
   t.is(exists.result?.op === 'exists' && exists.result.stat.ephemeralOwner, maker.sessionId)
   await maker.close()

@@ -5,6 +5,7 @@ import test from 'ava'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { freePorts } from '../../src/base/io/free-ports.js'
 import { ask } from '../support/admin.js'
+import { create } from '../support/requests.js'
 import { isApacheInstalled, servletJar } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
 import { skipMissing } from '../support/skips.js'
@@ -54,8 +55,7 @@ async function answers(kind: Kind): Promise<Readonly<Record<string, unknown>>> {
     const found: Record<string, unknown> = {}
     for (const sid of ensemble.sids) {
       const client = await connectClient({ port: ensemble.clientPort(sid), timeOut: 8000 })
-      const acl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
-      await client.request({ op: 'create', path: `/e${sid}`, data: null, acl, flags: 1 })
+      await client.request(create(`/e${sid}`, 1))
       await client.request({ op: 'exists', path: '/', watch: true })
       for (const command of commands) {
         const { status, text } = await ask(ports[sid - 1]!, `/commands/${command}`)

@@ -4,7 +4,7 @@ import test from 'ava'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { ask } from '../../src/base/io/four-letter-words.js'
 import { PacketType } from '../../src/core/wire/peer/quorum-packet.js'
-import { open } from '../support/bench.js'
+import { create } from '../support/requests.js'
 import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'
 import type { Kind } from './mixed-ensemble.js'
@@ -25,7 +25,7 @@ withApache('RECONFIGURATION-24: Apache’s joiner misses a reconfig that follows
   ensemble.network!.silence(PacketType.ACK)
   ensemble.start(2, [1, 2, 3])
   await ensemble.network!.untilHeld(PacketType.ACK, 2, 3)
-  t.is((await client.request({ op: 'create', path: '/w', data: null, acl: open, flags: 0 })).err, 0)
+  t.is((await client.request(create('/w'))).err, 0)
   t.is(await reconfig(), 0)
   ensemble.network!.heal()
   await ensemble.untilServing(1, 2, 3)

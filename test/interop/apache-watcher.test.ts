@@ -10,11 +10,11 @@ import { fire, forget, noWatches, watch, type Watches } from '../../spec/watcher
 import type { Change } from '../../spec/tree/tree-types.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
+import { create } from '../support/requests.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { runs } from '../support/runs.js'
 import { skipMissing } from '../support/skips.js'
 
-const openAcl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 const names = ['a', 'a/b', 'a/b/c', 'ab'] as const
 const kinds = ['exists', 'getData', 'getChildren', 'getChildren2'] as const
 
@@ -72,7 +72,7 @@ function requestOf(each: Exclude<Step, { do: 'reconnect' }>, root: string): Requ
     case 'read':
       return { op: each.op, path, watch: true }
     case 'create':
-      return { op: 'create', path, data: null, acl: openAcl, flags: 0 }
+      return create(path)
     case 'delete':
       return { op: 'delete', path, version: -1 }
     case 'setData':
@@ -81,7 +81,7 @@ function requestOf(each: Exclude<Step, { do: 'reconnect' }>, root: string): Requ
       return {
         op: 'multi',
         ops: [
-          { op: 'create', path, data: null, acl: openAcl, flags: 0 },
+          create(path),
           { op: 'setData', path, data: null, version: -1 },
           { op: 'delete', path, version: -1 },
         ],
@@ -127,7 +127,7 @@ async function walk(port: number, root: string, steps: readonly Step[]): Promise
   let numbers = [0, 1]
   let watches: Watches = noWatches
   const zxids: bigint[] = []
-  await observer.request({ op: 'create', path: root, data: null, acl: openAcl, flags: 0 })
+  await observer.request(create(root))
 
   for (const each of steps) {
     const marks = clients.map(({ events }) => events.length)

@@ -2,12 +2,14 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { openAcl } from '../../spec/vocabulary/index.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { statusOf } from '../../src/base/io/four-letter-words.js'
 import { freePort } from '../../src/base/io/free-ports.js'
 import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
 import { newFolder, removeFolder } from '../support/folders.js'
+import { create } from '../support/requests.js'
 import type { TemporaryServer } from '../support/server.js'
 
 export const apacheJar = '/usr/share/java/zookeeper.jar'
@@ -79,8 +81,6 @@ export async function startApache(
   throw new ApacheRefuses(`Apache ZooKeeper does not serve: ${server.output}`)
 }
 
-const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
-
 /** Creates znodes of every kind below a path. */
 export async function populate(port: number, name: string): Promise<void> {
   const client = await connectClient({ port })
@@ -88,20 +88,32 @@ export async function populate(port: number, name: string): Promise<void> {
   const top = `/${name}`
   const anns = [{ perms: 31, id: { scheme: 'auth', id: '' } }]
   const large = Buffer.alloc(5000, 7)
-  await client.request({ op: 'create', path: top, data: Buffer.from('ü'), acl: open, flags: 0 })
+  await client.request({ op: 'create', path: top, data: Buffer.from('ü'), acl: openAcl, flags: 0 })
   await client.request({ op: 'create2', path: `${top}/private`, data: large, acl: anns, flags: 0 })
-  await client.request({ op: 'create', path: `${top}/empty`, data: null, acl: open, flags: 0 })
-  await client.request({ op: 'createContainer', path: `${top}/container`, data: null, acl: open, flags: 4 })
+  await client.request(create(`${top}/empty`))
+  await client.request({
+    op: 'createContainer',
+    path: `${top}/container`,
+    data: null,
+    acl: openAcl,
+    flags: 4,
+  })
   await client.request({
     op: 'createTTL',
     path: `${top}/ttl`,
     data: null,
-    acl: open,
+    acl: openAcl,
     flags: 5,
     ttl: 3_600_000n,
   })
   for (let i = 0; i < 5; i++) {
-    await client.request({ op: 'create', path: `${top}/s-`, data: Buffer.from(`${i}`), acl: open, flags: 2 })
+    await client.request({
+      op: 'create',
+      path: `${top}/s-`,
+      data: Buffer.from(`${i}`),
+      acl: openAcl,
+      flags: 2,
+    })
   }
   await client.request({ op: 'delete', path: `${top}/s-0000000005`, version: -1 })
   await client.request({ op: 'setData', path: top, data: Buffer.from('second'), version: 0 })
@@ -109,7 +121,7 @@ export async function populate(port: number, name: string): Promise<void> {
   await client.request({
     op: 'multi',
     ops: [
-      { op: 'create', path: `${top}/multi`, data: Buffer.from('m'), acl: open, flags: 0 },
+      { op: 'create', path: `${top}/multi`, data: Buffer.from('m'), acl: openAcl, flags: 0 },
       { op: 'setData', path: `${top}/multi`, data: Buffer.from('n'), version: 0 },
       { op: 'check', path: top, version: 1 },
     ],
@@ -117,8 +129,8 @@ export async function populate(port: number, name: string): Promise<void> {
   await client.request({ op: 'multi', ops: [{ op: 'check', path: top, version: 99 }] })
   await client.request({ op: 'delete', path: '/nowhere', version: -1 })
   await client.request({ op: 'setData', path: '/', data: Buffer.from(name), version: -1 })
-  await client.request({ op: 'setACL', path: '/', acl: open, version: -1 })
-  await client.request({ op: 'create', path: `${top}/ephemeral`, data: large, acl: open, flags: 1 })
+  await client.request({ op: 'setACL', path: '/', acl: openAcl, version: -1 })
+  await client.request({ op: 'create', path: `${top}/ephemeral`, data: large, acl: openAcl, flags: 1 })
   // WIRE-54: Apache itself answers a check that succeeds with nothing, and can't open its own log then.
   if (name.startsWith('zoospec')) await client.request({ op: 'check', path: top, version: 1 })
   await client.close()

@@ -9,12 +9,12 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { isDeepStrictEqual } from 'node:util'
 import test, { type ExecutionContext } from 'ava'
+import { openAcl } from '../../spec/vocabulary/index.js'
 import { logVerify } from '../../src/cli/log/verify-verb.js'
 import { snapshotVerify } from '../../src/cli/snapshot/verify-verb.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { ask } from '../../src/base/io/four-letter-words.js'
 import { freePort } from '../../src/base/io/free-ports.js'
-import { open } from '../support/bench.js'
 import { atNight, ifInstalled, rotate } from '../support/skips.js'
 import { isApacheInstalled, populate, wholeTree } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
@@ -59,7 +59,10 @@ async function write(t: ExecutionContext, ensemble: MixedEnsemble, name: string,
     await populate(port, `${name}-${sid}`)
     const client = await connectClient({ port })
     const path = `/${name}-${sid}/sized`
-    t.is((await client.request({ op: 'create', path, data: Buffer.alloc(size), acl: open, flags: 0 })).err, 0)
+    t.is(
+      (await client.request({ op: 'create', path, data: Buffer.alloc(size), acl: openAcl, flags: 0 })).err,
+      0,
+    )
     t.is((await client.request({ op: 'delete', path, version: -1 })).err, 0)
     await client.close()
   }

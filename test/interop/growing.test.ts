@@ -3,7 +3,7 @@ import test from 'ava'
 import { CreateMode } from '../../spec/vocabulary/index.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
-import { open } from '../support/bench.js'
+import { create } from '../support/requests.js'
 import { isApacheInstalled } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
 import { skipMissing } from '../support/skips.js'
@@ -31,7 +31,7 @@ class Writer {
       try {
         client ??= await connectClient({ port: this.ports[turn % this.ports.length]!, timeOut: 10_000 })
         const flags = CreateMode.persistentSequential
-        const { err } = await client.request({ op: 'create', path: '/w-', data: null, acl: open, flags })
+        const { err } = await client.request(create('/w-', flags))
         if (err !== 0) throw new Error(`create gave ${err}`)
         this.longest = Math.max(this.longest, performance.now() - last)
         last = performance.now()

@@ -2,6 +2,7 @@
 import test from 'ava'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
+import { create } from '../support/requests.js'
 import { JudgedWriters } from './judged-writers.js'
 
 const portOf = (address: string): number => Number(address.split(':')[1])
@@ -19,8 +20,7 @@ test('an acknowledged write that is missing, and one that came too late, are rep
   const { path } = writers.acknowledged[0]!
   await client.request({ op: 'delete', path, version: -1 })
   t.regex((await writers.judge([port])).join(), /lacks 1 acknowledged writes/)
-  const acl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
-  await client.request({ op: 'create', path, data: null, acl, flags: 0 })
+  await client.request(create(path))
   await client.close()
   t.regex((await writers.judge([port])).join(), /was sent after the answer to a later write/)
 })

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client, Hello } from '../../src/client/recording-client.js'
 import { connectClient, openClient } from '../../src/client/io/client-socket.js'
-import { open } from '../support/bench.js'
+import { create } from '../support/requests.js'
 
 interface Acknowledged {
   readonly path: string
@@ -69,16 +69,10 @@ export class JudgedWriters {
             continue
           }
           session = { sessionId: client.sessionId, passwd: client.passwd }
-          await inTime(
-            client,
-            client.request({ op: 'create', path: folder, data: null, acl: open, flags: 0 }),
-          )
+          await inTime(client, client.request(create(folder)))
         }
         const sent = performance.now()
-        const { err } = await inTime(
-          client,
-          client.request({ op: 'create', path, data: null, acl: open, flags: 0 }),
-        )
+        const { err } = await inTime(client, client.request(create(path)))
         const answered = performance.now()
         if (err !== 0) throw new Error(`create gave ${err}`)
         this.acknowledged.push({ path, sent, answered })

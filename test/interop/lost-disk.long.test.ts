@@ -1,7 +1,7 @@
 /** ELECTION-22 among Apache's servers: who has lost its disk votes for nobody, and is sent the data, whichever server leads. */
 import test from 'ava'
+import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
-import { open } from '../support/bench.js'
 import { isApacheInstalled, wholeTree } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
 import { ifInstalled } from '../support/skips.js'
@@ -25,7 +25,7 @@ for (const kinds of ensembles) {
         ensemble.start(3)
         t.true((await ensemble.untilServing(1, 2)) < 3)
         const client = await connectClient({ port: ensemble.clientPort(1) })
-        await client.request({ op: 'create', path: '/a', data: Buffer.from('a'), acl: open, flags: 0 })
+        await client.request({ op: 'create', path: '/a', data: Buffer.from('a'), acl: openAcl, flags: 0 })
         await client.close()
         t.true((await ensemble.untilServing(1, 2, 3)) < 3)
         const [ours, theirs] = await Promise.all([3, 1].map((sid) => wholeTree(ensemble.clientPort(sid))))

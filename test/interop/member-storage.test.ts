@@ -2,6 +2,7 @@
 import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
+import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { FileDisk } from '../../src/server/io/disk/file-disk.js'
 import { freePort } from '../../src/base/io/free-ports.js'
@@ -17,7 +18,6 @@ import { isApacheInstalled, startApache, wholeTree } from './apache.js'
 import { skipMissing } from '../support/skips.js'
 
 const disk = new FileDisk()
-const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 
 /** Logs of the zxids 1 to 3, 4 to 6, 7 to 9, a session and two znodes each, and of an epoch 2. */
 async function filled(t: ExecutionContext): Promise<string> {
@@ -41,7 +41,7 @@ async function writeEpochs(dataDir: string, accepted: number, current: number): 
 async function create(port: number, names: readonly string[]): Promise<void> {
   const client = await connectClient({ port })
   for (const name of names) {
-    const reply = await client.request({ op: 'create', path: `/${name}`, data: null, acl: open, flags: 0 })
+    const reply = await client.request({ op: 'create', path: `/${name}`, data: null, acl: openAcl, flags: 0 })
     if (reply.err !== 0) throw new Error(`create /${name}: ${reply.err}`)
   }
   await client.close()

@@ -4,18 +4,10 @@ import test from 'ava'
 import { CreateMode, type Request } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import type { Client } from '../../src/client/recording-client.js'
-import { open } from '../support/bench.js'
+import { create, createWithData } from '../support/requests.js'
 import { isApacheInstalled, wholeTree } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
 import { skipMissing } from '../support/skips.js'
-
-const create = (path: string, flags: number = CreateMode.persistent): Request => ({
-  op: 'create',
-  path,
-  data: Buffer.from(path),
-  acl: open,
-  flags,
-})
 
 /** A client of one server, as soon as that accepts one. */
 async function clientOf(ensemble: MixedEnsemble, sid: number): Promise<Client> {
@@ -38,18 +30,15 @@ async function work(ensemble: MixedEnsemble, name: string, sids: readonly number
   for (const sid of sids) {
     const client = await clientOf(ensemble, sid)
     const base = `/${name}-${sid}`
-    await must(client, create(base))
-    await must(client, create(`${base}/n-`, CreateMode.persistentSequential))
-    await must(client, create(`${base}/e`, CreateMode.ephemeral))
+    await must(client, createWithData(base))
+    await must(client, createWithData(`${base}/n-`, CreateMode.persistentSequential))
+    await must(client, createWithData(`${base}/e`, CreateMode.ephemeral))
     await must(client, { op: 'getData', path: base, watch: true })
     const other = await clientOf(ensemble, sids[0]!)
     await must(other, { op: 'sync', path: base })
     await must(other, {
       op: 'multi',
-      ops: [
-        { op: 'setData', path: base, data: Buffer.from(name), version: 0 },
-        { op: 'create', path: `${base}/m`, data: null, acl: open, flags: 0 },
-      ],
+      ops: [{ op: 'setData', path: base, data: Buffer.from(name), version: 0 }, create(`${base}/m`)],
     })
     await must(client, { op: 'sync', path: base })
     // Apache's leader may answer a sync before it has applied its own commits.

@@ -2,11 +2,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import test from 'ava'
-import { ErrorCode } from '../../spec/vocabulary/index.js'
+import { ErrorCode, openAcl } from '../../spec/vocabulary/index.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { execCommand } from '../../src/base/io/server-process.js'
-import { open } from '../support/bench.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
 import { HeldWrites } from './held-writes.js'
 import { ifInstalled } from '../support/skips.js'
@@ -20,7 +19,7 @@ const lostXid = 77
 const moment = 1000
 
 const create = (client: Client, path: string, xid?: number) =>
-  client.request({ op: 'create', path, data: Buffer.alloc(0), acl: open, flags: 0 }, xid)
+  client.request({ op: 'create', path, data: Buffer.alloc(0), acl: openAcl, flags: 0 }, xid)
 
 async function childrenOf(client: Client, path: string): Promise<readonly string[]> {
   const { result } = await client.request({ op: 'getChildren', path, watch: false })

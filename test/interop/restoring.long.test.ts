@@ -1,18 +1,17 @@
 /** Backups in ensembles with Apache's servers: refused while they run, and restored in all folders while they are stopped. */
 import { createReadStream } from 'node:fs'
 import test from 'ava'
-import { openAcl, type Request } from '../../spec/vocabulary/index.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { connectWhenReady } from '../../src/conform/suite/suite-sessions.js'
 import { silent } from '../../src/base/platform/logger.js'
 import { freePort } from '../../src/base/io/free-ports.js'
 import { backUpStopped, restoreStopped } from '../../src/server/io/disk/stopped-data.js'
 import { temporaryFolder } from '../support/folders.js'
+import { create } from '../support/requests.js'
 import { isApacheInstalled, wholeTree } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
 import { ifInstalled } from '../support/skips.js'
 
-const create = (path: string): Request => ({ op: 'create', path, data: null, acl: openAcl, flags: 0 })
 const testWithApache = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)
 
 const clientOf = (ensemble: MixedEnsemble, sid: number): Promise<Client> =>

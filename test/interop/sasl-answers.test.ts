@@ -3,9 +3,13 @@ import test, { type ExecutionContext } from 'ava'
 import { ErrorCode, type Request } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
+import { create } from '../support/requests.js'
 import { digestModule, jaasFile, login } from '../support/sasl-login.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { ifInstalled } from '../support/skips.js'
+
+const createFor = (path: string, scheme: string, id: string) =>
+  create(path, 0, [{ perms: 31, id: { scheme, id } }])
 
 const { AuthFailed, InvalidACL, NoAuth, Ok, SessionClosedRequireSaslAuth } = ErrorCode
 
@@ -13,13 +17,6 @@ type Step = readonly [user: string, password: string] | Request
 const ann = ['ann', 'annsecret'] as const
 const bob = ['bob', 'bobsecret'] as const
 const wrong = ['ann', 'wrong'] as const
-const create = (path: string, scheme: string, id: string): Request => ({
-  op: 'create',
-  path,
-  data: null,
-  acl: [{ perms: 31, id: { scheme, id } }],
-  flags: 0,
-})
 const get = (path: string): Request => ({ op: 'getData', path, watch: false })
 const authBy = (scheme: string): Request => ({ op: 'auth', authType: 0, scheme, auth: Buffer.from('ann:x') })
 
@@ -29,7 +26,7 @@ type Exchanges = readonly (readonly [steps: readonly Step[], answers: readonly (
 const exchanges: Readonly<Record<string, Exchanges>> = {
   '': [
     [
-      [ann, create('/own', 'auth', ''), get('/own')],
+      [ann, createFor('/own', 'auth', ''), get('/own')],
       [Ok, Ok, Ok, Ok],
     ],
     [
@@ -38,11 +35,11 @@ const exchanges: Readonly<Record<string, Exchanges>> = {
     ], // a super user
     [[get('/own')], [NoAuth]],
     [
-      [ann, create('/bad', 'sasl', 'a@b@c')],
+      [ann, createFor('/bad', 'sasl', 'a@b@c')],
       [Ok, Ok, InvalidACL],
     ],
     [
-      [ann, create('/all', 'sasl', 'all'), get('/all')],
+      [ann, createFor('/all', 'sasl', 'all'), get('/all')],
       [Ok, Ok, Ok, Ok],
     ],
     [
@@ -75,7 +72,7 @@ const exchanges: Readonly<Record<string, Exchanges>> = {
     ],
   ],
   'DigestAuthenticationProvider.enabled=false': [
-    [[create('/d', 'digest', 'ann:x')], [InvalidACL]],
+    [[createFor('/d', 'digest', 'ann:x')], [InvalidACL]],
     [[authBy('digest')], [AuthFailed]],
   ],
 }

@@ -7,6 +7,7 @@ import { connectWhenReady } from '../../src/conform/suite/suite-sessions.js'
 import { type Client, connect, ZooKeeperError } from '../../src/client/io/connect.js'
 import { temporaryFolder } from '../support/folders.js'
 import { isKdcInstalled, startKdc } from '../support/kdc.js'
+import { create } from '../support/requests.js'
 import { jaasFile } from '../support/sasl-login.js'
 import { Secrets } from '../support/secured-members.js'
 import { isApacheInstalled } from './apache.js'
@@ -26,13 +27,7 @@ async function write(ensemble: MixedEnsemble, path: string, ...sids: readonly nu
   const clients = await Promise.all(
     sids.map((sid) => connectWhenReady({ host: '127.0.0.1', port: ensemble.clientPort(sid) })),
   )
-  const created = await clients[0]!.request({
-    op: 'create',
-    path,
-    data: Buffer.from(path),
-    acl: openAcl,
-    flags: 0,
-  })
+  const created = await clients[0]!.request(create(path, 0, openAcl, Buffer.from(path)))
   assert.equal(created.err, 0)
   for (const client of clients) {
     await client.request({ op: 'sync', path })

@@ -1,9 +1,9 @@
 /** Two ways in which a `reconfig` makes two ensembles of Apache's servers. Servers 1 and 2 are one of them. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ExecutionContext } from 'ava'
+import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { PacketType } from '../../src/core/wire/peer/quorum-packet.js'
-import { open } from '../support/bench.js'
 import { ChangingEnsemble, type Change } from './changing-ensemble.js'
 import type { Kind } from './mixed-ensemble.js'
 
@@ -33,7 +33,7 @@ export async function create(ensemble: ChangingEnsemble, sid: number, path: stri
   for (;;)
     try {
       const client = await connectClient({ port: ensemble.clientPort(sid) })
-      const { err } = await client.request({ op: 'create', path, data: null, acl: open, flags: 0 })
+      const { err } = await client.request({ op: 'create', path, data: null, acl: openAcl, flags: 0 })
       await client.close()
       return err
     } catch {

@@ -2,9 +2,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import type { OperatorStep } from '../../spec/reconfiguration/procedure.js'
+import { openAcl } from '../../spec/vocabulary/index.js'
 import { readProcedure } from '../../src/check/systems/lists/read-procedure.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
-import { open } from '../support/bench.js'
 import { shipped } from '../support/procedures.js'
 import { isApacheInstalled } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
@@ -12,7 +12,7 @@ import { ifInstalled } from '../support/skips.js'
 
 const create = async (port: number, path: string): Promise<number> => {
   const client = await connectClient({ port, timeOut: 10_000 })
-  const { err } = await client.request({ op: 'create', path, data: null, acl: open, flags: 0 })
+  const { err } = await client.request({ op: 'create', path, data: null, acl: openAcl, flags: 0 })
   await client.close()
   return err
 }

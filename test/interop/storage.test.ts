@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, truncateSync, wri
 import { createServer } from 'node:net'
 import { basename, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import type { MultiOp } from '../../spec/vocabulary/index.js'
+import { type MultiOp, openAcl } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import type { FileKind } from '../../src/server/storage/names.js'
 import { writeSnapshot } from '../../src/server/storage/snapshot/snapshot-format.js'
@@ -15,8 +15,6 @@ import { create, fill, filesOf, refused, start } from '../support/data-directory
 import { temporaryFolder } from '../support/folders.js'
 import { ApacheRefuses, apacheJar, isApacheInstalled, startApache, wholeTree } from './apache.js'
 import { skipMissing } from '../support/skips.js'
-
-const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 
 /** The same directory for each of the two: an open one changes. */
 function copies(t: ExecutionContext, dataDir: string): [string, string] {
@@ -130,7 +128,7 @@ if (!isApacheInstalled) {
         const long = 'e'.repeat(90)
         for (let from = 0; from < count; from += 1000) {
           const ops = Array.from({ length: Math.min(1000, count - from) }, (_, at): MultiOp => {
-            return { op: 'create', path: `/${long}-${from + at}`, data: null, acl: open, flags: 1 }
+            return { op: 'create', path: `/${long}-${from + at}`, data: null, acl: openAcl, flags: 1 }
           })
           t.is((await client.request({ op: 'multi', ops })).err, 0)
         }
@@ -189,7 +187,7 @@ if (!isApacheInstalled) {
     Object.entries(owners).forEach(([path, owner], at) => {
       const header = { clientId: owner, cxid: 0, zxid: BigInt(at + 1), time: Date.now(), type: 1 }
       const ephemeral = owner !== 0n
-      const txn = { op: 'create', path, data: null, acl: open, ephemeral, parentCVersion: -1 } as const
+      const txn = { op: 'create', path, data: null, acl: openAcl, ephemeral, parentCVersion: -1 } as const
       tree.apply({ header, txn }, () => {})
     })
     tree.lastProcessedZxid = 9n

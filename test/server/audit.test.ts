@@ -4,8 +4,9 @@ import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { formatRecord } from '../../src/server/audit/audit-log.js'
 import { defaultConfig } from '../../src/server/config/config.js'
-import { create, until } from './keys/keyed-server.js'
+import { create } from './keys/keyed-server.js'
 import { serveFor } from '../support/server.js'
+import { eventually } from '../support/until.js'
 
 test('each kind of change has the record that Apache 3.8.0 writes', async (t) => {
   const { port, lines } = await serveFor(t, { config: { ...defaultConfig(), auditEnabled: true } })
@@ -33,7 +34,7 @@ test('each kind of change has the record that Apache 3.8.0 writes', async (t) =>
         ({ level, message }) =>
           `${level}: ${message.replace(/^session=0x[\da-f]+\t/, '').replace(/^user=127\.0\.0\.1\tip=127\.0\.0\.1\t/, '')}`,
       )
-  t.true(await until(() => records().length === 10))
+  t.true(await eventually(() => records().length === 10))
   const user = records()
     .at(-1)!
     .replace(/.*user=([^\t]*).*/, '$1')

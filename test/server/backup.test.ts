@@ -2,7 +2,7 @@
 import { createReadStream, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { ErrorCode, openAcl, type Request } from '../../spec/vocabulary/index.js'
+import { ErrorCode, type Request } from '../../spec/vocabulary/index.js'
 import { logParts } from '../../src/cli/log/log-files.js'
 import { snapshotDiff } from '../../src/cli/snapshot/diff-verb.js'
 import { verifySnapshot } from '../../src/cli/snapshot/verify-snapshot.js'
@@ -12,14 +12,7 @@ import type { BackupError } from '../../src/server/backup/backup.js'
 import { digestOf } from '../../src/core/tree/digest/sum.js'
 import { filesOf, start } from '../support/data-directory.js'
 import { temporaryFolder } from '../support/folders.js'
-
-const create = (path: string, flags = 0): Request => ({
-  op: 'create',
-  path,
-  data: Buffer.from(path),
-  acl: openAcl,
-  flags,
-})
+import { createWithData } from '../support/requests.js'
 
 const errOf = async (client: Client, request: Request) => (await client.request(request)).err
 const exists = (path: string): Request => ({ op: 'exists', path, watch: false })
@@ -31,7 +24,7 @@ async function load(client: Client, isOver: () => boolean): Promise<void> {
     await Promise.all([
       client.request({ op: 'setData', path, data: Buffer.from(`${at}`), version: -1 }),
       client.request({ op: 'delete', path: `/n${(at * 7) % 3000}`, version: -1 }),
-      client.request(create(`/n${(at * 5) % 3000}`)),
+      client.request(createWithData(`/n${(at * 5) % 3000}`)),
     ])
   }
 }
@@ -44,7 +37,7 @@ test('SERVICE-72: a snapshot taken under load is the tree after one transaction'
   const dataDir = temporaryFolder(t)
   const server = await start(dataDir)
   const client = await connectClient({ port: server.port })
-  await Promise.all(Array.from({ length: 3000 }, (_, at) => client.request(create(`/n${at}`))))
+  await Promise.all(Array.from({ length: 3000 }, (_, at) => client.request(createWithData(`/n${at}`))))
   let isOver = false
   const loading = load(client, () => isOver)
   const taken = [await server.backup.snapshot(), await server.backup.snapshot()]
@@ -71,11 +64,11 @@ test('SERVICE-73: a restored tree replaces all, sessions end, and later writes s
   const dataDir = temporaryFolder(t)
   let server = await start(dataDir)
   const client = await connectClient({ port: server.port })
-  await client.request(create('/kept'))
-  await client.request(create('/ephemeral', 1))
+  await client.request(createWithData('/kept'))
+  await client.request(createWithData('/ephemeral', 1))
   const { file, zxid } = await server.backup.snapshot()
   const backup = readFileSync(file)
-  await client.request(create('/later'))
+  await client.request(createWithData('/later'))
   await client.request({ op: 'setData', path: '/kept', data: null, version: -1 })
   const { sessionId } = client
   const restored = await server.backup.restore(bytesOf(backup.subarray(0, 50), backup.subarray(50)))
@@ -87,7 +80,7 @@ test('SERVICE-73: a restored tree replaces all, sessions end, and later writes s
   t.is(await errOf(other, exists('/kept')), ErrorCode.Ok)
   t.is(await errOf(other, exists('/later')), ErrorCode.NoNode)
   t.is(await errOf(other, exists('/ephemeral')), ErrorCode.NoNode)
-  t.is(await errOf(other, create('/after')), ErrorCode.Ok)
+  t.is(await errOf(other, createWithData('/after')), ErrorCode.Ok)
   await other.close()
   await server.stop()
   // SERVICE-73: nothing of the earlier history is read again, and it is kept.
@@ -121,7 +114,7 @@ test('SERVICE-73, RESTORATION-11: what is no whole snapshot changes nothing', as
   const dataDir = temporaryFolder(t)
   const server = await start(dataDir)
   const client = await connectClient({ port: server.port })
-  await client.request(create('/kept'))
+  await client.request(createWithData('/kept'))
   const { file } = await server.backup.snapshot()
   const backup = readFileSync(file)
   for (const bytes of [backup.subarray(0, -40), Buffer.from('hello'), Buffer.alloc(0)]) {

@@ -4,12 +4,13 @@
  */
 import test from 'ava'
 import fc from 'fast-check'
-import { ErrorCode } from '../../spec/vocabulary/index.js'
+import { ErrorCode, openAcl } from '../../spec/vocabulary/index.js'
 import { ConnectionClosed } from '../../src/client/recorded-events.js'
 import { connectClient, openClient } from '../../src/client/io/client-socket.js'
 import { JuteWriter, writeConnectRequest, writeRequest } from '../../src/core/wire/index.js'
 import { request as anyRequest } from '../support/arbitraries.js'
-import { asked, withAnotherClient, framed, hex, moment, onlyLogLine, open } from '../support/bad-input.js'
+import { asked, withAnotherClient, framed, hex, moment, onlyLogLine } from '../support/bad-input.js'
+import { create } from '../support/requests.js'
 
 const closing: readonly [rule: string, what: string, bytes: Buffer, said: RegExp][] = [
   ['WIRE-16', 'a negative frame length', hex('ffffffff'), /frame length -1: must be 0 to 1048575/],
@@ -177,7 +178,7 @@ test('WIRE-15: a client that sends byte by byte is served like any other', async
     const client = await openClient({ port: scene.port })
     const writer = new JuteWriter()
     writer.raw(framed(handshakeCut(0).subarray(4)))
-    writeRequest(writer, 1, { op: 'create', path: '/slow', data: Buffer.from('x'), acl: open, flags: 0 })
+    writeRequest(writer, 1, { op: 'create', path: '/slow', data: Buffer.from('x'), acl: openAcl, flags: 0 })
     writeRequest(writer, 2, { op: 'exists', path: '/slow', watch: false })
     for (const byte of writer.take()) {
       client.sendRaw(Buffer.of(byte))
@@ -198,7 +199,7 @@ test('WIRE-15: a client that sends byte by byte is served like any other', async
 test('WIRE-71: a client that stops within a frame counts as disconnected, and its session stays', async (t) => {
   await withAnotherClient(t, async (scene) => {
     const client = await connectClient({ port: scene.port })
-    await client.request({ op: 'create', path: '/mine', data: null, acl: open, flags: 1 })
+    await client.request(create('/mine', 1))
     client.sendRaw(hex('00000040 00000002 00000001'))
     client.endSending()
     await client.closed

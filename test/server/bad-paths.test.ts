@@ -3,7 +3,8 @@ import test from 'ava'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { JuteWriter } from '../../src/core/wire/index.js'
-import { asked, withAnotherClient, hex, open } from '../support/bad-input.js'
+import { asked, withAnotherClient, hex } from '../support/bad-input.js'
+import { create } from '../support/requests.js'
 
 const noPaths: readonly [what: string, path: string | Buffer, created?: number][] = [
   ['empty', ''],
@@ -29,7 +30,7 @@ for (const [what, path, created = ErrorCode.BadArguments] of noPaths) {
   test(`TREE-11, TREE-37: an invalid path (${what}) creates nothing, and is BadArguments`, async (t) => {
     await withAnotherClient(t, async (scene) => {
       const client = await connectClient({ port: scene.port })
-      await client.request({ op: 'create', path: '/a', data: null, acl: open, flags: 0 })
+      await client.request(create('/a'))
       const writer = new JuteWriter()
       writer.buffer(typeof path === 'string' ? Buffer.from(path) : path)
       writer.buffer(null)

@@ -4,8 +4,9 @@ import type { SimulatedMember } from '../../src/simulate/ensemble/simulated-memb
 import { counterOf } from '../../src/core/tree/zxid.js'
 import { importMutated } from '../../tools/mutants/import-mutated.js'
 import { mutants } from '../../tools/mutants/list/index.js'
-import { type Bench, open } from '../support/bench.js'
+import { type Bench } from '../support/bench.js'
 import type { BrokenEnsemble } from '../support/broken-ensemble.js'
+import { create } from '../support/requests.js'
 
 const mutated = <Module>(support: string, id: string) =>
   importMutated(
@@ -44,8 +45,6 @@ async function restartFollower(
   ensemble.sent.length = 0
   follower.start()
 }
-
-const create = (path: string) => ({ op: 'create', path, data: null, acl: open, flags: 0 }) as const
 
 test.serial('SERVICE-41: a standalone server that applies a write twice answers no more', async (t) => {
   const broken = await mutated<{ Bench: typeof Bench }>('bench', 'standalone-write-stays-proposed')

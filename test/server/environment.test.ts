@@ -13,7 +13,7 @@ import {
   readEnvironment,
 } from '../../src/server/config/environment/environment.js'
 import { readConfig } from '../../src/server/config/read-config.js'
-import { until } from '../support/members.js'
+import { until } from '../support/until.js'
 import { withSlashes } from '../support/with-slashes.js'
 
 const noFile = (file: string): string => {

@@ -13,11 +13,12 @@ import { MemberData } from '../../src/server/ensemble/member-data.js'
 import type { TraceEvent } from '../../src/server/trace/trace-event.js'
 import { isKdcInstalled } from '../support/kdc.js'
 import { LeaderAndObserver } from '../support/leader-and-observer.js'
-import { fixedConfiguration, Members, until } from '../support/members.js'
+import { fixedConfiguration, Members } from '../support/members.js'
 import { peerSecurityEffects } from './keys/peer-security-keys.js'
 import { sslEffects } from './keys/ssl-keys.js'
 import { electionKeys } from './keys/election-keys.js'
 import { ifInstalled, withSecondAddress } from '../support/skips.js'
+import { until } from '../support/until.js'
 
 const configOf = (line: string) => readConfig(`dataDir=/d\n${line}`, 'zoo.cfg').config
 

@@ -1,8 +1,9 @@
 /** Overload over sockets: replies that nobody reads, and a thousand connections at once. */
 import test from 'ava'
+import { openAcl } from '../../spec/vocabulary/index.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
-import { withAnotherClient, moment, open } from '../support/bad-input.js'
+import { withAnotherClient, moment } from '../support/bad-input.js'
 
 test('WIRE-81: a client that never reads costs bounded memory, and gets everything once it reads', async (t) => {
   await withAnotherClient(t, async (scene) => {
@@ -10,7 +11,7 @@ test('WIRE-81: a client that never reads costs bounded memory, and gets everythi
     const client = await connectClient({ port: scene.port, timeOut: 60_000 })
     const size = 500_000
     const count = 400
-    await client.request({ op: 'create', path: '/big', data: Buffer.alloc(size), acl: open, flags: 0 })
+    await client.request({ op: 'create', path: '/big', data: Buffer.alloc(size), acl: openAcl, flags: 0 })
     const before = process.memoryUsage().arrayBuffers
     client.stopReading()
     for (let i = 0; i < count; i++) void client.request({ op: 'getData', path: '/big', watch: false })

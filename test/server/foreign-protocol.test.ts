@@ -2,7 +2,8 @@
 import test from 'ava'
 import { foreignProtocol } from '../../src/core/wire/foreign-protocol.js'
 import { secured } from '../support/secured-server.js'
-import { run, say, until } from './keys/keyed-server.js'
+import { eventually } from '../support/until.js'
+import { run, say } from './keys/keyed-server.js'
 
 const text = (value: string): Buffer => Buffer.from(value, 'latin1')
 const tlsHello = Buffer.from('1603010200010001fc0303', 'hex')
@@ -24,7 +25,7 @@ test('a client of another protocol is named on the port for plain text, and jute
   for (const [bytes, found] of all) {
     t.is(await say(server.port, bytes), '')
     const isNamed = () => lines.some(({ message }) => message.startsWith(`connection closed: ${found}`))
-    t.true(await until(isNamed), `${found} in ${JSON.stringify(lines)}`)
+    t.true(await eventually(isNamed), `${found} in ${JSON.stringify(lines)}`)
   }
   t.false(lines.some(({ message }) => message.includes('jute.maxbuffer')))
 })
@@ -42,7 +43,7 @@ test('a client of another protocol is named on the port for TLS', async (t) => {
           message.endsWith(', and this port takes TLS') &&
           String(fields['peer']).startsWith('127.0.0.1:'),
       )
-    t.true(await until(isNamed), `${found} in ${JSON.stringify(lines)}`)
+    t.true(await eventually(isNamed), `${found} in ${JSON.stringify(lines)}`)
   }
 })
 
@@ -51,7 +52,7 @@ test('a client of another protocol is named on a port for both TLS and plain tex
   for (const [bytes, found] of strangers) {
     t.is(await say(server.port, bytes), '')
     const isNamed = () => lines.some(({ message }) => message.startsWith(`connection closed: ${found}`))
-    t.true(await until(isNamed), `${found} in ${JSON.stringify(lines)}`)
+    t.true(await eventually(isNamed), `${found} in ${JSON.stringify(lines)}`)
   }
 })
 
@@ -62,7 +63,7 @@ test('an empty first frame, and bytes without a meaning, are no greeting of a cl
     ['7f010203', /it begins with the bytes 7f010203, and this port takes ZooKeeper's client protocol/],
   ] as const) {
     t.is(await say(server.port, Buffer.from(bytes, 'hex')), '')
-    t.true(await until(() => lines.some(({ message }) => found.test(message))), JSON.stringify(lines))
+    t.true(await eventually(() => lines.some(({ message }) => found.test(message))), JSON.stringify(lines))
   }
 })
 

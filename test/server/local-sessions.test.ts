@@ -5,16 +5,14 @@ import { initialTransition, transition } from 'xstate'
 import { localSessionMachine } from '../../spec/session/local-session-machine.js'
 import { passwordOf } from '../../spec/session/password.js'
 import { CreateMode, ErrorCode, type MultiOp, type Request } from '../../spec/vocabulary/index.js'
-import { open } from '../support/bench.js'
 import { Replicas } from '../support/replicas.js'
+import { create } from '../support/requests.js'
 
 const kept = { localSessionsEnabled: true, tickTime: 1000 }
 const upgraded = { ...kept, localSessionsUpgradingEnabled: true }
 /** A leader and a learner. */
 const both = [1, 2]
 
-const create = (path: string, flags: number = CreateMode.persistent) =>
-  ({ op: 'create', path, data: null, acl: open, flags }) as const
 const ephemeral = (path: string) => create(path, CreateMode.ephemeral)
 const multi = (...ops: MultiOp[]): Request => ({ op: 'multi', ops })
 const exists = (path: string): Request => ({ op: 'exists', path, watch: false })

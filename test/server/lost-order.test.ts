@@ -1,5 +1,6 @@
 /** A server that has lost the order of its transactions stops before it promises anything. No input leads here: only a mistake in the code. */
 import test from 'ava'
+import { openAcl } from '../../spec/vocabulary/index.js'
 import { Acknowledgements } from '../../src/core/broadcast/learner-role.js'
 import { Proposals } from '../../src/core/broadcast/proposals.js'
 import { silent } from '../../src/base/platform/logger.js'
@@ -15,12 +16,12 @@ import type { LogWriter } from '../../src/server/storage/log/log-writer.js'
 import type { Transaction } from '../../src/core/tree/txn.js'
 import { importMutated } from '../../tools/mutants/import-mutated.js'
 import { mutants } from '../../tools/mutants/list/index.js'
-import { Bench, open } from '../support/bench.js'
+import { Bench } from '../support/bench.js'
 import { temporaryFolder } from '../support/folders.js'
 
 const transaction = (zxid: bigint): Transaction => ({
   header: { clientId: 1n, cxid: 1, zxid, time: 1000, type: 1 },
-  txn: { op: 'create', path: `/n${zxid}`, data: null, acl: open, ephemeral: false, parentCVersion: -1 },
+  txn: { op: 'create', path: `/n${zxid}`, data: null, acl: openAcl, ephemeral: false, parentCVersion: -1 },
 })
 const lost = { message: /this server has lost its order$/ }
 

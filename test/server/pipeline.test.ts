@@ -1,26 +1,20 @@
 /** The core with a log and a transport that the test controls. */
 import test from 'ava'
-import { OpCode, type Request } from '../../spec/vocabulary/index.js'
+import { OpCode, openAcl, type Request } from '../../spec/vocabulary/index.js'
 import { JuteWriter, writeRequest } from '../../src/core/wire/index.js'
 import type { Pending } from '../../src/server/pipeline/session-order.js'
 import { LocalReplication } from '../../src/server/replication/local-replication.js'
 import type { Decision } from '../../src/server/replication/replication.js'
-import { Bench, open } from '../support/bench.js'
+import { Bench } from '../support/bench.js'
+import { create, createWithData } from '../support/requests.js'
 
-const create = (path: string): Request => ({
-  op: 'create',
-  path,
-  data: Buffer.from(path),
-  acl: open,
-  flags: 0,
-})
 const get = (path: string, watch = false): Request => ({ op: 'getData', path, watch })
 const set = (path: string): Request => ({ op: 'setData', path, data: Buffer.from('new'), version: -1 })
 
 test('no reply to a write leaves before its record is durable', (t) => {
   const bench = new Bench()
   bench.connect(1)
-  bench.send(1, 1, create('/a'), create('/b'))
+  bench.send(1, 1, createWithData('/a'), createWithData('/b'))
   t.is(bench.logged.length, 3)
   t.deepEqual(bench.xids(1), [])
   bench.durable(bench.logged[1]!.header.zxid)
@@ -32,7 +26,7 @@ test('no reply to a write leaves before its record is durable', (t) => {
 test('WIRE-31: a session’s replies are in the order of its requests: a read waits for earlier writes', (t) => {
   const bench = new Bench()
   bench.connect(1)
-  bench.send(1, 1, create('/a'), get('/a'), { op: 'ping' }, set('/a'), get('/a'))
+  bench.send(1, 1, createWithData('/a'), get('/a'), { op: 'ping' }, set('/a'), get('/a'))
   t.deepEqual(bench.xids(1), [])
   bench.durable(bench.logged[1]!.header.zxid)
   t.deepEqual(bench.xids(1), [1, 2, -2])
@@ -50,7 +44,7 @@ test("a read doesn't wait for the writes of other sessions, and doesn't see them
   const bench = new Bench()
   bench.connect(1)
   bench.connect(2)
-  bench.send(1, 1, create('/a'))
+  bench.send(1, 1, createWithData('/a'))
   bench.send(2, 1, { op: 'exists', path: '/a', watch: false })
   t.deepEqual(bench.xids(2), [1])
   t.is(bench.frames(2)[0]!.readInt32BE(12), -101)
@@ -59,7 +53,7 @@ test("a read doesn't wait for the writes of other sessions, and doesn't see them
 test('writes are prepared against those that are still being logged', (t) => {
   const bench = new Bench()
   bench.connect(1)
-  bench.send(1, 1, create('/a'), create('/a/b'), create('/a'))
+  bench.send(1, 1, createWithData('/a'), createWithData('/a/b'), createWithData('/a'))
   t.deepEqual(
     bench.logged.slice(1).map(({ txn }) => txn.op),
     ['create', 'create', 'error'],
@@ -74,7 +68,7 @@ test('writes are prepared against those that are still being logged', (t) => {
 test('a notification leaves before the reply that shows the change', (t) => {
   const bench = new Bench()
   bench.connect(1)
-  bench.send(1, 1, create('/a'))
+  bench.send(1, 1, createWithData('/a'))
   bench.durable()
   bench.send(1, 2, get('/a', true), set('/a'), get('/a'))
   bench.durable()
@@ -84,7 +78,7 @@ test('a notification leaves before the reply that shows the change', (t) => {
 test('all output of one input leaves in one write for each connection', (t) => {
   const bench = new Bench()
   bench.connect(1)
-  bench.send(1, 1, create('/a'))
+  bench.send(1, 1, createWithData('/a'))
   bench.durable()
   bench.sent.clear()
   bench.send(1, 2, get('/a'), get('/a'), get('/a'), { op: 'exists', path: '/b', watch: false })
@@ -95,7 +89,13 @@ test('all output of one input leaves in one write for each connection', (t) => {
 test('a connection with waiting output is paused, and continues where it stopped', (t) => {
   const bench = new Bench()
   bench.connect(1)
-  const large: Request = { op: 'create', path: '/large', data: Buffer.alloc(900_000, 1), acl: open, flags: 0 }
+  const large: Request = {
+    op: 'create',
+    path: '/large',
+    data: Buffer.alloc(900_000, 1),
+    acl: openAcl,
+    flags: 0,
+  }
   bench.send(1, 1, large)
   bench.durable()
   bench.sent.clear()
@@ -114,7 +114,7 @@ test('WIRE-80: with too many requests in progress, connections that have some ar
   const bench = new Bench({ globalOutstandingLimit: 3 })
   bench.connect(1)
   bench.connect(2)
-  bench.send(1, 1, ...['/a', '/b', '/c', '/d', '/e', '/f'].map(create))
+  bench.send(1, 1, ...['/a', '/b', '/c', '/d', '/e', '/f'].map(createWithData))
   t.true(bench.paused.has(1))
   t.is(bench.logged.length, 2 + 4)
   bench.send(2, 1, get('/a'))
@@ -129,8 +129,8 @@ test('the most usual reads are answered as every read is', (t) => {
   const bench = new Bench()
   bench.connect(1)
   const secret = [{ perms: 31, id: { scheme: 'digest', id: 'ann:xyz' } }]
-  bench.send(1, 1, create('/a'), { op: 'create', path: '/s', data: null, acl: secret, flags: 0 })
-  bench.send(1, 3, { op: 'create', path: '/e', data: null, acl: open, flags: 1 })
+  bench.send(1, 1, createWithData('/a'), { op: 'create', path: '/s', data: null, acl: secret, flags: 0 })
+  bench.send(1, 3, create('/e', 1))
   bench.durable()
   const paths = ['/', '/a', '/s', '/e', '/none', '/a\0b', '', '/a/', '/zookeeper/quota']
   for (const path of paths) {
@@ -179,7 +179,7 @@ test('frames can be split anywhere', (t) => {
   const bench = new Bench()
   bench.connect(1)
   const writer = new JuteWriter()
-  writeRequest(writer, 1, create('/a'))
+  writeRequest(writer, 1, createWithData('/a'))
   writeRequest(writer, 2, get('/a'))
   const bytes = writer.take()
   for (let at = 0; at < bytes.length; at++)
@@ -192,13 +192,7 @@ test('frames can be split anywhere', (t) => {
 test('a session is closed by its client: the answer, then the end, and nothing that follows counts', (t) => {
   const bench = new Bench()
   bench.connect(1)
-  bench.send(
-    1,
-    1,
-    { op: 'create', path: '/e', data: null, acl: open, flags: 1 },
-    { op: 'closeSession' },
-    create('/late'),
-  )
+  bench.send(1, 1, create('/e', 1), { op: 'closeSession' }, createWithData('/late'))
   bench.durable()
   t.deepEqual(bench.xids(1), [1, 2])
   t.deepEqual(bench.ended, [1])
@@ -212,7 +206,7 @@ test('a session is closed by its client: the answer, then the end, and nothing t
 test('a session that is overdue ends, and with it its connection and its ephemerals', (t) => {
   const bench = new Bench({ tickTime: 1000 })
   bench.connect(1)
-  bench.send(1, 1, { op: 'create', path: '/e', data: null, acl: open, flags: 1 })
+  bench.send(1, 1, create('/e', 1))
   bench.durable()
   bench.now += 9_999
   bench.core.tick()
@@ -263,7 +257,7 @@ class HeldSyncs extends LocalReplication {
 test('SERVICE-33: requests after a sync wait until replication has answered it', (t) => {
   const bench = new Bench({}, (journal, parts) => new HeldSyncs(journal, parts))
   bench.connect(1)
-  bench.send(1, 1, get('/'), create('/a'), { op: 'sync', path: '/a' }, get('/a'), set('/a'))
+  bench.send(1, 1, get('/'), createWithData('/a'), { op: 'sync', path: '/a' }, get('/a'), set('/a'))
   t.deepEqual(bench.xids(1), [1], 'the read before it is answered')
   bench.durable(bench.logged[1]!.header.zxid)
   t.deepEqual(bench.xids(1), [1, 2])

@@ -5,8 +5,9 @@ import { connectClient } from '../../src/client/io/client-socket.js'
 import { passwordOf } from '../../src/core/session/password.js'
 import { formatHex } from '../../src/core/tree/zxid.js'
 import { defaultConfig } from '../../src/server/config/config.js'
-import { run, until } from './keys/keyed-server.js'
+import { run } from './keys/keyed-server.js'
 import { type LogLine, serveFor } from '../support/server.js'
+import { eventually } from '../support/until.js'
 
 /** Waits for a line with such a message, and returns its fields. */
 async function fieldsOf(
@@ -16,7 +17,7 @@ async function fieldsOf(
 ): Promise<LogLine['fields']> {
   const find = () => lines.find(({ message }) => said.test(message))
   t.true(
-    await until(() => find() !== undefined),
+    await eventually(() => find() !== undefined),
     `${said} in ${lines.map(({ message }) => message).join('; ')}`,
   )
   return find()!.fields

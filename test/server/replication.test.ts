@@ -4,16 +4,9 @@ import fc from 'fast-check'
 import { passwordOf } from '../../spec/session/password.js'
 import { CreateMode, ErrorCode, OpCode, type Request } from '../../spec/vocabulary/index.js'
 import { MarshallingError } from '../../src/core/wire/index.js'
-import { open } from '../support/bench.js'
 import { epoch, Replicas } from '../support/replicas.js'
+import { createWithData } from '../support/requests.js'
 
-const create = (path: string, flags: number = CreateMode.persistent): Request => ({
-  op: 'create',
-  path,
-  data: Buffer.from(path),
-  acl: open,
-  flags,
-})
 const exists = (path: string, watch = false): Request => ({ op: 'exists', path, watch })
 const sync: Request = { op: 'sync', path: '/' }
 
@@ -26,7 +19,8 @@ const errors = (replicas: Replicas, sid: number, connection: number) =>
 test('BROADCAST-50, BROADCAST-51: a learner forwards its clients\u2019 writes, and all servers apply them in the leader\u2019s order', (t) => {
   const replicas = new Replicas(2)
   for (const sid of [1, 2, 3]) replicas.connect(sid, 1)
-  for (const sid of [1, 2, 3]) replicas.server(sid).send(1, 1, create('/a'), create(`/by-${sid}`))
+  for (const sid of [1, 2, 3])
+    replicas.server(sid).send(1, 1, createWithData('/a'), createWithData(`/by-${sid}`))
   t.deepEqual(
     [1, 2, 3].map((sid) => errors(replicas, sid, 1)),
     [[], [], []],
@@ -64,7 +58,7 @@ test('SERVICE-11, SERVICE-25: a read on a learner waits for its own session\u201
   const replicas = new Replicas(1)
   replicas.connect(2, 1)
   replicas.connect(2, 2)
-  replicas.server(2).send(1, 1, create('/a'), exists('/a'))
+  replicas.server(2).send(1, 1, createWithData('/a'), exists('/a'))
   replicas.server(2).send(2, 1, exists('/a'))
   t.deepEqual(errors(replicas, 2, 2), [ErrorCode.NoNode])
   replicas.deliver()
@@ -77,7 +71,7 @@ test('SERVICE-33: a sync is answered when all earlier proposals of the leader ar
   const replicas = new Replicas(1)
   for (const sid of [1, 2]) replicas.connect(sid, 1)
   replicas.connect(1, 2)
-  replicas.server(1).send(1, 1, create('/a'))
+  replicas.server(1).send(1, 1, createWithData('/a'))
   replicas.server(1).send(2, 1, sync, exists('/a'))
   replicas.server(2).send(1, 1, sync, exists('/a'))
   replicas.deliver()
@@ -106,8 +100,8 @@ test('SESSION-53, SESSION-54: after a session has moved, requests through its ol
   replicas.settle()
   t.is(replicas.server(3).frames(5).length, 1)
   // The client continues to count its requests on the new connection.
-  replicas.server(3).send(5, 2, create('/new'))
-  replicas.server(2).send(1, 1, create('/old'))
+  replicas.server(3).send(5, 2, createWithData('/new'))
+  replicas.server(2).send(1, 1, createWithData('/old'))
   replicas.settle()
   t.is(replicas.server(3).frames(5).length, 2)
   t.deepEqual(replicas.server(2).frames(1), [])
@@ -120,8 +114,8 @@ test('SESSION-50, SESSION-54: a session moves to the leader, which accepts its w
   replicas.connect(2, 1)
   const sessionId = replicas.server(2).sessionOf(1)
   replicas.server(1).greet(5, { sessionId, passwd: passwordOf(sessionId) })
-  replicas.server(1).send(5, 2, create('/new'))
-  replicas.server(2).send(1, 1, create('/old'))
+  replicas.server(1).send(5, 2, createWithData('/new'))
+  replicas.server(2).send(1, 1, createWithData('/old'))
   replicas.settle()
   t.deepEqual(errors(replicas, 1, 5).slice(1), [0])
   t.deepEqual(replicas.server(1).ended, [])
@@ -133,7 +127,7 @@ test('SESSION-33, SESSION-42: only the leader expires sessions, on all servers a
   const replicas = new Replicas(2, { tickTime: 1000 })
   replicas.connect(2, 1)
   const sessionId = replicas.server(2).sessionOf(1)
-  replicas.server(2).send(1, 1, create('/mine', CreateMode.ephemeral))
+  replicas.server(2).send(1, 1, createWithData('/mine', CreateMode.ephemeral))
   replicas.settle()
   for (const sid of [2, 3]) replicas.server(sid).wait(60_000)
   replicas.settle()
@@ -156,7 +150,7 @@ test('BROADCAST-91: a forwarded request that is not a write proposes nothing, an
       instanceOf: MarshallingError,
     })
   t.deepEqual(replicas.proposed, [])
-  replicas.server(1).send(1, 1, create('/a'), create('/a'))
+  replicas.server(1).send(1, 1, createWithData('/a'), createWithData('/a'))
   replicas.settle()
   t.deepEqual(errors(replicas, 1, 1), [0, ErrorCode.NodeExists])
 })
@@ -165,7 +159,7 @@ test('WATCHER-40: a watch on a learner fires for a write on another server', (t)
   const replicas = new Replicas(2)
   for (const sid of [2, 3]) replicas.connect(sid, 1)
   replicas.server(2).send(1, 1, exists('/a', true))
-  replicas.server(3).send(1, 1, create('/a'))
+  replicas.server(3).send(1, 1, createWithData('/a'))
   replicas.settle()
   t.deepEqual(replicas.server(2).xids(1), [1, -1])
 })
@@ -189,7 +183,7 @@ test('SERVICE-20, SERVICE-12: however forwarding, commits and clients interleave
     fc.record({
       does: fc.constant('ask' as const),
       sid: fc.integer({ min: 1, max: 3 }),
-      what: fc.constantFrom(create('/a'), create('/b'), exists('/a'), sync, {
+      what: fc.constantFrom(createWithData('/a'), createWithData('/b'), exists('/a'), sync, {
         op: 'delete',
         path: '/a',
         version: -1,

@@ -11,6 +11,9 @@ import { type SaslMechanism, SaslError } from '../../src/base/sasl/exchange.js'
 import { defaultConfig, type ServerConfig } from '../../src/server/config/config.js'
 import { Server } from '../../src/server/server.js'
 import { lineTracer } from '../../src/server/trace/trace-codec.js'
+import { create } from '../support/requests.js'
+
+const createAnns = create('/ann', 0, [{ perms: 31, id: { scheme: 'sasl', id: 'ann' } }])
 
 /** Takes a while for each token: a user's name proves it, and any other text fails. */
 const slow: SaslMechanism = () => ({
@@ -51,20 +54,13 @@ async function serverWith(t: ExecutionContext, given: Partial<ServerConfig>, sas
 }
 
 const token = (text: string) => ({ op: 'sasl', token: Buffer.from(text) }) as const
-const create = {
-  op: 'create',
-  path: '/ann',
-  data: null,
-  acl: [{ perms: 31, id: { scheme: 'sasl', id: 'ann' } }],
-  flags: 0,
-} as const
 const get = { op: 'getData', path: '/ann', watch: false } as const
 
 test('AUTHENTICATION-22: requests wait for the mechanism, and have what it proves', async (t) => {
   const { open, isValid } = await serverWith(t, { enforceAuth: true, enforcedSchemes: ['sasl'] }, slow)
   const client = await open()
   const replies = await Promise.all(
-    [token(''), token('ann'), create, get].map((each) => client.request(each)),
+    [token(''), token('ann'), createAnns, get].map((each) => client.request(each)),
   )
   t.deepEqual(
     replies.map(({ err }) => err),
@@ -76,7 +72,7 @@ test('AUTHENTICATION-22: requests wait for the mechanism, and have what it prove
 test('AUTHENTICATION-10, AUTHENTICATION-11: a session’s next connection continues, and proves its identity again', async (t) => {
   const { open, isValid } = await serverWith(t, { saslSuperUsers: ['bob'] }, slow)
   const client = await open()
-  for (const each of [token('ann'), create]) await client.request(each)
+  for (const each of [token('ann'), createAnns]) await client.request(each)
   t.is((await client.request(get)).err, ErrorCode.Ok)
   const next = await open({ sessionId: client.sessionId, passwd: client.passwd })
   t.is(next.sessionId, client.sessionId)

@@ -1,17 +1,11 @@
 /** Session rules that need a controlled clock, disk and connections. */
 import test from 'ava'
-import { ErrorCode, type Acl, type Request } from '../../spec/vocabulary/index.js'
+import { ErrorCode, type Request } from '../../spec/vocabulary/index.js'
 import { passwordOf } from '../../spec/session/password.js'
 import { LocalReplication } from '../../src/server/replication/local-replication.js'
-import { Bench, open } from '../support/bench.js'
+import { Bench } from '../support/bench.js'
+import { create } from '../support/requests.js'
 
-const create = (path: string, flags = 0, acl: readonly Acl[] = open): Request => ({
-  op: 'create',
-  path,
-  data: null,
-  acl,
-  flags,
-})
 const set = (path: string): Request => ({ op: 'setData', path, data: null, version: -1 })
 const errors = (bench: Bench, id: number) => bench.frames(id).map((frame) => frame.readInt32BE(12))
 /** Of a notification: its type, and its path. */

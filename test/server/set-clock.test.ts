@@ -9,9 +9,10 @@ import { defaultConfig } from '../../src/server/config/config.js'
 import { Server } from '../../src/server/server.js'
 import { outsideOf } from '../../src/server/io/server.js'
 import { lineTracer } from '../../src/server/trace/trace-codec.js'
-import { open } from '../support/bench.js'
 import { temporaryFolder } from '../support/folders.js'
-import { Members, until } from '../support/members.js'
+import { Members } from '../support/members.js'
+import { create } from '../support/requests.js'
+import { until } from '../support/until.js'
 
 /** A clock that can be set, except for its monotonic time. */
 class SettableClock extends SystemClock {
@@ -20,9 +21,6 @@ class SettableClock extends SystemClock {
     return super.now() + this.ahead
   }
 }
-
-const create = (path: string, flags: number) =>
-  ({ op: 'create', path, data: null, acl: open, flags }) as const
 
 for (const hours of [-1000, 1000])
   test(`SESSION-30, SERVICE-22: the clock is set by ${hours} hours: sessions stay, and znodes have the new time`, async (t) => {

@@ -3,6 +3,7 @@
  * (SERVICE-70). `SIMULATED_CRASHES=1000` (npm run crash) tries more seeds; `SIMULATED_SEED=17` one.
  */
 import test from 'ava'
+import { openAcl } from '../../spec/vocabulary/index.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { Random } from '../../src/base/random/random.js'
 import type { CrashKind } from '../../src/simulate/simulated-file.js'
@@ -11,7 +12,6 @@ import { Simulation } from '../support/simulation/simulation.js'
 import type { Server } from '../../src/server/server.js'
 import { StorageError } from '../../src/server/storage/errors.js'
 
-const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 const only = process.env['SIMULATED_SEED']
 const count = Number(process.env['SIMULATED_CRASHES'] ?? runs(60))
 const seeds =
@@ -97,7 +97,7 @@ class CrashTest {
   private send(client: Client, run: Run): void {
     const number = run.sent++
     const data = Buffer.alloc(Math.floor(this.random.part() * 900), 1)
-    const request = { op: 'create', path: `/${run.name}-${number}`, data, acl: open, flags: 0 } as const
+    const request = { op: 'create', path: `/${run.name}-${number}`, data, acl: openAcl, flags: 0 } as const
     void client.request(request).then(
       ({ err }) => {
         if (err === 0) run.acknowledged = number + 1

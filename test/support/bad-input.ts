@@ -3,9 +3,9 @@ import type { ExecutionContext } from 'ava'
 import type { StartOptions } from '../../src/server/io/server.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { JuteWriter } from '../../src/core/wire/index.js'
+import { create } from './requests.js'
 import { type LogLine, serveFor } from './server.js'
 
-export const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 export const moment = () => new Promise((resolve) => setTimeout(resolve, 1))
 
 /** A test's server, and its log lines about clients. */
@@ -23,7 +23,7 @@ export async function withAnotherClient(
 ): Promise<void> {
   const { server, port, lines } = await serveFor(t, options)
   const other = await connectClient({ port })
-  await other.request({ op: 'create', path: '/other', data: null, acl: open, flags: 0 })
+  await other.request(create('/other'))
   let isDone = false
   let versions = 0
   const serving = (async () => {

@@ -3,21 +3,18 @@ import type { ConnectRequest, Request } from '../../spec/vocabulary/index.js'
 import { nodeHash } from '../../src/server/io/hash.js'
 import { assemble } from '../../src/server/create-core.js'
 import { SessionIds } from '../../src/core/session/session-ids.js'
-import type { Journal } from '../../src/server/effects.js'
+import type { Journal, Transport } from '../../src/server/effects.js'
 import { LocalReplication } from '../../src/server/replication/local-replication.js'
 import type { ProposerParts } from '../../src/server/replication/proposer.js'
 import type { Replication } from '../../src/server/replication/replication.js'
 import { defaultConfig, type ServerConfig } from '../../src/server/config/config.js'
 import { ServerCore } from '../../src/server/core.js'
-import type { Transport } from '../../src/server/effects.js'
 import { silent } from '../../src/base/platform/logger.js'
 import type { Inspection } from '../../src/server/four-letter/inspection.js'
 import { ClientMetrics } from '../../src/server/metrics/client-metrics.js'
 import { DataTree } from '../../src/core/tree/data-tree.js'
 import type { Transaction } from '../../src/core/tree/txn.js'
 import { FrameSplitter, JuteWriter, writeConnectRequest, writeRequest } from '../../src/core/wire/index.js'
-
-export const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 
 /** A core with the test's own disk and clients. */
 export class Bench {

@@ -3,9 +3,9 @@ import { CreateMode } from '../../spec/vocabulary/index.js'
 import type { Client } from '../../src/client/recording-client.js'
 import type { Logger } from '../../src/base/platform/logger.js'
 import { Random } from '../../src/base/random/random.js'
-import { open } from './bench.js'
 import { ChangingMembers, line } from './changing-members.js'
 import { reconfigOf } from './reconfig-requests.js'
+import { create } from './requests.js'
 
 const most = 6
 
@@ -44,7 +44,7 @@ export async function walk(seed: number, steps: number, { logger, made }: Watchi
   await members.until('a leader', () => serving().length === 3)
 
   async function write(client: Client, path: string): Promise<void> {
-    const request = { op: 'create', path, data: null, acl: open, flags: CreateMode.persistent } as const
+    const request = create(path, CreateMode.persistent)
     const { err } = await client.request(request)
     if (err === 0) acknowledged.push(path)
   }

@@ -1,14 +1,13 @@
 /** A data directory for one test: servers that fill it, and its content. */
 import { readdirSync } from 'node:fs'
 import type { ExecutionContext } from 'ava'
+import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { startServer, type StartOptions } from '../../src/server/io/server.js'
 import type { RunningServer } from '../../src/server/server.js'
 import { inFolder } from '../../src/server/storage/disk.js'
 import { StorageError } from '../../src/server/storage/errors.js'
 import { type FileKind, sorted } from '../../src/server/storage/names.js'
-
-const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 
 /** Starts a server on a folder, with small files for fast tests. */
 export function start(
@@ -37,7 +36,7 @@ export async function create(server: RunningServer, names: readonly string[]): P
   const client = await connectClient({ port: server.port })
   for (const name of names) {
     const data = Buffer.from(name)
-    const reply = await client.request({ op: 'create', path: `/${name}`, data, acl: open, flags: 0 })
+    const reply = await client.request({ op: 'create', path: `/${name}`, data, acl: openAcl, flags: 0 })
     if (reply.err !== 0) throw new Error(`create /${name}: ${reply.err}`)
   }
   client.destroy()

@@ -13,8 +13,8 @@ import { readConfig } from '../../src/server/config/read-config.js'
 import type { EnsembleServer } from '../../src/server/ensemble/ensemble-server.js'
 import type { Tracer } from '../../src/server/trace/trace-event.js'
 import { newFolder, removeFolder } from './folders.js'
-import { until } from './members.js'
 import type { LogLine } from './server.js'
+import { until } from './until.js'
 import { withSlashes } from './with-slashes.js'
 
 type Sid = 1 | 2

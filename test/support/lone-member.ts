@@ -7,8 +7,9 @@ import { SystemClock } from '../../src/base/io/system-clock.js'
 import { defaultConfig, type ServerConfig } from '../../src/server/config/config.js'
 import type { ServerCore } from '../../src/server/core.js'
 import { EnsembleServer } from '../../src/server/ensemble/ensemble-server.js'
-import { fixedConfiguration, until } from './members.js'
+import { fixedConfiguration } from './members.js'
 import { readConfigText } from '../../src/server/config/dynamic-config.js'
+import { until } from './until.js'
 
 /** Its search for a leader would take seconds, so tests shorten it. */
 class FastClock extends SystemClock {

@@ -142,11 +142,4 @@ export class Members {
 export const fixedConfiguration = (ensemble: EnsembleConfig): Configuration =>
   new Configuration(ensemble, { isVersioned: false, logger: silent })
 
-/** Waits until a condition holds. Throws its description after 30 seconds. */
-export async function until(what: string, holds: () => boolean): Promise<void> {
-  const end = Date.now() + 30_000
-  while (!holds()) {
-    if (Date.now() > end) throw new Error(`in vain: ${what}`)
-    await new Promise((resolve) => setTimeout(resolve, 10))
-  }
-}
+export { until } from './until.js'

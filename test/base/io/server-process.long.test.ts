@@ -2,17 +2,13 @@ import test from 'ava'
 import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { freePort } from '../../../src/base/io/free-ports.js'
 import { execCommand, ServerProcess } from '../../../src/base/io/server-process.js'
 import { ask } from '../../../src/base/io/four-letter-words.js'
 import { temporaryFolder } from '../../support/folders.js'
+import { waitFor } from '../../support/until.js'
 
 const zoospec = `"${process.execPath}" "${join(process.cwd(), 'dist/src/cli/main.js')}" serve {config}`
-
-async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
-  while (!(await holds())) await sleep(20)
-}
 
 test('a command starts a server, which is killed, started again and paused', async (t) => {
   const folder = temporaryFolder(t)
@@ -26,16 +22,16 @@ test('a command starts a server, which is killed, started again and paused', asy
   t.teardown(() => server.kill())
   const isServing = async () => (await ask(port, 'ruok')) === 'imok' || (await ask(port, 'srvr')) !== ''
   server.start()
-  await until(isServing)
+  await waitFor(isServing)
   await server.kill()
   t.false(server.isRunning)
   t.false(await isServing())
   server.start()
-  await until(isServing)
+  await waitFor(isServing)
   server.pause()
   t.is(await ask(port, 'srvr'), '')
   server.resume()
-  await until(isServing)
+  await waitFor(isServing)
 })
 
 test('a command that exits reports why', async (t) => {
@@ -43,7 +39,7 @@ test('a command that exits reports why', async (t) => {
   const command = 'echo "no such option: {port} {sid}" >&2; exit 3'
   const server = new ServerProcess({ command, folder, settings: [], clientPort: 2181, sid: 7 })
   server.start()
-  await until(() => !server.isRunning)
+  await waitFor(() => !server.isRunning)
   t.is(server.output, 'no such option: 2181 7')
   t.is(readFileSync(join(folder, 'data/myid'), 'utf8'), '7\n')
 })
@@ -60,12 +56,12 @@ test('a stopped server may finish its work; only one that exits by itself has fa
     ...{ folder, settings: [], clientPort: 1, onFailure: (code) => failures.push(code) },
   })
   server.start()
-  await until(() => server.output.includes('ready'))
+  await waitFor(() => server.output.includes('ready'))
   await server.stop()
   t.is(server.output, 'ready\ndone')
   writeFileSync(leave, '')
   server.start()
-  await until(() => failures.length > 0)
+  await waitFor(() => failures.length > 0)
   t.deepEqual(failures, [3])
 })
 
@@ -81,7 +77,7 @@ test('the server ends when the process that started it is killed', async (t) => 
     setInterval(() => existsSync(folder + '/pid') && process.kill(process.pid, 'SIGKILL'), 20)`
   t.throws(() => execFileSync(process.execPath, ['--input-type=module', '-e', program], { stdio: 'ignore' }))
   const pid = Number(readFileSync(join(folder, 'pid'), 'utf8'))
-  await until(() => {
+  await waitFor(() => {
     try {
       return !process.kill(pid, 0)
     } catch {

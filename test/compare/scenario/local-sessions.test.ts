@@ -1,7 +1,8 @@
 /** The scenarios of local sessions on a leader and on a follower. */
 import test from 'ava'
 import { differencesOn, superDigest } from '../../support/local-session-scenarios.js'
-import { Members, until } from '../../support/members.js'
+import { Members } from '../../support/members.js'
+import { until } from '../../support/until.js'
 
 for (const isUpgrading of [false, true])
   test(`SESSION-90, ${isUpgrading ? 'SESSION-96' : 'SESSION-97'}: local sessions on a leader and a follower have the recorded output`, async (t) => {

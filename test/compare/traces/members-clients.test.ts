@@ -2,13 +2,12 @@
 import test from 'ava'
 import { service } from '../../../spec/service/standard-service.js'
 import { passwordOf } from '../../../spec/session/password.js'
-import { ErrorCode, EventType } from '../../../spec/vocabulary/index.js'
+import { ErrorCode, EventType, openAcl } from '../../../spec/vocabulary/index.js'
 import { defaultSettings } from '../../../spec/tree/default-settings.js'
 import { validateTrace } from '../../../src/compare/traces/validate-trace.js'
 import { nodesOf } from '../../../src/server/trace-start.js'
 import { lineTracer } from '../../../src/server/trace/trace-codec.js'
 import { DataTree } from '../../../src/core/tree/data-tree.js'
-import { open } from '../../support/bench.js'
 
 type Input = { readonly type: string } & Readonly<Record<string, unknown>>
 
@@ -51,7 +50,7 @@ const creates = (path: string, ephemeral = false) => ({
   op: 'create',
   path,
   data: null,
-  acl: open,
+  acl: openAcl,
   ephemeral,
   parentCVersion: 1,
 })

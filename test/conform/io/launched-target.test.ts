@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs'
 import test from 'ava'
 import { LaunchedTarget } from '../../../src/conform/io/launched-target.js'
-import { until } from '../../support/members.js'
 import { onPosix } from '../../support/skips.js'
+import { until } from '../../support/until.js'
 
 onPosix(test.serial)('servers that were removed can’t be started anew, and leave no folder', async (t) => {
   const target = await LaunchedTarget.launch('echo {config}; sleep 9')

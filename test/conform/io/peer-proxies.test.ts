@@ -1,18 +1,13 @@
 /** Proxies delay packets and closed connections between servers. */
-import { createServer, type AddressInfo, type Socket } from 'node:net'
+import { type AddressInfo, createConnection, createServer, type Socket } from 'node:net'
 import { once } from 'node:events'
-import { createConnection } from 'node:net'
-import { setTimeout as sleep } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import { cutNotifications, cutPackets } from '../../../src/conform/io/peer-pieces.js'
 import { PeerProxies } from '../../../src/conform/io/peer-proxies.js'
 import { initialMessageBytes, readInitialMessage } from '../../../src/core/wire/peer/initial-message.js'
 import { notificationBytes } from '../../../src/core/wire/peer/notification.js'
 import { packetBytes, PacketType, type QuorumPacket } from '../../../src/core/wire/peer/quorum-packet.js'
-
-async function until(holds: () => boolean): Promise<void> {
-  while (!holds()) await sleep(5)
-}
+import { waitFor } from '../../support/until.js'
 
 /** Server 2, and server 1's connection to it through a proxy. */
 async function connect(t: ExecutionContext, proxies: PeerProxies<QuorumPacket>) {
@@ -33,7 +28,7 @@ async function connect(t: ExecutionContext, proxies: PeerProxies<QuorumPacket>) 
     server.close()
     socket.destroy()
   })
-  await until(() => accepted.length > 0)
+  await waitFor(() => accepted.length > 0)
   return { socket, accepted: accepted[0]!, heard: () => Buffer.concat(heard).toString('hex') }
 }
 
@@ -48,12 +43,12 @@ test('a held packet delays those behind it until it is delivered', async (t) => 
   // Cut anywhere.
   const bytes = Buffer.concat([ping, ack, commit])
   socket.write(bytes.subarray(0, 27))
-  await until(() => heard() !== '')
+  await waitFor(() => heard() !== '')
   socket.write(bytes.subarray(27))
-  await until(() => proxies.waiting(1, 2).length === 2)
+  await waitFor(() => proxies.waiting(1, 2).length === 2)
   t.is(heard(), ping.toString('hex'))
   proxies.pass(1, 2)
-  await until(() => heard().length === 2 * bytes.length)
+  await waitFor(() => heard().length === 2 * bytes.length)
   t.is(heard(), bytes.toString('hex'))
   t.deepEqual(
     proxies.passed(1, 2).map(({ type }) => type),
@@ -81,13 +76,13 @@ test('while the end of a connection is held, the other side is not notified; hel
   const { socket, accepted, heard } = await connect(t, proxies)
   proxies.hold(1, 2, () => true)
   socket.write(ack)
-  await until(() => proxies.waiting(1, 2).length === 1)
+  await waitFor(() => proxies.waiting(1, 2).length === 1)
   socket.destroy()
-  await until(() => proxies.waiting(1, 2)[0] === null)
+  await waitFor(() => proxies.waiting(1, 2)[0] === null)
   t.is(proxies.waiting(1, 2).length, 1)
   t.false(accepted.destroyed)
   proxies.pass(1, 2)
-  await until(() => accepted.destroyed)
+  await waitFor(() => accepted.destroyed)
   t.is(heard(), '')
 })
 
@@ -95,14 +90,14 @@ test('servers that are cut apart do not reach each other until they are healed',
   const proxies = new PeerProxies({ cut: () => cutPackets() })
   const { socket, accepted } = await connect(t, proxies)
   proxies.cut(1, 2)
-  await until(() => socket.destroyed && accepted.destroyed)
+  await waitFor(() => socket.destroyed && accepted.destroyed)
   const refused = createConnection({ port: proxies.portOf(1, 2)!, host: '127.0.0.1' }).resume()
   await once(refused, 'close')
   proxies.heal(1, 2)
   const again = createConnection({ port: proxies.portOf(1, 2)!, host: '127.0.0.1' })
   t.teardown(() => again.destroy())
   again.write(ack)
-  await until(() => proxies.passed(1, 2).length === 1)
+  await waitFor(() => proxies.passed(1, 2).length === 1)
   t.pass()
 })
 

@@ -2,6 +2,7 @@
 import test from 'ava'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { adminFor, ask } from '../../support/admin.js'
+import { create } from '../../support/requests.js'
 import { serveFor } from '../../support/server.js'
 
 /** The fields of each command's answer, without `command` and `error`; those of Apache 3.8.0. */
@@ -52,9 +53,8 @@ test('commands show a session, its ephemeral znode and its watch, with ids in fu
   const { server, port: clientPort } = await serveFor(t)
   const port = await adminFor(t, server)
   const client = await connectClient({ port: clientPort, timeOut: 8000 })
-  const acl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
-  await client.request({ op: 'create', path: '/a"\n<b>', data: null, acl, flags: 0 })
-  await client.request({ op: 'create', path: '/e<b>"', data: null, acl, flags: 1 })
+  await client.request(create('/a"\n<b>'))
+  await client.request(create('/e<b>"', 1))
   await client.request({ op: 'exists', path: '/', watch: true })
   const { sessionId } = client
   t.true(sessionId > 2n ** 53n)

@@ -5,7 +5,8 @@ import test, { type ExecutionContext } from 'ava'
 import { adminFor, ask } from '../../support/admin.js'
 import { authority, stranger } from '../../support/secured-server.js'
 import type { LogLine } from '../../support/server.js'
-import { run, until } from '../keys/keyed-server.js'
+import { eventually } from '../../support/until.js'
+import { run } from '../keys/keyed-server.js'
 import { withSlashes } from '../../support/with-slashes.js'
 
 const own = authority.issue('admin')
@@ -26,7 +27,7 @@ async function open(t: ExecutionContext, settings: readonly string[]) {
 
 /** Waits for the only refusal. */
 async function refusal(t: ExecutionContext, refusals: readonly LogLine[]): Promise<LogLine> {
-  t.true(await until(() => refusals.length > 0))
+  t.true(await eventually(() => refusals.length > 0))
   t.is(refusals.length, 1)
   t.regex(String(refusals[0]!.fields['peer']), /^127\.0\.0\.1:\d+$/)
   return refusals[0]!

@@ -2,7 +2,7 @@
 import { readFileSync, rmSync } from 'node:fs'
 import { connect as connectSocket } from 'node:net'
 import test from 'ava'
-import { ErrorCode, openAcl, type Request } from '../../../spec/vocabulary/index.js'
+import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { connectWhenReady } from '../../../src/conform/suite/suite-sessions.js'
 import { silent } from '../../../src/base/platform/logger.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
@@ -11,10 +11,10 @@ import type { BackupError } from '../../../src/server/backup/backup.js'
 import { learnerPacket } from '../../../src/core/wire/peer/learner-message-bytes.js'
 import { start } from '../../support/data-directory.js'
 import { temporaryFolder } from '../../support/folders.js'
-import { until } from '../../support/members.js'
 import { OwnEnsemble } from '../../support/own-ensemble.js'
+import { create } from '../../support/requests.js'
+import { until } from '../../support/until.js'
 
-const create = (path: string): Request => ({ op: 'create', path, data: null, acl: openAcl, flags: 0 })
 const servers = [1, 2, 3]
 
 async function* bytesOf(bytes: Uint8Array): AsyncGenerator<Uint8Array> {

@@ -13,7 +13,7 @@ import { Configuration, type ConfigurationFiles } from '../../../src/server/ense
 import { openElection } from '../../../src/server/ensemble/election-service.js'
 import { MemberTrace } from '../../../src/server/ensemble/member-trace.js'
 import { StorageError } from '../../../src/server/storage/errors.js'
-import { until } from '../../support/members.js'
+import { until } from '../../support/until.js'
 
 type List = Readonly<Record<number, number>>
 

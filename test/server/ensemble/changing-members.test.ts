@@ -1,18 +1,10 @@
 /** Members of an ensemble change while it serves clients. */
 import test from 'ava'
-import { CreateMode, ErrorCode, type Request } from '../../../spec/vocabulary/index.js'
+import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { StorageError } from '../../../src/server/storage/errors.js'
-import { open } from '../../support/bench.js'
 import { ChangingMembers, line } from '../../support/changing-members.js'
 import { reconfigOf } from '../../support/reconfig-requests.js'
-
-const create = (path: string): Request => ({
-  op: 'create',
-  path,
-  data: null,
-  acl: open,
-  flags: CreateMode.persistent,
-})
+import { create } from '../../support/requests.js'
 
 /** Three servers; 3 leads. */
 async function three(): Promise<ChangingMembers> {

@@ -8,7 +8,8 @@ import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
 import { readConfigText } from '../../../src/server/config/dynamic-config.js'
 import { openElection } from '../../../src/server/ensemble/election-service.js'
-import { fixedConfiguration, until } from '../../support/members.js'
+import { fixedConfiguration } from '../../support/members.js'
+import { until } from '../../support/until.js'
 
 /** While it stands, nothing is repeated, and no wait ends by itself. */
 class StandingClock extends SystemClock {

@@ -9,16 +9,10 @@ import { connectClient } from '../../../src/client/io/client-socket.js'
 import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { leaderPacket } from '../../../src/core/wire/peer/leader-message-bytes.js'
 import { learnerPacket } from '../../../src/core/wire/peer/learner-message-bytes.js'
-import { open } from '../../support/bench.js'
-import { Members, until } from '../../support/members.js'
+import { Members } from '../../support/members.js'
+import { createWithData } from '../../support/requests.js'
+import { until } from '../../support/until.js'
 
-const create = (path: string, flags: number = CreateMode.persistent): Request => ({
-  op: 'create',
-  path,
-  data: Buffer.from(path),
-  acl: open,
-  flags,
-})
 const exists = (path: string, watch = false): Request => ({ op: 'exists', path, watch })
 const sync: Request = { op: 'sync', path: '/' }
 
@@ -66,7 +60,7 @@ test('BROADCAST-20, BROADCAST-50: three servers and an observer serve as one', a
   t.deepEqual(modes, ['following', 'following', 'leading', 'observing'])
   for (const sid of [1n, 2n, 3n, 4n]) {
     const one = await client(members, sid)
-    t.is((await one.request(create(`/by-${sid}`))).err, 0)
+    t.is((await one.request(createWithData(`/by-${sid}`))).err, 0)
     t.is((await one.request(exists(`/by-${sid}`))).err, 0)
     t.is((await one.request(sync)).err, 0)
     await one.close()
@@ -79,7 +73,7 @@ test('SERVICE-70: a member that is new has a snapshot before its log, so that it
   members.elect(3n, 1n, 2n)
   await serving(members, 1n, 2n, 3n)
   const one = await client(members, 1n)
-  t.is((await one.request(create('/a'))).err, 0)
+  t.is((await one.request(createWithData('/a'))).err, 0)
   for (const sid of [1n, 2n, 3n]) {
     t.true(members.files(sid).includes('snapshot.0'), String(sid))
     await members.crash(sid)
@@ -96,7 +90,7 @@ test('SESSION-53: a client moves to another server with its session, and its eph
   members.elect(3n, 1n, 2n)
   await serving(members, 1n, 2n, 3n)
   const first = await client(members, 1n)
-  t.is((await first.request(create('/mine', CreateMode.ephemeral))).err, 0)
+  t.is((await first.request(createWithData('/mine', CreateMode.ephemeral))).err, 0)
   first.destroy()
   const { sessionId, passwd } = first
   t.deepEqual(Buffer.from(passwd), Buffer.from(passwordOf(sessionId)))
@@ -115,7 +109,7 @@ test('SERVICE-62: before an epoch’s first write, clients move from its leader 
   members.elect(3n, 1n, 2n)
   await serving(members, 1n, 2n, 3n)
   const first = await client(members, 3n)
-  const written = await first.request(create('/a'))
+  const written = await first.request(createWithData('/a'))
   first.destroy()
   await members.crash(3n)
   await until('both look', () => members.looking.size === 2)
@@ -155,7 +149,7 @@ test('BROADCAST-63, ENSEMBLE-22: after the leader’s death another one has all 
   members.elect(3n, 1n, 2n)
   await serving(members, 1n, 2n, 3n)
   const one = await client(members, 1n)
-  for (let i = 0; i < 20; i++) t.is((await one.request(create(`/before-${i}`))).err, 0)
+  for (let i = 0; i < 20; i++) t.is((await one.request(createWithData(`/before-${i}`))).err, 0)
   await members.crash(3n)
   await until('both look', () => members.looking.size === 2)
   t.is(members.looking.get(1n)!.epoch, 1)
@@ -164,7 +158,7 @@ test('BROADCAST-63, ENSEMBLE-22: after the leader’s death another one has all 
   const two = await client(members, 1n, { sessionId: one.sessionId, passwd: one.passwd })
   t.is(two.sessionId, one.sessionId)
   for (let i = 0; i < 20; i++) t.is((await two.request(exists(`/before-${i}`))).err, 0)
-  t.is((await two.request(create('/after'))).err, 0)
+  t.is((await two.request(createWithData('/after'))).err, 0)
   t.is(members.servers.get(1n)!.core!.state.tree.get('/after')!.czxid >> 32n, 2n)
   await members.start(3n)
   members.elect(2n, 3n)
@@ -206,7 +200,7 @@ test('BROADCAST-65, BROADCAST-67, BROADCAST-68, BROADCAST-91: invalid learners a
     ])
   }
   const one = await client(members, 1n)
-  t.is((await one.request(create('/still'))).err, 0)
+  t.is((await one.request(createWithData('/still'))).err, 0)
   t.deepEqual(
     [...members.servers.values()].map(({ mode }) => mode),
     ['following', 'following', 'leading'],
@@ -233,10 +227,10 @@ test('BROADCAST-66: an internal error stops one server, and not the ensemble', a
     throw new TypeError('a mistake of ours')
   }
   const two = await client(members, 2n)
-  t.is((await two.request(create('/a'))).err, 0)
+  t.is((await two.request(createWithData('/a'))).err, 0)
   await t.throwsAsync(broken.stopped, { instanceOf: TypeError, message: 'a mistake of ours' })
   members.servers.delete(1n)
-  t.is((await two.request(create('/b'))).err, 0)
+  t.is((await two.request(createWithData('/b'))).err, 0)
   await members.start(1n)
   members.elect(3n, 1n)
   await serving(members, 1n)

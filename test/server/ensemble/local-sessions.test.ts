@@ -3,8 +3,9 @@ import test from 'ava'
 import { CreateMode } from '../../../spec/vocabulary/index.js'
 import type { Client } from '../../../src/client/recording-client.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
-import { open } from '../../support/bench.js'
-import { Members, until } from '../../support/members.js'
+import { Members } from '../../support/members.js'
+import { create } from '../../support/requests.js'
+import { until } from '../../support/until.js'
 
 test('SESSION-93: a local session ends with the role of its server, and one that is global by then lives on', async (t) => {
   const members = new Members(3, [], { localSessionsEnabled: true, localSessionsUpgradingEnabled: true })
@@ -25,7 +26,7 @@ test('SESSION-93: a local session ends with the role of its server, and one that
     local.push([sid, await connectClient({ port: port(sid), timeOut })])
     const owner = await connectClient({ port: port(sid), timeOut })
     const path = `/${sid}`
-    await owner.request({ op: 'create', path, data: null, acl: open, flags: CreateMode.ephemeral })
+    await owner.request(create(path, CreateMode.ephemeral))
     global.push([sid, owner])
   }
   await members.crash(3n)

@@ -11,7 +11,8 @@ import { readConfig } from '../../../src/server/config/read-config.js'
 import { LimitedLogger } from '../../../src/server/repeat-limit.js'
 import { StallNotice } from '../../../src/server/maintenance.js'
 import { temporaryFolder } from '../../support/folders.js'
-import { Members, until } from '../../support/members.js'
+import { Members } from '../../support/members.js'
+import { until } from '../../support/until.js'
 import { withSlashes } from '../../support/with-slashes.js'
 
 class Lines implements Logger {

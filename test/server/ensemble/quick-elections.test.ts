@@ -1,6 +1,7 @@
 /** What makes the time without a leader short when one stops. */
 import test from 'ava'
-import { Members, until } from '../../support/members.js'
+import { Members } from '../../support/members.js'
+import { until } from '../../support/until.js'
 
 test('ENSEMBLE-62: a leader that stops closes its election port while it still leads', async (t) => {
   const members = new Members(1)

@@ -5,8 +5,9 @@ import { silent } from '../../../src/base/platform/logger.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { ask } from '../../../src/base/io/four-letter-words.js'
 import { SystemClock } from '../../../src/base/io/system-clock.js'
-import { open } from '../../support/bench.js'
-import { Members, until } from '../../support/members.js'
+import { Members } from '../../support/members.js'
+import { createWithData } from '../../support/requests.js'
+import { until } from '../../support/until.js'
 
 /** A clock that the test advances, so that the length of a search doesn't depend on the machine. */
 class ManualClock extends SystemClock {
@@ -16,13 +17,6 @@ class ManualClock extends SystemClock {
   }
 }
 
-const create = (path: string, flags: number = CreateMode.persistent): Request => ({
-  op: 'create',
-  path,
-  data: Buffer.from(path),
-  acl: open,
-  flags,
-})
 const exists = (path: string): Request => ({ op: 'exists', path, watch: false })
 
 async function started(t: ExecutionContext, readOnlyMode: boolean) {
@@ -49,7 +43,7 @@ test('SERVICE-80, SERVICE-84, SESSION-49: a member without a leader serves reads
   const { members, clock, connect, loseLeader } = await started(t, true)
   const one = await connect(1n)
   t.is(one.response!.readOnly, false)
-  t.is((await one.request(create('/mine', CreateMode.ephemeral))).err, 0)
+  t.is((await one.request(createWithData('/mine', CreateMode.ephemeral))).err, 0)
   const { sessionId, passwd } = one
   await loseLeader()
   await one.closed
@@ -70,7 +64,7 @@ test('SERVICE-80, SERVICE-84, SESSION-49: a member without a leader serves reads
   const reader = await connect(1n)
   t.true(reader.response!.readOnly)
   t.is((await reader.request(exists('/mine'))).err, 0)
-  t.is((await reader.request(create('/a'))).err, ErrorCode.NotReadOnly)
+  t.is((await reader.request(createWithData('/a'))).err, ErrorCode.NotReadOnly)
   t.regex(await ask(server.port, 'mntr'), /\nzk_global_sessions\t1\nzk_local_sessions\t1\n/)
   await t.throwsAsync(connect(1n, { sessionId, passwd }), undefined, 'only a quorum renews it')
   await t.throwsAsync(connect(1n, { readOnly: false }), undefined, 'it wants to write')
@@ -86,7 +80,7 @@ test('SERVICE-80, SERVICE-84, SESSION-49: a member without a leader serves reads
   t.is(again.sessionId, sessionId)
   t.is(again.response!.readOnly, false)
   t.is((await again.request(exists('/mine'))).err, 0)
-  t.is((await again.request(create('/a'))).err, 0)
+  t.is((await again.request(createWithData('/a'))).err, 0)
   for (const sid of [1n, 2n]) {
     const refused = await connect(sid, { sessionId: reader.sessionId, passwd: reader.passwd })
     t.is(refused.response!.timeOut, 0)

@@ -1,11 +1,11 @@
 /** Members that encrypt and authenticate their connections form an ensemble, and keep others out. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
-import { openAcl } from '../../../spec/vocabulary/index.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { Authority } from '../../support/certificates.js'
-import { until } from '../../support/members.js'
+import { create } from '../../support/requests.js'
 import { SecuredMembers } from '../../support/secured-members.js'
+import { until } from '../../support/until.js'
 
 const demands = ['enableSasl', 'learnerRequireSasl', 'serverRequireSasl'].map(
   (key) => `quorum.auth.${key}=true`,
@@ -19,7 +19,7 @@ test('TLS-60, AUTHENTICATION-60, AUTHENTICATION-66: with certificates and passwo
   await Promise.all([1, 2, 3].map((sid) => members.start(sid, settings)))
   await until('all serve', () => members.isServing(1, 2, 3))
   const client = await connectClient({ port: members.clientPort(1) })
-  const created = await client.request({ op: 'create', path: '/a', data: null, acl: openAcl, flags: 0 })
+  const created = await client.request(create('/a'))
   t.is(created.err, 0)
   await client.close()
 })

@@ -4,7 +4,7 @@ import { createConnection } from 'node:net'
 import test from 'ava'
 import { SocketListener } from '../../../src/server/io/listener.js'
 import type { Inbound } from '../../../src/server/outside.js'
-import { until } from '../../support/members.js'
+import { until } from '../../support/until.js'
 
 /** Records all calls. */
 class Recorder implements Inbound {

@@ -2,7 +2,6 @@
 import { readdirSync } from 'node:fs'
 import { createConnection } from 'node:net'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { ExecutionContext } from 'ava'
 import { openAcl, type Acl, type Request } from '../../../spec/vocabulary/index.js'
 import type { Client } from '../../../src/client/recording-client.js'
@@ -68,12 +67,6 @@ export async function fill({ client }: Running, count: number): Promise<void> {
 
 export const named = (dir: string, start: string): string[] =>
   readdirSync(dir).filter((name) => name.startsWith(start))
-
-/** Waits, up to five seconds, until something holds. */
-export async function until(holds: () => boolean): Promise<boolean> {
-  for (let tries = 0; tries < 250 && !holds(); tries++) await sleep(20)
-  return holds()
-}
 
 /** The answer to some bytes, once the server has closed the connection. */
 export function say(port: number, bytes: string | Buffer): Promise<string> {

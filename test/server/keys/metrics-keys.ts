@@ -3,7 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { ExecutionContext } from 'ava'
 import { ConfigError } from '../../../src/server/config/config-error.js'
 import { freePort } from '../../../src/base/io/free-ports.js'
-import { configOf, type Effects, run, type Running, until } from './keyed-server.js'
+import { eventually } from '../../support/until.js'
+import { configOf, type Effects, run, type Running } from './keyed-server.js'
 
 const provider = 'metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'
 const local = 'metricsProvider.httpHost=127.0.0.1'
@@ -59,7 +60,7 @@ export const metricsKeys: Effects = {
   },
   'jvm.pause.monitor': async (t) => {
     const on = await paused(t, 0, 'jvm.pause.monitor=true')
-    t.true(await until(() => Number(on.measured()) > 0))
+    t.true(await eventually(() => Number(on.measured()) > 0))
     t.is((await paused(t, 0)).measured(), 0)
   },
   'jvm.pause.sleep.time.ms': async (t) => {
@@ -69,7 +70,7 @@ export const metricsKeys: Effects = {
   },
   'jvm.pause.info-threshold.ms': async (t) => {
     const { notices } = await paused(t, 150, 'jvm.pause.monitor=true', 'jvm.pause.info-threshold.ms=50')
-    t.true(await until(() => notices().some(({ level }) => level === 'info')))
+    t.true(await eventually(() => notices().some(({ level }) => level === 'info')))
     const patient = await paused(t, 150, 'jvm.pause.monitor=true', 'jvm.pause.info-threshold.ms=60000')
     t.deepEqual(patient.notices(), [])
   },
@@ -79,6 +80,6 @@ export const metricsKeys: Effects = {
       150,
       ...['jvm.pause.monitor=true', 'jvm.pause.info-threshold.ms=10', 'jvm.pause.warn-threshold.ms=50'],
     )
-    t.true(await until(() => notices().some(({ level }) => level === 'warn')))
+    t.true(await eventually(() => notices().some(({ level }) => level === 'warn')))
   },
 }

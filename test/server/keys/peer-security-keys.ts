@@ -8,7 +8,8 @@ import { Authority } from '../../support/certificates.js'
 import { Ear } from '../../support/ear.js'
 import { temporaryFile, temporaryFolder } from '../../support/folders.js'
 import { startKdc } from '../../support/kdc.js'
-import { configOf, type Effects, until } from './keyed-server.js'
+import { eventually } from '../../support/until.js'
+import { configOf, type Effects } from './keyed-server.js'
 
 type Lines = readonly string[]
 
@@ -52,7 +53,7 @@ async function refusal(
       return undefined
     })
   link?.send(Buffer.from('FOLLOWERINFO'))
-  await until(() => ear.bytes === 'FOLLOWERINFO' || reasons.length > 0)
+  await eventually(() => ear.bytes === 'FOLLOWERINFO' || reasons.length > 0)
   return reasons.length === 0 ? undefined : reasons.join('; ')
 }
 

@@ -14,7 +14,8 @@ import { processInfo } from '../../../src/server/io/process-info.js'
 import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { Server } from '../../../src/server/server.js'
 import { temporaryFolder } from '../../support/folders.js'
-import { configOf, create, type Effects, errOf, fill, get, named, run, until } from './keyed-server.js'
+import { eventually } from '../../support/until.js'
+import { configOf, create, type Effects, errOf, fill, get, named, run } from './keyed-server.js'
 
 /** The number of syncs during ten writes. */
 async function syncs(t: ExecutionContext, line: string): Promise<number> {
@@ -112,17 +113,17 @@ export const storageKeys: Effects = {
   async snapCount(t) {
     const running = await run(t, ['snapCount=4'])
     await fill(running, 10)
-    t.true(await until(() => named(running.version, 'snapshot.').length > 1))
+    t.true(await eventually(() => named(running.version, 'snapshot.').length > 1))
   },
   async snapSizeLimitInKb(t) {
     const running = await run(t, ['snapSizeLimitInKb=2'])
     await fill(running, 10)
-    t.true(await until(() => named(running.version, 'snapshot.').length > 1))
+    t.true(await eventually(() => named(running.version, 'snapshot.').length > 1))
   },
   async 'snapshot.compression.method'(t) {
     const running = await run(t, ['snapshot.compression.method=GZ', 'snapCount=4'])
     await fill(running, 10)
-    t.true(await until(() => named(running.version, 'snapshot.').some((name) => name.endsWith('.gz'))))
+    t.true(await eventually(() => named(running.version, 'snapshot.').some((name) => name.endsWith('.gz'))))
   },
   async 'digest.enabled'(t) {
     const found = async (line: string): Promise<readonly bigint[]> => {
@@ -173,7 +174,7 @@ async function purged(t: ExecutionContext, keep: number): Promise<number> {
   await first.server.stop()
   await run(t, [`autopurge.snapRetainCount=${keep}`, 'autopurge.purgeInterval=1'], first.dataDir)
   const count = (): number => named(first.version, 'snapshot.').length
-  await until(() => count() < before)
+  await eventually(() => count() < before)
   await sleep(50)
   return count()
 }

@@ -18,7 +18,8 @@ import {
   secured,
   stranger,
 } from '../../support/secured-server.js'
-import { configOf, type Effects, run, say, until } from './keyed-server.js'
+import { eventually } from '../../support/until.js'
+import { configOf, type Effects, run, say } from './keyed-server.js'
 
 /** The port for TLS of a server with these lines too. */
 const portOf = async (t: ExecutionContext, ...lines: string[]): Promise<number> =>
@@ -146,7 +147,7 @@ export const tlsKeys: Effects = {
     copyFileSync(ann, keyStore)
     let subject = ''
     const poll = async (): Promise<void> => void ({ subject } = await ask(port, ann))
-    t.true(await until(() => (void poll(), subject === 'ann')))
+    t.true(await eventually(() => (void poll(), subject === 'ann')))
   },
   async 'netty.server.outstandingHandshake.limit'(t) {
     const port = await portOf(t, 'netty.server.outstandingHandshake.limit=1')

@@ -1,7 +1,8 @@
 /** Keys for the kinds of znodes and their lifetime. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ErrorCode, openAcl, type Request } from '../../../spec/vocabulary/index.js'
-import { create, type Effects, errOf, type Running, run, until } from './keyed-server.js'
+import { eventually } from '../../support/until.js'
+import { create, type Effects, errOf, type Running, run } from './keyed-server.js'
 
 const ttl: Request = { op: 'createTTL', path: '/ttl', data: null, acl: openAcl, flags: 5, ttl: 1000n }
 
@@ -65,7 +66,7 @@ export const znodeKeys: Effects = {
   async 'znode.container.checkIntervalMs'(t) {
     const running = await run(t, ['znode.container.checkIntervalMs=20'])
     await emptied(running, ['/box'])
-    t.true(await until(() => running.server.core.state.tree.get('/box') === undefined))
+    t.true(await eventually(() => running.server.core.state.tree.get('/box') === undefined))
   },
   async 'znode.container.maxPerMinute'(t) {
     const running = await run(t, ['znode.container.maxPerMinute=2'])
@@ -74,7 +75,7 @@ export const znodeKeys: Effects = {
     running.server.core.flush()
     const { tree } = running.server.core.state
     const left = () => ['/a', '/b', '/c'].filter((path) => tree.get(path) !== undefined)
-    t.true(await until(() => left().length === 1), left().join())
+    t.true(await eventually(() => left().length === 1), left().join())
     await sleep(50)
     t.is(left().length, 1)
   },
@@ -83,7 +84,7 @@ export const znodeKeys: Effects = {
     await client.request(container('/box'))
     server.core.reap(Date.now() + 20)
     server.core.flush()
-    t.true(await until(() => server.core.state.tree.get('/box') === undefined))
+    t.true(await eventually(() => server.core.state.tree.get('/box') === undefined))
   },
   async reconfigEnabled(t) {
     const reconfig: Request = {

@@ -6,6 +6,7 @@ import { spawn, type ChildProcess } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test from 'ava'
+import { openAcl } from '../../../spec/vocabulary/index.js'
 import type { Client } from '../../../src/client/recording-client.js'
 import { Random } from '../../../src/base/random/random.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
@@ -14,7 +15,6 @@ import { seed } from '../../support/runs.js'
 import { withSlashes } from '../../support/with-slashes.js'
 
 const rounds = Number(process.env['CRASH_ROUNDS'] ?? 4)
-const acl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 const outstanding = 40
 
 async function start(file: string): Promise<{ child: ChildProcess; port: number }> {
@@ -41,7 +41,7 @@ async function load(client: Client, round: number, acknowledged: Map<string, str
       const data = Buffer.from(value)
       const reply =
         turn % 2 === 0
-          ? await client.request({ op: 'create', path, data, acl, flags: 0 })
+          ? await client.request({ op: 'create', path, data, acl: openAcl, flags: 0 })
           : await client.request({ op: 'setData', path, data, version: -1 })
       if (reply.err !== 0) throw new Error(`${path}: error ${reply.err}`)
       acknowledged.set(path, value)

@@ -1,5 +1,6 @@
 /** SERVICE-70, BROADCAST-13: a start syncs what it finds before it uses it. */
 import test from 'ava'
+import { openAcl } from '../../../spec/vocabulary/index.js'
 import { silent } from '../../../src/base/platform/logger.js'
 import { Random } from '../../../src/base/random/random.js'
 import { MachineClock } from '../../../src/simulate/ensemble/machine-clock.js'
@@ -18,9 +19,11 @@ const compression = { gzip: unused, gunzip: unused, compressBlock: unused, uncom
 
 function transaction(counter: number): Transaction {
   const header = { clientId: 1n, cxid: counter, zxid: (1n << 32n) + BigInt(counter), time: 1000, type: 1 }
-  const acl = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
   const path = `/n${counter}`
-  return { header, txn: { op: 'create', path, data: null, acl, ephemeral: false, parentCVersion: counter } }
+  return {
+    header,
+    txn: { op: 'create', path, data: null, acl: openAcl, ephemeral: false, parentCVersion: counter },
+  }
 }
 
 const lastOf = (disk: SimulatedDisk) =>

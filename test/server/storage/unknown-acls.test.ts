@@ -21,6 +21,7 @@ import {
 } from '../../support/fuzzy-snapshot.js'
 import { buffer } from '../../interop/bytes.js'
 import { temporaryFolder } from '../../support/folders.js'
+import { create } from '../../support/requests.js'
 
 const superDigest = 'super:7RJfAeIvrl4zdj6sS2fXrQHDvHM='
 const paths = unlisted.map(([path]) => path)
@@ -75,7 +76,7 @@ test('ACL-25: znodes without an ACL are protected and logged, after further rest
       { op: 'setData', path: '/private', data: null, version: -1 },
       { op: 'getACL', path: '/closed' },
       { op: 'setACL', path: '/closed', acl: openAcl, version: -1 },
-      { op: 'create', path: '/closed/x', data: null, acl: openAcl, flags: 0 },
+      create('/closed/x'),
     ]
     for (const request of asked) t.is((await client.request(request)).err, ErrorCode.NoAuth, request.op)
     t.is((await client.request({ op: 'getData', path: '/private/own', watch: false })).err, 0)

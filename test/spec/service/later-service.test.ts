@@ -4,9 +4,8 @@ import { laterService } from '../../../spec/service/later-service.js'
 import type { ServiceEvent } from '../../../spec/service/service-events.js'
 import { emptyTree, evaluate } from '../../../spec/tree/tree-model.js'
 import type { Settings } from '../../../spec/tree/tree-types.js'
-import { ErrorCode, EventType, type MultiOp, type Request } from '../../../spec/vocabulary/index.js'
+import { ErrorCode, EventType, type MultiOp, openAcl, type Request } from '../../../spec/vocabulary/index.js'
 import { defaultSettings } from '../../../spec/tree/default-settings.js'
-import { open } from '../../support/bench.js'
 
 /** What one client is told, who asks for all of it. */
 function told(settings: Partial<Settings>, ...requests: readonly Request[]): readonly string[] {
@@ -54,7 +53,7 @@ test('TREE-72: exists needs READ where later releases are followed', (t) => {
 })
 
 test('TREE-82: a create2 in a multi answers the Stat where later releases are followed, and flags are read first', (t) => {
-  const part = { op: 'create2', path: '/a', data: null, acl: open, flags: 0 } as const
+  const part = { op: 'create2', path: '/a', data: null, acl: openAcl, flags: 0 } as const
   const results = (settings: Partial<Settings>, ...ops: readonly MultiOp[]) => {
     const by = { sessionId: 1n, identities: [] }
     const all = { ...defaultSettings, ...settings }

@@ -13,6 +13,7 @@ import {
 } from '../../../../src/server/ensemble/authentication/authenticated-network.js'
 import { initialMessageBytes } from '../../../../src/core/wire/peer/initial-message.js'
 import { Ear } from '../../../support/ear.js'
+import { waitFor } from '../../../support/until.js'
 
 type Setup = Partial<AuthenticationOptions> & { readonly password?: string | undefined }
 
@@ -54,16 +55,12 @@ async function listening(t: ExecutionContext, options: Setup = {}) {
 const greeting = initialMessageBytes({ sid: 2n, addresses: [{ host: 'b', port: 3888 }] })
 const greetingText = greeting.toString('latin1')
 
-async function soon(holds: () => boolean): Promise<void> {
-  while (!holds()) await new Promise((resolve) => setTimeout(resolve, 5))
-}
-
 test('AUTHENTICATION-61: a server with the right password is let in, and both then speak as without it', async (t) => {
   const { at, links, ears } = await listening(t)
   const ear = new Ear()
   const link = await networkOf({ password: 'right' }).connect(at, 5000, () => ear)
   link.send(Buffer.from('from the learner'))
-  await soon(() => ears.length === 1)
+  await waitFor(() => ears.length === 1)
   await ears[0]!.until('from the learner')
   links[0]!.send(Buffer.from('from the leader'))
   await ear.until('from the leader')
@@ -92,7 +89,7 @@ test('AUTHENTICATION-64: a server that does not authenticate is let in only wher
   const lenient = await listening(t, { isRequired: false })
   const other = await networkOf({}).connect(lenient.at, 5000, () => new Ear())
   other.send(Buffer.from('FOLLOWERINFO'))
-  await soon(() => lenient.ears.length === 1)
+  await waitFor(() => lenient.ears.length === 1)
   await lenient.ears[0]!.until('FOLLOWERINFO')
   other.close()
 })
@@ -107,7 +104,7 @@ for (const isRequired of [true, false])
     await ear.next()
     t.deepEqual([ear.drains, link.unsent], [1, 0])
     link.send(Buffer.from('a notification'))
-    await soon(() => ears.length === 1)
+    await waitFor(() => ears.length === 1)
     await ears[0]!.until(`${greetingText}a notification`)
     links[0]!.send(Buffer.from('another'))
     await ear.until('another')
@@ -121,7 +118,7 @@ test('AUTHENTICATION-62: a server that only introduces itself authenticates befo
   const link = await networkOf({ port: 'election', password: 'right' }).connect(at, 5000, () => ear)
   link.send(greeting)
   link.end()
-  await soon(() => ears.length === 1)
+  await waitFor(() => ears.length === 1)
   await ears[0]!.until(greetingText)
   t.is(await ear.end, undefined)
 })
@@ -131,7 +128,7 @@ test('AUTHENTICATION-64: without the requirement a server that only introduces i
   const link = await networkOf({ port: 'election' }).connect(at, 5000, () => new Ear())
   link.send(greeting)
   link.end()
-  await soon(() => ears.length === 1)
+  await waitFor(() => ears.length === 1)
   await ears[0]!.until(greetingText)
   t.pass()
 })

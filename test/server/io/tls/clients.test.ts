@@ -11,8 +11,9 @@ import { ask as askWord } from '../../../../src/base/io/four-letter-words.js'
 import { lineTracer } from '../../../../src/server/trace/trace-codec.js'
 import { startServer as startRunning } from '../../../../src/server/io/server.js'
 import { temporaryFolder } from '../../../support/folders.js'
-import { configOf, run, say, until } from '../../keys/keyed-server.js'
+import { configOf, run, say } from '../../keys/keyed-server.js'
 import { ann, clientWith, isServed, secured, stranger } from '../../../support/secured-server.js'
+import { eventually } from '../../../support/until.js'
 
 const keys = Object.fromEntries(secured.map((line) => line.split('=') as [string, string]))
 const keyStores: Readonly<Record<Certificate, string | undefined>> = {
@@ -105,7 +106,7 @@ test('TLS-41: a connection beyond the limit of handshakes is closed at once', as
   silent.destroy()
   let isOver = false
   const poll = async (): Promise<void> => void (isOver ||= await isServed(server.securePort, ann))
-  t.true(await until(() => (void poll(), isOver)))
+  t.true(await eventually(() => (void poll(), isOver)))
 })
 
 test('a server in a program can have a port for TLS only, and keeps it', async (t) => {

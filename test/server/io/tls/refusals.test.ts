@@ -4,9 +4,10 @@ import { connect } from 'node:tls'
 import test from 'ava'
 import { resetSocket } from '../../../../src/base/io/reset-socket.js'
 import { handshakeFault } from '../../../../src/server/io/tls/handshakes.js'
-import { run, until } from '../../keys/keyed-server.js'
+import { run } from '../../keys/keyed-server.js'
 import { clientWith, isServed, secured, stranger } from '../../../support/secured-server.js'
 import type { LogLine } from '../../../support/server.js'
+import { eventually } from '../../../support/until.js'
 
 const refusals = (lines: readonly LogLine[]): readonly LogLine[] =>
   lines.filter(({ message }) => message.startsWith('TLS connection refused: '))
@@ -15,7 +16,7 @@ for (const clientAuth of ['need', 'want'] as const)
   test(`with clientAuth=${clientAuth} a refused certificate is logged with address, subject and reason`, async (t) => {
     const { server, lines } = await run(t, [...secured, `ssl.clientAuth=${clientAuth}`])
     t.false(await isServed(server.securePort, stranger))
-    t.true(await until(() => refusals(lines).length > 0))
+    t.true(await eventually(() => refusals(lines).length > 0))
     const { fields, message } = refusals(lines)[0]!
     t.is(fields['subject'], 'CN=bob')
     t.regex(String(fields['peer']), /^127\.0\.0\.1:\d+$/)
@@ -30,7 +31,7 @@ test('a health check that only connects is no refusal, whether it ends the conne
       socket.on('close', () => resolve()).resume()
     })
   t.false(await isServed(server.securePort, stranger))
-  t.true(await until(() => refusals(lines).length > 0))
+  t.true(await eventually(() => refusals(lines).length > 0))
   t.is(refusals(lines).length, 1)
 })
 
@@ -39,7 +40,9 @@ test('many refusals for one reason do not hide another reason', async (t) => {
   for (let i = 0; i < 8; i++) t.false(await isServed(server.securePort, stranger))
   t.false(await isServed(server.securePort))
   t.true(
-    await until(() => refusals(lines).some(({ message }) => message.endsWith('it shows no certificate'))),
+    await eventually(() =>
+      refusals(lines).some(({ message }) => message.endsWith('it shows no certificate')),
+    ),
   )
   t.is(refusals(lines).filter(({ fields }) => fields['subject'] === 'CN=bob').length, 5)
 })
@@ -70,7 +73,9 @@ test('a client whose versions of TLS are all too old is reported as such', async
   const socket = connect({ ...old, port: server.securePort, host: '127.0.0.1' })
   await new Promise((resolve) => socket.on('error', resolve))
   t.true(
-    await until(() => refusals(lines).some(({ message }) => /no version or cipher of TLS/.test(message))),
+    await eventually(() =>
+      refusals(lines).some(({ message }) => /no version or cipher of TLS/.test(message)),
+    ),
   )
 })
 
