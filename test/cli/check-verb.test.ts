@@ -1,8 +1,7 @@
 /** `zoospec check`: requests to the engine, output and exit codes. */
 import { atItsBounds } from '../support/at-its-bounds.js'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { spawnSync } from 'node:child_process'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { engine } from '../../src/check/io/engine.js'
 import { modelsFor } from '../../src/check/model/model-options.js'
@@ -10,8 +9,10 @@ import { InputError } from '../../src/check/model/input-error.js'
 import { checkWith } from '../../src/cli/check/check-verb.js'
 import { replayWith } from '../../src/cli/replay/replay-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
+import { runCli } from '../support/cli.js'
 import { temporaryFile, temporaryFolder } from '../support/folders.js'
-import { kept, smallEngine, smallModels, type Asked } from '../support/small-engine.js'
+import { kept } from '../support/output.js'
+import { smallEngine, smallModels, type Asked } from '../support/small-engine.js'
 
 const never = new AbortController().signal
 
@@ -260,13 +261,7 @@ export const variant = defineVariant({ id: 'change', title, forbidden: [], bound
 })
 
 test('every bound of the models is a flag of the help', (t) => {
-  const { status, stdout } = spawnSync(
-    process.execPath,
-    [resolve('dist/src/cli/main.js'), 'check', '--help'],
-    {
-      encoding: 'utf8',
-    },
-  )
+  const { status, stdout } = runCli(['check', '--help'])
   t.is(status, 0)
   for (const flag of ['--servers N', '--variant FILE', '--walk', '--max-violations N', '--checkpoint DIR'])
     t.true(stdout.includes(flag), flag)
@@ -275,11 +270,7 @@ test('every bound of the models is a flag of the help', (t) => {
 
 test('a broken variant is said in one message, with 2', (t) => {
   const file = variantFile(t, '{}', 'session: patch({ states: { atached: {} } })')
-  const { status, stderr } = spawnSync(
-    process.execPath,
-    [resolve('dist/src/cli/main.js'), 'check', '--variant', file],
-    { encoding: 'utf8' },
-  )
+  const { status, stderr } = runCli(['check', '--variant', file])
   t.is(status, 2)
   t.regex(stderr, /change\.ts: machine session: there is no state atached; .*did you mean attached\?\n$/)
 })

@@ -1,15 +1,16 @@
 /** `zoospec check` on changes that fail, have no effect, or never end: each gets its own verdict. Serial runs share a thread. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { checkWith } from '../../src/cli/check/check-verb.js'
 import { exitCodeOf } from '../../src/check/engine/verdict.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { engine } from '../../src/check/io/engine.js'
+import { cliPath } from '../support/cli.js'
 import { exampleFile } from '../support/example-variant.js'
 import { temporaryFile } from '../support/folders.js'
-import { kept } from '../support/small-engine.js'
+import { kept } from '../support/output.js'
 
 /** A variant of a machine, in a file. */
 function variantOf(t: ExecutionContext, change: string, machine = 'wire'): string {
@@ -181,7 +182,7 @@ test.serial('a second Ctrl-C ends a run whose action never ends', async (t) => {
   const loops = "() => { process.getBuiltinModule('node:fs').writeSync(2, 'looping'); for (;;); }"
   const file = variantOf(t, `provide({ guards: { hasOutstanding: ${loops} } })`)
   const args = ['check', '--variant', file, '--workers', '1']
-  const child = spawn(process.execPath, [resolve('dist/src/cli/main.js'), ...args], { stdio: 'pipe' })
+  const child = spawn(process.execPath, [cliPath, ...args], { stdio: 'pipe' })
   t.teardown(() => child.kill('SIGKILL'))
   const exit = once(child, 'exit') as Promise<[number | null, string | null]>
   t.is(String(await once(child.stderr, 'data')), 'looping')

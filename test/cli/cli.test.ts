@@ -1,20 +1,19 @@
 /** The command line: help, errors, and starting and stopping a server. */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { parseArguments, UsageError } from '../../src/cli/usage.js'
+import { cliPath, runCli, runNode } from '../support/cli.js'
 import { temporaryFolder } from '../support/folders.js'
 import { create } from '../support/requests.js'
 import { onPosix } from '../support/skips.js'
 import { withSlashes } from '../support/with-slashes.js'
 
-const command = resolve('dist/src/cli/main.js')
-
 function zoospec(...args: string[]): { status: number | null; stdout: string; stderr: string } {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [command, ...args], { encoding: 'utf8' })
+  const { status, stdout, stderr } = runCli(args)
   return { status, stdout, stderr }
 }
 
@@ -29,7 +28,7 @@ async function serve(
   t: ExecutionContext,
   ...args: string[]
 ): Promise<{ child: ChildProcess; lines: Line[]; port: number; exit: Promise<number | null> }> {
-  const child = spawn(process.execPath, [command, 'serve', ...args], { stdio: ['ignore', 'pipe', 'inherit'] })
+  const child = spawn(process.execPath, [cliPath, 'serve', ...args], { stdio: ['ignore', 'pipe', 'inherit'] })
   t.teardown(() => void child.kill('SIGKILL'))
   const exit = new Promise<number | null>((done) => child.on('close', (code) => done(code)))
   const lines: Line[] = []
@@ -142,12 +141,8 @@ onPosix(test)('serve: a signal at the moment of `serving` stops it cleanly', (t)
     }
     process.getBuiltinModule('node:module').syncBuiltinESMExports()`
   const preload = ['--import', `data:text/javascript,${encodeURIComponent(signals)}`]
-  const args = [...preload, command, 'serve', '--client-port=0', '--data-dir', temporaryFolder(t)]
-  const { status, stdout } = spawnSync(process.execPath, args, {
-    encoding: 'utf8',
-    timeout: 60_000,
-    killSignal: 'SIGKILL',
-  })
+  const args = [...preload, cliPath, 'serve', '--client-port=0', '--data-dir', temporaryFolder(t)]
+  const { status, stdout } = runNode(args, { timeout: 60_000, killSignal: 'SIGKILL' })
   t.is(status, 0)
   t.regex(stdout, /"serving"[^]*"signal received"[^]*"stopped"/)
 })
@@ -206,7 +201,7 @@ onPosix(test)(
 )
 
 onPosix(test)('a reader that has read enough ends the command quietly', (t) => {
-  const path = JSON.stringify(command)
+  const path = JSON.stringify(cliPath)
   for (const verb of ['configuration', 'check --help', '--help']) {
     const data = temporaryFolder(t)
     const line = `set -o pipefail; ${JSON.stringify(process.execPath)} ${path} ${verb} | head -c 1 >${data}/read; echo "status $?"`

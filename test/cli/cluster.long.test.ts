@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { freePort } from '../../src/base/io/free-ports.js'
+import { cliPath } from '../support/cli.js'
 import { temporaryFolder } from '../support/folders.js'
 import { hasRedis, startRedis } from '../support/redis.js'
 import { atNight, ifInstalled } from '../support/skips.js'
@@ -25,7 +26,7 @@ interface Run {
 }
 
 function check(...args: readonly string[]): Run {
-  const process_ = spawn(process.execPath, ['dist/src/cli/main.js', 'check', ...bounds, ...args])
+  const process_ = spawn(process.execPath, [cliPath, 'check', ...bounds, ...args])
   let [text, errors] = ['', '']
   process_.stdout.on('data', (more) => (text += String(more)))
   process_.stderr.on('data', (more) => (errors += String(more)))

@@ -7,7 +7,8 @@ import { diffWith } from '../../src/cli/diff/diff-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { engine } from '../../src/check/io/engine.js'
 import { temporaryFile } from '../support/folders.js'
-import { kept, smallEngine } from '../support/small-engine.js'
+import { kept } from '../support/output.js'
+import { smallEngine } from '../support/small-engine.js'
 
 const never = new AbortController().signal
 

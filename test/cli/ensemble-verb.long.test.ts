@@ -1,6 +1,6 @@
 /** `zoospec ensemble` as a process: it serves and reports its leader, and a client keeps its session when the leader is killed. */
 import test from 'ava'
-import { spawn, spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { CreateMode, ErrorCode } from '../../spec/vocabulary/index.js'
@@ -8,10 +8,8 @@ import { firstOfFreePorts } from '../../src/base/io/free-ports.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { createServer } from 'node:net'
-import { fileURLToPath } from 'node:url'
+import { cliPath, runNode } from '../support/cli.js'
 import { create } from '../support/requests.js'
-
-const command = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
 
 /** A client of whichever server takes it. */
 async function anyClient(ports: readonly number[], hello = {}): Promise<Client> {
@@ -31,7 +29,7 @@ test.serial(
     const first = await firstOfFreePorts(3, 20_000 + (process.pid % 10_000))
     const ports = [first, first + 1, first + 2]
     const child = spawn(process.execPath, [
-      command,
+      cliPath,
       'ensemble',
       '3',
       '--client-port',
@@ -68,7 +66,7 @@ test.serial('ensemble: a server whose port is in use reports it, and the others 
   const first = await firstOfFreePorts(3, 20_000 + (process.pid % 10_000))
   const other = createServer().listen(first + 1, '127.0.0.1')
   t.teardown(() => other.close())
-  const child = spawn(process.execPath, [command, 'ensemble', '3', '--client-port', String(first)])
+  const child = spawn(process.execPath, [cliPath, 'ensemble', '3', '--client-port', String(first)])
   let said = ''
   for await (const bytes of child.stdout)
     if (/server 2 exited:[^]* leads/.test((said += String(bytes)))) child.kill()
@@ -76,7 +74,7 @@ test.serial('ensemble: a server whose port is in use reports it, and the others 
 })
 
 test.serial('ensemble: no server outlives the command when nobody reads its output', async (t) => {
-  const child = spawn(process.execPath, [command, 'ensemble', '1'], { stdio: ['ignore', 'pipe', 'inherit'] })
+  const child = spawn(process.execPath, [cliPath, 'ensemble', '1'], { stdio: ['ignore', 'pipe', 'inherit'] })
   const ended = new Promise((resolve) => child.once('close', resolve))
   const [line] = (await once(child.stdout, 'data')) as [Buffer]
   const [, port = '', folder = ''] = /127\.0\.0\.1:(\d+), data in (\S+)\/1$/m.exec(line.toString())!
@@ -91,16 +89,13 @@ test.serial(
   async (t) => {
     const first = await firstOfFreePorts(4, 20_000 + (process.pid % 10_000))
     const args = (admin: number) => [
-      command,
+      cliPath,
       'ensemble',
       '2',
       `--client-port=${first}`,
       `--admin-port=${admin}`,
     ]
-    const { status, stderr } = spawnSync(process.execPath, args(first + 1), {
-      encoding: 'utf8',
-      timeout: 30_000,
-    })
+    const { status, stderr } = runNode(args(first + 1), { timeout: 30_000 })
     t.is(status, 2)
     t.regex(stderr, /^--admin-port \d+ overlaps --client-port \d+; expected ports that are at least 2 apart/)
     const child = spawn(process.execPath, args(first + 2))

@@ -13,7 +13,8 @@ import { simulate } from '../../src/cli/simulate/simulate-verb.js'
 import { traces } from '../../src/cli/traces/traces-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { temporaryFile, temporaryFolder } from '../support/folders.js'
-import { type Asked, kept, smallEngine } from '../support/small-engine.js'
+import { kept } from '../support/output.js'
+import { type Asked, smallEngine } from '../support/small-engine.js'
 import { onPosix, skipUnless } from '../support/skips.js'
 
 const never = new AbortController().signal

@@ -17,23 +17,16 @@ import { spaceOf } from '../../src/check/io/requested-space.js'
 import { walk } from '../../src/check/io/walk-space.js'
 import type { Merged } from '../../src/base/shards/merge-parts.js'
 import type { PartReport } from '../../src/base/shards/part-report.js'
-import { noPaint } from '../../src/base/text/colors.js'
+import { cliPath } from '../support/cli.js'
 import { temporaryFolder } from '../support/folders.js'
+import { kept, runVerb } from '../support/output.js'
 import { onPosix } from '../support/skips.js'
 
 type Verb = (args: readonly string[], output: never) => Promise<number>
 
 const checkVerb: Verb = (args, output) => checkWith(engine, args, output, new AbortController().signal)
 
-async function run(verb: Verb, ...args: readonly string[]): Promise<{ text: string; code: number }> {
-  let text = ''
-  const output = {
-    write: (more: string) => void (text += more),
-    aside: { write: () => true },
-    look: { width: 100, paint: noPaint },
-  }
-  return { code: await verb(args, output as never), text }
-}
+const run = (verb: Verb, ...args: readonly string[]) => runVerb((output) => verb(args, output as never))
 
 const partWith = (fields: Partial<PartReport>): string =>
   JSON.stringify({
@@ -118,9 +111,8 @@ test('random walks are the same, however many parts and threads there are', asyn
 
 test('an interrupted part is unfinished, with the models that it has not begun', async (t) => {
   const folder = temporaryFolder(t)
-  const output = { write: () => {}, aside: { write: () => true }, look: { width: 100, paint: noPaint } }
   const args = ['--shard', '1/1', '--report', folder]
-  await checkWith(engine, args, output as never, AbortSignal.abort())
+  await checkWith(engine, args, kept(), AbortSignal.abort())
   const { text, code } = await run(merge as Verb, folder)
   t.is(code, 3)
   t.regex(text, /part 1\/1 was stopped: 0 of \d+ models ran/)
@@ -130,7 +122,7 @@ onPosix(test)('a part that a batch system ends reports its walks', async (t) => 
   t.timeout(60_000)
   const folder = temporaryFolder(t)
   const args = ['check', '--walk', '--model', 'election', '--states', '1000000000', '--workers', '1']
-  const part = spawn(process.execPath, ['dist/src/cli/main.js', ...args, '--report', folder])
+  const part = spawn(process.execPath, [cliPath, ...args, '--report', folder])
   const ended = once(part, 'exit')
   while (!existsSync(join(folder, 'check-1-of-1.json'))) await setTimeout(50)
   await setTimeout(500)

@@ -1,13 +1,12 @@
 /** `zoospec replay` in another project: exit codes, both file formats, and the generated test, which fails and then passes. */
-import { spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { counterexampleFiles } from '../../src/check/io/counterexample-files.js'
+import { cliPath, runNode } from '../support/cli.js'
 import { temporaryFolder } from '../support/folders.js'
 import { bothWork } from '../support/lease-paths.js'
 
-const command = resolve('dist/src/cli/main.js')
 const modelText = readFileSync('test/support/lease-model.ts', 'utf8')
 const file = 'lease-model-lease-9'
 
@@ -26,11 +25,7 @@ function project(t: ExecutionContext): string {
 }
 
 function run(cwd: string, ...args: string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, args, {
-    cwd,
-    encoding: 'utf8',
-    env: { ...process.env, AVA_FORCE_CI: 'not-ci' },
-  })
+  const { status, stdout, stderr } = runNode(args, { cwd, env: { ...process.env, AVA_FORCE_CI: 'not-ci' } })
   return { status, stdout, stderr }
 }
 
@@ -46,11 +41,11 @@ const forms = ['txt', 'json']
 for (const form of forms) {
   test(`a ${form} file replays: 1 while the violation is there, 0 when it is gone`, (t) => {
     const path = project(t)
-    const broken = run(path, command, 'replay', `${file}.${form}`)
+    const broken = run(path, cliPath, 'replay', `${file}.${form}`)
     t.is(broken.status, 1, broken.stderr)
     t.regex(broken.stdout, /still there\nviolated after step 7: LEASE-9 at most one client works\n/)
     mend(path)
-    const gone = run(resolve('.'), command, 'replay', join(path, `${file}.${form}`), '--sequence')
+    const gone = run(resolve('.'), cliPath, 'replay', join(path, `${file}.${form}`), '--sequence')
     t.is(gone.status, 0, gone.stderr)
     t.regex(gone.stdout, /step 4 is no longer allowed: the lease ends/)
     t.regex(gone.stdout, /^gone: /m)
@@ -62,7 +57,7 @@ for (const out of [undefined, 'gone.test.ts']) {
     const path = project(t)
     const written = run(
       path,
-      command,
+      cliPath,
       'replay',
       `${file}.txt`,
       '--as-test',
@@ -94,7 +89,7 @@ for (const out of [undefined, 'gone.test.ts']) {
 test('a variant is found from the folder of the file that names it, wherever one works', (t) => {
   const path = project(t)
   const scenario = resolve('docs/bugs/zookeeper-4685.txt')
-  const { status, stdout, stderr } = run(path, command, 'replay', scenario)
+  const { status, stdout, stderr } = run(path, cliPath, 'replay', scenario)
   t.is(status, 1, stderr)
   t.regex(stdout, /still there\nviolated after step 30: BROADCAST-82/)
 
@@ -107,12 +102,12 @@ test('a variant is found from the folder of the file that names it, wherever one
       .replaceAll(/'\.\/\w+\.js'/g, "'zoospec/variant'")
       .replaceAll('.js', ''),
   )
-  const found = run(path, command, 'check', '--variant', 'late.ts', '--out', 'found')
+  const found = run(path, cliPath, 'check', '--variant', 'late.ts', '--out', 'found')
   t.is(found.status, 1, found.stderr)
   t.regex(readFileSync(join(path, 'found/ensemble-broadcast-82.txt'), 'utf8'), /^variant \.\.\/late\.ts$/m)
   for (const form of forms)
     t.is(
-      run(join(path, 'node_modules'), command, 'replay', `../found/ensemble-broadcast-82.${form}`).status,
+      run(join(path, 'node_modules'), cliPath, 'replay', `../found/ensemble-broadcast-82.${form}`).status,
       1,
     )
 })
@@ -120,7 +115,7 @@ test('a variant is found from the folder of the file that names it, wherever one
 test('what can not be replayed exits with 2 and says why', (t) => {
   const path = project(t)
   const says = (pattern: RegExp, ...args: string[]) => {
-    const { status, stderr } = run(path, command, 'replay', ...args)
+    const { status, stderr } = run(path, cliPath, 'replay', ...args)
     t.is(status, 2, stderr)
     t.regex(stderr, pattern)
   }

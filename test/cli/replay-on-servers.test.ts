@@ -1,21 +1,15 @@
 /** `zoospec replay --on-servers`: its JSON, and the input that it refuses. */
 import test from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'
-import type { Output } from '../../src/cli/terminal/output.js'
 import { replayWith } from '../../src/cli/replay/replay-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { engine } from '../../src/check/io/engine.js'
-import { noPaint } from '../../src/base/text/colors.js'
 import { temporaryFile } from '../support/folders.js'
+import { runVerb } from '../support/output.js'
 
 const file = 'docs/bugs/zookeeper-4785.txt'
 
-async function run(...args: string[]): Promise<{ readonly code: number; readonly text: string }> {
-  let text = ''
-  const output = { write: (more: string) => (text += more), look: { width: 100, paint: noPaint } }
-  const code = await replayWith(engine, args, output as unknown as Output)
-  return { code, text }
-}
+const run = (...args: string[]) => runVerb((output) => replayWith(engine, args, output))
 
 test('--json says how much of the scenario was followed, step by step, and what is broken', async (t) => {
   const { code, text } = await run(file, '--on-servers', '--json')

@@ -6,7 +6,7 @@ import { InputError } from '../../src/check/model/input-error.js'
 import { replayWith } from '../../src/cli/replay/replay-verb.js'
 import { engine } from '../../src/check/io/engine.js'
 import { temporaryFolder } from '../support/folders.js'
-import { kept } from '../support/small-engine.js'
+import { kept } from '../support/output.js'
 
 const mistakes: readonly (readonly [what: string, right: string, wrong: string, message: RegExp])[] = [
   [

@@ -1,5 +1,4 @@
 /** The first commands of a new user: the version, help for a verb, mistyped verbs. */
-import { spawnSync } from 'node:child_process'
 import { readFileSync, rmSync } from 'node:fs'
 import { createServer, type AddressInfo } from 'node:net'
 import { join, resolve } from 'node:path'
@@ -10,8 +9,9 @@ import { exploreUntil } from '../../src/cli/explore/explore-verb.js'
 import { runCommand } from '../../src/cli/run-command.js'
 import { parseArguments, UsageError } from '../../src/cli/usage.js'
 import { verbs } from '../../src/cli/verbs.js'
+import { runNode } from '../support/cli.js'
 import { newFolder } from '../support/folders.js'
-import { kept } from '../support/small-engine.js'
+import { kept } from '../support/output.js'
 
 async function said(...args: string[]): Promise<string> {
   let text = ''
@@ -103,8 +103,7 @@ test('the log of a terminal has colours, and none with NO_COLOR', (t) => {
     log.info({}, 'a line')`
   const lineWith = (NO_COLOR: string) => {
     const env = { ...process.env, NO_COLOR, TERM: 'xterm', FORCE_COLOR: undefined }
-    return spawnSync(process.execPath, ['--input-type=module', '-e', program], { env, encoding: 'utf8' })
-      .stdout
+    return runNode(['--input-type=module', '-e', program], { env }).stdout
   }
   t.regex(lineWith(''), /\u001b\[.*a line/)
   t.regex(lineWith('1'), /^[^\u001b]*a line[^\u001b]*$/)

@@ -1,8 +1,7 @@
 /** Where `zoospec serve` finds its settings: files and variables, as Apache's scripts and the official image use them. */
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
+import { type ChildProcess, spawn } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import test, { type ExecutionContext } from 'ava'
 import { serverSettings } from '../../src/cli/serve/server-settings.js'
 import { demandedSchemes } from '../../src/server/config/check-access.js'
@@ -11,10 +10,9 @@ import { statusOf } from '../../src/base/io/four-letter-words.js'
 import { freePorts } from '../../src/base/io/free-ports.js'
 import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { startServer } from '../../src/server/io/server.js'
-import { silent } from '../../src/base/platform/logger.js'
+import { cliPath, runCli } from '../support/cli.js'
+import { logMessagesTo } from '../support/loggers.js'
 import { withSlashes } from '../support/with-slashes.js'
-
-const program = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
 
 interface Files {
   /** A folder with `conf/zoo.cfg` and other files. */
@@ -43,7 +41,7 @@ async function modeOf(
   variables: Readonly<Record<string, string>>,
   port: number,
 ): Promise<string> {
-  const server: ChildProcess = spawn(process.execPath, [program, 'serve', ...args], {
+  const server: ChildProcess = spawn(process.execPath, [cliPath, 'serve', ...args], {
     ...{ cwd: path, stdio: 'ignore', env: env(variables) },
   })
   t.teardown(() => server.kill('SIGKILL'))
@@ -61,9 +59,7 @@ function refusal(
   args: readonly string[],
   variables: Readonly<Record<string, string>>,
 ): string {
-  const { stdout } = spawnSync(process.execPath, [program, 'serve', ...args], {
-    ...{ cwd: path, encoding: 'utf8', env: env(variables), timeout: 20_000 },
-  })
+  const { stdout } = runCli(['serve', ...args], { cwd: path, env: env(variables), timeout: 20_000 })
   return (JSON.parse(stdout.trim().split('\n').at(-1)!) as { msg: string }).msg
 }
 
@@ -169,7 +165,7 @@ test('variables with reconfigEnabled become a zoo.cfg in ZOO_CONF_DIR', async (t
 
 test('ACL-20: the log says that access control lists are ignored', async (t) => {
   const messages: string[] = []
-  const logger = { ...silent, warn: (_: unknown, message: string) => void messages.push(message) }
+  const logger = logMessagesTo(messages, 'warn')
   const files = filesOf(t, {})
   for (const skipAcl of [false, true]) {
     const server = await startServer({ config: { skipAcl }, port: 0, dataDir: files.path, logger })

@@ -6,19 +6,11 @@ import { simulate } from '../../src/cli/simulate/simulate-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { drawSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
 import { scheduleText } from '../../src/simulate/ensemble/schedule-file.js'
-import { paintFor } from '../../src/base/text/colors.js'
 import { temporaryFile, temporaryFolder } from '../support/folders.js'
+import { runVerb } from '../support/output.js'
 
 /** What a run of the verb prints, and its exit code. */
-async function run(...args: readonly string[]): Promise<{ text: string; code: number }> {
-  let text = ''
-  const code = await simulate(args, {
-    write: (more) => void (text += more),
-    aside: { write: () => true },
-    look: { width: 100, paint: paintFor({ isTTY: false }, {}) },
-  })
-  return { text, code }
-}
+const run = (...args: readonly string[]) => runVerb((output) => simulate(args, output))
 
 test('seeds are run one after the other, and added up', async (t) => {
   const { text, code } = await run('--seed', '5', '--seeds', '2', '--minutes', '1')

@@ -1,12 +1,11 @@
 /** The client against zoospec's own server: requests, watches, lost connections, ended sessions. */
-import { execFile } from 'node:child_process'
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import { setTimeout } from 'node:timers/promises'
-import { promisify } from 'node:util'
 import test from 'ava'
 import { startServer } from '../../src/server/io/embedded-server.js'
 import { connect, ZooKeeperError } from '../../src/client/io/connect.js'
+import { printedBy } from '../support/cli.js'
 
 /** A signal's own reason, which is no Error of this realm. */
 const timeout = { any: true, name: 'TimeoutError' } as const
@@ -132,8 +131,7 @@ test('a client keeps a process alive only while someone waits for it', async (t)
   const start = `
     import { connect } from '${new URL('../../src/client/io/connect.js', import.meta.url).href}'
     const client = await connect('${server.address}')`
-  const run = async (rest: string) =>
-    (await promisify(execFile)(process.execPath, ['--input-type=module', '-e', start + rest])).stdout
+  const run = (rest: string) => printedBy(start + rest)
   t.is(
     await run(`
     await client.create('/a')

@@ -1,14 +1,12 @@
 /** The option that keeps a process alive while its client has nothing to wait for. */
-import { execFile } from 'node:child_process'
-import { promisify } from 'node:util'
 import test from 'ava'
 import { connect } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
+import { printedBy } from '../support/cli.js'
 
-const run = async (program: string) => {
+const run = (program: string) => {
   const module = new URL('../../src/client/io/connect.js', import.meta.url).href
-  const script = `import { connect } from '${module}'\n${program}`
-  return (await promisify(execFile)(process.execPath, ['--input-type=module', '-e', script])).stdout
+  return printedBy(`import { connect } from '${module}'\n${program}`)
 }
 
 test('a process that leads lives until its client is closed, if it asks for that', async (t) => {

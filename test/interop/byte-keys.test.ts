@@ -2,11 +2,9 @@
  * Each key of Apache's that changes the bytes on disk or between servers, in a mixed ensemble. TLS, SASL, reconfiguration and
  * `dataLogDir` have tests of their own.
  */
-import { spawnSync } from 'node:child_process'
 import { renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import { isDeepStrictEqual } from 'node:util'
 import test, { type ExecutionContext } from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
@@ -15,11 +13,11 @@ import { snapshotVerify } from '../../src/cli/snapshot/verify-verb.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { ask } from '../../src/base/io/four-letter-words.js'
 import { freePort } from '../../src/base/io/free-ports.js'
+import { runCli } from '../support/cli.js'
 import { atNight, ifInstalled, rotate } from '../support/skips.js'
 import { isApacheInstalled, populate, wholeTree } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
 
-const program = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
 const withApache = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)
 
 /** Keys that don't affect each other share a line. */
@@ -118,7 +116,7 @@ async function tryKeys(t: ExecutionContext, keys: string, sids = [1, 2, 3]): Pro
   const isExpected = (line: string) =>
     /: whole, |: byte 16: .* missing$/.test(line) || (isFuzzy && line.includes('should have the digest'))
   t.true(printed.length > 1 && printed.every(isExpected), printed.join('\n'))
-  const postmortem = spawnSync(process.execPath, [program, 'postmortem', ...folders], { encoding: 'utf8' })
+  const postmortem = runCli(['postmortem', ...folders])
   t.is(postmortem.status, 0, postmortem.stdout)
 
   const [ours, apaches] = folders.map((folder) => join(folder, 'version-2')) as [string, string]

@@ -2,12 +2,12 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { freeMembers, type Member } from '../../src/base/io/ensemble-processes.js'
 import { statusOf } from '../../src/base/io/four-letter-words.js'
 import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
+import { cliPath } from '../support/cli.js'
 import { newFolder, removeFolder } from '../support/folders.js'
 import { apacheCommand } from './apache.js'
 import { DividedNetwork } from './divided-network.js'
@@ -22,7 +22,6 @@ export interface Change {
   readonly leave?: readonly number[]
 }
 
-const program = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
 /** The general time limit on a busy machine, in milliseconds. */
 const patience = 60_000
 /** The leader refuses these until the joining servers are up to date, or another change is complete. */
@@ -111,7 +110,7 @@ export class ChangingEnsemble {
       command:
         this.kinds[sid - 1] === 'apache'
           ? apacheCommand()
-          : execCommand(process.execPath, program, 'serve', '{config}', '--trace', this.trace(sid)),
+          : execCommand(process.execPath, cliPath, 'serve', '{config}', '--trace', this.trace(sid)),
       folder: join(this.folder, String(sid)),
       settings: [
         ...['tickTime=1000', 'initLimit=20', 'clientPortAddress=127.0.0.1'],

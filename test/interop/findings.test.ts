@@ -4,11 +4,12 @@ import test from 'ava'
 import { type Played, playScenario } from '../../src/conform/real/io/play-scenario.js'
 import { readCounterexampleFile } from '../../src/check/io/counterexample-files.js'
 import { spaceOf } from '../../src/check/io/requested-space.js'
+import { cliPath } from '../support/cli.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
 import { atNight, ifInstalled } from '../support/skips.js'
 
 const apache = apacheCommand()
-const own = `exec "${process.execPath}" "${process.cwd()}/dist/src/cli/main.js" serve {config}`
+const own = `exec "${process.execPath}" "${cliPath}" serve {config}`
 const patience = 900_000
 
 const findings = [

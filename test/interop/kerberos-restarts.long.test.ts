@@ -1,11 +1,11 @@
 /** An ensemble whose servers authenticate by Kerberos, while they restart one after the other. */
-import { resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import { ensembleProcesses, freeMembers } from '../../src/base/io/ensemble-processes.js'
 import { statusOf } from '../../src/base/io/four-letter-words.js'
 import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { execCommand } from '../../src/base/io/server-process.js'
+import { cliPath } from '../support/cli.js'
 import { isKdcInstalled, startKdc } from '../support/kdc.js'
 import { jaasFile } from '../support/sasl-login.js'
 import { runs } from '../support/runs.js'
@@ -24,8 +24,14 @@ async function ensembleByKerberos(t: ExecutionContext) {
   })
   const members = (await freeMembers(3)).map((member) => ({ ...member, host: 'localhost' }))
   const folder = new ScratchFolder('kerberos-restarts')
-  const main = resolve('dist/src/cli/main.js')
-  const command = execCommand('env', `KRB5_CONFIG=${kdc.config}`, process.execPath, main, 'serve', '{config}')
+  const command = execCommand(
+    'env',
+    `KRB5_CONFIG=${kdc.config}`,
+    process.execPath,
+    cliPath,
+    'serve',
+    '{config}',
+  )
   const servers = ensembleProcesses(members, command, folder.path, [
     ...['tickTime=1000', 'initLimit=20', 'syncLimit=10', 'admin.enableServer=false'],
     `java.security.auth.login.config=${jaas}`,

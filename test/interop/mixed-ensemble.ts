@@ -2,7 +2,6 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import { service } from '../../spec/service/standard-service.js'
 import { Coverage } from '../../src/compare/traces/rule-coverage.js'
 import { TraceValidator } from '../../src/compare/traces/validate-trace.js'
@@ -10,6 +9,7 @@ import { explain } from '../../src/compare/traces/format-rejection.js'
 import { freeMembers, type Member, memberLine } from '../../src/base/io/ensemble-processes.js'
 import { statusOf } from '../../src/base/io/four-letter-words.js'
 import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
+import { cliPath } from '../support/cli.js'
 import { newFolder, removeFolder } from '../support/folders.js'
 import { apacheCommand } from './apache.js'
 
@@ -18,7 +18,6 @@ export type Kind = 'apache' | 'zoospec'
 /** Lines of `zoo.cfg`: the same for all, or each server's own. */
 export type Settings = readonly string[] | ((sid: number) => readonly string[])
 
-const program = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
 /** The general time limit on a busy machine, in milliseconds. */
 const patience = 60_000
 
@@ -136,10 +135,10 @@ export class MixedEnsemble {
 
   /** Each run has its own trace. */
   private tracedCommand(sid: number): string {
-    if (this.tracing === 'untraced') return execCommand(process.execPath, program, 'serve', '{config}')
+    if (this.tracing === 'untraced') return execCommand(process.execPath, cliPath, 'serve', '{config}')
     const file = join(this.folder, `${sid}-${this.traces.length}.ndjson`)
     this.traces.push(file)
-    return execCommand(process.execPath, program, 'serve', '{config}', '--trace', file)
+    return execCommand(process.execPath, cliPath, 'serve', '{config}', '--trace', file)
   }
 
   /** Undefined while the server doesn't serve. */

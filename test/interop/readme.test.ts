@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { verbs } from '../../src/cli/verbs.js'
+import { cliPath } from '../support/cli.js'
 import { temporaryFolder } from '../support/folders.js'
 import { assertAllowed, python, run, serverFor, zkCli } from './stock.js'
 import { ifInstalled } from '../support/skips.js'
@@ -56,7 +57,7 @@ test('npm start serves, and zoospec status answers as the README says', async (t
   const output = await runUntil(t, `npm start -- --client-port 0 --data-dir ${folder}`, /"port":\d+/)
   const [, answer = ''] = /npx zoospec status\n```\n\nIt prints `(.*)`\./.exec(readme) ?? []
   const { code, output: printed } = await run(process.execPath, [
-    'dist/src/cli/main.js',
+    cliPath,
     'status',
     /"port":(\d+)/.exec(output)![1]!,
   ])

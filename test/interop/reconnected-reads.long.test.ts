@@ -1,17 +1,16 @@
 /** In ensembles: a session moves to another server before its unanswered write is committed (SERVICE-55, CLIENT-37). */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import test from 'ava'
 import { ErrorCode, openAcl } from '../../spec/vocabulary/index.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { execCommand } from '../../src/base/io/server-process.js'
+import { cliPath } from '../support/cli.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
 import { HeldWrites } from './held-writes.js'
 import { ifInstalled } from '../support/skips.js'
 
-const program = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
-const zoospecCommand = execCommand(process.execPath, program, 'serve', '{config}')
+const zoospecCommand = execCommand(process.execPath, cliPath, 'serve', '{config}')
 const timeOut = 20_000
 /** The lost request's. */
 const lostXid = 77

@@ -6,13 +6,13 @@ import { statusOf } from '../../src/base/io/four-letter-words.js'
 import { freePort } from '../../src/base/io/free-ports.js'
 import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
+import { cliPath } from '../support/cli.js'
 import { isKdcInstalled, startKdc } from '../support/kdc.js'
 import { digestModule, jaasFile } from '../support/sasl-login.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { python, run, zkCli } from './stock.js'
 import { ifInstalled, skipMissing } from '../support/skips.js'
 
-const main = resolve('dist/src/cli/main.js')
 const provider = 'authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider'
 const demanding = [provider, 'sessionRequireClientSASLAuth=true']
 
@@ -26,7 +26,7 @@ async function startOwn(
   const folder = new ScratchFolder('sasl-server')
   const port = await freePort()
   const server = new ServerProcess({
-    command: execCommand('env', ...environment, process.execPath, main, 'serve', '{config}'),
+    command: execCommand('env', ...environment, process.execPath, cliPath, 'serve', '{config}'),
     folder: folder.path,
     settings: [...lines, 'admin.enableServer=false', `java.security.auth.login.config=${jaas}`],
     clientPort: port,

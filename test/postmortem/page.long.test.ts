@@ -1,10 +1,11 @@
 /** `docs/postmortem.md`, followed from servers that disagree to an ensemble that agrees. */
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, readFileSync, renameSync, symlinkSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test from 'ava'
 import { connect } from '../../src/client/io/connect.js'
 import { MixedEnsemble } from '../interop/mixed-ensemble.js'
+import { runCli } from '../support/cli.js'
 import { temporaryFolder } from '../support/folders.js'
 import { archiveOf } from './known-incidents.js'
 
@@ -22,11 +23,7 @@ test('each command prints what the page shows, and its advice repairs the ensemb
   const play = (at: number, code: number, cwd = folder): string => {
     const [, command = '', shown = ''] = examples[at]!
     const args = command.replace(/zk1:\S+/, addresses).split(' ')
-    const { status, stdout, stderr } = spawnSync(
-      process.execPath,
-      [resolve('dist/src/cli/main.js'), ...args],
-      { cwd, encoding: 'utf8' },
-    )
+    const { status, stdout, stderr } = runCli(args, { cwd })
     t.is(status, code, stdout + stderr)
     for (const line of shown.trimEnd().split('\n')) t.true(stdout.includes(line), `${line}\n${stdout}`)
     return stdout

@@ -1,17 +1,9 @@
 /** Runs `zoospec postmortem` in this process. */
 import { postmortemVerb } from '../../src/cli/postmortem/postmortem-verb.js'
 import type { Report } from '../../src/postmortem/report.js'
-import { noPaint } from '../../src/base/text/colors.js'
+import { runVerb } from '../support/output.js'
 
-export async function run(...args: readonly string[]): Promise<{ code: number; text: string }> {
-  let text = ''
-  const output = {
-    write: (more: string) => void (text += more),
-    aside: { write: () => true },
-    look: { width: 100, paint: noPaint },
-  }
-  return { code: await postmortemVerb(args, output), text }
-}
+export const run = (...args: readonly string[]) => runVerb((output) => postmortemVerb(args, output))
 
 /** Its zxids are text. */
 export const reportOf = async (...args: readonly string[]): Promise<Report> =>

@@ -2,7 +2,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import test from 'ava'
 import { statusOf } from '../../src/base/io/four-letter-words.js'
 import { freePorts } from '../../src/base/io/free-ports.js'
@@ -13,6 +12,7 @@ import {
   readEnvironment,
 } from '../../src/server/config/environment/environment.js'
 import { readConfig } from '../../src/server/config/read-config.js'
+import { cliPath } from '../support/cli.js'
 import { until } from '../support/until.js'
 import { withSlashes } from '../support/with-slashes.js'
 
@@ -182,13 +182,11 @@ test('a zoo.cfg as pravega’s operator writes it is read, with its list of serv
   t.deepEqual(warnings, [])
 })
 
-const program = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
-
 test('`zoospec serve` starts a member from variables only', async (t) => {
   const folder = new ScratchFolder('environment')
   const [client, quorum, election] = await freePorts(3)
   const dataDir = join(folder.path, 'data')
-  const server: ChildProcess = spawn(process.execPath, [program, 'serve'], {
+  const server: ChildProcess = spawn(process.execPath, [cliPath, 'serve'], {
     cwd: folder.path,
     stdio: 'ignore',
     env: {

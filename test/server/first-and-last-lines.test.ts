@@ -8,8 +8,8 @@ import { outsideOf } from '../../src/server/io/server.js'
 import { Server } from '../../src/server/server.js'
 import { ChangingMembers } from '../support/changing-members.js'
 import { temporaryFolder } from '../support/folders.js'
+import { type LogLine, logLinesTo } from '../support/loggers.js'
 import { secured } from '../support/secured-server.js'
-import type { LogLine } from '../support/server.js'
 import { configOf, create, run } from './keys/keyed-server.js'
 
 /** Its files can't grow once it is full. */
@@ -32,9 +32,7 @@ class FullDisk extends FileDisk {
 
 function recorded(): { readonly lines: LogLine[]; readonly logger: Logger } {
   const lines: LogLine[] = []
-  const log = (level: LogLine['level']) => (fields: LogLine['fields'], message: string) =>
-    void lines.push({ level, fields, message })
-  return { lines, logger: { debug: log('debug'), info: log('info'), warn: log('warn'), error: log('error') } }
+  return { lines, logger: logLinesTo(lines) }
 }
 
 test('a full disk stops the server, and the last line of the log says so', async (t) => {

@@ -5,8 +5,9 @@ import { connectClient } from '../../src/client/io/client-socket.js'
 import { passwordOf } from '../../src/core/session/password.js'
 import { formatHex } from '../../src/core/tree/zxid.js'
 import { defaultConfig } from '../../src/server/config/config.js'
+import type { LogLine } from '../support/loggers.js'
 import { run } from './keys/keyed-server.js'
-import { type LogLine, serveFor } from '../support/server.js'
+import { serveFor } from '../support/server.js'
 import { eventually } from '../support/until.js'
 
 /** Waits for a line with such a message, and returns its fields. */

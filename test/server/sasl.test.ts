@@ -5,12 +5,13 @@ import { ErrorCode } from '../../spec/vocabulary/index.js'
 import { validateTrace } from '../../src/compare/traces/validate-trace.js'
 import { explain } from '../../src/compare/traces/format-rejection.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
-import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { outsideOf } from '../../src/server/io/server.js'
 import { type SaslMechanism, SaslError } from '../../src/base/sasl/exchange.js'
 import { defaultConfig, type ServerConfig } from '../../src/server/config/config.js'
 import { Server } from '../../src/server/server.js'
 import { lineTracer } from '../../src/server/trace/trace-codec.js'
+import { temporaryFolder } from '../support/folders.js'
+import { logMessagesTo } from '../support/loggers.js'
 import { create } from '../support/requests.js'
 
 const createAnns = create('/ann', 0, [{ perms: 31, id: { scheme: 'sasl', id: 'ann' } }])
@@ -27,24 +28,20 @@ const slow: SaslMechanism = () => ({
 })
 
 async function serverWith(t: ExecutionContext, given: Partial<ServerConfig>, sasl: SaslMechanism) {
-  const folder = new ScratchFolder('sasl')
-  const config = { ...defaultConfig(), clientPort: 0, dataDir: folder.path, jaasFile: 'none', ...given }
+  const config = {
+    ...defaultConfig(),
+    clientPort: 0,
+    dataDir: temporaryFolder(t),
+    jaasFile: 'none',
+    ...given,
+  }
   const lines: string[] = []
   const log: string[] = []
-  const quiet = () => {}
-  const logger = {
-    debug: quiet,
-    info: quiet,
-    warn: (_: object, message: string) => log.push(message),
-    error: quiet,
-  }
+  const logger = logMessagesTo(log, 'warn')
   const tracer = lineTracer('standalone', (line) => lines.push(line))
   const server = new Server({ ...outsideOf(config), sasl }, { config, logger, tracer })
   await server.start()
-  t.teardown(async () => {
-    await server.stop()
-    folder.remove()
-  })
+  t.teardown(() => server.stop())
   const isValid = async (): Promise<void> => {
     await server.stop()
     const { rejection } = await validateTrace(service, lines)

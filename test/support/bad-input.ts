@@ -3,8 +3,9 @@ import type { ExecutionContext } from 'ava'
 import type { StartOptions } from '../../src/server/io/server.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { JuteWriter } from '../../src/core/wire/index.js'
+import type { LogLine } from './loggers.js'
 import { create } from './requests.js'
-import { type LogLine, serveFor } from './server.js'
+import { serveFor } from './server.js'
 
 export const moment = () => new Promise((resolve) => setTimeout(resolve, 1))
 

@@ -13,7 +13,7 @@ import { readConfig } from '../../src/server/config/read-config.js'
 import type { EnsembleServer } from '../../src/server/ensemble/ensemble-server.js'
 import type { Tracer } from '../../src/server/trace/trace-event.js'
 import { newFolder, removeFolder } from './folders.js'
-import type { LogLine } from './server.js'
+import { type LogLine, logLinesTo } from './loggers.js'
 import { until } from './until.js'
 import { withSlashes } from './with-slashes.js'
 
@@ -65,10 +65,7 @@ export class LeaderAndObserver {
       ...this.settings,
     ].join('\n')
     const { config, ensemble } = readConfig(withSlashes(text), 'zoo.cfg')
-    const log = (level: LogLine['level']) => (fields: LogLine['fields'], message: string) => {
-      this.lines.push({ level, fields, message })
-    }
-    const logger = { debug: log('debug'), info: log('info'), warn: log('warn'), error: log('error') }
+    const logger = logLinesTo(this.lines)
     const member = await startMember({ config, ensemble: ensemble!, sid: BigInt(sid), logger, tracer })
     this.servers.set(sid, member)
     return member

@@ -8,6 +8,7 @@ import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { readConfig } from '../../src/server/config/read-config.js'
 import type { EnsembleServer } from '../../src/server/ensemble/ensemble-server.js'
 import { Authority } from './certificates.js'
+import { logMessagesTo } from './loggers.js'
 import { withSlashes } from './with-slashes.js'
 
 /** Certificates and passwords of an ensemble. */
@@ -85,8 +86,7 @@ export class SecuredMembers {
     )
     const lines: string[] = []
     this.lines.set(sid, lines)
-    const log = (_: unknown, message: string) => void lines.push(message)
-    const logger = { debug: () => {}, info: log, warn: log, error: log }
+    const logger = logMessagesTo(lines, 'info', 'warn', 'error')
     config.clientPort = this.clientPort(sid)
     this.servers.set(sid, await startMember({ config, ensemble: ensemble!, sid: BigInt(sid), logger }))
   }

@@ -3,13 +3,7 @@ import type { ExecutionContext } from 'ava'
 import { startServer, type StartOptions } from '../../src/server/io/server.js'
 import type { RunningServer } from '../../src/server/server.js'
 import { newFolder, removeFolder, temporaryFolder } from './folders.js'
-
-/** One line of the server's log. */
-export interface LogLine {
-  readonly level: 'debug' | 'info' | 'warn' | 'error'
-  readonly fields: Readonly<Record<string, unknown>>
-  readonly message: string
-}
+import { type LogLine, logLinesTo } from './loggers.js'
 
 /** Starts a server for a test. Its log is appended to `lines`. */
 export async function serveFor(
@@ -18,10 +12,7 @@ export async function serveFor(
 ): Promise<{ server: RunningServer; port: number; lines: LogLine[] }> {
   const dataDir = temporaryFolder(t)
   const lines: LogLine[] = []
-  const log = (level: LogLine['level']) => (fields: LogLine['fields'], message: string) => {
-    lines.push({ level, fields, message })
-  }
-  const logger = { debug: log('debug'), info: log('info'), warn: log('warn'), error: log('error') }
+  const logger = logLinesTo(lines)
   const server = await startServer({ dataDir, port: 0, logger, ...options })
   t.teardown(() => server.kill())
   return { server, port: server.port, lines }

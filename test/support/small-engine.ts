@@ -6,8 +6,6 @@ import type { ModelOption } from '../../src/check/model/model-options.js'
 import { ModelWalk } from '../../src/check/replay/model-walk.js'
 import { canonical } from '../../src/check/values/canonical.js'
 import type { CheckResult } from '../../src/check/engine/check-result.js'
-import type { Output } from '../../src/cli/terminal/output.js'
-import { noPaint } from '../../src/base/text/colors.js'
 import { model } from './lease-model.js'
 import { counterexampleOf } from './lease-paths.js'
 
@@ -102,15 +100,4 @@ function explore<State, Action>(
   }
 }
 
-/** An output that keeps its text. */
-export function kept(): Output & { readonly text: () => string; readonly said: () => string } {
-  const text: string[] = []
-  const said: string[] = []
-  return {
-    write: (each) => void text.push(each),
-    aside: { write: (each) => said.push(each) },
-    look: { width: 100, paint: noPaint },
-    text: () => text.join(''),
-    said: () => said.join(''),
-  }
-}
+export { kept } from './output.js'

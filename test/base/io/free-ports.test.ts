@@ -1,9 +1,8 @@
 /** Ports for processes that start later. */
-import { execFile } from 'node:child_process'
 import { createServer } from 'node:net'
-import { promisify } from 'node:util'
 import test from 'ava'
 import { firstOfFreePorts, freePorts } from '../../../src/base/io/free-ports.js'
+import { printedBy } from '../../support/cli.js'
 
 const module = new URL('../../../src/base/io/free-ports.js', import.meta.url).href
 
@@ -13,8 +12,7 @@ async function portsOfAnother(count: number): Promise<number[]> {
     Object.defineProperty(process, 'pid', { value: ${process.pid} })
     const { freePorts } = await import('${module}')
     console.log(JSON.stringify(await freePorts(${count})))`
-  const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '-e', script])
-  return JSON.parse(stdout) as number[]
+  return JSON.parse(await printedBy(script)) as number[]
 }
 
 test.serial('a port in use is skipped', async (t) => {

@@ -1,9 +1,9 @@
 /** Folders are created, or refused at once. */
-import { spawnSync } from 'node:child_process'
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { makeFolder } from '../../../src/base/io/make-folder.js'
+import { runNode } from '../../support/cli.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { skipUnless } from '../../support/skips.js'
 
@@ -25,10 +25,7 @@ skipUnless(
   const module = new URL('../../../src/base/io/make-folder.js', import.meta.url).href
   const script = `import(${JSON.stringify(module)}).then(({ makeFolder }) => makeFolder('/proc/zoospec/version-2'))`
   // In a process of its own: a call that never returns would stop the tests.
-  const { status, stderr } = spawnSync(process.execPath, ['-e', script], {
-    encoding: 'utf8',
-    timeout: 20_000,
-  })
+  const { status, stderr } = runNode(['-e', script], { timeout: 20_000 })
   t.is(status, 1)
   t.regex(stderr, /ENOENT.*mkdir '\/proc\/zoospec'/)
 })

@@ -1,7 +1,6 @@
 /** The embedded server and the client under fake timers. `test/docs/pages-in-projects.long.test.ts` has Jest and Vitest. */
-import { execFile } from 'node:child_process'
-import { promisify } from 'node:util'
 import test from 'ava'
+import { printedBy } from '../../support/cli.js'
 
 const fakes = {
   'node:test': "(await import('node:test')).mock.timers.enable()",
@@ -38,8 +37,8 @@ for (const [library, fake] of Object.entries(fakes))
       `server and client run in real time if ${library} fakes timers before ${moment}`,
       async (t) => {
         const began = Date.now()
-        const args = ['--input-type=module', '-e', program((each) => (each === moment ? `;${fake}` : ''))]
-        const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: 30_000 })
+        const source = program((each) => (each === moment ? `;${fake}` : ''))
+        const stdout = await printedBy(source, { timeout: 30_000 })
         t.true(Number(stdout) >= began, stdout)
       },
     )

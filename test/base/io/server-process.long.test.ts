@@ -5,10 +5,11 @@ import { join } from 'node:path'
 import { freePort } from '../../../src/base/io/free-ports.js'
 import { execCommand, ServerProcess } from '../../../src/base/io/server-process.js'
 import { ask } from '../../../src/base/io/four-letter-words.js'
+import { cliPath } from '../../support/cli.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { waitFor } from '../../support/until.js'
 
-const zoospec = `"${process.execPath}" "${join(process.cwd(), 'dist/src/cli/main.js')}" serve {config}`
+const zoospec = `"${process.execPath}" "${cliPath}" serve {config}`
 
 test('a command starts a server, which is killed, started again and paused', async (t) => {
   const folder = temporaryFolder(t)

@@ -7,7 +7,7 @@ import { indexSpec } from '../../../tools/traceability/index-spec.js'
 import { readCheckout } from '../../../tools/traceability/read-checkout.js'
 import { explained } from '../../../tools/traceability/reasons.js'
 import { traceRules } from '../../../tools/traceability/rule-forms.js'
-import { kept } from '../../support/small-engine.js'
+import { kept } from '../../support/output.js'
 
 const checkout = process.cwd()
 const files = readCheckout(checkout)

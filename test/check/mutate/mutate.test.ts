@@ -14,7 +14,7 @@ import { formatTransition } from '../../../src/diagram/label.js'
 import { mutateWith } from '../../../src/cli/mutate/mutate-verb.js'
 import { UsageError } from '../../../src/cli/usage.js'
 import { checkDisk, diskMachine } from '../../support/disk-machine.js'
-import { kept } from '../../support/small-engine.js'
+import { kept } from '../../support/output.js'
 
 const never = new AbortController().signal
 const mutants = mutantsOf(diskMachine)

@@ -7,7 +7,8 @@ import { besideSpec } from '../../../src/check/io/beside-spec.js'
 import type { Engine } from '../../../src/check/io/engine.js'
 import type { Counterexample } from '../../../src/check/model/counterexample.js'
 import { newFolder, removeFolder } from '../../support/folders.js'
-import { kept, smallEngine } from '../../support/small-engine.js'
+import { kept } from '../../support/output.js'
+import { smallEngine } from '../../support/small-engine.js'
 
 const never = new AbortController().signal
 const folder = newFolder()

@@ -7,10 +7,10 @@ import { add } from '../../../spec/variants/patch.js'
 import { refusalOf } from '../../../src/check/variants/refused-changes.js'
 import { checkWith } from '../../../src/cli/check/check-verb.js'
 import { engine } from '../../../src/check/io/engine.js'
-import { kept } from '../../support/small-engine.js'
 import { loadModel } from '../../../src/check/io/model-file.js'
 import { ownRecipeModel } from '../../../src/check/systems/recipes/own-recipe.js'
 import { asks } from '../../../spec/recipes/request.js'
+import { kept } from '../../support/output.js'
 import { explore } from './explore-system.js'
 
 const { recipe } = (await import(resolve('docs/examples/own-lock.js'))) as { readonly recipe: object }

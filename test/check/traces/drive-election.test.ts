@@ -11,7 +11,7 @@ import type { ElectionEffect, ElectionInput } from '../../../src/core/election/e
 import type { Vote } from '../../../src/core/election/vote.js'
 import type { PeerState } from '../../../src/core/wire/peer/notification.js'
 import { temporaryFolder } from '../../support/folders.js'
-import { kept } from '../../support/small-engine.js'
+import { kept } from '../../support/output.js'
 
 interface SpecVote {
   readonly leader: number

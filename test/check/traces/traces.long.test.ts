@@ -7,7 +7,7 @@ import { traceOf } from '../../../src/check/traces/spec-trace.js'
 import { findStepKinds } from '../../../src/check/traces/step-kinds.js'
 import { coveringWalks } from '../../../src/check/traces/covering-walks.js'
 import { systems } from '../../../src/check/systems/systems-table.js'
-import { kept } from '../../support/small-engine.js'
+import { kept } from '../../support/output.js'
 
 const spaceOf = (name: string, bounds: Record<string, number | boolean>) => {
   const system = systems.find((each) => each.name === name)!

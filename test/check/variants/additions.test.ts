@@ -11,7 +11,7 @@ import { ensemble } from '../../../src/check/systems/ensemble-system.js'
 import { checkWith } from '../../../src/cli/check/check-verb.js'
 import { engine } from '../../../src/check/io/engine.js'
 import { temporaryFolder } from '../../support/folders.js'
-import { kept } from '../../support/small-engine.js'
+import { kept } from '../../support/output.js'
 
 const never = new AbortController().signal
 

@@ -1,8 +1,8 @@
 /** The types of variants accept correct ones and reject wrong names and values. */
-import { spawnSync } from 'node:child_process'
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test from 'ava'
+import { runNode } from '../../support/cli.js'
 import { temporaryFolder } from '../../support/folders.js'
 
 const head = `import { add, chain, defineVariant, patch, provide } from 'zoospec/variant'
@@ -49,10 +49,7 @@ test("the compiler marks what is wrong in a variant's file, and nothing in one t
     ' ',
   )
   const compiler = resolve('node_modules/typescript-7/bin/tsc')
-  const { stdout } = spawnSync(process.execPath, [compiler, ...options, ...Object.keys(files)], {
-    cwd: path,
-    encoding: 'utf8',
-  })
+  const { stdout } = runNode([compiler, ...options, ...Object.keys(files)], { cwd: path })
   const said = (file: string) => stdout.split('\n').filter((line) => line.startsWith(`${file}(`))
   t.deepEqual([...said('right.ts'), ...said('request.ts')], [])
   for (const [file, message] of [

@@ -15,7 +15,7 @@ import { replayWith } from '../../../src/cli/replay/replay-verb.js'
 import { engine } from '../../../src/check/io/engine.js'
 import { check } from '../../../src/check/io/explore-space.js'
 import { temporaryFile } from '../../support/folders.js'
-import { kept } from '../../support/small-engine.js'
+import { kept } from '../../support/output.js'
 
 const never = new AbortController().signal
 

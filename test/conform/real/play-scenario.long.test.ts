@@ -2,25 +2,20 @@
 import test from 'ava'
 import { InputError } from '../../../src/check/model/input-error.js'
 import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-verb.js'
-import type { Output } from '../../../src/cli/terminal/output.js'
 import { playScenario } from '../../../src/conform/real/io/play-scenario.js'
 import { readCounterexampleFile } from '../../../src/check/io/counterexample-files.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { UsageError } from '../../../src/cli/usage.js'
-import { noPaint } from '../../../src/base/text/colors.js'
+import { cliPath } from '../../support/cli.js'
+import { kept } from '../../support/output.js'
 
-const own = `exec "${process.execPath}" "${process.cwd()}/dist/src/cli/main.js" serve {config}`
+const own = `exec "${process.execPath}" "${cliPath}" serve {config}`
 
 /** Runs `zoospec conform peer` and returns its output and messages. */
 async function run(launch: string, ...args: string[]) {
-  const said = { text: '', aside: '' }
-  const output = {
-    write: (more: string) => (said.text += more),
-    aside: { write: (more: string) => (said.aside += more) },
-    look: { width: 100, paint: noPaint },
-  }
-  const code = await conformPeerWith(['--launch', launch, ...args], output as unknown as Output)
-  return { ...said, code }
+  const output = kept()
+  const code = await conformPeerWith(['--launch', launch, ...args], output)
+  return { text: output.text(), aside: output.said(), code }
 }
 
 interface Told {

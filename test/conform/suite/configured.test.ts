@@ -1,10 +1,10 @@
 /** `--configured`: the suite tests settings that are stated, and no others. */
-import { fileURLToPath } from 'node:url'
 import test, { type ExecutionContext } from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { type Configured, superDigest } from '../../../src/conform/suite/target/configured.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
+import { cliPath } from '../../support/cli.js'
 import { OwnEnsemble } from '../../support/own-ensemble.js'
 import { runConform } from './run-conform.js'
 import { onPosix } from '../../support/skips.js'
@@ -74,8 +74,7 @@ test('WIRE-18: the configured maxClientCnxns replaces the measured one', async (
 })
 
 onPosix(test)('a server that the suite starts gets the stated configuration', async (t) => {
-  const main = fileURLToPath(new URL('../../../src/cli/main.js', import.meta.url))
-  const launch = ['--launch', `"${process.execPath}" "${main}" serve {config} --log-level warn`]
+  const launch = ['--launch', `"${process.execPath}" "${cliPath}" serve {config} --log-level warn`]
   const superUser = `DigestAuthenticationProvider.superDigest=${superDigest}`
   const { code, text } = await runConform(...launch, '--only', 'the super user', '--configured', superUser)
   t.is(code, 0, text)

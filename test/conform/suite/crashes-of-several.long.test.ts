@@ -1,19 +1,17 @@
 /** Crash cases on an ensemble. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import test, { type ExecutionContext } from 'ava'
 import type { Case } from '../../../src/conform/suite/case.js'
 import { crashCases } from '../../../src/conform/suite/crashes/crash-cases.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { commandedTarget } from '../../../src/conform/io/commanded-target.js'
+import { cliPath } from '../../support/cli.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { OwnEnsemble } from '../../support/own-ensemble.js'
 import { runConform } from './run-conform.js'
 import { rotate } from '../../support/skips.js'
-
-const main = fileURLToPath(new URL('../../../src/cli/main.js', import.meta.url))
 
 const ofSeveral = readCases().filter(({ file }) => file === 'spec/service/cases/crashes-of-several.txt')
 
@@ -50,7 +48,7 @@ test('an ensemble whose first server commits alone is not conformant', async (t)
 })
 
 test('the suite starts an ensemble by a command, and runs cases for one server on it', async (t) => {
-  const serve = `"${process.execPath}" "${main}" serve {config} --log-level warn`
+  const serve = `"${process.execPath}" "${cliPath}" serve {config} --log-level warn`
   const only = ['--only', 'with the same Stat'] as const
   const { code, text } = await runConform('--launch', serve, '--servers', '3', ...only)
   t.is(code, 0, text)

@@ -2,14 +2,12 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import test from 'ava'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
+import { cliPath } from '../../support/cli.js'
 import { runConform } from './run-conform.js'
 import { onPosix } from '../../support/skips.js'
-
-const main = fileURLToPath(new URL('../../../src/cli/main.js', import.meta.url))
 
 onPosix(test)('the suite cleans up after Ctrl-C, and the next run after a killed one', async (t) => {
   const server = await startServer({ config: { maxClientCnxns: 0, tickTime: 100 } })
@@ -25,7 +23,7 @@ onPosix(test)('the suite cleans up after Ctrl-C, and the next run after a killed
   }
   /** Runs the command until it is at work, and ends it. */
   const end = async (signal: NodeJS.Signals): Promise<number | null> => {
-    const child = spawn(process.execPath, [main, 'conform', String(server.port)], { stdio: 'ignore' })
+    const child = spawn(process.execPath, [cliPath, 'conform', String(server.port)], { stdio: 'ignore' })
     const ended = once(child, 'exit') as Promise<[number | null]>
     while ((await own()).length === 0) await sleep(20)
     await sleep(200)

@@ -3,7 +3,6 @@ import { execSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import test, { type ExecutionContext } from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { serverActionsOf, serversOf } from '../../../src/conform/suite/case.js'
@@ -14,11 +13,11 @@ import { connectWhenReady } from '../../../src/conform/suite/suite-sessions.js'
 import { freePort } from '../../../src/base/io/free-ports.js'
 import { startServer } from '../../../src/server/io/server.js'
 import type { RunningServer } from '../../../src/server/server.js'
+import { cliPath } from '../../support/cli.js'
 import { newFolder, removeFolder, temporaryFolder } from '../../support/folders.js'
 import { runConform } from './run-conform.js'
 
-const main = fileURLToPath(new URL('../../../src/cli/main.js', import.meta.url))
-const serve = `"${process.execPath}" "${main}" serve {config} --log-level warn`
+const serve = `"${process.execPath}" "${cliPath}" serve {config} --log-level warn`
 
 /** A server in this process, because one in its own process would take seconds to restart. */
 class OwnServer implements ServerControl {
@@ -117,7 +116,7 @@ test('the suite stops and starts a user’s server by commands', async (t) => {
   const folder = temporaryFolder(t)
   const port = await freePort()
   writeFileSync(join(folder, 'zoo.cfg'), `dataDir=${folder}\nclientPort=${port}\ntickTime=1000\n`)
-  const start = `"${process.execPath}" "${main}" serve ${folder}/zoo.cfg >/dev/null 2>&1 & echo $! >${folder}/pid`
+  const start = `"${process.execPath}" "${cliPath}" serve ${folder}/zoo.cfg >/dev/null 2>&1 & echo $! >${folder}/pid`
   const send = (signal: string) => `kill -${signal} $(cat ${folder}/pid)`
   execSync(start)
   t.teardown(() => {

@@ -2,8 +2,8 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import test from 'ava'
+import { cliPath } from '../../support/cli.js'
 import { type Faults, mistakes, startFaultyServer } from '../../support/faulty-server.js'
 import { runConform } from './run-conform.js'
 import { rotate } from '../../support/skips.js'
@@ -31,8 +31,7 @@ test.serial(
   async (t) => {
     const server = await startFaultyServer({ silentAfter: 700 })
     t.teardown(() => server.stop())
-    const main = fileURLToPath(new URL('../../../src/cli/main.js', import.meta.url))
-    const command = spawn(process.execPath, [main, 'conform', String(server.port), '--patience', '3'], {
+    const command = spawn(process.execPath, [cliPath, 'conform', String(server.port), '--patience', '3'], {
       stdio: 'ignore',
     })
     t.teardown(() => command.kill('SIGKILL'))

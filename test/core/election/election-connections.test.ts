@@ -1,6 +1,5 @@
 /** Election connections over pipes in memory: which of two stays, what is resent, and which are rejected. */
 import test from 'ava'
-import type { Logger } from '../../../src/base/platform/logger.js'
 import type {
   Link,
   LinkListener,
@@ -11,6 +10,7 @@ import type {
 import { ElectionConnections } from '../../../src/core/election/election-connections.js'
 import { initialMessageBytes } from '../../../src/core/wire/peer/initial-message.js'
 import type { Notification } from '../../../src/core/wire/peer/notification.js'
+import { logMessagesTo } from '../../support/loggers.js'
 
 /** One end of a connection. */
 class End implements Link {
@@ -93,8 +93,7 @@ class Servers {
 
   /** @param at its address; the others know the one of its sid. @param list the servers in its configuration */
   async start(sid: bigint, at = addressOf(sid), list = [1n, 2n, 3n]): Promise<ElectionConnections> {
-    const warn = (_: unknown, text: string) => void this.warned.push(text)
-    const logger: Logger = { debug: () => {}, info: () => {}, warn, error: warn }
+    const logger = logMessagesTo(this.warned, 'warn', 'error')
     const server = new ElectionConnections({
       sid,
       addresses: [at],

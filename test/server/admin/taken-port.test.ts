@@ -2,6 +2,7 @@
 import { type AddressInfo, createServer } from 'node:net'
 import test from 'ava'
 import { openAdmin } from '../../../src/server/io/admin/open-admin.js'
+import { logMessagesTo } from '../../support/loggers.js'
 import { serveFor } from '../../support/server.js'
 
 test('a port that another program has is warned about with its key', async (t) => {
@@ -11,7 +12,7 @@ test('a port that another program has is warned about with its key', async (t) =
   const { port } = other.address() as AddressInfo
   const { server } = await serveFor(t)
   const warnings: string[] = []
-  const logger = { debug() {}, info() {}, error() {}, warn: (_: object, text: string) => warnings.push(text) }
+  const logger = logMessagesTo(warnings, 'warn')
   t.is(await openAdmin(server, { ...server.config, adminPort: port }, logger, null), undefined)
   t.deepEqual(warnings, [
     `the admin server is off: port ${port} is in use; set admin.serverPort to a free port, or admin.enableServer=false`,

@@ -11,6 +11,7 @@ import type { BackupError } from '../../../src/server/backup/backup.js'
 import { learnerPacket } from '../../../src/core/wire/peer/learner-message-bytes.js'
 import { start } from '../../support/data-directory.js'
 import { temporaryFolder } from '../../support/folders.js'
+import { logMessagesTo } from '../../support/loggers.js'
 import { OwnEnsemble } from '../../support/own-ensemble.js'
 import { create } from '../../support/requests.js'
 import { until } from '../../support/until.js'
@@ -134,7 +135,7 @@ test('RESTORATION-46: a server whose folder alone was restored warns, and names 
   const dataDir = ensemble.dataDir(alone)
   await restoreStopped({ dataDir, dataLogDir: null, logger: silent }, bytesOf(backup))
   const warnings: string[] = []
-  ensemble.logger = { ...silent, warn: (_, message) => void warnings.push(message) }
+  ensemble.logger = logMessagesTo(warnings, 'warn')
   await ensemble.start(alone)
   const isExpected = (text: string) => /can't follow the leader, .* restored in its folder alone/.test(text)
   await until('a warning', () => warnings.some(isExpected))

@@ -13,6 +13,7 @@ import { Configuration, type ConfigurationFiles } from '../../../src/server/ense
 import { openElection } from '../../../src/server/ensemble/election-service.js'
 import { MemberTrace } from '../../../src/server/ensemble/member-trace.js'
 import { StorageError } from '../../../src/server/storage/errors.js'
+import { logMessagesTo } from '../../support/loggers.js'
 import { until } from '../../support/until.js'
 
 type List = Readonly<Record<number, number>>
@@ -28,7 +29,7 @@ async function start(t: ExecutionContext, sid: number, list: List, version = 1, 
   const ensemble = readConfigText(text(list, version), 'test')
   const configuration = new Configuration(ensemble, { isVersioned: true, logger: silent, files })
   const errors: string[] = []
-  const logger = { ...silent, error: (_: unknown, line: string) => void errors.push(line) }
+  const logger = logMessagesTo(errors, 'error')
   const validator = new MemberValidator()
   const trace = new MemberTrace(
     (event) => t.is(validator.accept({ seq: 0, server: '', ...event }), undefined),

@@ -1,9 +1,10 @@
 /** Which client address a member has when its ensemble's configuration changes. */
 import test from 'ava'
-import { type Logger, silent } from '../../../src/base/platform/logger.js'
+import { silent } from '../../../src/base/platform/logger.js'
 import { readConfigText } from '../../../src/server/config/dynamic-config.js'
 import { ClientAddress } from '../../../src/server/ensemble/client-address.js'
 import { Configuration } from '../../../src/server/ensemble/configuration.js'
+import { logMessagesTo } from '../../support/loggers.js'
 
 const text = (client: string, version: number) =>
   `server.1=a:1:2:participant${client}\nserver.2=b:1:2;2181\nversion=${version}`
@@ -13,8 +14,7 @@ const settled = () => new Promise((resolve) => setImmediate(resolve))
 function member(client: string, clientPortAddress: string | null) {
   const log: string[] = []
   const taken = new Set<number>()
-  const say = (_: unknown, line: string) => void log.push(line)
-  const logger: Logger = { ...silent, error: say }
+  const logger = logMessagesTo(log, 'error')
   const configuration = new Configuration(readConfigText(text(client, 1), 'test'), {
     isVersioned: true,
     logger: silent,

@@ -5,7 +5,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import type { Configuration as Members, Ensemble } from '../../../spec/broadcast/broadcast-types.js'
 import { activate, activeOf, see, seeFirst, seenBy } from '../../../spec/broadcast/members.js'
-import { type Logger, silent } from '../../../src/base/platform/logger.js'
+import { silent } from '../../../src/base/platform/logger.js'
 import { ConfigurationFolder } from '../../../src/server/io/disk/configuration-files.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
 import { readConfigText } from '../../../src/server/config/dynamic-config.js'
@@ -15,6 +15,7 @@ import { Configuration } from '../../../src/server/ensemble/configuration.js'
 import { LeaderConfiguration } from '../../../src/server/ensemble/leader-configuration.js'
 import { currentMembership } from '../../../src/server/ensemble/membership.js'
 import { temporaryFolder } from '../../support/folders.js'
+import { logMessagesTo } from '../../support/loggers.js'
 
 const ensemble = { forceSnapSync: false, committedLogLimit: 500, counterLimit: 0xffffffff }
 const three = [1, 2, 3].map((sid) => `server.${sid}=a${sid}:1:2:participant`)
@@ -95,7 +96,7 @@ test('RECONFIGURATION-11, RECONFIGURATION-33: a follower that becomes an observe
 
 test('BROADCAST-105, ELECTION-77: without reconfigEnabled later versions with the same voters are accepted, and others warned about once', (t) => {
   const said: string[] = []
-  const logger: Logger = { ...silent, warn: (_, line) => void said.push(line) }
+  const logger = logMessagesTo(said, 'warn')
   const configuration = new Configuration(read(three), { isVersioned: false, logger })
   t.false(configuration.received(2n, text(three, 0x100), true))
   configuration.propose(text(three, 0x200))

@@ -3,6 +3,7 @@ import { clientSasl, warningsOfNames } from '../../../src/server/io/client-sasl.
 import { nodeDigestTools } from '../../../src/base/io/digest-tools.js'
 import { clientService, DigestMd5Client } from '../../../src/base/sasl/digest-md5.js'
 import { defaultConfig, type ServerConfig } from '../../../src/server/config/config.js'
+import { logMessagesTo } from '../../support/loggers.js'
 import { digestModule, jaasFile } from '../../support/sasl-login.js'
 
 test('kerberos.removeRealmFromPrincipal warns where it joins users, and where it does nothing', (t) => {
@@ -17,10 +18,8 @@ test('kerberos.removeRealmFromPrincipal warns where it joins users, and where it
 /** The mechanism of a server whose JAAS file has this section, and its warnings. */
 async function mechanism(t: ExecutionContext, section: string, given: Partial<ServerConfig> = {}) {
   const warnings: string[] = []
-  const quiet = () => {}
-  const warn = (_: object, message: string) => warnings.push(message)
   const config = { ...defaultConfig(), jaasFile: jaasFile(t, { Server: section }), ...given }
-  const start = await clientSasl(config, { debug: quiet, info: quiet, warn, error: quiet })
+  const start = await clientSasl(config, logMessagesTo(warnings, 'warn'))
   return { start: start!, warnings }
 }
 

@@ -3,12 +3,12 @@ import { spawn } from 'node:child_process'
 import { existsSync, openSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import test from 'ava'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { freePort } from '../../../src/base/io/free-ports.js'
 import { LogStream } from '../../../src/server/io/log-stream.js'
 import { openTrace } from '../../../src/server/io/trace-file.js'
+import { cliPath } from '../../support/cli.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { skipUnless } from '../../support/skips.js'
 
@@ -72,10 +72,9 @@ testFull(
   'a server whose log and trace are on a full disk serves, warns, and stops when it is asked',
   async (t) => {
     const port = await freePort()
-    const command = fileURLToPath(new URL('../../../src/cli/main.js', import.meta.url))
     const disk = openSync(full, 'w')
     const flags = ['--client-port', String(port), '--data-dir', temporaryFolder(t), '--trace', full]
-    const child = spawn(process.execPath, [command, 'serve', ...flags], { stdio: ['ignore', disk, disk] })
+    const child = spawn(process.execPath, [cliPath, 'serve', ...flags], { stdio: ['ignore', disk, disk] })
     const ended = new Promise((resolve) => child.once('exit', (code, signal) => resolve(code ?? signal)))
     t.teardown(() => child.kill('SIGKILL'))
     const attempt = () => connectClient({ port }).catch(() => undefined)

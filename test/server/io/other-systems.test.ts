@@ -2,8 +2,9 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { cpSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
+import { cliPath, runNode } from '../../support/cli.js'
 import { fill, refused } from '../../support/data-directory.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { skipUnless } from '../../support/skips.js'
@@ -34,12 +35,7 @@ const macOS = `const { existsSync } = fs
 function commandOn(system: string, ...args: readonly string[]): string[] {
   const preload = `import fs from 'node:fs'; import net from 'node:net'; ${system}
     process.getBuiltinModule('node:module').syncBuiltinESMExports()`
-  return [
-    '--import',
-    `data:text/javascript,${encodeURIComponent(preload)}`,
-    resolve('dist/src/cli/main.js'),
-    ...args,
-  ]
+  return ['--import', `data:text/javascript,${encodeURIComponent(preload)}`, cliPath, ...args]
 }
 
 /** Starts `zoospec serve`, with `home` as its working and temporary folder. Resolves when it serves or has ended. */
@@ -101,7 +97,7 @@ imitating('Windows: a temporary folder that can’t be deleted doesn’t fail th
     process.getBuiltinModule('node:module').syncBuiltinESMExports()
     process.exit(0)`
   const env = { ...process.env, TMPDIR: temporaryFolder(t) }
-  t.like(spawnSync(process.execPath, ['--input-type=module', '-e', program], { env, encoding: 'utf8' }), {
+  t.like(runNode(['--input-type=module', '-e', program], { env }), {
     status: 0,
     stderr: '',
   })

@@ -10,7 +10,7 @@ import { startServer } from '../../../src/server/io/server.js'
 import { readConfig } from '../../../src/server/config/read-config.js'
 import type { RunningServer } from '../../../src/server/server.js'
 import { temporaryFolder } from '../../support/folders.js'
-import type { LogLine } from '../../support/server.js'
+import { type LogLine, logLinesTo } from '../../support/loggers.js'
 import { withSlashes } from '../../support/with-slashes.js'
 
 export { temporaryFolder as folder }
@@ -33,10 +33,7 @@ export async function run(
   dataDir = temporaryFolder(t),
 ): Promise<Running> {
   const logged: LogLine[] = []
-  const log = (level: LogLine['level']) => (fields: LogLine['fields'], message: string) => {
-    logged.push({ level, fields, message })
-  }
-  const logger = { debug: log('debug'), info: log('info'), warn: log('warn'), error: log('error') }
+  const logger = logLinesTo(logged)
   const config = configOf([`dataDir=${dataDir}`, 'preAllocSize=64', ...lines])
   const server = await startServer({ config, dataDir, port: 0, host: '127.0.0.1', logger })
   t.teardown(() => server.kill())

@@ -1,6 +1,5 @@
 /** The effects of the keys that encrypt and authenticate connections between servers. */
 import type { ExecutionContext } from 'ava'
-import { silent } from '../../../src/base/platform/logger.js'
 import { freePort } from '../../../src/base/io/free-ports.js'
 import { peerNetworks } from '../../../src/server/io/peers/peer-security.js'
 import { SystemClock } from '../../../src/base/io/system-clock.js'
@@ -8,6 +7,7 @@ import { Authority } from '../../support/certificates.js'
 import { Ear } from '../../support/ear.js'
 import { temporaryFile, temporaryFolder } from '../../support/folders.js'
 import { startKdc } from '../../support/kdc.js'
+import { logMessagesTo } from '../../support/loggers.js'
 import { eventually } from '../../support/until.js'
 import { configOf, type Effects } from './keyed-server.js'
 
@@ -28,8 +28,7 @@ async function quorumNetwork(
 ) {
   const jaasFile = temporaryFile(t, 'jaas.conf', jaas)
   const config = { ...configOf(['dataDir=/d', 'syncLimit=5', ...lines]), jaasFile }
-  const report = (_: unknown, message: string) => void reports.push(message)
-  const logger = { ...silent, info: report, warn: report }
+  const logger = logMessagesTo(reports, 'info', 'warn')
   return (await peerNetworks(config, () => ['127.0.0.1'], new SystemClock(), logger)).quorum
 }
 

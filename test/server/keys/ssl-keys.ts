@@ -10,6 +10,7 @@ import { PeerTls } from '../../../src/server/io/peers/peer-tls.js'
 import { TlsContext } from '../../../src/server/io/tls/tls-context.js'
 import { Authority } from '../../support/certificates.js'
 import { temporaryFolder } from '../../support/folders.js'
+import { logMessagesTo } from '../../support/loggers.js'
 import { configOf, type Effects } from './keyed-server.js'
 
 type Prefix = 'ssl.' | 'ssl.quorum.'
@@ -53,7 +54,7 @@ class Sides {
       reloads: false,
       hosts: () => [],
       timeout: settings.handshakeTimeoutMs,
-      logger: { ...silent, warn: (_, message) => void refusals.push(message) },
+      logger: logMessagesTo(refusals, 'warn'),
     })
   }
 

@@ -4,12 +4,13 @@
  */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import test from 'ava'
 import { openAcl } from '../../../spec/vocabulary/index.js'
 import type { Client } from '../../../src/client/recording-client.js'
 import { Random } from '../../../src/base/random/random.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
+import { cliPath } from '../../support/cli.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { seed } from '../../support/runs.js'
 import { withSlashes } from '../../support/with-slashes.js'
@@ -18,7 +19,7 @@ const rounds = Number(process.env['CRASH_ROUNDS'] ?? 4)
 const outstanding = 40
 
 async function start(file: string): Promise<{ child: ChildProcess; port: number }> {
-  const args = [resolve('dist/src/cli/main.js'), 'serve', file, '--client-port', '0']
+  const args = [cliPath, 'serve', file, '--client-port', '0']
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] })
   let text = ''
   const port = await new Promise<number>((found, fail) => {

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { fill, pathsOf, refused, start } from '../../support/data-directory.js'
 import { temporaryFolder } from '../../support/folders.js'
+import { logMessagesTo } from '../../support/loggers.js'
 
 test('a dataLogDir that is named when the logs are in dataDir already is refused', async (t) => {
   const dataDir = temporaryFolder(t)
@@ -59,8 +60,7 @@ test('snapshots without any log are opened, as after a restore, with a warning',
   await fill(dataDir, [['a', 'b', 'c', 'd']], { dataLogDir, snapCount: 2 })
   mkdirSync(join(dataDir, 'version-2'), { recursive: true })
   const warnings: string[] = []
-  const keep = (_: unknown, message: string) => void warnings.push(message)
-  const server = await start(dataDir, {}, { logger: { debug() {}, info() {}, warn: keep, error: keep } })
+  const server = await start(dataDir, {}, { logger: logMessagesTo(warnings, 'warn', 'error') })
   t.is(warnings.length, 1)
   t.regex(
     warnings[0]!,

@@ -2,9 +2,10 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, readdirSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import test from 'ava'
 import { FileDisk } from '../../../src/server/io/disk/file-disk.js'
+import { cliPath } from '../../support/cli.js'
 import { create, pathsOf, refused, start } from '../../support/data-directory.js'
 import { temporaryFolder } from '../../support/folders.js'
 
@@ -40,7 +41,7 @@ test('a second server is refused that shares only the logs', async (t) => {
 test('a server that was killed leaves no lock: the next one starts, and clears away its socket', async (t) => {
   const dataDir = temporaryFolder(t)
   const args = ['serve', '--data-dir', dataDir, '--client-port', '0']
-  const child = spawn(process.execPath, [resolve('dist/src/cli/main.js'), ...args])
+  const child = spawn(process.execPath, [cliPath, ...args])
   t.teardown(() => void child.kill('SIGKILL'))
   let output = ''
   child.stdout.on('data', (bytes: Buffer) => (output += bytes.toString()))

@@ -21,6 +21,7 @@ import {
 } from '../../support/fuzzy-snapshot.js'
 import { buffer } from '../../interop/bytes.js'
 import { temporaryFolder } from '../../support/folders.js'
+import { logMessagesTo } from '../../support/loggers.js'
 import { create } from '../../support/requests.js'
 
 const superDigest = 'super:7RJfAeIvrl4zdj6sS2fXrQHDvHM='
@@ -37,12 +38,7 @@ test('ACL-25: the log has the ACLs that a snapshot lacks, for the server and its
   const dataDir = temporaryFolder(t)
   leaveFuzzySnapshot(dataDir, unlisted, later)
   const errors: string[] = []
-  const logger = {
-    debug() {},
-    info() {},
-    warn() {},
-    error: (_: object, text: string) => void errors.push(text),
-  }
+  const logger = logMessagesTo(errors, 'error')
   const server = await start(dataDir, {}, { logger })
   t.deepEqual(aclsOf(server.core.state.tree), [readByAnn, ofAnn, readable])
   await server.stop()

@@ -8,7 +8,7 @@ import { formatBounds, recordedOf } from '../../../tools/check/known-bugs-page.j
 import { readCounterexampleFile } from '../../../src/check/io/counterexample-files.js'
 import { replayWith } from '../../../src/cli/replay/replay-verb.js'
 import { engine } from '../../../src/check/io/engine.js'
-import { kept as keptOutput } from '../../support/small-engine.js'
+import { kept as keptOutput } from '../../support/output.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { loadVariant } from '../../../src/check/io/variant-file.js'

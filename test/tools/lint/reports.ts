@@ -1,7 +1,7 @@
 /** The linter's errors for some files, in a checkout that has nothing else. */
-import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
+import { runNode } from '../../support/cli.js'
 import { newFolder, removeFolder } from '../../support/folders.js'
 
 interface Diagnostic {
@@ -24,7 +24,7 @@ export function reports(files: ReadonlyMap<string, string>): (path: string) => s
       writeFileSync(join(checkout, path), text)
     }
     const command = [resolve('node_modules/oxlint/bin/oxlint'), '--format', 'json']
-    const { stdout } = spawnSync(process.execPath, command, { cwd: checkout, encoding: 'utf8' })
+    const { stdout } = runNode(command, { cwd: checkout })
     const { diagnostics } = JSON.parse(stdout) as { diagnostics: readonly Diagnostic[] }
     return (path) =>
       diagnostics

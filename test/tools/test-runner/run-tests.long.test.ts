@@ -1,9 +1,9 @@
 /** The runner on planted test files, in a copy of a checkout that has no other tests. */
-import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
+import { runNode } from '../../support/cli.js'
 
 const copied = [
   ...[
@@ -33,12 +33,8 @@ import { atNight, ifInstalled, rotate } from './support/skips.js'
 `
   writeFileSync(join(path, 'dist/test/planted.test.js'), imports + tests)
   return (SEED: string | undefined, ...flags: string[]) => {
-    const options = { cwd: path, encoding: 'utf8', env: { ...process.env, NIGHT: undefined, SEED } } as const
-    const { status, stdout, stderr } = spawnSync(
-      process.execPath,
-      ['dist/tools/test-runner/run-tests.js', ...flags],
-      options,
-    )
+    const options = { cwd: path, env: { ...process.env, NIGHT: undefined, SEED } }
+    const { status, stdout, stderr } = runNode(['dist/tools/test-runner/run-tests.js', ...flags], options)
     return { status, text: stdout + stderr, read: (name: string) => readFileSync(join(path, name), 'utf8') }
   }
 }

@@ -13,6 +13,7 @@ import {
 } from '../../../../src/server/ensemble/authentication/authenticated-network.js'
 import { initialMessageBytes } from '../../../../src/core/wire/peer/initial-message.js'
 import { Ear } from '../../../support/ear.js'
+import { logMessagesTo } from '../../../support/loggers.js'
 import { waitFor } from '../../../support/until.js'
 
 type Setup = Partial<AuthenticationOptions> & { readonly password?: string | undefined }
@@ -41,7 +42,7 @@ async function listening(t: ExecutionContext, options: Setup = {}) {
   const links: Link[] = []
   const ears: Ear[] = []
   const at: PeerAddress = { host: '127.0.0.1', port: await freePort() }
-  const logger = { ...silent, warn: (_: unknown, message: string) => void warnings.push(message) }
+  const logger = logMessagesTo(warnings, 'warn')
   const port = await networkOf({ logger, ...options }).listen(at, (link) => {
     links.push(link)
     const ear = new Ear()
@@ -136,7 +137,7 @@ test('AUTHENTICATION-64: without the requirement a server that only introduces i
 test('AUTHENTICATION-63: the election port refuses a wrong password, and the connection ends', async (t) => {
   const { at, links, warnings } = await listening(t, { port: 'election' })
   const own: string[] = []
-  const logger = { ...silent, warn: (_: unknown, message: string) => void own.push(message) }
+  const logger = logMessagesTo(own, 'warn')
   const ear = new Ear()
   const connecting = networkOf({ port: 'election', password: 'wrong', logger })
   const link = await connecting.connect(at, 5000, () => ear)

@@ -2,11 +2,11 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { silent } from '../../../../src/base/platform/logger.js'
 import { ownCertificates } from '../../../../src/server/io/tls/own-certificates.js'
 import { TlsContext } from '../../../../src/server/io/tls/tls-context.js'
 import { defaultTls, type TlsSettings } from '../../../../src/base/tls/tls-settings.js'
 import { Authority } from '../../../support/certificates.js'
+import { logMessagesTo } from '../../../support/loggers.js'
 import { authority, certificates, ownKeyStore } from '../../../support/secured-server.js'
 
 const pem = readFileSync(ownKeyStore, 'utf8')
@@ -21,10 +21,9 @@ function load(
 ): Promise<TlsContext> {
   const settings = defaultTls('ssl.')
   const store = (file: string) => ({ ...settings.keyStore, location: file })
-  const log = (_: unknown, message: string) => void errors.push(message)
   return TlsContext.load(
     { ...settings, keyStore: store(location), trustStore: store(authority.trusted), ...changed },
-    { ...silent, warn: log, error: log },
+    logMessagesTo(errors, 'warn', 'error'),
   )
 }
 

@@ -4,9 +4,9 @@ import { connect } from 'node:tls'
 import test from 'ava'
 import { resetSocket } from '../../../../src/base/io/reset-socket.js'
 import { handshakeFault } from '../../../../src/server/io/tls/handshakes.js'
+import type { LogLine } from '../../../support/loggers.js'
 import { run } from '../../keys/keyed-server.js'
 import { clientWith, isServed, secured, stranger } from '../../../support/secured-server.js'
-import type { LogLine } from '../../../support/server.js'
 import { eventually } from '../../../support/until.js'
 
 const refusals = (lines: readonly LogLine[]): readonly LogLine[] =>
