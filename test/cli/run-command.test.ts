@@ -1,6 +1,6 @@
 /** The first commands of a new user: the version, help for a verb, mistyped verbs. */
 import { readFileSync, rmSync } from 'node:fs'
-import { createServer, type AddressInfo } from 'node:net'
+import { createServer } from 'node:net'
 import { join, resolve } from 'node:path'
 import test from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'
@@ -12,6 +12,7 @@ import { verbs } from '../../src/cli/verbs.js'
 import { runNode } from '../support/cli.js'
 import { newFolder } from '../support/folders.js'
 import { kept } from '../support/output.js'
+import { listenFor } from '../support/sockets.js'
 
 async function said(...args: string[]): Promise<string> {
   let text = ''
@@ -70,10 +71,7 @@ test('explain finds each example of its own help', (t) => {
 })
 
 test('explore on a port that is taken names the port', async (t) => {
-  const other = createServer()
-  await new Promise<void>((done) => void other.listen(0, '127.0.0.1', done))
-  t.teardown(() => other.close())
-  const { port } = other.address() as AddressInfo
+  const port = await listenFor(t, createServer())
   const explored = exploreUntil(['--no-open', '--port', String(port)], AbortSignal.abort(), () => {})
   const error = await t.throwsAsync(explored, { instanceOf: InputError })
   t.regex(error!.message, new RegExp(`^port ${port} can't be used: something else listens there`))

@@ -1,6 +1,6 @@
 /** `zoospec status`: what probes learn from its exit code, whatever port and protocol the server has. */
 import { writeFileSync } from 'node:fs'
-import { type AddressInfo, createServer, type Server } from 'node:net'
+import { createServer, type Server } from 'node:net'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { status } from '../../src/cli/status/status-verb.js'
@@ -12,6 +12,7 @@ import { startServer } from '../../src/server/io/server.js'
 import { configOf } from '../server/keys/keyed-server.js'
 import { temporaryFile, temporaryFolder } from '../support/folders.js'
 import { ann, authority, ownKeyStore, stranger } from '../support/secured-server.js'
+import { listenFor } from '../support/sockets.js'
 import { withSlashes } from '../support/with-slashes.js'
 
 /** The exit code of `zoospec status`, and what it prints. */
@@ -193,9 +194,7 @@ async function program(t: ExecutionContext, answer: string | undefined): Promise
     socket.on('error', () => {})
     if (answer !== undefined) socket.end(answer)
   })
-  await new Promise<void>((done) => server.listen(0, '127.0.0.1', done))
-  t.teardown(() => server.close())
-  return String((server.address() as AddressInfo).port)
+  return String(await listenFor(t, server))
 }
 
 test('what has no quorum is alive and not ready, and what is no server is neither', async (t) => {

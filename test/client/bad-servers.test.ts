@@ -1,10 +1,11 @@
 /** Servers that answer badly, or not at all: the client says what is wrong and where, and its process lives. */
 import { once } from 'node:events'
-import { type AddressInfo, createServer, type Socket } from 'node:net'
+import { createServer, type Socket } from 'node:net'
 import test from 'ava'
 import { connect, ZooKeeperError } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
-import { Relay } from './relay.js'
+import { Relay } from '../support/relay.js'
+import { listen } from '../support/sockets.js'
 
 const bytes = (hex: string): Buffer => Buffer.from(hex.replaceAll(' ', ''), 'hex')
 
@@ -35,9 +36,8 @@ for (const [does, [answer, message]] of Object.entries(servers))
     const listener = createServer((client) => {
       client.on('error', () => {})
       answer(client)
-    }).listen(0, '127.0.0.1')
-    await once(listener, 'listening')
-    const { port } = listener.address() as AddressInfo
+    })
+    const port = await listen(listener)
     const options = { signal: AbortSignal.timeout(1500), sessionTimeout: 1000 }
     const failed = await connect(`127.0.0.1:${port}`, options).catch((error: unknown) => error as Error)
     t.true(failed instanceof DOMException && failed.name === 'TimeoutError')
@@ -47,9 +47,8 @@ for (const [does, [answer, message]] of Object.entries(servers))
   })
 
 test('a server that isn’t there', async (t) => {
-  const listener = createServer().listen(0, '127.0.0.1')
-  await once(listener, 'listening')
-  const { port } = listener.address() as AddressInfo
+  const listener = createServer()
+  const port = await listen(listener)
   listener.close()
   await once(listener, 'close')
   const message = new RegExp(`; 127\\.0\\.0\\.1:${port}: connect ECONNREFUSED`)

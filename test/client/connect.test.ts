@@ -1,11 +1,11 @@
 /** The client against zoospec's own server: requests, watches, lost connections, ended sessions. */
-import { once } from 'node:events'
-import { type AddressInfo, createServer } from 'node:net'
+import { createServer } from 'node:net'
 import { setTimeout } from 'node:timers/promises'
 import test from 'ava'
 import { startServer } from '../../src/server/io/embedded-server.js'
 import { connect, ZooKeeperError } from '../../src/client/io/connect.js'
 import { printedBy } from '../support/cli.js'
+import { listen } from '../support/sockets.js'
 
 /** A signal's own reason, which is no Error of this realm. */
 const timeout = { any: true, name: 'TimeoutError' } as const
@@ -106,10 +106,9 @@ test('CLIENT-10: a client tries each of its servers once before any of them agai
     createServer((socket) => {
       tried.push(at)
       socket.destroy()
-    }).listen(0, '127.0.0.1'),
+    }),
   )
-  await Promise.all(servers.map((server) => once(server, 'listening')))
-  const ports = servers.map((server) => (server.address() as AddressInfo).port)
+  const ports = await Promise.all(servers.map(listen))
   const address = ports.map((port) => `127.0.0.1:${port}`).join()
   const giveUp = new AbortController()
   const connecting = t.throwsAsync(connect(address, { signal: giveUp.signal }), { any: true })

@@ -3,7 +3,7 @@ import { createServer } from 'node:net'
 import test from 'ava'
 import { type Client, connect } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
-import { Relay } from './relay.js'
+import { Relay } from '../support/relay.js'
 
 test('a multi that is too long with the names of its client is refused, and its half is not', async (t) => {
   await using server = await startServer()
@@ -39,10 +39,7 @@ for (const [name, call] of Object.entries(repeatingCalls))
   test(`CLIENT-28: ${name} above the server’s limit fails after a few connections, and names the cause`, async (t) => {
     await using server = await startServer(small)
     let connections = 0
-    await using relay = await Relay.to(
-      server.port,
-      createServer(() => connections++),
-    )
+    await using relay = await Relay.to(server.port, { listener: createServer(() => connections++) })
     await using client = await connect(relay.address)
     await t.throwsAsync(call(client), { code: 'BadArguments', message: /jute\.maxbuffer is probably lower/ })
     await client.create('/shorter', long.slice(2000))

@@ -4,7 +4,7 @@ import type { Request, Result, Stat } from '../../spec/vocabulary/index.js'
 import { hadNoEffect, lostBy } from '../../src/client/session/lost-writes.js'
 import { type Call, connect, ZooKeeperError } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
-import { Relay } from './relay.js'
+import { Relay } from '../support/relay.js'
 
 const unknown = () => new ZooKeeperError('ConnectionLoss', 'create', { path: '/a', effect: 'unknown' })
 

@@ -3,7 +3,7 @@ import test from 'ava'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
 import { connect } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
-import { Relay } from './relay.js'
+import { Relay } from '../support/relay.js'
 import { ScriptedServer } from './scripted-server.js'
 
 /** Welcomed at 0, with a timeout of 6000. */

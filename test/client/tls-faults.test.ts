@@ -1,9 +1,11 @@
 /** A client whose TLS doesn't suit the server says what the server wants, and which option brings it. */
 import { readFileSync } from 'node:fs'
+import { createServer } from 'node:net'
 import test from 'ava'
 import { connect, type ConnectOptions } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
 import { ann, authority, clientWith, secured } from '../support/secured-server.js'
+import { listenFor } from '../support/sockets.js'
 
 const config = Object.fromEntries(secured.map((line) => line.split('=') as [string, string]))
 
@@ -36,15 +38,11 @@ for (const [what, [kind, options, message]] of Object.entries(faults))
   })
 
 test('a server that accepts the connection and stays silent is named before its time is over', async (t) => {
-  const { createServer } = await import('node:net')
-  const silent = createServer(() => {}).listen(0, '127.0.0.1')
-  await new Promise((resolve) => silent.once('listening', resolve))
-  const { port } = silent.address() as { readonly port: number }
+  const port = await listenFor(t, createServer())
   await t.throwsAsync(connect(`127.0.0.1:${port}`, { signal: AbortSignal.timeout(500) }), {
     any: true,
     message: new RegExp(`; 127.0.0.1:${port}: it accepts the connection, and doesn't answer$`),
   })
-  silent.close()
 })
 
 test('a certificate that suits connects', async (t) => {

@@ -7,7 +7,7 @@ import test from 'ava'
 import { connect } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
 import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
-import { Relay } from './relay.js'
+import { Relay } from '../support/relay.js'
 import { withOpenSsl } from '../support/skips.js'
 
 /** A key, and a certificate for it that nobody else has signed. */
@@ -30,7 +30,7 @@ withOpenSsl(test)(
   async (t) => {
     const { key, cert } = makeCertificate()
     await using server = await startServer()
-    await using relay = await Relay.to(server.port, createServer({ key, cert }))
+    await using relay = await Relay.to(server.port, { listener: createServer({ key, cert }) })
     await using client = await connect(relay.address, { tls: { ca: cert } })
     await client.create('/a', 'x'.repeat(100_000))
     t.is((await client.getData('/a')).data.length, 100_000)

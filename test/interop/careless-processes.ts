@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url'
 import { Random } from '../../src/base/random/random.js'
 import { connect } from '../../src/client/io/connect.js'
 import { ask } from '../../src/base/io/four-letter-words.js'
+import { Relay } from '../support/relay.js'
 import type { CarelessReport, Counts } from './careless-client.js'
-import { LossyProxy } from './lossy-proxy.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
 import { sessionTimeout } from './recipes-on-trial.js'
 
@@ -62,7 +62,7 @@ const faults: Readonly<Record<string, Fault>> = {
 
 export class CarelessProcesses {
   processes: readonly Process[] = []
-  readonly proxies: LossyProxy[] = []
+  readonly proxies: Relay[] = []
   readonly random: Random
   private begun = 0
   /** What is wrong. */
@@ -83,7 +83,7 @@ export class CarelessProcesses {
     try {
       all.ensemble.startAll()
       await all.ensemble.untilServing(...all.ensemble.sids)
-      for (const sid of all.ensemble.sids) all.proxies.push(await LossyProxy.to(all.ensemble.clientPort(sid)))
+      for (const sid of all.ensemble.sids) all.proxies.push(await Relay.to(all.ensemble.clientPort(sid)))
       all.fill()
       return all
     } catch (error) {

@@ -1,6 +1,6 @@
 /** Apache's own bytes on the election port: a server of an ensemble of two, and this test as the other one. */
 import { once } from 'node:events'
-import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
+import { connect, createServer, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { freeMembers, type Member, memberLine } from '../../src/base/io/ensemble-processes.js'
@@ -12,16 +12,10 @@ import { temporaryFolder } from '../support/folders.js'
 import { apacheCommand, isApacheInstalled } from './apache.js'
 import { frame } from './bytes.js'
 import { skipMissing } from '../support/skips.js'
+import { listen } from '../support/sockets.js'
 
 const host = '127.0.0.1'
 const patience = 30_000
-
-async function listening(): Promise<{ server: Server; port: number }> {
-  const server = createServer()
-  server.listen(0, host)
-  await once(server, 'listening')
-  return { server, port: (server.address() as AddressInfo).port }
-}
 
 /** Connects, as soon as the other side listens. */
 async function connected(port: number): Promise<Socket> {
@@ -56,7 +50,8 @@ else
   test(name, async (t) => {
     t.timeout(2 * patience)
     const folder = temporaryFolder(t)
-    const { server, port: ourPort } = await listening()
+    const server = createServer()
+    const ourPort = await listen(server)
     const [apaches, ours] = (await freeMembers(2)) as [Member, Member]
     const config = [apaches, { ...ours, election: ourPort }].map((each) => `${memberLine(each)}:participant`)
     const apache = new ServerProcess({

@@ -3,7 +3,7 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { type Client, connect } from '../../src/client/io/connect.js'
-import { LossyProxy } from './lossy-proxy.js'
+import { Relay } from '../support/relay.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
 import { type WorkerReport } from './recipe-worker.js'
 import { type Fact, names, trials } from './recipes-on-trial.js'
@@ -16,7 +16,7 @@ const patience = 25_000
 export class RecipeProcesses {
   readonly reports: (WorkerReport & { readonly name: string })[] = []
   private readonly processes = new Map<string, ChildProcess>()
-  private readonly proxies: LossyProxy[] = []
+  private readonly proxies: Relay[] = []
   private client: Client | undefined
 
   private constructor(readonly ensemble: MixedEnsemble) {}
@@ -40,7 +40,7 @@ export class RecipeProcesses {
     const ports = ensemble.sids.map((sid) => ensemble.clientPort(sid))
     const client = (this.client = await connect(ports.map((port) => `127.0.0.1:${port}`).join()))
     for (const { log } of Object.values(trials)) if (log !== undefined) await client.create(log)
-    for (const port of ports) proxies.push(await LossyProxy.to(port))
+    for (const port of ports) proxies.push(await Relay.to(port))
     for (const name of names) this.fork(name)
     await this.allTakeTurns()
   }

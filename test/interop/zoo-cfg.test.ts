@@ -1,6 +1,5 @@
 /** Lines of `zoo.cfg` that Apache takes, on both servers. */
 import { createHash } from 'node:crypto'
-import { createConnection } from 'node:net'
 import test from 'ava'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { readConfig } from '../../src/server/config/read-config.js'
@@ -8,18 +7,7 @@ import { newFolder } from '../support/folders.js'
 import { startTemporary, type TemporaryServer } from '../support/server.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { skipMissing } from '../support/skips.js'
-
-/** Whether a server can be reached at an address. */
-function isReached(port: number, host: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = createConnection({ port, host })
-    socket.on('connect', () => {
-      socket.destroy()
-      resolve(true)
-    })
-    socket.on('error', () => resolve(false))
-  })
-}
+import { isReached } from '../support/sockets.js'
 
 function takes(name: string, start: (lines: readonly string[]) => Promise<TemporaryServer>): void {
   test(`digestAlg in small letters, and no limit of connections, on ${name}`, async (t) => {

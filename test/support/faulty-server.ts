@@ -6,11 +6,11 @@
  *     const server = await startFaultyServer({ alter: mistakes.shortStat })
  */
 import { type AddressInfo, createConnection, createServer, type Server, type Socket } from 'node:net'
-import type { Request } from '../../spec/vocabulary/index.js'
-import { ErrorCode } from '../../spec/vocabulary/index.js'
+import { ErrorCode, type Request } from '../../spec/vocabulary/index.js'
 import { type EmbeddedServer, startServer } from '../../src/server/io/embedded-server.js'
 import { resetSocket } from '../../src/base/io/reset-socket.js'
 import { defaultMaxBuffer, JuteWriter, requestNames, writeReply } from '../../src/core/wire/index.js'
+import { eachFrame, framed } from './relay.js'
 
 export type Operation = Request['op']
 
@@ -199,35 +199,5 @@ class Faulty implements FaultyServer {
   }
 }
 
-/** Takes a connection's bytes. After an invalid length, they are passed on unchanged. */
-function eachFrame(
-  take: (frame: Buffer) => void,
-  pass: (rest: Buffer) => void,
-  longest: number,
-): (bytes: Buffer) => void {
-  let rest = Buffer.alloc(0)
-  let isRaw = false
-  return (bytes) => {
-    rest = Buffer.concat([rest, bytes])
-    while (!isRaw && rest.length >= 4) {
-      const length = rest.readInt32BE(0)
-      isRaw = length < 0 || length > longest
-      if (isRaw || rest.length < 4 + length) break
-      const frame = Buffer.from(rest.subarray(4, 4 + length))
-      rest = rest.subarray(4 + length)
-      take(frame)
-    }
-    if (!isRaw) return
-    pass(rest)
-    rest = Buffer.alloc(0)
-  }
-}
-
 /** A four-letter word read as a length is larger than this. */
 const shorterThanWords = 0xfff_ffff
-
-function framed(frame: Buffer): Buffer {
-  const length = Buffer.alloc(4)
-  length.writeInt32BE(frame.length)
-  return Buffer.concat([length, frame])
-}

@@ -1,11 +1,11 @@
 /** A Kerberos realm for a test: Debian's KDC on 127.0.0.1, with its files in a scratch folder. */
 import { execFileSync, spawn } from 'node:child_process'
 import { existsSync, writeFileSync } from 'node:fs'
-import { createConnection } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { freePort } from '../../src/base/io/free-ports.js'
 import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
+import { isReached } from './sockets.js'
 
 export const isKdcInstalled = ['/usr/sbin/krb5kdc', '/usr/sbin/kadmin.local', '/usr/bin/kinit'].every(
   (path) => existsSync(path),
@@ -53,7 +53,7 @@ export async function startKdc(t: { teardown(clean: () => void): void }): Promis
     kdc.kill()
     folder.remove()
   })
-  while (!(await accepts(port))) await sleep(20)
+  while (!(await isReached(port))) await sleep(20)
   const keytab = (principal: string): string => {
     const file = at(`${principal.replace('/', '-')}.keytab`)
     if (existsSync(file)) return file
@@ -72,14 +72,4 @@ export async function startKdc(t: { teardown(clean: () => void): void }): Promis
       return cache
     },
   }
-}
-
-function accepts(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = createConnection({ port, host: '127.0.0.1' }, () => {
-      socket.destroy()
-      resolve(true)
-    })
-    socket.on('error', () => resolve(false))
-  })
 }

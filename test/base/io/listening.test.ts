@@ -1,11 +1,11 @@
 /** Listening on a name with several addresses. */
-import { once } from 'node:events'
-import { connect, createServer } from 'node:net'
+import { createServer } from 'node:net'
 import test from 'ava'
 import { systemResolve } from '../../../src/base/io/listening.js'
 import { SocketListener } from '../../../src/server/io/listener.js'
 import { SocketPeerNetwork } from '../../../src/server/io/peers/socket-peer-network.js'
 import { freePort } from '../../../src/base/io/free-ports.js'
+import { connectTo } from '../../support/sockets.js'
 
 const both = () => Promise.resolve(['::1', '127.0.0.1'])
 const quiet = { received: () => {}, drained: () => {}, ended: () => {} }
@@ -17,11 +17,8 @@ const inbound = {
   flush: () => {},
 }
 
-async function reach(host: string, port: number): Promise<void> {
-  const socket = connect({ host, port })
-  await once(socket, 'connect')
-  socket.destroy()
-}
+const reach = async (host: string, port: number): Promise<void> =>
+  void (await connectTo(port, host)).destroy()
 
 /** Whether the machine has IPv6. */
 const hasIPv6 = await new Promise<boolean>((resolve) => {

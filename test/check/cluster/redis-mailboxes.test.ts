@@ -1,5 +1,4 @@
 /** A Redis server that can't be used is an error that names what to do, before and during a run. */
-import { connect, createServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { serialize } from 'node:v8'
 import { Redis } from 'ioredis'
@@ -9,6 +8,7 @@ import type { ClusterMessage } from '../../../src/check/cluster/cluster-messages
 import { redisMailboxes } from '../../../src/check/io/cluster/redis-mailboxes.js'
 import { freePort } from '../../../src/base/io/free-ports.js'
 import { hasRedis, startRedis } from '../../support/redis.js'
+import { Relay } from '../../support/relay.js'
 import { ifInstalled } from '../../support/skips.js'
 
 const onRedis = ifInstalled(hasRedis, 'redis-server', test)
@@ -52,19 +52,12 @@ onRedis('a server that may delete messages is refused (Debian: redis-server)', a
 
 /** A way to a Redis server that claims to be 6.0. */
 async function older(t: ExecutionContext, place: string): Promise<string> {
-  const server = createServer((client) => {
-    const upstream = connect(Number(place.split(':')[1]))
-    client.pipe(upstream).on('error', () => {})
-    upstream.on('data', (bytes: Buffer) =>
+  const relay = await Relay.to(Number(place.split(':')[1]), {
+    answersTo: (client) => (bytes) =>
       client.write(bytes.toString('latin1').replace(/(?<=redis_version:)\d+\.\d/, '6.0'), 'latin1'),
-    )
-    upstream.on('close', () => client.destroy())
-    client.on('error', () => {}).on('close', () => upstream.destroy())
   })
-  const port = await freePort()
-  await new Promise<void>((done) => server.listen(port, '127.0.0.1', done))
-  t.teardown(() => server.close())
-  return `127.0.0.1:${port}`
+  t.teardown(() => relay.close())
+  return relay.address
 }
 
 onRedis('a server that is too old is refused by its version (Debian: redis-server)', async (t) => {

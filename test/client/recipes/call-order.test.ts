@@ -3,7 +3,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import { type Client, connect, type Held, ZooKeeperError } from '../../../src/client/io/connect.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
-import { Relay } from '../relay.js'
+import { Relay } from '../../support/relay.js'
 
 const entry = (data: string) => ({ create: '/log/n-', data, options: { sequential: true } })
 

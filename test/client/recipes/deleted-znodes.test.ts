@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import test from 'ava'
 import { type Client, connect, type Held } from '../../../src/client/io/connect.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
-import { Relay } from '../relay.js'
+import { Relay } from '../../support/relay.js'
 
 async function deleteChild(operator: Client, folder: string, name = /^_c_.*\d{10}$|^claim-/): Promise<void> {
   const { children } = await operator.getChildren(folder)

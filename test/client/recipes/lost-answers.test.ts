@@ -4,7 +4,7 @@ import { Worker } from 'node:worker_threads'
 import test from 'ava'
 import { type Client, connect, type ConnectOptions, ZooKeeperError } from '../../../src/client/io/connect.js'
 import { type EmbeddedServer, startServer } from '../../../src/server/io/embedded-server.js'
-import { Relay } from '../relay.js'
+import { Relay } from '../../support/relay.js'
 
 interface Lossy extends AsyncDisposable {
   readonly client: Client

@@ -1,5 +1,5 @@
 /** Proxies delay packets and closed connections between servers. */
-import { type AddressInfo, createConnection, createServer, type Socket } from 'node:net'
+import { createConnection, createServer, type Socket } from 'node:net'
 import { once } from 'node:events'
 import test, { type ExecutionContext } from 'ava'
 import { cutNotifications, cutPackets } from '../../../src/conform/io/peer-pieces.js'
@@ -7,6 +7,7 @@ import { PeerProxies } from '../../../src/conform/io/peer-proxies.js'
 import { initialMessageBytes, readInitialMessage } from '../../../src/core/wire/peer/initial-message.js'
 import { notificationBytes } from '../../../src/core/wire/peer/notification.js'
 import { packetBytes, PacketType, type QuorumPacket } from '../../../src/core/wire/peer/quorum-packet.js'
+import { listen } from '../../support/sockets.js'
 import { waitFor } from '../../support/until.js'
 
 /** Server 2, and server 1's connection to it through a proxy. */
@@ -17,9 +18,8 @@ async function connect(t: ExecutionContext, proxies: PeerProxies<QuorumPacket>) 
     accepted.push(socket)
     socket.on('data', (bytes: Buffer) => heard.push(bytes))
     socket.on('error', () => {})
-  }).listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as AddressInfo
+  })
+  const port = await listen(server)
   await proxies.open([port, port])
   const socket = createConnection({ port: proxies.portOf(1, 2)!, host: '127.0.0.1' })
   socket.on('error', () => {})

@@ -1,15 +1,13 @@
 /** A server works without its admin server, and says how to get one. */
-import { type AddressInfo, createServer } from 'node:net'
+import { createServer } from 'node:net'
 import test from 'ava'
 import { openAdmin } from '../../../src/server/io/admin/open-admin.js'
 import { logMessagesTo } from '../../support/loggers.js'
 import { serveFor } from '../../support/server.js'
+import { listenFor } from '../../support/sockets.js'
 
 test('a port that another program has is warned about with its key', async (t) => {
-  const other = createServer()
-  await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve))
-  t.teardown(() => other.close())
-  const { port } = other.address() as AddressInfo
+  const port = await listenFor(t, createServer())
   const { server } = await serveFor(t)
   const warnings: string[] = []
   const logger = logMessagesTo(warnings, 'warn')

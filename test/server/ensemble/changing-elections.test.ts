@@ -1,6 +1,4 @@
 /** Elections of servers whose ensemble changes while they run, on loopback. Their traces are validated. */
-import { once } from 'node:events'
-import { connect } from 'node:net'
 import test, { type ExecutionContext } from 'ava'
 import { MemberValidator } from '../../../src/compare/traces/member-validator.js'
 import { silent } from '../../../src/base/platform/logger.js'
@@ -14,6 +12,7 @@ import { openElection } from '../../../src/server/ensemble/election-service.js'
 import { MemberTrace } from '../../../src/server/ensemble/member-trace.js'
 import { StorageError } from '../../../src/server/storage/errors.js'
 import { logMessagesTo } from '../../support/loggers.js'
+import { isReached } from '../../support/sockets.js'
 import { until } from '../../support/until.js'
 
 type List = Readonly<Record<number, number>>
@@ -63,18 +62,6 @@ async function start(t: ExecutionContext, sid: number, list: List, version = 1, 
   }
 }
 
-const isOpen = async (port: number) => {
-  const socket = connect({ host: '127.0.0.1', port })
-  try {
-    await once(socket, 'connect')
-    return true
-  } catch {
-    return false
-  } finally {
-    socket.destroy()
-  }
-}
-
 test('ELECTION-31, ELECTION-77: a looking server begins a round with the voters that are added, and without those removed', async (t) => {
   const [first, second, absent] = (await freePorts(3)) as [number, number, number]
   const old = { 1: first, 3: absent }
@@ -107,11 +94,11 @@ test('ELECTION-36: a leading server answers with the changed configuration, and 
   one.look()
   await until('it leads', () => one.leaders.length === 1)
   one.activate({ 1: moved, 2: second }, 2)
-  while (!(await isOpen(moved))) await new Promise((resolve) => setTimeout(resolve, 10))
+  while (!(await isReached(moved))) await new Promise((resolve) => setTimeout(resolve, 10))
   const two = await start(t, 2, { 1: moved, 2: second })
   two.look()
   await until('server 2 adopts the configuration', () => two.configuration.version === 2n)
-  t.false(await isOpen(first))
+  t.false(await isReached(first))
 })
 
 test('a looking server that can’t store a newer configuration keeps its own, and logs why', async (t) => {

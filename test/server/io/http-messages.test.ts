@@ -1,9 +1,9 @@
 /** The admin server's HTTP, where a command takes longer than a connection may be silent. */
 import { createServer, get } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import test from 'ava'
 import { listenerFor } from '../../../src/server/io/admin/http-messages.js'
+import { listenFor } from '../../support/sockets.js'
 
 test('a command that takes long keeps its connection, and shows clients that prefer it that the server works', async (t) => {
   const idle = 300
@@ -16,9 +16,7 @@ test('a command that takes long keeps its connection, and shows clients that pre
     request.socket.setTimeout(idle)
     listener(request, response)
   })
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-  t.teardown(() => server.close())
-  const { port } = server.address() as AddressInfo
+  const port = await listenFor(t, server)
   const ask = async (headers: Record<string, string>) => {
     let signs = 0
     const text = await new Promise((resolve, reject) => {

@@ -1,16 +1,11 @@
 /** A client port that moves while clients are connected. All on loopback. */
 import { once } from 'node:events'
-import { connect, createServer, type Socket } from 'node:net'
+import { createServer } from 'node:net'
 import test, { type ExecutionContext } from 'ava'
 import { freePorts } from '../../../src/base/io/free-ports.js'
 import { SocketListener } from '../../../src/server/io/listener.js'
 import { withSecondAddress } from '../../support/skips.js'
-
-async function reach(host: string, port: number): Promise<Socket> {
-  const socket = connect({ host, port })
-  await once(socket, 'connect')
-  return socket
-}
+import { connectTo } from '../../support/sockets.js'
 
 /** A listener that echoes, and a client that checks its connection. */
 async function connected(t: ExecutionContext) {
@@ -25,7 +20,7 @@ async function connected(t: ExecutionContext) {
   }
   await listener.listen(inbound, from, '127.0.0.1', -1)
   t.teardown(() => listener.destroy())
-  const client = await reach('127.0.0.1', from)
+  const client = await connectTo(from)
   const isAnswered = async () => {
     client.write('ruok')
     const [answer] = (await once(client, 'data')) as [Buffer]
@@ -37,16 +32,16 @@ async function connected(t: ExecutionContext) {
 test('new clients connect to the new port, and connections from before stay', async (t) => {
   const { listener, from, to, isAnswered } = await connected(t)
   t.is(await listener.move(to, '127.0.0.1'), to)
-  ;(await reach('127.0.0.1', to)).destroy()
-  await t.throwsAsync(reach('127.0.0.1', from), { code: 'ECONNREFUSED' })
+  ;(await connectTo(to)).destroy()
+  await t.throwsAsync(connectTo(from), { code: 'ECONNREFUSED' })
   t.true(await isAnswered())
 })
 
 withSecondAddress(test)('the same port moves to another address', async (t) => {
   const { listener, from, isAnswered } = await connected(t)
   await listener.move(from, '127.0.0.2')
-  ;(await reach('127.0.0.2', from)).destroy()
-  await t.throwsAsync(reach('127.0.0.1', from), { code: 'ECONNREFUSED' })
+  ;(await connectTo(from, '127.0.0.2')).destroy()
+  await t.throwsAsync(connectTo(from), { code: 'ECONNREFUSED' })
   t.true(await isAnswered())
 })
 
@@ -56,14 +51,14 @@ test('if the new port is in use, clients still connect to the old one', async (t
   await once(other, 'listening')
   t.teardown(() => other.close())
   await t.throwsAsync(listener.move(to, '127.0.0.1'), { code: 'EADDRINUSE' })
-  ;(await reach('127.0.0.1', from)).destroy()
+  ;(await connectTo(from)).destroy()
   t.pass()
 })
 
 test('if the machine lacks the new address, clients still connect to the old one on the same port', async (t) => {
   const { listener, from } = await connected(t)
   await t.throwsAsync(listener.move(from, '203.0.113.1'), { code: 'EADDRNOTAVAIL' })
-  ;(await reach('127.0.0.1', from)).destroy()
+  ;(await connectTo(from)).destroy()
   t.pass()
 })
 
@@ -72,5 +67,5 @@ test('a listener that stops during a move opens no port', async (t) => {
   const moved = listener.move(to, '127.0.0.1')
   listener.stopAccepting()
   await moved
-  await t.throwsAsync(reach('127.0.0.1', to), { code: 'ECONNREFUSED' })
+  await t.throwsAsync(connectTo(to), { code: 'ECONNREFUSED' })
 })

@@ -1,6 +1,5 @@
 /** Keys for ports, connections and requests. */
 import { readFileSync } from 'node:fs'
-import { createConnection } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ExecutionContext } from 'ava'
 import { ErrorCode, openAcl } from '../../../spec/vocabulary/index.js'
@@ -8,17 +7,8 @@ import { connectClient } from '../../../src/client/io/client-socket.js'
 import { startServer } from '../../../src/server/io/server.js'
 import { Bench } from '../../support/bench.js'
 import { temporaryFolder } from '../../support/folders.js'
+import { isReached } from '../../support/sockets.js'
 import { configOf, create, type Effects, errOf, run, say } from './keyed-server.js'
-
-const isReached = (port: number, host: string): Promise<boolean> =>
-  new Promise((resolve) => {
-    const socket = createConnection({ port, host })
-    socket.on('connect', () => {
-      socket.destroy()
-      resolve(true)
-    })
-    socket.on('error', () => resolve(false))
-  })
 
 /** Whether a connection that has a request in progress is read no more. */
 function isHeld(lines: readonly string[]): boolean {

@@ -1,7 +1,7 @@
 /** The effects of the keys that `ssl.` and `ssl.quorum.` have in common, shown by handshakes. */
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
-import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
+import { connect, createServer, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { TLSSocket } from 'node:tls'
 import type { ExecutionContext } from 'ava'
@@ -11,6 +11,7 @@ import { TlsContext } from '../../../src/server/io/tls/tls-context.js'
 import { Authority } from '../../support/certificates.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { logMessagesTo } from '../../support/loggers.js'
+import { listenFor } from '../../support/sockets.js'
 import { configOf, type Effects } from './keyed-server.js'
 
 type Prefix = 'ssl.' | 'ssl.quorum.'
@@ -74,11 +75,10 @@ class Sides {
 
   /** A plain connection to a side, and what that makes of it. */
   async connect(acceptor: PeerTls): Promise<{ socket: Socket; accepted: Promise<Socket | undefined> }> {
-    const server = createServer().listen(0, '127.0.0.1')
-    this.t.teardown(() => server.close())
-    await once(server, 'listening')
+    const server = createServer()
+    const port = await listenFor(this.t, server)
     const accepted = once(server, 'connection').then(([socket]) => acceptor.accept(socket as Socket))
-    const socket = connect({ port: (server.address() as AddressInfo).port, host: '127.0.0.1' })
+    const socket = connect({ port, host: '127.0.0.1' })
     socket.on('error', () => {})
     this.t.teardown(() => socket.destroy())
     await once(socket, 'connect')

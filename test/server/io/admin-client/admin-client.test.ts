@@ -2,23 +2,24 @@
 import { readFileSync } from 'node:fs'
 import { createServer, type RequestListener } from 'node:http'
 import { createServer as createHttps } from 'node:https'
-import { type AddressInfo, createServer as createTcp, type Server, type Socket } from 'node:net'
+import { createServer as createTcp, type Server, type Socket } from 'node:net'
 import { PassThrough, Readable } from 'node:stream'
 import { setTimeout as pause } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import { downloadSnapshot, uploadSnapshot } from '../../../../src/server/io/admin-client/admin-client.js'
 import { Authority } from '../../../support/certificates.js'
 import { temporaryFolder } from '../../../support/folders.js'
+import { listen } from '../../../support/sockets.js'
 
 async function listening(t: ExecutionContext, server: Server) {
   const sockets = new Set<Socket>()
   server.on('connection', (socket: Socket) => void sockets.add(socket.on('error', () => {})))
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  const port = await listen(server)
   t.teardown(() => {
     for (const socket of sockets) socket.destroy()
     server.close()
   })
-  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, authorization: 'ip' }
+  return { url: `http://127.0.0.1:${port}`, authorization: 'ip' }
 }
 
 const answering = (t: ExecutionContext, listener: RequestListener) => listening(t, createServer(listener))

@@ -1,6 +1,6 @@
 /** Who is accepted, by what the trust store has and the other side shows. */
 import { once } from 'node:events'
-import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
+import { connect, createServer, type Socket } from 'node:net'
 import test from 'ava'
 import { silent } from '../../../../src/base/platform/logger.js'
 import { PeerTls } from '../../../../src/server/io/peers/peer-tls.js'
@@ -9,6 +9,7 @@ import { defaultTls } from '../../../../src/base/tls/tls-settings.js'
 import { Authority } from '../../../support/certificates.js'
 import { temporaryFolder } from '../../../support/folders.js'
 import { judgedChains } from '../../../support/judged-chains.js'
+import { listen } from '../../../support/sockets.js'
 
 /** Long enough for a busy machine. */
 const timeout = 60_000
@@ -39,10 +40,10 @@ async function side(keyStore: string, trustStore: string): Promise<PeerTls> {
 
 /** Whether the acceptor lets the other side in, and the other way round. */
 async function meet(acceptor: PeerTls, connector: PeerTls): Promise<[boolean, boolean]> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
+  const server = createServer()
+  const port = await listen(server)
   const accepted = once(server, 'connection').then(([socket]) => acceptor.accept(socket as Socket))
-  const socket = connect((server.address() as AddressInfo).port, '127.0.0.1').on('error', () => {})
+  const socket = connect(port, '127.0.0.1').on('error', () => {})
   await once(socket, 'connect')
   const connected = connector.connect(socket, '127.0.0.1').then(
     () => true,

@@ -1,7 +1,7 @@
 /** TLS-26 on each port: which certificate of a key store a server shows. */
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { type AddressInfo, createServer } from 'node:net'
+import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { connect } from 'node:tls'
 import test, { type ExecutionContext } from 'ava'
@@ -13,6 +13,7 @@ import { defaultTls } from '../../../../src/base/tls/tls-settings.js'
 import { run } from '../../keys/keyed-server.js'
 import { Authority } from '../../../support/certificates.js'
 import { ann, authority, certificates, clientWith, secured } from '../../../support/secured-server.js'
+import { listenFor } from '../../../support/sockets.js'
 
 const timeout = 60_000
 const host = '127.0.0.1'
@@ -37,10 +38,10 @@ const ports: Readonly<Record<string, (t: ExecutionContext, keyStore: string) => 
     const context = await contextOf(keyStore)
     const rules = { isEncrypted: true, acceptsPlain: false, reloads: false, hosts: () => [] }
     const security = new PeerTls({ context, ...rules, timeout, logger: silent })
-    const server = createServer((socket) => void security.accept(socket)).listen(0, host)
-    t.teardown(() => server.close())
-    await once(server, 'listening')
-    return (server.address() as AddressInfo).port
+    return listenFor(
+      t,
+      createServer((socket) => void security.accept(socket)),
+    )
   },
   async administrators(t, keyStore) {
     const tls = await contextOf(keyStore)
