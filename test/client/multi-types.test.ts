@@ -1,7 +1,13 @@
 /** The compiler types the results of `multi` by their place, and refuses what would be ignored. */
 import test from 'ava'
-import type { Client, CreatedTogether, Effect, Operation, Stat } from '../../src/client/io/connect.js'
-import { connect } from '../../src/client/io/connect.js'
+import {
+  type Client,
+  connect,
+  type CreatedTogether,
+  type Effect,
+  type Operation,
+  type Stat,
+} from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
 
 test('each result of multi has the type of its part', async (t) => {

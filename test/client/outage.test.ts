@@ -1,7 +1,6 @@
 /** No call waits for ZooKeeper without end: its signal ends it at every moment, and what gives something back ends with the session. */
 import test from 'ava'
-import type { Call, Client } from '../../src/client/io/connect.js'
-import { connect } from '../../src/client/io/connect.js'
+import { type Call, type Client, connect } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
 
 const calls: Readonly<Record<string, (client: Client, call: Call) => Promise<unknown>>> = {

@@ -107,13 +107,7 @@ export async function populate(port: number, name: string): Promise<void> {
     ttl: 3_600_000n,
   })
   for (let i = 0; i < 5; i++) {
-    await client.request({
-      op: 'create',
-      path: `${top}/s-`,
-      data: Buffer.from(`${i}`),
-      acl: openAcl,
-      flags: 2,
-    })
+    await client.request(create(`${top}/s-`, 2, openAcl, Buffer.from(`${i}`)))
   }
   await client.request({ op: 'delete', path: `${top}/s-0000000005`, version: -1 })
   await client.request({ op: 'setData', path: top, data: Buffer.from('second'), version: 0 })

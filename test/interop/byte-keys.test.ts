@@ -14,6 +14,7 @@ import { connectClient } from '../../src/client/io/client-socket.js'
 import { ask } from '../../src/base/io/four-letter-words.js'
 import { freePort } from '../../src/base/io/free-ports.js'
 import { runCli } from '../support/cli.js'
+import { create } from '../support/requests.js'
 import { atNight, ifInstalled, rotate } from '../support/skips.js'
 import { isApacheInstalled, populate, wholeTree } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
@@ -57,10 +58,7 @@ async function write(t: ExecutionContext, ensemble: MixedEnsemble, name: string,
     await populate(port, `${name}-${sid}`)
     const client = await connectClient({ port })
     const path = `/${name}-${sid}/sized`
-    t.is(
-      (await client.request({ op: 'create', path, data: Buffer.alloc(size), acl: openAcl, flags: 0 })).err,
-      0,
-    )
+    t.is((await client.request(create(path, 0, openAcl, Buffer.alloc(size)))).err, 0)
     t.is((await client.request({ op: 'delete', path, version: -1 })).err, 0)
     await client.close()
   }
@@ -106,7 +104,7 @@ async function tryKeys(t: ExecutionContext, keys: string, sids = [1, 2, 3]): Pro
   for (const sid of isFuzzy ? [1, 3] : ensemble.sids)
     t.notRegex(await ask(ensemble.clientPort(sid), 'mntr'), /^zk_digest_mismatches_count\t[1-9]/m)
 
-  await Promise.all(ensemble.sids.map((sid) => ensemble.kill(sid)))
+  await ensemble.kill(...ensemble.sids)
   const folders = ensemble.sids.map((sid) => ensemble.dataDir(sid))
   const printed: string[] = []
   const output = { line: (text: string) => void printed.push(text), flush: async () => {} }

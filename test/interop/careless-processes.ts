@@ -39,7 +39,7 @@ const faults: Readonly<Record<string, Fault>> = {
   },
   async 'processes are told to end while all servers are away'(all) {
     const { ensemble, random } = all
-    await Promise.all(ensemble.sids.map((sid) => ensemble.kill(sid)))
+    await ensemble.kill(...ensemble.sids)
     await sleep(random.part() * 2 * sessionTimeout)
     await all.end(size)
     ensemble.startAll()

@@ -5,13 +5,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { freeMembers, type Member } from '../../src/base/io/ensemble-processes.js'
-import { statusOf } from '../../src/base/io/four-letter-words.js'
-import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
-import { cliPath } from '../support/cli.js'
-import { newFolder, removeFolder } from '../support/folders.js'
+import { ServerProcess } from '../../src/base/io/server-process.js'
 import { apacheCommand } from './apache.js'
 import { DividedNetwork } from './divided-network.js'
-import { demandAccepted, type Kind } from './mixed-ensemble.js'
+import { type Kind } from './mixed-ensemble.js'
+import { patience, ProcessEnsemble } from './process-ensemble.js'
 
 export type Role = 'participant' | 'observer'
 
@@ -22,8 +20,6 @@ export interface Change {
   readonly leave?: readonly number[]
 }
 
-/** The general time limit on a busy machine, in milliseconds. */
-const patience = 60_000
 /** The leader refuses these until the joining servers are up to date, or another change is complete. */
 const refusedForNow: readonly number[] = [
   ErrorCode.NewConfigNoQuorum,
@@ -31,18 +27,15 @@ const refusedForNow: readonly number[] = [
   ErrorCode.ConnectionLoss,
 ]
 
-export class ChangingEnsemble {
-  /** It has a folder for each server. */
-  readonly folder = newFolder()
-  private readonly servers = new Map<number, ServerProcess>()
-  private readonly traces: string[] = []
-
+export class ChangingEnsemble extends ProcessEnsemble {
   private constructor(
     private readonly kinds: Kind[],
-    private readonly members: Member[],
+    members: Member[],
     /** Between some servers and the others. */
     readonly network?: DividedNetwork,
-  ) {}
+  ) {
+    super(members)
+  }
 
   /** Reserves ports for servers 1, 2, ... of these kinds, without starting them. */
   static async of(kinds: readonly Kind[]): Promise<ChangingEnsemble> {
@@ -53,10 +46,6 @@ export class ChangingEnsemble {
   static async dividedAt(kinds: readonly Kind[], first: readonly number[]): Promise<ChangingEnsemble> {
     const members = await freeMembers(kinds.length)
     return new ChangingEnsemble([...kinds], [...members], await DividedNetwork.between(members, first))
-  }
-
-  clientPort(sid: number): number {
-    return this.members[sid - 1]!.client
   }
 
   /** Reserves other ports for a server. The next `reconfig` with it moves it there. */
@@ -97,20 +86,10 @@ export class ChangingEnsemble {
     writeFileSync(file, settings)
   }
 
-  /** The file of a new trace. */
-  private trace(sid: number): string {
-    const file = join(this.folder, `${sid}-${this.traces.length}.ndjson`)
-    this.traces.push(file)
-    return file
-  }
-
   /** Writes a server's `zoo.cfg`. */
   private process(sid: number, settings: readonly string[] = []): ServerProcess {
     return new ServerProcess({
-      command:
-        this.kinds[sid - 1] === 'apache'
-          ? apacheCommand()
-          : execCommand(process.execPath, cliPath, 'serve', '{config}', '--trace', this.trace(sid)),
+      command: this.kinds[sid - 1] === 'apache' ? apacheCommand() : this.tracedCommand(sid),
       folder: join(this.folder, String(sid)),
       settings: [
         ...['tickTime=1000', 'initLimit=20', 'clientPortAddress=127.0.0.1'],
@@ -137,10 +116,6 @@ export class ChangingEnsemble {
     return [`dynamicConfigFile=${file}`]
   }
 
-  async kill(...sids: readonly number[]): Promise<void> {
-    await Promise.all(sids.map(async (sid) => this.servers.get(sid)?.kill()))
-  }
-
   /** Halts servers until {@link resume}. */
   pause(...sids: readonly number[]): void {
     for (const sid of sids) this.servers.get(sid)?.pause()
@@ -150,31 +125,8 @@ export class ChangingEnsemble {
     for (const sid of sids) this.servers.get(sid)?.resume()
   }
 
-  /** Stops all servers and checks the traces of zoospec's. */
-  async stop(): Promise<void> {
-    await this.kill(...this.servers.keys())
-    this.network?.close()
-    try {
-      for (const file of this.traces) demandAccepted(file)
-    } finally {
-      removeFolder(this.folder)
-    }
-  }
-
-  /** Undefined while the server doesn't serve. */
-  async mode(sid: number): Promise<string | undefined> {
-    return (await statusOf(this.clientPort(sid)))?.mode
-  }
-
-  /** Waits until these servers serve, and returns their leader. */
-  async untilServing(...sids: readonly number[]): Promise<number> {
-    for (const end = Date.now() + patience; ; await sleep(100)) {
-      const modes = await Promise.all(sids.map((sid) => this.mode(sid)))
-      const leader = sids[modes.indexOf('leader')]
-      if (leader !== undefined && modes.every((mode) => mode !== undefined)) return leader
-      if (Date.now() > end)
-        throw new Error(`no leader among ${sids.join()}: ${modes.join()}; ${this.outputs()}`)
-    }
+  override stop(): Promise<void> {
+    return super.stop().finally(() => this.network?.close())
   }
 
   /** The lines of a server's active configuration. */
@@ -247,9 +199,5 @@ export class ChangingEnsemble {
       observe.every((sid) => configuration.includes(this.line(sid, 'observer', through))) &&
       !configuration.some((line) => leave.some((sid) => line.startsWith(`server.${sid}=`)))
     )
-  }
-
-  private outputs(): string {
-    return [...this.servers].map(([sid, { output }]) => `server ${sid}: ${output.slice(-600)}`).join('\n')
   }
 }

@@ -10,7 +10,7 @@ import { EpochFiles } from '../../src/server/storage/epoch-files.js'
 import { foldersOf } from '../../src/server/storage/folders.js'
 import { readLogFrom } from '../../src/server/storage/log/read-log-from.js'
 import { truncateLog } from '../../src/server/storage/log/truncate-log.js'
-import { fill, filesOf, start } from '../support/data-directory.js'
+import { filesOf, fill, start, threeLogs } from '../support/data-directory.js'
 import { temporaryFolder } from '../support/folders.js'
 import { logOf } from '../support/log-files.js'
 import { zxidAt } from '../support/stored-history.js'
@@ -21,14 +21,8 @@ const disk = new FileDisk()
 
 /** Logs of the zxids 1 to 3, 4 to 6, 7 to 9, a session and two znodes each, and of an epoch 2. */
 async function filled(t: ExecutionContext): Promise<string> {
-  const dataDir = temporaryFolder(t)
-  await fill(dataDir, [
-    ['a', 'b'],
-    ['c', 'd'],
-    ['e', 'f'],
-  ])
-  const [log] = filesOf('log', dataDir)
-  writeFileSync(log!.replace('log.1', 'log.200000001'), logOf([zxidAt(2, 1), zxidAt(2, 2)]))
+  const { dataDir, logs } = await threeLogs(t)
+  writeFileSync(logs[0]!.replace('log.1', 'log.200000001'), logOf([zxidAt(2, 1), zxidAt(2, 2)]))
   return dataDir
 }
 

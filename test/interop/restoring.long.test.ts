@@ -60,7 +60,7 @@ testWithApache('RESTORATION-12: a leader of Apache’s servers restores nothing'
 testWithApache('RESTORATION-40, RESTORATION-41: Apache’s servers start with a restored tree', async (t) => {
   t.timeout(300_000)
   const ensemble = await MixedEnsemble.of(['apache', 'zoospec', 'apache'])
-  const stopAll = () => Promise.all(ensemble.sids.map((sid) => ensemble.kill(sid)))
+  const stopAll = () => ensemble.kill(...ensemble.sids)
   const dataOf = (sid: number) => ({ dataDir: ensemble.dataDir(sid), dataLogDir: null, logger: silent })
   try {
     ensemble.startAll()

@@ -3,7 +3,7 @@ import test, { type ExecutionContext } from 'ava'
 import { ErrorCode, type Request } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
-import { create } from '../support/requests.js'
+import { create, get } from '../support/requests.js'
 import { digestModule, jaasFile, login } from '../support/sasl-login.js'
 import { isApacheInstalled, startApache } from './apache.js'
 import { ifInstalled } from '../support/skips.js'
@@ -17,7 +17,6 @@ type Step = readonly [user: string, password: string] | Request
 const ann = ['ann', 'annsecret'] as const
 const bob = ['bob', 'bobsecret'] as const
 const wrong = ['ann', 'wrong'] as const
-const get = (path: string): Request => ({ op: 'getData', path, watch: false })
 const authBy = (scheme: string): Request => ({ op: 'auth', authType: 0, scheme, auth: Buffer.from('ann:x') })
 
 /** Steps of one connection each, and the errors that they get; `closed` for none. */

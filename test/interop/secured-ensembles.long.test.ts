@@ -2,12 +2,11 @@
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
-import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectWhenReady } from '../../src/conform/suite/suite-sessions.js'
 import { type Client, connect, ZooKeeperError } from '../../src/client/io/connect.js'
 import { temporaryFolder } from '../support/folders.js'
 import { isKdcInstalled, startKdc } from '../support/kdc.js'
-import { create } from '../support/requests.js'
+import { createWithData } from '../support/requests.js'
 import { jaasFile } from '../support/sasl-login.js'
 import { Secrets } from '../support/secured-members.js'
 import { isApacheInstalled } from './apache.js'
@@ -27,7 +26,7 @@ async function write(ensemble: MixedEnsemble, path: string, ...sids: readonly nu
   const clients = await Promise.all(
     sids.map((sid) => connectWhenReady({ host: '127.0.0.1', port: ensemble.clientPort(sid) })),
   )
-  const created = await clients[0]!.request(create(path, 0, openAcl, Buffer.from(path)))
+  const created = await clients[0]!.request(createWithData(path))
   assert.equal(created.err, 0)
   for (const client of clients) {
     await client.request({ op: 'sync', path })

@@ -11,7 +11,7 @@ import { writeSnapshot } from '../../src/server/storage/snapshot/snapshot-format
 import { DataTree } from '../../src/core/tree/data-tree.js'
 import { later, leaveFuzzySnapshot, ofAnn, readable, readByAnn, unlisted } from '../support/fuzzy-snapshot.js'
 import { logOf, recordStarts } from '../support/log-files.js'
-import { create, fill, filesOf, refused, start } from '../support/data-directory.js'
+import { create, filesOf, fill, refused, start, threeLogs } from '../support/data-directory.js'
 import { temporaryFolder } from '../support/folders.js'
 import { ApacheRefuses, apacheJar, isApacheInstalled, startApache, wholeTree } from './apache.js'
 import { skipMissing } from '../support/skips.js'
@@ -40,16 +40,6 @@ async function bothOpen(
   await server.stop()
   t.deepEqual(found, expected)
   return found
-}
-
-async function threeLogs(t: ExecutionContext): Promise<{ dataDir: string; logs: string[] }> {
-  const dataDir = temporaryFolder(t)
-  await fill(dataDir, [
-    ['a', 'b'],
-    ['c', 'd'],
-    ['e', 'f'],
-  ])
-  return { dataDir, logs: filesOf('log', dataDir) }
 }
 
 if (!isApacheInstalled) {

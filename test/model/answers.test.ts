@@ -1,8 +1,12 @@
 /** The server's requests beside the spec's machine: the same steps must answer the same requests at the same moment. */
 import test from 'ava'
 import fc from 'fast-check'
-import { answersMachine, newAnswers } from '../../spec/answers/answers-machine.js'
-import type { AnswersEvent, Kind } from '../../spec/answers/answers-machine.js'
+import {
+  type AnswersEvent,
+  answersMachine,
+  type Kind,
+  newAnswers,
+} from '../../spec/answers/answers-machine.js'
 import type { Request } from '../../spec/vocabulary/index.js'
 import { compilePure } from '../../src/core/machine/compile-pure.js'
 import { Replicas } from '../support/replicas.js'

@@ -12,10 +12,9 @@ import type { BackupError } from '../../src/server/backup/backup.js'
 import { digestOf } from '../../src/core/tree/digest/sum.js'
 import { filesOf, start } from '../support/data-directory.js'
 import { temporaryFolder } from '../support/folders.js'
-import { createWithData } from '../support/requests.js'
+import { createWithData, exists } from '../support/requests.js'
 
 const errOf = async (client: Client, request: Request) => (await client.request(request)).err
-const exists = (path: string): Request => ({ op: 'exists', path, watch: false })
 
 /** Writes until it is told to stop. */
 async function load(client: Client, isOver: () => boolean): Promise<void> {

@@ -10,7 +10,7 @@ import { connectClient, openClient } from '../../src/client/io/client-socket.js'
 import { JuteWriter, writeConnectRequest, writeRequest } from '../../src/core/wire/index.js'
 import { request as anyRequest } from '../support/arbitraries.js'
 import { asked, withAnotherClient, framed, hex, moment, onlyLogLine } from '../support/bad-input.js'
-import { create } from '../support/requests.js'
+import { create, handshake } from '../support/requests.js'
 
 const closing: readonly [rule: string, what: string, bytes: Buffer, said: RegExp][] = [
   ['WIRE-16', 'a negative frame length', hex('ffffffff'), /frame length -1: must be 0 to 1048575/],
@@ -107,13 +107,7 @@ for (const [what, bytes, said] of notHandshakes) {
 /** A handshake's frame that lacks some bytes, with the matching length. */
 function handshakeCut(missing: number): Buffer {
   const writer = new JuteWriter()
-  writeConnectRequest(writer, {
-    protocolVersion: 0,
-    lastZxidSeen: 0n,
-    timeOut: 5000,
-    sessionId: 0n,
-    passwd: new Uint8Array(16),
-  })
+  writeConnectRequest(writer, handshake({ timeOut: 5000 }))
   const bytes = writer.take()
   return framed(bytes.subarray(4, bytes.length - missing))
 }

@@ -6,7 +6,7 @@ import { localSessionMachine } from '../../spec/session/local-session-machine.js
 import { passwordOf } from '../../spec/session/password.js'
 import { CreateMode, ErrorCode, type MultiOp, type Request } from '../../spec/vocabulary/index.js'
 import { Replicas } from '../support/replicas.js'
-import { create } from '../support/requests.js'
+import { create, exists } from '../support/requests.js'
 
 const kept = { localSessionsEnabled: true, tickTime: 1000 }
 const upgraded = { ...kept, localSessionsUpgradingEnabled: true }
@@ -15,14 +15,6 @@ const both = [1, 2]
 
 const ephemeral = (path: string) => create(path, CreateMode.ephemeral)
 const multi = (...ops: MultiOp[]): Request => ({ op: 'multi', ops })
-const exists = (path: string): Request => ({ op: 'exists', path, watch: false })
-
-/** The errors of the replies that a connection has had since its handshake. */
-const errors = (replicas: Replicas, sid: number, connection = 1) =>
-  replicas
-    .server(sid)
-    .frames(connection)
-    .map((frame) => frame.readInt32BE(12))
 
 const sessions = (replicas: Replicas, sid: number) => replicas.server(sid).core.context.parts.sessions
 const ownerOf = (replicas: Replicas, path: string) =>
@@ -56,7 +48,7 @@ for (const sid of both) {
     bench.send(1, 1, create('/a'), { op: 'closeSession' })
     t.deepEqual(bench.ended, [])
     replicas.settle()
-    t.deepEqual(errors(replicas, sid), [0, 0])
+    t.deepEqual(replicas.server(sid).errors(1), [0, 0])
     t.deepEqual(bench.frames(1)[1]!.readBigInt64BE(4), bench.core.state.lastZxid)
     t.deepEqual(bench.ended, [1])
     t.is(sessions(replicas, sid).local!.count, 0)
@@ -86,7 +78,7 @@ for (const sid of both) {
     t.deepEqual(replicas.server(sid).ended, [1])
     replicas.server(sid).send(2, 1, create('/a'), exists('/a'))
     replicas.settle()
-    t.deepEqual(errors(replicas, sid, 2), [0, 0])
+    t.deepEqual(replicas.server(sid).errors(2), [0, 0])
   })
 
   test(`SESSION-91, SESSION-94: ${where} expires its local sessions itself, within a tick of their time`, (t) => {
@@ -116,7 +108,7 @@ for (const sid of both) {
     replicas.settle()
     const local = ErrorCode.EphemeralOnLocalSession
     const expired = ErrorCode.SessionExpired
-    t.deepEqual(errors(replicas, sid), [local, local, expired, ErrorCode.NoNode, 0, 0])
+    t.deepEqual(replicas.server(sid).errors(1), [local, local, expired, ErrorCode.NoNode, 0, 0])
     const parts = bench.frames(1)[5]!
     const part = (at: number) => parts.readInt32BE(16 + 13 * at + 9)
     t.deepEqual([part(0), part(1), part(2)], [0, sid === 1 ? local : expired, ErrorCode.RuntimeInconsistency])
@@ -139,7 +131,7 @@ for (const sid of both) {
         [id, 2, request.op],
       ])
       replicas.settle()
-      t.deepEqual(errors(replicas, sid), [0, 0, 0])
+      t.deepEqual(replicas.server(sid).errors(1), [0, 0, 0])
       t.is(ownerOf(replicas, '/e'), id)
       for (const each of both) t.deepEqual(sessions(replicas, each).entries(), [[id, 10_000]])
       t.is(sessions(replicas, sid).local!.count, 0)
@@ -164,7 +156,7 @@ for (const sid of both) {
       ['createSession', 'create', 'create', 'closeSession'],
     )
     replicas.settle()
-    t.deepEqual(errors(replicas, sid), [0, 0, 0])
+    t.deepEqual(replicas.server(sid).errors(1), [0, 0, 0])
 
     replicas.connect(sid, 2)
     const moving = bench.sessionOf(2)

@@ -6,9 +6,8 @@ import type { Pending } from '../../src/server/pipeline/session-order.js'
 import { LocalReplication } from '../../src/server/replication/local-replication.js'
 import type { Decision } from '../../src/server/replication/replication.js'
 import { Bench } from '../support/bench.js'
-import { create, createWithData } from '../support/requests.js'
+import { create, createWithData, get } from '../support/requests.js'
 
-const get = (path: string, watch = false): Request => ({ op: 'getData', path, watch })
 const set = (path: string): Request => ({ op: 'setData', path, data: Buffer.from('new'), version: -1 })
 
 test('no reply to a write leaves before its record is durable', (t) => {

@@ -5,16 +5,9 @@ import { passwordOf } from '../../spec/session/password.js'
 import { CreateMode, ErrorCode, OpCode, type Request } from '../../spec/vocabulary/index.js'
 import { MarshallingError } from '../../src/core/wire/index.js'
 import { epoch, Replicas } from '../support/replicas.js'
-import { createWithData } from '../support/requests.js'
+import { createWithData, exists } from '../support/requests.js'
 
-const exists = (path: string, watch = false): Request => ({ op: 'exists', path, watch })
 const sync: Request = { op: 'sync', path: '/' }
-
-const errors = (replicas: Replicas, sid: number, connection: number) =>
-  replicas
-    .server(sid)
-    .frames(connection)
-    .map((frame) => frame.readInt32BE(12))
 
 test('BROADCAST-50, BROADCAST-51: a learner forwards its clients\u2019 writes, and all servers apply them in the leader\u2019s order', (t) => {
   const replicas = new Replicas(2)
@@ -22,13 +15,13 @@ test('BROADCAST-50, BROADCAST-51: a learner forwards its clients\u2019 writes, a
   for (const sid of [1, 2, 3])
     replicas.server(sid).send(1, 1, createWithData('/a'), createWithData(`/by-${sid}`))
   t.deepEqual(
-    [1, 2, 3].map((sid) => errors(replicas, sid, 1)),
+    [1, 2, 3].map((sid) => replicas.server(sid).errors(1)),
     [[], [], []],
   )
   replicas.settle()
   const exist = ErrorCode.NodeExists
   t.deepEqual(
-    [1, 2, 3].map((sid) => errors(replicas, sid, 1)),
+    [1, 2, 3].map((sid) => replicas.server(sid).errors(1)),
     [
       [0, 0],
       [exist, 0],
@@ -60,11 +53,11 @@ test('SERVICE-11, SERVICE-25: a read on a learner waits for its own session\u201
   replicas.connect(2, 2)
   replicas.server(2).send(1, 1, createWithData('/a'), exists('/a'))
   replicas.server(2).send(2, 1, exists('/a'))
-  t.deepEqual(errors(replicas, 2, 2), [ErrorCode.NoNode])
+  t.deepEqual(replicas.server(2).errors(2), [ErrorCode.NoNode])
   replicas.deliver()
-  t.deepEqual(errors(replicas, 2, 1), [])
+  t.deepEqual(replicas.server(2).errors(1), [])
   replicas.commit()
-  t.deepEqual(errors(replicas, 2, 1), [0, 0])
+  t.deepEqual(replicas.server(2).errors(1), [0, 0])
 })
 
 test('SERVICE-33: a sync is answered when all earlier proposals of the leader are applied here, whatever their origin', (t) => {
@@ -75,7 +68,7 @@ test('SERVICE-33: a sync is answered when all earlier proposals of the leader ar
   replicas.server(1).send(2, 1, sync, exists('/a'))
   replicas.server(2).send(1, 1, sync, exists('/a'))
   replicas.deliver()
-  const replies = () => [errors(replicas, 1, 2), errors(replicas, 2, 1)]
+  const replies = () => [replicas.server(1).errors(2), replicas.server(2).errors(1)]
   t.deepEqual(replies(), [[], []])
   replicas.commit()
   t.deepEqual(replies(), [
@@ -117,7 +110,7 @@ test('SESSION-50, SESSION-54: a session moves to the leader, which accepts its w
   replicas.server(1).send(5, 2, createWithData('/new'))
   replicas.server(2).send(1, 1, createWithData('/old'))
   replicas.settle()
-  t.deepEqual(errors(replicas, 1, 5).slice(1), [0])
+  t.deepEqual(replicas.server(1).errors(5).slice(1), [0])
   t.deepEqual(replicas.server(1).ended, [])
   t.deepEqual(replicas.server(2).ended, [1])
   t.is(replicas.server(1).core.state.tree.get('/old'), undefined)
@@ -152,7 +145,7 @@ test('BROADCAST-91: a forwarded request that is not a write proposes nothing, an
   t.deepEqual(replicas.proposed, [])
   replicas.server(1).send(1, 1, createWithData('/a'), createWithData('/a'))
   replicas.settle()
-  t.deepEqual(errors(replicas, 1, 1), [0, ErrorCode.NodeExists])
+  t.deepEqual(replicas.server(1).errors(1), [0, ErrorCode.NodeExists])
 })
 
 test('WATCHER-40: a watch on a learner fires for a write on another server', (t) => {
@@ -174,7 +167,7 @@ test('WIRE-42: a record that cannot be read is answered through a learner as thr
     frame.writeInt32BE(1, 8)
     replicas.server(sid).core.bytesReceived(1, frame)
     replicas.settle()
-    t.deepEqual(errors(replicas, sid, 1), [ErrorCode.MarshallingError])
+    t.deepEqual(replicas.server(sid).errors(1), [ErrorCode.MarshallingError])
   }
 })
 

@@ -7,7 +7,6 @@ import { Bench } from '../support/bench.js'
 import { create } from '../support/requests.js'
 
 const set = (path: string): Request => ({ op: 'setData', path, data: null, version: -1 })
-const errors = (bench: Bench, id: number) => bench.frames(id).map((frame) => frame.readInt32BE(12))
 /** Of a notification: its type, and its path. */
 const eventOf = (frame: Buffer) => [frame.readInt32BE(16), frame.subarray(28).toString()]
 
@@ -212,7 +211,7 @@ test('ACL-60: the end of a session deletes its znodes also without the permissio
   )
   bench.send(1, 3, { op: 'delete', path: '/p/e', version: -1 }, { op: 'closeSession' })
   bench.durable()
-  t.deepEqual(errors(bench, 1), [0, 0, ErrorCode.NoAuth, 0])
+  t.deepEqual(bench.errors(1), [0, 0, ErrorCode.NoAuth, 0])
   t.is(bench.core.state.tree.get('/p/e'), undefined)
 })
 
@@ -229,8 +228,8 @@ test('ACL-61, SERVICE-13: a request is checked against the ACL of its turn, with
   // The list is on its way to the disk, and counts already.
   bench.send(2, 2, set('/a'), auth, set('/a'))
   bench.durable()
-  t.deepEqual(errors(bench, 1), [0, 0, 0])
-  t.deepEqual(errors(bench, 2), [0, ErrorCode.NoAuth, 0, 0])
+  t.deepEqual(bench.errors(1), [0, 0, 0])
+  t.deepEqual(bench.errors(2), [0, ErrorCode.NoAuth, 0, 0])
 })
 
 test('WIRE-19: a connection without a handshake is closed after enough time without input', (t) => {

@@ -1,8 +1,7 @@
 /** Arbitrary requests, results and transactions for property tests: every value that the wire format can carry. */
 import fc from 'fast-check'
-import type { Acl, MultiOp, Request, Stat } from '../../spec/vocabulary/index.js'
+import { type Acl, type MultiOp, OpCode, type Request, type Stat } from '../../spec/vocabulary/index.js'
 import type { MultiTxnPart, Transaction, Txn } from '../../src/core/tree/txn.js'
-import { OpCode } from '../../spec/vocabulary/index.js'
 
 /** A record with the ordinary prototype, so that deep equality compares only values. */
 function plain<T>(model: { [K in keyof T]: fc.Arbitrary<T[K]> }) {

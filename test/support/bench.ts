@@ -15,6 +15,7 @@ import { ClientMetrics } from '../../src/server/metrics/client-metrics.js'
 import { DataTree } from '../../src/core/tree/data-tree.js'
 import type { Transaction } from '../../src/core/tree/txn.js'
 import { FrameSplitter, JuteWriter, writeConnectRequest, writeRequest } from '../../src/core/wire/index.js'
+import { handshake } from './requests.js'
 
 /** A core with the test's own disk and clients. */
 export class Bench {
@@ -88,15 +89,7 @@ export class Bench {
   greet(id: number, says: Partial<ConnectRequest> = {}, ...behind: Request[]): void {
     this.core.connectionOpened(id, '127.0.0.1', id)
     const writer = new JuteWriter()
-    writeConnectRequest(writer, {
-      protocolVersion: 0,
-      lastZxidSeen: 0n,
-      timeOut: 10_000,
-      sessionId: 0n,
-      passwd: new Uint8Array(16),
-      readOnly: false,
-      ...says,
-    })
+    writeConnectRequest(writer, handshake({ timeOut: 10_000, readOnly: false, ...says }))
     behind.forEach((request, index) => writeRequest(writer, 1 + index, request))
     this.core.bytesReceived(id, writer.take())
     this.core.flush()
@@ -139,5 +132,10 @@ export class Bench {
     splitter.push(Buffer.concat(this.sent.get(id) ?? []))
     while (splitter.next()) frames.push(Buffer.from(splitter.bytes.subarray(splitter.start, splitter.end)))
     return frames
+  }
+
+  /** The error codes of the frames that a client has received. */
+  errors(id: number): number[] {
+    return this.frames(id).map((frame) => frame.readInt32BE(12))
   }
 }

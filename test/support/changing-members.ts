@@ -179,3 +179,11 @@ export class ChangingMembers {
     return this.ask(client, reconfigOf(asked))
   }
 }
+
+/** Three members, led by server 3. */
+export async function threeMembers(): Promise<ChangingMembers> {
+  const members = new ChangingMembers()
+  members.start([1, 2, 3])
+  await members.until('a leader', () => members.modes === '1 following, 2 following, 3 leading')
+  return members
+}

@@ -8,6 +8,7 @@ import type { RunningServer } from '../../src/server/server.js'
 import { inFolder } from '../../src/server/storage/disk.js'
 import { StorageError } from '../../src/server/storage/errors.js'
 import { type FileKind, sorted } from '../../src/server/storage/names.js'
+import { temporaryFolder } from './folders.js'
 
 /** Starts a server on a folder, with small files for fast tests. */
 export function start(
@@ -65,4 +66,15 @@ export function filesOf(kind: FileKind, dataDir: string): string[] {
 export function pathsOf(server: RunningServer): string[] {
   const paths = [...server.core.state.tree.entries()].map(([path]) => path)
   return paths.filter((path) => path !== '' && !path.startsWith('/zookeeper')).sort()
+}
+
+/** Logs of the zxids 1 to 3, 4 to 6 and 7 to 9: a session and two znodes each. */
+export async function threeLogs(t: ExecutionContext): Promise<{ dataDir: string; logs: string[] }> {
+  const dataDir = temporaryFolder(t)
+  await fill(dataDir, [
+    ['a', 'b'],
+    ['c', 'd'],
+    ['e', 'f'],
+  ])
+  return { dataDir, logs: filesOf('log', dataDir) }
 }

@@ -15,6 +15,7 @@ import { readConfigText } from '../../src/server/config/dynamic-config.js'
 import type { EnsembleConfig } from '../../src/server/config/ensemble-config.js'
 import { Configuration } from '../../src/server/ensemble/configuration.js'
 import { newFolder, removeFolder } from './folders.js'
+import { until } from './until.js'
 
 export class Members {
   readonly servers = new Map<bigint, EnsembleServer>()
@@ -135,6 +136,14 @@ export class Members {
   async stopAll(): Promise<void> {
     await Promise.all([...this.servers.values()].map((server) => server.stop()))
     removeFolder(this.folder)
+  }
+
+  /** Waits until these servers serve. */
+  untilServing(...sids: readonly bigint[]): Promise<void> {
+    return until('all serve', () => {
+      this.electAgain(...sids)
+      return sids.every((sid) => this.servers.get(sid)?.core !== undefined)
+    })
   }
 }
 

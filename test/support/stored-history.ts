@@ -192,3 +192,14 @@ export function nextZxids(last: Zxid, count: number, isNewEpoch: boolean): Zxid[
   if (!follows(first, last)) throw new Error('no such history')
   return Array.from({ length: count }, (_, at) => first + BigInt(at))
 }
+
+/** A history, how much of it the snapshots have, a zxid near it, and its folders. */
+export const historyAndZxid = (snapshots: number) =>
+  storedHistory.chain((history) =>
+    fc.record({
+      history: fc.constant(history),
+      snapshots: fc.uniqueArray(fc.nat(history.zxids.length), { maxLength: snapshots }),
+      zxid: zxidNear(history),
+      folders: fc.constantFrom(oneFolder, twoFolders),
+    }),
+  )

@@ -1,6 +1,6 @@
 /** The model `broadcast`, explored completely at small bounds. */
-import { lastCounter } from '../../../spec/broadcast/zxid.js'
 import test from 'ava'
+import { specEnsemble } from '../../spec/broadcast/store-of.js'
 import { initialDisksOf } from '../../../src/check/systems/broadcast/initial-disks.js'
 import {
   type BroadcastBounds,
@@ -74,13 +74,7 @@ for (const [id, rule, bounds] of [
   })
 
 test('initial disks: what is committed is on the disks of a quorum, epochs and logs agree, nothing else was chosen', (t) => {
-  const ensemble = {
-    participants: [1, 2, 3],
-    observers: [4],
-    forceSnapSync: false,
-    committedLogLimit: 500,
-    counterLimit: lastCounter,
-  }
+  const ensemble = specEnsemble({ observers: [4] })
   const choices = initialDisksOf(ensemble, { committed: 1, uncommitted: 1, saved: true }, false)
   const requestsOf = ({ snapshot, log }: (typeof choices)[number]['disks'][number]): number[] =>
     [...snapshot.txns, ...log].map((txn) => txn.request)

@@ -3,6 +3,7 @@ import test from 'ava'
 import { provide, type Variant } from 'zoospec/variant'
 import { isQuorum, mayLead, quorumsBy } from '../../../spec/broadcast/ensemble-quorums.js'
 import type { Ensemble } from '../../../spec/broadcast/broadcast-types.js'
+import { specEnsemble } from '../../spec/broadcast/store-of.js'
 import { formatDiff } from '../../../src/check/diff/format-diff.js'
 import type { Version } from '../../../src/check/diff/spec-version.js'
 import { formatResult } from '../../../src/check/report/format-result.js'
@@ -19,14 +20,8 @@ import { exampleVariant } from '../../support/example-variant.js'
 const flexible = await exampleVariant('flexible-quorums')
 const witness = await exampleVariant('witness')
 
-const of = (variant: Variant, participants: readonly number[]): Ensemble => ({
-  participants,
-  observers: [],
-  forceSnapSync: false,
-  committedLogLimit: 500,
-  counterLimit: 2 ** 32,
-  quorums: quorumsBy(variant.quorums!, participants),
-})
+const of = (variant: Variant, participants: readonly number[]): Ensemble =>
+  specEnsemble({ participants, counterLimit: 2 ** 32, quorums: quorumsBy(variant.quorums!, participants) })
 
 test('QUORUM-35: an epoch and a write have quorums of their own; observers count in none', (t) => {
   const four = of(flexible, [1, 2, 3, 4])

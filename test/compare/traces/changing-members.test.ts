@@ -4,7 +4,7 @@ import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { membersAtFirst } from '../../../src/compare/traces/spec-leader.js'
 import { MemberValidator } from '../../../src/compare/traces/member-validator.js'
 import type { TraceEvent } from '../../../src/server/trace/trace-event.js'
-import { ChangingMembers, line } from '../../support/changing-members.js'
+import { line, threeMembers } from '../../support/changing-members.js'
 
 const tellsMembers = new Set(['ENSEMBLE', 'RECONFIGURED'])
 
@@ -24,15 +24,8 @@ function refusalOf(steps: readonly TraceEvent[]): string | undefined {
   return undefined
 }
 
-async function three(): Promise<ChangingMembers> {
-  const members = new ChangingMembers()
-  members.start([1, 2, 3])
-  await members.until('a leader', () => members.modes === '1 following, 2 following, 3 leading')
-  return members
-}
-
 test('RECONFIGURATION-20 to RECONFIGURATION-34: servers join, leave and change their roles', async (t) => {
-  const members = await three()
+  const members = await threeMembers()
   members.start(
     [4],
     [1, 2, 3, 4].map((sid) => line(sid)),
@@ -55,7 +48,7 @@ test('RECONFIGURATION-20 to RECONFIGURATION-34: servers join, leave and change t
 })
 
 test('RECONFIGURATION-33: a server that has missed the change of its role learns of it from its leader', async (t) => {
-  const members = await three()
+  const members = await threeMembers()
   const client = await members.client(1)
   members.crash(2)
   const { err } = await members.reconfigure(client, { joiningServers: line(2, 'observer') })

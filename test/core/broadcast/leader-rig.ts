@@ -87,16 +87,6 @@ export class LeaderRig implements LeaderHost {
     return this.streams.get(sid) ?? []
   }
 
-  diskNow(): Disk {
-    const { snapshot, log, acceptedEpoch, currentEpoch } = this.server.disk
-    return {
-      acceptedEpoch,
-      currentEpoch,
-      snapshot: { zxid: Number(snapshot.zxid), txns: snapshot.transactions.map(abstract) },
-      log: log.map(abstract),
-    }
-  }
-
   /** A new connection of a server. @returns its id */
   connect(sid: number): number {
     const id = this.nextId++

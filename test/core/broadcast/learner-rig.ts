@@ -8,7 +8,7 @@ import type { LeaderMessage, LearnerMessage } from '../../../src/core/wire/peer/
 import type { Transaction } from '../../../src/core/tree/txn.js'
 import { diskOf, limits, request } from './leader-rig.js'
 import { MemoryServer } from './memory-server.js'
-import { abstract, concrete, formatMembers } from './transactions.js'
+import { concrete, formatMembers } from './transactions.js'
 
 /** A message to the leader in the words of the spec's packet. */
 function messageText(message: LearnerMessage): string {
@@ -50,16 +50,6 @@ export class LearnerRig implements LearnerHost {
       committedLog: this.server.committedLog,
       ...options,
     })
-  }
-
-  diskNow(): Disk {
-    const { snapshot, log, acceptedEpoch, currentEpoch } = this.server.disk
-    return {
-      acceptedEpoch,
-      currentEpoch,
-      snapshot: { zxid: Number(snapshot.zxid), txns: snapshot.transactions.map(abstract) },
-      log: log.map(abstract),
-    }
   }
 
   /** Translates the spec's event for the learner. */

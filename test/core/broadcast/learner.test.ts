@@ -88,7 +88,7 @@ test('BROADCAST-41, BROADCAST-43: a learner whose log lacks expected transaction
   rig.write()
   t.deepEqual(rig.leaving?.startsOver, true)
   t.regex(rig.whys[0]!, /can't truncate the log to 0x100000002, .*: synchronizing again as an empty server/)
-  t.deepEqual(rig.diskNow().log, [txn(1, 1)])
+  t.deepEqual(rig.server.diskNow().log, [txn(1, 1)])
   // The beginning of an epoch is no transaction that it could lack.
   const beginning = synchronizing({ log: [txn(1, 1)] })
   beginning.learner.received({ type: 'TRUNC', zxid: makeZxid(2, 0n) })
@@ -109,7 +109,7 @@ test('BROADCAST-41: a restarted learner reports an empty log until it has saved 
   rig.server.takeTree(makeZxid(1, 1n), [numbered(1, 1)])
   rig.learner.snapshotReceived()
   rig.learner.received({ type: 'NEWLEADER', epoch: 3, config: null })
-  t.deepEqual(rig.diskNow().snapshot, snapshot)
+  t.deepEqual(rig.server.diskNow().snapshot, snapshot)
   rig.write()
   rig.write()
   t.is(rig.learner.state, 'synchronization.awaitingUptodate')
@@ -229,7 +229,7 @@ test('BROADCAST-42: a learner ignores what its snapshot has, and goes on behind 
   rig.write()
   t.is(rig.learner.state, 'synchronization.writingEpoch')
   t.deepEqual(
-    rig.diskNow().snapshot.txns.map(({ zxid }) => zxid),
+    rig.server.diskNow().snapshot.txns.map(({ zxid }) => zxid),
     [1, 2, 3].map((counter) => makeNumber(1, counter)),
   )
 })

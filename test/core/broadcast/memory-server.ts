@@ -1,9 +1,11 @@
 /** A server's disk, tree and committed log in memory. */
+import type { Disk } from '../../../spec/broadcast/broadcast-types.js'
 import { CommittedLog } from '../../../src/core/broadcast/committed-log.js'
 import { epochOf } from '../../../src/core/tree/zxid.js'
 import type { DatabaseAfter } from '../../../src/core/broadcast/leaving.js'
 import type { Truncated } from '../../../src/core/broadcast/truncated.js'
 import type { Transaction } from '../../../src/core/tree/txn.js'
+import { abstract } from './transactions.js'
 
 export interface MemoryDisk {
   acceptedEpoch: number
@@ -112,5 +114,16 @@ export class MemoryServer {
   private recover(transaction: Transaction): void {
     this.committedLog.add(transaction)
     this.apply(transaction)
+  }
+
+  /** The disk as the spec has it. */
+  diskNow(): Disk {
+    const { snapshot, log, acceptedEpoch, currentEpoch } = this.disk
+    return {
+      acceptedEpoch,
+      currentEpoch,
+      snapshot: { zxid: Number(snapshot.zxid), txns: snapshot.transactions.map(abstract) },
+      log: log.map(abstract),
+    }
   }
 }

@@ -1,7 +1,9 @@
 /** The coverage of the broadcast's machines. */
 import assert from 'node:assert/strict'
-import { learnerHandlerMachine as specHandler } from '../../../spec/broadcast/learner-handler-machine.js'
-import type { LearnerHandlerEvent } from '../../../spec/broadcast/learner-handler-machine.js'
+import {
+  type LearnerHandlerEvent,
+  learnerHandlerMachine as specHandler,
+} from '../../../spec/broadcast/learner-handler-machine.js'
 import { learnerHandlerMachine } from '../../../src/core/broadcast/learner-handler-machine.js'
 import { compilePure } from '../../../src/core/machine/compile-pure.js'
 import { rulesOf, type Transition } from '../../../src/core/machine/structure.js'

@@ -2,20 +2,15 @@
 import fc from 'fast-check'
 import type { Disk, Ensemble, Store, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { restore } from '../../../spec/broadcast/store.js'
-import { lastCounter, makeZxid, type Sid, type Zxid } from '../../../spec/broadcast/zxid.js'
+import { makeZxid, type Sid, type Zxid } from '../../../spec/broadcast/zxid.js'
+import { specEnsemble } from '../../spec/broadcast/store-of.js'
 import type { MemoryServer } from '../../core/broadcast/memory-server.js'
 import { abstract } from '../../core/broadcast/transactions.js'
 
 /** Short limits let a few commands reach a timeout. They differ from each other, and from the two ticks of RECONFIGURATION-35. */
 export const limits = { tickTime: 2000, initLimit: 4, syncLimit: 3 }
 
-export const threeVoters: Ensemble = {
-  participants: [1, 2, 3],
-  observers: [9],
-  forceSnapSync: false,
-  committedLogLimit: 500,
-  counterLimit: lastCounter,
-}
+export const threeVoters = specEnsemble({ observers: [9] })
 
 /** With these, the members of an ensemble can change. */
 export const versioned = { version: 1, pending: null }

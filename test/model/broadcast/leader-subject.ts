@@ -135,7 +135,7 @@ export class LeaderSubject extends LeaderRig implements Subject<LeaderInput> {
       roster: leader.state === 'left' ? null : roster,
       nextLeader: nextLeader === undefined ? undefined : Number(nextLeader),
       members: [version, pending?.version],
-      disk: this.diskNow(),
+      disk: this.server.diskNow(),
       ...observeMemory(this.server),
     }
   }

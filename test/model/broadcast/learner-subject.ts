@@ -58,7 +58,7 @@ export class LearnerSubject extends LearnerRig implements Subject<LearnerInput> 
       leaving: leaving === undefined ? null : { startsOver: leaving.startsOver, nextLeader },
       active: members.version,
       pending: learner.isServing && !this.isObserver ? members.pending?.version : undefined,
-      disk: this.diskNow(),
+      disk: this.server.diskNow(),
       ...observeMemory(this.server),
     }
   }

@@ -8,9 +8,9 @@ import { Configuration } from '../../../src/server/ensemble/configuration.js'
 import { openElection } from '../../../src/server/ensemble/election-service.js'
 import { configFile } from '../../../src/simulate/ensemble/config-file.js'
 import { notificationBytes, readNotification } from '../../../src/core/wire/peer/notification.js'
+import { SimulatedClock } from '../../support/simulation/simulated-clock.js'
 import { aimedCommands, type Command, five, type Program, three, tick } from './commands.js'
 import { assertSameTrace, formatObservation, fromWire, toWire } from './compare-votes.js'
-import { ManualClock } from './manual-clock.js'
 import { initialBytes } from './port-commands.js'
 import { bySubject, ScriptedNetwork } from './scripted-network.js'
 import { type Observation, type Reached, SpecServer } from './spec-server.js'
@@ -53,7 +53,7 @@ async function openMember(ensemble: Ensemble) {
   const read = readConfig(configFile([...voters, ...ensemble.observers], voters.length, {}), 'zoo.cfg')
   const configuration = new Configuration(read.ensemble!, { isVersioned: false, logger: silent })
   const network = new ScriptedNetwork((bytes) => formatSent(fromWire(readNotification(bytes.subarray(4)))))
-  const clock = new ManualClock()
+  const clock = new SimulatedClock(0)
   const election = await openElection(
     { sid: BigInt(sid), configuration, config: read.config, network, clock, logger: silent },
     (leader) => network.record('member', `decided on ${leader}`),

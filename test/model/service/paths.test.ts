@@ -13,6 +13,7 @@ import { Coverage, transitionsOf } from '../../../src/compare/traces/rule-covera
 import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
 import { runScenario } from '../../support/scenario/run-scenario.js'
 import { parseScenario, type Scenario } from '../../../src/compare/scenario/scenario-file.js'
+import { handshake } from '../../support/requests.js'
 import { runs } from '../../support/runs.js'
 import { SpecWorld } from '../../support/scenario/spec-world.js'
 import { clientScenarioFolders, isOfMember } from '../../support/scenario/scenario-folders.js'
@@ -72,13 +73,7 @@ test.serial(
     const alone = new Coverage()
     let state = service.initial(defaultSettings, { now: 1 })
     const grant = { sessionId: 5n, passwd: passwordOf(5n) }
-    const hello = {
-      protocolVersion: 0,
-      lastZxidSeen: 0n,
-      timeOut: 4000,
-      sessionId: 0n,
-      passwd: new Uint8Array(16),
-    }
+    const hello = handshake()
     const ask = (connection: number, text: string): ServiceEvent => ({
       type: 'request',
       connection,

@@ -9,6 +9,7 @@ import type { ServiceMachine, ServiceSnapshot } from '../../../spec/service/serv
 import { service } from '../../../spec/service/standard-service.js'
 import type { Service } from '../../../spec/service/service-state.js'
 import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
+import { handshake } from '../../support/requests.js'
 import { sampleBy, seed } from '../../support/runs.js'
 import { scenarioStart } from '../../support/scenario/scenario-settings.js'
 
@@ -46,13 +47,11 @@ function connecting(state: Service, client: string, at: number): Labelled[] {
     type: 'connect',
     connection,
     ...addresses,
-    request: {
-      protocolVersion: 0,
-      lastZxidSeen: 0n,
+    request: handshake({
       timeOut: 10_000,
       sessionId,
       passwd: sessionId === 0n ? new Uint8Array(16) : passwordOf(sessionId),
-    },
+    }),
     grant: { sessionId: own, passwd: passwordOf(own) },
     command: sessionId === 0n ? `${client}: connect` : `${client}: connect session=${client}`,
   }))

@@ -2,20 +2,12 @@
 import test from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { StorageError } from '../../../src/server/storage/errors.js'
-import { ChangingMembers, line } from '../../support/changing-members.js'
+import { ChangingMembers, line, threeMembers } from '../../support/changing-members.js'
 import { reconfigOf } from '../../support/reconfig-requests.js'
 import { create } from '../../support/requests.js'
 
-/** Three servers; 3 leads. */
-async function three(): Promise<ChangingMembers> {
-  const members = new ChangingMembers()
-  members.start([1, 2, 3])
-  await members.until('a leader', () => members.modes === '1 following, 2 following, 3 leading')
-  return members
-}
-
 test('RECONFIGURATION-23: a fourth server joins, and then votes', async (t) => {
-  const members = await three()
+  const members = await threeMembers()
   const client = await members.client(1)
   members.start(
     [4],
@@ -35,7 +27,7 @@ test('RECONFIGURATION-23: a fourth server joins, and then votes', async (t) => {
 })
 
 test('RECONFIGURATION-30 to 32: a leader that is removed hands over without an election, and its clients’ sessions stay', async (t) => {
-  const members = await three()
+  const members = await threeMembers()
   const [client, own] = [await members.client(1), await members.client(3)]
   const asked = { newMembers: [1, 2].map((sid) => line(sid)).join() }
   t.is((await members.reconfigure(own, asked)).err, ErrorCode.Ok, 'answered before it leaves')
@@ -84,7 +76,7 @@ test('RECONFIGURATION-34: a removed observer follows without a vote, and is coun
 })
 
 test('RECONFIGURATION-34: a server that the others don’t list follows, even if it lists itself as an observer', async (t) => {
-  const members = await three()
+  const members = await threeMembers()
   members.start([4], [line(1), line(2), line(3), line(4, 'observer')])
   await members.until('4 follows', () => members.server(4).mode === 'following')
   t.is(members.shown(4), '1 2 3 @100000000')
@@ -112,7 +104,7 @@ test('BROADCAST-56: an observer without a log has all data on disk when it becom
 })
 
 test('RECONFIGURATION-42: the next leader completes a change whose leader crashed before the commit', async (t) => {
-  const members = await three()
+  const members = await threeMembers()
   const client = await members.client(3)
   members.start(
     [4],
@@ -130,7 +122,7 @@ test('RECONFIGURATION-42: the next leader completes a change whose leader crashe
 })
 
 test('RECONFIGURATION-35, RECONFIGURATION-85: a leader without a quorum of the pending servers stops leading until they are back', async (t) => {
-  const members = await three()
+  const members = await threeMembers()
   const client = await members.client(3)
   members.start(
     [4, 5],
@@ -165,7 +157,7 @@ test('RECONFIGURATION-30: the only voter leads again when its quorum port change
 })
 
 test('the client port of a running server moves, and its clients stay', async (t) => {
-  const members = await three()
+  const members = await threeMembers()
   const client = await members.client(1)
   const moved = line(1, 'participant', 2888, 2182)
   t.is((await members.reconfigure(client, { joiningServers: moved })).err, 0)
@@ -177,7 +169,7 @@ test('the client port of a running server moves, and its clients stay', async (t
 
 /** Server 4 is ready to join three others. One of them can't store a configuration. */
 async function withFullDisk(full: number): Promise<ChangingMembers> {
-  const members = await three()
+  const members = await threeMembers()
   members.start(
     [4],
     [1, 2, 3, 4].map((each) => line(each)),

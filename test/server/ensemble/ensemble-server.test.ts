@@ -10,10 +10,9 @@ import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { leaderPacket } from '../../../src/core/wire/peer/leader-message-bytes.js'
 import { learnerPacket } from '../../../src/core/wire/peer/learner-message-bytes.js'
 import { Members } from '../../support/members.js'
-import { createWithData } from '../../support/requests.js'
+import { createWithData, exists } from '../../support/requests.js'
 import { until } from '../../support/until.js'
 
-const exists = (path: string, watch = false): Request => ({ op: 'exists', path, watch })
 const sync: Request = { op: 'sync', path: '/' }
 
 async function started(t: ExecutionContext, ...of: ConstructorParameters<typeof Members>): Promise<Members> {
@@ -23,11 +22,13 @@ async function started(t: ExecutionContext, ...of: ConstructorParameters<typeof 
   return members
 }
 
-const serving = (members: Members, ...sids: bigint[]) =>
-  until('all serve', () => {
-    members.electAgain(...sids)
-    return sids.every((sid) => members.servers.get(sid)?.core !== undefined)
-  })
+/** Three servers that serve, led by server 3. */
+async function servingThree(t: ExecutionContext): Promise<Members> {
+  const members = await started(t, 3)
+  members.elect(3n, 1n, 2n)
+  await members.untilServing(1n, 2n, 3n)
+  return members
+}
 
 const client = (members: Members, sid: bigint, hello = {}): Promise<Client> =>
   connectClient({ port: members.servers.get(sid)!.port, timeOut: 10_000, ...hello })
@@ -55,7 +56,7 @@ test('BROADCAST-20, BROADCAST-50: three servers and an observer serve as one', a
   const members = await started(t, 4, [4n])
   t.is(members.looking.size, 4)
   members.elect(3n, 1n, 2n, 4n)
-  await serving(members, 1n, 2n, 3n, 4n)
+  await members.untilServing(1n, 2n, 3n, 4n)
   const modes = [...members.servers.values()].map(({ mode }) => mode)
   t.deepEqual(modes, ['following', 'following', 'leading', 'observing'])
   for (const sid of [1n, 2n, 3n, 4n]) {
@@ -69,9 +70,7 @@ test('BROADCAST-20, BROADCAST-50: three servers and an observer serve as one', a
 })
 
 test('SERVICE-70: a member that is new has a snapshot before its log, so that it starts again', async (t) => {
-  const members = await started(t, 3)
-  members.elect(3n, 1n, 2n)
-  await serving(members, 1n, 2n, 3n)
+  const members = await servingThree(t)
   const one = await client(members, 1n)
   t.is((await one.request(createWithData('/a'))).err, 0)
   for (const sid of [1n, 2n, 3n]) {
@@ -81,14 +80,12 @@ test('SERVICE-70: a member that is new has a snapshot before its log, so that it
   for (const sid of [1n, 2n, 3n]) await members.start(sid)
   t.is(members.looking.size, 3)
   members.elect(2n, 1n, 3n)
-  await serving(members, 1n, 2n, 3n)
+  await members.untilServing(1n, 2n, 3n)
   for (const sid of [1n, 2n, 3n]) t.not(members.servers.get(sid)!.core!.state.tree.get('/a'), undefined)
 })
 
 test('SESSION-53: a client moves to another server with its session, and its ephemeral znodes stay', async (t) => {
-  const members = await started(t, 3)
-  members.elect(3n, 1n, 2n)
-  await serving(members, 1n, 2n, 3n)
+  const members = await servingThree(t)
   const first = await client(members, 1n)
   t.is((await first.request(createWithData('/mine', CreateMode.ephemeral))).err, 0)
   first.destroy()
@@ -105,16 +102,14 @@ test('SESSION-53: a client moves to another server with its session, and its eph
 })
 
 test('SERVICE-62: before an epoch’s first write, clients move from its leader to any server', async (t) => {
-  const members = await started(t, 3)
-  members.elect(3n, 1n, 2n)
-  await serving(members, 1n, 2n, 3n)
+  const members = await servingThree(t)
   const first = await client(members, 3n)
   const written = await first.request(createWithData('/a'))
   first.destroy()
   await members.crash(3n)
   await until('both look', () => members.looking.size === 2)
   members.elect(2n, 1n)
-  await serving(members, 1n, 2n)
+  await members.untilServing(1n, 2n)
   const { sessionId, passwd } = first
   for (const [sid, lastZxidSeen] of [
     [2n, written.zxid],
@@ -133,28 +128,26 @@ test('SERVICE-62: before an epoch’s first write, clients move from its leader 
 test('SESSION-11, SESSION-12: a server whose clock stands still repeats no session id after a change of role', async (t) => {
   const members = await started(t, 3, [], {}, silent, new SystemClock(() => 1_700_000_000_000))
   members.elect(3n, 1n, 2n)
-  await serving(members, 1n, 2n, 3n)
+  await members.untilServing(1n, 2n, 3n)
   const first = await client(members, 1n)
   const { sessionId } = first
   await first.close()
   await members.crash(3n)
   await until('both look', () => members.looking.size === 2)
   members.elect(2n, 1n)
-  await serving(members, 1n, 2n)
+  await members.untilServing(1n, 2n)
   t.is((await client(members, 1n)).sessionId, sessionId + 1n)
 })
 
 test('BROADCAST-63, ENSEMBLE-22: after the leader’s death another one has all acknowledged writes, and the old one rejoins', async (t) => {
-  const members = await started(t, 3)
-  members.elect(3n, 1n, 2n)
-  await serving(members, 1n, 2n, 3n)
+  const members = await servingThree(t)
   const one = await client(members, 1n)
   for (let i = 0; i < 20; i++) t.is((await one.request(createWithData(`/before-${i}`))).err, 0)
   await members.crash(3n)
   await until('both look', () => members.looking.size === 2)
   t.is(members.looking.get(1n)!.epoch, 1)
   members.elect(2n, 1n)
-  await serving(members, 1n, 2n)
+  await members.untilServing(1n, 2n)
   const two = await client(members, 1n, { sessionId: one.sessionId, passwd: one.passwd })
   t.is(two.sessionId, one.sessionId)
   for (let i = 0; i < 20; i++) t.is((await two.request(exists(`/before-${i}`))).err, 0)
@@ -162,14 +155,12 @@ test('BROADCAST-63, ENSEMBLE-22: after the leader’s death another one has all 
   t.is(members.servers.get(1n)!.core!.state.tree.get('/after')!.czxid >> 32n, 2n)
   await members.start(3n)
   members.elect(2n, 3n)
-  await serving(members, 3n)
+  await members.untilServing(3n)
   await same(t, members)
 })
 
 test('BROADCAST-65, BROADCAST-67, BROADCAST-68, BROADCAST-91: invalid learners are disconnected, and the ensemble continues', async (t) => {
-  const members = await started(t, 3)
-  members.elect(3n, 1n, 2n)
-  await serving(members, 1n, 2n, 3n)
+  const members = await servingThree(t)
   const info = (sid: bigint, acceptedEpoch = 1) =>
     learnerPacket({ type: 'FOLLOWERINFO', sid, acceptedEpoch, protocolVersion: 0x10000, configVersion: 0n })
   const huge = Buffer.alloc(16)
@@ -219,9 +210,7 @@ test('ENSEMBLE-23: a server stops trying to reach a leader after a timeout, and 
 })
 
 test('BROADCAST-66: an internal error stops one server, and not the ensemble', async (t) => {
-  const members = await started(t, 3)
-  members.elect(3n, 1n, 2n)
-  await serving(members, 1n, 2n, 3n)
+  const members = await servingThree(t)
   const broken = members.servers.get(1n)!
   broken.core!.state.tree.apply = () => {
     throw new TypeError('a mistake of ours')
@@ -233,6 +222,6 @@ test('BROADCAST-66: an internal error stops one server, and not the ensemble', a
   t.is((await two.request(createWithData('/b'))).err, 0)
   await members.start(1n)
   members.elect(3n, 1n)
-  await serving(members, 1n)
+  await members.untilServing(1n)
   await same(t, members)
 })

@@ -11,13 +11,8 @@ test('SESSION-93: a local session ends with the role of its server, and one that
   const members = new Members(3, [], { localSessionsEnabled: true, localSessionsUpgradingEnabled: true })
   t.teardown(() => members.stopAll())
   await members.startAll()
-  const serving = (...sids: bigint[]) =>
-    until('all serve', () => {
-      members.electAgain(...sids)
-      return sids.every((sid) => members.servers.get(sid)?.core !== undefined)
-    })
   members.elect(3n, 1n, 2n)
-  await serving(1n, 2n, 3n)
+  await members.untilServing(1n, 2n, 3n)
   const port = (sid: bigint) => members.servers.get(sid)!.port
   const timeOut = 10_000
   const local: [bigint, Client][] = []
@@ -33,7 +28,7 @@ test('SESSION-93: a local session ends with the role of its server, and one that
   await Promise.all([...local, ...global].map(([, client]) => client.closed))
   await until('both look', () => members.looking.has(1n) && members.looking.has(2n))
   members.elect(2n, 1n)
-  await serving(1n, 2n)
+  await members.untilServing(1n, 2n)
   const again = async ([sid, { sessionId, passwd }]: [bigint, Client]) =>
     (await connectClient({ port: port(sid), sessionId, passwd, timeOut })).response!.timeOut
   t.deepEqual(await Promise.all(local.map(again)), [0, 0])

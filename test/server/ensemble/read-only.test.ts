@@ -1,12 +1,12 @@
 /** Members without a leader serve reads. */
 import test, { type ExecutionContext } from 'ava'
-import { CreateMode, ErrorCode, type Request } from '../../../spec/vocabulary/index.js'
+import { CreateMode, ErrorCode } from '../../../spec/vocabulary/index.js'
 import { silent } from '../../../src/base/platform/logger.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { ask } from '../../../src/base/io/four-letter-words.js'
 import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { Members } from '../../support/members.js'
-import { createWithData } from '../../support/requests.js'
+import { createWithData, exists } from '../../support/requests.js'
 import { until } from '../../support/until.js'
 
 /** A clock that the test advances, so that the length of a search doesn't depend on the machine. */
@@ -16,8 +16,6 @@ class ManualClock extends SystemClock {
     return this.time
   }
 }
-
-const exists = (path: string): Request => ({ op: 'exists', path, watch: false })
 
 async function started(t: ExecutionContext, readOnlyMode: boolean) {
   const clock = new ManualClock()

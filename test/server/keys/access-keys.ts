@@ -1,7 +1,8 @@
 /** Keys for access control. */
 import { createHash } from 'node:crypto'
 import { ErrorCode, type Acl, type Request } from '../../../spec/vocabulary/index.js'
-import { create, type Effects, errOf, get, run } from './keyed-server.js'
+import { get } from '../../support/requests.js'
+import { create, type Effects, errOf, run } from './keyed-server.js'
 
 const nobody: readonly Acl[] = [{ perms: 31, id: { scheme: 'digest', id: 'nobody:x' } }]
 

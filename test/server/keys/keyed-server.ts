@@ -77,8 +77,6 @@ export function say(port: number, bytes: string | Buffer): Promise<string> {
   })
 }
 
-export const get = (path: string): Request => ({ op: 'getData', path, watch: false })
-
 /** Shows the effect of a key. */
 export type Effect = (t: ExecutionContext) => Promise<void>
 

@@ -1,8 +1,9 @@
 /** Keys for clients that authenticate by SASL. */
 import type { ExecutionContext } from 'ava'
 import { ErrorCode, type Acl } from '../../../spec/vocabulary/index.js'
+import { get } from '../../support/requests.js'
 import { digestModule, jaasFile, login } from '../../support/sasl-login.js'
-import { create, type Effects, errOf, get, run } from './keyed-server.js'
+import { create, type Effects, errOf, run } from './keyed-server.js'
 
 const { AuthFailed, NoAuth, Ok, SessionClosedRequireSaslAuth } = ErrorCode
 const ofUser = (id: string): readonly Acl[] => [{ perms: 31, id: { scheme: 'sasl', id } }]

@@ -14,8 +14,9 @@ import { processInfo } from '../../../src/server/io/process-info.js'
 import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { Server } from '../../../src/server/server.js'
 import { temporaryFolder } from '../../support/folders.js'
+import { get } from '../../support/requests.js'
 import { eventually } from '../../support/until.js'
-import { configOf, create, type Effects, errOf, fill, get, named, run } from './keyed-server.js'
+import { configOf, create, type Effects, errOf, fill, named, run } from './keyed-server.js'
 
 /** The number of syncs during ten writes. */
 async function syncs(t: ExecutionContext, line: string): Promise<number> {

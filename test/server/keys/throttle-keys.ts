@@ -2,7 +2,8 @@
 import { ErrorCode, openAcl, type Request } from '../../../spec/vocabulary/index.js'
 import { ConnectionThrottle } from '../../../src/server/connection-throttle.js'
 import { Bench } from '../../support/bench.js'
-import { configOf, create, type Effects, get } from './keyed-server.js'
+import { get } from '../../support/requests.js'
+import { configOf, create, type Effects } from './keyed-server.js'
 
 const benchOf = (...lines: readonly string[]) => new Bench(configOf(lines))
 
@@ -42,6 +43,15 @@ function afterFlood(...lines: readonly string[]): number {
   return Array.from({ length: 100 }, () => throttle.admits('global', 1_000_000)).filter(Boolean).length
 }
 const freeze = 'connection_throttle_freeze_time=10'
+
+/** How many of ten clients are admitted, if four use up the tokens and six come 100 ms later. */
+function admittedAfterRefill(...settings: string[]): number {
+  const bench = benchOf('connection_throttle_tokens=4', ...settings)
+  for (let id = 1; id <= 4; id++) bench.greet(id)
+  bench.now += 100
+  for (let id = 5; id <= 10; id++) bench.greet(id)
+  return 10 - bench.ended.length
+}
 
 export const throttleKeys: Effects = {
   async request_throttle_max_requests(t) {
@@ -108,25 +118,13 @@ export const throttleKeys: Effects = {
     t.is(admitted(['connection_throttle_tokens=4']), 4)
   },
   async connection_throttle_fill_count(t) {
-    const settings = ['connection_throttle_tokens=4', 'connection_throttle_fill_time=100']
-    const later = (count: number) => {
-      const bench = benchOf(...settings, `connection_throttle_fill_count=${count}`)
-      for (let id = 1; id <= 4; id++) bench.greet(id)
-      bench.now += 100
-      for (let id = 5; id <= 10; id++) bench.greet(id)
-      return 10 - bench.ended.length
-    }
+    const later = (count: number) =>
+      admittedAfterRefill('connection_throttle_fill_time=100', `connection_throttle_fill_count=${count}`)
     t.is(later(1), 5)
     t.is(later(3), 7)
   },
   async connection_throttle_fill_time(t) {
-    const later = (time: number) => {
-      const bench = benchOf('connection_throttle_tokens=4', `connection_throttle_fill_time=${time}`)
-      for (let id = 1; id <= 4; id++) bench.greet(id)
-      bench.now += 100
-      for (let id = 5; id <= 10; id++) bench.greet(id)
-      return 10 - bench.ended.length
-    }
+    const later = (time: number) => admittedAfterRefill(`connection_throttle_fill_time=${time}`)
     t.is(later(100), 5)
     t.is(later(50), 6)
   },

@@ -10,16 +10,15 @@ import {
   creation,
   diskWith,
   found,
+  historyAndZxid,
   logWriter,
   noCompression,
   oneFolder,
   snapshotBytes,
   stillClock,
-  storedHistory,
   treeOf,
   twoFolders,
   zxidAt,
-  zxidNear,
 } from '../../support/stored-history.js'
 import { runs } from '../../support/runs.js'
 
@@ -43,14 +42,7 @@ function foreignTree(zxid: bigint): DataTree {
   return tree
 }
 
-const replaced = storedHistory.chain((history) =>
-  fc.record({
-    history: fc.constant(history),
-    snapshots: fc.uniqueArray(fc.nat(history.zxids.length), { maxLength: 3 }),
-    zxid: zxidNear(history),
-    folders: fc.constantFrom(oneFolder, twoFolders),
-  }),
-)
+const replaced = historyAndZxid(3)
 
 test('BROADCAST-45: after a crash anywhere there are the old files or the snapshot, and nothing else', async (t) => {
   await fc.assert(

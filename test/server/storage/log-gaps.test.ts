@@ -4,19 +4,13 @@ import { basename } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { logHeader } from '../../../src/server/storage/log/log-format.js'
 import { follows } from '../../../src/core/tree/zxid.js'
-import { create, fill, filesOf, pathsOf, refused, start } from '../../support/data-directory.js'
+import { create, filesOf, fill, pathsOf, refused, start, threeLogs } from '../../support/data-directory.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { logOf, recordStarts } from '../../support/log-files.js'
 
 /** Three logs without a snapshot between: zxids 1 to 3, 4 to 6, 7 to 9. */
-async function threeLogs(t: ExecutionContext): Promise<{ dataDir: string; logs: string[] }> {
-  const dataDir = temporaryFolder(t)
-  await fill(dataDir, [
-    ['a', 'b'],
-    ['c', 'd'],
-    ['e', 'f'],
-  ])
-  const logs = filesOf('log', dataDir)
+async function namedLogs(t: ExecutionContext): Promise<{ dataDir: string; logs: string[] }> {
+  const { dataDir, logs } = await threeLogs(t)
   t.deepEqual(
     logs.map((file) => basename(file)),
     ['log.1', 'log.4', 'log.7'],
@@ -35,7 +29,7 @@ const damages: Readonly<Record<string, (file: string) => void>> = {
 
 for (const [damage, harm] of Object.entries(damages)) {
   test(`SERVICE-71: a log in the middle that is ${damage} is refused, with the zxids that are missing`, async (t) => {
-    const { dataDir, logs } = await threeLogs(t)
+    const { dataDir, logs } = await namedLogs(t)
     harm(logs[1]!)
     const message = await refused(t, dataDir)
     t.true(
@@ -47,7 +41,7 @@ for (const [damage, harm] of Object.entries(damages)) {
 }
 
 test('SERVICE-71: the first log after the snapshot that is missing is refused', async (t) => {
-  const { dataDir, logs } = await threeLogs(t)
+  const { dataDir, logs } = await namedLogs(t)
   rmSync(logs[0]!)
   const message = await refused(t, dataDir)
   t.regex(message, /log\.4: continues at zxid 0x4, but the snapshot ends at 0x0: 0x1 to 0x3 are missing/)
@@ -67,7 +61,7 @@ test('SERVICE-71: an older snapshot can’t replace an unreadable one if the log
 
 test('SERVICE-71: a page of zeros in a log is refused, in the last log too', async (t) => {
   for (const at of [0, 2]) {
-    const { dataDir, logs } = await threeLogs(t)
+    const { dataDir, logs } = await namedLogs(t)
     const bytes = readFileSync(logs[at]!)
     const [, second, third] = recordStarts(bytes)
     bytes.fill(0, second!, third!)
@@ -80,7 +74,7 @@ test('SERVICE-71: a page of zeros in a log is refused, in the last log too', asy
 
 test('SERVICE-70: the end of the last log after a crash is no gap', async (t) => {
   for (const damage of ['empty', 'half a header', 'only a header', 'all zeros', 'a header and zeros']) {
-    const { dataDir, logs } = await threeLogs(t)
+    const { dataDir, logs } = await namedLogs(t)
     damages[damage]!(logs[2]!)
     const server = await start(dataDir)
     t.deepEqual(pathsOf(server), ['/a', '/b', '/c', '/d'], damage)
@@ -95,7 +89,7 @@ test('SERVICE-70: the end of the last log after a crash is no gap', async (t) =>
 const epoch = (number: bigint) => number << 32n
 
 test('BROADCAST-66, BROADCAST-80: a torn record at the end of an epoch, and the log of a later one: opened', async (t) => {
-  const { dataDir, logs } = await threeLogs(t)
+  const { dataDir, logs } = await namedLogs(t)
   const bytes = readFileSync(logs[2]!)
   const last = recordStarts(bytes).at(-2)!
   bytes[last + 20]! ^= 0xff
@@ -113,7 +107,7 @@ test('BROADCAST-66, BROADCAST-80: a torn record at the end of an epoch, and the 
 })
 
 test('SERVICE-70: a log whose epoch begins with counter 0 opens, as in earlier versions', async (t) => {
-  const { dataDir, logs } = await threeLogs(t)
+  const { dataDir, logs } = await namedLogs(t)
   writeFileSync(logs[2]!.replace('log.7', 'log.200000000'), logOf([epoch(2n), epoch(2n) + 1n]))
   const server = await start(dataDir)
   t.is(server.core.state.lastZxid, epoch(2n) + 1n)
@@ -121,7 +115,7 @@ test('SERVICE-70: a log whose epoch begins with counter 0 opens, as in earlier v
 })
 
 test('SERVICE-71: the first transactions of a later epoch that are missing are refused', async (t) => {
-  const { dataDir, logs } = await threeLogs(t)
+  const { dataDir, logs } = await namedLogs(t)
   writeFileSync(logs[2]!.replace('log.7', 'log.200000003'), logOf([epoch(2n) + 3n]))
   const message = await refused(t, dataDir)
   t.regex(message, /log\.7 ends at 0x9: 0x200000001 to 0x200000002 are missing/)

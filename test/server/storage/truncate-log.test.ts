@@ -13,26 +13,16 @@ import {
   creation,
   diskWith,
   found,
+  historyAndZxid,
   logBytes,
   logWriter,
   nextZxids,
   oneFolder,
-  storedHistory,
-  twoFolders,
   zxidAt,
-  zxidNear,
 } from '../../support/stored-history.js'
 import { runs } from '../../support/runs.js'
 
-/** A history, how much of it the snapshots have, and a zxid. */
-const cutHistory = storedHistory.chain((history) =>
-  fc.record({
-    history: fc.constant(history),
-    snapshots: fc.uniqueArray(fc.nat(history.zxids.length), { maxLength: 2 }),
-    zxid: zxidNear(history),
-    folders: fc.constantFrom(oneFolder, twoFolders),
-  }),
-)
+const cutHistory = historyAndZxid(2)
 
 test('BROADCAST-41: exactly the transactions up to the zxid are left of any log', (t) => {
   let cut = 0

@@ -4,13 +4,17 @@ import { emptyDisk, restore } from '../../../spec/broadcast/store.js'
 import type { Disk, Effects, Ensemble, Store, Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { lastCounter, makeZxid, type Sid } from '../../../spec/broadcast/zxid.js'
 
-export const ensemble: Ensemble = {
+/** Three voters with Apache's defaults, unless fields say otherwise. */
+export const specEnsemble = (fields: Partial<Ensemble> = {}): Ensemble => ({
   participants: [1, 2, 3],
-  observers: [4],
+  observers: [],
   forceSnapSync: false,
   committedLogLimit: 500,
   counterLimit: lastCounter,
-}
+  ...fields,
+})
+
+export const ensemble = specEnsemble({ observers: [4] })
 
 /** A transaction: its write is its epoch and its counter, `203` for the third of epoch 2. */
 export const txn = (epoch: number, counter: number): Txn => ({

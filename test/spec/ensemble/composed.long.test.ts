@@ -1,6 +1,6 @@
 /** The ensemble with its elections message by message: what holds, that it can fail, and that elections as one step leave nothing out. */
 import test from 'ava'
-import { lastCounter, makeZxid } from '../../../spec/broadcast/zxid.js'
+import { makeZxid } from '../../../spec/broadcast/zxid.js'
 import type { electionMachine } from '../../../spec/election/election-machine.js'
 import type { ElectionContext, ElectionEvent, On, Vote } from '../../../spec/election/election-types.js'
 import type { ComposedBounds } from '../../../src/check/systems/ensemble-bounds.js'
@@ -16,6 +16,7 @@ import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import { composed } from '../../../src/check/systems/composed-system.js'
 import { ensemble, machinesOf } from '../../../src/check/systems/ensemble-system.js'
 import { variantOf } from '../../check/systems/explore-system.js'
+import { specEnsemble } from '../broadcast/store-of.js'
 import { projections, type Walks } from './projection.js'
 
 const request = { model: 'composed', bounds: {} }
@@ -149,13 +150,7 @@ test('ENSEMBLE-20: what it leaves out is found, where votes are in another order
 
 test('ENSEMBLE-46: a server that is asked to lead by its own leader leaves it, and refuses', (t) => {
   const machines = machinesOf()
-  const of = {
-    participants: [1, 2],
-    observers: [],
-    forceSnapSync: false,
-    committedLogLimit: 500,
-    counterLimit: lastCounter,
-  }
+  const of = specEnsemble({ participants: [1, 2] })
   const looking = newServer(1, of, [])
   const following = stepServer(machines, looking, { type: 'ELECTED', leader: 2 })!.server
   const asked = stepServer(machines, following, { type: 'FOLLOWERINFO', from: 2, acceptedEpoch: 0 })
@@ -166,13 +161,7 @@ test('ENSEMBLE-46: a server that is asked to lead by its own leader leaves it, a
 
 test('BROADCAST-65: the end of a connection that is not to its leader is nothing to a follower', (t) => {
   const machines = machinesOf()
-  const of = {
-    participants: [1, 2, 3],
-    observers: [],
-    forceSnapSync: false,
-    committedLogLimit: 500,
-    counterLimit: lastCounter,
-  }
+  const of = specEnsemble()
   const following = stepServer(machines, newServer(1, of, []), { type: 'ELECTED', leader: 2 })!.server
   t.deepEqual(stepServer(machines, following, { type: 'CLOSED', from: 3 })?.server, following)
   t.is(stepServer(machines, following, { type: 'CLOSED', from: 2 })?.server.life, 'looking')

@@ -1,25 +1,24 @@
 /** What of a step's effects reaches others, in which order, and what a server's machine decides when a role ends. */
 import test from 'ava'
 import { add, bring, chain, patch, type Variant } from 'zoospec/variant'
-import type { Ensemble } from '../../../spec/broadcast/broadcast-types.js'
 import { close, send } from '../../../spec/broadcast/effects.js'
 import type { FollowerContext, FollowerEvent } from '../../../spec/broadcast/follower-actions.js'
-import type { Event, Server, ServerStep } from '../../../spec/ensemble/ensemble-server.js'
-import { newServer, stepServer } from '../../../spec/ensemble/ensemble-server.js'
+import {
+  type Event,
+  newServer,
+  type Server,
+  type ServerStep,
+  stepServer,
+} from '../../../spec/ensemble/ensemble-server.js'
 import { named } from '../../../spec/notation/named.js'
 import { machinesOf } from '../../../src/check/systems/ensemble-system.js'
 import { refusalOf } from '../../../src/check/variants/refused-changes.js'
 import { serverMachine } from '../../../spec/ensemble/server-machine.js'
 import { tooLate, variant as farewell } from '../../check/changes/farewell.js'
 import { variant as processEnds } from '../../check/changes/process-ends.js'
+import { specEnsemble } from '../broadcast/store-of.js'
 
-const ensemble: Ensemble = {
-  participants: [1, 2, 3],
-  observers: [],
-  forceSnapSync: false,
-  committedLogLimit: 500,
-  counterLimit: 2 ** 32,
-}
+const ensemble = specEnsemble({ counterLimit: 2 ** 32 })
 
 /** The last step of server 1 that takes some events, one after the other. */
 function taking(changed: Variant['machines'], ...events: readonly Event[]): ServerStep {

@@ -1,16 +1,10 @@
 /** BROADCAST-85: what must stay possible, and who may be away on the way there. */
 import test from 'ava'
-import type { Ensemble } from '../../../spec/broadcast/broadcast-types.js'
 import { newWorld, type View, type World } from '../../../spec/ensemble/ensemble-world.js'
 import { livenessOf } from '../../../spec/ensemble/liveness.js'
+import { specEnsemble } from '../broadcast/store-of.js'
 
-const ensemble: Ensemble = {
-  participants: [1, 2, 3],
-  observers: [],
-  forceSnapSync: false,
-  committedLogLimit: 500,
-  counterLimit: 2 ** 32,
-}
+const ensemble = specEnsemble({ counterLimit: 2 ** 32 })
 const { holds, endures, lacks } = livenessOf(ensemble)
 
 const down: View = {

@@ -11,6 +11,7 @@ import { networkModel } from '../../../src/check/spaces/network-model.js'
 import { ensemble } from '../../../src/check/systems/ensemble-system.js'
 import { defaultSettings } from '../../../spec/tree/default-settings.js'
 import { Random } from '../../../src/base/random/random.js'
+import { handshake } from '../../support/requests.js'
 
 const now = 1_700_000_000_000
 
@@ -22,13 +23,7 @@ function must(state: Service, event: Parameters<typeof service.step>[1]): Servic
 
 /** A service with one client, which is about to write. */
 function withClient(): Service {
-  const request = {
-    protocolVersion: 0,
-    lastZxidSeen: 0n,
-    timeOut: 4000,
-    sessionId: 0n,
-    passwd: new Uint8Array(16),
-  }
+  const request = handshake()
   const grant = { sessionId: 7n, passwd: passwordOf(7n) }
   const connect = { type: 'connect', connection: 1, request, address: '127.0.0.1', grant, now } as const
   return must(service.initial(defaultSettings), connect)

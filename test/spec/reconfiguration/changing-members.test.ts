@@ -1,8 +1,12 @@
 /** Members that change, within small bounds: every state of an ensemble that servers join and leave. */
 import test from 'ava'
-import { seeMembers, type FollowerContext, type On } from '../../../spec/broadcast/follower-actions.js'
+import {
+  type FollowerContext,
+  type FollowerEvent,
+  type On,
+  seeMembers,
+} from '../../../spec/broadcast/follower-actions.js'
 import { named } from '../../../spec/notation/named.js'
-import type { FollowerEvent } from '../../../spec/broadcast/follower-actions.js'
 import { provide } from '../../../spec/variants/provide.js'
 import { defineVariant, type Variant } from '../../../spec/variants/variant.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'

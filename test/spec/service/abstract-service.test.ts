@@ -7,6 +7,7 @@ import { put, type Service } from '../../../spec/service/service-state.js'
 import { passwordOf } from '../../../spec/session/password.js'
 import { defaultSettings } from '../../../spec/tree/default-settings.js'
 import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
+import { handshake } from '../../support/requests.js'
 
 const now = 1_600_000_000_000
 
@@ -78,13 +79,7 @@ test('SERVICE-55: of two connections that are gone, the earlier one is forgotten
     type: 'connect',
     connection: 2,
     address: '127.0.0.1',
-    request: {
-      protocolVersion: 0,
-      lastZxidSeen: 0n,
-      timeOut: 4000,
-      sessionId: 7n,
-      passwd: passwordOf(7n),
-    },
+    request: handshake({ sessionId: 7n, passwd: passwordOf(7n) }),
     grant: { sessionId: 8n, passwd: passwordOf(8n) },
     now,
   }
