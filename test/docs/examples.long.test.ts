@@ -1,7 +1,6 @@
 /** The examples of `docs/examples`: they compile for outsiders, and the checker reports what the reference says. */
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test from 'ava'
 import type { OwnInvariant, Variant } from 'zoospec/variant'
@@ -10,13 +9,13 @@ import { checkWith } from '../../src/cli/check/check-verb.js'
 import { check } from '../../src/check/io/explore-space.js'
 import { atItsBounds } from '../support/at-its-bounds.js'
 import { exampleFile, exampleVariant } from '../support/example-variant.js'
-import { kept } from '../support/small-engine.js'
 import { defaultsOf } from '../../src/check/model/model-options.js'
+import { temporaryFolder } from '../support/folders.js'
+import { kept } from '../support/output.js'
 import { rotate } from '../support/skips.js'
 
 test("they and the tutorial's files compile with TypeScript's default options in a folder that has installed zoospec", (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-examples-'))
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+  const folder = temporaryFolder(t)
   cpSync('docs/examples', folder, { recursive: true })
   const tutorial = readFileSync('docs/changing-the-protocol.md', 'utf8')
   for (const [, file = '', text = ''] of tutorial.matchAll(/^```ts file=(\S+)\n([^]*?)^```$/gm))

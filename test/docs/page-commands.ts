@@ -1,15 +1,14 @@
 /** Runs the commands of a page: its files are written to an empty folder, and each printed line that the page shows must be printed. */
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { ExecutionContext } from 'ava'
+import { temporaryFolder } from '../support/folders.js'
 
 export function checkPageCommands(t: ExecutionContext, page: string, least: number): void {
   t.timeout(600_000)
   const text = readFileSync(page, 'utf8')
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-page-'))
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+  const folder = temporaryFolder(t)
   for (const shipped of ['docs', 'spec']) symlinkSync(resolve(shipped), join(folder, shipped))
   for (const [, file = '', content = ''] of text.matchAll(/^```\w+ file=(\S+)\n([^]*?)^```$/gm))
     writeFileSync(join(folder, file), content)

@@ -12,8 +12,9 @@ import {
   writeConnectRequest,
   writeRequest,
 } from '../../src/core/wire/index.js'
-import { Members, until } from '../support/members.js'
+import { Members } from '../support/members.js'
 import { pathOf, type RequestPath } from '../support/request-path.js'
+import { until } from '../support/until.js'
 
 const checkout = join(import.meta.dirname, '..', '..', '..')
 const page = readFileSync(join(checkout, 'docs/architecture.md'), 'utf8')

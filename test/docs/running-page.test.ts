@@ -8,7 +8,7 @@ import { Pod } from 'kubernetes-models/v1'
 import type { IPodSpec } from 'kubernetes-models/v1/PodSpec'
 import { parse } from 'yaml'
 import { freePort, freePorts } from '../../src/base/io/free-ports.js'
-import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
+import { temporaryFolder } from '../support/folders.js'
 import { ifInstalled, onPosix } from '../support/skips.js'
 
 const page = readFileSync('docs/running.md', 'utf8')
@@ -19,11 +19,6 @@ function block(language: string): string {
   return found[1]!
 }
 
-function scratch(t: ExecutionContext): string {
-  const folder = new ScratchFolder('running')
-  t.teardown(() => folder.remove())
-  return folder.path
-}
 
 /** Runs a program of this repository with the words that follow `node`. */
 const node = (args: readonly string[]) => spawnSync(process.execPath, args, { encoding: 'utf8' })
@@ -32,7 +27,7 @@ const analyze = '/usr/bin/systemd-analyze'
 const unitTest = ifInstalled(existsSync(analyze), 'systemd', test)
 
 unitTest('systemd accepts the unit', (t) => {
-  const file = join(scratch(t), 'zoospec.service')
+  const file = join(temporaryFolder(t), 'zoospec.service')
   const program = /ExecStart=(\S+) (\S+)/.exec(block('ini'))!
   t.true(existsSync(program[2]!.replace('/opt/zoospec', '.')))
   writeFileSync(file, block('ini').replace(program[1]!, process.execPath))
@@ -86,7 +81,7 @@ function serve(t: ExecutionContext, variables: Readonly<Record<string, string>>)
 
 onPosix(test)('the Containerfile has ten lines, whose commands start a server and find it healthy', async (t) => {
   t.is(block('dockerfile').trim().split('\n').length, 10)
-  const folder = scratch(t)
+  const folder = temporaryFolder(t)
   const port = await freePort()
   const variables = [...block('dockerfile').matchAll(/(ZOO_\w+)=(\S+)/g)]
   const server = serve(t, {
@@ -107,7 +102,7 @@ test('a member without a quorum is alive and not ready', async (t) => {
   const [client, ...ports] = await freePorts(5)
   const [quorum, election, otherQuorum, otherElection] = ports
   serve(t, {
-    ZOO_DATA_DIR: scratch(t),
+    ZOO_DATA_DIR: temporaryFolder(t),
     ZOO_MY_ID: '1',
     ZOO_SERVERS: `server.1=127.0.0.1:${quorum}:${election};127.0.0.1:${client} server.2=127.0.0.1:${otherQuorum}:${otherElection};1`,
   })

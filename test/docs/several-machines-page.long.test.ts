@@ -1,10 +1,10 @@
 /** The Slurm examples of docs/several-machines.md run as they stand, but for fewer parts and less work. */
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { freePort } from '../../src/base/io/free-ports.js'
+import { temporaryFolder } from '../support/folders.js'
 import { hasRedis } from '../support/redis.js'
 import { allJobsEnded, hasSlurm, startSlurm } from '../support/slurm.js'
 import { ifInstalled } from '../support/skips.js'
@@ -14,8 +14,7 @@ const page = readFileSync('docs/several-machines.md', 'utf8')
 /** Writes the page's files beside an installed zoospec, with some words replaced, and runs one of them. @returns what its jobs printed */
 async function run(t: ExecutionContext, name: string, replaced: readonly (readonly [string, string])[]) {
   t.timeout(300_000)
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-slurm-'))
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+  const folder = temporaryFolder(t)
   mkdirSync(join(folder, 'cluster'))
   const env = await startSlurm(t, join(folder, 'cluster'))
   mkdirSync(join(folder, 'node_modules/.bin'), { recursive: true })

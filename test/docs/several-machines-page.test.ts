@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import { Job } from 'kubernetes-models/batch/v1'
 import { parse } from 'yaml'
-import { folder } from '../server/keys/keyed-server.js'
+import { temporaryFolder } from '../support/folders.js'
 import { onPosix } from '../support/skips.js'
 
 const page = readFileSync('docs/several-machines.md', 'utf8')
@@ -37,7 +37,7 @@ test('when failed jobs run again, their reports replace the earlier ones', (t) =
 
 /** Runs `cluster.sh` with stand-ins for its programs. @returns its exit code, and the folder where they ran */
 function runCluster(t: ExecutionContext, programs: Readonly<Record<string, string>>) {
-  const place = folder(t)
+  const place = temporaryFolder(t)
   for (const [name, lines] of Object.entries(programs))
     writeFileSync(join(place, name), `#!/bin/sh\n${lines}\n`, { mode: 0o755 })
   const script = fileOn('cluster.sh').replace('sleep 2', 'while [ ! -e started ]; do sleep 0.01; done; sleep 0.1')

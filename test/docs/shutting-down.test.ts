@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { connect } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
-import { Relay } from '../client/relay.js'
+import { Relay } from '../support/relay.js'
 import { onPosix } from '../support/skips.js'
 
 class Program {

@@ -1,9 +1,9 @@
 /** The API's pages build without a warning: every link has a target, and every type in a signature has a page. */
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { Application, LogLevel, TSConfigReader, TypeDocReader, Logger } from 'typedoc'
+import { temporaryFolder } from '../support/folders.js'
 
 const checkout = join(import.meta.dirname, '..', '..', '..')
 
@@ -15,8 +15,7 @@ class Collector extends Logger {
 }
 
 test('npm run site: the API, docs/ and spec/ become pages, without a warning', async (t) => {
-  const out = mkdtempSync(join(tmpdir(), 'zoospec-docs-'))
-  t.teardown(() => rmSync(out, { recursive: true, force: true }))
+  const out = temporaryFolder(t)
   const application = await Application.bootstrapWithPlugins(
     {
       options: join(checkout, 'typedoc.json'),

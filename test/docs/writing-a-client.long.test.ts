@@ -1,13 +1,14 @@
 /** The client at the end of `docs/writing-a-client.md` does what the page says, on zoospec and on Apache ZooKeeper. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import test, { type ExecutionContext } from 'ava'
 import { startServer } from '../../src/server/io/server.js'
 import { isApacheInstalled, startApache } from '../interop/apache.js'
+import { newFolder, removeFolder, temporaryFolder } from '../support/folders.js'
 import { skipMissing } from '../support/skips.js'
+import { waitFor } from '../support/until.js'
 
 interface Told {
   readonly state?: string
@@ -40,12 +41,12 @@ interface Page {
   buffer(value: string | null): Buffer
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'zoospec-client-page-'))
+const folder = newFolder()
 const [, source] = /^```js file=client\.mjs\n([^]*?)^```$/m.exec(readFileSync('docs/writing-a-client.md', 'utf8'))!
 writeFileSync(join(folder, 'client.mjs'), source!)
 const { Client, op, int, buffer } = (await import(pathToFileURL(join(folder, 'client.mjs')).href)) as Page
 
-test.after.always(() => rmSync(folder, { recursive: true, force: true }))
+test.after.always(() => removeFolder(folder))
 
 /** A client of the page on a server, and what it was told. */
 function open(t: ExecutionContext, port: number, timeout = 6000): { client: PageClient; told: Told[] } {
@@ -64,11 +65,6 @@ const setData = (client: PageClient, path: string): Promise<Reply> =>
 const events = (told: readonly Told[]): string[] =>
   told.flatMap(({ event }) => (event === undefined ? [] : [`${event.type} ${event.path}`]))
 
-/** Waits, up to ten seconds, until something holds. */
-async function until(holds: () => boolean): Promise<void> {
-  for (let tries = 0; tries < 200 && !holds(); tries++) await sleep(50)
-  if (!holds()) throw new Error('it never came')
-}
 
 function follows(name: string, portOf: () => Promise<number>): void {
   test.serial(`SERVICE-24, WATCHER-60: a client reconnects with identity and watches, on ${name}`, async (t) => {
@@ -88,7 +84,7 @@ function follows(name: string, portOf: () => Promise<number>): void {
     client.drop()
     t.is((await setData(other, '/there')).err, 0)
     t.is((await create(other, '/coming')).err, 0)
-    await until(() => client.state === 'connected' && events(told).length === 2)
+    await waitFor(() => client.state === 'connected' && events(told).length === 2)
     t.deepEqual(events(told), ['3 /there', '1 /coming'])
     t.is(client.sessionId, sessionId)
 
@@ -120,44 +116,41 @@ function follows(name: string, portOf: () => Promise<number>): void {
 }
 
 test('SESSION-42: a refusal ends the client', async (t) => {
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-client-page-'))
+  const dataDir = newFolder()
   const server = await startServer({ port: 0, dataDir })
   const { client, told } = open(t, server.port)
   await client.exists('/')
   await server.kill()
-  rmSync(dataDir, { recursive: true, force: true })
+  removeFolder(dataDir)
   // On the same port, a service that has never heard of the session: it knows no write, so the client is ahead of it
   // until it has seen more writes than the client.
   const fresh = await startServer({ port: server.port, dataDir })
   t.teardown(async () => {
     await fresh.kill()
-    rmSync(dataDir, { recursive: true, force: true })
+    removeFolder(dataDir)
   })
   const { client: other } = open(t, fresh.port)
   t.is((await create(other, '/a')).err, 0)
-  await until(() => client.state === 'expired')
+  await waitFor(() => client.state === 'expired')
   t.deepEqual(told, [{ state: 'connected' }, { state: 'connecting' }, { state: 'expired' }])
   await t.throwsAsync(client.exists('/'), { message: 'expired' })
 })
 
 test('WIRE-57: an identity that is refused ends the client', async (t) => {
-  const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-client-page-'))
+  const dataDir = temporaryFolder(t)
   const server = await startServer({ port: 0, dataDir })
-  t.teardown(async () => {
-    await server.kill()
-    rmSync(dataDir, { recursive: true, force: true })
-  })
+  t.teardown(() => server.kill())
   const { client, told } = open(t, server.port)
   client.auth('nobody-knows', 'ann:secret')
-  await until(() => client.state === 'auth failed')
+  await waitFor(() => client.state === 'auth failed')
   t.deepEqual(told, [{ state: 'connected' }, { state: 'auth failed' }])
 })
 
-const dataDir = mkdtempSync(join(tmpdir(), 'zoospec-client-page-'))
+const dataDir = newFolder()
 const ours = startServer({ port: 0, dataDir })
 test.after.always(async () => {
   await (await ours).stop()
-  rmSync(dataDir, { recursive: true, force: true })
+  removeFolder(dataDir)
 })
 follows('zoospec', async () => (await ours).port)
 if (isApacheInstalled) {

@@ -1,6 +1,5 @@
 /** Files of earlier versions can be read. Each folder of `files/` has those of one commit. */
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import test, { type ExecutionContext } from 'ava'
@@ -15,17 +14,17 @@ import { digestsOf } from '../../src/check/io/source-digest.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { firstDifference, runScenario } from '../support/scenario/run-scenario.js'
 import { parseScenario } from '../../src/compare/scenario/scenario-file.js'
+import { temporaryFolder } from '../support/folders.js'
+import { kept } from '../support/output.js'
 import { SpecWorld } from '../support/scenario/spec-world.js'
 import { serveFor } from '../support/server.js'
-import { kept } from '../support/small-engine.js'
 
 const checkout = resolve('.')
 const never = new AbortController().signal
 
 /** What a commit wrote, in a folder that the test may change. */
 function copied(t: ExecutionContext, commit: string): string {
-  const folder = mkdtempSync(join(tmpdir(), 'zoospec-earlier-'))
-  t.teardown(() => rmSync(folder, { recursive: true, force: true }))
+  const folder = temporaryFolder(t)
   cpSync(join(checkout, 'test/earlier/files', commit), folder, { recursive: true })
   return folder
 }

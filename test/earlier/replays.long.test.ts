@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import test from 'ava'
 import { replayWith } from '../../src/cli/replay/replay-verb.js'
 import { engine } from '../../src/check/io/engine.js'
-import { kept } from '../support/small-engine.js'
+import { kept } from '../support/output.js'
 
 for (const file of ['broadcast-broadcast-74.json', 'trunc-into-snapshot.txt'])
   test(`${file} of 8060f58 is replayed`, async (t) => {

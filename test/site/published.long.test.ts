@@ -1,17 +1,17 @@
 /** The built site below a path, on a plain file server: every link is followed, and its programs run. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import test from 'ava'
+import { newFolder, removeFolder } from '../support/folders.js'
 import { readerTests } from './reader.js'
 import { skipMissing } from '../support/skips.js'
 
 /** Python's file server sends files and nothing else: no headers for this site, no addresses of its own. */
 const hasPython = spawnSync('python3', ['--version']).status === 0
-const folder = mkdtempSync(join(tmpdir(), 'published-'))
+const folder = newFolder()
 let server: ChildProcess | undefined
 let origin = ''
 const path = '/some/path/'
@@ -31,7 +31,7 @@ if (hasPython) {
   })
   test.after.always(() => {
     server?.kill()
-    rmSync(folder, { recursive: true, force: true })
+    removeFolder(folder)
   })
 }
 

@@ -150,5 +150,3 @@ export class Members {
 /** The configuration of an ensemble without `reconfigEnabled`. */
 export const fixedConfiguration = (ensemble: EnsembleConfig): Configuration =>
   new Configuration(ensemble, { isVersioned: false, logger: silent })
-
-export { until } from './until.js'

@@ -99,5 +99,3 @@ function explore<State, Action>(
     covered: { transitions: [] },
   }
 }
-
-export { kept } from './output.js'

@@ -13,8 +13,6 @@ import { temporaryFolder } from '../../support/folders.js'
 import { type LogLine, logLinesTo } from '../../support/loggers.js'
 import { withSlashes } from '../../support/with-slashes.js'
 
-export { temporaryFolder as folder }
-
 export interface Running {
   readonly server: RunningServer
   readonly dataDir: string

@@ -1,15 +1,12 @@
 /** A build removes the outputs of deleted sources. */
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import test from 'ava'
 import { removeStaleOutput } from '../../../tools/build/stale-output.js'
+import { temporaryFolder } from '../../support/folders.js'
 
 test('what was compiled from a moved test goes, all else stays', (t) => {
-  const checkout = mkdtempSync(join(tmpdir(), 'zoospec-stale-'))
-  t.teardown(() => {
-    rmSync(checkout, { recursive: true })
-  })
+  const checkout = temporaryFolder(t)
   const write = (...files: string[]) => {
     for (const file of files) {
       mkdirSync(dirname(join(checkout, file)), { recursive: true })

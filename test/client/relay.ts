@@ -1,1 +1,0 @@
-export { Relay } from '../support/relay.js'
