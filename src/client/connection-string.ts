@@ -6,7 +6,7 @@ export interface ServerAddress {
   readonly port: number
 }
 
-export interface Servers {
+interface Servers {
   readonly addresses: readonly ServerAddress[]
   /** The znode below which the client works; empty for the root. */
   readonly chroot: string

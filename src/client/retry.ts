@@ -4,7 +4,7 @@ import { hadNoEffect, wasNeverSent } from './session/lost-writes.js'
 import { orAborted } from './or-aborted.js'
 import { ZooKeeperError } from './zookeeper-error.js'
 
-export interface RetryHost {
+interface RetryHost {
   isClosed(): boolean
   readonly ask: Ask
   /** Waits for a random time. @param longest milliseconds */

@@ -19,7 +19,7 @@ export interface Runtime extends ClientHost, Pick<Shared, 'newId' | 'holding' | 
   connection: SessionConnection
 }
 
-export interface Target {
+interface Target {
   /** How many servers the host can connect to. */
   readonly servers: number
   /** The znode below which the client works; empty for the root. */

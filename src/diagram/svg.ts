@@ -33,7 +33,7 @@ tspan.is-changed{fill:#9a6700;stroke:none}
 `.trim()
 
 /** Signs in front of names that only one of two versions has. These are drawn in colour, and dashed if they were removed. */
-export type Signs = Readonly<Record<'added' | 'removed' | 'changed', string>>
+type Signs = Readonly<Record<'added' | 'removed' | 'changed', string>>
 
 /** The SVG document. `title` is for screen readers. */
 export function svgOf(drawing: Drawing, title: string, signs?: Signs): string {

@@ -76,7 +76,7 @@ function ownOutside(link: Link): Link {
 }
 
 /** The states of a picture whose content is shown, frame first. */
-export function openStates(focus: ChartState, closed: ReadonlySet<string>): ChartState[] {
+function openStates(focus: ChartState, closed: ReadonlySet<string>): ChartState[] {
   const open = (state: ChartState): ChartState[] =>
     closed.has(state.path) ? [] : [state, ...state.states.flatMap(open)]
   return [focus, ...focus.states.flatMap(open)]

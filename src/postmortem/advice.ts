@@ -30,7 +30,7 @@ const step = (text: string, ...commands: string[]): Step => ({ text, commands })
 export const saving = step('Save what only some servers have: run this command again with --recover DIR.')
 
 /** The servers that were read, those whose trees are known, and their history. */
-export interface Folders {
+interface Folders {
   readonly servers: readonly Scanned[]
   readonly compared: readonly Scanned[]
   readonly history: History

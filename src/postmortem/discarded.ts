@@ -27,7 +27,7 @@ export function votersIn(text: string | undefined): readonly string[] | undefine
     : lines.filter(([, , rest]) => !rest!.includes(':observer')).map(([, sid]) => sid!)
 }
 
-export interface Evidence {
+interface Evidence {
   readonly servers: readonly Scanned[]
   readonly history: History
   readonly events: readonly ServerEvent[]

@@ -8,7 +8,7 @@ import type { Scanned } from './files/scan-server.js'
 import { byZxid, later, overlap, type Range } from './ranges.js'
 
 /** The transactions of one epoch. `last` is before `first` if it has none. */
-export interface Segment extends Range {
+interface Segment extends Range {
   readonly epoch: number
   /** Whether files show that it follows the segment before it. If not, epochs may be missing in between. */
   readonly isJoined: boolean

@@ -30,18 +30,6 @@ export function merged(ranges: readonly Range[]): Range[] {
   return all
 }
 
-/** The parts of a range that are in none of the others. @param others merged */
-export function without(range: Range, others: readonly Range[]): Range[] {
-  const left: Range[] = []
-  let next = range.first
-  for (const other of others) {
-    if (other.last < next || other.first > range.last) continue
-    if (other.first > next) left.push({ first: next, last: other.first - 1n })
-    next = other.last + 1n
-  }
-  return next <= range.last ? [...left, { first: next, last: range.last }] : left
-}
-
 export function formatRange({ first, last }: Range): string {
   return first === last ? formatHex(first) : `${formatHex(first)} to ${formatHex(last)}`
 }

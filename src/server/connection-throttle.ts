@@ -4,7 +4,7 @@
  */
 import type { ServerConfig } from './config/config.js'
 
-export type SessionKind = 'global' | 'local' | 'renewed'
+type SessionKind = 'global' | 'local' | 'renewed'
 
 export class ConnectionThrottle {
   private readonly size: number

@@ -19,7 +19,7 @@ import type { ServerMetrics } from './metrics/server-metrics.js'
 
 type Given = 'config' | 'logger' | 'tracer' | 'isReadOnly' | 'epochZxid'
 
-export interface CoreParts extends Pick<ServerParts, Given> {
+interface CoreParts extends Pick<ServerParts, Given> {
   readonly outside: Outside
   /** This server's number. */
   readonly sid: bigint

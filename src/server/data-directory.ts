@@ -31,7 +31,7 @@ export interface DataDirectoryOptions {
 }
 
 /** The data of a directory. */
-export interface Found extends Recovered {
+interface Found extends Recovered {
   /** ELECTION-22: the directory is empty, and no operator has declared the server to be new. */
   readonly mayBeLost: boolean
 }

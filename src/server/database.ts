@@ -28,7 +28,7 @@ export type Authenticator = (
 /** Called for each watch that fires. `acl`: the znode's ACL, where the client needs permission to read it. */
 export type Deliver = (connection: ConnectionNumber, event: WatcherEvent, acl?: readonly Acl[]) => void
 
-export interface StateParts {
+interface StateParts {
   readonly tree: DataTree
   readonly access: Access
   readonly preparer: Preparer

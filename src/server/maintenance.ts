@@ -8,7 +8,7 @@ import type { Summary } from './metrics/summary.js'
 
 const hour = 3_600_000
 
-export interface Maintained {
+interface Maintained {
   readonly clock: Clock
   readonly config: ServerConfig
   readonly logger: Logger

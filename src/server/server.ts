@@ -39,7 +39,7 @@ export interface RunningServer extends ClientPorts {
   readonly stopped: Promise<void>
 }
 
-export interface ServerOptions {
+interface ServerOptions {
   readonly config: ServerConfig
   readonly logger: Logger
   readonly tracer?: Tracer | undefined

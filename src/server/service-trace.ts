@@ -1,5 +1,5 @@
 /**
- * Traces all that clients can see of the server, in the order of effect, for `src/conform` to validate. Created only for a
+ * Traces all that clients can see of the server, in the order of effect, for `src/compare` to validate. Created only for a
  * trace.
  */
 import {

@@ -7,7 +7,7 @@ import type { Tracer } from './trace/trace-event.js'
 import type { DataTree } from '../core/tree/data-tree.js'
 
 /** A member's part in its ensemble while it serves. */
-export interface ServingAs {
+interface ServingAs {
   readonly role: 'leading' | 'following' | 'observing'
   /** The leader's: zxids go on in it. */
   readonly epoch: number

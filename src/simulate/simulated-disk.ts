@@ -6,10 +6,10 @@ import type { Random } from '../base/random/random.js'
 import type { Claim, Disk, ReadFile, WriteFile } from '../server/storage/disk.js'
 import { type CrashKind, type DurableFile, emptyContent, SimulatedFile } from './simulated-file.js'
 
-export type DiskOperation = 'create' | 'append' | 'sync' | 'rename' | 'remove' | 'truncate' | 'syncFolder'
+type DiskOperation = 'create' | 'append' | 'sync' | 'rename' | 'remove' | 'truncate' | 'syncFolder'
 
 /** Throws to make an operation fail. */
-export type Fault = (operation: DiskOperation, path: string) => void
+type Fault = (operation: DiskOperation, path: string) => void
 
 interface NameChange {
   readonly folder: string

@@ -6,7 +6,7 @@ interface Content {
   size: number
 }
 
-export type FileChange =
+type FileChange =
   | { readonly kind: 'write'; readonly at: number; readonly bytes: Uint8Array }
   | { readonly kind: 'size'; readonly size: number }
 

@@ -14,7 +14,7 @@ import { isPicture, siteLink, type SiteLinks, sourceLink } from './site-links.js
 import { movedPages, programPages, type SitePage, sitePages } from './site-pages.js'
 
 /** The checkout's files. */
-export interface SiteSources {
+interface SiteSources {
   /** Throws for a file that isn't there. */
   read(path: string): string
   has(path: string): boolean

@@ -117,7 +117,7 @@ export const movedPages: readonly string[] = [
 ]
 
 /** An interactive page. Its script has the same name. */
-export interface ProgramPage {
+interface ProgramPage {
   readonly name: string
   readonly title: string
   readonly about: string

@@ -11,7 +11,7 @@ import { DividedNetwork } from './divided-network.js'
 import { type Kind } from './mixed-ensemble.js'
 import { patience, ProcessEnsemble } from './process-ensemble.js'
 
-export type Role = 'participant' | 'observer'
+type Role = 'participant' | 'observer'
 
 /** Sids that join in a role, or change to it, and sids that leave. */
 export interface Change {

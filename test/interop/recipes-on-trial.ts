@@ -42,7 +42,7 @@ export type Fact =
       readonly out: bigint
     }
 
-export interface Trial {
+interface Trial {
   turn(worker: Worker): Promise<void>
   /** Once all processes have ended their turns, but not their sessions. @returns what is wrong */
   judge(client: Client, facts: readonly Fact[], names: readonly string[]): Promise<readonly string[]>
@@ -81,7 +81,7 @@ async function judgeWrites(client: Client, log: string, facts: readonly Fact[]):
 }
 
 /** @returns a complaint if more processes than `most` relied on it at the same time */
-export function judgeHolders(facts: readonly Fact[], most: number): readonly string[] {
+function judgeHolders(facts: readonly Fact[], most: number): readonly string[] {
   const changes = facts.flatMap((fact) =>
     fact.type === 'held'
       ? ([

@@ -24,7 +24,7 @@ export async function threeServers(
 }
 
 /** Starts servers that follow server 3, and are no members yet. */
-export async function startAll(ensemble: ChangingEnsemble, sids: readonly number[]): Promise<void> {
+async function startAll(ensemble: ChangingEnsemble, sids: readonly number[]): Promise<void> {
   for (const sid of sids) ensemble.start(sid, [1, 2, 3, sid])
   await ensemble.untilServing(3, ...sids)
 }

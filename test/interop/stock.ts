@@ -14,7 +14,7 @@ import { temporaryFolder } from '../support/folders.js'
 const briefJava = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'] as const
 
 /** A program's result. */
-export interface Outcome {
+interface Outcome {
   readonly code: number | null
   /** Standard output and standard error, mixed. */
   readonly output: string
@@ -45,7 +45,7 @@ export function run(
 }
 
 /** A server with a trace. */
-export type TracedServer = RunningServer & { readonly trace: readonly string[] }
+type TracedServer = RunningServer & { readonly trace: readonly string[] }
 
 /**
  * A server for one test, on a free port and in a temporary folder, which is removed after the test. {@link assertAllowed} checks its trace.

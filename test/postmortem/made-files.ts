@@ -8,7 +8,7 @@ import { DataTree } from '../../src/core/tree/data-tree.js'
 import type { Transaction, Txn } from '../../src/core/tree/txn.js'
 import { epochOf, makeZxid } from '../../src/core/tree/zxid.js'
 
-export const session = 0x100_0000_0000_0001n
+const session = 0x100_0000_0000_0001n
 
 export function at(epoch: number, counter: number, txn: Txn, cxid = counter): Transaction {
   const time = Date.UTC(2026, 0, 1, 12, epoch, counter)

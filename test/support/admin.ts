@@ -7,13 +7,13 @@ import { type Logger, silent } from '../../src/base/platform/logger.js'
 import { openAdmin } from '../../src/server/io/admin/open-admin.js'
 import type { RunningServer } from '../../src/server/server.js'
 
-export interface Answer {
+interface Answer {
   readonly status: number
   readonly headers: Readonly<Record<string, string | string[] | undefined>>
   readonly text: string
 }
 
-export interface Asked {
+interface Asked {
   readonly method?: string
   readonly headers?: Readonly<Record<string, string>>
   readonly body?: string | Buffer

@@ -10,13 +10,13 @@ function plain<T>(model: { [K in keyof T]: fc.Arbitrary<T[K]> }) {
 
 export const int = fc.integer({ min: -0x8000_0000, max: 0x7fff_ffff })
 export const long = fc.bigInt({ min: -(1n << 63n), max: (1n << 63n) - 1n })
-export const time = fc.integer({ min: 0, max: 2 ** 45 })
+const time = fc.integer({ min: 0, max: 2 ** 45 })
 /** Any text that UTF-8 can carry. */
 export const text = fc.string({ unit: 'binary', maxLength: 12 })
 export const bytes = fc.uint8Array({ maxLength: 20 }).map((value) => Buffer.from(value))
-export const nullableBytes = fc.option(bytes)
+const nullableBytes = fc.option(bytes)
 
-export const acl: fc.Arbitrary<Acl> = plain({ perms: int, id: plain({ scheme: text, id: text }) })
+const acl: fc.Arbitrary<Acl> = plain({ perms: int, id: plain({ scheme: text, id: text }) })
 export const acls = fc.array(acl, { maxLength: 3 })
 const strings = fc.array(text, { maxLength: 4 })
 
@@ -36,7 +36,7 @@ export const stat: fc.Arbitrary<Stat> = plain({
 
 const createFields = { path: text, data: nullableBytes, acl: fc.option(acls), flags: int }
 
-export const multiOp: fc.Arbitrary<MultiOp> = fc.oneof(
+const multiOp: fc.Arbitrary<MultiOp> = fc.oneof(
   plain({ op: fc.constantFrom('create', 'create2', 'createContainer'), ...createFields }),
   plain({ op: fc.constant('createTTL'), ...createFields, ttl: long }),
   plain({ op: fc.constantFrom('delete', 'check'), path: text, version: int }),

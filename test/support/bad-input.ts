@@ -10,7 +10,7 @@ import { serveFor } from './server.js'
 export const moment = () => new Promise((resolve) => setTimeout(resolve, 1))
 
 /** A test's server, and its log lines about clients. */
-export interface Scene {
+interface Scene {
   readonly port: number
   readonly core: Awaited<ReturnType<typeof serveFor>>['server']['core']
   readonly complaints: () => LogLine[]

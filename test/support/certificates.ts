@@ -17,7 +17,7 @@ type Years = readonly [from: number, to: number]
 export type KeyKind = string | number
 type Hash = 'md5' | 'sha1' | 'sha256'
 
-export interface CertificateOptions {
+interface CertificateOptions {
   /** `DNS:name`, `URI:…`, `IP:1.2.3.4`, or IPv6 with all its digits; this machine by default. */
   readonly names?: readonly string[]
   /** The years in which it begins and ends to be valid. */

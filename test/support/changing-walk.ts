@@ -9,7 +9,7 @@ import { create } from './requests.js'
 
 const most = 6
 
-export interface Walked {
+interface Walked {
   readonly members: ChangingMembers
   /** How often each kind of step was taken, and each answer to a `reconfig`. */
   readonly counts: Readonly<Record<string, number>>
@@ -17,7 +17,7 @@ export interface Walked {
 }
 
 /** To look into a walk that fails. */
-export interface Watching {
+interface Watching {
   readonly logger?: (sid: number) => Logger
   readonly made?: (members: ChangingMembers) => void
 }

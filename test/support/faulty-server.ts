@@ -34,7 +34,7 @@ export interface Faults {
   readonly config?: Readonly<Record<string, string | number | boolean>>
 }
 
-export interface FaultyServer {
+interface FaultyServer {
   readonly port: number
   /** Whether it has ended by itself. */
   readonly hasEnded: () => boolean

@@ -17,7 +17,7 @@ export type Side = 'client' | 'server'
 /** What a file has, or its path. */
 type Part = string
 
-export interface JudgedTable {
+interface JudgedTable {
   readonly chains: readonly JudgedChain[]
   readonly add: (
     accepted: boolean | readonly Side[],

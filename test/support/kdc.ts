@@ -13,7 +13,7 @@ export const isKdcInstalled = ['/usr/sbin/krb5kdc', '/usr/sbin/kadmin.local', '/
 
 const realm = 'ZOOSPEC.TEST'
 
-export interface Kdc {
+interface Kdc {
   /** The path of `krb5.conf`, for `KRB5_CONFIG`. */
   readonly config: string
   /** The path of another `krb5.conf`, with this default realm. */

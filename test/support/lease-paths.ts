@@ -4,7 +4,7 @@ import type { Model } from '../../src/check/model/model.js'
 import { counterexampleFrom, ModelWalk } from '../../src/check/replay/model-walk.js'
 import { model, type LeaseAction } from './lease-model.js'
 
-export const breaking: readonly LeaseAction[] = [
+const breaking: readonly LeaseAction[] = [
   { kind: 'ask', client: 0 },
   { kind: 'ask', client: 1 },
   { kind: 'take ask' },

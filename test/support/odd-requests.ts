@@ -3,7 +3,7 @@ import { OpCode } from '../../spec/vocabulary/index.js'
 import type { Random } from '../../src/base/random/random.js'
 import { ask, buffer, frame, int, long, no } from '../../src/conform/suite/bytes/by-hand.js'
 
-export interface OddRequest {
+interface OddRequest {
   readonly type: number
   readonly bytes: Buffer
 }

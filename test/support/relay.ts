@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Server as TlsServer } from 'node:tls'
 import { listen } from './sockets.js'
 
-export interface RelayOptions {
+interface RelayOptions {
   /** A server of its own kind, such as one for TLS. */
   readonly listener?: Server
   /** Called for each client. The returned function gets the server's bytes in its place. */

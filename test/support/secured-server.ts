@@ -33,7 +33,7 @@ export function clientWith(keyStore?: string): ConnectionOptions {
 }
 
 /** What a client finds. */
-export interface Answer {
+interface Answer {
   /** The answer to `srvr`; empty if the server closes the connection without one. */
   readonly text: string
   readonly protocol: string | null

@@ -75,7 +75,7 @@ export function snapshotBytes(tree: DataTree): Buffer {
   return Buffer.concat([...writeSnapshot(tree, [])])
 }
 
-export interface StoredHistory {
+interface StoredHistory {
   /** Every transaction, in order. */
   readonly zxids: readonly Zxid[]
   /** The logs. A file can begin with the last transactions of the previous one. */

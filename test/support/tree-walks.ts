@@ -6,11 +6,11 @@ import fc from 'fast-check'
 import type { Reaping, Requester } from '../../spec/tree/tree-types.js'
 import type { Acl, AskedAcl, MultiOp, Request } from '../../spec/vocabulary/index.js'
 
-export const bytes = (text: string) => new TextEncoder().encode(text)
+const bytes = (text: string) => new TextEncoder().encode(text)
 const open: Acl = { perms: 31, id: { scheme: 'world', id: 'anyone' } }
 const readOnly: Acl = { perms: 1, id: { scheme: 'world', id: 'anyone' } }
 const ofAlice: Acl = { perms: 31, id: { scheme: 'digest', id: 'alice:digest' } }
-export const alice = { scheme: 'digest', id: 'alice:digest' }
+const alice = { scheme: 'digest', id: 'alice:digest' }
 
 const settings = fc.record({
   extendedTypes: fc.boolean(),

@@ -7,7 +7,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { signalGroup, startGroup } from './process-group.js'
 
-export interface ServerProcessOptions {
+interface ServerProcessOptions {
   /**
    * Must stay in the foreground. `{config}` is the server's `zoo.cfg`, `{dir}` its folder, `{port}` its client port, `{sid}` its id. Only a
    * command that begins with `exec` can be stopped by SIGTERM ({@link execCommand}).

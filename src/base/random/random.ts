@@ -42,7 +42,7 @@ export class Random {
 }
 
 /** A hash of a number, without a visible relation to it. */
-export function hashNumber(word: number): number {
+function hashNumber(word: number): number {
   let mixed = Math.imul(word ^ (word >>> 16), 0x21f0aaad)
   mixed = Math.imul(mixed ^ (mixed >>> 15), 0x735a2d97)
   return mixed ^ (mixed >>> 15)

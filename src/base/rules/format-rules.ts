@@ -52,7 +52,7 @@ function formatRow({ place, heading, cells }: IndexedRow, { width, paint }: Look
 }
 
 /** A whole rule: its text, its transitions and the code that implements it. */
-export function formatRule(rule: IndexedRule, { width, paint }: Look): string {
+function formatRule(rule: IndexedRule, { width, paint }: Look): string {
   const { id, heading, place, text, transitions, places, without, otherwise } = rule
   const row = (name: string, lines: readonly string[]) =>
     lines.map((line, number) => `  ${paint.faint(padTo(number === 0 ? name : '', 11))}  ${line}`)

@@ -23,7 +23,7 @@ export interface TableRow extends Placed {
   readonly cells: Readonly<Record<string, string>>
 }
 
-export interface SpecPage {
+interface SpecPage {
   /** The page in pieces: the rules, and the text between them (with an undefined `id`). */
   readonly parts: readonly { readonly id?: string; readonly markdown: string }[]
   readonly rules: readonly RuleText[]

@@ -9,7 +9,7 @@ export interface DigestTools {
 }
 
 /** The names that both sides have to agree on; `host` is the realm, too. */
-export interface DigestService {
+interface DigestService {
   readonly service: string
   readonly host: string
 }

@@ -1,7 +1,7 @@
 /** AUTHENTICATION-32: the id of a user whom Kerberos knows as `USER/HOST@REALM`, after the rules of `security.auth_to_local`. */
 import { SaslError } from './exchange.js'
 
-export interface NameOptions {
+interface NameOptions {
   /** `DEFAULT`, or rules such as `RULE:[2:$1]`. */
   readonly authToLocal: string
   readonly removeHostFromPrincipal: boolean

@@ -41,7 +41,7 @@ const numberings: readonly Numbering[] = [
 ]
 
 /** The environment's variables. */
-export type Environment = Readonly<Record<string, string | undefined>>
+type Environment = Readonly<Record<string, string | undefined>>
 
 /**
  * Reads `3/20`, `auto` or `auto/20`. @param environment where `auto` looks for the number @returns a part, or what is wrong

@@ -13,7 +13,7 @@ export interface Changed {
 }
 
 /** A change as text: the old value, the new one, and the sign between them. */
-export interface ChangeWords {
+interface ChangeWords {
   readonly was: string
   readonly by: string
   readonly is: string

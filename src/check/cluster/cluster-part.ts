@@ -32,7 +32,7 @@ export interface PartOptions {
 }
 
 /** A parcel, and the process that it is for. */
-export interface Addressed {
+interface Addressed {
   readonly to: number
   readonly parcel: Parcel
 }

@@ -3,7 +3,7 @@ import { type Identity, changedFiles } from '../engine/checkpoint-format.js'
 import type { ModelRequest } from '../model/counterexample.js'
 
 /** What a process has started with. */
-export interface Start {
+interface Start {
   readonly identity: Identity
   /** Whether it writes checkpoints. */
   readonly saves: boolean

@@ -15,7 +15,7 @@ export const impure =
 export type Pure<Machine extends AnyStateMachine> = PureMachine<ContextFrom<Machine>, EventFrom<Machine>>
 
 /** A step that a machine has taken, or refused. */
-export interface TakenStep<Machine extends AnyStateMachine> {
+interface TakenStep<Machine extends AnyStateMachine> {
   readonly value: string
   readonly context: ContextFrom<Machine>
   readonly event: EventFrom<Machine>

@@ -61,7 +61,7 @@ function classes(chart: Chart): string {
 // appears twice.
 
 /** The signs: removed, added, changed function. */
-export const signs = { removed: '− ', added: '+ ', changed: '~ ' } as const
+const signs = { removed: '− ', added: '+ ', changed: '~ ' } as const
 
 export function mergedChart(diff: MachineDiff): Chart {
   const replaced = diff.functions.map(({ name }) => name)

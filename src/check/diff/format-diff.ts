@@ -118,7 +118,7 @@ function transitionLines(diff: TransitionDiff, paint: Paint): string[] {
 }
 
 /** A transition with where it starts and ends. */
-export function formatWholeTransition(transition: ChartTransition): string {
+function formatWholeTransition(transition: ChartTransition): string {
   const { source, target } = transition
   const to = target === undefined ? '' : ` -> ${target}`
   return `${source === '' ? 'any state' : source}: ${formatTransition(transition)}${to}`

@@ -6,7 +6,7 @@ const leastSurplus = 500
 const leastPart = 0.02
 
 /** States that change their worker. */
-export interface Transfer {
+interface Transfer {
   readonly from: number
   readonly to: number
   readonly count: number

@@ -68,7 +68,7 @@ export interface Manifest {
 const format = 'zoospec-checkpoint/3'
 
 /** The name for the digest of the spec and the checker. */
-export const spec = 'zoospec itself'
+const spec = 'zoospec itself'
 
 const beginAnew = 'begin anew: without --resume, or with another folder'
 

@@ -49,14 +49,14 @@ interface Grown {
 /** How many points of the path are tried as the end of the growth. */
 const points = 20
 
-export interface Growth {
+interface Growth {
   readonly violation: Violation
   /** Steps after which it has shown. */
   readonly steps: number
 }
 
 /** What grows along a path; null where nothing does. */
-export function growthAlong(model: AnyModel, states: readonly unknown[]): Growth | null {
+function growthAlong(model: AnyModel, states: readonly unknown[]): Growth | null {
   for (let point = points; point > 0; point--) {
     const end = Math.floor(((states.length - 1) * point) / points)
     const times = growthUpTo(states, end)

@@ -8,7 +8,7 @@ import { makeSharedCounters, total } from './shared-counters.js'
 import { type Verdict, verdictOf } from './verdict.js'
 import { Visited } from './visited.js'
 
-export interface AloneOptions {
+interface AloneOptions {
   readonly request: ModelRequest
   /** Distinct states after which it ends, about. */
   readonly maxStates: number

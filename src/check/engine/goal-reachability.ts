@@ -14,7 +14,7 @@ import type { PoolWorker } from './worker.js'
 const aims: readonly Aim[] = ['goal', 'last try']
 
 /** States that can't reach the goal without faults. */
-export interface Unreachable {
+interface Unreachable {
   /** The place of the one with the fewest steps from an initial state. */
   readonly first: number
   /** The place of the shallowest one without a next step; -1 if there is none, or if it was not requested. */

@@ -3,7 +3,7 @@ import type { AnyModel } from '../model/space.js'
 import { canonical } from '../values/canonical.js'
 
 /** Steps to a state, and from there back to it. */
-export interface Loop {
+interface Loop {
   readonly into: readonly unknown[]
   readonly around: readonly unknown[]
 }

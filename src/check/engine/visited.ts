@@ -11,7 +11,7 @@ export const noParent = -1
 const fullness = 0.75
 
 /** A table that has grown, and where each place of the old one is in it. */
-export interface Grown {
+interface Grown {
   readonly visited: Visited
   readonly moved: Int32Array
 }

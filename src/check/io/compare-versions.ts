@@ -9,7 +9,7 @@ import type { CheckResult, Progress } from '../engine/check-result.js'
 import type { Version } from '../diff/spec-version.js'
 
 /** The requests to make of both, but for the variant. */
-export function requestsOf(
+function requestsOf(
   changed: readonly string[],
   models: readonly ModelOption[],
   versions: readonly Version[],

@@ -16,7 +16,7 @@ import type { TracedState } from '../traces/spec-trace.js'
 import { decodeText } from '../../base/text/decode-text.js'
 
 /** How to write a counterexample. */
-export interface Keeping {
+interface Keeping {
   /** The target folder. Paths in the files are relative to it. */
   readonly folder: string
   /** Distinguishes counterexamples of the same rule (default: 1). */

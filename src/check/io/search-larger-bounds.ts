@@ -26,7 +26,7 @@ export interface CompleteRun {
 }
 
 /** The end of a search. Seconds are for a user who waits; with states, a busy machine reaches the same verdict. */
-export interface Deadline {
+interface Deadline {
   readonly seconds?: number
   readonly states?: number
 }

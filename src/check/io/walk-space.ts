@@ -22,7 +22,7 @@ import { RareSteps } from '../engine/rare-steps.js'
 import { Walker } from '../engine/walker.js'
 
 /** What walks are asked for. */
-export interface WalkOptions {
+interface WalkOptions {
   readonly request: ModelRequest
   /** A walk's way depends on this, its number and the model alone. */
   readonly seed: number
@@ -48,14 +48,14 @@ export interface WalkOptions {
 }
 
 /** How far the walks are. */
-export interface WalkProgress {
+interface WalkProgress {
   readonly walks: number
   readonly generated: number
   readonly ratePerSecond: number
 }
 
 /** What walks met. */
-export interface WalkResult {
+interface WalkResult {
   readonly verdict: Exclude<Verdict, 'holds'>
   readonly seed: number
   /** Walks taken. */

@@ -101,7 +101,7 @@ export function alsoRunning(
 }
 
 /** The parts of a variant that decide which models check it. */
-export interface VariantParts {
+interface VariantParts {
   readonly machines: Readonly<Record<string, unknown>>
   readonly invariants?: readonly { readonly model: string; readonly rule: string }[]
   readonly goals?: readonly { readonly model: string; readonly rule: string }[]

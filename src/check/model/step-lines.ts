@@ -5,13 +5,13 @@ import type { ToldMessage } from './model.js'
 import type { ShownChange } from './shown.js'
 
 /** Changes of one part. */
-export interface ChangedPart {
+interface ChangedPart {
   readonly what: string
   readonly changes: readonly ShownChange[]
 }
 
 /** What was sent to one process, or lost on its way there, in order. */
-export interface SentTo {
+interface SentTo {
   readonly what: string
   readonly texts: readonly string[]
 }

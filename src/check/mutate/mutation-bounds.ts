@@ -69,7 +69,7 @@ export const usualBounds: Readonly<Record<string, readonly Bounds[]>> = {
 }
 
 /** The model and the bounds for a mutant that needs more. They are checked first, and completely. */
-export interface Far {
+interface Far {
   readonly system: string
   readonly bounds: Bounds
 }

@@ -28,7 +28,7 @@ export interface Site {
 }
 
 /** The entry or exit actions of a state. */
-export interface ActionsSite {
+interface ActionsSite {
   readonly id: string
   readonly rawActions: readonly unknown[]
   readonly actions: readonly string[]

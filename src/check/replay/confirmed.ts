@@ -12,7 +12,7 @@ import { counterexampleFrom, ModelWalk, isRefusal } from './model-walk.js'
 const goalStates = 1000
 
 /** The rule of violations that report a bug in the checker. */
-export const checkerRule = 'checker'
+const checkerRule = 'checker'
 
 /** The counterexample according to the plain model: the steps that it allows, and the violation after them. */
 export function confirmed(

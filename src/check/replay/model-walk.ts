@@ -24,7 +24,7 @@ export interface Refusal {
 export const isRefusal = (taken: PathStep | Refusal): taken is Refusal => 'refused' in taken
 
 /** The steps taken, and the refusal of the next action, if any. */
-export interface Taken {
+interface Taken {
   readonly steps: readonly PathStep[]
   readonly refusal: Refusal | null
 }

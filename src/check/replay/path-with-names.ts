@@ -2,7 +2,7 @@
 import type { Model } from '../model/model.js'
 import { canonical } from '../values/canonical.js'
 
-export interface NamedPath<State, Action> {
+interface NamedPath<State, Action> {
   readonly bounds: Readonly<Record<string, boolean>>
   readonly model: Model<State, Action>
   readonly first: State

@@ -4,7 +4,7 @@ import { amount, bytes } from '../../base/text/format-numbers.js'
 import { cutTo } from '../../base/text/wrap-lines.js'
 
 /** `1,234,567 states, 456,789 distinct, 12,345 queued, depth 23, 210,000/s, 812 MiB, about 30,000 to come`. */
-export function formatProgress({
+function formatProgress({
   generated,
   distinct,
   queue,
@@ -35,7 +35,7 @@ export interface ProgressSink {
   write(text: string): unknown
 }
 
-export interface ProgressLine {
+interface ProgressLine {
   show(progress: Progress): void
   /** Shows another activity, on a terminal only. */
   say(doing: string): void

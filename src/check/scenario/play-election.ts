@@ -35,7 +35,7 @@ export interface ElectionStep {
   readonly after: ElectionState
 }
 
-export interface PlayedElection {
+interface PlayedElection {
   readonly processes: readonly string[]
   readonly blocks: readonly { readonly lines: readonly string[]; readonly steps: readonly ElectionStep[] }[]
 }

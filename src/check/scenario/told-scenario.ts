@@ -8,7 +8,7 @@ import type { AnyModel } from '../model/space.js'
 import { type ElectionStep, playElection } from './play-election.js'
 import { playEnsemble } from './play-ensemble.js'
 
-export interface ToldScenario {
+interface ToldScenario {
   readonly processes: readonly string[]
   readonly blocks: readonly ToldBlock[]
   /** The model that allows its steps; undefined for a scenario of clients or of an election. */
@@ -18,7 +18,7 @@ export interface ToldScenario {
 }
 
 /** The steps of a block, with the comment above it. */
-export interface ToldBlock {
+interface ToldBlock {
   readonly about: string
   readonly steps: readonly PathStep[]
 }

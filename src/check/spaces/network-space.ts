@@ -27,7 +27,7 @@ import {
 import type { NetworkSymmetry } from './network-symmetry.js'
 
 /** Options for comparisons in tests. */
-export interface NetworkSpaceOptions {
+interface NetworkSpaceOptions {
   /** Whether to use the network's symmetry (default: true). */
   readonly symmetry?: boolean
 }

@@ -19,7 +19,7 @@ export const aclBounds = {
   symmetry: clientSymmetry,
 } satisfies BoundOptions
 
-export interface AclState {
+interface AclState {
   readonly skipAcl: boolean
   /** The identities that each connection has proved. */
   readonly identities: readonly (readonly Id[])[]
@@ -28,7 +28,7 @@ export interface AclState {
   readonly broken: readonly Broken[]
 }
 
-export type AclAction =
+type AclAction =
   | {
       readonly kind: 'prove'
       readonly connection: number

@@ -34,7 +34,7 @@ export type AnswersBounds = Readonly<typeof defaultAnswersBounds>
 
 type Known = Budgeted<AnswersWorld, Cost | 'requests'>
 type Notes = Seen | ToClients
-export type AnswersNetwork = Network<AnsweringServer, AnsweringEvent, Packet, Known, Notes, View>
+type AnswersNetwork = Network<AnsweringServer, AnsweringEvent, Packet, Known, Notes, View>
 
 export function answers(given: Partial<AnswersBounds> = {}, variant?: Variant): AnswersNetwork {
   const bounds = { ...defaultAnswersBounds, ...given }

@@ -17,7 +17,7 @@ import { withSymmetryCheck } from './symmetry-check.js'
 import { machinesOf } from './ensemble-system.js'
 import { variedQuorums } from './varied-quorums.js'
 
-export type BroadcastNetwork = Network<Server, BroadcastEvent, Packet, BudgetedWorld, Seen, View>
+type BroadcastNetwork = Network<Server, BroadcastEvent, Packet, BudgetedWorld, Seen, View>
 
 /** The model within bounds, with the spec's machine or a variant's. */
 export function broadcast(bounds: Partial<BroadcastBounds> = {}, variant?: Variant): BroadcastNetwork {

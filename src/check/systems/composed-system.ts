@@ -28,7 +28,7 @@ import { machinesOf } from './ensemble-system.js'
 import { variedQuorums } from './varied-quorums.js'
 import { electionStep } from '../../compare/traces/compiled-election.js'
 
-export type ComposedSystem = Network<ComposedLocal, ComposedEvent, Message, BudgetedWorld, Seen, ComposedView>
+type ComposedSystem = Network<ComposedLocal, ComposedEvent, Message, BudgetedWorld, Seen, ComposedView>
 
 /** The model within bounds, with the spec's machine or a variant's. */
 export function composed(bounds: Partial<ComposedBounds> = {}, variant?: Variant): ComposedSystem {

@@ -26,7 +26,7 @@ import { variedQuorums } from './varied-quorums.js'
 import { type BoundedElectionWorld, boundedElection, type ElectionBounds } from './bounded-election.js'
 import { electionStep } from '../../compare/traces/compiled-election.js'
 
-export type ElectionSystem = Network<
+type ElectionSystem = Network<
   ElectionLocal,
   ElectionEvent,
   Notification,

@@ -32,7 +32,7 @@ import { variedQuorums } from './varied-quorums.js'
 type CounterLimit = Pick<EnsembleSetup, 'counterLimit' | 'quorums' | 'holdsBack'>
 
 /** With bounds. */
-export interface EnsembleNetwork extends Network<Server, Event, Packet, BudgetedWorld, Seen, View> {
+interface EnsembleNetwork extends Network<Server, Event, Packet, BudgetedWorld, Seen, View> {
   readonly worldSteps: InParts<BudgetedWorld, View, BudgetedStep>
 }
 /** Without bounds. */

@@ -36,7 +36,7 @@ export const sessionBounds = {
 } satisfies BoundOptions
 
 /** A session's machine. Times are relative to now. */
-export interface PlainSession {
+interface PlainSession {
   readonly value: string
   readonly timeOut: number
   /** Negative if it has been overdue for some time. */
@@ -44,7 +44,7 @@ export interface PlainSession {
   readonly connection: number | null
 }
 
-export interface SessionState {
+interface SessionState {
   /** The time since the last tick. */
   readonly phase: number
   readonly machines: readonly (PlainSession | null)[]

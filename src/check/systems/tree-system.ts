@@ -29,7 +29,7 @@ export const treeBounds = {
   requests: { default: 6, about: 'write requests' },
 } satisfies BoundOptions
 
-export interface TreeNode {
+interface TreeNode {
   readonly path: string
   /** A session, `container`, or null. */
   readonly owner: string | null
@@ -39,14 +39,14 @@ export interface TreeNode {
   readonly aversion: number
 }
 
-export interface TreeState {
+interface TreeState {
   readonly nodes: readonly TreeNode[]
   /** The remaining writes. */
   readonly left: number
   readonly broken: readonly Broken[]
 }
 
-export type TreeAction =
+type TreeAction =
   | { readonly kind: 'request'; readonly letter: number }
   | { readonly kind: 'close' }
   | { readonly kind: 'reap'; readonly path: string }

@@ -47,7 +47,7 @@ export const watcherBounds = {
 } satisfies BoundOptions
 
 /** Watches by connection, then by path. With symmetry, connections are sorted. */
-export interface WatcherState {
+interface WatcherState {
   readonly watches: readonly (readonly PlainWatch[])[]
   readonly broken: readonly Broken[]
 }

@@ -14,7 +14,7 @@ export const wireBounds = {
   outstanding: { default: 5, min: 1, about: 'requests waiting for a reply' },
 } satisfies BoundOptions
 
-export interface WireState {
+interface WireState {
   readonly value: string
   readonly answered: boolean
   readonly outstanding: number

@@ -2,7 +2,7 @@
 import { Random } from '../../base/random/random.js'
 import type { Space, Path } from '../model/space.js'
 
-export interface WalkOptions {
+interface WalkOptions {
   readonly seed: number
   readonly count: number
   /** The length of a walk. The way to a kind of step may be longer. */

@@ -4,7 +4,7 @@
  */
 import type { TracedState } from './spec-trace.js'
 
-export interface TraceSource {
+interface TraceSource {
   /** What it is a trace of, and how to make it again. */
   readonly source: string
   readonly description: string

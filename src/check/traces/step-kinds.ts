@@ -2,7 +2,7 @@
 import { noParent, Visited } from '../engine/visited.js'
 import type { Space, Path } from '../model/space.js'
 
-export interface StepKinds {
+interface StepKinds {
   /** Every kind found, in the order of the first step. */
   readonly names: readonly string[]
   /** Paths that together take all kinds, the longest first. */

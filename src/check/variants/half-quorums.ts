@@ -15,7 +15,7 @@ const counts: readonly (readonly [machine: AnyStateMachine, names: readonly stri
 /** Decisions outside of the machines. */
 const others = ['giving up (ENSEMBLE-23)', 'the invariant of durable writes (BROADCAST-77)']
 
-export interface HalfQuorums {
+interface HalfQuorums {
   /** Decisions with the variant's own quorums. */
   readonly own: readonly string[]
   /** Decisions that majorities still make. */

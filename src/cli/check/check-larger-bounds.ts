@@ -51,7 +51,7 @@ function withinOwnFaults(run: CompleteRun, { variant }: CheckPlan): CompleteRun 
   return { ...run, model: { ...model, bounds: Object.fromEntries(bounds) } }
 }
 
-export interface RaiseOptions {
+interface RaiseOptions {
   readonly plan: CheckPlan
   readonly minutes: number
   readonly signal: AbortSignal

@@ -11,7 +11,7 @@ import type { Engine } from '../../check/io/engine.js'
 import { retrace, type Retraced } from '../../check/io/retrace.js'
 import type { Output } from '../terminal/output.js'
 
-export interface SavedViolations {
+interface SavedViolations {
   readonly counterexamples: readonly Counterexample[]
   /** The scenario files. */
   readonly kept: readonly string[]

@@ -6,7 +6,7 @@ import { freeMembers, memberLine } from '../../base/io/ensemble-processes.js'
 import { statusOf } from '../../base/io/four-letter-words.js'
 import { execCommand, ServerProcess } from '../../base/io/server-process.js'
 
-export interface LocalEnsembleOptions {
+interface LocalEnsembleOptions {
   readonly size: number
   /** The first server's port for clients; the others have the next ones. */
   readonly clientPort: number
@@ -18,7 +18,7 @@ export interface LocalEnsembleOptions {
   readonly folder: string
 }
 
-export interface LocalMember {
+interface LocalMember {
   readonly sid: number
   readonly clientPort: number
   readonly folder: string

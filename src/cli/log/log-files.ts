@@ -17,7 +17,7 @@ export function logsAt(path: string): readonly string[] {
 }
 
 /** A part of a log: a transaction, or bytes that are none. */
-export type LogPart =
+type LogPart =
   | {
       readonly kind: 'transaction'
       readonly at: number

@@ -10,7 +10,7 @@ import { inTime, withLimit } from '../../conform/suite/with-limit.js'
 import { openClient } from '../../client/io/client-socket.js'
 import type { AddressArgument } from '../arguments/address-argument.js'
 
-export interface Asked {
+interface Asked {
   /** A line each. */
   readonly findings: readonly string[]
   /** What was compared. */

@@ -8,7 +8,7 @@ import { amount, numbered } from '../../base/text/format-numbers.js'
 import { utcTime } from '../../base/text/utc-time.js'
 import { formatHex } from '../../core/tree/zxid.js'
 
-export interface Showing {
+interface Showing {
   readonly paint: Paint
   /** Whether lists are shown whole. */
   readonly isWhole: boolean

@@ -14,7 +14,7 @@ import {
 import { type ReadConfig, readConfig } from '../../server/config/read-config.js'
 import { readText, withScripts } from './container-files.js'
 
-export interface ServerSettings extends ReadConfig {
+interface ServerSettings extends ReadConfig {
   /** The same settings as a `zoo.cfg`, if they come from variables. */
   readonly text?: ReadEnvironment['text']
 }

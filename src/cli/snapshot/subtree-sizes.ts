@@ -1,7 +1,7 @@
 /** Counts znodes and bytes of data by subtree, and finds the largest znodes. */
 import type { StoredZnode } from '../../core/tree/znode.js'
 
-export interface Size {
+interface Size {
   znodes: number
   bytes: number
 }

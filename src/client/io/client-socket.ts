@@ -3,7 +3,7 @@ import { createConnection } from 'node:net'
 import { Client, type Hello } from '../recording-client.js'
 
 /** The server's address, and the fields of the handshake. */
-export interface ConnectOptions extends Hello {
+interface ConnectOptions extends Hello {
   readonly port: number
   readonly host?: string
 }

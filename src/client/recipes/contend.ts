@@ -3,7 +3,7 @@ import type { Call, Data } from '../client-types.js'
 import { OwnZnode } from './own-znode.js'
 import type { RecipeClient } from './recipe-client.js'
 
-export interface Contender {
+interface Contender {
   /** What the znode's name ends with, before the number. */
   readonly nameEnd: string
   readonly data: Data

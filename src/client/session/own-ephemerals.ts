@@ -5,7 +5,7 @@
 import type { MultiResult, Request, Result } from '../../../spec/vocabulary/index.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 
-export interface EphemeralsHost {
+interface EphemeralsHost {
   /** The paths after every earlier creation, even if its answer was lost. */
   read(): Promise<readonly string[]>
   /** Reports to the people who run the application. */

@@ -8,7 +8,7 @@ import { withOneState } from '../../core/machine/compile-steady.js'
 import { explain, explainJson } from './format-rejection.js'
 import { validateTrace, type Verdict } from './validate-trace.js'
 
-export interface TraceCheckOptions {
+interface TraceCheckOptions {
   readonly json: boolean
   /** Receives the printed verdict. */
   write(text: string): void

@@ -12,9 +12,6 @@ import { type EnsembleInput, peerAtFirst, type RoleBegins, type MemberList } fro
 
 const spec = compilePure(leaderMachine)
 
-/** The paths of all the leader's states. */
-export const leaderStates = spec.values
-
 export interface LeaderSend {
   readonly to: Sid
   readonly packet: LeaderPacket

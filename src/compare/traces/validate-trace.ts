@@ -17,7 +17,7 @@ export interface Verdict {
 }
 
 /** An event and its result. */
-export interface ValidatedEvent {
+interface ValidatedEvent {
   readonly event: TraceEvent
   readonly rejection: Rejection | undefined
 }

@@ -20,7 +20,7 @@ import { specPage } from '../../base/io/read-rules.js'
 import type { ProxiedMessage } from './proxied-message.js'
 import { type SeenRequest, SessionView } from './session-view.js'
 
-export interface Finding {
+interface Finding {
   readonly rule: string
   readonly why: string
 }

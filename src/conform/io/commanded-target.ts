@@ -9,7 +9,7 @@ import { join } from 'node:path'
  * Shell commands, which must start the server in the background and return. `{server}` is the server's number, from 1, in the order of the
  * addresses; `{host}` and `{port}` are its address.
  */
-export interface TargetCommands {
+interface TargetCommands {
   readonly kill: string
   readonly start: string
   readonly pause?: string

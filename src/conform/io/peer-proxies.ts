@@ -4,9 +4,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Cut } from './peer-pieces.js'
 
 /** A message in transit, or null for the end of the connection. */
-export type UnderWay<T> = T | null
+type UnderWay<T> = T | null
 
-export interface ProxyOptions<T> {
+interface ProxyOptions<T> {
   /** Splits one direction of a new connection. `isCaller`: from the side that has opened it. */
   readonly cut: (from: number, to: number, isCaller: boolean) => Cut<T>
   /** Whether only the newest waiting message of a connection is kept. */

@@ -10,7 +10,7 @@ import { ServerProcess } from '../../base/io/server-process.js'
 
 const host = '127.0.0.1'
 
-export interface ProxiedEnsembleOptions {
+interface ProxiedEnsembleOptions {
   /** As in {@link ServerProcess}. */
   readonly command: string
   /** Each server has a folder in it. */

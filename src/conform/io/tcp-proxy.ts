@@ -9,7 +9,7 @@ export interface Onlooker {
   unreached(error: Error): void
 }
 
-export interface TcpProxy {
+interface TcpProxy {
   readonly port: number
   close(): Promise<void>
 }

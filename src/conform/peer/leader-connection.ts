@@ -13,7 +13,7 @@ import { longestData, PacketConnection } from './packet-connection.js'
 import { writesOf } from './transactions.js'
 
 /** A learner's history when it gets NEWLEADER. */
-export interface Synchronized {
+interface Synchronized {
   /** Zxids of the committed transactions; of a snapshot, those of the suite's writes. */
   readonly has: readonly bigint[]
   /** Zxids of proposals that are outstanding. */

@@ -8,7 +8,7 @@ import type { Stage } from './stage.js'
 import { followLeader, logProposals } from './synchronizing.js'
 
 /** A learner's history. */
-export interface LearnerState {
+interface LearnerState {
   readonly currentEpoch: number
   readonly lastZxid: bigint
 }

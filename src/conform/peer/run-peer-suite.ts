@@ -4,7 +4,7 @@ import type { Result } from '../suite/result.js'
 import type { PeerCase } from './peer-case.js'
 import { Stage, type StageOptions } from './stage.js'
 
-export interface PeerSuiteOptions extends StageOptions, RunOptions {}
+interface PeerSuiteOptions extends StageOptions, RunOptions {}
 
 /** Results in the order of the cases. Throws `UnusableTarget` if the command starts no server that votes. */
 export function runPeerSuite(

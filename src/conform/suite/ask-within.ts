@@ -9,7 +9,7 @@ import { unreadable } from './judge/wrong-output.js'
 /** The default time limit for answers, in milliseconds. */
 export const usualPatience = 10_000
 
-export interface NoAnswerOptions {
+interface NoAnswerOptions {
   /** The same in words that many requests may have in common, which follow it: `no reply to`. */
   readonly problem?: string
   /** As in a `Deviation`. */

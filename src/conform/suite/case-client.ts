@@ -19,7 +19,7 @@ import { stillOpen } from './judge/still-open.js'
 import { inTime } from './with-limit.js'
 
 /** A sent request with its xid and its reply, which is undefined if the connection ended without one. */
-export interface Sent {
+interface Sent {
   readonly xid: number
   readonly request: Asked
   readonly reply: Promise<Reply | undefined>

@@ -26,7 +26,7 @@ import type { VisitOptions } from './visit-options.js'
 import { succeeds } from './with-limit.js'
 
 /** The suite's own connections and znodes on a target. */
-export interface SuiteParts {
+interface SuiteParts {
   readonly suiteRoot: SuiteRoot
   readonly servers: TargetServers
   readonly outages: Outages

@@ -2,7 +2,7 @@
 import type { Result } from './result.js'
 import type { SuiteRun } from './run-suite.js'
 
-export interface Difference {
+interface Difference {
   readonly name: string
   readonly results: readonly [Result, Result]
 }

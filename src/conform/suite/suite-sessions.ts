@@ -9,7 +9,7 @@ import { withLimit } from './with-limit.js'
 /** A start may take this many times as long as an answer. */
 export const startLimit = 6
 
-export interface Starting {
+interface Starting {
   /** Nothing is to be hoped for any more. */
   readonly hasEnded?: () => boolean
   /** Time limit for answers, in milliseconds. */

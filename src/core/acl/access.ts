@@ -3,7 +3,7 @@ import { type Acl, type AskedAcl, ErrorCode, type Id, openAcl } from '../../../s
 import { buildSchemes, type Scheme, type SchemeOptions } from './schemes.js'
 
 /** The settings for access control. */
-export interface AccessOptions extends SchemeOptions {
+interface AccessOptions extends SchemeOptions {
   /** `skipACL`: all clients may do everything. */
   readonly skipAcl: boolean
 }

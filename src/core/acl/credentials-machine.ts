@@ -7,7 +7,7 @@ export interface CredentialsContext {
   add(): void
 }
 
-export type CredentialsEvent = { type: 'PROVED' } | { type: 'PROVED_SUPER' } | { type: 'PROVED_NOTHING' }
+type CredentialsEvent = { type: 'PROVED' } | { type: 'PROVED_SUPER' } | { type: 'PROVED_NOTHING' }
 
 export const credentialsMachine = setup({
   types: { context: {} as CredentialsContext, events: {} as CredentialsEvent },

@@ -5,7 +5,7 @@ import type { On } from './leader-event.js'
 import type { LeaderOptions } from './hosted/leader-host.js'
 import { formatHex, lastEpoch } from '../tree/zxid.js'
 
-export type Info = Extract<LearnerMessage, { readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO' }>
+type Info = Extract<LearnerMessage, { readonly type: 'FOLLOWERINFO' | 'OBSERVERINFO' }>
 
 /** Why a learner is refused; undefined where it is not. */
 export function findRefusal(

@@ -4,7 +4,7 @@ import type { Transaction } from '../tree/txn.js'
 import { formatHex } from '../tree/zxid.js'
 
 /** As Apache's `commitLogCount`. */
-export const defaultCommitLogCount = 500
+const defaultCommitLogCount = 500
 
 export class CommittedLog {
   private readonly ring: Transaction[] = []

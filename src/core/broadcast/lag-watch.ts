@@ -2,7 +2,7 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 
 /** A learner as far as it is looked at here. */
-export interface Watched {
+interface Watched {
   readonly id: number
   readonly isVoter: boolean
   /** The half tick of its last message. */

@@ -14,7 +14,7 @@ export interface OlderLog {
 }
 
 /** The data from which a leader synchronizes learners. */
-export interface Supply {
+interface Supply {
   readonly lastProcessed: Zxid
   readonly committedLog: CommittedLog
   /** Every learner is sent a snapshot. */

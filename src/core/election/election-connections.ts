@@ -31,7 +31,7 @@ const initialBytes = [0, 0x7f, 0xff]
 /** Election addresses by sid. Other servers may connect, too (ELECTION-62); these are connected to. */
 export type KnownPeers = ReadonlyMap<bigint, readonly PeerAddress[]>
 
-export interface ConnectionsOptions {
+interface ConnectionsOptions {
   readonly sid: bigint
   /** This server's election addresses, for the others. */
   readonly addresses: readonly HostPort[]

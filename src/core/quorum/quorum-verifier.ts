@@ -1,7 +1,7 @@
 /** Decides which sets of servers are quorums: a majority of the voters, or weights by group (QUORUM-10 to QUORUM-24). */
 
 /** How an ensemble's voters are weighed. */
-export interface QuorumRules {
+interface QuorumRules {
   readonly voters: readonly bigint[]
   /** Groups of voters by their numbers; none: the majority decides. */
   readonly groups: ReadonlyMap<bigint, readonly bigint[]>

@@ -4,12 +4,12 @@
 export const containerOwner = -(1n << 63n)
 
 /** The longest time to live: milliseconds, 40 bits. */
-export const maxTtl = (1n << 40n) - 1n
+const maxTtl = (1n << 40n) - 1n
 
 const ttlMask = -(1n << 56n)
 const reservedBits = 0xffffn << 40n
 
-export type ZnodeKind = 'persistent' | 'ephemeral' | 'container' | 'ttl'
+type ZnodeKind = 'persistent' | 'ephemeral' | 'container' | 'ttl'
 
 /** Which owners are times to live. */
 export interface TtlOptions {

@@ -64,7 +64,7 @@ function copyOf(
 }
 
 /** The state to restore if a multi fails. */
-export type Mark = number
+type Mark = number
 
 /** The changes under way, newest per path. */
 export class OutstandingChanges {

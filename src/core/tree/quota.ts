@@ -25,7 +25,7 @@ export function holdsQuotas(parent: string): boolean {
 }
 
 /** The numbers of a limit or a usage; -1 for none. */
-export interface QuotaNumbers {
+interface QuotaNumbers {
   count: number
   bytes: number
   countHardLimit: number

@@ -17,7 +17,7 @@ import {
 import { type WatchContext, type WatchEvent, watchMachine } from './watch-machine.js'
 
 /** A connection's number. */
-export type Watcher = number
+type Watcher = number
 
 /** WATCHER-11: whether a watch remains after it has fired. */
 export const Mode = { standard: 0, persistent: 1, recursive: 2 } as const

@@ -39,7 +39,7 @@ const stylesheet = [
   `.head-errors{fill:${error}}`,
 ].join('\n')
 
-export interface PosterContent {
+interface PosterContent {
   readonly title: string
   readonly colour: PosterWords['colour']
   readonly width: number

@@ -24,7 +24,7 @@ export interface PosterWords extends Readonly<Partial<Record<Way, Phrases>>> {
 }
 
 /** An arrow of a machine: all transitions between the same two states. */
-export interface PosterArrow {
+interface PosterArrow {
   readonly name: string
   readonly transitions: readonly ChartTransition[]
 }

@@ -74,7 +74,7 @@ export function posterFileOf(id: string): string | undefined {
 }
 const pairFile = 'poster-leader-and-follower.svg'
 
-export interface PosterFile {
+interface PosterFile {
   readonly name: string
   readonly text: string
 }

@@ -14,7 +14,7 @@ export interface Sequence {
 }
 
 /** The drawn part of a path. */
-export interface DrawnPath {
+interface DrawnPath {
   readonly processes: readonly string[]
   readonly steps: readonly DrawnStep[]
   readonly violation: DrawnViolation | null
@@ -24,7 +24,7 @@ export interface DrawnPath {
   readonly loop?: number
 }
 
-export interface DrawnOpening {
+interface DrawnOpening {
   /** Their number. */
   readonly steps: number
   readonly text: string
@@ -46,7 +46,7 @@ export interface DrawnStep {
 }
 
 /** A message at a step. `ended` marks the end of a connection, which nobody sent. */
-export interface DrawnMessage {
+interface DrawnMessage {
   readonly from: number
   readonly to: number
   readonly text: string

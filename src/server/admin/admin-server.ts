@@ -11,7 +11,7 @@ import { serverCommands } from './server-commands.js'
 
 const notServing = 'This ZooKeeper instance is not currently serving requests'
 
-export interface AdminOptions {
+interface AdminOptions {
   readonly server: Administered
   readonly logger: Logger
   /** Lowercase names of this server, besides `localhost`. */

@@ -27,7 +27,7 @@ export interface Backup {
  * `busy`: another one is running; `invalid`: the bytes are no whole snapshot; `unavailable`: this server can't now. Nothing has
  * changed then. `unknown`: the snapshot may be restored, or not.
  */
-export type BackupProblem = 'busy' | 'invalid' | 'unavailable' | 'unknown'
+type BackupProblem = 'busy' | 'invalid' | 'unavailable' | 'unknown'
 
 export class BackupError extends Error {
   override readonly name = 'BackupError'

@@ -22,7 +22,7 @@ import {
 import { type Restored, BackupError } from './backup.js'
 import { dropOrigin } from './backup-service.js'
 
-export interface StoppedServer {
+interface StoppedServer {
   readonly disk: Disk
   readonly clock: Clock
   readonly compression: Compression

@@ -4,10 +4,7 @@ import { ConfigError } from './config-error.js'
 import { type ClientAddress, isEverywhere, type Member } from './members.js'
 
 /** A server's line, and its place for messages. */
-export type OwnLine = { readonly name: string; readonly place: string } & Pick<
-  Member,
-  'client' | 'secureClient'
->
+type OwnLine = { readonly name: string; readonly place: string } & Pick<Member, 'client' | 'secureClient'>
 
 /**
  * Takes the client ports and addresses from a member's line. Throws {@link ConfigError} if a key contradicts it.

@@ -4,7 +4,7 @@
  */
 
 /** A key of Apache's that zoospec doesn't support (yet), by its name or prefix. */
-export interface KnownKey {
+interface KnownKey {
   readonly key: string
   readonly prefix?: true
   readonly why: string

@@ -8,7 +8,7 @@ import { greatestSid, readEnsemble } from './read-members.js'
 
 export type ReconfigRequest = Extract<Request, { readonly op: 'reconfig' }>
 
-export interface NextOptions {
+interface NextOptions {
   /** `standaloneEnabled`: an ensemble needs two voters then. */
   readonly standaloneEnabled: boolean
   /** The version of the new configuration. */

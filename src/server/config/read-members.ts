@@ -11,7 +11,7 @@ export interface MemberLine {
 }
 
 /** The parsed lines: at most one of the two. */
-export interface NamedMembers {
+interface NamedMembers {
   readonly alone?: MemberLine
   readonly ensemble?: EnsembleConfig
 }
@@ -26,7 +26,7 @@ export function isOfMembers({ key }: Property): boolean {
 }
 
 /** How the lines are read. */
-export interface ReadMembersOptions {
+interface ReadMembersOptions {
   readonly standaloneEnabled: boolean
   /** The configuration's version, where the lines are in a file of their own. */
   readonly version?: bigint

@@ -1,7 +1,7 @@
 /** Keys of Apache's `zoo.cfg` that restrict access in a way that zoospec doesn't support: the server doesn't start with them. */
 import { defaultConfig, type OfferedKey } from './config.js'
 
-export interface RefusedKey {
+interface RefusedKey {
   readonly key: string
   readonly why: string
   /** Values that restrict nothing, in small letters: the server starts with them. */

@@ -7,7 +7,7 @@ import type { Listener, PortKind } from '../outside.js'
 import type { Configuration } from './configuration.js'
 import { PortMoves, retryInterval } from './port-moves.js'
 
-export interface ClientAddressOptions {
+interface ClientAddressOptions {
   readonly kind: PortKind
   readonly sid: bigint
   readonly config: Pick<ServerConfig, 'clientPortAddress' | 'secureClientPortAddress'>

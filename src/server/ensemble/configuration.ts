@@ -21,7 +21,7 @@ export interface ConfigurationFiles {
   leaveToLog(): void
 }
 
-export interface ConfigurationOptions {
+interface ConfigurationOptions {
   /** `reconfigEnabled`: whether newer configurations of other servers are adopted. */
   readonly isVersioned: boolean
   readonly logger: Logger

@@ -8,7 +8,7 @@ import { type Member, memberText } from '../config/members.js'
 import { openPorts } from './own-ports.js'
 import { PortMoves, retryInterval } from './port-moves.js'
 
-export interface ElectionPortOptions {
+interface ElectionPortOptions {
   readonly sid: bigint
   /** `quorumListenOnAllIPs` */
   readonly onAllIPs: boolean

@@ -19,7 +19,7 @@ import type { ElectionService } from './ensemble-options.js'
 import { bothQuorums } from './membership.js'
 import type { MemberTrace } from './member-trace.js'
 
-export interface ElectionServiceOptions {
+interface ElectionServiceOptions {
   readonly sid: bigint
   readonly configuration: Configuration
   readonly config: ServerConfig

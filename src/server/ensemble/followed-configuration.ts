@@ -7,7 +7,7 @@ import type { EnsembleOptions, EnsembleOutside } from './ensemble-options.js'
 import { configText } from '../config/ensemble-config.js'
 
 /** The member, as far as it follows. */
-export interface Following {
+interface Following {
   readonly tree: DataTree
   /** The voters, or their quorums, have changed. */
   membersChanged(): void

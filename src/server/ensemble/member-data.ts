@@ -24,7 +24,7 @@ import { DataDirectory, type DataDirectoryOptions } from '../data-directory.js'
 /** Bytes of the log that are sent rather than a snapshot, however small that is. */
 const smallLog = 1 << 20
 
-export interface MemberDataOptions extends Omit<DataDirectoryOptions, 'onLogged'> {
+interface MemberDataOptions extends Omit<DataDirectoryOptions, 'onLogged'> {
   /** A transaction is appended to the log after another. */
   readonly onAppend?: ((transaction: Transaction, after: Zxid) => void) | undefined
 }

@@ -1,4 +1,4 @@
-/** Traces each step of a member's election, leader and learner, for `src/conform` to validate. Created only for a trace. */
+/** Traces each step of a member's election, leader and learner, for `src/compare` to validate. Created only for a trace. */
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { LearnerEvent } from '../../core/broadcast/learner-event.js'
 import type { LeaderEvent } from '../../core/broadcast/leader-event.js'
@@ -29,7 +29,7 @@ export interface LearnerStart {
 }
 
 /** A leader's data when its role begins. */
-export type LeaderStart = Pick<LearnerStart, 'acceptedEpoch' | 'currentEpoch' | 'lastZxid'> & {
+type LeaderStart = Pick<LearnerStart, 'acceptedEpoch' | 'currentEpoch' | 'lastZxid'> & {
   /** Every learner is sent a snapshot. */
   readonly forceSnapSync?: boolean
 }

@@ -10,7 +10,7 @@ import type {
 } from '../../base/platform/peer-network.js'
 import { ConfigError } from '../config/config-error.js'
 
-export interface OwnPorts {
+interface OwnPorts {
   readonly kind: 'quorum' | 'election'
   readonly addresses: readonly PeerAddress[]
   /** `quorumListenOnAllIPs` */

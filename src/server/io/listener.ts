@@ -29,7 +29,7 @@ interface NumberedSocket extends Socket {
   isSecure: boolean
 }
 
-export interface ListenerOptions {
+interface ListenerOptions {
   readonly keepAlive: boolean
   /** The system's by default. */
   readonly resolve?: Resolve

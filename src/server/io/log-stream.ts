@@ -13,7 +13,7 @@ const pause = 250
 const patience = 500
 
 /** Writes bytes and returns how many; throws as `writeSync` does. */
-export type Write = (bytes: Buffer) => number
+type Write = (bytes: Buffer) => number
 
 export class LogStream {
   private waiting: Buffer[] = []

@@ -19,7 +19,7 @@ import { outsideOf } from './server.js'
 import { peerNetworks } from './peers/peer-security.js'
 import { decodeLeniently } from '../../base/text/decode-text.js'
 
-export interface MemberOptions {
+interface MemberOptions {
   readonly config: ServerConfig
   readonly ensemble: EnsembleConfig
   readonly logger: Logger

@@ -33,7 +33,7 @@ export const absentSummaries = namesIn(`
 `)
 
 /** Java's alone. */
-export const absentGauges: readonly string[] = ['jvm_classes_loaded', 'jvm_threads_deadlocked']
+const absentGauges: readonly string[] = ['jvm_classes_loaded', 'jvm_threads_deadlocked']
 
 const help = 'Always empty: zoospec has no such part'
 

@@ -12,7 +12,7 @@ import { Proposer, type ProposerParts } from './proposer.js'
 import type { Committed, Decision, Origin, OwnOrigin, Replication } from './replication.js'
 
 /** The leader's functions for the replication (`src/core/broadcast`). */
-export interface Proposing {
+interface Proposing {
   /** Proposes the result of `build`, which is not called if there is no next zxid or this server no longer leads. */
   propose(build: (zxid: Zxid) => Transaction): void
   /** `LeaderReplication.synced` is to be called once all current proposals are committed. */

@@ -7,7 +7,7 @@ const name = 'initialize'
  * The places of the file: `dataDir` and `dataLogDir`. Apache's script writes to the first, and its server reads from the
  * second.
  */
-export interface DataFolders {
+interface DataFolders {
   readonly dataDir: string
   readonly dataLogDir: string | null
 }

@@ -7,7 +7,7 @@ import { logHeader, writeRecord } from './log/log-format.js'
 import { fileName } from './names.js'
 import { type SessionEntry, writeSnapshot } from './snapshot/snapshot-format.js'
 
-export interface Left {
+interface Left {
   readonly acceptedEpoch: number
   readonly currentEpoch: number
   /** A snapshot of the state after the tree's last zxid; undefined keeps the existing ones. */

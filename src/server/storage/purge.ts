@@ -10,7 +10,7 @@ import { lastDropped, logsAfter, sorted } from './names.js'
 import { Sealed, snapshotPieces } from './snapshot/read-snapshot.js'
 import { isSnapshotHeader } from './snapshot/snapshot-format.js'
 
-export interface PurgeOptions {
+interface PurgeOptions {
   readonly disk: Disk
   readonly clock: Clock
   readonly compression: Compression
@@ -21,7 +21,7 @@ export interface PurgeOptions {
 }
 
 /** The paths that a purge has removed, and those of unreadable snapshots. */
-export interface Purged {
+interface Purged {
   readonly removed: readonly string[]
   /** Snapshots that no start could read, among those that were looked at. */
   readonly unreadable: readonly string[]

@@ -10,7 +10,7 @@ import { folderWith, hasData, isVersionFolder, namesIn, parentOf, serversBelow }
 import { sorted, versionFolder } from './names.js'
 
 /** The folders that an operator names. */
-export interface NamedFolders {
+interface NamedFolders {
   readonly dataDir: string
   /** Null: the logs are beside the snapshots. */
   readonly dataLogDir: string | null

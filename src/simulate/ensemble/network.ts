@@ -13,7 +13,7 @@ import type { Random } from '../../base/random/random.js'
 import type { EventQueue } from './event-queue.js'
 import { Connection, type End, type Wires } from './connection.js'
 
-export interface Latency {
+interface Latency {
   /** Milliseconds. */
   readonly least: number
   readonly most: number

@@ -12,7 +12,7 @@ import { type ClientMachine, connectToAny } from './ensemble-client.js'
 import type { SpecOrder } from './judge/spec-order.js'
 import { Violation } from './judge/violation.js'
 
-export interface ReadOnlyReaderOptions extends ClientMachine {
+interface ReadOnlyReaderOptions extends ClientMachine {
   readonly order: SpecOrder
   judge(work: () => void): void
 }

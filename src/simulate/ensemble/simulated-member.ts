@@ -46,7 +46,7 @@ export interface MemberSteering {
   holdsSync(finish: () => void): boolean
 }
 
-export interface SimulatedMemberOptions {
+interface SimulatedMemberOptions {
   readonly sid: bigint
   readonly host: string
   readonly network: SimulatedNetwork

@@ -6,7 +6,7 @@ import { formatRequest, formatStep } from '../../check/report/format-counterexam
 import type { Followed, FollowedStep } from './follow-path.js'
 
 /** Texts that depend on the kind of servers. */
-export interface Wording {
+interface Wording {
   /** Below the title. */
   readonly notes: readonly string[]
   /** The fault that hits all servers at the end. */

@@ -5,7 +5,7 @@ import type { Cancel } from '../../base/platform/clock.js'
 import type { Link, LinkListener } from '../../base/platform/peer-network.js'
 import { type ClientMachine, connectToAny } from '../ensemble/ensemble-client.js'
 
-export interface ProcessHostOptions extends ClientMachine {
+interface ProcessHostOptions extends ClientMachine {
   /** Called for each new connection. */
   opened(): void
   /** What the client sends, and what it gets from its current connection. */

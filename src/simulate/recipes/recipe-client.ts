@@ -8,7 +8,7 @@ import { ClientTap } from './client-tap.js'
 import { ProcessHost } from './process-host.js'
 import type { RecipeWorkload, User } from './recipe-workload.js'
 
-export interface RecipeClientOptions extends EnsembleClientOptions {
+interface RecipeClientOptions extends EnsembleClientOptions {
   readonly recipes: readonly RecipeWorkload[]
   readonly clients: number
   /** Adds a line to the story of the run. */

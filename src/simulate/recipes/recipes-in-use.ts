@@ -10,7 +10,7 @@ import { RecipeClient } from './recipe-client.js'
 import type { RecipeWorkload } from './recipe-workload.js'
 import type { Workloads } from './workloads.js'
 
-export interface RecipesInUseOptions {
+interface RecipesInUseOptions {
   readonly names: readonly string[]
   readonly known: Workloads
   /** How many there are at any time. */

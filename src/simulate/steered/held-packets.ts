@@ -6,7 +6,7 @@ import type { QuorumMessage } from '../../core/wire/peer/quorum-message.js'
 import { QuorumPacketStream } from '../../core/wire/peer/quorum-packet.js'
 
 /** A packet or the end of a connection, in transit. */
-export interface Held {
+interface Held {
   /** Null: the end of the connection. */
   readonly message: QuorumMessage | null
   readonly link: HeldLink

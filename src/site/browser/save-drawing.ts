@@ -21,7 +21,7 @@ export function saveDrawing(drawing: SVGSVGElement, name: string): void {
 }
 
 /** The drawing's text with its looks in each element, in the colours for paper. */
-export function standalone(drawing: SVGSVGElement): string {
+function standalone(drawing: SVGSVGElement): string {
   const copy = drawing.cloneNode(true) as SVGSVGElement
   copy.style.colorScheme = 'light'
   drawing.after(copy)

@@ -27,7 +27,7 @@ function nameOfError(typed: string): string {
 }
 
 /** The rows that contain all words, in the order of their kinds; if there are none, the nearest rows. */
-export function findRows(rows: readonly SearchRow[], typed: string): readonly SearchRow[] {
+function findRows(rows: readonly SearchRow[], typed: string): readonly SearchRow[] {
   const asked = nameOfError(typed.trim().toLowerCase())
   if (asked === '') return []
   const words = asked.split(/\s+/)

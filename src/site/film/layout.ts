@@ -28,7 +28,7 @@ const below = 50
 const smallClient = 30
 
 /** The number of things to place: the maximum of the whole film, so that nothing moves when a client appears. */
-export interface Contents {
+interface Contents {
   readonly servers: number
   readonly clients: number
   /** The picture shows a tree that all servers share. */

@@ -4,17 +4,17 @@
  */
 import type { Network, Step } from '../../../src/check/model/network.js'
 
-export interface End {
+interface End {
   readonly bit: 0 | 1
   /** Messages sent and acknowledged, or taken. */
   readonly count: number
   /** Times that the sender may send the current message. */
   readonly tries: number
 }
-export type BitEvent =
+type BitEvent =
   | { readonly type: 'send' }
   | { readonly type: 'data' | 'ack'; readonly bit: 0 | 1; readonly number: number }
-export interface BitMessage {
+interface BitMessage {
   readonly type: 'data' | 'ack'
   readonly bit: 0 | 1
   readonly number: number

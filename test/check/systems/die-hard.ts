@@ -1,12 +1,12 @@
 /** The water-jug problem of the TLA+ lectures: jugs of 3 and 5 gallons, 4 are wanted. 16 states, 6 steps. */
 import type { Model } from '../../../src/check/model/model.js'
 
-export interface Jugs {
+interface Jugs {
   readonly small: number
   readonly big: number
 }
 
-export type Pour = 'fill small' | 'fill big' | 'empty small' | 'empty big' | 'small to big' | 'big to small'
+type Pour = 'fill small' | 'fill big' | 'empty small' | 'empty big' | 'small to big' | 'big to small'
 
 const pours: readonly Pour[] = [
   'fill small',

@@ -1,12 +1,12 @@
 /** The dining philosophers as a plain model: each takes one fork, then the other, eats, and puts both back. */
 import type { Model } from '../../../src/check/model/model.js'
 
-export interface Table {
+interface Table {
   /** Who has each fork; -1 is nobody. Fork f lies between philosopher f and f + 1. */
   readonly forks: readonly number[]
 }
 
-export interface Take {
+interface Take {
   readonly kind: 'take first' | 'take second' | 'put back'
   readonly philosopher: number
 }

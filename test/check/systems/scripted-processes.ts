@@ -8,11 +8,11 @@ export interface Trick {
   /** Receiver, lane and text. */
   readonly sends?: readonly (readonly [to: number, lane: number, text: string])[]
 }
-export interface Puppet {
+interface Puppet {
   readonly peers: readonly number[]
   readonly got: string
 }
-export type PuppetEvent =
+type PuppetEvent =
   | { readonly type: 'do'; readonly trick: number }
   | { readonly type: 'got'; readonly from: number; readonly text: string }
   | { readonly type: 'ended'; readonly peer: number }

@@ -6,14 +6,14 @@ import type { Model } from '../../../src/check/model/model.js'
 
 type Manager = 'working' | 'prepared' | 'committed' | 'aborted'
 
-export interface Commit {
+interface Commit {
   readonly managers: readonly Manager[]
   readonly coordinator: 'init' | 'committed' | 'aborted'
   readonly prepared: readonly boolean[]
   readonly sent: { readonly prepared: readonly boolean[]; readonly commit: boolean; readonly abort: boolean }
 }
 
-export type CommitAction =
+type CommitAction =
   | { readonly kind: 'commit' | 'abort' }
   | { readonly kind: 'hear' | 'prepare' | 'give up' | 'take commit' | 'take abort'; readonly manager: number }
 

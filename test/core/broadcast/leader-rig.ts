@@ -37,7 +37,7 @@ export function packetText(packet: LeaderPacket): string {
   }
 }
 
-export function messageText(message: LeaderMessage): string {
+function messageText(message: LeaderMessage): string {
   if (message.type === 'PROPOSAL' || message.type === 'INFORM')
     return packetText({ type: message.type, txn: abstract(message.transaction) })
   if (message.type === 'UPTODATE' || message.type === 'PING') return message.type

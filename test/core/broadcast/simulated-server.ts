@@ -11,7 +11,7 @@ import type { Connection, SimulatedEnsemble } from './simulated-ensemble.js'
 import { LeaderSide, LearnerSide } from './simulated-sides.js'
 
 /** A durable write: its effect on the disk, and the report. */
-export interface Write {
+interface Write {
   readonly what: string
   durable(): void
   done(): void

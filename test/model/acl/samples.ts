@@ -73,7 +73,7 @@ export const askedIds: readonly AskedAcl['id'][] = [
   ...ofScheme('unknown', ['anyone', null]),
 ]
 
-export type Proof = Extract<Request, { op: 'auth' }>
+type Proof = Extract<Request, { op: 'auth' }>
 export const proof = (scheme: string, text: string | null): Proof => ({
   op: 'auth',
   authType: 0,

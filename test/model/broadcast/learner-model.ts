@@ -30,7 +30,7 @@ export type LearnerInput =
   | { readonly type: 'TIME'; readonly halfTicks: number }
 
 /** The effects of one input. */
-export interface LearnerTrace {
+interface LearnerTrace {
   readonly sends: LearnerPacket[]
   /** What the learner reports to its own server, in order. */
   readonly reports: string[]

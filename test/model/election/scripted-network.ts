@@ -1,7 +1,7 @@
 /** A network in memory whose other servers are played by a test. It records what the server under test does. */
 import type { Link, LinkListener, PeerAddress, PeerNetwork } from '../../../src/base/platform/peer-network.js'
 
-export class ScriptedLink implements Link {
+class ScriptedLink implements Link {
   readonly peer = 'pipe'
   unsent = 0
   isOpen = true

@@ -24,7 +24,7 @@ export interface Program<Context> {
   compare(t: ExecutionContext, client: SpecClient<Context>, about: string): void
 }
 
-export interface Walks {
+interface Walks {
   readonly seeds: number
   readonly steps: number
   readonly clients: number

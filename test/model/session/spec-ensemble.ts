@@ -8,7 +8,7 @@ import { creatorOf } from './spec-session.js'
 import { SpecSessions } from './spec-sessions.js'
 
 /** The real servers' choices where the spec leaves one. */
-export interface Choices {
+interface Choices {
   /** The id of a new session. */
   readonly granted: SessionId
   /** The sessions of the step's transactions, for the order of those that expire in the same tick. */

@@ -13,7 +13,7 @@ import { invariants, stepInvariants } from '../../../spec/service/service-invari
 import { ServerWorld } from '../../support/scenario/server-world.js'
 
 /** The result of a run. */
-export interface Outcome {
+interface Outcome {
   /** The first difference between server and spec, or the trace's rejection; undefined if there is none. */
   readonly difference: string | undefined
   /** The server's trace. */

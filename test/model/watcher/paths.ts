@@ -8,7 +8,7 @@ import type { Modes } from '../../../spec/watcher/watch-tables.js'
 import { type WatcherEvents, watcherMachine } from '../../../spec/watcher/watcher-machine.js'
 import { type Action, disconnect, send } from '../support/lockstep.js'
 
-export interface WatcherPath {
+interface WatcherPath {
   /** The actions that lead to the state `modes`. */
   readonly approach: readonly Action[]
   readonly modes: Modes

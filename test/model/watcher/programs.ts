@@ -10,7 +10,7 @@ const client = fc.constantFrom('a', 'b', 'c')
 const at = (requests: readonly string[]) => (target: string) =>
   fc.constantFrom(...requests).map((request) => request.replaceAll('PATH', target))
 
-export const watchOn = at([
+const watchOn = at([
   ...['exists', 'getData', 'getChildren', 'getChildren2'].map((op) => `${op} PATH watch`),
   'addWatch PATH',
   'addWatch PATH mode=persistentRecursive',

@@ -15,14 +15,14 @@ export interface State {
   readonly world: BoundedElectionWorld
 }
 
-export interface Move {
+interface Move {
   readonly text: string
   readonly isFault: boolean
   readonly after: State
 }
 
 /** What can happen next. */
-export function movesOf(network: BoundedElection, step: BoundedElection['step'] = network.step) {
+function movesOf(network: BoundedElection, step: BoundedElection['step'] = network.step) {
   function taken(state: State, process: number, event: ElectionEvent): State | null {
     const done = step(process, state.locals[process]!, event)
     if (done === null) return null
@@ -50,7 +50,7 @@ export function movesOf(network: BoundedElection, step: BoundedElection['step'] 
 }
 
 /** Steps by (server, state, event), each computed once. */
-export function remembered(network: BoundedElection): BoundedElection['step'] {
+function remembered(network: BoundedElection): BoundedElection['step'] {
   const known = new Map<string, ElectionNetworkStep | null>()
   const keys = new WeakMap<ElectionLocal, string>()
   return (process, local, event) => {
@@ -63,7 +63,7 @@ export function remembered(network: BoundedElection): BoundedElection['step'] {
   }
 }
 
-export interface Explored {
+interface Explored {
   readonly states: number
   /** The first state that breaks something: what, and the way there. */
   readonly broken: { readonly what: string; readonly path: readonly string[] } | null
@@ -152,11 +152,7 @@ function keys(): (state: State) => string {
 }
 
 /** What of the invariants a state breaks, with the rule; null when they hold. */
-export function brokenIn(
-  { servers }: BoundedElection,
-  { locals, world }: State,
-  only?: string,
-): string | null {
+function brokenIn({ servers }: BoundedElection, { locals, world }: State, only?: string): string | null {
   if (world.broken !== null && world.broken.rule.startsWith(only ?? ''))
     return `${world.broken.rule}: ${world.broken.found}`
   const processOf = (sid: number) => servers.findIndex((server) => server.sid === sid)

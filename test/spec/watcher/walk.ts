@@ -14,7 +14,7 @@ import {
 } from '../../../spec/watcher/watcher-model.js'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 
-export const paths = ['/', '/a', '/a/b', '/a/b/c', '/ab'] as const
+const paths = ['/', '/a', '/a/b', '/a/b/c', '/ab'] as const
 export const connections = [1, 2] as const
 
 const path = fc.constantFrom(...paths)

@@ -25,7 +25,7 @@ export type Seen =
   | { readonly type: 'closed' }
 
 /** Replacements for values that differ from run to run. */
-export interface Naming {
+interface Naming {
   readonly names: SessionNames
   /** Milliseconds since 1970 that times count from; absent to leave them out. */
   readonly start?: number

@@ -12,7 +12,7 @@ import { scenarioStart, withSetting } from './scenario-settings.js'
 import type { WorldOutput, World } from './scenario-world.js'
 
 /** Called after each step with its result, the state before it and the event. */
-export type OnStep = (step: Step, before: Service, event: ServiceEvent) => void
+type OnStep = (step: Step, before: Service, event: ServiceEvent) => void
 
 export class SpecWorld implements World {
   state: Service

@@ -9,7 +9,7 @@ import type { SimulatedMember } from '../../../src/simulate/ensemble/simulated-m
 /** The judges of commits know no restoration: for them a history only grows. */
 const unjudged = { last: 0n, appended() {}, committed() {}, leads() {}, serves() {} }
 
-export interface Outcome {
+interface Outcome {
   /** The problem that the server reported; null if it restored the backup, undefined if it crashed. */
   readonly reported: string | null | undefined
   /** Whether each server has the backup's tree in the end, and not the earlier one. */

@@ -44,7 +44,7 @@ export async function connectRedis(url: string): Promise<Redis> {
 export const placeOf = ({ options: { host, port } }: Redis): string => `${host}:${port}`
 
 /** What a refusal means; undefined if waiting may help. */
-export function advice(message: string, { db, password }: RedisAddress): string | undefined {
+function advice(message: string, { db, password }: RedisAddress): string | undefined {
   if (/NOAUTH|WRONGPASS|invalid password|without any password/i.test(message))
     return password === undefined
       ? 'needs a password: redis://:PASSWORD@HOST:PORT'
@@ -55,7 +55,7 @@ export function advice(message: string, { db, password }: RedisAddress): string 
 }
 
 /** XTRIM with MINID came with 6.2. Throws an {@link InputError}. @param info what the server tells about itself */
-export function requireVersion(info: string): void {
+function requireVersion(info: string): void {
   const [, version = '', major, minor] = /^redis_version:((\d+)\.(\d+)\S*)/m.exec(info) ?? []
   if (version !== '' && Number(major) * 100 + Number(minor) < 602)
     throw new InputError(`has version ${version}; expected 6.2 or newer`)

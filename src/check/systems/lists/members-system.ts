@@ -30,7 +30,7 @@ const mostElections = 4
 
 type Cost = 'transactions' | 'crashes' | 'elections' | 'others'
 type Known = Budgeted<OperatedWorld, Cost>
-export type MembersNetwork = Network<Server, OperatedEvent | BeginEvent, Packet, Known, Seen, OwnView>
+type MembersNetwork = Network<Server, OperatedEvent | BeginEvent, Packet, Known, Seen, OwnView>
 
 export function members(
   procedure: Procedure,

@@ -14,19 +14,19 @@ import {
 import type { Counts } from './recipe-counts.js'
 import type { Client, RecipeParts, RecipeState } from './recipe-system.js'
 
-export type Service = Pick<RecipeState, 'znodes' | 'next'>
+type Service = Pick<RecipeState, 'znodes' | 'next'>
 /** What was counted, and the violations of the last step. */
-export type Recorded = Counts & Pick<RecipeState, 'broken'>
+type Recorded = Counts & Pick<RecipeState, 'broken'>
 
 /** The service's numbers fit into a set of bits up to this one. */
-export const mostNumbers = 30
+const mostNumbers = 30
 /** Stands for a step that the bounds no longer allow. */
 export const refused = 2 ** 31 - 1
 /** The set of a value with a larger number. */
 export const tooMany = -2
 
 /** The values of one part, with the service's numbers in them. */
-export class Part<Value> extends Interner<Value> {
+class Part<Value> extends Interner<Value> {
   private readonly sets = new Column()
   private readonly renamed = new PairTable()
 

@@ -14,7 +14,7 @@ type Ensemble = Pick<
   'initial' | 'step' | 'events' | 'arrival' | 'learn' | 'isBusy'
 >
 
-export interface AtRest<Known = World> {
+interface AtRest<Known = World> {
   readonly leader: Sid
   readonly locals: readonly Server[]
   readonly world: Known
@@ -64,7 +64,7 @@ export interface BeginEvent {
 }
 
 /** A step of a model, or its first. */
-export type OrBegin<WorldStep extends { readonly action: unknown; readonly events: readonly object[] }> =
+type OrBegin<WorldStep extends { readonly action: unknown; readonly events: readonly object[] }> =
   | WorldStep
   | (Omit<WorldStep, 'action' | 'events'> & {
       readonly action: { readonly do: 'begin'; readonly leader: Sid }

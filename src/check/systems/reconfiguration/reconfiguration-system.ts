@@ -41,7 +41,7 @@ export type ReconfigurationBounds = Readonly<typeof defaultReconfigurationBounds
 
 type ChangeCost = Cost | 'reconfigurations' | 'competing'
 type Known = Budgeted<World, ChangeCost>
-export type ReconfigurationNetwork = Network<Server, Event | BeginEvent, Packet, Known, Seen, OwnView>
+type ReconfigurationNetwork = Network<Server, Event | BeginEvent, Packet, Known, Seen, OwnView>
 
 export function reconfiguration(
   given: Partial<ReconfigurationBounds> = {},
@@ -83,7 +83,7 @@ export function reconfiguration(
 }
 
 /** The lists of members one after the other: the first servers leave, the last ones join. */
-export function membersOf({
+function membersOf({
   servers,
   joining,
   leaving,

@@ -42,7 +42,7 @@ export type RestorationBounds = Readonly<typeof defaultRestorationBounds>
 
 type Known = Budgeted<RestoringWorld, Cost>
 type Notes = Seen | OfServer
-export type RestorationNetwork = Network<Server, RestoringEvent | BeginEvent, Packet, Known, Notes, OwnView>
+type RestorationNetwork = Network<Server, RestoringEvent | BeginEvent, Packet, Known, Notes, OwnView>
 
 /** Later than the epochs of the first elections. */
 const laterEpoch = 3

@@ -2,7 +2,7 @@
 import { CreateMode, type Acl, type Request } from '../../../../spec/vocabulary/index.js'
 
 /** A request that a client can send. */
-export interface ClientRequest {
+interface ClientRequest {
   readonly text: string
   readonly request: Request
 }
@@ -13,7 +13,7 @@ const create = (path: string, flags: number): Request => ({ op: 'create', path, 
 /** An existing node, which clients change, delete and watch. */
 export const node = '/n'
 /** A missing node, which clients create and watch. */
-export const missing = '/m'
+const missing = '/m'
 /** A container: it can be deleted once it has had a child. */
 export const container = '/q'
 /** The nodes that a client may watch, sorted. */

@@ -9,13 +9,13 @@ import { impure, MachineFailure } from '../../coverage/pure-steps.js'
 import type { Coverage } from '../../coverage/coverage.js'
 
 /** An effect, with the spec's if that is another. */
-export interface ComparedEffect extends Effect {
+interface ComparedEffect extends Effect {
   readonly expected?: Effect
 }
 
 type ComparedEffectOf = (modes: Modes, event: WatcherEvents) => ComparedEffect
 
-export interface Effects {
+interface Effects {
   /** The effect of a step of the model. It counts as taken, and as a difference if the spec's effect is another. */
   readonly take: ComparedEffectOf
   /** The effect of a step that the model only considers, and that may be beyond its bounds. Nothing counts. */

@@ -22,7 +22,7 @@ export const errorOf = ({ error }: Extract<Answer, { readonly type: 'error' }>):
   typeof error === 'number' ? formatError(error) : String(error)
 
 /** What the application is told, in order. */
-export type Told = (
+type Told = (
   | { readonly type: 'answer'; readonly id: number; readonly answer: Answer }
   | { readonly type: 'event'; readonly event: string; readonly path: string }
   | { readonly type: 'state'; readonly state: string }

@@ -5,7 +5,7 @@ import { createSecureContext, type SecureContext } from 'node:tls'
 import { promisify } from 'node:util'
 import type forge from 'node-forge'
 
-export interface Certificates {
+interface Certificates {
   /** In PEM. */
   readonly authority: string
   /** Signed by the authority, for 127.0.0.1. */

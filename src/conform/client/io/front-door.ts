@@ -13,10 +13,10 @@ import { ConnectionReader } from '../../../compare/traffic/connection-reader.js'
 import { formatMessage, type ProxiedMessage, type Side } from '../../../compare/traffic/proxied-message.js'
 
 /** `hold`: it waits for {@link DoorConnection.release} or {@link DoorConnection.drip}, with everything behind it. `cut`: the connection ends instead. Bytes replace it. */
-export type Fate = 'pass' | 'drop' | 'hold' | 'cut' | Buffer
+type Fate = 'pass' | 'drop' | 'hold' | 'cut' | Buffer
 
 /** Gets a message and its frame. Undefined: it passes. */
-export type Decide = (message: ProxiedMessage, frame: Buffer, connection: DoorConnection) => Fate | undefined
+type Decide = (message: ProxiedMessage, frame: Buffer, connection: DoorConnection) => Fate | undefined
 
 export interface Seen {
   readonly message: ProxiedMessage

@@ -14,7 +14,7 @@ export const canBeRead = (server: Server): boolean =>
   server.life === 'following' && server.state === 'broadcast' && server.peer.pending.length === 0
 
 /** Empty if the server does not restart, undefined if it can't be asked. */
-export function answerOf(
+function answerOf(
   question: Question,
   model: ServerModel,
   process: number,

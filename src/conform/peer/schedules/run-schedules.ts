@@ -8,7 +8,7 @@ import { replaySchedule } from './schedule.js'
 import type { Schedule, Action, Turn } from './turn.js'
 import { SchedulePlay } from './schedule-play.js'
 
-export interface ScheduleOptions extends StageOptions, RunOptions {
+interface ScheduleOptions extends StageOptions, RunOptions {
   readonly seed: number
   /** How many are played. */
   readonly schedules: number

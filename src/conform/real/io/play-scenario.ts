@@ -29,7 +29,7 @@ import { settledElections } from '../settled-elections.js'
 import { untilServing } from '../until-serving.js'
 import { Writers } from '../writers.js'
 
-export interface PlayOptions {
+interface PlayOptions {
   /** The command that starts a server (see `ServerProcess`). */
   readonly launch: string
   /** Called with the number of each step. */

@@ -18,7 +18,7 @@ import { type Mistake, overtaking, wrongField } from '../judge/wrong-output.js'
 import { any, headerOf, hello, ping } from './by-hand.js'
 import type { Exchange, Reply } from './exchange.js'
 
-export interface Wrong {
+interface Wrong {
   /** The exchange's own by default. */
   readonly rule?: string
   readonly why: string
@@ -29,7 +29,7 @@ export interface Wrong {
   readonly isUnclear?: boolean
 }
 
-export interface Exchanged {
+interface Exchanged {
   /** What is wrong and what was expected; undefined if the response is correct. */
   readonly wrong: Wrong | undefined
   readonly transcript: readonly string[]

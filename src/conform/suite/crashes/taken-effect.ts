@@ -16,7 +16,7 @@ export interface Written {
   readonly reply: Reply | undefined
 }
 
-export interface Effective extends Written {
+interface Effective extends Written {
   readonly zxid: Zxid
 }
 

@@ -7,7 +7,7 @@ import { UnusableTarget } from '../suite-root.js'
 import type { TargetServers } from './target-servers.js'
 
 /** The result of some work; `failure` if the target ended or hung during it. */
-export interface Finished<T> {
+interface Finished<T> {
   /** Undefined if it could not be done. */
   readonly value?: T
   /** What happened to the target, in a few words. */

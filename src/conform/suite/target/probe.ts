@@ -16,7 +16,7 @@ import type { Address, Feature, Target } from './target.js'
 import type { Tried } from './try-operations.js'
 
 /** What is already known about a target. */
-export interface Probed {
+interface Probed {
   readonly addresses: readonly Address[]
   /** A znode of the suite's own. */
   readonly root: string

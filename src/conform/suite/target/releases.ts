@@ -10,7 +10,7 @@ export type Release = '3.8' | '3.9'
 
 export const releases: readonly Release[] = ['3.8', '3.9']
 
-export interface Behaviour {
+interface Behaviour {
   /** WATCHER-92: notifications contain the write's zxid. */
   readonly tellsZxid: boolean
   /** WATCHER-90: a watch of each mode on a path. */

@@ -75,7 +75,7 @@ export interface Tried {
   readonly replies: ReadonlyMap<Feature, Reply>
 }
 
-export interface TryOptions {
+interface TryOptions {
   readonly address: Address
   /** The suite's znode. */
   readonly root: string

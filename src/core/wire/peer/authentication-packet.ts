@@ -3,7 +3,7 @@ import { MarshallingError } from '../jute-reader.js'
 
 export type AuthenticationStatus = 'in progress' | 'success' | 'error'
 
-export interface AuthenticationPacket {
+interface AuthenticationPacket {
   readonly status: AuthenticationStatus
   /** The next token of the SASL exchange, or null. */
   readonly token: Uint8Array | null

@@ -7,7 +7,7 @@ import { type InitialMessage, readInitialMessage } from './initial-message.js'
 export const longestMessage = 524_288
 
 /** The messages of the stream in order. */
-export interface ElectionStreamListener {
+interface ElectionStreamListener {
   initial(message: InitialMessage): void
   /** A message's bytes, valid during the call. */
   message(bytes: Buffer): void

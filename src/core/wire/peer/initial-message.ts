@@ -17,7 +17,7 @@ export interface InitialMessage {
 export const unnumberedObserver = 2n ** 63n - 1n
 
 /** The longest text of addresses, in bytes. */
-export const longestAddresses = 2048
+const longestAddresses = 2048
 
 const oneAddress = -65536n
 const severalAddresses = -65535n

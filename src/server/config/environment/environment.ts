@@ -24,7 +24,7 @@ interface EnvironmentLine {
 }
 
 /** The names of the images' variables that are set. Kubernetes and Docker add some for a service or a link named `zoo`. */
-export function namesOf(environment: Environment): readonly string[] {
+function namesOf(environment: Environment): readonly string[] {
   const ofService = /^ZOO_(SERVICE_|PORT(_\d|$)|NAME$|ENV_)/
   return Object.entries(environment).flatMap(([name, value = '']) => {
     // A list of blanks had names that were lost.

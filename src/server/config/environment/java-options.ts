@@ -11,7 +11,7 @@ import { grantsAccess, restrictsAccess } from '../strict-keys.js'
 export type { Environment } from './container-variables.js'
 
 /** A script beside `zoo.cfg`. */
-export interface ShellFile {
+interface ShellFile {
   readonly name: string
   readonly text: string
 }

@@ -34,7 +34,7 @@ interface Statement {
 const assignment = /^([A-Za-z_]\w*)(\+?)=/
 
 /** What the reader reports. */
-export interface AssignmentEvents {
+interface AssignmentEvents {
   assigned(name: string, line: number): void
   /** The script includes another file; false if that can't be read. */
   included(file: string): boolean

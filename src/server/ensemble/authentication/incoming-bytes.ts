@@ -1,7 +1,7 @@
 /** The bytes of a connection during the authentication, read piece by piece. */
 
 /** The connection ended, or took too long, before all was read. */
-export class IncomingEnd extends Error {
+class IncomingEnd extends Error {
   override readonly name = 'IncomingEnd'
 }
 

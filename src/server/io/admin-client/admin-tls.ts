@@ -7,7 +7,7 @@ import type { StoreContent } from '../tls/store-content.js'
 import { readStore } from '../tls/store-file.js'
 
 /** Files in PEM, PKCS12 or JKS, as the command line names them. */
-export interface AdminFiles {
+interface AdminFiles {
   /** The authorities that vouch for the server; undefined: those of Node.js. */
   readonly ca: string | undefined
   readonly cert: string | undefined

@@ -23,7 +23,7 @@ import { decodeText } from '../../../base/text/decode-text.js'
 import { memberText } from '../../config/members.js'
 import { FileDisk } from './file-disk.js'
 
-export interface ConfigurationPlaces {
+interface ConfigurationPlaces {
   /** Its path; undefined for a server that has none. */
   readonly zooCfg: string | undefined
   readonly dataDir: string

@@ -40,7 +40,7 @@ export async function backUpStopped(data: StoppedData, into: string, isAll = fal
   })
 }
 
-export interface RestoreOptions {
+interface RestoreOptions {
   /** The folder is that of a new server: it may be absent, or have other files. */
   readonly isNew?: boolean
   /** The zxid that the same backup has got on other servers (RESTORATION-42). */

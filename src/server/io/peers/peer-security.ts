@@ -16,7 +16,7 @@ import { SocketPeerNetwork } from './socket-peer-network.js'
 import { TlsContext } from '../tls/tls-context.js'
 
 /** One network for each kind of port. */
-export interface PeerNetworks {
+interface PeerNetworks {
   readonly election: PeerNetwork
   readonly quorum: PeerNetwork
 }

@@ -9,7 +9,7 @@ import type { SocketSecurity } from './socket-peer-network.js'
 import { firstByte } from '../tls/first-byte.js'
 import type { TlsContext } from '../tls/tls-context.js'
 
-export interface PeerTlsOptions {
+interface PeerTlsOptions {
   readonly context: TlsContext
   /** `sslQuorum`: this server connects by TLS. */
   readonly isEncrypted: boolean

@@ -15,7 +15,7 @@ const path = '/metrics'
 const patience = 10_000
 const mostConnections = 100
 
-export interface MetricsEndpoint {
+interface MetricsEndpoint {
   readonly port: number
   /** Frees the port at once. */
   close(): void

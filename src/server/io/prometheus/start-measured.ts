@@ -7,7 +7,7 @@ import { openMetricsEndpoint } from './endpoint.js'
 import { ProcessMetrics } from './process-metrics.js'
 
 /** A server, standalone or a member. */
-export interface MeasuredServer {
+interface MeasuredServer {
   /** All figures that it has at the moment; fewer while it serves no clients. */
   metricFamilies(): readonly Family[]
   start(): Promise<void>

@@ -16,7 +16,7 @@ export interface Refused {
   readonly subject?: string
 }
 
-export interface HandshakesOptions {
+interface HandshakesOptions {
   readonly context: TlsContext
   /** How many may be in progress; 0 or less: any number. */
   readonly limit?: number

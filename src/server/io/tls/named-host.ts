@@ -6,7 +6,7 @@ import { certificateFields } from '../../../base/tls/certificate-fields.js'
 import { isForHost } from '../../../base/tls/certified-hosts.js'
 import { javaAddress } from '../java-address.js'
 
-export interface Host {
+interface Host {
   readonly address: string
   /** The name by which this server has found the other one; absent for an accepted connection. */
   readonly name?: string | undefined

@@ -10,7 +10,7 @@ import { isSignedBy } from './trust.js'
 type Certificates = StoreContent['certificates']
 
 /** A key with its certificate, and the certificates that vouch for that one. */
-export interface OwnCertificate {
+interface OwnCertificate {
   readonly alias: string
   readonly key: KeyObject
   readonly chain: readonly X509Certificate[]

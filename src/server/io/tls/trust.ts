@@ -7,7 +7,7 @@ import { type CertifiedUse, chainProblem, datesProblem } from './chain-problem.j
 import type { Revocations } from './revocations.js'
 
 /** What the other side shows. */
-export interface Shown {
+interface Shown {
   /** Its own certificate first. */
   readonly certificates: readonly X509Certificate[]
   readonly use: CertifiedUse

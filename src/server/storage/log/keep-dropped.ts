@@ -16,7 +16,7 @@ import { droppedFolder, fileName, logsAfter, type NamedFile, sorted } from '../n
 const pieceSize = 1 << 20
 
 /** Transactions that were dropped, and where they are now. */
-export interface Dropped {
+interface Dropped {
   readonly transactions: number
   readonly from: string
   readonly to: string

@@ -13,7 +13,7 @@ import { type LogReader, readLog } from './log-reader.js'
 import { epochOf, followsOnDisk, formatHex, makeZxid } from '../../../core/tree/zxid.js'
 import { type NamedFile } from '../names.js'
 
-export interface LogReplayOptions {
+interface LogReplayOptions {
   readonly disk: Disk
   readonly logger: Logger
   /** The folder of the logs. */

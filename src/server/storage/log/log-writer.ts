@@ -13,7 +13,7 @@ import { logHeader, writeRecord } from './log-format.js'
 import { fileName } from '../names.js'
 import { mustBeLater, mustBeWithin } from '../../../core/tree/zxid.js'
 
-export interface LogWriterOptions {
+interface LogWriterOptions {
   readonly disk: Disk
   readonly clock: Clock
   readonly logger: Logger

@@ -75,7 +75,7 @@ export class Sealed {
 }
 
 /** The content of a snapshot. */
-export interface LoadedSnapshot {
+interface LoadedSnapshot {
   readonly tree: DataTree
   readonly sessions: readonly SessionEntry[]
   readonly trailer: Trailer

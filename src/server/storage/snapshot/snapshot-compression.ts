@@ -10,7 +10,7 @@ export function suffixOf(method: CompressionMethod): string {
 }
 
 /** The method in the name of a snapshot. */
-export function methodOf(name: string): CompressionMethod {
+function methodOf(name: string): CompressionMethod {
   if (name.endsWith('.gz')) return 'gz'
   return name.endsWith('.snappy') ? 'snappy' : 'checked'
 }

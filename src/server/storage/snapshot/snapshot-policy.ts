@@ -7,7 +7,7 @@ import { purge } from '../purge.js'
 import { saveSnapshot, type SnapshotPlace } from './snapshot-file.js'
 import type { SessionEntry } from './snapshot-format.js'
 
-export interface SnapshotPolicyOptions extends SnapshotPlace {
+interface SnapshotPolicyOptions extends SnapshotPlace {
   /** From 0 to 1, 1 excluded. */
   readonly random: () => number
   readonly logger: Logger

@@ -3,7 +3,7 @@ import { EventType, type WatcherEvent, type Zxid } from '../../../../spec/vocabu
 import { parentOf } from '../../../../spec/tree/paths.js'
 import type { Change } from '../../../../spec/tree/tree-types.js'
 
-export interface Commit {
+interface Commit {
   readonly zxid: Zxid
   readonly changes: readonly Change[]
 }

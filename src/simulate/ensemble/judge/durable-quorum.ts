@@ -15,7 +15,7 @@ const folder = '/data/version-2'
 const lastZxid = 2n ** 63n - 1n
 
 /** A voter, with the current state of its disk. */
-export interface Voter {
+interface Voter {
   readonly sid: bigint
   readonly disk: SimulatedDisk
 }

@@ -42,7 +42,7 @@ const spectator: Connection = {
 }
 const watchingAll = addWatch(noWatches, spectator.id, '/', AddWatchMode.persistentRecursive).watches
 
-export interface SpecOrderOptions {
+interface SpecOrderOptions {
   readonly settings: Settings
   /** The request of a session by its xid. */
   readonly requestOf: (session: SessionId, xid: number) => Request | undefined

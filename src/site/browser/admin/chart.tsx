@@ -6,7 +6,7 @@ import { clock } from './words.js'
 const seconds = 300
 const height = 100
 
-export interface ChartProps {
+interface ChartProps {
   readonly title: string
   readonly samples: readonly Sample[]
   readonly line: (sample: Sample) => number

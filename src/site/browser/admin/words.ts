@@ -29,7 +29,7 @@ export function duration(ms: number): string {
 
 export const clock = (at: number): string => new Date(at).toTimeString().slice(0, 8)
 
-export interface Verdict {
+interface Verdict {
   readonly kind: 'good' | 'warning' | 'bad'
   readonly text: string
 }

@@ -4,7 +4,7 @@ import { enlarge } from '../enlarge-drawing.js'
 import type { RecipePicture } from '../../../check/model/recipe-picture.js'
 import { isValue, type ShownState } from '../../../check/model/shown.js'
 
-export interface Running {
+interface Running {
   readonly name: string
   readonly machine: string
   /** Its path, `synchronization.receiving`. */

@@ -6,7 +6,7 @@ import { counterexampleFrom } from '../../../check/replay/model-walk.js'
 import { requestOf, type Setup, spaceOf } from './setup.js'
 import type { Walked } from './walked-path.js'
 
-export function scenarioOf(setup: Setup, { model, states, steps }: Walked): string {
+function scenarioOf(setup: Setup, { model, states, steps }: Walked): string {
   const [violation] = brokenIn(model, states.at(-1))
   if (model.forReaders !== undefined) {
     // Files have the names of the model that is checked.

@@ -7,7 +7,7 @@ import type { Setup } from './setup.js'
 /** The maximum of distinct states in a page: some seconds, and some 100 MB. */
 const maxStates = 2_000_000
 
-export interface RunningCheck {
+interface RunningCheck {
   /** Null before the first check. */
   readonly answer: CheckAnswer | null
   readonly isRunning: boolean

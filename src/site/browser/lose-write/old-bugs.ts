@@ -1,7 +1,7 @@
 /** Bugs of Apache's releases that lose a write with three servers, one crash and two leaders. */
 import { type Setup, usualSetup } from '../explorer/setup.js'
 
-export interface OldBug {
+interface OldBug {
   /** The variant's id; null for the protocol without a bug. */
   readonly variant: string | null
   readonly title: string

@@ -36,7 +36,7 @@ export interface PlayedTrace {
 }
 
 /** More events need too much memory for a page. */
-export const most = 50_000
+const most = 50_000
 
 export function playTrace(text: string): PlayedTrace {
   const taken = new TakenRules()

@@ -10,7 +10,7 @@ import type { Rejection } from '../../../compare/traces/rejection.js'
 import { type PlayedTrace, playTrace } from './played-trace.js'
 import { showClients, tellEvent, whoOf } from './describe-event.js'
 
-export interface Opened {
+interface Opened {
   readonly name: string
   readonly trace: PlayedTrace
 }

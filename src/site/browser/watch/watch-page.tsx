@@ -27,7 +27,7 @@ interface WatchProps {
   readonly following: Following | null
 }
 
-export interface Following {
+interface Following {
   readonly title: string
   open(): void
 }

@@ -11,7 +11,7 @@ import { ServingServers } from '../clients/serving-servers.js'
 const pause = 1.8
 
 /** A step as addresses contain it: `client 1 change done`, `expire abandoned`. */
-export function commandOf(action: unknown): string {
+function commandOf(action: unknown): string {
   const { client, ...rest } = action as Readonly<Record<string, string | number>>
   return [...(client === undefined ? [] : ['client', Number(client) + 1]), ...Object.values(rest)].join(' ')
 }
