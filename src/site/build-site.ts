@@ -6,12 +6,12 @@ import { posterFileOf } from '../diagram/poster/posters.js'
 import { chapters } from './film/chapters/index.js'
 import { homePage } from './home-page.js'
 import { drawnInText, inlineDiagram } from './inline-diagram.js'
-import { pageFrame } from './page-frame.js'
+import { forwardingPage, pageFrame } from './page-frame.js'
 import { plainText, type Rendering, renderMarkdown } from './render-markdown.js'
 import { openedScenarios, scenarioSection, scenarioLinks } from './scenario-links.js'
 import { searchRows } from './search-rows.js'
 import { isPicture, siteLink, type SiteLinks, sourceLink } from './site-links.js'
-import { movedPages, programPages, type SitePage, sitePages } from './site-pages.js'
+import { forwardedGuides, movedPages, programPages, type SitePage, sitePages } from './site-pages.js'
 
 /** The checkout's files. */
 interface SiteSources {
@@ -70,6 +70,10 @@ export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<s
   // A guide keeps its own address.
   for (const name of movedPages.filter((each) => !sources.has(`docs/${each}.md`)))
     site.set(`source/docs/${name}.md.txt`, sources.read(`docs/machines/${name}.md`))
+  for (const guide of forwardedGuides) {
+    site.set(`${guide.from}.html`, forwardingPage(`${guide.to}.html`, guide))
+    site.set(`source/docs/${guide.from}.md.txt`, sources.read(`docs/${guide.to}.md`))
+  }
   return site
 }
 

@@ -1,6 +1,7 @@
 /** The frame of every page: header, navigation and search. */
 import { escape } from '../diagram/svg.js'
-import { programPages, type SitePage, sitePages } from './site-pages.js'
+import { slug } from './render-markdown.js'
+import { type ForwardedGuide, programPages, type SitePage, sitePages } from './site-pages.js'
 
 export interface Framed {
   readonly title: string
@@ -55,6 +56,30 @@ ${main}</main>
 ${aside === undefined ? '' : `<aside id="machines" aria-label="State machines" tabindex="0">${aside}</aside>`}
 </div>
 </body>
+</html>
+`
+}
+
+/**
+ * The page at a guide's earlier address. It forwards the reader with the anchor, also that of a table's row (`heading.row`).
+ * Without JavaScript it forwards to the guide's beginning.
+ */
+export function forwardingPage(address: string, { section, anchors = {} }: ForwardedGuide): string {
+  const beginning = section === undefined ? address : `${address}#${slug(section)}`
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<title>Moved · zoospec</title>
+<link rel="canonical" href="${escape(address)}">
+<script>
+const renamed = new Map(${JSON.stringify(Object.entries(anchors))})
+const anchor = location.hash.replace(/[^#.]+/, (heading) => renamed.get(heading) ?? heading)
+location.replace(anchor === '' ? ${JSON.stringify(beginning)} : ${JSON.stringify(address)} + anchor)
+</script>
+<noscript><meta http-equiv="refresh" content="0; url=${escape(beginning)}"></noscript>
+</head>
+<body><a href="${escape(beginning)}">This page has moved.</a></body>
 </html>
 `
 }

@@ -48,10 +48,8 @@ const guides: readonly (readonly [name: string, title: string, page?: string])[]
   ['backup', 'Back up and restore'],
   ['postmortem', 'Find out what happened'],
   ['metrics', 'Monitor servers'],
-  ['authenticating-clients', 'Authenticate clients'],
-  ['tls-for-clients', 'TLS for clients'],
   ['changing-members', 'Change members'],
-  ['securing-an-ensemble', 'Secure an ensemble'],
+  ['security', 'Encrypt and authenticate'],
   ['client', 'Use the client', 'using-the-client'],
   ['recipes', 'Use recipes', 'using-recipes'],
   ['writing-a-client', 'Write a client'],
@@ -71,7 +69,7 @@ const findings: readonly (readonly [name: string, title: string])[] = [
   ['lost-writes', 'How ZooKeeper lost data'],
   ['known-bugs', 'Known bugs'],
   ['findings', 'Findings'],
-  ['clients', 'Client libraries'],
+  ['client-libraries', 'Client libraries'],
   ['tla', 'Apache’s TLA+'],
 ]
 
@@ -114,6 +112,38 @@ export const movedPages: readonly string[] = [
   ...['acl', 'authentication', 'barrier', 'broadcast', 'client', 'counter', 'election', 'ensemble'],
   ...['lock', 'membership', 'queue', 'restoration', 'semaphore', 'server', 'service', 'session'],
   ...['tls', 'topic', 'tree', 'value', 'watcher', 'wire'],
+]
+
+/** A guide that was renamed, or merged into another one. Its earlier address forwards to the current one. */
+export interface ForwardedGuide {
+  /** The earlier name in `docs`, without `.md`. */
+  readonly from: string
+  readonly to: string
+  /** The earlier title of a merged guide, which is a section's heading in the current one. */
+  readonly section?: string
+  /** The current anchors of renamed headings, by their earlier ones. */
+  readonly anchors?: Readonly<Record<string, string>>
+}
+
+export const forwardedGuides: readonly ForwardedGuide[] = [
+  { from: 'clients', to: 'client-libraries' },
+  { from: 'tls-for-clients', to: 'security', section: 'TLS for clients' },
+  {
+    from: 'authenticating-clients',
+    to: 'security',
+    section: 'Authenticating clients',
+    anchors: { 'demand-it': 'require-authentication' },
+  },
+  {
+    from: 'securing-an-ensemble',
+    to: 'security',
+    section: 'Securing an ensemble',
+    anchors: {
+      sasl: 'sasl-between-servers',
+      'kerberos-instead-of-passwords': 'kerberos-between-servers',
+      'if-a-server-stays-out': 'if-a-server-cant-join',
+    },
+  },
 ]
 
 /** An interactive page. Its script has the same name. */

@@ -43,8 +43,8 @@ function projectOf(t: ExecutionContext, page: string): PackedProject {
   return project
 }
 
-test('docs/testing.md: its example passes, and a strict program finds the types', (t) => {
-  const project = projectOf(t, readFileSync('docs/testing.md', 'utf8'))
+test('docs/embedded-server.md: its example passes, and a strict program finds the types', (t) => {
+  const project = projectOf(t, readFileSync('docs/embedded-server.md', 'utf8'))
   t.is(project.run('--test', 'server.test.mjs'), 'passed')
   writeFileSync(
     join(project.folder, 'typed.ts'),
@@ -74,8 +74,8 @@ test('in real time', async () => {
   await server.stop()
 }, 60_000)`
 
-test('docs/testing.md: its examples pass in Jest and Vitest, and so do tests that fake timers before the import', (t) => {
-  const project = projectOf(t, readFileSync('docs/testing.md', 'utf8'))
+test('docs/embedded-server.md: its examples pass in Jest and Vitest, and so do tests that fake timers before the import', (t) => {
+  const project = projectOf(t, readFileSync('docs/embedded-server.md', 'utf8'))
   const write = (name: string, text: string) => writeFileSync(join(project.folder, name), text)
   write('package.json', '{}')
   write('early-jest.test.js', underFakes('jest.useFakeTimers({ now: 0 })'))

@@ -37,4 +37,7 @@ test('npm run site: the API, docs/ and spec/ become pages, without a warning', a
   t.true(pages.some((page) => /documents.*traceability/i.test(page)))
   t.true(pages.includes('index.html'))
   t.regex(readFileSync(join(out, 'index.html'), 'utf8'), /href="\.\.\/index\.html"/)
+  const document = (name: string) => readFileSync(join(out, `documents/${name}.html`), 'utf8')
+  t.true(document('TLS_for_clients').includes('href="../documents/Security.html#tls-for-clients"'))
+  t.true(document('Security').includes('id="tls-for-clients"'))
 })

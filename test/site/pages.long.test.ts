@@ -1,5 +1,6 @@
 /** The site's files by themselves: each rule has its anchor, and no link leads nowhere. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { runInNewContext } from 'node:vm'
 import test from 'ava'
 import type { SpecIndex } from '../../src/base/rules/spec-index.js'
 import { chapters } from '../../src/site/film/chapters/index.js'
@@ -47,6 +48,48 @@ test('the pages of machines open at their earlier addresses, except where a guid
   for (const name of ['acl', 'authentication', 'ensemble', 'wire'])
     t.is(shown(name), readFileSync(`docs/machines/${name}.md`, 'utf8'))
   t.is(shown('client'), readFileSync('docs/client.md', 'utf8'))
+})
+
+/** Runs the script of a forwarding page, and returns the address that it opens. */
+function forwarded(address: string): string {
+  const [name = '', anchor] = address.split('#')
+  const [, script = ''] = /<script>([^]*?)<\/script>/.exec(pages.get(name) ?? '') ?? []
+  let opened = ''
+  const replace = (to: string) => (opened = to)
+  runInNewContext(script, { location: { hash: anchor === undefined ? '' : `#${anchor}`, replace } })
+  return opened
+}
+
+/** The headings that merged and renamed guides had, by their earlier pages. */
+const earlierAnchors = {
+  clients: ['client-libraries-compared'],
+  'tls-for-clients': ['tls-for-clients'],
+  'authenticating-clients': [
+    'authenticating-clients',
+    'users-with-passwords',
+    'kerberos',
+    'permissions',
+    'demand-it',
+  ],
+  'securing-an-ensemble': [
+    ...['securing-an-ensemble', 'make-certificates', 'from-plain-text-to-tls', 'sasl'],
+    ...['kerberos-instead-of-passwords', 'if-a-server-stays-out'],
+  ],
+}
+
+test('the earlier addresses of guides forward to the current ones, with their anchors', (t) => {
+  for (const [name, anchors] of Object.entries(earlierAnchors)) {
+    t.true(existsSync(`${site}source/docs/${name}.md.txt`), name)
+    for (const address of [`${name}.html`, ...anchors.map((anchor) => `${name}.html#${anchor}`)]) {
+      const [page = '', anchor] = forwarded(address).split('#')
+      t.true(pages.has(page) && isThere(page, anchor), address)
+    }
+  }
+  t.is(forwarded('clients.html'), 'client-libraries.html')
+  t.is(forwarded('tls-for-clients.html'), 'security.html#tls-for-clients')
+  t.is(forwarded('authenticating-clients.html#kerberos'), 'security.html#kerberos')
+  t.is(forwarded('securing-an-ensemble.html#sasl.2'), 'security.html#sasl-between-servers.2')
+  t.true(isThere('security.html', 'sasl-between-servers.2'))
 })
 
 function isThere(target: string, anchor: string | undefined): boolean {

@@ -1,11 +1,12 @@
 /** The site as somebody reads it: every page opens, rules are found, and what belongs to them is shown beside them. */
 import { readdirSync } from 'node:fs'
-import { sitePages } from '../../src/site/site-pages.js'
+import { forwardedGuides, sitePages } from '../../src/site/site-pages.js'
 import { readerTests } from './reader.js'
 import { sampleOf } from '../support/runs.js'
 
 const readerTest = readerTests()
-const pages = readdirSync('dist/site').filter((name) => name.endsWith('.html'))
+const forwarding = new Set(forwardedGuides.map(({ from }) => `${from}.html`))
+const pages = readdirSync('dist/site').filter((name) => name.endsWith('.html') && !forwarding.has(name))
 
 readerTest('every page opens without an error, and fits a screen and a phone', async (t, reader) => {
   const { go, complaints, page } = reader
@@ -21,6 +22,13 @@ readerTest('every page opens without an error, and fits a screen and a phone', a
     await page.setViewportSize({ width: 390, height: 844 })
     t.is(await page.evaluate<number>(pixelsTooWide), 0, name)
   }
+})
+
+readerTest('the earlier address of a merged guide opens its section', async (t, { go, page }) => {
+  await go('security.html')
+  await page.goto(new URL('securing-an-ensemble.html#sasl', page.url()).href, { waitUntil: 'commit' })
+  await page.waitForURL(/\/security\.html#sasl-between-servers$/)
+  t.is(await page.locator(':target').innerText(), 'SASL between servers')
 })
 
 const cut = (selector: string): string =>

@@ -1,4 +1,4 @@
-/** Writes `docs/clients.md`: what `zoospec conform client` finds in each library. */
+/** Writes `docs/client-libraries.md`: what `zoospec conform client` finds in each library. */
 
 /** The part of a JSON report that the page shows. */
 export interface ClientReport {

@@ -6,7 +6,7 @@ import { judgeLibrary } from '../clients/judge-library.js'
 import { libraries } from '../clients/libraries.js'
 
 const { path: folder } = new ScratchFolder('clients')
-const page = readFileSync('docs/clients.md', 'utf8')
+const page = readFileSync('docs/client-libraries.md', 'utf8')
 const tested: Tested[] = []
 for (const library of libraries) {
   const { name } = library
@@ -22,5 +22,5 @@ for (const library of libraries) {
   const broken = report.results.filter(({ outcome }) => outcome === 'broken').length
   process.stdout.write(`${name}: ${broken} of ${report.results.length} cases failed\n`)
 }
-writeFileSync('docs/clients.md', clientsPage(tested))
-process.stdout.write('docs/clients.md renewed\n')
+writeFileSync('docs/client-libraries.md', clientsPage(tested))
+process.stdout.write('docs/client-libraries.md renewed\n')

@@ -33,15 +33,15 @@ test('a cell names the broken rule, and choices have a table of their own', (t) 
 })
 
 test('a library that cannot be tested keeps its column', (t) => {
-  const page = readFileSync('docs/clients.md', 'utf8')
+  const page = readFileSync('docs/client-libraries.md', 'utf8')
   const [, ...names] = /^\| case \| (.*) \|$/m.exec(page)![0].slice(2, -2).split(' | ')
   const known = names.map((name) => testedOn(page, name.replace(/ \d\S*$/, ''))!)
   t.is(clientsPage(known), page)
   t.is(testedOn(page, 'another'), undefined)
 })
 
-test('docs/clients.md has every case: `npm run clients-page` renews it', (t) => {
-  const page = readFileSync('docs/clients.md', 'utf8')
+test('docs/client-libraries.md has every case: `npm run clients-page` renews it', (t) => {
+  const page = readFileSync('docs/client-libraries.md', 'utf8')
   const cases = [...page.matchAll(/^\| ([A-Z]+-\d+.*?: .*?) \|/gm)].map(([, name]) => name!)
   const names = allClientCases.map(({ name }) => name)
   t.deepEqual(cases.slice(0, names.length), names)

@@ -88,7 +88,7 @@ const saslSettings = {
   jaasFile: optional('java.security.auth.login.config', {
     expects: 'the path of a file',
     about:
-      'The JAAS file with users and passwords, or with a key for Kerberos. See [Authenticating clients](authenticating-clients.md).',
+      'The JAAS file with users and passwords, or with a key for Kerberos. See [Authenticating clients](security.md#authenticating-clients).',
   }),
   saslSection: text('sasl.serverconfig', 'Server', {
     expects: 'the name of a section',
