@@ -12,8 +12,8 @@ const flags = { json: { about: 'print the result as JSON' } }
 
 export const explainHelp = formatHelp(
   'explain WHAT',
-  `Looks up what the spec says about:
-  SESSION-12         a rule: its text, its transitions, and the machines, code, tests and cases that carry it
+  `Looks up one of these in the spec:
+  SESSION-12         a rule: its text, its transitions, and the machines, code, tests and cases that implement it
   NodeExists, -110   an error
   createTTL          an operation
   UPTODATE           a message between servers, or an event of a machine

@@ -19,7 +19,7 @@ const groups: Readonly<Record<string, readonly Verb[]>> = {
     },
     {
       name: 'status',
-      about: 'ask whether a server serves clients',
+      about: 'report whether a server serves clients',
       help: async () => (await import('./status/status-help.js')).statusHelp,
       load: async () => (await import('./status/status-verb.js')).status,
     },
@@ -30,7 +30,7 @@ const groups: Readonly<Record<string, readonly Verb[]>> = {
       load: async () => (await import('./configuration/configuration-verb.js')).configuration,
     },
   ],
-  'Look after data': [
+  'Manage data': [
     {
       name: 'backup',
       about: 'save all data of a server to a file',
@@ -39,7 +39,7 @@ const groups: Readonly<Record<string, readonly Verb[]>> = {
     },
     {
       name: 'restore',
-      about: 'replace all data of a server by a backup',
+      about: 'replace all data of a server with a backup',
       help: async () => (await import('./backup/backup-help.js')).restoreHelp,
       load: async () => (await import('./backup/restore-verb.js')).restore,
     },
@@ -57,7 +57,7 @@ const groups: Readonly<Record<string, readonly Verb[]>> = {
     },
     {
       name: 'snapshot verify',
-      about: 'check that snapshots are whole',
+      about: 'verify snapshots',
       help: async () => (await import('./snapshot/verify-help.js')).verifyHelp,
       load: async () => (await import('./snapshot/verify-verb.js')).snapshotVerify,
     },
@@ -69,19 +69,19 @@ const groups: Readonly<Record<string, readonly Verb[]>> = {
     },
     {
       name: 'log verify',
-      about: 'check that logs are whole',
+      about: 'verify transaction logs',
       help: async () => (await import('./log/verify-help.js')).logVerifyHelp,
       load: async () => (await import('./log/verify-verb.js')).logVerify,
     },
     {
       name: 'log recover',
-      about: 'copy what is whole of a damaged log',
+      about: 'copy the intact records of a damaged log',
       help: async () => (await import('./log/recover-help.js')).recoverHelp,
       load: async () => (await import('./log/recover-verb.js')).logRecover,
     },
     {
       name: 'postmortem',
-      about: 'find out from the files of an ensemble why its servers disagree',
+      about: "diagnose lost or diverging data from an ensemble's files",
       help: async () => (await import('./postmortem/postmortem-help.js')).postmortemHelp,
       load: async () => (await import('./postmortem/postmortem-verb.js')).postmortemVerb,
     },
@@ -127,7 +127,7 @@ const groups: Readonly<Record<string, readonly Verb[]>> = {
     },
     {
       name: 'mutate',
-      about: 'make mistakes in the spec, and list those that its invariants miss',
+      about: 'mutate the spec, and list the mutants that its invariants miss',
       help: async () => (await import('./mutate/mutate-help.js')).mutateHelp,
       load: async () => (await import('./mutate/mutate-verb.js')).mutate,
     },
@@ -135,19 +135,19 @@ const groups: Readonly<Record<string, readonly Verb[]>> = {
   'Test a server or a client': [
     {
       name: 'conform',
-      about: 'list the rules that a server or an ensemble breaks',
+      about: 'list the rules that a server or an ensemble violates',
       help: async () => (await import('./conform/conform-help.js')).conformHelp,
       load: async () => (await import('./conform/conform-verb.js')).conform,
     },
     {
       name: 'conform peer',
-      about: 'list the rules that a server breaks as a member of an ensemble',
+      about: 'list the rules that a server violates as a member of an ensemble',
       help: async () => (await import('./conform-peer/conform-peer-help.js')).conformPeerHelp,
       load: async () => (await import('./conform-peer/conform-peer-verb.js')).conformPeer,
     },
     {
       name: 'conform client',
-      about: 'list the rules that a client library breaks',
+      about: 'list the rules that a client library violates',
       help: async () => (await import('./conform-client/conform-client-help.js')).conformClientHelp,
       load: async () => (await import('./conform-client/conform-client-verb.js')).conformClient,
     },
@@ -179,7 +179,7 @@ const groups: Readonly<Record<string, readonly Verb[]>> = {
   'Use several machines': [
     {
       name: 'merge',
-      about: 'make one verdict of the parts of a run (--shard I/N)',
+      about: 'merge the reports of a sharded run (--shard I/N) into one verdict',
       help: async () => (await import('./merge/merge-help.js')).mergeHelp,
       load: async () => (await import('./merge/merge-verb.js')).merge,
     },

@@ -10,12 +10,12 @@ const own = {
   model: {
     value: 'NAME',
     about:
-      'check one model, a file that exports a model of your own, or a procedure of operators, FILE.txt (default: every model)',
+      'check one model, a file that exports a model of your own, or an operating procedure, FILE.txt (default: every model)',
   },
   variant: {
     value: 'FILE',
     about:
-      'check this change of the protocol, at the bounds given in the file and a little beyond, or each one in a folder',
+      'check this protocol change at its own bounds and slightly larger ones; a folder checks each variant in it',
   },
   bounds: { value: 'LIST', about: 'bounds for a model of your own: name=value,name=value' },
   walk: { about: 'take random walks instead of exploring every state: may find a violation, proves nothing' },
@@ -26,9 +26,9 @@ const own = {
     value: 'N',
     about: 'stop after N distinct states, or N steps of random walks (default: no limit)',
   },
-  'no-beyond': { about: 'judge a variant only within its bounds: no walks or searches at larger ones' },
-  'raise-bounds': { about: 'continue with larger and larger bounds until something is violated' },
-  rungs: { about: 'another name for --raise-bounds' },
+  'no-beyond': { about: 'check a variant only within its bounds: no walks or searches at larger ones' },
+  'raise-bounds': { about: 'continue with growing bounds until a violation is found' },
+  rungs: { about: 'alias of --raise-bounds' },
   minutes: { value: 'N', about: 'time limit of --raise-bounds for each model (default 5)' },
   'max-violations': { value: 'N', about: 'stop after N different violations (default 1)' },
   checkpoint: { value: 'DIR', about: 'save checkpoints in DIR' },
@@ -43,7 +43,7 @@ const own = {
   cluster: {
     value: 'URL',
     about:
-      'explore one model with N processes, each started with its --shard I/N; they talk by this Redis server',
+      'explore one model with N processes, each started with its --shard I/N; they communicate through this Redis server',
   },
   'max-memory': {
     value: 'MB',

@@ -6,20 +6,21 @@ export const conformClientFlags = {
   launch: {
     value: 'COMMAND',
     about:
-      "starts your client's adapter; {servers} is HOST:PORT[,HOST:PORT...], {adapters} the folder of those that zoospec has",
+      "starts your client's adapter; {servers} is HOST:PORT[,HOST:PORT...], {adapters} the folder of the bundled adapters",
   },
-  only: { value: 'TEXT', about: 'play only cases with this text in their name, for example CLIENT-33' },
-  minutes: { value: 'M', about: 'after the cases, play random programs with random faults for M minutes' },
+  only: { value: 'TEXT', about: 'run only cases with this text in their name, for example CLIENT-33' },
+  minutes: { value: 'M', about: 'after the cases, run random programs with random faults for M minutes' },
   seed: { value: 'N', about: 'the seed of the random programs' },
-  patience: { value: 'S', about: 'seconds to wait for an answer or a connection (default 15)' },
+  patience: { value: 'S', about: 'seconds to wait for a reply or a connection (default 15)' },
   'at-once': { value: 'N', about: 'concurrent cases, each with its own client and servers (default 4)' },
-  waive: { value: 'FILE', about: 'accepted deviations, one a line: "RULE-12: reason"' },
+  waive: { value: 'FILE', about: 'accepted deviations, one per line: "RULE-12: reason"' },
   ...reportFlags,
 } satisfies Record<string, Flag>
 
 export const conformClientHelp = formatHelp(
   "conform client --launch 'COMMAND {servers}' [--only TEXT] [--minutes M] [--waive FILE] [--json]",
-  `Tests a ZooKeeper client library: the suite is the server, which delays, loses, cuts and garbles answers. An adapter drives the client, by lines of JSON (docs/testing-a-client.md).
-Exit code 0: conformant; 1: a binding rule is violated; 2: the adapter doesn't work, or no case was played.`,
+  `Tests a ZooKeeper client library. The suite acts as the server, and delays, drops, truncates and corrupts replies.
+An adapter drives the client through lines of JSON (docs/testing-a-client.md).
+Exit code 0: conformant; 1: a MUST rule is violated; 2: the adapter doesn't work, or no case ran.`,
   conformClientFlags,
 )

@@ -8,7 +8,7 @@ import { type Flag, formatHelp } from '../usage.js'
 export const realFlags = {
   real: {
     value: 'N',
-    about: 'start an ensemble of N of your servers, and lead it along known failures of other servers',
+    about: 'start an ensemble of N of your servers, and replay known failure scenarios on it',
   },
   scenario: {
     value: 'FILE',
@@ -30,15 +30,15 @@ export const conformPeerFlags = {
   },
   level: {
     value: peerLevels.join('|'),
-    about: 'play only what a server needs that elects, follows or leads: the order to build a member in',
+    about: 'run only the cases for electing, following or leading; implement a member in this order',
   },
-  only: { value: 'TEXT', about: 'play only cases with this text in their name, for example BROADCAST-61' },
-  walks: { value: 'N', about: 'after the cases, play N generated schedules (default 0)' },
-  walk: { value: 'N', about: 'play only schedule N of --seed, and no cases' },
+  only: { value: 'TEXT', about: 'run only cases with this text in their name, for example BROADCAST-61' },
+  walks: { value: 'N', about: 'after the cases, run N generated schedules (default 0)' },
+  walk: { value: 'N', about: 'run only schedule N of --seed, and no cases' },
   seed: { value: 'N', about: 'the seed of the generated schedules (default: random; 1 with --shard)' },
   shorten: {
     value: 'S',
-    about: 'seconds for shortening a failing schedule; 0 leaves it as it is (default 20)',
+    about: 'seconds for shrinking a failing schedule; 0 disables shrinking (default 20)',
   },
   'tick-time': { value: 'MS', about: 'tickTime of the servers in milliseconds (default 200)' },
   patience: { value: 'S', about: 'seconds to wait for a message (default 10)' },
@@ -53,14 +53,14 @@ export const conformPeerFlags = {
     value: 'FILE',
     about: 'with --walks: the merged report of earlier schedules. Continue with new seeds',
   },
-  waive: { value: 'FILE', about: 'accepted deviations, one a line: "RULE-12: reason"' },
+  waive: { value: 'FILE', about: 'accepted deviations, one per line: "RULE-12: reason"' },
   ...reportFlags,
 } satisfies Record<string, Flag>
 
 export const conformPeerHelp = formatHelp(
   "conform peer --launch 'COMMAND' [--only TEXT] [--walks N] [--seed N] [--waive FILE] [--json] | conform peer --launch 'COMMAND' --real N [--scenario FILE] [--json]",
-  `Tests a ZooKeeper server as a member of an ensemble, through its election and quorum ports. The suite plays the other members.
-With --real all members are your servers: the suite delays their packets and crashes them as a scenario says, then checks their data.
-Exit code 0: conformant; 1: a binding rule is violated; 2: the server can't be started, or no case was played.`,
+  `Tests a ZooKeeper server as a member of an ensemble, through its election and quorum ports. The suite acts as the other members.
+With --real all members are your servers: the suite delays their packets and crashes them according to a scenario, then checks their data.
+Exit code 0: conformant; 1: a MUST rule is violated; 2: the server can't be started, or no case ran.`,
   conformPeerFlags,
 )

@@ -8,12 +8,11 @@ import { type Flag, formatHelp } from '../usage.js'
 export const conformFlags = {
   level: {
     value: 'core',
-    about:
-      'play only what a new server needs first: handshake, ping, and creating, reading, changing and deleting znodes',
+    about: 'run only the basic cases: handshake, ping, and creating, reading, changing and deleting znodes',
   },
-  only: { value: 'TEXT', about: 'play only cases with this text in their name, for example TREE-49' },
+  only: { value: 'TEXT', about: 'run only cases with this text in their name, for example TREE-49' },
   except: { value: 'RULE|TEXT', about: 'skip cases of this rule, or with this text in their name' },
-  case: { value: 'FILE', about: 'play your own cases, or one copied from a report' },
+  case: { value: 'FILE', about: 'run your own cases, or one copied from a report' },
   without: { value: 'NAMES', about: `features that the server lacks: ${Object.keys(features).join(', ')}` },
   release: {
     value: releases.join('|'),
@@ -23,17 +22,17 @@ export const conformFlags = {
     value: 'KEY=VALUE,...',
     about: `the server's configuration, where the suite can't detect it: ${Object.keys(configuredKeys).join(', ')}`,
   },
-  waive: { value: 'FILE', about: 'accepted deviations, one a line: "RULE-12: reason"' },
-  minutes: { value: 'M', about: 'after the cases, play random programs of several clients for M minutes' },
+  waive: { value: 'FILE', about: 'accepted deviations, one per line: "RULE-12: reason"' },
+  minutes: { value: 'M', about: 'after the cases, run random programs of several clients for M minutes' },
   seed: { value: 'N', about: 'the seed of the random programs' },
   compare: { value: 'HOST:PORT', about: 'print only the differences to this second server' },
   patience: { value: 'S', about: 'seconds to wait for a reply (default 10)' },
   'at-once': { value: 'N', about: 'concurrent cases, each with up to three connections (default 12)' },
-  destructive: { about: 'also play cases that may stop the server or corrupt its data' },
+  destructive: { about: 'also run cases that may stop the server or corrupt its data' },
   launch: {
     value: 'COMMAND',
     about:
-      'start the server by this command, with {config}, {dir}, {port} and {sid}; also plays crashes, pauses and destructive cases',
+      'start the server with this command, with {config}, {dir}, {port} and {sid}; also tests crashes and pauses, and runs destructive cases',
   },
   servers: { value: 'N', about: 'with --launch: start an ensemble of N servers (default 1)' },
   'exec-kill': {
@@ -43,7 +42,7 @@ export const conformFlags = {
   },
   'exec-start': {
     value: 'COMMAND',
-    about: 'restarts it in the background on the same data; it has a minute until it serves',
+    about: 'restarts it in the background on the same data; it must serve within a minute',
   },
   'exec-pause': { value: 'COMMAND', about: 'pauses a single server, like SIGSTOP' },
   'exec-resume': { value: 'COMMAND', about: 'resumes it' },
@@ -52,8 +51,8 @@ export const conformFlags = {
 
 export const conformHelp = formatHelp(
   'conform HOST:PORT[,HOST:PORT...]|--launch COMMAND [--servers N] [--only TEXT] [--without NAMES] [--waive FILE] [--minutes M] [--compare HOST:PORT] [--json] [--html FILE]',
-  `Tests a ZooKeeper server against the rules of spec/, through its client port. Several addresses are one ensemble.
+  `Tests a ZooKeeper server against the rules of spec/, through its client port. Several addresses name the servers of one ensemble.
 The suite works below a znode of its own and deletes it at the end.
-Exit code 0: conformant; 1: a binding rule is violated; 2: the server can't be reached, or no case was played.`,
+Exit code 0: conformant; 1: a MUST rule is violated; 2: the server can't be reached, or no case ran.`,
   conformFlags,
 )

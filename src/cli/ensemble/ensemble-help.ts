@@ -18,12 +18,12 @@ export const ensembleFlags = {
   'tick-time': { value: 'MS', about: 'the length of a tick in milliseconds (default 1000)' },
   'kill-leader-every': {
     value: 'TIME',
-    about: 'kill the leader at this interval, such as 10s, and restart it after a third of it',
+    about: 'kill the leader at this interval, such as 10s, and restart it after a third of the interval',
   },
 } satisfies Record<string, Flag>
 
 export const ensembleHelp = formatHelp(
   'ensemble [N] [--client-port N] [--admin-port N] [--data-dir D] [--tick-time MS] [--kill-leader-every TIME]',
-  'Runs N servers (default 3, at most 9) as processes on the loopback address until SIGTERM or SIGINT, and reports which of them leads.',
+  'Runs N servers (default 3, at most 9) as processes on the loopback address until SIGTERM or SIGINT, and reports the leader.',
   ensembleFlags,
 )

@@ -4,11 +4,11 @@ import { formatHelp } from '../usage.js'
 export const exploreFlags = {
   model: {
     value: 'NAME',
-    about: 'the model that is opened, or the file of your own recipe or procedure (default: ensemble)',
+    about: 'the model to open, or the file of your own recipe or procedure (default: ensemble)',
   },
-  variant: { value: 'FILE', about: 'a change of the protocol, at the bounds that it names' },
-  port: { value: 'N', about: 'the port on this machine (default: any that is free)' },
-  'no-open': { about: 'print the address, and open no browser' },
+  variant: { value: 'FILE', about: 'a protocol change, at the bounds in its file' },
+  port: { value: 'N', about: 'the port on this machine (default: any free port)' },
+  'no-open': { about: 'print the address without opening a browser' },
 }
 
 export const exploreHelp = formatHelp(
@@ -16,7 +16,7 @@ export const exploreHelp = formatHelp(
   `Opens a browser with ZooKeeper at work: servers, messages and clients, driven by the spec's machines. The rules, the machines
 and every reachable state are on the other pages.
 FILE is a counterexample of check --out, a trace of serve, proxy or simulate --trace, or the output of postmortem --json:
-it plays as a film. The address of a page that somebody else has open shows the same here.
-Only this machine can reach the pages. Ctrl-C ends it.`,
+it plays as a film. A page's address encodes its state, so it can be shared.
+Only this machine can reach the pages. Ctrl-C stops the web server.`,
   exploreFlags,
 )

@@ -7,9 +7,9 @@ export const recoverFlags = {
 
 export const recoverHelp = formatHelp(
   'log recover FILE [--out NEW]',
-  `Copies all whole records of a damaged log to a new file, and names what is left out. FILE doesn't change.
-A missing transaction between two others is replaced by one that does nothing, so that servers accept the log. Its change is lost,
-and so are later ones that need it. In an ensemble, rather empty the folder of the server: it gets all data from the others.
-Exit codes: 0: nothing is left out; 1: something is; 2: a file can't be read or written.`,
+  `Copies all intact records of a damaged log to a new file, and lists the omitted parts. FILE doesn't change.
+A missing transaction between two others is replaced by a no-op, so that servers accept the log. Its change is lost, and so are
+later changes that depend on it. In an ensemble, empty the server's data directory instead: it then synchronizes from the leader.
+Exit codes: 0: nothing was omitted; 1: parts were omitted; 2: a file can't be read or written.`,
   recoverFlags,
 )

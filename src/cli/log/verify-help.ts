@@ -7,8 +7,8 @@ export const logVerifyFlags = {
 
 export const logVerifyHelp = formatHelp(
   'log verify FILE... [--json]',
-  `Reads whole logs and checks every record, and that no transaction is missing. A FILE may be a data directory: all of its logs,
-which continue each other.
-Exit codes: 0: all are whole; 1: a log is damaged, or transactions are missing; 2: a file can't be read.`,
+  `Verifies every record of the logs, and that no transaction is missing. A FILE may be a data directory: its logs are then
+verified as one sequence.
+Exit codes: 0: all are intact; 1: a log is damaged, or transactions are missing; 2: a file can't be read.`,
   logVerifyFlags,
 )

@@ -8,8 +8,8 @@ export const mergeFlags = {
 
 export const mergeHelp = formatHelp(
   'merge DIR [--out FILE] [--json]',
-  `Makes one verdict of the reports that the parts of a run have written to DIR and its folders (--shard I/N, --report DIR).
-Exit codes: 0: every part ran and found nothing; 1: something is wrong; 2: the reports can't be merged;
+  `Merges the reports of a sharded run (--shard I/N, --report DIR) into one verdict. It reads DIR and its subfolders.
+Exit codes: 0: every part ran and found nothing; 1: a part found a failure; 2: the reports can't be merged;
 3: nothing was found, but parts are missing or unfinished.`,
   mergeFlags,
 )

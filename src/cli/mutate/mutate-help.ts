@@ -15,9 +15,9 @@ export const mutateFlags = {
 
 export const mutateHelp = formatHelp(
   'mutate [--machine ID] [--only TEXT] [--list] [--shard I/N] [--json]',
-  `Mutation testing of the invariants: makes small mistakes in the spec's machines, one at a time, and reports which ones the
-checker detects. Mistakes are negated or missing guards, missing or swapped actions, missing transitions, and late durable writes.
+  `Mutation testing of the invariants: applies small mutations to the spec's machines, one at a time, and reports which ones the
+checker detects. Mutations are negated or missing guards, missing or swapped actions, missing transitions, and late durable writes.
 Each mutant that survives needs a reason in src/check/mutate/survivors.ts.
-Exit codes: 0: every mutant is killed or has a reason; 1: one has none, or a reason is out of date; 3: stopped early.`,
+Exit codes: 0: every mutant is killed or has a reason; 1: a survivor has no reason, or a reason is out of date; 3: stopped early.`,
   mutateFlags,
 )

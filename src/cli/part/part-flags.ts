@@ -6,7 +6,8 @@ import { type Flag, type Flags, UsageError } from '../usage.js'
 export const partFlags = {
   shard: {
     value: 'I/N',
-    about: 'do part I of N, on one of N machines; auto: the part that Slurm, GitLab and others number',
+    about:
+      'run part I of N, on one of N machines; auto: read I and N from the variables of Slurm, GitLab and others',
   },
   report: {
     value: 'DIR',

@@ -2,7 +2,7 @@
 import { type Flag, formatHelp } from '../usage.js'
 
 export const proxyFlags = {
-  listen: { value: '[HOST:]PORT', about: 'where clients connect (default: a free port of 127.0.0.1)' },
+  listen: { value: '[HOST:]PORT', about: 'the address to listen on (default: a free port of 127.0.0.1)' },
   target: { value: 'HOST:PORT', about: 'the server to forward to' },
   print: { about: 'print each message' },
   trace: { value: 'FILE', about: 'write all messages to a file for zoospec trace check' },

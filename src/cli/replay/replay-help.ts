@@ -14,16 +14,16 @@ export const replayFlags = {
   sequence: { about: 'also draw a sequence diagram' },
   all: { about: 'show every step, also those before the first request or fault' },
   'as-test': {
-    about: 'write an ava test that fails until the violation is gone, to OUT (default: beside FILE)',
+    about: 'write an ava test that fails until the violation is fixed, to OUT (default: beside FILE)',
   },
 } satisfies Record<string, Flag>
 
 export const replayHelp = formatHelp(
   'replay FILE [--variant FILE] [--sequence] [--json] | replay FILE --on-servers [--log] [--json] | replay FILE --as-test [OUT]',
   `Replays a counterexample (.json or scenario .txt, as zoospec check --out writes them) on the spec, step by step.
-Exit codes: 0: the violation is gone; 1: it is still there; 2: the file is invalid;
+Exit codes: 0: the violation is gone; 1: it remains; 2: the file is invalid;
 3: undecided, because the recorded rule has changed or is not checked.
-With --on-servers, zoospec's servers take the steps on a simulated network, clock and disk: messages and writes wait for
+With --on-servers, zoospec's servers execute the steps on a simulated network, clock and disk: messages and writes wait for
 their step. Exit codes: 0: all rules hold; 1: one is violated.`,
   replayFlags,
 )

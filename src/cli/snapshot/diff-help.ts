@@ -6,7 +6,10 @@ export const snapshotDiffFlags = {
     value: 'N',
     about: 'compare subtrees, and print those whose data grew or shrank by N bytes or more',
   },
-  znodes: { value: 'N', about: 'the same for N znodes; with both, one is enough' },
+  znodes: {
+    value: 'N',
+    about: 'print subtrees that grew or shrank by N znodes or more; with --bytes, either suffices',
+  },
   depth: { value: 'N', about: 'compare subtrees down to this depth (default 3)' },
   json: { about: 'print a JSON object for each line' },
 } satisfies Record<string, Flag>

@@ -7,8 +7,8 @@ export const verifyFlags = {
 
 export const verifyHelp = formatHelp(
   'snapshot verify FILE... [--json]',
-  `Reads whole snapshots and checks their checksums, that each znode has a parent, and the digest of the tree.
+  `Verifies the checksums of snapshots, the digest of the tree, and that each znode has a parent.
 A FILE may be a data directory, which means all of its snapshots.
-Exit codes: 0: all are whole; 1: a snapshot is damaged; 2: there is no such file.`,
+Exit codes: 0: all are intact; 1: a snapshot is damaged; 2: there is no such file.`,
   verifyFlags,
 )

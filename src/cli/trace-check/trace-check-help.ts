@@ -8,6 +8,6 @@ export const traceCheckFlags = {
 export const traceCheckHelp = formatHelp(
   'trace check FILE [--json]',
   `Replays a trace of zoospec serve --trace FILE or zoospec proxy --trace FILE on the specification. "-" reads the standard input.
-Exit code 0: the rules allow every event; 1: they reject one, which is explained; 2: the file can't be read.`,
+Exit code 0: the rules allow every event; 1: an event is rejected, with an explanation; 2: the file can't be read.`,
   traceCheckFlags,
 )

@@ -8,7 +8,7 @@ const own = {
   model: { value: 'NAME', about: 'the model to walk' },
   variant: { value: 'FILE', about: 'walk this variant of the protocol' },
   count: { value: 'N', about: 'number of walks (default 100)' },
-  steps: { value: 'N', about: 'most steps of a walk (default 30)' },
+  steps: { value: 'N', about: 'maximum steps of a walk (default 30)' },
   seed: { value: 'N', about: 'seed of the random steps (default 1)' },
   states: { value: 'N', about: 'explore N states to find every kind of step (default 50000)' },
   format: {

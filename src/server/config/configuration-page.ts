@@ -10,10 +10,10 @@ export function configurationPage(): string {
 \`zoospec serve zoo.cfg\` reads the configuration file of Apache ZooKeeper 3.8. \`npx zoospec configuration\` prints this page.
 
 - A line is \`key=value\`, in the syntax of Java properties. If a key has several lines, the last one counts.
-- Apache's system property \`zookeeper.X\` is the key \`X\`. A line that begins with \`zookeeper.\` counts only if no other line has the key. As in Apache ZooKeeper, such a line never gives rights.
+- Apache's system property \`zookeeper.X\` is the key \`X\`. A line that begins with \`zookeeper.\` counts only if no other line has the key. As in Apache ZooKeeper, such a line never grants permissions.
 - The flags \`--client-port\` and \`--data-dir\` override the file, and the file overrides [options for Java](running.md#options-for-java). Without a file the server listens on 127.0.0.1, or reads the [variables of container images](running.md#containers).
 - The server doesn't start if it can't enforce a line that restricts access, or if a folder, port, tick, session timeout or server is invalid.
-- It ignores any other invalid line, with a warning. Each message has the line and what was expected.
+- It ignores any other invalid line, with a warning. Each message names the line and the expected value.
 
 ## All servers
 
