@@ -1,4 +1,4 @@
-/** The tables of `docs/architecture.md` name functions that exist, and those of a write and of a handshake run in it. */
+/** The tables in the READMEs of server and checker name functions that exist, and those of a write and of a handshake run. */
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { createConnection, type Socket } from 'node:net'
@@ -17,7 +17,7 @@ import { pathOf, type RequestPath } from '../support/request-path.js'
 import { until } from '../support/until.js'
 
 const checkout = join(import.meta.dirname, '..', '..', '..')
-const page = readFileSync(join(checkout, 'docs/architecture.md'), 'utf8')
+const page = ['server', 'check'].map((name) => readFileSync(join(checkout, 'src', name, 'README.md'), 'utf8')).join('\n')
 
 interface Row {
   readonly file: string
@@ -47,7 +47,7 @@ const sections = [
 ]
 
 for (const heading of sections)
-  test(`architecture.md finds each function of: ${heading}`, (t) => {
+  test(`the README finds each function of: ${heading}`, (t) => {
     const rows = rowsOf(heading)
     t.true(rows.length > 2)
     for (const row of rows) t.true(defines(row), `${row.file} has no ${row.name}`)
@@ -102,7 +102,7 @@ function enteredAgain({ calls }: RequestPath): readonly string[] {
   return [...new Set(calls.flatMap((call) => call.filter((file, at) => call.indexOf(file) < at)))].sort()
 }
 
-test.serial('a create on a standalone server takes the path of architecture.md', async (t) => {
+test.serial('a create on a standalone server takes the path of the README', async (t) => {
   const server = await startServer()
   t.teardown(() => server.stop())
   const path = await pathOfCreate(server.port)
@@ -111,7 +111,7 @@ test.serial('a create on a standalone server takes the path of architecture.md',
   t.deepEqual(enteredAgain(path), [])
 })
 
-test.serial('a create through a follower takes the path of architecture.md', async (t) => {
+test.serial('a create through a follower takes the path of the README', async (t) => {
   const members = new Members(2)
   t.teardown(() => members.stopAll())
   await members.startAll()
@@ -126,7 +126,7 @@ test.serial('a create through a follower takes the path of architecture.md', asy
   hasRun(t, 'A write at the leader', path)
 })
 
-test.serial('a handshake takes the path of architecture.md', async (t) => {
+test.serial('a handshake takes the path of the README', async (t) => {
   const server = await startServer()
   t.teardown(() => server.stop())
   const first = await greet(server.port)
