@@ -64,8 +64,7 @@ export const subsystems: readonly Subsystem[] = [
   },
   {
     ...withChecks('client', client, (world) => [world]),
-    about:
-      'a client library: requests over lost connections and ended sessions, with servers that are behind',
+    about: 'a client library: requests over lost connections and ended sessions, with lagging servers',
     machines: ['client'],
     bounds: clientBounds,
   },

@@ -36,7 +36,7 @@ export function recipeBoundOptions(own: Partial<RecipeBounds> = {}) {
   return {
     clients: { default: clients, min: 1, about: 'clients of the recipe' },
     lag: { default: lag, about: 'writes that a server may be behind' },
-    calls: { default: calls, about: 'how often each client begins; 0 for any number', zeroIsAny: true },
+    calls: { default: calls, about: 'calls of each client; 0 for any number', zeroIsAny: true },
     ends: {
       default: ends,
       about: 'sessions that end; 0 for any number',
@@ -51,7 +51,7 @@ export function recipeBoundOptions(own: Partial<RecipeBounds> = {}) {
     },
     abandoned: {
       default: abandoned,
-      about: 'sessions that clients abandon, and that live on',
+      about: 'abandoned sessions that stay alive',
       fault: true,
       brings: ['ENDED'],
     },
@@ -113,7 +113,7 @@ export const recipeSystems: readonly RecipeSystem[] = [
     {},
     {
       bound: 'alone',
-      about: 'demand that never two clients think they hold the lock, which is impossible (LOCK-22)',
+      about: 'require that at most one client believes it holds the lock, which is impossible (LOCK-22)',
       invariant: onlyOneHolder,
     },
   ),
@@ -136,12 +136,12 @@ export const recipeSystems: readonly RecipeSystem[] = [
     { calls: 2 },
     { bound: 'sets', about: 'clients set the number, too', call: 'SET' },
   ),
-  system(barrierRecipe, 'clients that pass a double barrier in twos', { calls: 2, ends: 1, losses: 1 }),
+  system(barrierRecipe, 'clients that pass a double barrier in pairs', { calls: 2, ends: 1, losses: 1 }),
   system(queueRecipe, 'clients that put items into a queue and take them out', {
     calls: 2,
     ends: 1,
     losses: 1,
   }),
   system(topicRecipe, 'clients that publish events, and readers', { calls: 2, ends: 1, losses: 1 }),
-  system(valueRecipe, 'clients that set a value, and others that show it', { calls: 2 }),
+  system(valueRecipe, 'clients that set a value, and others that watch it', { calls: 2 }),
 ]
