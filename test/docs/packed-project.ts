@@ -54,12 +54,15 @@ export class PackedProject {
   /** Runs a program of Node's in the project: `passed`, or all that it printed. */
   run(...args: string[]): string {
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('NODE_')))
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, {
+    const { status, stdout, stderr, error } = spawnSync(process.execPath, args, {
       cwd: this.folder,
       encoding: 'utf8',
       env,
+      // ava can't interrupt a synchronous call.
+      timeout: 180_000,
+      killSignal: 'SIGKILL',
     })
-    return status === 0 ? 'passed' : `${stdout}${stderr}`
+    return status === 0 ? 'passed' : `${stdout}${stderr}${error?.message ?? ''}`
   }
 
   remove(): void {

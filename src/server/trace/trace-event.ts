@@ -1,6 +1,6 @@
 /**
  * The trace format: one event a line (NDJSON), what a server did in the spec's words.
- * The server writes it (`--trace FILE`), the validator in this folder reads it.
+ * The server writes it (`--trace FILE`), and the validator in `src/compare` reads it.
  */
 
 /** The subsystems that write events. `service` events are what clients can see; the others are internal. */

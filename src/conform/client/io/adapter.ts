@@ -1,4 +1,4 @@
-/** The program that drives the client under test: calls and results are lines of JSON ([format](../../../docs/testing-a-client.md)). */
+/** The program that drives the client under test: calls and results are lines of JSON ([format](../../../../docs/testing-a-client.md)). */
 import { createInterface } from 'node:readline'
 import { formatError } from '../../../compare/traces/format-event.js'
 import { signalGroup, startGroup } from '../../../base/io/process-group.js'
