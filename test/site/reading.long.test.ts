@@ -164,7 +164,7 @@ readerTest('a rule marks its transitions, and a transition leads to its rule', a
   await go('session.html')
   await page.locator('#SESSION-43').hover()
   t.regex(await page.locator('.is-marked').first().innerHTML(), /SESSION-43/)
-  await page.locator('.to-rule', { hasText: 'SESSION-46' }).first().click()
+  await page.locator('.to-rule', { hasText: 'SESSION-46' }).locator('text').first().click()
   t.true(page.url().endsWith('#SESSION-46'))
 })
 

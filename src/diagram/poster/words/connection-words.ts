@@ -84,7 +84,9 @@ export const aclWords: PosterWords = {
   title: 'May this client do that?',
   colour: 'client',
   states: { asked: 'about a request, a proof or a new list' },
-  normal: { 'asked → permitted': 'an entry of the list allows it, or nothing is forbidden' },
+  normal: {
+    'asked → permitted': 'an entry allows it, the client is super, or the list is empty or ignored',
+  },
   other: {
     'asked → proved': 'the client proves an identity',
     'asked → provedSuper': 'the client proves that it may do everything',
@@ -119,14 +121,14 @@ export const treeWords: PosterWords = {
   colour: 'client',
   closed: ['create', 'delete', 'reap', 'setData', 'setACL', 'check', 'exists', 'read', 'multi'],
   states: {
-    create: 'path, list of permissions, parent, permission, quota',
-    delete: 'parent, permission, version, no children',
+    create: 'valid path and ACL, CREATE on the parent, a new name, quota',
+    delete: 'DELETE on the parent, znode, version, no children',
     reap: 'an empty container, or one whose time is over',
-    setData: 'permission, quota, version',
-    setACL: 'valid list, permission, version',
-    check: 'permission, version',
-    exists: 'path, permission',
-    read: 'znode, permission',
+    setData: 'znode, WRITE on it, quota, version',
+    setACL: 'valid ACL, znode, ADMIN on it, version',
+    check: 'znode, READ on it, version',
+    exists: 'path, znode; READ on it only since 3.8.4 and 3.9.2',
+    read: 'znode, READ on it; for getACL, READ or ADMIN',
     multi: 'all parts, or none',
   },
   normal: {
@@ -141,7 +143,7 @@ export const treeWords: PosterWords = {
   },
   other: {
     'asked → reap': 'remove what is no longer needed',
-    'asked → deleteContainer': 'the same, asked by a client',
+    'asked → deleteContainer': 'a client asks to reap a container',
     'asked → setACL': 'change permissions',
     'asked → check': 'compare a version',
     'asked → exists': 'does it exist?',

@@ -4,7 +4,7 @@ export const electionWords: PosterWords = {
   title: 'How a server finds the leader',
   colour: 'looking',
   states: {
-    looking: 'it tells everyone its vote',
+    looking: 'sends its vote to all voters; votes of earlier rounds don’t count',
     'looking.collecting': 'waits for the votes of others',
     'looking.counting': 'who has the same vote?',
     'looking.settling': 'waits a moment for a better vote',
@@ -12,17 +12,18 @@ export const electionWords: PosterWords = {
     stopped: 'the process is down',
   },
   normal: {
-    'looking → looking.counting': 'a vote arrives; if it is better, the server votes for the same',
+    'looking → looking.counting':
+      'a vote arrives; it adopts a better one: greater epoch, then zxid, then sid',
     'looking.counting → looking.settling': 'a quorum has the same vote',
     'looking.settling → looking.decided': 'no better vote has come',
     'looking.decided → leading': 'the vote is for itself',
     'looking.decided → following': 'the vote is for another server',
   },
   other: {
-    'stopped → looking': 'it starts, and votes for itself',
+    'stopped → looking': 'it starts a round, and votes for itself',
     'any → looking.decided': 'the members have changed, and name the leader',
-    'looking → looking.decided': 'the others already have a leader',
-    'looking → looking.collecting': 'the vote is old, or of no voter',
+    'looking → looking.decided': 'a quorum already has a leader, which confirms it',
+    'looking → looking.collecting': 'a server names its leader, and no quorum confirms that yet',
     'looking.counting → looking.collecting': 'no quorum yet',
     'looking.collecting → looking.counting': 'silence: it sends its vote again',
     'looking.decided → observing': 'it is no voter',

@@ -1,7 +1,7 @@
 import type { PosterWords } from '../poster-words.js'
 
 export const watcherWords: PosterWords = {
-  title: "One client's watches on one znode",
+  title: "One connection's watches on one znode, at the server",
   colour: 'client',
   states: {
     'watching.data': 'for the znode and its data',
@@ -32,6 +32,6 @@ export const watcherWords: PosterWords = {
     'watching.child → watching.child.none': 'the client removes it',
   },
   errors: {
-    'watching → ended': 'the connection ends, and all its watches with it',
+    'watching → ended': 'the connection ends; if the session lives, its client sets them again',
   },
 }
