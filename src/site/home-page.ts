@@ -55,6 +55,7 @@ ${doors.map(([who, address]) => `<a href="${address}">${who}</a>`).join('\n')}
 <div id="watch" data-diagrams="${diagrams.join(' ')}"><noscript><p>The film needs JavaScript.</p></noscript></div>
 <h2>Next</h2>
 <ul>
+<li><a href="diagrams.html">Diagrams</a>: the state machines of election, broadcast, sessions, watches and ACLs.</li>
 <li><a href="how-servers-agree.html">How servers agree</a>: elections and writes, on one page.</li>
 <li><a href="lost-writes.html">How ZooKeeper lost data</a>: its worst bugs, each as a film.</li>
 ${programPages.map(({ name, title, about }) => `<li><a href="${name}.html">${title}</a>${title.endsWith('?') ? '' : ':'} ${escape(about)}</li>`).join('\n')}

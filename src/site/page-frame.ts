@@ -92,6 +92,7 @@ function navigation(current: string): string {
     return `<details name="navigation"${isOpen ? ' class="here"' : ''}><summary>${title}</summary><div>${pages.map(link).join('')}</div></details>`
   }
   return [
+    ...pagesOf('diagrams').map(link),
     group('Rules', pagesOf('rules')),
     group('Guides', pagesOf('guides')),
     group('Findings', pagesOf('findings')),

@@ -8,7 +8,7 @@ export interface SitePage {
   readonly title: string
   /** Markdown, relative to the checkout. */
   readonly source: string
-  readonly group: 'rules' | 'guides' | 'findings'
+  readonly group: 'diagrams' | 'rules' | 'guides' | 'findings'
   /** The subsystem in `src/diagram/machines.ts` whose machines are shown beside the page. */
   readonly subsystem?: string
 }
@@ -104,6 +104,7 @@ export const sitePages: readonly SitePage[] = [
     source: `docs/${name}.md`,
     group: 'findings',
   })),
+  { name: 'diagrams.html', title: 'Diagrams', source: 'docs/diagrams.md', group: 'diagrams' },
   { name: 'spec.html', title: 'How to read', source: 'spec/README.md', group: 'rules' },
 ]
 
