@@ -29,7 +29,7 @@ export function packWithoutScripts(checkout: string, args: readonly string[]): P
   // Each pattern's folder is copied completely, and npm applies the patterns to the copy.
   const paths = manifest.files
     .filter((path) => !path.startsWith('!'))
-    .map((path) => path.replace(/\/[^/]*\*.*/, ''))
+    .map((path) => path.replace(/\/[^/]*[*{].*/, ''))
   const fill = (folder: string) => {
     for (const path of [...paths, 'README.md', 'LICENSE'])
       cpSync(join(checkout, path), join(folder, path), { recursive: true })
