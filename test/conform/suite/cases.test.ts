@@ -28,15 +28,17 @@ async function played(): Promise<readonly Result[]> {
   }
 }
 
-const results = played()
+// The first test starts the suite. At import it would run beside other files' tests, which can block it past a session's timeout.
+let running: Promise<readonly Result[]> | undefined
+const results = () => (running ??= played())
 
 test('every case passes, including destructive ones', async (t) => {
-  for (const { case: one, outcome, deviation, why, transcript } of await results)
+  for (const { case: one, outcome, deviation, why, transcript } of await results())
     t.is(outcome, 'kept', `${one.name}\n${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
 })
 
 test('one of each case’s rules decides a step of the spec', async (t) => {
-  for (const { case: one, decided } of await results)
+  for (const { case: one, decided } of await results())
     if (one.exchange === undefined)
       t.true(
         one.rules.some((id) => decided.includes(id)),
@@ -45,7 +47,7 @@ test('one of each case’s rules decides a step of the spec', async (t) => {
 })
 
 test('every other rule of a case decides a step of some case, or is listed with a reason', async (t) => {
-  const written = (await results).filter(({ case: one }) => one.exchange === undefined)
+  const written = (await results()).filter(({ case: one }) => one.exchange === undefined)
   const shown = new Set(
     written.flatMap(({ case: one, decided }) => one.rules.filter((id) => decided.includes(id))),
   )
