@@ -266,3 +266,16 @@ test('SERVICE-33: requests after a sync wait until replication has answered it',
   bench.durable()
   t.deepEqual(bench.xids(1), [1, 2, 3, 4, 5])
 })
+
+test('SERVICE-60: an empty container is not reaped while a proposal replaces it by a new one', (t) => {
+  const bench = new Bench()
+  const container: Request = { op: 'createContainer', path: '/box', data: null, acl: openAcl, flags: 4 }
+  const remove = (path: string): Request => ({ op: 'delete', path, version: -1 })
+  bench.connect(1)
+  bench.send(1, 1, container, create('/box/a'), remove('/box/a'))
+  bench.durable()
+  bench.send(1, 4, remove('/box'), container)
+  bench.core.reap()
+  bench.durable()
+  t.not(bench.core.state.tree.get('/box'), undefined)
+})
