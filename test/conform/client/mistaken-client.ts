@@ -1,8 +1,10 @@
 /** `zoospec/client` with a mistake, for the cases that have to find it: `node mistaken-client.js MISTAKE HOST:PORT`. */
-import { ErrorCode, type Reply, type Request, Xid } from '../../../spec/vocabulary/index.js'
+import { ErrorCode, type Reply, type Request } from '../../../spec/vocabulary/index.js'
+import type { LengthLimit } from '../../../src/client/length-limit.js'
 import { KeepAlive } from '../../../src/client/session/keep-alive.js'
 import { LateTimer, SessionConnection } from '../../../src/client/session/session-connection.js'
 import { RequestQueue } from '../../../src/client/session/request-queue.js'
+import { RequestWriter } from '../../../src/client/session/request-writer.js'
 import { ServerLogin } from '../../../src/client/session/server-login.js'
 import { SessionHandshake } from '../../../src/client/session/session-handshake.js'
 import { WatchedPaths } from '../../../src/client/watches/watched-paths.js'
@@ -14,11 +16,15 @@ import { FrameSplitter } from '../../../src/core/wire/index.js'
 interface Inner {
   [name: string]: unknown
 }
-type SetWatches2 = Extract<Request, { readonly op: 'setWatches2' }>
 type Original = (...args: unknown[]) => unknown
 type Method = (this: Inner, ...args: unknown[]) => unknown
 
-const method = (of: object, name: string): Method => Reflect.get(of, name) as Method
+/** Throws if the client lacks the method: a mistake that changes nothing would pass for a conformant client. */
+function method(of: object, name: string): Method {
+  const found: unknown = Reflect.get(of, name)
+  if (typeof found !== 'function') throw new TypeError(`${of.constructor.name} has no method ${name}`)
+  return found as Method
+}
 
 /** Replaces a method. The new one gets the original as its first argument. */
 function change(
@@ -131,15 +137,9 @@ const mistakes: Readonly<Record<string, () => void>> = {
     change(WatchedPaths, 'paths', () => ({ persistent: [], recursive: [] }))
   },
   'sets all watches in one request': () =>
-    change(SessionConnection, 'setWatches', function (setWatches) {
-      const write = method(this, 'write')
-      const lists: SetWatches2[] = []
-      this['write'] = (xid: number, request: Request) =>
-        request.op === 'setWatches2' ? lists.push(request) : write.call(this, xid, request)
-      setWatches()
-      delete this['write']
-      const persistentWatches = lists.flatMap((each) => each.persistentWatches ?? [])
-      if (lists.length > 0) write.call(this, Xid.setWatches, { ...lists[0], persistentWatches })
+    change(RequestWriter, 'writeWatches', function (writeWatches, ...args) {
+      ;(this['limit'] as LengthLimit).watchBytes = 2 ** 30
+      writeWatches(...args)
     }),
   'proves its identity once': () =>
     change(SessionConnection, 'setWatches', function (setWatches) {
