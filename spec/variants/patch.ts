@@ -8,8 +8,8 @@ import { type Change, VariantError } from './variant.js'
 
 type Fields = Readonly<Record<string, unknown>>
 
-const stateKeys = 'initial context states on after always entry exit type meta'.split(' ')
-const transitionKeys = 'target guard actions reenter meta'.split(' ')
+const stateKeys = 'initial context states on after always entry exit type description meta'.split(' ')
+const transitionKeys = 'target guard actions reenter description meta'.split(' ')
 
 /**
  * Changes existing parts of a definition. With a machine's type, `patch<typeof followerMachine>({ … })`, the compiler

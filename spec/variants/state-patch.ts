@@ -14,6 +14,7 @@ export interface NewTransition<Guard extends string = string, Action extends str
   readonly guard?: Named<Guard>
   readonly actions?: Named<Action> | readonly Named<Action>[]
   readonly reenter?: boolean
+  readonly description?: string
   readonly meta?: Meta
 }
 
@@ -51,6 +52,7 @@ export interface StatePatch {
   readonly entry?: Named | readonly Named[] | null
   readonly exit?: Named | readonly Named[] | null
   readonly type?: 'atomic' | 'compound' | 'parallel' | 'final' | 'history'
+  readonly description?: string | null
   readonly meta?: StateMeta | null
 }
 
@@ -102,6 +104,7 @@ export interface StateAddition {
   readonly on?: Readonly<Record<string, NewTransition | readonly NewTransition[] | string>>
   readonly entry?: Named | readonly Named[]
   readonly exit?: Named | readonly Named[]
+  readonly description?: string
   readonly meta?: StateMeta
 }
 

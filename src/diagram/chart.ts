@@ -12,6 +12,8 @@ export interface ChartState {
   /** Dotted path below the machine; empty for the machine itself. */
   readonly path: string
   readonly name: string
+  /** What it means to be in the state, in plain words; for the machine itself, the title of its poster. */
+  readonly description?: string | undefined
   readonly kind: 'atomic' | 'compound' | 'parallel' | 'final' | 'history'
   /** Path of the initial state. */
   readonly initial: string | undefined
@@ -33,7 +35,15 @@ export interface ChartTransition {
   readonly turn: number | undefined
   readonly actions: readonly string[]
   readonly rules: readonly string[]
+  /** Its phrase on a poster. */
+  readonly description?: string | undefined
+  readonly way?: Way | undefined
+  /** What its event carries, if that is a packet on a poster. */
+  readonly carries?: string | undefined
 }
+
+/** A transition's `meta.way`: part of the normal course, or a failure. All others are also possible. */
+export type Way = 'normal' | 'error'
 
 /** Reads a machine's chart. */
 export function chartOf(machine: AnyStateMachine): Chart {
@@ -55,6 +65,7 @@ function stateOf(node: AnyStateNode): ChartState {
   return {
     path: node.path.join('.'),
     name: node.path.at(-1) ?? node.id,
+    description: node.description,
     kind: node.type,
     initial: node.type === 'compound' ? pathOf(node.initial.target?.[0]) : undefined,
     entry: [...node.entry.map((action) => actionName(action)), ...invoked],
@@ -76,6 +87,9 @@ function transitionsOf(node: AnyStateNode): ChartTransition[] {
       turn: list.length > 1 ? at + 1 : undefined,
       actions: transition.actions.map((action) => actionName(action, rulesOf(transition.meta))),
       rules: rulesOf(transition.meta),
+      description: transition.description,
+      way: (transition.meta as Pick<ChartTransition, 'way'> | undefined)?.way,
+      carries: (transition.meta as Pick<ChartTransition, 'carries'> | undefined)?.carries,
     })),
   )
 }

@@ -29,7 +29,7 @@ export const fontSize: Readonly<Record<Style, number>> = {
   event: 12,
   guard: 12,
   action: 11,
-  rule: 10.5,
+  rule: 11,
   note: 11,
   phrase: 13,
   strong: 13,

@@ -10,34 +10,32 @@ import {
   drawPair,
   machineCalled,
   posterFileOf,
-  posterWords,
+  posters,
+  chartCalled,
 } from '../../src/diagram/poster/posters.js'
-import { arrowsOf, ways } from '../../src/diagram/poster/poster-words.js'
+import { arrowsOf, phrasesOf } from '../../src/diagram/poster/phrases.js'
 
-const { left: leader, right: follower, rows } = broadcastPair
+const { rows } = broadcastPair
 
-for (const [id, words] of Object.entries({ ...posterWords, leader, follower })) {
-  const chart = chartOf(machineCalled(id))
+for (const [id, { closed = [] }] of Object.entries(posters)) {
+  const chart = chartCalled(id)
 
-  test(`${id}: each arrow of the machine has a phrase, and each phrase an arrow`, (t) => {
-    const phrases = ways.flatMap((way) => Object.keys(words[way] ?? {}))
-    const arrows = arrowsOf(chart, words.closed).map(({ name }) => name)
-    t.deepEqual(phrases.toSorted(), arrows.toSorted())
-  })
-
-  test(`${id}: what the poster says of states is said of the machine's`, (t) => {
-    const states = new Set(allStates(chart.root).map(({ path }) => path))
-    for (const path of [...Object.keys(words.states ?? {}), ...(words.closed ?? [])])
-      t.true(states.has(path), path)
-    for (const step of Object.keys(words.stays ?? {}))
-      t.true(transitionsOf(machineCalled(id), step).length > 0, step)
-  })
-
-  test(`${id}: phrases are plain words, without the names of the machine's guards, actions and states`, (t) => {
-    for (const phrase of ways.flatMap((way) => Object.values(words[way] ?? {}))) {
-      t.notRegex(phrase, /[a-z][A-Z]|_/, phrase)
+  test(`${id}: each transition on the poster has a short phrase, without the names of guards and actions`, (t) => {
+    const { guards, actions } = machineCalled(id).implementations
+    const names = [...Object.keys(guards), ...Object.keys(actions)].filter((name) => /[A-Z]/.test(name))
+    for (const phrase of phrasesOf(arrowsOf(chart, closed))) {
       t.true(phrase.split(' ').length <= 16, phrase)
+      t.false(
+        names.some((name) => phrase.includes(name)),
+        phrase,
+      )
     }
+  })
+
+  test(`${id}: the poster has a title, and closes only states that exist`, (t) => {
+    t.truthy(chart.root.description)
+    const states = new Set(allStates(chart.root).map(({ path }) => path))
+    for (const path of closed) t.true(states.has(path), path)
   })
 }
 

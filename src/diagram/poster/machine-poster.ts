@@ -1,57 +1,82 @@
-/** The poster of a machine: its states, and one plain phrase for each arrow. */
-import type { AnyStateMachine } from 'xstate'
-import { chartOf, type ChartTransition } from '../chart.js'
+/** The poster of a machine: its states, and the plain phrases of its transitions. */
+import { allStates, type Chart, type ChartState } from '../chart.js'
 import { type Drawing, place, type PlacedArrow, type PlacedState } from '../layout.js'
 import type { Level } from '../level.js'
 import { escape, num, pathData } from '../svg.js'
 import { lineHeight, type Line, type Style, wrapText } from '../text-width.js'
 import { type Link, viewOf } from '../view.js'
-import { arrowGroup, headOf, posterSvg } from './poster-frame.js'
-import { arrowName, inWords, phraseOf, type PosterWords, type Way } from './poster-words.js'
+import { inWords, type Look, lookOf, phrasesOf } from './phrases.js'
+import { arrowGroup, type Colour, headOf, posterSvg } from './poster-frame.js'
 
-const linesOf = (text: string, style: Style, width: number): Line[] =>
-  wrapText(text, style, width).map((line) => [{ text: line, style }])
+export interface PosterStyle {
+  /** The film's colour of the normal way. */
+  readonly colour: Colour
+  /** States that are drawn without their content. */
+  readonly closed?: readonly string[]
+}
 
-const levelOf = (words: PosterWords): Level => ({
+/** Several phrases become a list. */
+const linesOf = (
+  phrases: readonly string[],
+  style: Style,
+  width: number,
+  isList = phrases.length > 1,
+): Line[] =>
+  phrases
+    .flatMap((phrase) => wrapText(isList ? `•\u00a0${phrase}` : phrase, style, width))
+    .map((text) => [{ text, style }])
+
+const lookOfLink = ({ transitions: [first] }: Pick<Link, 'transitions'>): Look =>
+  first === undefined ? 'other' : lookOf(first)
+
+/** A state's meaning, and below it the described transitions that stay in the state. */
+function meaningOf({ description, transitions }: ChartState, width: number): Line[] {
+  const staying = transitions.filter((each) => each.target === undefined && each.description !== undefined)
+  return [
+    ...linesOf([description ?? ''], 'meaning', width),
+    ...linesOf(phrasesOf(staying), 'meaning', width, true),
+  ]
+}
+
+const level: Level = {
   // States keep the machine's order, so that a film and a poster are read in the same direction.
   options: { 'elk.layered.cycleBreaking.strategy': 'DEPTH_FIRST' },
   optionsOf(link) {
-    const isStraight = link.from.kind === 'initial' || wayOf(link, words) === 'normal'
-    const weight = isStraight ? '20' : '1'
+    const weight = link.from.kind === 'initial' || lookOfLink(link) === 'normal' ? '20' : '1'
     return { 'elk.layered.priority.straightness': weight, 'elk.layered.priority.shortness': weight }
   },
-  stateOf: ({ name, path }, _, { box }) => ({
-    title: path === '' ? '' : inWords(name),
-    lines: linesOf(words.states?.[path] ?? '', 'meaning', Math.min(box, 210)),
-  }),
+  stateOf: (state, _, { box }) =>
+    state.path === ''
+      ? { title: '', lines: [] }
+      : {
+          title: inWords(state.name),
+          lines: meaningOf(state, Math.min(box, state.states.length > 0 ? 400 : 230)),
+        },
   groupsOf(link, _, { label }) {
-    const [first] = link.transitions
-    if (first === undefined) return []
-    const { way, says } = phraseFor(first, words)
-    return [linesOf(says, way === 'normal' ? 'strong' : 'phrase', Math.min(label, 170))]
+    if (link.transitions.length === 0) return []
+    const style = lookOfLink(link) === 'normal' ? 'strong' : 'phrase'
+    return [linesOf(phrasesOf(link.transitions), style, Math.min(label, 190))]
   },
-})
-
-const wayOf = ({ transitions: [first] }: Pick<Link, 'transitions'>, words: PosterWords): Way =>
-  first === undefined ? 'other' : phraseFor(first, words).way
-
-function phraseFor(transition: ChartTransition, words: PosterWords) {
-  const arrow = arrowName(transition, words.closed)!
-  const phrase = phraseOf(words, arrow)
-  if (phrase === undefined) throw new Error(`the poster "${words.title}" has no phrase for ${arrow}`)
-  return phrase
 }
 
-/** Arrows to the same state with the same phrase become one, from a place that names all their states. */
-function joined(links: readonly Link[], words: PosterWords): Link[] {
+/** Transitions between the same states are separate arrows if they look different. */
+function byLook(link: Link): Link[] {
+  const looks = [...new Set(link.transitions.map(lookOf))]
+  if (looks.length < 2) return [link]
+  return looks.map((look) => ({
+    ...link,
+    transitions: link.transitions.filter((each) => lookOf(each) === look),
+  }))
+}
+
+/** Arrows to the same state with the same phrases become one, from a place that names all their states. */
+function joined(links: readonly Link[]): Link[] {
   const groups = new Map<string, Link[]>()
-  for (const link of links) {
-    const [first] = link.transitions
-    const { way, says } = first === undefined ? { way: '', says: '' } : phraseFor(first, words)
+  for (const [at, link] of links.entries()) {
     const name =
-      says === '' || link.from.kind !== 'state'
-        ? String(links.indexOf(link))
-        : `${link.to.path} ${way} ${says}`
+      link.from.kind === 'state'
+        ? [link.to.path, lookOfLink(link), ...phrasesOf(link.transitions)].join('|')
+        : String(at)
     groups.set(name, [...(groups.get(name) ?? []), link])
   }
   return [...groups.values()].map((group): Link => {
@@ -68,26 +93,26 @@ function joined(links: readonly Link[], words: PosterWords): Link[] {
 }
 
 /** The SVG document. Throws an Error for an arrow without a phrase. */
-export async function machinePoster(machine: AnyStateMachine, words: PosterWords): Promise<string> {
-  const chart = chartOf(machine)
-  const view = viewOf(chart, chart.root, new Set(words.closed))
-  const drawing = await place({ ...view, links: joined(view.links, words) }, levelOf(words))
+export async function machinePoster(chart: Chart, { colour, closed }: PosterStyle): Promise<string> {
+  const view = viewOf(chart, chart.root, new Set(closed))
+  const drawing = await place({ ...view, links: joined(view.links.flatMap(byLook)) }, level)
   return posterSvg({
-    ...{ title: words.title, colour: words.colour, width: drawing.width, height: drawing.height },
-    parts: partsOf(drawing, words),
+    ...{ title: chart.root.description ?? chart.id, colour, width: drawing.width, height: drawing.height },
+    parts: partsOf(drawing, chart, colour),
   })
 }
 
-function partsOf({ states, arrows }: Drawing, words: PosterWords): string[] {
+function partsOf({ states, arrows }: Drawing, chart: Chart, colour: Colour): string[] {
+  const normal = arrows.flatMap(({ transitions }) => transitions).filter(({ way }) => way === 'normal')
   const onWay = new Set(
-    Object.keys(words.normal ?? {}).flatMap((arrow) =>
-      arrow.split(' → ').map((path) => inWords(path.split('.').at(-1)!)),
-    ),
+    allStates(chart.root)
+      .filter(({ path }) => normal.some(({ source, target }) => path === source || path === target))
+      .map(({ name }) => inWords(name)),
   )
   const shown = states.filter(({ title, kind }) => title !== '' || kind === 'initial')
   return [
     ...shown.map((state) => stateSvg(state, onWay.has(state.title))),
-    ...arrows.map((arrow) => arrowSvg(arrow, words)),
+    ...arrows.map((arrow) => arrowSvg(arrow, colour)),
   ]
 }
 
@@ -119,12 +144,12 @@ function stateSvg(state: PlacedState, isOnWay: boolean): string {
   ].join('')
 }
 
-function arrowSvg({ points, label, transitions }: PlacedArrow, words: PosterWords): string {
+function arrowSvg({ points, label, transitions }: PlacedArrow, colour: Colour): string {
   const [first] = transitions
   if (first === undefined)
     return `<g class="other"><path d="${pathData(points)}" marker-end="url(#head-other)"/></g>`
-  const { way } = phraseFor(first, words)
-  const path = `<path d="${pathData(points)}" marker-end="${headOf(way, words.colour)}"/>`
+  const way = lookOf(first)
+  const path = `<path d="${pathData(points)}" marker-end="${headOf(way, colour)}"/>`
   if (label === undefined) return arrowGroup(way, transitions, path)
   const { x, y, width, height, groups } = label
   const text = groups

@@ -8,7 +8,8 @@ import { escape, num, pathData } from '../svg.js'
 import type { Point } from '../layout.js'
 import { wrapText, type Style } from '../text-width.js'
 import { arrowGroup, headOf, posterSvg } from './poster-frame.js'
-import { arrowName, inWords, phraseOf, type PosterWords, type Way } from './poster-words.js'
+import { arrowName, inWords } from './phrases.js'
+import { phraseOf, type PosterWords, type Way } from './poster-words.js'
 
 type Side = 'left' | 'right'
 const sides: readonly Side[] = ['left', 'right']

@@ -2,9 +2,10 @@
 import type { ChartTransition } from '../chart.js'
 import { escape, num } from '../svg.js'
 import { fontSize, textWidth } from '../text-width.js'
-import type { PosterWords, Way } from './poster-words.js'
+import type { Look } from './phrases.js'
 
 const colours = { leading: '#9a6700', following: '#1a5fb4', looking: '#7b3fb5', client: '#1a7f37' }
+export type Colour = keyof typeof colours
 const messages = { epoch: '#1a5fb4', write: '#7c4a03', ack: '#1a7f37' }
 const error = '#b3261e'
 
@@ -41,7 +42,7 @@ const stylesheet = [
 
 interface PosterContent {
   readonly title: string
-  readonly colour: PosterWords['colour']
+  readonly colour: Colour
   readonly width: number
   readonly height: number
   /** SVG elements. */
@@ -96,7 +97,7 @@ function legend(colour: string, y: number): string {
 }
 
 /** An arrow with its phrase. Its rules are named in a tip, and marked when a page shows one of them. */
-export function arrowGroup(way: Way, transitions: readonly ChartTransition[], inner: string): string {
+export function arrowGroup(way: Look, transitions: readonly ChartTransition[], inner: string): string {
   const rules = [...new Set(transitions.flatMap((transition) => transition.rules))]
   const events = [...new Set(transitions.map(({ event }) => event))]
   const tip = `${events.join(', ')}: ${rules.join(', ')}`
@@ -104,4 +105,4 @@ export function arrowGroup(way: Way, transitions: readonly ChartTransition[], in
 }
 
 /** The marker of an arrow's head. */
-export const headOf = (way: Way, colour: string): string => `url(#head-${way === 'normal' ? colour : way})`
+export const headOf = (way: Look, colour: string): string => `url(#head-${way === 'normal' ? colour : way})`

@@ -2,8 +2,8 @@
  * The plain words of a machine's poster: what a state means, and one phrase for each arrow. An arrow is named by its ends, as in
  * `waiting → greeting`; `any` is a transition of the whole machine. Arrows are normal, other or errors, and drawn accordingly.
  */
-import { allTransitions, type Chart, type ChartTransition } from '../chart.js'
-import { isWithin } from '../view.js'
+import type { Chart, ChartState } from '../chart.js'
+import { arrowName } from './phrases.js'
 
 export const ways = ['normal', 'other', 'errors'] as const
 export type Way = (typeof ways)[number]
@@ -23,48 +23,26 @@ export interface PosterWords extends Readonly<Partial<Record<Way, Phrases>>> {
   readonly closed?: readonly string[]
 }
 
-/** An arrow of a machine: all transitions between the same two states. */
-interface PosterArrow {
-  readonly name: string
-  readonly transitions: readonly ChartTransition[]
+/** A chart with the words as descriptions. */
+export function described(chart: Chart, words: PosterWords): Chart {
+  const state = (each: ChartState): ChartState => ({
+    ...each,
+    description: each.path === '' ? words.title : words.states?.[each.path],
+    states: each.states.map(state),
+    transitions: each.transitions.map((transition) => {
+      const name = arrowName(transition, words.closed) ?? ''
+      const way = ways.find((one) => words[one]?.[name] !== undefined)
+      if (way === undefined) return transition
+      return {
+        ...transition,
+        description: words[way]![name],
+        way: way === 'other' ? undefined : way === 'errors' ? 'error' : way,
+      }
+    }),
+  })
+  return { ...chart, root: state(chart.root) }
 }
-
-/** The arrows of a machine that its poster must explain: transitions within closed states are left out. */
-export function arrowsOf(chart: Chart, closed: readonly string[] = []): readonly PosterArrow[] {
-  const arrows = new Map<string, ChartTransition[]>()
-  for (const transition of allTransitions(chart)) {
-    const name = arrowName(transition, closed)
-    if (name !== undefined) arrows.set(name, [...(arrows.get(name) ?? []), transition])
-  }
-  return [...arrows].map(([name, transitions]) => ({ name, transitions }))
+export function phraseOf(words: PosterWords, arrow: string): { readonly says: string } | undefined {
+  const says = ways.map((way) => words[way]?.[arrow]).find((each) => each !== undefined)
+  return says === undefined ? undefined : { says }
 }
-
-/** Undefined for a transition that the poster doesn't show. */
-export function arrowName(
-  { source, target }: ChartTransition,
-  closed: readonly string[] = [],
-): string | undefined {
-  if (target === undefined) return undefined
-  const lift = (path: string) => closed.find((outer) => isWithin(path, outer)) ?? path
-  const [from, to] = [lift(source), lift(target)]
-  return from === to && closed.includes(from) ? undefined : `${from || 'any'} → ${to}`
-}
-
-/** An arrow's phrase, and its way. */
-export function phraseOf(
-  words: PosterWords,
-  arrow: string,
-): { readonly way: Way; readonly says: string } | undefined {
-  for (const way of ways) {
-    const says = words[way]?.[arrow]
-    if (says !== undefined) return { way, says }
-  }
-  return undefined
-}
-
-/** `awaitingLearners` as words: `awaiting learners`. Abbreviations stay: `set ACL`. */
-export const inWords = (name: string): string =>
-  name.replaceAll(
-    /([a-z])([A-Z]+)/g,
-    (_, before: string, after: string) => `${before} ${after.length > 1 ? after : after.toLowerCase()}`,
-  )

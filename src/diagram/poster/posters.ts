@@ -1,8 +1,9 @@
 /** All posters, by name. */
 import { machines } from '../machines.js'
-import { machinePoster } from './machine-poster.js'
+import { type Chart, chartOf } from '../chart.js'
+import { machinePoster, type PosterStyle } from './machine-poster.js'
 import { pairPoster, type PairWords } from './pair-poster.js'
-import type { PosterWords } from './poster-words.js'
+import { described, type PosterWords } from './poster-words.js'
 import { broadcastRows, followerWords, leaderWords } from './words/broadcast-words.js'
 import { clientWords } from './words/client-words.js'
 import {
@@ -33,8 +34,37 @@ import {
 import { sessionWords } from './words/session-words.js'
 import { watcherWords } from './words/watcher-words.js'
 
-/** The words for the spec's machines, by machine. */
-export const posterWords: Readonly<Record<string, PosterWords>> = {
+/** The posters of the spec's machines, by machine, in the order in which they are read. */
+export const posters: Readonly<Record<string, PosterStyle>> = {
+  election: { colour: 'looking' },
+  'learner-handler': { colour: 'leading' },
+  session: { colour: 'client' },
+  localSession: { colour: 'client' },
+  client: { colour: 'client' },
+  watcher: { colour: 'client' },
+  acl: { colour: 'client' },
+  tree: {
+    colour: 'client',
+    closed: ['create', 'delete', 'reap', 'setData', 'setACL', 'check', 'exists', 'read', 'multi'],
+  },
+  wire: { colour: 'client' },
+  tls: { colour: 'client' },
+  authentication: { colour: 'client' },
+  server: { colour: 'looking' },
+  restoration: { colour: 'leading' },
+  answers: { colour: 'leading' },
+  lock: { colour: 'client', closed: ['trying', 'leaving'] },
+  semaphore: { colour: 'client', closed: ['leaving'] },
+  membership: { colour: 'client', closed: ['joining', 'changing', 'leaving'] },
+  barrier: { colour: 'client', closed: ['entering', 'leaving'] },
+  queue: { colour: 'client', closed: ['putting', 'taking', 'returning'] },
+  topic: { colour: 'client', closed: ['publishing', 'cleaning', 'joining', 'following'] },
+  counter: { colour: 'client' },
+  value: { colour: 'client' },
+}
+
+/** The words of machines without descriptions. */
+const posterWords: Readonly<Record<string, PosterWords>> = {
   client: clientWords,
   session: sessionWords,
   localSession: localSessionWords,
@@ -70,7 +100,7 @@ export const broadcastPair: PairWords = {
 /** The file of a machine's poster. The leader's shows its followers, too. */
 export function posterFileOf(id: string): string | undefined {
   if (id === 'leader' || id === 'follower') return pairFile
-  return id in posterWords ? `poster-${id}.svg` : undefined
+  return id in posters ? `poster-${id}.svg` : undefined
 }
 const pairFile = 'poster-leader-and-follower.svg'
 
@@ -82,9 +112,15 @@ interface PosterFile {
 /** The posters as SVG files: `poster-client.svg`. */
 export async function drawPosters(): Promise<readonly PosterFile[]> {
   const files: PosterFile[] = [{ name: pairFile, text: drawPair() }]
-  for (const [id, words] of Object.entries(posterWords))
-    files.push({ name: posterFileOf(id)!, text: await machinePoster(machineCalled(id), words) })
+  for (const id of Object.keys(posters)) files.push({ name: posterFileOf(id)!, text: await drawPoster(id) })
   return files
+}
+
+export const drawPoster = (id: string): Promise<string> => machinePoster(chartCalled(id), posters[id]!)
+
+export function chartCalled(id: string): Chart {
+  const chart = chartOf(machineCalled(id))
+  return chart.root.description === undefined ? described(chart, posterWords[id]!) : chart
 }
 
 export const drawPair = (): string =>

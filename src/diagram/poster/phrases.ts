@@ -1,0 +1,45 @@
+/**
+ * The words of a poster. They stand in the machine, as the `description` of each state and transition, so that whoever changes a
+ * transition sees its phrase.
+ */
+import { allTransitions, type Chart, type ChartTransition } from '../chart.js'
+import { isWithin } from '../view.js'
+
+/** How an arrow is drawn. */
+export type Look = 'normal' | 'other' | 'errors'
+
+export const lookOf = ({ way }: ChartTransition): Look => (way === 'error' ? 'errors' : (way ?? 'other'))
+
+/** An arrow's name, as `waiting → greeting`; `any` is the whole machine. Undefined for a transition that is no arrow. */
+export function arrowName(
+  { source, target }: ChartTransition,
+  closed: readonly string[] = [],
+): string | undefined {
+  if (target === undefined) return undefined
+  const lift = (path: string) => closed.find((outer) => isWithin(path, outer)) ?? path
+  const [from, to] = [lift(source), lift(target)]
+  return from === to && closed.includes(from) ? undefined : `${from || 'any'} → ${to}`
+}
+
+/** The transitions that a poster draws as arrows. Those within closed states are left out. */
+export const arrowsOf = (chart: Chart, closed: readonly string[] = []): readonly ChartTransition[] =>
+  allTransitions(chart).filter((transition) => arrowName(transition, closed) !== undefined)
+
+/** The distinct phrases of some transitions. Throws an Error for one without a phrase: another's phrase may be false of it. */
+export function phrasesOf(transitions: readonly ChartTransition[]): readonly string[] {
+  const phrases = transitions.map(({ source, event, description }) => {
+    if (description === undefined)
+      throw new Error(`${source || 'the machine'} on ${event}: a transition on a poster needs a description`)
+    return description
+  })
+  return [...new Set(phrases)]
+}
+
+/** `awaitingLearners` as words: `awaiting learners`. Abbreviations stay, and so do ZooKeeper's names: `set ACL`, `AuthFailed`. */
+export const inWords = (name: string): string =>
+  /^[A-Z]/.test(name)
+    ? name
+    : name.replaceAll(
+        /([a-z])([A-Z]+)/g,
+        (_, before: string, after: string) => `${before} ${after.length > 1 ? after : after.toLowerCase()}`,
+      )
