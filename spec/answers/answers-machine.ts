@@ -168,7 +168,12 @@ export const loseClients = ({ sid }: AnswersContext): AnswersContext => newAnswe
 /** What a leader and a learner have in common. */
 const serving = {
   ANSWER: { guard: 'isNextReady', actions: 'answer', meta: { rule: 'ANSWERS-13' } },
-  LEFT: { target: 'away', actions: 'loseClients', meta: { rule: 'ANSWERS-14' } },
+  LEFT: {
+    target: 'away',
+    actions: 'loseClients',
+    description: 'it leaves its role: its clients must go elsewhere',
+    meta: { rule: 'ANSWERS-14', way: 'error' },
+  },
 } as const
 const takingWrite = { guard: 'isWrite', actions: 'keep', meta: { rule: 'ANSWERS-11' } } as const
 const takingRead = { actions: 'keepReady', meta: { rule: 'ANSWERS-12' } } as const
@@ -198,17 +203,28 @@ export const answersMachine = setup({
   },
 }).createMachine({
   id: 'answers',
+  description: 'When a member answers clients',
   context: ({ input }) => input,
   initial: 'away',
   states: {
     // It has no clients.
     away: {
+      description: 'it has no clients',
       on: {
-        LEAD: { target: 'leading', meta: { rule: 'ANSWERS-10' } },
-        FOLLOW: { target: 'following', meta: { rule: 'ANSWERS-10' } },
+        LEAD: {
+          target: 'leading',
+          description: 'it serves as the leader',
+          meta: { rule: 'ANSWERS-10', way: 'normal' },
+        },
+        FOLLOW: {
+          target: 'following',
+          description: 'it serves as a learner',
+          meta: { rule: 'ANSWERS-10', way: 'normal' },
+        },
       },
     },
     following: {
+      description: 'answers a write when it is applied here',
       on: {
         ASK: [
           takingWrite,
@@ -221,6 +237,7 @@ export const answersMachine = setup({
       },
     },
     leading: {
+      description: 'answers a write when it is applied here',
       on: {
         ASK: [
           takingWrite,

@@ -38,24 +38,38 @@ const failures = [
     guard: 'demandsSasl',
     target: 'refused',
     actions: 'replyRequired',
-    meta: { rule: 'AUTHENTICATION-42' },
+    description: 'the exchange fails',
+    meta: { rule: 'AUTHENTICATION-42', way: 'error' },
   },
   {
     guard: 'allowsFailed',
     target: 'ended',
     actions: 'replyNoToken',
+    description: 'the exchange fails, and failed clients are allowed',
     meta: { rule: 'AUTHENTICATION-41' },
   },
-  { target: 'refused', actions: 'replyFailed', meta: { rule: 'AUTHENTICATION-40' } },
+  {
+    target: 'refused',
+    actions: 'replyFailed',
+    description: 'the exchange fails',
+    meta: { rule: 'AUTHENTICATION-40', way: 'error' },
+  },
 ] as const
 const tokens = [
   { guard: 'lacksMechanism', actions: 'replyNoToken', meta: { rule: 'AUTHENTICATION-21' } },
-  { guard: 'continues', target: 'exchanging', actions: 'replyToken', meta: { rule: 'AUTHENTICATION-20' } },
+  {
+    guard: 'continues',
+    target: 'exchanging',
+    actions: 'replyToken',
+    description: 'a token that needs another',
+    meta: { rule: 'AUTHENTICATION-20', way: 'normal' },
+  },
   {
     guard: 'provesUser',
     target: 'ended',
     actions: ['addUser', 'replyToken'],
-    meta: { rule: 'AUTHENTICATION-23' },
+    description: 'the token proves a user',
+    meta: { rule: 'AUTHENTICATION-23', way: 'normal' },
   },
   ...failures,
 ] as const
@@ -64,10 +78,21 @@ const tokens = [
 const others = {
   AUTH: [
     { guard: 'provesScheme', actions: ['addScheme', 'replyAuth'], meta: { rule: ['ACL-30', 'ACL-32'] } },
-    { target: 'refused', actions: 'replyFailed', meta: { rule: ['ACL-33', 'SERVICE-37'] } },
+    {
+      target: 'refused',
+      actions: 'replyFailed',
+      description: 'an auth request proves nothing',
+      meta: { rule: ['ACL-33', 'SERVICE-37'], way: 'error' },
+    },
   ],
   REQUEST: [
-    { guard: 'lacksProof', target: 'refused', actions: 'replyRequired', meta: { rule: 'WIRE-58' } },
+    {
+      guard: 'lacksProof',
+      target: 'refused',
+      actions: 'replyRequired',
+      description: 'a request without a demanded identity',
+      meta: { rule: 'WIRE-58', way: 'error' },
+    },
     { actions: 'serve', meta: { rule: 'AUTHENTICATION-50' } },
   ],
 } as const
@@ -102,14 +127,18 @@ export const authenticationMachine = setup({
   },
 }).createMachine({
   id: 'authentication',
+  description: 'A client proves who it is, with SASL',
   context: ({ input }) => ({ settings: input, schemes: ['ip'], hasServed: false }),
   initial: 'silent',
   states: {
-    silent: { on: { ...others, TOKEN: tokens } },
-    exchanging: { on: { ...others, TOKEN: tokens } },
+    silent: { description: 'no exchange has begun', on: { ...others, TOKEN: tokens } },
+    exchanging: { description: 'tokens go back and forth', on: { ...others, TOKEN: tokens } },
     // AUTHENTICATION-24: another exchange fails, whatever its token.
-    ended: { on: { ...others, TOKEN: failures } },
+    ended: {
+      description: 'a connection has one exchange; another one fails',
+      on: { ...others, TOKEN: failures },
+    },
     // The connection is closed behind the reply. Its session continues.
-    refused: { type: 'final' },
+    refused: { description: 'the connection closes; the session continues', type: 'final' },
   },
 })

@@ -85,12 +85,19 @@ export const followerMachine = setup({
   },
 }).createMachine({
   id: 'follower',
+  description: 'Each follower',
   context: ({ input }) => input,
   initial: 'elected',
   states: {
     elected: {
+      description: 'it knows the leader',
       on: {
-        FOLLOW: { target: 'discovery', actions: 'sendInfo', meta: { rule: 'BROADCAST-20' } },
+        FOLLOW: {
+          target: 'discovery',
+          actions: 'sendInfo',
+          description: 'it connects to the elected leader',
+          meta: { rule: 'BROADCAST-20', way: 'normal' },
+        },
       },
     },
     discovery: {
@@ -103,32 +110,50 @@ export const followerMachine = setup({
                 guard: 'isNewEpoch',
                 target: 'acceptingEpoch',
                 actions: 'rememberEpoch',
-                meta: { rule: 'BROADCAST-24' },
+                description: 'the epoch is later than any that it accepted',
+                meta: { rule: 'BROADCAST-24', way: 'normal', carries: 'the new epoch' },
               },
               {
                 guard: 'isAcceptedEpoch',
                 target: '#follower.synchronization',
                 actions: ['rememberEpoch', 'ackEpochAgain'],
+                description: 'it has accepted this epoch before',
                 meta: { rule: 'BROADCAST-25' },
               },
-              { target: '#follower.left', actions: 'closeConnection', meta: { rule: 'BROADCAST-26' } },
+              {
+                target: '#follower.left',
+                actions: 'closeConnection',
+                description: 'the epoch is earlier than one that it accepted',
+                meta: { rule: 'BROADCAST-26', way: 'error' },
+              },
             ],
           },
         },
         // The leader learns of the acceptance once it is on disk.
         acceptingEpoch: {
+          description: 'a promise: no older leader from now on',
           on: {
             WRITE: {
               target: '#follower.synchronization',
               actions: ['writeAcceptedEpoch', 'ackEpoch'],
-              meta: { rule: 'BROADCAST-24', durable: true },
+              description: 'the promise is on its disk',
+              meta: { rule: 'BROADCAST-24', durable: true, way: 'normal' },
             },
           },
         },
       },
       on: {
-        CLOSED: { target: 'left', meta: { rule: 'BROADCAST-60' } },
-        GIVE_UP: { target: 'left', actions: 'closeConnection', meta: { rule: 'BROADCAST-60' } },
+        CLOSED: {
+          target: 'left',
+          description: 'the connection to the leader ends',
+          meta: { rule: 'BROADCAST-60', way: 'error' },
+        },
+        GIVE_UP: {
+          target: 'left',
+          actions: 'closeConnection',
+          description: 'the leader is silent for too long',
+          meta: { rule: 'BROADCAST-60', way: 'error' },
+        },
       },
     },
     synchronization: {
@@ -141,33 +166,65 @@ export const followerMachine = setup({
                 guard: 'startsOver',
                 target: 'receiving',
                 actions: 'beginEmpty',
-                meta: { rule: 'BROADCAST-41' },
+                description: 'it learns how they differ',
+                meta: {
+                  rule: 'BROADCAST-41',
+                  way: 'normal',
+                  carries: 'the missing writes, or a copy of everything',
+                },
               },
-              { target: 'receiving', actions: 'beginDiff', meta: { rule: 'BROADCAST-40' } },
+              {
+                target: 'receiving',
+                actions: 'beginDiff',
+                description: 'it learns how they differ',
+                meta: {
+                  rule: 'BROADCAST-40',
+                  way: 'normal',
+                  carries: 'the missing writes, or a copy of everything',
+                },
+              },
             ],
             TRUNC: [
               {
                 guard: 'isWithinSnapshot',
                 target: '#follower.left',
                 actions: ['startOver', 'closeConnection', 'forgetSynchronization'],
+                description: 'TRUNC would cut its snapshot: it asks again, as an empty server',
+                meta: { rule: 'BROADCAST-41', way: 'error' },
+              },
+              {
+                target: 'truncating',
+                actions: 'beginTrunc',
+                description: 'TRUNC: it has too much',
                 meta: { rule: 'BROADCAST-41' },
               },
-              { target: 'truncating', actions: 'beginTrunc', meta: { rule: 'BROADCAST-41' } },
             ],
-            SNAP: { target: 'receiving', actions: 'takeSnapshotOver', meta: { rule: 'BROADCAST-42' } },
+            SNAP: {
+              target: 'receiving',
+              actions: 'takeSnapshotOver',
+              description: 'it learns how they differ',
+              meta: {
+                rule: 'BROADCAST-42',
+                way: 'normal',
+                carries: 'the missing writes, or a copy of everything',
+              },
+            },
           },
         },
         truncating: {
+          description: 'removes writes that were never committed',
           on: {
             WRITE: {
               target: 'receiving',
               actions: 'truncateLog',
+              description: 'its log is cut',
               meta: { rule: 'BROADCAST-41', durable: true },
             },
             DISK_ERROR: failedLog,
           },
         },
         receiving: {
+          description: 'collects what it lacks',
           on: {
             PROPOSAL: [
               { guard: 'isNextProposal', actions: 'keepProposal', meta: { rule: 'BROADCAST-43' } },
@@ -182,49 +239,58 @@ export const followerMachine = setup({
                 guard: 'needsSnapshot',
                 target: 'savingSnapshot',
                 actions: 'seeMembers',
+                description: 'after SNAP or TRUNC',
                 meta: { rule: 'BROADCAST-45' },
               },
               {
                 guard: 'hasCommitted',
                 target: 'loggingCommitted',
                 actions: 'seeMembers',
-                meta: { rule: 'BROADCAST-46' },
+                description: 'that was all',
+                meta: { rule: 'BROADCAST-46', way: 'normal', carries: 'you have it all now' },
               },
               {
                 guard: 'isOfEpoch',
                 target: 'writingEpoch',
                 actions: 'seeMembers',
+                description: 'it has nothing to log',
                 meta: { rule: 'BROADCAST-47' },
               },
             ],
           },
         },
         savingSnapshot: {
+          description: 'writes the whole tree to disk',
           on: {
             WRITE: {
               target: 'writingEpoch',
               actions: 'writeSynchronized',
+              description: 'it is on disk',
               meta: { rule: 'BROADCAST-45', durable: true },
             },
           },
         },
         loggingCommitted: {
+          description: 'writes it to disk',
           on: {
             WRITE: {
               target: 'writingEpoch',
               actions: 'logCommitted',
-              meta: { rule: 'BROADCAST-46', durable: true },
+              description: 'the missing writes are on its disk',
+              meta: { rule: 'BROADCAST-46', durable: true, way: 'normal' },
             },
             DISK_ERROR: failedLog,
           },
         },
         // The epoch is written once everything before it is on disk; then the leader may count on it.
         writingEpoch: {
+          description: 'stores whose writes it has',
           on: {
             WRITE: {
               target: 'awaitingUptodate',
               actions: ['writeCurrentEpoch', 'ackNewLeader'],
-              meta: { rule: 'BROADCAST-47', durable: true },
+              description: 'the epoch is on its disk, too',
+              meta: { rule: 'BROADCAST-47', durable: true, way: 'normal' },
             },
           },
         },
@@ -240,12 +306,14 @@ export const followerMachine = setup({
                 guard: 'isInPlace',
                 target: '#follower.broadcast',
                 actions: ['ackUptodate', 'startServing'],
-                meta: { rule: 'BROADCAST-49' },
+                description: 'it serves clients',
+                meta: { rule: 'BROADCAST-49', way: 'normal', carries: 'begin to serve' },
               },
               {
                 target: '#follower.left',
                 actions: ['startServing', 'closeConnection', 'flushLog', 'catchUpWithLog'],
-                meta: { rule: 'RECONFIGURATION-33, RECONFIGURATION-42', isException: true },
+                description: 'new members give it another role or leader',
+                meta: { rule: 'RECONFIGURATION-33, RECONFIGURATION-42', isException: true, way: 'error' },
               },
             ],
             PING: { actions: 'answerPing', meta: { rule: 'BROADCAST-59' } },
@@ -253,27 +321,49 @@ export const followerMachine = setup({
         },
       },
       on: {
-        CLOSED: { target: 'left', actions: 'forgetSynchronization', meta: { rule: 'BROADCAST-64' } },
+        CLOSED: {
+          target: 'left',
+          actions: 'forgetSynchronization',
+          description: 'the connection to the leader ends',
+          meta: { rule: 'BROADCAST-64', way: 'error' },
+        },
         GIVE_UP: {
           target: 'left',
           actions: ['closeConnection', 'forgetSynchronization'],
-          meta: { rule: 'BROADCAST-64' },
+          description: 'the leader is silent for too long',
+          meta: { rule: 'BROADCAST-64', way: 'error' },
         },
       },
     },
     broadcast: {
+      description: 'answers reads from its own tree, which may lag',
       on: {
-        PROPOSAL: { guard: 'isNextProposal', actions: 'takeProposal', meta: { rule: 'BROADCAST-52' } },
+        PROPOSAL: {
+          guard: 'isNextProposal',
+          actions: 'takeProposal',
+          description: 'it appends the write to its log',
+          meta: { rule: 'BROADCAST-52', way: 'normal', carries: 'the write and its zxid' },
+        },
         LOG: {
           guard: 'hasToLog',
           actions: ['logOldest', 'ackLogged'],
-          meta: { rule: 'BROADCAST-52', durable: true },
+          description: 'the write is on its disk',
+          meta: { rule: 'BROADCAST-52', durable: true, way: 'normal' },
         },
-        COMMIT: { guard: 'isNextCommit', actions: 'commit', meta: { rule: 'BROADCAST-55' } },
+        COMMIT: {
+          guard: 'isNextCommit',
+          actions: 'commit',
+          description: 'it applies the write, and replies if its client sent it',
+          meta: { rule: 'BROADCAST-55', way: 'normal', carries: 'this zxid is committed' },
+        },
         INFORM: { guard: 'isNextProposal', actions: 'takeInform', meta: { rule: 'BROADCAST-56' } },
         ...activating,
         SNAPSHOT: { actions: 'writeSnapshot', meta: { rule: 'BROADCAST-58', durable: true } },
-        CLIENT: { actions: 'forwardRequest', meta: { rule: 'BROADCAST-50' } },
+        CLIENT: {
+          actions: 'forwardRequest',
+          description: 'a client writes: it forwards the request',
+          meta: { rule: 'BROADCAST-50', way: 'normal' },
+        },
         PING: { actions: 'answerPing', meta: { rule: 'BROADCAST-59' } },
         SYNC: { meta: { rule: 'BROADCAST-59' } },
         REVALIDATE: { meta: { rule: 'BROADCAST-59' } },
@@ -281,17 +371,24 @@ export const followerMachine = setup({
           guard: 'hasToLog',
           target: 'left',
           actions: ['loseOldest', 'closeConnection', 'catchUpWithLog'],
-          meta: { rule: 'BROADCAST-66' },
+          description: "its log can't be written",
+          meta: { rule: 'BROADCAST-66', way: 'error' },
         },
-        CLOSED: { target: 'left', actions: ['flushLog', 'catchUpWithLog'], meta: { rule: 'BROADCAST-63' } },
+        CLOSED: {
+          target: 'left',
+          actions: ['flushLog', 'catchUpWithLog'],
+          description: 'the connection to the leader ends',
+          meta: { rule: 'BROADCAST-63', way: 'error' },
+        },
         GIVE_UP: {
           target: 'left',
           actions: ['closeConnection', 'flushLog', 'catchUpWithLog'],
-          meta: { rule: 'BROADCAST-63' },
+          description: 'the leader is silent for too long',
+          meta: { rule: 'BROADCAST-63', way: 'error' },
         },
       },
     },
     // The election continues.
-    left: { type: 'final' },
+    left: { description: 'a new election', type: 'final' },
   },
 })

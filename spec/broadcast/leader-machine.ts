@@ -18,7 +18,8 @@ const lateLearners = {
   SYNCHRONIZED: {
     guard: 'isSynchronizing',
     actions: 'sendSynchronization',
-    meta: { rule: 'BROADCAST-37' },
+    description: 'it compares their last zxids',
+    meta: { rule: 'BROADCAST-37', way: 'normal' },
   },
 } as const
 
@@ -28,9 +29,14 @@ const proposing = [
     guard: 'isCounterUsedUp',
     target: 'left',
     actions: ['closeLearners', 'flushLog', 'catchUpWithLog'],
-    meta: { rule: 'BROADCAST-51' },
+    description: "the epoch's zxids are used up",
+    meta: { rule: 'BROADCAST-51', way: 'error' },
   },
-  { actions: 'propose', meta: { rule: 'BROADCAST-51' } },
+  {
+    actions: 'propose',
+    description: 'the write gets the next zxid: (epoch, counter + 1)',
+    meta: { rule: 'BROADCAST-51', way: 'normal', carries: "the client's write" },
+  },
 ] as const
 
 export const leaderMachine = setup({
@@ -83,6 +89,7 @@ export const leaderMachine = setup({
   },
 }).createMachine({
   id: 'leader',
+  description: 'The leader',
   context: ({ input }) => input,
   initial: 'elected',
   states: {
@@ -93,9 +100,15 @@ export const leaderMachine = setup({
             guard: 'isQuorumAlone',
             target: 'discovery.acceptingEpoch',
             actions: 'beginLeading',
+            description: 'it is a quorum alone',
             meta: { rule: 'BROADCAST-21' },
           },
-          { target: 'discovery.awaitingLearners', actions: 'beginLeading', meta: { rule: 'BROADCAST-21' } },
+          {
+            target: 'discovery.awaitingLearners',
+            actions: 'beginLeading',
+            description: 'the election has chosen it',
+            meta: { rule: 'BROADCAST-21', way: 'normal' },
+          },
         ],
       },
     },
@@ -103,13 +116,15 @@ export const leaderMachine = setup({
       initial: 'awaitingLearners',
       states: {
         awaitingLearners: {
+          description: 'needs a quorum: by default a majority of the voters, itself included',
           on: {
             FOLLOWERINFO: [
               {
                 guard: 'makesQuorumConnected',
                 target: 'acceptingEpoch',
                 actions: 'addLearner',
-                meta: { rule: 'BROADCAST-21' },
+                description: 'a quorum has connected: it picks a later epoch',
+                meta: { rule: 'BROADCAST-21', way: 'normal', carries: 'the newest epoch that it accepted' },
               },
               { actions: 'addLearner', meta: { rule: 'BROADCAST-21' } },
             ],
@@ -118,6 +133,7 @@ export const leaderMachine = setup({
         },
         // The leader accepts the epoch before anyone else.
         acceptingEpoch: {
+          description: 'writes the epoch to its own disk first',
           on: {
             FOLLOWERINFO: { actions: 'keepLearner', meta: { rule: 'BROADCAST-22' } },
             OBSERVERINFO: { actions: 'keepLearner', meta: { rule: 'BROADCAST-22' } },
@@ -126,17 +142,20 @@ export const leaderMachine = setup({
                 guard: 'isQuorumAlone',
                 target: '#leader.synchronization',
                 actions: ['writeAcceptedEpoch', 'offerEpoch'],
+                description: 'it is a quorum alone',
                 meta: { rule: 'BROADCAST-22', durable: true },
               },
               {
                 target: 'awaitingEpochAcks',
                 actions: ['writeAcceptedEpoch', 'offerEpoch'],
-                meta: { rule: 'BROADCAST-22', durable: true },
+                description: 'the new epoch is on its disk',
+                meta: { rule: 'BROADCAST-22', durable: true, way: 'normal' },
               },
             ],
           },
         },
         awaitingEpochAcks: {
+          description: 'needs a quorum again, and refuses servers that are ahead of it',
           on: {
             FOLLOWERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-23' } },
             OBSERVERINFO: { actions: 'addLateLearner', meta: { rule: 'BROADCAST-23' } },
@@ -146,7 +165,8 @@ export const leaderMachine = setup({
                 guard: 'makesQuorumAccepted',
                 target: '#leader.synchronization',
                 actions: ['acceptLearner', 'synchronizeWaiting'],
-                meta: { rule: 'BROADCAST-28' },
+                description: 'a quorum has accepted the epoch',
+                meta: { rule: 'BROADCAST-28', way: 'normal', carries: 'promised; and its last zxid' },
               },
               { guard: 'isOffered', actions: 'acceptLearner', meta: { rule: 'BROADCAST-28' } },
             ],
@@ -159,6 +179,7 @@ export const leaderMachine = setup({
       states: {
         // Followers can have everything on disk before the leader itself.
         writingEpoch: {
+          description: 'and sends each follower what it lacks',
           on: {
             ACK: { guard: 'isNewLeaderAck', actions: 'addSynced', meta: { rule: 'BROADCAST-38' } },
             WRITE: [
@@ -166,24 +187,28 @@ export const leaderMachine = setup({
                 guard: 'makesQuorumWithItself',
                 target: '#leader.broadcast',
                 actions: ['writeCurrentEpoch', 'establish', 'sendUptodate'],
+                description: 'a quorum has all earlier writes already',
                 meta: { rule: 'BROADCAST-30, BROADCAST-39', durable: true },
               },
               {
                 target: 'awaitingNewLeaderAcks',
                 actions: 'writeCurrentEpoch',
-                meta: { rule: 'BROADCAST-30', durable: true },
+                description: 'it has stored that it leads this epoch',
+                meta: { rule: 'BROADCAST-30', durable: true, way: 'normal' },
               },
             ],
           },
         },
         awaitingNewLeaderAcks: {
+          description: 'needs a quorum with all of its writes',
           on: {
             ACK: [
               {
                 guard: 'makesQuorumSynced',
                 target: '#leader.broadcast',
                 actions: ['addSynced', 'establish', 'sendUptodate'],
-                meta: { rule: 'BROADCAST-39' },
+                description: 'a quorum has all earlier writes on disk',
+                meta: { rule: 'BROADCAST-39', way: 'normal', carries: 'everything is on disk' },
               },
               { guard: 'isNewLeaderAck', actions: 'addSynced', meta: { rule: 'BROADCAST-38' } },
             ],
@@ -195,6 +220,7 @@ export const leaderMachine = setup({
       },
     },
     broadcast: {
+      description: 'orders the writes of all clients, its own too',
       on: {
         CLIENT: proposing,
         REQUEST: proposing,
@@ -206,7 +232,8 @@ export const leaderMachine = setup({
         LOG: {
           guard: 'hasToLog',
           actions: ['logOldest', 'ackOwn', 'commitAcked'],
-          meta: { rule: 'BROADCAST-53, BROADCAST-54', durable: true },
+          description: 'the write is on its own disk, which counts too',
+          meta: { rule: 'BROADCAST-53, BROADCAST-54', durable: true, way: 'normal' },
         },
         ACK: [
           {
@@ -218,7 +245,8 @@ export const leaderMachine = setup({
           {
             guard: 'isOutstandingAck',
             actions: ['addAck', 'commitAcked'],
-            meta: { rule: 'BROADCAST-54' },
+            description: 'a quorum has it on disk: it is committed, in zxid order',
+            meta: { rule: 'BROADCAST-54', way: 'normal', carries: 'this zxid is on my disk' },
           },
           { guard: 'isCommittedAck', meta: { rule: 'BROADCAST-57' } },
         ],
@@ -231,19 +259,21 @@ export const leaderMachine = setup({
           guard: 'hasToLog',
           target: 'left',
           actions: ['loseOldest', 'closeLearners', 'catchUpWithLog'],
-          meta: { rule: 'BROADCAST-66' },
+          description: "its log can't be written",
+          meta: { rule: 'BROADCAST-66', way: 'error' },
         },
       },
     },
     // The election continues.
-    left: { type: 'final' },
+    left: { description: 'a new election', type: 'final' },
   },
   on: {
     CLOSED: { actions: 'dropLearner', meta: { rule: 'BROADCAST-61' } },
     GIVE_UP: {
       target: '.left',
       actions: ['closeLearners', 'flushLog', 'catchUpWithLog'],
-      meta: { rule: 'BROADCAST-62' },
+      description: "it doesn't hear from a quorum in time",
+      meta: { rule: 'BROADCAST-62', way: 'error' },
     },
   },
 })

@@ -21,24 +21,74 @@ export type LearnerHandlerEvent =
 
 const config = {
   id: 'learner-handler',
+  description: 'What the leader knows of one follower',
   initial: 'informed',
   states: {
-    // It has identified itself.
-    informed: { on: { OFFER: { target: 'offered', meta: { rule: 'BROADCAST-23' } } } },
-    offered: {
+    informed: {
+      description: 'it has connected, and identified itself',
       on: {
-        WAIT: { target: 'waiting', meta: { rule: 'BROADCAST-28' } },
-        // After discovery no learner waits.
-        SYNCHRONIZE: { target: 'synchronizing', meta: { rule: 'BROADCAST-29' } },
+        OFFER: {
+          target: 'offered',
+          description: 'there is a new epoch',
+          meta: { rule: 'BROADCAST-23', way: 'normal' },
+        },
       },
     },
-    waiting: { on: { SYNCHRONIZE: { target: 'synchronizing', meta: { rule: 'BROADCAST-31' } } } },
+    offered: {
+      description: 'it was sent the new epoch',
+      on: {
+        WAIT: { target: 'waiting', description: 'it accepts early', meta: { rule: 'BROADCAST-28' } },
+        // After discovery no learner waits.
+        SYNCHRONIZE: {
+          target: 'synchronizing',
+          description: 'it accepts, and a quorum has accepted',
+          meta: { rule: 'BROADCAST-29', way: 'normal' },
+        },
+      },
+    },
+    waiting: {
+      description: 'it has accepted; a quorum has not',
+      on: {
+        SYNCHRONIZE: {
+          target: 'synchronizing',
+          description: 'a quorum has accepted',
+          meta: { rule: 'BROADCAST-31' },
+        },
+      },
+    },
     // From here on it gets new proposals and commits (BROADCAST-36).
-    synchronizing: { on: { SENT: { target: 'newLeader', meta: { rule: 'BROADCAST-37' } } } },
-    newLeader: { on: { ACKED: { target: 'acked', meta: { rule: 'BROADCAST-38' } } } },
-    acked: { on: { UPTODATE: { target: 'uptodate', meta: { rule: 'BROADCAST-39' } } } },
+    synchronizing: {
+      description: 'the leader looks up what it lacks',
+      on: {
+        SENT: {
+          target: 'newLeader',
+          description: 'all that it lacks is sent',
+          meta: { rule: 'BROADCAST-37', way: 'normal' },
+        },
+      },
+    },
+    newLeader: {
+      description: 'it was sent all of it',
+      on: {
+        ACKED: {
+          target: 'acked',
+          description: 'it acknowledges',
+          meta: { rule: 'BROADCAST-38', way: 'normal' },
+        },
+      },
+    },
+    acked: {
+      description: 'it has all of it on disk',
+      on: {
+        UPTODATE: {
+          target: 'uptodate',
+          description: 'a quorum has acknowledged',
+          meta: { rule: 'BROADCAST-39', way: 'normal' },
+        },
+      },
+    },
     // It serves; its acknowledgements are those of proposals (BROADCAST-54).
-    uptodate: {},
+    uptodate: { description: 'it serves clients' },
   },
 } as const
 

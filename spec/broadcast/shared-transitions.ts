@@ -4,7 +4,8 @@
 export const failedLog = {
   target: '#follower.left',
   actions: ['closeConnection', 'forgetSynchronization'],
-  meta: { rule: 'BROADCAST-66' },
+  description: "its log can't be written",
+  meta: { rule: 'BROADCAST-66', way: 'error' },
 } as const
 
 export const inSnapshot = {
@@ -41,7 +42,8 @@ export const activating = {
       guard: 'isNextActivationThatMoves',
       target: '#follower.left',
       actions: ['activateMembers', 'commit', 'closeConnection', 'flushLog', 'catchUpWithLog'],
-      meta: { rule: 'RECONFIGURATION-31, RECONFIGURATION-33' },
+      description: 'new members give it another role or leader',
+      meta: { rule: 'RECONFIGURATION-31, RECONFIGURATION-33', way: 'error' },
     },
     {
       guard: 'isNextActivation',
@@ -54,7 +56,8 @@ export const activating = {
       guard: 'isInformThatMoves',
       target: '#follower.left',
       actions: ['informMembers', 'takeInform', 'closeConnection', 'flushLog', 'catchUpWithLog'],
-      meta: { rule: 'RECONFIGURATION-31, RECONFIGURATION-33' },
+      description: 'new members give it another role or leader',
+      meta: { rule: 'RECONFIGURATION-31, RECONFIGURATION-33', way: 'error' },
     },
     {
       guard: 'isNextProposal',

@@ -58,90 +58,170 @@ const settled = {
   on: {
     NOTIFICATION: [
       { guard: 'isFromNonVoter', actions: 'answer', meta: { rule: 'ELECTION-62' } },
-      { guard: 'isFromLooking', actions: 'answer', meta: { rule: 'ELECTION-36' } },
+      {
+        guard: 'isFromLooking',
+        actions: 'answer',
+        description: 'tells looking servers who leads',
+        meta: { rule: 'ELECTION-36' },
+      },
       { meta: { rule: 'ELECTION-37' } },
     ],
     ESTABLISHED: { actions: 'updateEpoch', meta: { rule: 'ELECTION-58' } },
-    LOOK: { target: 'looking', actions: 'beginRound', meta: { rule: 'ELECTION-24' } },
+    LOOK: {
+      target: 'looking',
+      actions: 'beginRound',
+      description: 'the leader or its quorum is lost: the next round',
+      meta: { rule: 'ELECTION-24', way: 'error' },
+    },
   },
 } as const
 
 /** The machine's definition, which variants patch. */
 export const electionConfig = {
   id: 'election',
+  description: 'How a server finds the leader',
   context: ({ input }: { input: Server }) => beforeStart(input),
   initial: 'stopped',
   on: {
-    CRASH: { target: '.stopped', actions: 'forget', meta: { rule: 'ELECTION-25' } },
-    NAMED: { target: '.looking.decided', actions: 'voteForNamed', meta: { rule: 'RECONFIGURATION-32' } },
+    CRASH: {
+      target: '.stopped',
+      actions: 'forget',
+      description: 'it crashes',
+      meta: { rule: 'ELECTION-25', way: 'error' },
+    },
+    NAMED: {
+      target: '.looking.decided',
+      actions: 'voteForNamed',
+      description: 'the members have changed, and name the leader',
+      meta: { rule: 'RECONFIGURATION-32' },
+    },
   },
   states: {
     stopped: {
-      on: { START: { target: 'looking', actions: 'beginRound', meta: { rule: 'ELECTION-23' } } },
+      description: 'the process is down; its round and votes are lost',
+      on: {
+        START: {
+          target: 'looking',
+          actions: 'beginRound',
+          description: 'it starts a round, and votes for itself',
+          meta: { rule: 'ELECTION-23', way: 'normal' },
+        },
+      },
     },
     looking: {
+      description:
+        'A vote names a server as leader: (epoch, last zxid, sid), where epoch is that of its last leader. The greater epoch is better, then the greater zxid, then the greater sid.',
       initial: 'counting',
       on: {
         NOTIFICATION: [
           { guard: 'isFromNonVoter', actions: 'answerNonVoter', meta: { rule: 'ELECTION-62' } },
-          { guard: 'isLagging', actions: 'answerLagging', meta: { rule: 'ELECTION-33' } },
+          {
+            guard: 'isLagging',
+            actions: 'answerLagging',
+            description: "a vote of an earlier round doesn't count; its sender gets the current one",
+            meta: { rule: 'ELECTION-33' },
+          },
           { guard: 'isIgnored', meta: { rule: 'ELECTION-32' } },
           {
             guard: 'isOfLaterRound',
             target: '.counting',
             actions: 'joinRound',
-            meta: { rule: 'ELECTION-34' },
+            description: 'a vote of a later round: it joins that round, and forgets earlier votes',
+            meta: { rule: 'ELECTION-34', way: 'normal' },
           },
           {
             guard: 'isBetterProposal',
             target: '.counting',
             actions: 'adopt',
-            meta: { rule: 'ELECTION-40' },
+            description: 'a better vote: it adopts it, and sends it to all',
+            meta: { rule: 'ELECTION-40', way: 'normal' },
           },
-          { guard: 'isFromLooking', target: '.counting', actions: 'record', meta: { rule: 'ELECTION-41' } },
+          {
+            guard: 'isFromLooking',
+            target: '.counting',
+            actions: 'record',
+            description: 'another vote of this round: it keeps its own',
+            meta: { rule: 'ELECTION-41', way: 'normal' },
+          },
           {
             guard: 'isDecidedInRound',
             target: '.decided',
             actions: 'followRound',
+            description: 'a quorum already has a leader, which confirms it: no new election',
             meta: { rule: 'ELECTION-52' },
           },
           {
             guard: 'isDecidedOutside',
             target: '.decided',
             actions: 'followEstablished',
+            description: 'a quorum already has a leader, which confirms it: no new election',
             meta: { rule: 'ELECTION-54' },
           },
-          { target: '.collecting', actions: 'remember', meta: { rule: 'ELECTION-55' } },
+          {
+            target: '.collecting',
+            actions: 'remember',
+            description: 'a server names its leader, and that is not confirmed yet',
+            meta: { rule: 'ELECTION-55' },
+          },
         ],
       },
       states: {
         counting: {
+          description: 'who votes as it does, in this round?',
           always: [
-            { guard: 'hasQuorum', target: 'settling', meta: { rule: 'ELECTION-42' } },
-            { target: 'collecting', meta: { rule: 'ELECTION-42' } },
+            {
+              guard: 'hasQuorum',
+              target: 'settling',
+              description: 'a quorum has the same vote',
+              meta: { rule: 'ELECTION-42', way: 'normal' },
+            },
+            { target: 'collecting', description: 'no quorum yet', meta: { rule: 'ELECTION-42' } },
           ],
         },
         collecting: {
+          description: 'waits for the votes of others',
           on: {
             RESEND: {
               target: 'counting',
               actions: ['nominate', 'tellAll'],
+              description: 'silence: it sends its vote again',
               meta: { rule: 'ELECTION-35' },
             },
           },
         },
         // The wait. Its end is an event, because time is. Better votes are handled as if there were no wait (ELECTION-45).
         settling: {
+          description: 'waits 200 ms for a better vote',
           on: {
             NOTIFICATION: { guard: 'isNothingBetter', meta: { rule: 'ELECTION-44' } },
-            SETTLE: { target: 'decided', actions: 'settle', meta: { rule: 'ELECTION-46' } },
+            SETTLE: {
+              target: 'decided',
+              actions: 'settle',
+              description: 'no better vote has come',
+              meta: { rule: 'ELECTION-46', way: 'normal' },
+            },
           },
         },
         decided: {
+          description: 'it knows the leader',
           always: [
-            { guard: 'isMyself', target: '#election.leading', meta: { rule: 'ELECTION-47' } },
-            { guard: 'isVoter', target: '#election.following', meta: { rule: 'ELECTION-47' } },
-            { target: '#election.observing', meta: { rule: 'ELECTION-61' } },
+            {
+              guard: 'isMyself',
+              target: '#election.leading',
+              description: 'the vote is for itself',
+              meta: { rule: 'ELECTION-47', way: 'normal' },
+            },
+            {
+              guard: 'isVoter',
+              target: '#election.following',
+              description: 'the vote is for another server',
+              meta: { rule: 'ELECTION-47', way: 'normal' },
+            },
+            {
+              target: '#election.observing',
+              description: 'it is an observer: its vote never counts',
+              meta: { rule: 'ELECTION-61' },
+            },
           ],
         },
       },

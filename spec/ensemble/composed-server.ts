@@ -90,8 +90,11 @@ function serverFirst(parts: Parts, local: ComposedLocal, event: Event): Composed
   return told === null ? null : both(taken, told, then.rule)
 }
 
+/** The events that a server's other machines cause in its election. */
+export type CausedEvent = On<'START' | 'LOOK' | 'ESTABLISHED' | 'CRASH'>
+
 interface Consequence {
-  readonly event: ElectionEvent
+  readonly event: CausedEvent
   readonly rule: string
 }
 

@@ -77,10 +77,12 @@ export const serverMachine = setup({
   },
 }).createMachine({
   id: 'server',
+  description: 'A server of an ensemble',
   context: ({ input }) => input,
   initial: 'down',
   states: {
     down: {
+      description: 'only its disk remains',
       on: {
         ...refusing,
         CLOSED: { meta: { rule: 'BROADCAST-65' } },
@@ -89,35 +91,79 @@ export const serverMachine = setup({
             guard: 'isEpochBehindLog',
             target: 'looking',
             actions: ['raiseEpoch', 'load'],
-            meta: { rule: 'BROADCAST-14', durable: true },
+            description: 'it starts, and loads its disk',
+            meta: { rule: 'BROADCAST-14', durable: true, way: 'normal' },
           },
-          { guard: 'isConsistent', target: 'looking', actions: 'load', meta: { rule: 'BROADCAST-13' } },
+          {
+            guard: 'isConsistent',
+            target: 'looking',
+            actions: 'load',
+            description: 'it starts, and loads its disk',
+            meta: { rule: 'BROADCAST-13', way: 'normal' },
+          },
         ],
       },
     },
     looking: {
+      description: 'no leader is known: it votes',
       on: {
         ...refusing,
         CLOSED: { meta: { rule: 'BROADCAST-65' } },
         ELECTED: [
-          { guard: 'isItself', target: 'leading', actions: 'adoptMembers', meta: { rule: 'ENSEMBLE-20' } },
-          { target: 'following', actions: 'adoptMembers', meta: { rule: 'ENSEMBLE-20' } },
+          {
+            guard: 'isItself',
+            target: 'leading',
+            actions: 'adoptMembers',
+            description: 'it is elected',
+            meta: { rule: 'ENSEMBLE-20', way: 'normal' },
+          },
+          {
+            target: 'following',
+            actions: 'adoptMembers',
+            description: 'another server is elected',
+            meta: { rule: 'ENSEMBLE-20', way: 'normal' },
+          },
         ],
-        CRASH: { target: 'down', actions: 'loseMemory', meta: { rule: 'ENSEMBLE-30' } },
+        CRASH: {
+          target: 'down',
+          actions: 'loseMemory',
+          description: 'it crashes',
+          meta: { rule: 'ENSEMBLE-30', way: 'error' },
+        },
       },
     },
     following: {
+      description: "has a copy of the leader's tree",
       on: {
         ...refusing,
         CLOSED: { meta: { rule: 'BROADCAST-65' } },
-        LEFT: { target: 'looking', meta: { rule: 'ENSEMBLE-22' } },
-        CRASH: { target: 'down', actions: 'loseMemory', meta: { rule: 'ENSEMBLE-30' } },
+        LEFT: {
+          target: 'looking',
+          description: 'it has lost or left its leader',
+          meta: { rule: 'ENSEMBLE-22', way: 'error' },
+        },
+        CRASH: {
+          target: 'down',
+          actions: 'loseMemory',
+          description: 'it crashes',
+          meta: { rule: 'ENSEMBLE-30', way: 'error' },
+        },
       },
     },
     leading: {
+      description: 'orders the writes',
       on: {
-        LEFT: { target: 'looking', meta: { rule: 'ENSEMBLE-22' } },
-        CRASH: { target: 'down', actions: 'loseMemory', meta: { rule: 'ENSEMBLE-30' } },
+        LEFT: {
+          target: 'looking',
+          description: 'it has lost its quorum, or given up leading',
+          meta: { rule: 'ENSEMBLE-22', way: 'error' },
+        },
+        CRASH: {
+          target: 'down',
+          actions: 'loseMemory',
+          description: 'it crashes',
+          meta: { rule: 'ENSEMBLE-30', way: 'error' },
+        },
       },
     },
   },

@@ -41,42 +41,94 @@ export const restorationMachine = setup({
   },
 }).createMachine({
   id: 'restoration',
+  description: 'A backup is restored to an ensemble',
   context: ({ input }) => input,
   initial: 'requested',
   states: {
     requested: {
+      description: 'an operator asks the leader',
       on: {
         LEADS: [
-          { guard: 'isOfLaterEpoch', target: 'endingEpoch', meta: { rule: 'RESTORATION-20' } },
-          { target: 'replaced', meta: { rule: 'RESTORATION-21', durable: true } },
+          {
+            guard: 'isOfLaterEpoch',
+            target: 'endingEpoch',
+            description: 'the backup is of a later epoch',
+            meta: { rule: 'RESTORATION-20' },
+          },
+          {
+            target: 'replaced',
+            description: 'the leader replaces its data',
+            meta: { rule: 'RESTORATION-21', durable: true, way: 'normal' },
+          },
         ],
         // It has lost its leadership before it could continue.
-        SERVES: { target: 'unchanged', meta: { rule: 'RESTORATION-33' } },
-        ENDED: { target: 'unchanged', meta: { rule: 'RESTORATION-33' } },
+        SERVES: {
+          target: 'unchanged',
+          description: 'it has lost its leadership',
+          meta: { rule: 'RESTORATION-33', way: 'error' },
+        },
+        ENDED: {
+          target: 'unchanged',
+          description: 'it stops, or no leader comes in time',
+          meta: { rule: 'RESTORATION-33', way: 'error' },
+        },
       },
     },
     endingEpoch: {
+      description: 'a new epoch must be later than that of the backup',
       on: {
         SERVES: [
-          { guard: 'isLeader', target: 'requested', meta: { rule: 'RESTORATION-20' } },
-          { target: 'unchanged', meta: { rule: 'RESTORATION-33' } },
+          {
+            guard: 'isLeader',
+            target: 'requested',
+            description: 'the same server leads again',
+            meta: { rule: 'RESTORATION-20' },
+          },
+          {
+            target: 'unchanged',
+            description: 'another server leads now',
+            meta: { rule: 'RESTORATION-33', way: 'error' },
+          },
         ],
-        ENDED: { target: 'unchanged', meta: { rule: 'RESTORATION-33' } },
+        ENDED: {
+          target: 'unchanged',
+          description: 'it stops, or no leader comes in time',
+          meta: { rule: 'RESTORATION-33', way: 'error' },
+        },
       },
     },
     // The snapshot is on this server's disk, and on no other.
     replaced: {
+      description: 'the backup is on the disk of the leader, and of no other',
       on: {
         SERVES: [
-          { guard: 'hasRestored', target: 'restored', meta: { rule: 'RESTORATION-30' } },
-          { guard: 'isLeader', target: 'unchanged', meta: { rule: 'RESTORATION-31' } },
-          { target: 'unknown', meta: { rule: 'RESTORATION-32' } },
+          {
+            guard: 'hasRestored',
+            target: 'restored',
+            description: 'it serves again, and still has the backup',
+            meta: { rule: 'RESTORATION-30', way: 'normal' },
+          },
+          {
+            guard: 'isLeader',
+            target: 'unchanged',
+            description: 'it leads, without the data of the backup',
+            meta: { rule: 'RESTORATION-31', way: 'error' },
+          },
+          {
+            target: 'unknown',
+            description: 'it follows, and a leader has replaced its snapshot',
+            meta: { rule: 'RESTORATION-32', way: 'error' },
+          },
         ],
-        ENDED: { target: 'unknown', meta: { rule: 'RESTORATION-32' } },
+        ENDED: {
+          target: 'unknown',
+          description: 'it stops, or no leader comes in time',
+          meta: { rule: 'RESTORATION-32', way: 'error' },
+        },
       },
     },
-    restored: { type: 'final' },
-    unchanged: { type: 'final' },
-    unknown: { type: 'final' },
+    restored: { description: 'the ensemble has the data of the backup', type: 'final' },
+    unchanged: { description: 'the ensemble has the data from before', type: 'final' },
+    unknown: { description: 'ask the servers which data they have', type: 'final' },
   },
 })

@@ -53,43 +53,103 @@ export const tlsMachine = setup({
   },
 }).createMachine({
   id: 'tls',
+  description: 'A connection with TLS',
   context: ({ input }) => ({ ...input, isEncrypted: false, certificate: 'none', isIdentified: false }),
   initial: 'silent',
   states: {
     silent: {
+      description: 'nothing has come yet',
       on: {
         FIRST_BYTE: [
-          { guard: 'isPlainOnSecure', target: 'closed', meta: { rule: 'TLS-10' } },
-          { guard: 'isTlsOnPlain', target: 'closed', meta: { rule: 'TLS-11' } },
-          { guard: 'isTls', target: 'greeting', actions: 'encrypt', meta: { rule: 'TLS-12' } },
-          { target: 'served', meta: { rule: 'TLS-12' } },
+          {
+            guard: 'isPlainOnSecure',
+            target: 'closed',
+            description: 'the wrong port',
+            meta: { rule: 'TLS-10', way: 'error' },
+          },
+          {
+            guard: 'isTlsOnPlain',
+            target: 'closed',
+            description: 'the wrong port',
+            meta: { rule: 'TLS-11', way: 'error' },
+          },
+          {
+            guard: 'isTls',
+            target: 'greeting',
+            actions: 'encrypt',
+            description: 'the first byte is of TLS',
+            meta: { rule: 'TLS-12', way: 'normal' },
+          },
+          { target: 'served', description: 'plain text, where it is allowed', meta: { rule: 'TLS-12' } },
         ],
-        LATE: { target: 'closed', meta: { rule: 'TLS-13' } },
-        LOST: { target: 'closed', meta: { rule: 'WIRE-71' } },
+        LATE: { target: 'closed', description: 'too late', meta: { rule: 'TLS-13', way: 'error' } },
+        LOST: {
+          target: 'closed',
+          description: 'the connection ends',
+          meta: { rule: 'WIRE-71', way: 'error' },
+        },
       },
     },
     // The server has taken nothing of the client protocol yet (TLS-22).
     greeting: {
+      description: 'both sides agree on keys',
       on: {
         HANDSHAKE: [
-          { guard: 'isNotAsked', target: 'served', meta: { rule: 'TLS-20' } },
-          { guard: 'isUnaccepted', target: 'closed', meta: { rule: ['TLS-20', 'TLS-21', 'TLS-22'] } },
+          {
+            guard: 'isNotAsked',
+            target: 'served',
+            description: 'the keys are agreed, and no certificate is needed',
+            meta: { rule: 'TLS-20' },
+          },
+          {
+            guard: 'isUnaccepted',
+            target: 'closed',
+            description: 'the certificate is not accepted',
+            meta: { rule: ['TLS-20', 'TLS-21', 'TLS-22'], way: 'error' },
+          },
           {
             guard: 'isAccepted',
             target: 'served',
             actions: 'identify',
-            meta: { rule: ['TLS-30', 'TLS-31'] },
+            description: 'the keys are agreed, and the certificate is accepted',
+            meta: { rule: ['TLS-30', 'TLS-31'], way: 'normal' },
           },
-          { guard: 'isMissing', target: 'closed', meta: { rule: ['TLS-20', 'TLS-22'] } },
-          { target: 'served', meta: { rule: 'TLS-20' } },
+          {
+            guard: 'isMissing',
+            target: 'closed',
+            description: 'a needed certificate is missing',
+            meta: { rule: ['TLS-20', 'TLS-22'], way: 'error' },
+          },
+          {
+            target: 'served',
+            description: 'the keys are agreed, and no certificate is needed',
+            meta: { rule: 'TLS-20' },
+          },
         ],
-        FAILED: { target: 'closed', meta: { rule: 'TLS-10' } },
-        LATE: { target: 'closed', meta: { rule: 'TLS-13' } },
-        LOST: { target: 'closed', meta: { rule: 'WIRE-71' } },
+        FAILED: {
+          target: 'closed',
+          description: 'the handshake fails',
+          meta: { rule: 'TLS-10', way: 'error' },
+        },
+        LATE: { target: 'closed', description: 'too late', meta: { rule: 'TLS-13', way: 'error' } },
+        LOST: {
+          target: 'closed',
+          description: 'the connection ends',
+          meta: { rule: 'WIRE-71', way: 'error' },
+        },
       },
     },
     // Counts against the limits of connections from now on (TLS-40).
-    served: { on: { LOST: { target: 'closed', meta: { rule: 'WIRE-71' } } } },
+    served: {
+      description: 'the protocol of ZooKeeper begins',
+      on: {
+        LOST: {
+          target: 'closed',
+          description: 'the connection ends',
+          meta: { rule: 'WIRE-71', way: 'error' },
+        },
+      },
+    },
     closed: { type: 'final' },
   },
 })

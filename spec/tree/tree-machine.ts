@@ -32,13 +32,19 @@ const refuse = (err: ErrorName, rule: string, guard?: CheckName) => ({
   ...(guard && { guard }),
   target: '#refused' as const,
   actions: { type: 'refuse' as const, params: { err, rule } },
-  meta: { rule },
+  description: err,
+  meta: { rule, way: 'error' },
 })
 
 /** The end of the checks: the request has the effect or the answer of its rule. */
-const grant = (rule: string) => ({
+const grant = (rule: string, description = 'all checks pass') => ({
   always: [
-    { target: '#granted' as const, actions: { type: 'grant' as const, params: { rule } }, meta: { rule } },
+    {
+      target: '#granted' as const,
+      actions: { type: 'grant' as const, params: { rule } },
+      description,
+      meta: { rule, way: 'normal' },
+    },
   ],
 })
 
@@ -60,10 +66,15 @@ function checked(kind: Checked, end: string) {
 }
 
 /** All checks of a request, then its effect. */
-const ofKind = (kind: Checked, effect: string) => ({
+const ofKind = (kind: Checked, effect: string, description: string) => ({
+  description,
   initial: Object.keys(checkOrder[kind])[0]!,
   states: { ...checked(kind, 'effect'), effect: grant(effect) },
 })
+
+/** Each kind of request has a state with its checks. */
+const takes = <Guard extends string>(guard: Guard, target: string, description: string) =>
+  ({ guard, target, actions: 'keepRequest', description }) as const
 
 const keepRequest = assign<TreeContext, TreeEvent, undefined, TreeEvent, never>({
   asked: ({ event }) => event.asked,
@@ -83,38 +94,41 @@ export const treeMachine = setup({
   },
 }).createMachine({
   id: 'tree',
+  description: 'A request to the tree is granted or refused',
   context: { asked: null, outcome: null },
   initial: 'asked',
   states: {
     asked: {
       on: {
         REQUEST: [
-          { guard: 'isCreate', target: 'create', actions: 'keepRequest' },
-          { guard: 'isDelete', target: 'delete', actions: 'keepRequest' },
-          { guard: 'isReaping', target: 'reap', actions: 'keepRequest' },
-          { guard: 'isDeleteContainer', target: 'deleteContainer', actions: 'keepRequest' },
-          { guard: 'isSetData', target: 'setData', actions: 'keepRequest' },
-          { guard: 'isSetAcl', target: 'setACL', actions: 'keepRequest' },
-          { guard: 'isCheck', target: 'check', actions: 'keepRequest' },
-          { guard: 'isExists', target: 'exists', actions: 'keepRequest' },
-          { guard: 'isGetEphemerals', target: 'getEphemerals', actions: 'keepRequest' },
-          { guard: 'isMultiRead', target: 'multiRead', actions: 'keepRequest' },
-          { guard: 'isMulti', target: 'multi', actions: 'keepRequest' },
-          { target: 'read', actions: 'keepRequest' },
+          takes('isCreate', 'create', 'create'),
+          takes('isDelete', 'delete', 'delete'),
+          takes('isReaping', 'reap', 'the service cleans up'),
+          takes('isDeleteContainer', 'deleteContainer', 'only servers may send it'),
+          takes('isSetData', 'setData', 'setData'),
+          takes('isSetAcl', 'setACL', 'setACL'),
+          takes('isCheck', 'check', 'check'),
+          takes('isExists', 'exists', 'exists'),
+          takes('isGetEphemerals', 'getEphemerals', 'getEphemerals'),
+          takes('isMultiRead', 'multiRead', 'several reads'),
+          takes('isMulti', 'multi', 'several writes'),
+          { target: 'read', actions: 'keepRequest', description: 'another read' },
         ],
       },
     },
-    create: ofKind('create', 'TREE-41'),
-    delete: ofKind('delete', 'TREE-50'),
-    reap: ofKind('reap', 'TREE-50'),
-    setData: ofKind('setData', 'TREE-59'),
-    setACL: ofKind('setACL', 'TREE-65'),
-    check: ofKind('check', 'TREE-69'),
+    create: ofKind('create', 'TREE-41', 'valid path and ACL, CREATE on the parent, a new name, quota'),
+    delete: ofKind('delete', 'TREE-50', 'DELETE on the parent, znode, version, no children'),
+    reap: ofKind('reap', 'TREE-50', 'a container or TTL node without children'),
+    setData: ofKind('setData', 'TREE-59', 'znode, WRITE on it, quota, version'),
+    setACL: ofKind('setACL', 'TREE-65', 'valid ACL, znode, ADMIN on it, version'),
+    check: ofKind('check', 'TREE-69', 'znode, READ on it, version'),
     exists: {
+      description: 'path, znode; READ on it only since 3.8.4 and 3.9.2',
       initial: 'path',
       states: { ...checked('exists', 'answer'), answer: grant('TREE-70') },
     },
     read: {
+      description: 'znode, READ on it; for getACL, READ or ADMIN',
       initial: 'znode',
       states: {
         ...checked('read', 'answer'),
@@ -132,9 +146,10 @@ export const treeMachine = setup({
         number: grant('TREE-76'),
       },
     },
-    getEphemerals: grant('TREE-77'),
-    multiRead: grant('TREE-78'),
+    getEphemerals: grant('TREE-77', 'always'),
+    multiRead: grant('TREE-78', 'always'),
     multi: {
+      description: 'all parts take effect, or none',
       initial: 'parts',
       states: {
         // A multi succeeds even if a part fails: its record contains the error.
@@ -145,8 +160,8 @@ export const treeMachine = setup({
             { target: 'unreadable' },
           ],
         },
-        all: grant('TREE-80'),
-        none: grant('TREE-81'),
+        all: grant('TREE-80', 'a result for each part'),
+        none: grant('TREE-81', 'a result for each part'),
         unreadable: { always: [refuse('MarshallingError', 'TREE-83')] },
       },
     },

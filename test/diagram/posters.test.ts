@@ -2,18 +2,19 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
+import { createMachine } from 'xstate'
+import { machinePoster } from '../../src/diagram/poster/machine-poster.js'
 import { allStates, chartOf } from '../../src/diagram/chart.js'
 import { machines } from '../../src/diagram/machines.js'
-import { transitionsOf } from '../../src/diagram/poster/pair-poster.js'
+import { broadcastPair } from '../../src/diagram/poster/broadcast-rows.js'
 import {
-  broadcastPair,
   drawPair,
   machineCalled,
   posterFileOf,
   posters,
   chartCalled,
 } from '../../src/diagram/poster/posters.js'
-import { arrowsOf, phrasesOf } from '../../src/diagram/poster/phrases.js'
+import { arrowName, arrowsOf, phrasesOf } from '../../src/diagram/poster/phrases.js'
 
 const { rows } = broadcastPair
 
@@ -45,14 +46,25 @@ test('each machine of the spec that changes its state has a poster', (t) => {
       t.truthy(posterFileOf(machine.id), machine.id)
 })
 
-test('each message between leader and follower is an event of the step beside which it arrives', (t) => {
-  const machines = { left: machineCalled('leader'), right: machineCalled('follower') }
-  for (const row of rows) {
-    if (row.message === undefined) continue
-    const { to, names } = row.message
-    const taken = transitionsOf(machines[to], row[to]!).map(({ event }) => event)
-    for (const name of names) t.true(taken.includes(name), `${name} at ${row[to]}`)
+test('the rows of leader and follower have each arrow of the normal way', (t) => {
+  for (const [side, id] of [
+    ['left', 'leader'],
+    ['right', 'follower'],
+  ] as const) {
+    const normal = arrowsOf(chartCalled(id)).filter(({ way }) => way === 'normal')
+    const drawn = rows.map((row) => row[side]).filter((step) => step?.includes(' → '))
+    t.deepEqual(new Set(drawn), new Set(normal.map((each) => arrowName(each))))
   }
+})
+
+test('a transition without a phrase is refused, even beside one with the same ends', async (t) => {
+  const machine = createMachine({
+    initial: 'a',
+    states: { a: { on: { GO: { target: 'b', description: 'it goes' }, FAIL: 'b' } }, b: {} },
+  })
+  await t.throwsAsync(machinePoster(chartOf(machine), { colour: 'client' }), {
+    message: /a on FAIL.*description/,
+  })
 })
 
 test('the steps of each side lead from one to the next', (t) => {

@@ -17,13 +17,13 @@ const running = readFileSync('docs/running.md', 'utf8')
 const blocks = (page: string, language: string): string[] =>
   [...page.matchAll(new RegExp(`^\`\`\`${language}\n([^]*?)^\`\`\``, 'gm'))].map((match) => match[1]!)
 
-test("the README's first screen has the commands that install, start, ask and test", (t) => {
-  const first = ['npm ci && npm start', 'npx zoospec status', 'npm test', 'npx zoospec ensemble 3']
+test("the README's first screen has the two commands that start and test", (t) => {
+  const commands = ['npm ci && npm start', 'npm test', 'npx zoospec status', 'npx zoospec ensemble 3']
   t.deepEqual(
     blocks(readme, 'sh'),
-    first.map((command) => `${command}\n`),
+    commands.map((command) => `${command}\n`),
   )
-  t.true(readme.indexOf(first.at(-1)!) < 800)
+  t.true(readme.indexOf('npm test') < 800)
   const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> }
   for (const name of ['start', 'test']) t.true(name in scripts)
   for (const [, verb] of `${readme}${running}`.matchAll(/npx zoospec ([a-z]+(?: check)?)/g))

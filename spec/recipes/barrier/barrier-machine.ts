@@ -67,11 +67,21 @@ export const barrierMachine = setup({
   },
 }).createMachine({
   id: 'barrier',
+  description: 'Clients that begin and end together',
   context: { own: null, gate: null, group: [], empty: null },
   initial: 'out',
   states: {
-    out: { on: { ENTER: { target: 'entering', meta: { rule: 'BARRIER-10' } } } },
+    out: {
+      on: {
+        ENTER: {
+          target: 'entering',
+          description: 'it is ready',
+          meta: { rule: 'BARRIER-10', way: 'normal' },
+        },
+      },
+    },
     entering: {
+      description: 'waits for the others',
       initial: 'creating',
       on: { ENDED: { target: '.creating', actions: 'forget', meta: { rule: 'BARRIER-14' } } },
       states: {
@@ -91,7 +101,13 @@ export const barrierMachine = setup({
           on: {
             CHILDREN: [
               { guard: 'hasNone', target: 'creating', meta: { rule: 'BARRIER-10' } },
-              { guard: 'isOpen', target: '#barrier.in', actions: 'remember', meta: { rule: 'BARRIER-12' } },
+              {
+                guard: 'isOpen',
+                target: '#barrier.in',
+                actions: 'remember',
+                description: 'enough clients are ready',
+                meta: { rule: 'BARRIER-12', way: 'normal' },
+              },
               { guard: 'areEnough', target: 'opening', actions: 'remember', meta: { rule: 'BARRIER-11' } },
               { target: 'waiting', meta: { rule: 'BARRIER-12' } },
             ],
@@ -103,7 +119,12 @@ export const barrierMachine = setup({
             { create: gate! },
           ]),
           on: {
-            DONE: { target: '#barrier.in', actions: 'pass', meta: { rule: 'BARRIER-11' } },
+            DONE: {
+              target: '#barrier.in',
+              actions: 'pass',
+              description: 'enough clients are ready',
+              meta: { rule: 'BARRIER-11', way: 'normal' },
+            },
             REFUSED: { target: 'looking', actions: 'forget', meta: { rule: 'BARRIER-11' } },
             LOST: { target: 'opening', reenter: true, meta: { rule: 'BARRIER-11' } },
           },
@@ -115,14 +136,32 @@ export const barrierMachine = setup({
       },
     },
     in: {
+      description: 'all work',
       on: {
-        LEAVE: { target: 'leaving', meta: { rule: 'BARRIER-20' } },
-        ENDED: { target: 'out', actions: 'forget', meta: { rule: 'BARRIER-14' } },
+        LEAVE: {
+          target: 'leaving',
+          description: 'it has finished',
+          meta: { rule: 'BARRIER-20', way: 'normal' },
+        },
+        ENDED: {
+          target: 'out',
+          actions: 'forget',
+          description: 'its session ends',
+          meta: { rule: 'BARRIER-14', way: 'error' },
+        },
       },
     },
     leaving: {
+      description: 'waits until all have finished',
       initial: 'deleting',
-      on: { ENDED: { target: 'out', actions: 'forget', meta: { rule: 'BARRIER-14' } } },
+      on: {
+        ENDED: {
+          target: 'out',
+          actions: 'forget',
+          description: 'its session ends',
+          meta: { rule: 'BARRIER-14', way: 'error' },
+        },
+      },
       states: {
         deleting: {
           meta: asks<BarrierContext>(({ own }) => ({ delete: own! })),
@@ -136,7 +175,13 @@ export const barrierMachine = setup({
           meta: asks({ getChildren: folder }),
           on: {
             CHILDREN: [
-              { guard: 'isClosed', target: '#barrier.out', actions: 'forget', meta: { rule: 'BARRIER-21' } },
+              {
+                guard: 'isClosed',
+                target: '#barrier.out',
+                actions: 'forget',
+                description: 'all of its group have left',
+                meta: { rule: 'BARRIER-21', way: 'normal' },
+              },
               { guard: 'isEmpty', target: 'closing', actions: 'rememberEmpty', meta: { rule: 'BARRIER-22' } },
               { target: 'waiting', meta: { rule: 'BARRIER-21' } },
             ],

@@ -57,31 +57,63 @@ export const counterMachine = setup({
   },
 }).createMachine({
   id: 'counter',
+  description: 'A client and a counter',
   context: { value: 0, version: '', hasMark: false, turn: 0, isSetting: false, counted: 0, unsure: 0 },
   initial: 'idle',
   states: {
     idle: {
       on: {
-        ADD: { target: 'reading', meta: { rule: 'COUNTER-10' } },
-        SET: { target: 'reading', actions: 'set', meta: { rule: 'COUNTER-14' } },
+        ADD: {
+          target: 'reading',
+          description: 'it adds to the number',
+          meta: { rule: 'COUNTER-10', way: 'normal' },
+        },
+        SET: {
+          target: 'reading',
+          actions: 'set',
+          description: 'it sets the number',
+          meta: { rule: 'COUNTER-14', way: 'normal' },
+        },
         ENDED: { actions: 'forgetMark', meta: { rule: 'COUNTER-11' } },
       },
     },
     reading: {
+      description: 'reads the number and its version',
       meta: asks({ getData: counter }),
       on: {
         ZNODE: [
-          { guard: 'isOther', target: 'catchingUp', meta: { rule: 'COUNTER-14' } },
-          { target: 'writing', actions: 'remember', meta: { rule: 'COUNTER-10' } },
+          {
+            guard: 'isOther',
+            target: 'catchingUp',
+            description: 'the number is not the expected one',
+            meta: { rule: 'COUNTER-14' },
+          },
+          {
+            target: 'writing',
+            actions: 'remember',
+            description: 'it knows the version',
+            meta: { rule: 'COUNTER-10', way: 'normal' },
+          },
         ],
-        ENDED: { target: 'reading', reenter: true, actions: 'forgetMark', meta: { rule: 'COUNTER-11' } },
+        ENDED: {
+          target: 'reading',
+          reenter: true,
+          actions: 'forgetMark',
+          description: 'its session ends',
+          meta: { rule: 'COUNTER-11', way: 'error' },
+        },
       },
     },
     /** The number isn't the expected one, or the client's server is behind. */
     catchingUp: {
+      description: 'its server may be behind',
       meta: asks({ sync: counter }),
       on: {
-        DONE: { target: 'readingAgain', meta: { rule: 'COUNTER-14' } },
+        DONE: {
+          target: 'readingAgain',
+          description: 'its server has caught up',
+          meta: { rule: 'COUNTER-14' },
+        },
         ENDED: { actions: 'forgetMark', meta: { rule: 'COUNTER-11' } },
       },
     },
@@ -89,36 +121,88 @@ export const counterMachine = setup({
       meta: asks({ getData: counter }),
       on: {
         ZNODE: [
-          { guard: 'isOther', target: 'idle', actions: 'giveUp', meta: { rule: 'COUNTER-14' } },
-          { target: 'writing', actions: 'remember', meta: { rule: 'COUNTER-14' } },
+          {
+            guard: 'isOther',
+            target: 'idle',
+            actions: 'giveUp',
+            description: 'it is still another: nothing is written',
+            meta: { rule: 'COUNTER-14' },
+          },
+          {
+            target: 'writing',
+            actions: 'remember',
+            description: 'now it is the expected one',
+            meta: { rule: 'COUNTER-14' },
+          },
         ],
         ENDED: { actions: 'forgetMark', meta: { rule: 'COUNTER-11' } },
       },
     },
     writing: {
+      description: 'writes, if the version is still the same',
       meta: asks(change),
       on: {
-        DONE: { target: 'idle', actions: 'count', meta: { rule: 'COUNTER-10' } },
-        REFUSED: { target: 'reading', meta: { rule: 'COUNTER-10' } },
-        LOST: { target: 'syncing', meta: { rule: 'COUNTER-12' } },
-        ENDED: { target: 'idle', actions: 'doubt', meta: { rule: 'COUNTER-13' } },
+        DONE: {
+          target: 'idle',
+          actions: 'count',
+          description: 'the new number is stored',
+          meta: { rule: 'COUNTER-10', way: 'normal' },
+        },
+        REFUSED: {
+          target: 'reading',
+          description: 'another client was faster: again',
+          meta: { rule: 'COUNTER-10', way: 'error' },
+        },
+        LOST: { target: 'syncing', description: 'no answer', meta: { rule: 'COUNTER-12', way: 'error' } },
+        ENDED: {
+          target: 'idle',
+          actions: 'doubt',
+          description: 'its session ends: nobody can know',
+          meta: { rule: 'COUNTER-13', way: 'error' },
+        },
       },
     },
     syncing: {
+      description: 'was it written?',
       meta: asks({ sync: mark }),
       on: {
-        DONE: { target: 'checking', meta: { rule: 'COUNTER-12' } },
-        ENDED: { target: 'idle', actions: 'doubt', meta: { rule: 'COUNTER-13' } },
+        DONE: {
+          target: 'checking',
+          description: 'its server has the newest data',
+          meta: { rule: 'COUNTER-12', way: 'error' },
+        },
+        ENDED: {
+          target: 'idle',
+          actions: 'doubt',
+          description: 'its session ends: nobody can know',
+          meta: { rule: 'COUNTER-13', way: 'error' },
+        },
       },
     },
     checking: {
+      description: 'looks for its mark',
       meta: asks({ getData: mark }),
       on: {
         ZNODE: [
-          { guard: 'isMarked', target: 'idle', actions: 'count', meta: { rule: 'COUNTER-12' } },
-          { target: 'reading', meta: { rule: 'COUNTER-12' } },
+          {
+            guard: 'isMarked',
+            target: 'idle',
+            actions: 'count',
+            description: 'it was written',
+            meta: { rule: 'COUNTER-12', way: 'error' },
+          },
+          {
+            target: 'reading',
+            description: 'it was not written: again',
+            meta: { rule: 'COUNTER-12', way: 'error' },
+          },
         ],
-        ENDED: { target: 'idle', actions: 'doubt', meta: { rule: 'COUNTER-13' } },
+        ENDED: {
+          target: 'idle',
+          actions: 'doubt',
+          description: 'its session ends: nobody can know',
+          meta: { rule: 'COUNTER-13', way: 'error' },
+        },
       },
     },
   },

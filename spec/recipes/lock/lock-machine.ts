@@ -57,20 +57,37 @@ export const lockMachine = setup({
   },
 }).createMachine({
   id: 'lock',
+  description: 'A client and a lock',
   context: { own: null, ahead: null, isReader: false, isTrying: false },
   initial: 'idle',
   states: {
     idle: {
       on: {
-        ACQUIRE: { target: 'acquiring', actions: 'asWriter', meta: { rule: 'LOCK-10' } },
-        SHARE: { target: 'acquiring', actions: 'asReader', meta: { rule: 'LOCK-15' } },
-        TRY: { target: 'trying', actions: 'asWriter', meta: { rule: 'LOCK-32' } },
+        ACQUIRE: {
+          target: 'acquiring',
+          actions: 'asWriter',
+          description: 'it wants the lock',
+          meta: { rule: 'LOCK-10', way: 'normal' },
+        },
+        SHARE: {
+          target: 'acquiring',
+          actions: 'asReader',
+          description: 'it wants the lock',
+          meta: { rule: 'LOCK-15', way: 'normal' },
+        },
+        TRY: {
+          target: 'trying',
+          actions: 'asWriter',
+          description: 'it wants the lock only if it is free',
+          meta: { rule: 'LOCK-32' },
+        },
       },
     },
     /** It has no znode yet, and creates none while another client has one. */
     trying: {
+      description: 'only if the lock is free',
       initial: 'syncing',
-      on: { RELEASE: { target: 'idle', meta: { rule: 'LOCK-32' } } },
+      on: { RELEASE: { target: 'idle', description: 'it gives up', meta: { rule: 'LOCK-32' } } },
       states: {
         syncing: {
           meta: asks({ sync: '/lock' }),
@@ -80,71 +97,160 @@ export const lockMachine = setup({
           meta: asks({ getChildren: '/lock' }),
           on: {
             CHILDREN: [
-              { guard: 'isTaken', target: '#lock.idle', meta: { rule: 'LOCK-32' } },
-              { target: '#lock.acquiring', actions: 'tryOnce', meta: { rule: 'LOCK-32' } },
+              {
+                guard: 'isTaken',
+                target: '#lock.idle',
+                description: 'another client has it',
+                meta: { rule: 'LOCK-32' },
+              },
+              {
+                target: '#lock.acquiring',
+                actions: 'tryOnce',
+                description: 'it is free',
+                meta: { rule: 'LOCK-32' },
+              },
             ],
           },
         },
       },
     },
     acquiring: {
+      description: 'it queues with a numbered znode',
       initial: 'creating',
       exit: 'endTry',
       on: {
-        ENDED: { target: '.creating', actions: 'forget', meta: { rule: 'LOCK-14' } },
-        RELEASE: { target: 'leaving', meta: { rule: 'LOCK-31' } },
+        ENDED: {
+          target: '.creating',
+          actions: 'forget',
+          description: 'its session ends: it queues again',
+          meta: { rule: 'LOCK-14', way: 'error' },
+        },
+        RELEASE: { target: 'leaving', description: 'it gives up', meta: { rule: 'LOCK-31' } },
       },
       states: {
         creating: {
+          description: 'creates its znode',
           meta: asks(create),
           on: {
-            DONE: { target: 'looking', meta: { rule: 'LOCK-10' } },
-            LOST: { target: 'syncing', meta: { rule: 'LOCK-11' } },
-            RELEASE: { target: '#lock.leaving.settling', meta: { rule: 'LOCK-31' } },
+            DONE: {
+              target: 'looking',
+              description: 'its znode has a number',
+              meta: { rule: 'LOCK-10', way: 'normal' },
+            },
+            LOST: { target: 'syncing', description: 'no answer', meta: { rule: 'LOCK-11', way: 'error' } },
+            RELEASE: {
+              target: '#lock.leaving.settling',
+              description: 'it gives up',
+              meta: { rule: 'LOCK-31' },
+            },
           },
         },
         syncing: {
+          description: 'was the znode created?',
           meta: asks({ sync: '/lock' }),
-          on: { DONE: { target: 'looking', meta: { rule: 'LOCK-11' } } },
+          on: {
+            DONE: {
+              target: 'looking',
+              description: 'its server has the newest data',
+              meta: { rule: 'LOCK-11', way: 'error' },
+            },
+          },
         },
         looking: {
+          description: 'reads who else queues',
           meta: asks({ getChildren: '/lock' }),
           on: {
             CHILDREN: [
-              { guard: 'hasNone', target: 'creating', meta: { rule: 'LOCK-11' } },
-              { guard: 'isFirst', target: '#lock.holding', actions: 'remember', meta: { rule: 'LOCK-12' } },
+              {
+                guard: 'hasNone',
+                target: 'creating',
+                description: 'its znode is not there',
+                meta: { rule: 'LOCK-11', way: 'error' },
+              },
+              {
+                guard: 'isFirst',
+                target: '#lock.holding',
+                actions: 'remember',
+                description: 'no earlier znode blocks it',
+                meta: { rule: 'LOCK-12', way: 'normal' },
+              },
               {
                 guard: 'isTrying',
                 target: '#lock.leaving.deleting',
                 actions: 'remember',
+                description: 'it only tried, and another client was faster',
                 meta: { rule: 'LOCK-32' },
               },
-              { target: 'watching', actions: 'remember', meta: { rule: 'LOCK-13' } },
+              {
+                target: 'watching',
+                actions: 'remember',
+                description: 'an earlier znode blocks it',
+                meta: { rule: 'LOCK-13', way: 'normal' },
+              },
             ],
           },
         },
         watching: {
+          description: 'watches the nearest znode that blocks it',
           meta: asks<LockContext>(({ ahead }) => ({ getData: ahead! })),
           on: {
             ZNODE: [
-              { guard: 'isThere', target: 'waiting', meta: { rule: 'LOCK-13' } },
-              { target: 'looking', meta: { rule: 'LOCK-13' } },
+              {
+                guard: 'isThere',
+                target: 'waiting',
+                description: 'that znode is still there',
+                meta: { rule: 'LOCK-13', way: 'normal' },
+              },
+              { target: 'looking', description: 'that znode is gone', meta: { rule: 'LOCK-13' } },
             ],
           },
         },
-        waiting: { meta: asks('change'), on: { CHANGED: { target: 'watching', meta: { rule: 'LOCK-13' } } } },
+        waiting: {
+          description: 'sleeps until that one is gone',
+          meta: asks('change'),
+          on: {
+            CHANGED: {
+              target: 'watching',
+              description: 'that znode has changed or is gone',
+              meta: { rule: 'LOCK-13', way: 'normal' },
+            },
+          },
+        },
       },
     },
     holding: {
+      description: 'one writer, or several readers',
       on: {
-        RELEASE: { target: 'leaving.deleting', meta: { rule: 'LOCK-30' } },
-        ENDED: { target: 'idle', actions: 'forget', meta: { rule: 'LOCK-21' } },
-        DELETED: { target: 'idle', actions: 'forget', meta: { rule: 'LOCK-25' } },
+        RELEASE: {
+          target: 'leaving.deleting',
+          description: 'it releases the lock',
+          meta: { rule: 'LOCK-30', way: 'normal' },
+        },
+        ENDED: {
+          target: 'idle',
+          actions: 'forget',
+          description: 'its session ends',
+          meta: { rule: 'LOCK-21', way: 'error' },
+        },
+        DELETED: {
+          target: 'idle',
+          actions: 'forget',
+          description: 'somebody deletes its znode',
+          meta: { rule: 'LOCK-25', way: 'error' },
+        },
       },
     },
     leaving: {
+      description: 'deletes its znode, whatever happens',
       initial: 'syncing',
-      on: { ENDED: { target: 'idle', actions: 'forget', meta: { rule: 'LOCK-31' } } },
+      on: {
+        ENDED: {
+          target: 'idle',
+          actions: 'forget',
+          description: 'its znode is gone',
+          meta: { rule: 'LOCK-31', way: 'normal' },
+        },
+      },
       states: {
         /** `create` is still under way. */
         settling: {
@@ -162,7 +268,13 @@ export const lockMachine = setup({
           meta: asks({ getChildren: '/lock' }),
           on: {
             CHILDREN: [
-              { guard: 'hasNone', target: '#lock.idle', actions: 'forget', meta: { rule: 'LOCK-31' } },
+              {
+                guard: 'hasNone',
+                target: '#lock.idle',
+                actions: 'forget',
+                description: 'its znode is gone',
+                meta: { rule: 'LOCK-31', way: 'normal' },
+              },
               { target: 'deleting', actions: 'remember', meta: { rule: 'LOCK-31' } },
             ],
           },
@@ -170,8 +282,18 @@ export const lockMachine = setup({
         deleting: {
           meta: asks<LockContext>(({ own }) => ({ delete: own! })),
           on: {
-            DONE: { target: '#lock.idle', actions: 'forget', meta: { rule: 'LOCK-30' } },
-            REFUSED: { target: '#lock.idle', actions: 'forget', meta: { rule: 'LOCK-30' } },
+            DONE: {
+              target: '#lock.idle',
+              actions: 'forget',
+              description: 'its znode is gone',
+              meta: { rule: 'LOCK-30', way: 'normal' },
+            },
+            REFUSED: {
+              target: '#lock.idle',
+              actions: 'forget',
+              description: 'its znode is gone',
+              meta: { rule: 'LOCK-30', way: 'normal' },
+            },
             LOST: { target: 'deleting', reenter: true, meta: { rule: 'LOCK-30' } },
           },
         },

@@ -31,31 +31,51 @@ export const membershipMachine = setup({
   },
 }).createMachine({
   id: 'membership',
+  description: 'A member of a group',
   context: { data: 'first' },
   initial: 'out',
   states: {
-    out: { entry: 'begin', on: { JOIN: { target: 'joining', meta: { rule: 'MEMBERSHIP-10' } } } },
+    out: {
+      entry: 'begin',
+      on: {
+        JOIN: { target: 'joining', description: 'it joins', meta: { rule: 'MEMBERSHIP-10', way: 'normal' } },
+      },
+    },
     joining: {
+      description: 'creates a znode with its name',
       initial: 'creating',
       on: {
         ENDED: { target: '.creating', meta: { rule: 'MEMBERSHIP-13' } },
-        LEAVE: { target: 'leaving', meta: { rule: 'MEMBERSHIP-21' } },
+        LEAVE: { target: 'leaving', description: 'it gives up', meta: { rule: 'MEMBERSHIP-21' } },
       },
       states: {
         creating: {
           meta: asks(create),
           on: {
-            DONE: { target: '#membership.listed', meta: { rule: 'MEMBERSHIP-10' } },
+            DONE: {
+              target: '#membership.listed',
+              description: 'its znode is there',
+              meta: { rule: 'MEMBERSHIP-10', way: 'normal' },
+            },
             REFUSED: { target: 'looking', meta: { rule: 'MEMBERSHIP-11' } },
             LOST: { target: 'looking', meta: { rule: 'MEMBERSHIP-11' } },
-            LEAVE: { target: '#membership.leaving.settling', meta: { rule: 'MEMBERSHIP-21' } },
+            LEAVE: {
+              target: '#membership.leaving.settling',
+              description: 'it gives up',
+              meta: { rule: 'MEMBERSHIP-21' },
+            },
           },
         },
         looking: {
           meta: asks({ getData: path }),
           on: {
             ZNODE: [
-              { guard: 'isOwn', target: '#membership.listed', meta: { rule: 'MEMBERSHIP-11' } },
+              {
+                guard: 'isOwn',
+                target: '#membership.listed',
+                description: 'its znode is there',
+                meta: { rule: 'MEMBERSHIP-11', way: 'normal' },
+              },
               { guard: 'isFree', target: 'creating', meta: { rule: 'MEMBERSHIP-12' } },
               { target: 'waiting', meta: { rule: 'MEMBERSHIP-12' } },
             ],
@@ -68,19 +88,47 @@ export const membershipMachine = setup({
       },
     },
     listed: {
+      description: 'others see it',
       on: {
-        ENDED: { target: 'joining', meta: { rule: 'MEMBERSHIP-13' } },
-        DELETED: { target: 'joining', meta: { rule: 'MEMBERSHIP-15' } },
-        LEAVE: { target: 'leaving', meta: { rule: 'MEMBERSHIP-20' } },
-        SET: { guard: 'hasFirst', target: 'changing', actions: 'takeNew', meta: { rule: 'MEMBERSHIP-14' } },
+        ENDED: {
+          target: 'joining',
+          description: 'its session ends',
+          meta: { rule: 'MEMBERSHIP-13', way: 'error' },
+        },
+        DELETED: {
+          target: 'joining',
+          description: 'somebody deletes its znode',
+          meta: { rule: 'MEMBERSHIP-15', way: 'error' },
+        },
+        LEAVE: {
+          target: 'leaving',
+          description: 'it leaves',
+          meta: { rule: 'MEMBERSHIP-20', way: 'normal' },
+        },
+        SET: {
+          guard: 'hasFirst',
+          target: 'changing',
+          actions: 'takeNew',
+          description: 'it has new data',
+          meta: { rule: 'MEMBERSHIP-14' },
+        },
       },
     },
     changing: {
+      description: 'writes new data to its znode',
       initial: 'looking',
       on: {
-        ENDED: { target: 'joining', meta: { rule: 'MEMBERSHIP-14' } },
-        DELETED: { target: 'joining', meta: { rule: 'MEMBERSHIP-15' } },
-        LEAVE: { target: 'leaving', meta: { rule: 'MEMBERSHIP-20' } },
+        ENDED: {
+          target: 'joining',
+          description: 'its session ends',
+          meta: { rule: 'MEMBERSHIP-14', way: 'error' },
+        },
+        DELETED: {
+          target: 'joining',
+          description: 'somebody deletes its znode',
+          meta: { rule: 'MEMBERSHIP-15', way: 'error' },
+        },
+        LEAVE: { target: 'leaving', description: 'it leaves', meta: { rule: 'MEMBERSHIP-20' } },
       },
       states: {
         looking: {
@@ -90,16 +138,31 @@ export const membershipMachine = setup({
         writing: {
           meta: asks(change),
           on: {
-            DONE: { target: '#membership.listed', meta: { rule: 'MEMBERSHIP-14' } },
+            DONE: {
+              target: '#membership.listed',
+              description: 'the data are written',
+              meta: { rule: 'MEMBERSHIP-14' },
+            },
             LOST: { target: 'looking', meta: { rule: 'MEMBERSHIP-14' } },
-            LEAVE: { target: '#membership.leaving.changing', meta: { rule: 'MEMBERSHIP-20' } },
+            LEAVE: {
+              target: '#membership.leaving.changing',
+              description: 'it leaves',
+              meta: { rule: 'MEMBERSHIP-20' },
+            },
           },
         },
       },
     },
     leaving: {
+      description: 'deletes its znode, whatever happens',
       initial: 'syncing',
-      on: { ENDED: { target: 'out', meta: { rule: 'MEMBERSHIP-20' } } },
+      on: {
+        ENDED: {
+          target: 'out',
+          description: 'its znode is gone',
+          meta: { rule: 'MEMBERSHIP-20', way: 'normal' },
+        },
+      },
       states: {
         /** `create` is still under way. */
         settling: {
@@ -127,14 +190,22 @@ export const membershipMachine = setup({
           on: {
             ZNODE: [
               { guard: 'isOwn', target: 'deleting', meta: { rule: 'MEMBERSHIP-20' } },
-              { target: '#membership.out', meta: { rule: 'MEMBERSHIP-20' } },
+              {
+                target: '#membership.out',
+                description: 'its znode is gone',
+                meta: { rule: 'MEMBERSHIP-20', way: 'normal' },
+              },
             ],
           },
         },
         deleting: {
           meta: asks({ delete: path }),
           on: {
-            DONE: { target: '#membership.out', meta: { rule: 'MEMBERSHIP-20' } },
+            DONE: {
+              target: '#membership.out',
+              description: 'its znode is gone',
+              meta: { rule: 'MEMBERSHIP-20', way: 'normal' },
+            },
             LOST: { target: 'syncing', meta: { rule: 'MEMBERSHIP-20' } },
           },
         },

@@ -65,6 +65,7 @@ export const queueMachine = setup({
   },
 }).createMachine({
   id: 'queue',
+  description: 'A client and a queue',
   context: {
     ...{ item: null, hasMark: false, turn: 0 },
     ...{ put: 0, perhapsPut: 0, finished: 0, perhapsFinished: 0 },
@@ -73,19 +74,40 @@ export const queueMachine = setup({
   states: {
     idle: {
       on: {
-        PUT: { target: 'putting', meta: { rule: 'QUEUE-10' } },
-        TAKE: { target: 'taking', meta: { rule: 'QUEUE-20' } },
+        PUT: {
+          target: 'putting',
+          description: 'it has an item for others',
+          meta: { rule: 'QUEUE-10', way: 'normal' },
+        },
+        TAKE: {
+          target: 'taking',
+          description: 'it wants an item',
+          meta: { rule: 'QUEUE-20', way: 'normal' },
+        },
         ENDED: { actions: 'forgetMark', meta: { rule: 'QUEUE-11' } },
       },
     },
     putting: {
+      description: 'writes a numbered znode',
       initial: 'writing',
-      on: { ENDED: { target: 'idle', actions: 'doubtPut', meta: { rule: 'QUEUE-11' } } },
+      on: {
+        ENDED: {
+          target: 'idle',
+          actions: 'doubtPut',
+          description: 'its session ends: the item may be in the queue',
+          meta: { rule: 'QUEUE-11', way: 'error' },
+        },
+      },
       states: {
         writing: {
           meta: asks(addition),
           on: {
-            DONE: { target: '#queue.idle', actions: 'countPut', meta: { rule: 'QUEUE-10' } },
+            DONE: {
+              target: '#queue.idle',
+              actions: 'countPut',
+              description: 'the item is in the queue',
+              meta: { rule: 'QUEUE-10', way: 'normal' },
+            },
             LOST: { target: 'syncing', meta: { rule: 'QUEUE-11' } },
           },
         },
@@ -101,7 +123,8 @@ export const queueMachine = setup({
                 guard: 'isMarked',
                 target: '#queue.idle',
                 actions: 'countPut',
-                meta: { rule: 'QUEUE-11' },
+                description: 'the item is in the queue',
+                meta: { rule: 'QUEUE-11', way: 'normal' },
               },
               { target: 'writing', meta: { rule: 'QUEUE-11' } },
             ],
@@ -110,10 +133,11 @@ export const queueMachine = setup({
       },
     },
     taking: {
+      description: 'claims the first free item, or waits for one',
       initial: 'looking',
       on: {
         ENDED: { target: '.looking', actions: ['letGo', 'forgetMark'], meta: { rule: 'QUEUE-24' } },
-        RELEASE: { target: 'idle', actions: 'letGo', meta: { rule: 'QUEUE-23' } },
+        RELEASE: { target: 'idle', actions: 'letGo', description: 'it gives up', meta: { rule: 'QUEUE-23' } },
       },
       states: {
         looking: {
@@ -135,14 +159,22 @@ export const queueMachine = setup({
             DONE: { target: 'reading', meta: { rule: 'QUEUE-21' } },
             REFUSED: { target: 'looking', actions: 'letGo', meta: { rule: 'QUEUE-21' } },
             LOST: { target: 'syncing', meta: { rule: 'QUEUE-21' } },
-            RELEASE: { target: '#queue.returning.settling', meta: { rule: 'QUEUE-23' } },
+            RELEASE: {
+              target: '#queue.returning.settling',
+              description: 'it gives up, and may have a claim',
+              meta: { rule: 'QUEUE-23' },
+            },
           },
         },
         syncing: {
           meta: asks(syncClaim),
           on: {
             DONE: { target: 'checking', meta: { rule: 'QUEUE-21' } },
-            RELEASE: { target: '#queue.returning', meta: { rule: 'QUEUE-23' } },
+            RELEASE: {
+              target: '#queue.returning',
+              description: 'it gives up, and may have a claim',
+              meta: { rule: 'QUEUE-23' },
+            },
           },
         },
         checking: {
@@ -152,37 +184,92 @@ export const queueMachine = setup({
               { guard: 'isOwn', target: 'reading', meta: { rule: 'QUEUE-21' } },
               { target: 'looking', actions: 'letGo', meta: { rule: 'QUEUE-21' } },
             ],
-            RELEASE: { target: '#queue.returning', meta: { rule: 'QUEUE-23' } },
+            RELEASE: {
+              target: '#queue.returning',
+              description: 'it gives up, and may have a claim',
+              meta: { rule: 'QUEUE-23' },
+            },
           },
         },
         reading: {
           meta: asks<QueueContext>(({ item }) => ({ getData: item! })),
           on: {
-            ZNODE: { target: '#queue.handling', meta: { rule: 'QUEUE-21' } },
-            RELEASE: { target: '#queue.returning', meta: { rule: 'QUEUE-23' } },
+            ZNODE: {
+              target: '#queue.handling',
+              description: 'it has one',
+              meta: { rule: 'QUEUE-21', way: 'normal' },
+            },
+            RELEASE: {
+              target: '#queue.returning',
+              description: 'it gives up, and may have a claim',
+              meta: { rule: 'QUEUE-23' },
+            },
           },
         },
       },
     },
     handling: {
+      description: 'it has the only claim on this item',
       on: {
-        FINISH: { target: 'finishing', meta: { rule: 'QUEUE-22' } },
-        RELEASE: { target: 'returning.deleting', meta: { rule: 'QUEUE-23' } },
-        ENDED: { target: 'idle', actions: ['letGo', 'forgetMark'], meta: { rule: 'QUEUE-24' } },
+        FINISH: {
+          target: 'finishing',
+          description: 'the work is done',
+          meta: { rule: 'QUEUE-22', way: 'normal' },
+        },
+        RELEASE: {
+          target: 'returning.deleting',
+          description: "it can't do the work",
+          meta: { rule: 'QUEUE-23' },
+        },
+        ENDED: {
+          target: 'idle',
+          actions: ['letGo', 'forgetMark'],
+          description: 'its session ends: others get the item',
+          meta: { rule: 'QUEUE-24', way: 'error' },
+        },
       },
     },
     finishing: {
+      description: 'deletes the item',
       meta: asks<QueueContext>(({ item }) => [{ delete: item! }, { delete: claimOf(item!) }]),
       on: {
-        DONE: { target: 'idle', actions: 'countFinished', meta: { rule: 'QUEUE-22' } },
-        REFUSED: { target: 'idle', actions: 'countFinished', meta: { rule: 'QUEUE-22' } },
-        LOST: { target: 'finishing', reenter: true, meta: { rule: 'QUEUE-22' } },
-        ENDED: { target: 'idle', actions: 'doubtFinished', meta: { rule: 'QUEUE-24' } },
+        DONE: {
+          target: 'idle',
+          actions: 'countFinished',
+          description: 'the item is gone',
+          meta: { rule: 'QUEUE-22', way: 'normal' },
+        },
+        REFUSED: {
+          target: 'idle',
+          actions: 'countFinished',
+          description: 'the item is gone',
+          meta: { rule: 'QUEUE-22', way: 'normal' },
+        },
+        LOST: {
+          target: 'finishing',
+          reenter: true,
+          description: 'no answer: it deletes again',
+          meta: { rule: 'QUEUE-22', way: 'error' },
+        },
+        ENDED: {
+          target: 'idle',
+          actions: 'doubtFinished',
+          description: 'its session ends: others may get the item',
+          meta: { rule: 'QUEUE-24', way: 'error' },
+        },
       },
     },
     returning: {
+      description: 'gives its claim back',
       initial: 'syncing',
-      on: { ENDED: { target: 'idle', actions: ['letGo', 'forgetMark'], meta: { rule: 'QUEUE-24' } } },
+      on: {
+        ENDED: {
+          target: 'idle',
+          actions: ['letGo', 'forgetMark'],
+          description: 'others can take the item',
+          meta: { rule: 'QUEUE-24' },
+        },
+      },
       states: {
         /** The claim is still under way. */
         settling: {
@@ -202,14 +289,24 @@ export const queueMachine = setup({
           on: {
             ZNODE: [
               { guard: 'isOwn', target: 'deleting', meta: { rule: 'QUEUE-23' } },
-              { target: '#queue.idle', actions: 'letGo', meta: { rule: 'QUEUE-23' } },
+              {
+                target: '#queue.idle',
+                actions: 'letGo',
+                description: 'others can take the item',
+                meta: { rule: 'QUEUE-23' },
+              },
             ],
           },
         },
         deleting: {
           meta: asks<QueueContext>(({ item }) => ({ delete: claimOf(item!) })),
           on: {
-            DONE: { target: '#queue.idle', actions: 'letGo', meta: { rule: 'QUEUE-23' } },
+            DONE: {
+              target: '#queue.idle',
+              actions: 'letGo',
+              description: 'others can take the item',
+              meta: { rule: 'QUEUE-23' },
+            },
             LOST: { target: 'syncing', meta: { rule: 'QUEUE-23' } },
           },
         },

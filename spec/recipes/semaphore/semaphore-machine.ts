@@ -32,60 +32,135 @@ export const semaphoreMachine = setup({
   },
 }).createMachine({
   id: 'semaphore',
+  description: 'A client and a semaphore',
   context: { own: null },
   initial: 'idle',
   states: {
-    idle: { on: { ACQUIRE: { target: 'acquiring', meta: { rule: 'SEMAPHORE-10' } } } },
+    idle: {
+      on: {
+        ACQUIRE: {
+          target: 'acquiring',
+          description: 'it wants a place',
+          meta: { rule: 'SEMAPHORE-10', way: 'normal' },
+        },
+      },
+    },
     acquiring: {
+      description: 'it queues with a numbered znode',
       initial: 'creating',
       on: {
-        ENDED: { target: '.creating', meta: { rule: 'SEMAPHORE-13' } },
-        RELEASE: { target: 'leaving', meta: { rule: 'SEMAPHORE-21' } },
+        ENDED: {
+          target: '.creating',
+          description: 'its session ends: it queues again',
+          meta: { rule: 'SEMAPHORE-13', way: 'error' },
+        },
+        RELEASE: { target: 'leaving', description: 'it gives up', meta: { rule: 'SEMAPHORE-21' } },
       },
       states: {
         creating: {
+          description: 'creates its znode',
           meta: asks(create),
           on: {
-            DONE: { target: 'looking', meta: { rule: 'SEMAPHORE-10' } },
-            LOST: { target: 'syncing', meta: { rule: 'SEMAPHORE-10' } },
-            RELEASE: { target: '#semaphore.leaving.settling', meta: { rule: 'SEMAPHORE-21' } },
+            DONE: {
+              target: 'looking',
+              description: 'its znode has a number',
+              meta: { rule: 'SEMAPHORE-10', way: 'normal' },
+            },
+            LOST: {
+              target: 'syncing',
+              description: 'no answer',
+              meta: { rule: 'SEMAPHORE-10', way: 'error' },
+            },
+            RELEASE: {
+              target: '#semaphore.leaving.settling',
+              description: 'it gives up',
+              meta: { rule: 'SEMAPHORE-21' },
+            },
           },
         },
         syncing: {
+          description: 'was the znode created?',
           meta: asks({ sync: '/leases' }),
-          on: { DONE: { target: 'looking', meta: { rule: 'SEMAPHORE-10' } } },
+          on: {
+            DONE: {
+              target: 'looking',
+              description: 'its server has the newest data',
+              meta: { rule: 'SEMAPHORE-10', way: 'error' },
+            },
+          },
         },
         looking: {
+          description: 'reads who else queues',
           meta: asks({ getChildren: '/leases' }),
           on: {
             CHILDREN: [
-              { guard: 'hasNone', target: 'creating', meta: { rule: 'SEMAPHORE-10' } },
+              {
+                guard: 'hasNone',
+                target: 'creating',
+                description: 'its znode is not there',
+                meta: { rule: 'SEMAPHORE-10', way: 'error' },
+              },
               {
                 guard: 'isAmongFirst',
                 target: '#semaphore.holding',
                 actions: 'remember',
-                meta: { rule: 'SEMAPHORE-11' },
+                description: 'it is among the first',
+                meta: { rule: 'SEMAPHORE-11', way: 'normal' },
               },
-              { target: 'waiting', meta: { rule: 'SEMAPHORE-12' } },
+              {
+                target: 'waiting',
+                description: 'no place is free',
+                meta: { rule: 'SEMAPHORE-12', way: 'normal' },
+              },
             ],
           },
         },
         waiting: {
+          description: 'sleeps until the queue changes',
           meta: asks('change'),
-          on: { CHANGED: { target: 'looking', meta: { rule: 'SEMAPHORE-12' } } },
+          on: {
+            CHANGED: {
+              target: 'looking',
+              description: 'the queue has changed',
+              meta: { rule: 'SEMAPHORE-12', way: 'normal' },
+            },
+          },
         },
       },
     },
     holding: {
+      description: 'at most as many clients as there are places',
       on: {
-        RELEASE: { target: 'leaving.deleting', meta: { rule: 'SEMAPHORE-20' } },
-        ENDED: { target: 'idle', actions: 'forget', meta: { rule: 'SEMAPHORE-14' } },
-        DELETED: { target: 'idle', actions: 'forget', meta: { rule: 'SEMAPHORE-16' } },
+        RELEASE: {
+          target: 'leaving.deleting',
+          description: 'it gives its place back',
+          meta: { rule: 'SEMAPHORE-20', way: 'normal' },
+        },
+        ENDED: {
+          target: 'idle',
+          actions: 'forget',
+          description: 'its session ends',
+          meta: { rule: 'SEMAPHORE-14', way: 'error' },
+        },
+        DELETED: {
+          target: 'idle',
+          actions: 'forget',
+          description: 'somebody deletes its znode',
+          meta: { rule: 'SEMAPHORE-16', way: 'error' },
+        },
       },
     },
     leaving: {
+      description: 'deletes its znode, whatever happens',
       initial: 'syncing',
-      on: { ENDED: { target: 'idle', actions: 'forget', meta: { rule: 'SEMAPHORE-21' } } },
+      on: {
+        ENDED: {
+          target: 'idle',
+          actions: 'forget',
+          description: 'its znode is gone',
+          meta: { rule: 'SEMAPHORE-21', way: 'normal' },
+        },
+      },
       states: {
         /** `create` is still under way. */
         settling: {
@@ -103,7 +178,12 @@ export const semaphoreMachine = setup({
           meta: asks({ getChildren: '/leases' }),
           on: {
             CHILDREN: [
-              { guard: 'hasNone', target: '#semaphore.idle', meta: { rule: 'SEMAPHORE-21' } },
+              {
+                guard: 'hasNone',
+                target: '#semaphore.idle',
+                description: 'its znode is gone',
+                meta: { rule: 'SEMAPHORE-21', way: 'normal' },
+              },
               { target: 'deleting', actions: 'remember', meta: { rule: 'SEMAPHORE-21' } },
             ],
           },
@@ -111,8 +191,18 @@ export const semaphoreMachine = setup({
         deleting: {
           meta: asks<SemaphoreContext>(({ own }) => ({ delete: own! })),
           on: {
-            DONE: { target: '#semaphore.idle', actions: 'forget', meta: { rule: 'SEMAPHORE-20' } },
-            REFUSED: { target: '#semaphore.idle', actions: 'forget', meta: { rule: 'SEMAPHORE-20' } },
+            DONE: {
+              target: '#semaphore.idle',
+              actions: 'forget',
+              description: 'its znode is gone',
+              meta: { rule: 'SEMAPHORE-20', way: 'normal' },
+            },
+            REFUSED: {
+              target: '#semaphore.idle',
+              actions: 'forget',
+              description: 'its znode is gone',
+              meta: { rule: 'SEMAPHORE-20', way: 'normal' },
+            },
             LOST: { target: 'deleting', reenter: true, meta: { rule: 'SEMAPHORE-20' } },
           },
         },

@@ -72,25 +72,47 @@ export const topicMachine = setup({
   },
 }).createMachine({
   id: 'topic',
+  description: 'Events that every subscriber gets',
   context: { seen: zero, told: zero, unread: [], old: null, hasMark: false, turn: 0 },
   initial: 'idle',
   states: {
     idle: {
       on: {
-        PUBLISH: { target: 'publishing', meta: { rule: 'TOPIC-10' } },
-        SUBSCRIBE: { target: 'joining', meta: { rule: 'TOPIC-20' } },
-        CLEAN: { target: 'cleaning', meta: { rule: 'TOPIC-11' } },
+        PUBLISH: {
+          target: 'publishing',
+          description: 'it has an event',
+          meta: { rule: 'TOPIC-10', way: 'normal' },
+        },
+        SUBSCRIBE: {
+          target: 'joining',
+          description: 'it subscribes',
+          meta: { rule: 'TOPIC-20', way: 'normal' },
+        },
+        CLEAN: { target: 'cleaning', description: 'it tidies up', meta: { rule: 'TOPIC-11' } },
         ENDED: { actions: 'forgetMark', meta: { rule: 'TOPIC-10' } },
       },
     },
     publishing: {
+      description: 'writes a numbered znode',
       initial: 'writing',
-      on: { ENDED: { target: 'idle', actions: 'forgetMark', meta: { rule: 'TOPIC-10' } } },
+      on: {
+        ENDED: {
+          target: 'idle',
+          actions: 'forgetMark',
+          description: 'its session ends: the event may be stored',
+          meta: { rule: 'TOPIC-10', way: 'error' },
+        },
+      },
       states: {
         writing: {
           meta: asks(addition),
           on: {
-            DONE: { target: '#topic.idle', actions: 'flipMark', meta: { rule: 'TOPIC-10' } },
+            DONE: {
+              target: '#topic.idle',
+              actions: 'flipMark',
+              description: 'the event is stored',
+              meta: { rule: 'TOPIC-10', way: 'normal' },
+            },
             LOST: { target: 'syncing', meta: { rule: 'TOPIC-10' } },
           },
         },
@@ -102,7 +124,13 @@ export const topicMachine = setup({
           meta: asks({ getData: mark }),
           on: {
             ZNODE: [
-              { guard: 'isMarked', target: '#topic.idle', actions: 'flipMark', meta: { rule: 'TOPIC-10' } },
+              {
+                guard: 'isMarked',
+                target: '#topic.idle',
+                actions: 'flipMark',
+                description: 'the event is stored',
+                meta: { rule: 'TOPIC-10', way: 'normal' },
+              },
               { target: 'writing', meta: { rule: 'TOPIC-10' } },
             ],
           },
@@ -110,6 +138,7 @@ export const topicMachine = setup({
       },
     },
     cleaning: {
+      description: 'deletes what all have read',
       initial: 'looking',
       on: { ENDED: { target: '.looking', actions: 'restart', meta: { rule: 'TOPIC-11' } } },
       states: {
@@ -118,7 +147,7 @@ export const topicMachine = setup({
           on: {
             CHILDREN: [
               { guard: 'hasOld', target: 'deleting', actions: 'chooseOld', meta: { rule: 'TOPIC-11' } },
-              { target: '#topic.idle', meta: { rule: 'TOPIC-11' } },
+              { target: '#topic.idle', description: 'nothing old is left', meta: { rule: 'TOPIC-11' } },
             ],
           },
         },
@@ -133,6 +162,7 @@ export const topicMachine = setup({
       },
     },
     joining: {
+      description: 'marks where it begins to read',
       initial: 'creating',
       on: { ENDED: { target: '.creating', actions: 'restart', meta: { rule: 'TOPIC-24' } } },
       states: {
@@ -150,15 +180,24 @@ export const topicMachine = setup({
             CHILDREN: {
               target: '#topic.following.looking',
               actions: 'beginHere',
-              meta: { rule: 'TOPIC-21' },
+              description: 'its place is stored',
+              meta: { rule: 'TOPIC-21', way: 'normal' },
             },
           },
         },
       },
     },
     following: {
+      description: 'reads each event in order',
       initial: 'looking',
-      on: { ENDED: { target: 'joining', actions: 'restart', meta: { rule: 'TOPIC-24' } } },
+      on: {
+        ENDED: {
+          target: 'joining',
+          actions: 'restart',
+          description: 'its session ends: it joins again, and may miss events',
+          meta: { rule: 'TOPIC-24', way: 'error' },
+        },
+      },
       states: {
         looking: {
           meta: asks({ getChildren: folder }),

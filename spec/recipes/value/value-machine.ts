@@ -30,50 +30,100 @@ export const valueMachine = setup({
   },
 }).createMachine({
   id: 'value',
+  description: 'A value that clients share',
   context: { shown: null },
   initial: 'idle',
   states: {
     idle: {
       on: {
-        SET: { target: 'setting', meta: { rule: 'VALUE-10' } },
-        REPLACE: { target: 'replacing', meta: { rule: 'VALUE-10' } },
-        WATCH: { target: 'watching', meta: { rule: 'VALUE-11' } },
+        SET: { target: 'setting', description: 'it sets the value', meta: { rule: 'VALUE-10' } },
+        REPLACE: {
+          target: 'replacing',
+          description: 'it deletes the znode, and creates it again',
+          meta: { rule: 'VALUE-10' },
+        },
+        WATCH: {
+          target: 'watching',
+          description: 'it wants to know the value',
+          meta: { rule: 'VALUE-11', way: 'normal' },
+        },
       },
     },
     setting: {
       meta: asks({ setData: path, data: 'new' }),
       on: {
-        DONE: { target: 'idle', meta: { rule: 'VALUE-10' } },
-        LOST: { target: 'idle', meta: { rule: 'VALUE-10' } },
-        ENDED: { target: 'idle', meta: { rule: 'VALUE-10' } },
+        DONE: { target: 'idle', description: 'written', meta: { rule: 'VALUE-10' } },
+        LOST: {
+          target: 'idle',
+          description: 'no answer: it may be written',
+          meta: { rule: 'VALUE-10', way: 'error' },
+        },
+        ENDED: {
+          target: 'idle',
+          description: 'no answer: it may be written',
+          meta: { rule: 'VALUE-10', way: 'error' },
+        },
       },
     },
     replacing: {
       meta: asks([{ delete: path }, { create: path, data: 'new' }]),
       on: {
-        DONE: { target: 'idle', meta: { rule: 'VALUE-10' } },
-        LOST: { target: 'idle', meta: { rule: 'VALUE-10' } },
-        ENDED: { target: 'idle', meta: { rule: 'VALUE-10' } },
+        DONE: { target: 'idle', description: 'written', meta: { rule: 'VALUE-10' } },
+        LOST: {
+          target: 'idle',
+          description: 'no answer: it may be written',
+          meta: { rule: 'VALUE-10', way: 'error' },
+        },
+        ENDED: {
+          target: 'idle',
+          description: 'no answer: it may be written',
+          meta: { rule: 'VALUE-10', way: 'error' },
+        },
       },
     },
     watching: {
+      description: 'it learns the latest value, and may skip some',
       initial: 'reading',
       states: {
         reading: {
+          description: 'reads, and asks for a watch',
           meta: asks({ getData: path }),
           on: {
             ZNODE: [
-              { guard: 'isNew', target: 'waiting', actions: 'show', meta: { rule: 'VALUE-12' } },
-              { target: 'waiting', meta: { rule: 'VALUE-12' } },
+              {
+                guard: 'isNew',
+                target: 'waiting',
+                actions: 'show',
+                description: 'it has the value',
+                meta: { rule: 'VALUE-12', way: 'normal' },
+              },
+              {
+                target: 'waiting',
+                description: 'it has the value',
+                meta: { rule: 'VALUE-12', way: 'normal' },
+              },
             ],
           },
         },
         waiting: {
+          description: 'sleeps until it changes',
           meta: asks('change'),
           on: {
-            CHANGED: { target: 'reading', meta: { rule: 'VALUE-11' } },
-            RECONNECTED: { target: 'reading', meta: { rule: 'VALUE-13' } },
-            ENDED: { target: 'reading', meta: { rule: 'VALUE-13' } },
+            CHANGED: {
+              target: 'reading',
+              description: 'it has changed',
+              meta: { rule: 'VALUE-11', way: 'normal' },
+            },
+            RECONNECTED: {
+              target: 'reading',
+              description: 'a new connection or session: it may have changed',
+              meta: { rule: 'VALUE-13', way: 'error' },
+            },
+            ENDED: {
+              target: 'reading',
+              description: 'a new connection or session: it may have changed',
+              meta: { rule: 'VALUE-13', way: 'error' },
+            },
           },
         },
       },

@@ -3,9 +3,9 @@ import { allStates, type Chart, type ChartState } from '../chart.js'
 import { type Drawing, place, type PlacedArrow, type PlacedState } from '../layout.js'
 import type { Level } from '../level.js'
 import { escape, num, pathData } from '../svg.js'
-import { lineHeight, type Line, type Style, wrapText } from '../text-width.js'
+import { lineHeight, type Line, lineWidth, type Style, textWidth, wrapText } from '../text-width.js'
 import { type Link, viewOf } from '../view.js'
-import { inWords, type Look, lookOf, phrasesOf } from './phrases.js'
+import { inWords, isListed, type Look, listItem, lookOf, phrasesOf } from './phrases.js'
 import { arrowGroup, type Colour, headOf, posterSvg } from './poster-frame.js'
 
 export interface PosterStyle {
@@ -13,6 +13,8 @@ export interface PosterStyle {
   readonly colour: Colour
   /** States that are drawn without their content. */
   readonly closed?: readonly string[]
+  /** States that only surround the subject of the poster. */
+  readonly outside?: readonly string[]
 }
 
 /** Several phrases become a list. */
@@ -23,7 +25,7 @@ const linesOf = (
   isList = phrases.length > 1,
 ): Line[] =>
   phrases
-    .flatMap((phrase) => wrapText(isList ? `•\u00a0${phrase}` : phrase, style, width))
+    .flatMap((phrase) => (isList ? listItem(phrase, style, width) : wrapText(phrase, style, width)))
     .map((text) => [{ text, style }])
 
 const lookOfLink = ({ transitions: [first] }: Pick<Link, 'transitions'>): Look =>
@@ -93,16 +95,17 @@ function joined(links: readonly Link[]): Link[] {
 }
 
 /** The SVG document. Throws an Error for an arrow without a phrase. */
-export async function machinePoster(chart: Chart, { colour, closed }: PosterStyle): Promise<string> {
+export async function machinePoster(chart: Chart, style: PosterStyle): Promise<string> {
+  const { colour, closed } = style
   const view = viewOf(chart, chart.root, new Set(closed))
   const drawing = await place({ ...view, links: joined(view.links.flatMap(byLook)) }, level)
   return posterSvg({
     ...{ title: chart.root.description ?? chart.id, colour, width: drawing.width, height: drawing.height },
-    parts: partsOf(drawing, chart, colour),
+    parts: partsOf(drawing, chart, style),
   })
 }
 
-function partsOf({ states, arrows }: Drawing, chart: Chart, colour: Colour): string[] {
+function partsOf({ states, arrows }: Drawing, chart: Chart, { colour, outside = [] }: PosterStyle): string[] {
   const normal = arrows.flatMap(({ transitions }) => transitions).filter(({ way }) => way === 'normal')
   const onWay = new Set(
     allStates(chart.root)
@@ -111,12 +114,32 @@ function partsOf({ states, arrows }: Drawing, chart: Chart, colour: Colour): str
   )
   const shown = states.filter(({ title, kind }) => title !== '' || kind === 'initial')
   return [
-    ...shown.map((state) => stateSvg(state, onWay.has(state.title))),
+    ...shown.map((state) =>
+      outside.map(inWords).includes(state.title)
+        ? stateSvg({ ...state, kind: 'outside' }, false, arrows)
+        : stateSvg(state, onWay.has(state.title), arrows),
+    ),
     ...arrows.map((arrow) => arrowSvg(arrow, colour)),
   ]
 }
 
-function stateSvg(state: PlacedState, isOnWay: boolean): string {
+/** Where a frame's text begins: at the left, or behind the arrows that would cross it. */
+function clearOf(arrows: readonly PlacedArrow[], { x, y, width, title, lines }: PlacedState): number {
+  const wide = Math.max(textWidth({ text: title, style: 'title' }), ...lines.map(lineWidth))
+  const crossings = arrows.flatMap(({ points }) =>
+    points.flatMap((point, at) => {
+      const next = points[at + 1] ?? point
+      return Math.min(point.y, next.y) < y + 20 && Math.max(point.y, next.y) > y + 20 ? [point.x] : []
+    }),
+  )
+  const starts = [x, ...crossings.filter((each) => each > x).toSorted((a, b) => a - b)].map(
+    (each) => each + 14,
+  )
+  const isClear = (start: number) => !crossings.some((each) => each > start - 6 && each < start + wide)
+  return starts.find((start) => isClear(start) && start + wide < x + width) ?? x + 14
+}
+
+function stateSvg(state: PlacedState, isOnWay: boolean, arrows: readonly PlacedArrow[]): string {
   const { x, y, width, height, kind, title, lines } = state
   if (kind === 'initial')
     return `<circle class="initial" cx="${num(x + width / 2)}" cy="${num(y + height / 2)}" r="5.5"/>`
@@ -128,7 +151,7 @@ function stateSvg(state: PlacedState, isOnWay: boolean): string {
       : `state${isOnWay ? ' on-way' : ''}`
   const middle = x + width / 2
   const first = lines.length > 0 || isFrame ? y + 21 : y + height / 2 + 5
-  const at = isFrame ? `x="${num(x + 14)}"` : `x="${num(middle)}" text-anchor="middle"`
+  const at = isFrame ? `x="${num(clearOf(arrows, state))}"` : `x="${num(middle)}" text-anchor="middle"`
   return [
     `<rect class="${name}" x="${num(x)}" y="${num(y)}" width="${num(width)}" height="${num(height)}" rx="8"/>`,
     ...(kind === 'final'
@@ -139,7 +162,7 @@ function stateSvg(state: PlacedState, isOnWay: boolean): string {
     `<text class="title" ${at} y="${num(first)}">${escape(title)}</text>`,
     ...lines.map(
       ([span], row) =>
-        `<text class="meaning" ${at} y="${num(first + 17 + row * lineHeight)}">${escape(span!.text)}</text>`,
+        `<text class="meaning" ${!isFrame && isListed(span!.text) ? `x="${num(x + 14)}"` : at} y="${num(first + 17 + row * lineHeight)}">${escape(span!.text)}</text>`,
     ),
   ].join('')
 }
@@ -156,7 +179,7 @@ function arrowSvg({ points, label, transitions }: PlacedArrow, colour: Colour): 
     .flat()
     .map(
       ([span], row) =>
-        `<text class="${span!.style}" x="${num(x + width / 2)}" text-anchor="middle" y="${num(y + 13 + row * lineHeight)}">${escape(span!.text)}</text>`,
+        `<text class="${span!.style}" ${isListed(span!.text) ? `x="${num(x + 4)}"` : `x="${num(x + width / 2)}" text-anchor="middle"`} y="${num(y + 13 + row * lineHeight)}">${escape(span!.text)}</text>`,
     )
   const paper = `<rect class="paper" x="${num(x)}" y="${num(y)}" width="${num(width)}" height="${num(height)}" rx="3"/>`
   return arrowGroup(way, transitions, path + paper + text.join(''))

@@ -2,39 +2,36 @@
  * The poster of two machines side by side, with the messages between them. Time goes down: each row has a step of the left machine,
  * one of the right machine, and a message from one to the other. Other ways are drawn at the outer sides, and errors at the bottom.
  */
-import type { AnyStateMachine } from 'xstate'
-import { allTransitions, chartOf, type ChartTransition } from '../chart.js'
+import { allStates, allTransitions, type Chart, type ChartState, type ChartTransition } from '../chart.js'
 import { escape, num, pathData } from '../svg.js'
 import type { Point } from '../layout.js'
 import { wrapText, type Style } from '../text-width.js'
-import { arrowGroup, headOf, posterSvg } from './poster-frame.js'
-import { arrowName, inWords } from './phrases.js'
-import { phraseOf, type PosterWords, type Way } from './poster-words.js'
+import { arrowGroup, type Colour, headOf, posterSvg } from './poster-frame.js'
+import { arrowName, arrowsOf, inWords, listItem, type Look, lookOf, phrasesOf } from './phrases.js'
 
 type Side = 'left' | 'right'
 const sides: readonly Side[] = ['left', 'right']
 
-export interface PairRow {
+interface PairRow {
   /** A step of the left machine: an arrow, or a transition that stays, as `broadcast: COMMIT`. */
   readonly left?: string
   readonly right?: string
   readonly message?: PairMessage
+  /** What passes between the right machine and its client. */
+  readonly client?: 'request' | 'reply'
 }
 
-export interface PairMessage {
-  /** The receiver's events. */
-  readonly names: readonly string[]
-  readonly says: string
+/** Its name and its phrase are those of the receiver's step. */
+interface PairMessage {
   readonly to: Side
   /** Its colour in the film. */
   readonly kind: 'epoch' | 'write' | 'ack'
 }
 
-export interface PairWords {
+export interface Pair {
   readonly title: string
+  readonly colours: Readonly<Record<Side, Colour>>
   readonly rows: readonly PairRow[]
-  readonly left: PosterWords
-  readonly right: PosterWords
 }
 
 const [boxWidth, channel] = [250, 210]
@@ -55,34 +52,42 @@ const isArrow = (step: string | undefined): step is string => step?.includes(' �
 const endsOf = (arrow: string) => arrow.split(' → ') as [from: string, to: string]
 const phaseOf = (path: string): string => path.split('.')[0]!
 
-/** The transitions of a step: an arrow, or `state: EVENT`. */
-export function transitionsOf(machine: AnyStateMachine, step: string): readonly ChartTransition[] {
-  const all = allTransitions(chartOf(machine))
-  if (step.includes(' → ')) return all.filter((transition) => arrowName(transition) === step)
-  const [state, event] = step.split(': ')
-  return all.filter((each) => each.source === state && each.event === event && each.target === undefined)
+/** The transitions of a step: an arrow, or the described ones of `state: EVENT`. Throws an Error if the machine has none. */
+function transitionsOf(chart: Chart, step: string): readonly ChartTransition[] {
+  const found = allTransitions(chart).filter((each) =>
+    each.target === undefined
+      ? `${each.source}: ${each.event}` === step && each.description !== undefined
+      : arrowName(each) === step,
+  )
+  if (found.length === 0) throw new Error(`the machine ${chart.id} has no step ${step}`)
+  return found
 }
 
+const stateAt = (chart: Chart, at: string): ChartState =>
+  allStates(chart.root).find(({ path }) => path === at)!
+
 /** The SVG document. Throws an Error for a step without a phrase. */
-export function pairPoster(machines: Readonly<Record<Side, AnyStateMachine>>, words: PairWords): string {
-  const { rows } = words
+export function pairPoster(machines: Readonly<Record<Side, Chart>>, pair: Pair): string {
+  const { rows } = pair
   const lanes = {
-    left: laneOf('left', machines.left, words),
-    right: laneOf('right', machines.right, words),
+    left: laneOf('left', machines.left, pair),
+    right: laneOf('right', machines.right, pair),
   }
   const y = rowPlaces(rows, lanes)
   const bottom = y.at(-1)! + 40
   const drawn = sides.map((side) => lanes[side].draw(y, bottom))
   const center = lanes.left.width + channel / 2
   return posterSvg({
-    title: words.title,
+    title: pair.title,
     colour: 'leading',
     width: lanes.left.width + channel + lanes.right.width,
     height: Math.max(...drawn.map(({ height }) => height)),
     parts: [
-      ...drawn.flatMap(({ parts }, at) => [`<g class="${words[sides[at]!].colour}">`, ...parts, '</g>']),
-      ...rows.flatMap(({ message }, at) =>
-        message === undefined ? [] : messageSvg(message, center, y[at]!),
+      ...drawn.flatMap(({ parts }, at) => [`<g class="${pair.colours[sides[at]!]}">`, ...parts, '</g>']),
+      ...rows.flatMap(({ message, ...steps }, at) =>
+        message === undefined
+          ? []
+          : messageSvg(message, transitionsOf(machines[message.to], steps[message.to]!), center, y[at]!),
       ),
     ],
   })
@@ -103,10 +108,10 @@ function rowPlaces(rows: readonly PairRow[], lanes: Readonly<Record<Side, Lane>>
 /** The top and the bottom of a box. */
 type Span = readonly [top: number, bottom: number]
 
-function laneOf(side: Side, machine: AnyStateMachine, { rows, [side]: words }: PairWords) {
+function laneOf(side: Side, chart: Chart, { rows, colours }: Pair) {
   const steps = rows.map((row) => row[side])
-  const stays = staysOf(steps, machine)
-  const detours = detoursOf(words, new Set(stays.map(({ path }) => path)), machine)
+  const stays = staysOf(steps, chart)
+  const detours = detoursOf(chart, new Set(stays.map(({ path }) => path)))
   const hasAside = detours.some(({ through }) => through !== undefined)
   const width = boxWidth + skipWidth + (hasAside ? asideWidth : 0) + 8
   /** `u` is the distance from the channel of the messages. */
@@ -120,16 +125,12 @@ function laneOf(side: Side, machine: AnyStateMachine, { rows, [side]: words }: P
     return phaseOf(from) === phaseOf(to) ? 22 : 44
   }
   const meaning = (path: string, wide = boxWidth - textAt - 12): readonly string[] =>
-    wrapText(words.states?.[path] ?? '', 'meaning', wide)
+    wrapText(stateAt(chart, path).description ?? '', 'meaning', wide)
   const heightOf = (path: string): number => {
     const ends = detours.filter(({ from, to }) => from === path || to === path).length
     return Math.max(30 + meaning(path).length * rowHeight, ends > 1 ? 28 + 20 * ends : 0)
   }
-  const says = (step: string): string => {
-    const phrase = isArrow(step) ? phraseOf(words, step)?.says : words.stays?.[step]
-    if (phrase === undefined) throw new Error(`the poster "${words.title}" has no phrase for ${step}`)
-    return phrase
-  }
+  const says = (step: string): string => phrasesOf(transitionsOf(chart, step)).join(', or ')
 
   const text = (lines: readonly string[], style: Style, u: number, y: number): string =>
     lines
@@ -143,12 +144,12 @@ function laneOf(side: Side, machine: AnyStateMachine, { rows, [side]: words }: P
     text(lines, style, u, y - 6 - (lines.length - 1) * rowHeight)
   const box = (kind: string, u: number, wide: number, [top, end]: Span): string =>
     `<rect class="${kind}" x="${num(Math.min(x(u), x(u + wide)))}" y="${num(top)}" width="${num(wide)}" height="${num(end - top)}" rx="8"/>`
-  const line = (way: Way, ...points: readonly (readonly [u: number, y: number])[]): string =>
-    `<path d="${pathData(points.map(([u, y]): Point => ({ x: x(u), y })))}" marker-end="${headOf(way, words.colour)}"/>`
-  const arrow = (way: Way, steps: readonly string[], inner: string): string =>
+  const line = (way: Look, ...points: readonly (readonly [u: number, y: number])[]): string =>
+    `<path d="${pathData(points.map(([u, y]): Point => ({ x: x(u), y })))}" marker-end="${headOf(way, colours[side])}"/>`
+  const arrow = (way: Look, steps: readonly string[], inner: string): string =>
     arrowGroup(
       way,
-      steps.flatMap((step) => transitionsOf(machine, step)),
+      steps.flatMap((step) => transitionsOf(chart, step)),
       inner,
     )
 
@@ -182,7 +183,21 @@ function laneOf(side: Side, machine: AnyStateMachine, { rows, [side]: words }: P
     const lines = wrapText(says(step), 'strong', boxWidth - textAt - 18)
     const phrase = text(lines, 'strong', textAt, y + 5 - ((lines.length - 1) * rowHeight) / 2)
     const path = isArrow(step) ? line('normal', [arrowAt, y - half(at)], [arrowAt, y + half(at)]) : ''
-    return arrow('normal', [step], path + phrase)
+    const client = side === 'right' ? rows[at]!.client : undefined
+    return arrow('normal', [step], path + phrase + (client === undefined ? '' : clientSvg(client, y)))
+  }
+
+  function clientSvg(passed: 'request' | 'reply', y: number): string {
+    const ends = [
+      [boxWidth, y],
+      [boxWidth + skipWidth, y],
+    ] as const
+    return [
+      line('normal', ...(passed === 'reply' ? ends : ends.toReversed())),
+      above([passed], 'strong', boxWidth + 40, y - 2),
+      box('state', boxWidth + skipWidth, 100, [y - 17, y + 17]),
+      text(['its client'], 'title', boxWidth + skipWidth + 16, y + 5),
+    ].join('')
   }
 
   function detourSvg({ from, to, through, arrows }: Detour, spans: ReadonlyMap<string, Span>): string[] {
@@ -219,22 +234,25 @@ function laneOf(side: Side, machine: AnyStateMachine, { rows, [side]: words }: P
 
   /** At the bottom: why it leaves each phase. */
   function errorsSvg(top: number): { readonly parts: readonly string[]; readonly height: number } {
-    const phases = new Map<string, string[]>()
-    for (const name of Object.keys(words.errors ?? {})) {
-      const phase = phaseOf(endsOf(name)[0])
-      phases.set(phase, [...(phases.get(phase) ?? []), name])
-    }
+    const failures = arrowsOf(chart).filter(({ way }) => way === 'error')
+    const phases = [...new Set(failures.map(({ source }) => phaseOf(source)))]
     const [end, chip] = [104, 126]
     let y = top
-    const parts = [...phases].flatMap(([phase, names]) => {
-      const phrases = [...new Set(names.map(says))].join('; ')
-      const lines = wrapText(phrases, 'meaning', width - end - chip - 40)
+    const parts = phases.flatMap((phase) => {
+      const leaving = failures.filter(({ source }) => phaseOf(source) === phase)
+      const lines = phrasesOf(leaving).flatMap((phrase) =>
+        listItem(phrase, 'meaning', width - end - chip - 30),
+      )
       y += lines.length * rowHeight + 20
       const from = width - chip - 4
       return [
         box('any', from, chip, [y - 14, y + 14]),
-        text([phase === 'any' ? 'any state' : inWords(phase)], 'meaning', from + 12, y + 4),
-        arrow('errors', names, line('errors', [from, y], [end, y]) + above(lines, 'meaning', end + 14, y)),
+        text([phase === '' ? 'any state' : inWords(phase)], 'meaning', from + 12, y + 4),
+        arrowGroup(
+          'errors',
+          leaving,
+          line('errors', [from, y], [end, y]) + above(lines, 'meaning', end + 14, y),
+        ),
       ]
     })
     const span: Span = [top + 6, y + 18]
@@ -270,7 +288,7 @@ function laneOf(side: Side, machine: AnyStateMachine, { rows, [side]: words }: P
       const errors = errorsSvg(bottom + 14)
       return {
         parts: [
-          `<g class="lane">${text([words.title], 'heading', textAt, 24)}</g>`,
+          `<g class="lane">${text([chart.root.description ?? chart.id], 'heading', textAt, 24)}</g>`,
           ...frames(spans),
           ...stays.map((stay) => stateSvg(stay, spans.get(stay.path)!)),
           ...steps.flatMap((step, at) => (step === undefined ? [] : [stepSvg(step, at, y[at]!)])),
@@ -293,29 +311,26 @@ interface Detour {
   readonly arrows: readonly string[]
 }
 
-function detoursOf(
-  words: PosterWords,
-  onWay: ReadonlySet<string>,
-  machine: AnyStateMachine,
-): readonly Detour[] {
-  const names = Object.keys(words.other ?? {})
+function detoursOf(chart: Chart, onWay: ReadonlySet<string>): readonly Detour[] {
+  const others = arrowsOf(chart).filter((each) => lookOf(each) === 'other')
+  const names = [...new Set(others.map((each) => arrowName(each)!))]
   return names.flatMap((name): Detour[] => {
     const [from, target] = endsOf(name)
     if (!onWay.has(from)) return []
-    const to = innermost(target, machine)
+    const to = innermost(target, chart)
     if (onWay.has(to)) return [{ from, to, arrows: [name] }]
     const back = names.find((each) => endsOf(each)[0] === to)!
-    return [{ from, through: to, to: innermost(endsOf(back)[1], machine), arrows: [name, back] }]
+    return [{ from, through: to, to: innermost(endsOf(back)[1], chart), arrows: [name, back] }]
   })
 }
 
 /** The states of the normal way, from the steps that enter and leave them. */
-function staysOf(steps: readonly (string | undefined)[], machine: AnyStateMachine): readonly Stay[] {
+function staysOf(steps: readonly (string | undefined)[], chart: Chart): readonly Stay[] {
   const arrows = steps.flatMap((step, at) => (isArrow(step) ? [{ at, ends: endsOf(step) }] : []))
   return [
     { path: arrows[0]!.ends[0], from: -1, to: arrows[0]!.at },
     ...arrows.map(({ at, ends: [, to] }, index): Stay => ({
-      path: innermost(to, machine),
+      path: innermost(to, chart),
       from: at,
       to: arrows[index + 1]?.at ?? steps.length,
     })),
@@ -323,17 +338,22 @@ function staysOf(steps: readonly (string | undefined)[], machine: AnyStateMachin
 }
 
 /** An arrow to a phase leads to its first state. */
-function innermost(path: string, machine: AnyStateMachine): string {
-  let node = machine.root
-  for (const name of path.split('.')) node = node.states[name]!
-  const initial = node.initial.target?.[0]
-  return initial === undefined ? path : innermost(initial.path.join('.'), machine)
+function innermost(path: string, chart: Chart): string {
+  const { initial } = stateAt(chart, path)
+  return initial === undefined ? path : innermost(initial, chart)
 }
 
-function messageSvg({ names, says, to, kind }: PairMessage, center: number, y: number): string[] {
+function messageSvg(
+  { to, kind }: PairMessage,
+  taking: readonly ChartTransition[],
+  center: number,
+  y: number,
+): string[] {
   const reach = channel / 2 + arrowAt - 6
   const [from, until] = to === 'right' ? [-reach, reach] : [reach, -reach]
-  const name = names.join(' or ')
+  const name = [...new Set(taking.map(({ event }) => event))].join(' or ')
+  const says = taking[0]!.carries
+  if (says === undefined) throw new Error(`the transition on ${name} needs meta.carries, for the poster`)
   return [
     `<g class="message ${kind}"><path d="M${num(center + from)} ${num(y)}H${num(center + until)}" marker-end="url(#head-${kind})"/>` +
       `<text class="title" text-anchor="middle" x="${num(center)}" y="${num(y - 7)}">${escape(name)}</text>` +

@@ -3,6 +3,7 @@
  * transition sees its phrase.
  */
 import { allTransitions, type Chart, type ChartTransition } from '../chart.js'
+import { type Style, wrapText } from '../text-width.js'
 import { isWithin } from '../view.js'
 
 /** How an arrow is drawn. */
@@ -34,6 +35,12 @@ export function phrasesOf(transitions: readonly ChartTransition[]): readonly str
   })
   return [...new Set(phrases)]
 }
+
+/** A phrase as the lines of an item of a list. */
+export const listItem = (phrase: string, style: Style, width: number): string[] =>
+  wrapText(phrase, style, width - 10).map((line, at) => (at === 0 ? '•\u00a0' : '\u00a0\u00a0\u00a0') + line)
+
+export const isListed = (line: string): boolean => /^[•\u00a0]/.test(line)
 
 /** `awaitingLearners` as words: `awaiting learners`. Abbreviations stay, and so do ZooKeeper's names: `set ACL`, `AuthFailed`. */
 export const inWords = (name: string): string =>

@@ -2,35 +2,12 @@
 import { machines } from '../machines.js'
 import { type Chart, chartOf } from '../chart.js'
 import { machinePoster, type PosterStyle } from './machine-poster.js'
-import { pairPoster, type PairWords } from './pair-poster.js'
+import { pairPoster } from './pair-poster.js'
 import { described, type PosterWords } from './poster-words.js'
-import { broadcastRows, followerWords, leaderWords } from './words/broadcast-words.js'
+import { broadcastPair } from './broadcast-rows.js'
+import { compositionChart } from './composition-chart.js'
 import { clientWords } from './words/client-words.js'
-import {
-  aclWords,
-  authenticationWords,
-  localSessionWords,
-  tlsWords,
-  treeWords,
-  wireWords,
-} from './words/connection-words.js'
-import {
-  answersWords,
-  electionWords,
-  learnerHandlerWords,
-  restorationWords,
-  serverWords,
-} from './words/election-words.js'
-import {
-  barrierWords,
-  counterWords,
-  lockWords,
-  membershipWords,
-  queueWords,
-  semaphoreWords,
-  topicWords,
-  valueWords,
-} from './words/recipe-words.js'
+import { aclWords, localSessionWords } from './words/connection-words.js'
 import { sessionWords } from './words/session-words.js'
 import { watcherWords } from './words/watcher-words.js'
 
@@ -69,32 +46,7 @@ const posterWords: Readonly<Record<string, PosterWords>> = {
   session: sessionWords,
   localSession: localSessionWords,
   watcher: watcherWords,
-  wire: wireWords,
-  tls: tlsWords,
-  authentication: authenticationWords,
   acl: aclWords,
-  tree: treeWords,
-  election: electionWords,
-  server: serverWords,
-  'learner-handler': learnerHandlerWords,
-  restoration: restorationWords,
-  answers: answersWords,
-  lock: lockWords,
-  semaphore: semaphoreWords,
-  membership: membershipWords,
-  barrier: barrierWords,
-  queue: queueWords,
-  topic: topicWords,
-  counter: counterWords,
-  value: valueWords,
-}
-
-/** The leader and its followers are one poster: each waits for the other. */
-export const broadcastPair: PairWords = {
-  title: 'How a leader and its followers agree',
-  rows: broadcastRows,
-  left: leaderWords,
-  right: followerWords,
 }
 
 /** The file of a machine's poster. The leader's shows its followers, too. */
@@ -111,7 +63,10 @@ interface PosterFile {
 
 /** The posters as SVG files: `poster-client.svg`. */
 export async function drawPosters(): Promise<readonly PosterFile[]> {
-  const files: PosterFile[] = [{ name: pairFile, text: drawPair() }]
+  const files: PosterFile[] = [
+    { name: 'poster-composition.svg', text: await drawComposition() },
+    { name: pairFile, text: drawPair() },
+  ]
   for (const id of Object.keys(posters)) files.push({ name: posterFileOf(id)!, text: await drawPoster(id) })
   return files
 }
@@ -123,8 +78,11 @@ export function chartCalled(id: string): Chart {
   return chart.root.description === undefined ? described(chart, posterWords[id]!) : chart
 }
 
+export const drawComposition = (): Promise<string> =>
+  machinePoster(compositionChart(), { colour: 'leading', outside: ['client', 'otherServers'] })
+
 export const drawPair = (): string =>
-  pairPoster({ left: machineCalled('leader'), right: machineCalled('follower') }, broadcastPair)
+  pairPoster({ left: chartCalled('leader'), right: chartCalled('follower') }, broadcastPair)
 
 /** A machine of the spec. */
 export function machineCalled(id: string) {
