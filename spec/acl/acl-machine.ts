@@ -38,7 +38,7 @@ const provesDigest = when<'PROVE'>(
     scheme === 'digest' && auth !== null && userSchemesOf(settings).includes(scheme),
 )
 
-const guards = {
+export const guards = {
   aclIsSkipped: when<'JUDGE'>(({ settings }) => settings.skipAcl === true),
   listIsEmpty: when<'JUDGE'>((_, { acl }) => acl.length === 0),
   clientIsSuper: when<'JUDGE'>(({ identities }) => identities.some(({ scheme }) => scheme === 'super')),
@@ -73,27 +73,100 @@ const guards = {
 /** The first line whose guard holds decides. */
 const decisions = {
   JUDGE: [
-    { guard: 'aclIsSkipped', target: 'permitted', meta: { rule: 'ACL-20' } },
-    { guard: 'listIsEmpty', target: 'permitted', meta: { rule: 'ACL-21' } },
-    { guard: 'clientIsSuper', target: 'permitted', meta: { rule: 'ACL-22' } },
-    { guard: 'someEntryPermits', target: 'permitted', meta: { rule: ['ACL-23', 'ACL-24'] } },
-    { target: 'refused', meta: { rule: 'ACL-23' } },
+    {
+      guard: 'aclIsSkipped',
+      target: 'permitted',
+      description: 'the server has skipACL',
+      meta: { rule: 'ACL-20', way: 'normal' },
+    },
+    {
+      guard: 'listIsEmpty',
+      target: 'permitted',
+      description: 'the ACL is empty',
+      meta: { rule: 'ACL-21', way: 'normal' },
+    },
+    {
+      guard: 'clientIsSuper',
+      target: 'permitted',
+      description: 'the client is super',
+      meta: { rule: 'ACL-22', way: 'normal' },
+    },
+    {
+      guard: 'someEntryPermits',
+      target: 'permitted',
+      description: 'an entry grants the permission to the client',
+      meta: { rule: ['ACL-23', 'ACL-24'], way: 'normal' },
+    },
+    {
+      target: 'refused',
+      description: 'no entry grants the permission: NoAuth',
+      meta: { rule: 'ACL-23', way: 'error' },
+    },
   ],
   PROVE: [
-    { guard: 'digestIsSuper', target: 'provedSuper', meta: { rule: 'ACL-31' } },
-    { guard: 'schemeIsDigest', target: 'proved', meta: { rule: 'ACL-30' } },
-    { guard: 'schemeIsIp', target: 'proved', meta: { rule: 'ACL-32' } },
-    { guard: 'certificateIsKnown', target: 'proved', meta: { rule: 'TLS-33' } },
-    { target: 'refused', meta: { rule: 'ACL-33' } },
+    {
+      guard: 'digestIsSuper',
+      target: 'provedSuper',
+      description: 'auth matches the super digest',
+      meta: { rule: 'ACL-31' },
+    },
+    {
+      guard: 'schemeIsDigest',
+      target: 'proved',
+      description: 'auth with digest and any password',
+      meta: { rule: 'ACL-30' },
+    },
+    { guard: 'schemeIsIp', target: 'proved', description: 'auth with ip', meta: { rule: 'ACL-32' } },
+    {
+      guard: 'certificateIsKnown',
+      target: 'proved',
+      description: 'auth with x509, after a certificate',
+      meta: { rule: 'TLS-33' },
+    },
+    { target: 'refused', description: 'any other auth: AuthFailed', meta: { rule: 'ACL-33', way: 'error' } },
   ],
   GIVE: [
-    { guard: 'listHasNoEntry', target: 'invalid', meta: { rule: 'ACL-40' } },
-    { guard: 'someWorldIsNotAnyone', target: 'invalid', meta: { rule: 'ACL-41' } },
-    { guard: 'someUserIsMalformed', target: 'invalid', meta: { rule: ['ACL-42', 'ACL-46', 'ACL-47'] } },
-    { guard: 'someAddressIsMalformed', target: 'invalid', meta: { rule: 'ACL-43' } },
-    { guard: 'someAuthIsOfNobody', target: 'invalid', meta: { rule: 'ACL-44' } },
-    { guard: 'someSchemeIsUnknown', target: 'invalid', meta: { rule: 'ACL-44' } },
-    { target: 'given', meta: { rule: ['ACL-40', 'ACL-44'] } },
+    {
+      guard: 'listHasNoEntry',
+      target: 'invalid',
+      description: 'the new ACL has no entry',
+      meta: { rule: 'ACL-40', way: 'error' },
+    },
+    {
+      guard: 'someWorldIsNotAnyone',
+      target: 'invalid',
+      description: 'a world id is not anyone',
+      meta: { rule: 'ACL-41', way: 'error' },
+    },
+    {
+      guard: 'someUserIsMalformed',
+      target: 'invalid',
+      description: 'a digest, sasl or x509 id is malformed',
+      meta: { rule: ['ACL-42', 'ACL-46', 'ACL-47'], way: 'error' },
+    },
+    {
+      guard: 'someAddressIsMalformed',
+      target: 'invalid',
+      description: 'an ip id is malformed',
+      meta: { rule: 'ACL-43', way: 'error' },
+    },
+    {
+      guard: 'someAuthIsOfNobody',
+      target: 'invalid',
+      description: 'an auth entry, but the client has proved no user',
+      meta: { rule: 'ACL-44', way: 'error' },
+    },
+    {
+      guard: 'someSchemeIsUnknown',
+      target: 'invalid',
+      description: 'a scheme is unknown',
+      meta: { rule: 'ACL-44', way: 'error' },
+    },
+    {
+      target: 'given',
+      description: "the new ACL is valid; auth entries become the client's users",
+      meta: { rule: ['ACL-40', 'ACL-44'] },
+    },
   ],
 } as const
 type Line = (typeof decisions)[AclEvent['type']][number]
@@ -112,10 +185,11 @@ export const aclMachine = setup({
   guards,
 }).createMachine({
   id: 'acl',
+  description: 'Three decisions: a permission, an auth request, a new ACL',
   context: ({ input }) => input,
   initial: 'asked',
   states: {
-    asked: { on: decisions },
+    asked: { description: 'one of the three questions', on: decisions },
     permitted: { type: 'final' },
     proved: { type: 'final' },
     provedSuper: { type: 'final' },

@@ -61,7 +61,8 @@ export function masked(acl: readonly Acl[]): readonly Acl[] {
 const isSame = (a: AskedAcl, b: AskedAcl): boolean =>
   a.perms === b.perms && a.id.scheme === b.id.scheme && a.id.id === b.id.id
 
-function adding(known: readonly Id[], identity: Id): readonly Id[] {
+/** The identities with one more, unless they have it already. */
+export function adding(known: readonly Id[], identity: Id): readonly Id[] {
   return known.some(({ scheme, id }) => scheme === identity.scheme && id === identity.id)
     ? known
     : [...known, identity]

@@ -73,7 +73,8 @@ const told = (
 const identityRefused = {
   target: 'closed',
   actions: 'failAll',
-  meta: { rule: ['CLIENT-18', 'CLIENT-19'] },
+  description: 'the server refuses its identity: AuthFailed',
+  meta: { rule: ['CLIENT-18', 'CLIENT-19'], way: 'error' },
 } as const
 
 export const clientMachine = setup({
@@ -129,6 +130,7 @@ export const clientMachine = setup({
   },
 }).createMachine({
   id: 'client',
+  description: 'A client library: its connection and its requests',
   context: newClient,
   initial: 'waiting',
   on: {
@@ -137,38 +139,68 @@ export const clientMachine = setup({
   },
   states: {
     waiting: {
+      description: 'no connection; requests wait',
       on: {
-        ATTEMPT: { target: 'greeting', actions: 'greet', meta: { rule: ['CLIENT-10', 'CLIENT-13'] } },
-        CLOSE: { target: 'closed', actions: 'failAll', meta: { rule: 'CLIENT-50' } },
+        ATTEMPT: {
+          target: 'greeting',
+          actions: 'greet',
+          description: 'it connects to the next server',
+          meta: { rule: ['CLIENT-10', 'CLIENT-13'], way: 'normal' },
+        },
+        CLOSE: {
+          target: 'closed',
+          actions: 'failAll',
+          description: 'the application closes the client',
+          meta: { rule: 'CLIENT-50' },
+        },
       },
     },
     greeting: {
+      description: 'asks a server for its session',
       on: {
         WELCOME: [
           {
             guard: 'isOnlyForReads',
             target: 'readOnly',
             actions: ['setWatches', 'sendReads'],
+            description: 'a server without a quorum accepts it',
             meta: { rule: ['CLIENT-70', 'CLIENT-72'] },
           },
           {
             guard: 'isOwn',
             target: 'connected',
             actions: ['takeSession', 'setWatches', 'sendWaiting'],
-            meta: { rule: ['CLIENT-14', 'CLIENT-41', 'CLIENT-31', 'CLIENT-32'] },
+            description: 'the server opens or renews the session; watches are set again',
+            meta: { rule: ['CLIENT-14', 'CLIENT-41', 'CLIENT-31', 'CLIENT-32'], way: 'normal' },
           },
           {
             target: 'connected',
             actions: ['reportEnd', 'takeSession', 'setWatches', 'sendWaiting'],
-            meta: { rule: ['CLIENT-15', 'CLIENT-17'] },
+            description: 'the server answers with another session: the old one is reported as expired',
+            meta: { rule: ['CLIENT-15', 'CLIENT-17'], way: 'error' },
           },
         ],
-        REFUSED: { target: 'expired', actions: 'reportEnd', meta: { rule: ['CLIENT-16', 'CLIENT-34'] } },
-        LOST: { target: 'waiting', meta: { rule: ['CLIENT-11', 'CLIENT-12'] } },
-        CLOSE: { target: 'closed', actions: 'failAll', meta: { rule: 'CLIENT-50' } },
+        REFUSED: {
+          target: 'expired',
+          actions: 'reportEnd',
+          description: 'the server refuses the session: unsent writes fail with SessionExpired',
+          meta: { rule: ['CLIENT-16', 'CLIENT-34'], way: 'error' },
+        },
+        LOST: {
+          target: 'waiting',
+          description: 'the attempt fails, or gets no answer in time',
+          meta: { rule: ['CLIENT-11', 'CLIENT-12'], way: 'error' },
+        },
+        CLOSE: {
+          target: 'closed',
+          actions: 'failAll',
+          description: 'the application closes the client',
+          meta: { rule: 'CLIENT-50' },
+        },
       },
     },
     connected: {
+      description: 'sends requests, and gets their answers in order',
       on: {
         ASK: { actions: ['enqueue', 'sendWaiting'], meta: { rule: 'CLIENT-30' } },
         ANSWER: { actions: 'takeAnswer', meta: { rule: 'CLIENT-30' } },
@@ -176,35 +208,74 @@ export const clientMachine = setup({
         LOST: {
           target: 'waiting',
           actions: 'failWrites',
-          meta: { rule: ['CLIENT-21', 'CLIENT-32', 'CLIENT-33', 'CLIENT-35'] },
+          description:
+            'the connection is lost: unanswered writes fail with ConnectionLoss, and may have taken effect',
+          meta: { rule: ['CLIENT-21', 'CLIENT-32', 'CLIENT-33', 'CLIENT-35'], way: 'error' },
         },
         RESUMED: { actions: 'ping', meta: { rule: 'CLIENT-26' } },
-        CLOSE: { target: 'closing', actions: 'closeSession', meta: { rule: 'CLIENT-50' } },
+        CLOSE: {
+          target: 'closing',
+          actions: 'closeSession',
+          description: 'the application closes it: it asks the server to end the session',
+          meta: { rule: 'CLIENT-50', way: 'normal' },
+        },
       },
     },
-    /** The server has no quorum. */
     readOnly: {
+      description: 'the server has no quorum: reads are sent, writes wait',
       on: {
         ASK: { actions: ['enqueue', 'sendReads'], meta: { rule: 'CLIENT-72' } },
         ANSWER: { actions: 'takeAnswer', meta: { rule: 'CLIENT-30' } },
         IDENTITY_REFUSED: identityRefused,
-        LOST: { target: 'waiting', actions: 'failWrites', meta: { rule: ['CLIENT-32', 'CLIENT-73'] } },
+        LOST: {
+          target: 'waiting',
+          actions: 'failWrites',
+          description: 'the connection is lost, or it finds a server with a quorum',
+          meta: { rule: ['CLIENT-32', 'CLIENT-73'] },
+        },
         RESUMED: { actions: 'ping', meta: { rule: 'CLIENT-26' } },
-        CLOSE: { target: 'closed', actions: 'failAll', meta: { rule: 'CLIENT-50' } },
+        CLOSE: {
+          target: 'closed',
+          actions: 'failAll',
+          description: 'the application closes the client',
+          meta: { rule: 'CLIENT-50' },
+        },
       },
     },
     expired: {
+      description: 'the session is over, and its ephemeral znodes are gone',
       on: {
-        REPORTED: { target: 'waiting', actions: 'forgetSession', meta: { rule: 'CLIENT-17' } },
-        CLOSE: { target: 'closed', actions: 'failAll', meta: { rule: 'CLIENT-50' } },
+        REPORTED: {
+          target: 'waiting',
+          actions: 'forgetSession',
+          description: 'the application is notified; the client will ask for a new session',
+          meta: { rule: 'CLIENT-17' },
+        },
+        CLOSE: {
+          target: 'closed',
+          actions: 'failAll',
+          description: 'the application closes the client',
+          meta: { rule: 'CLIENT-50' },
+        },
       },
     },
     closing: {
+      description: 'waits for the answer',
       on: {
         ANSWER: { actions: 'takeAnswer', meta: { rule: 'CLIENT-30' } },
-        ENDED: { target: 'closed', actions: 'failAll', meta: { rule: 'CLIENT-50' } },
+        ENDED: {
+          target: 'closed',
+          actions: 'failAll',
+          description: 'the server confirms the end of the session',
+          meta: { rule: 'CLIENT-50', way: 'normal' },
+        },
         IDENTITY_REFUSED: identityRefused,
-        LOST: { target: 'closed', actions: 'failAll', meta: { rule: 'CLIENT-50' } },
+        LOST: {
+          target: 'closed',
+          actions: 'failAll',
+          description: 'the connection is lost first',
+          meta: { rule: 'CLIENT-50', way: 'error' },
+        },
       },
     },
     closed: { type: 'final' },

@@ -45,11 +45,12 @@ export const localSessionMachine = setup({
   },
 }).createMachine({
   id: 'localSession',
+  description: 'A session that only one server knows',
   context: ({ input }) => input,
   initial: 'local',
   states: {
-    // Without a transaction.
     local: {
+      description: 'opened without a transaction',
       meta: { rule: 'SESSION-90' },
       on: {
         ASK_TO_OWN: [
@@ -57,38 +58,75 @@ export const localSessionMachine = setup({
             guard: 'mayBecomeGlobal',
             target: 'becomingGlobal',
             actions: ['orderCreateSession', 'orderRequest'],
-            meta: { rule: 'SESSION-96' },
+            description: 'the client creates an ephemeral znode, and upgrading is enabled',
+            meta: { rule: 'SESSION-96', way: 'normal' },
           },
-          { actions: 'refuseToOwn', meta: { rule: 'SESSION-97' } },
+          {
+            actions: 'refuseToOwn',
+            description: 'without upgrading, creating an ephemeral fails with EphemeralOnLocalSession',
+            meta: { rule: 'SESSION-97' },
+          },
         ],
         RENEW_HERE: { actions: 'welcome', meta: { rule: 'SESSION-91' } },
-        RENEW_ELSEWHERE: { actions: 'refuse', meta: { rule: 'SESSION-92' } },
-        CLOSE: { target: 'ended', actions: 'closeConnection', meta: { rule: 'SESSION-94' } },
-        OVERDUE: { target: 'ended', actions: 'closeConnection', meta: { rule: 'SESSION-94' } },
-        LEADER_LOST: { target: 'ended', actions: 'closeConnection', meta: { rule: 'SESSION-93' } },
+        RENEW_ELSEWHERE: {
+          actions: 'refuse',
+          description: 'other servers refuse it as expired',
+          meta: { rule: 'SESSION-92' },
+        },
+        CLOSE: {
+          target: 'ended',
+          actions: 'closeConnection',
+          description: 'the client closes it',
+          meta: { rule: 'SESSION-94' },
+        },
+        OVERDUE: {
+          target: 'ended',
+          actions: 'closeConnection',
+          description: 'its own server expires it after the timeout',
+          meta: { rule: 'SESSION-94', way: 'error' },
+        },
+        LEADER_LOST: {
+          target: 'ended',
+          actions: 'closeConnection',
+          description: 'its server loses the leader, or stops leading',
+          meta: { rule: 'SESSION-93', way: 'error' },
+        },
       },
     },
-    // Its createSession is ordered but not applied yet.
     becomingGlobal: {
+      description: 'its createSession is ordered, but not applied yet',
       on: {
         ASK_TO_OWN: { actions: 'orderRequest', meta: { rule: 'SESSION-98' } },
         RENEW_HERE: { actions: 'welcome', meta: { rule: 'SESSION-98' } },
         RENEW_ELSEWHERE: { actions: 'welcome', meta: { rule: 'SESSION-98' } },
         CLOSE: { actions: 'orderRequest', meta: { rule: 'SESSION-98' } },
-        CREATED: { target: 'global', meta: { rule: 'SESSION-96' } },
+        CREATED: {
+          target: 'global',
+          description: 'createSession is committed',
+          meta: { rule: 'SESSION-96', way: 'normal' },
+        },
         LEADER_LOST: [
           {
             guard: 'isCreationKept',
             target: 'global',
             actions: 'closeConnection',
+            description: 'the leader is lost, but createSession survives',
             meta: { rule: 'SESSION-98' },
           },
-          { target: 'ended', actions: 'closeConnection', meta: { rule: 'SESSION-98' } },
+          {
+            target: 'ended',
+            actions: 'closeConnection',
+            description: 'the leader is lost, and createSession with it',
+            meta: { rule: 'SESSION-98', way: 'error' },
+          },
         ],
       },
     },
-    // From here on it is like any session, and never becomes local again.
-    global: { type: 'final', meta: { rule: 'SESSION-99' } },
+    global: {
+      description: 'like any other session; it never becomes local again',
+      type: 'final',
+      meta: { rule: 'SESSION-99' },
+    },
     ended: { type: 'final' },
   },
 })

@@ -71,16 +71,18 @@ function shakeHands(
 }
 
 /** With a connection or without one: a request that was taken before the connection ended can be checked afterwards. */
-const whileOpen = {
-  TOUCH: { actions: 'touch', meta: { rule: 'SESSION-25' } },
-  CHECK_EXPIRY: {
-    guard: 'isOverdue',
-    target: 'closing',
-    actions: 'orderCloseSession',
-    meta: { rule: 'SESSION-31' },
-  },
-  LEARNER_SILENT: { meta: { rule: 'SESSION-55' } },
-} as const
+const whileOpen = (expiry: string) =>
+  ({
+    TOUCH: { actions: 'touch', meta: { rule: 'SESSION-25' } },
+    CHECK_EXPIRY: {
+      guard: 'isOverdue',
+      target: 'closing',
+      actions: 'orderCloseSession',
+      description: expiry,
+      meta: { rule: 'SESSION-31', way: 'error' },
+    },
+    LEARNER_SILENT: { meta: { rule: 'SESSION-55' } },
+  }) as const
 
 export const sessionMachine = setup({
   types: {
@@ -108,6 +110,7 @@ export const sessionMachine = setup({
   },
 }).createMachine({
   id: 'session',
+  description: 'A session, as the servers see it',
   context: ({ input }) => ({
     id: input.id,
     settings: input.settings,
@@ -115,52 +118,85 @@ export const sessionMachine = setup({
   }),
   initial: 'opening',
   states: {
-    // Its createSession transaction is not applied yet.
     opening: {
+      description: 'the server negotiates the timeout: by default 2 to 20 ticks',
       on: {
         CREATED: [
-          { guard: 'hasConnection', target: 'attached', actions: 'welcome', meta: { rule: 'SESSION-17' } },
-          { target: 'detached', meta: { rule: 'SESSION-46' } },
+          {
+            guard: 'hasConnection',
+            target: 'attached',
+            actions: 'welcome',
+            description: 'createSession is committed; the client gets id, password and timeout',
+            meta: { rule: 'SESSION-17', way: 'normal' },
+          },
+          {
+            target: 'detached',
+            description: 'it is created, but the connection broke meanwhile',
+            meta: { rule: 'SESSION-46' },
+          },
         ],
         DISCONNECT: { actions: 'detach', meta: { rule: 'SESSION-46' } },
       },
     },
     attached: {
+      description: 'each request or ping restarts the timeout; followers report them to the leader',
       on: {
-        DISCONNECT: { target: 'detached', actions: 'detach', meta: { rule: 'SESSION-46' } },
+        DISCONNECT: {
+          target: 'detached',
+          actions: 'detach',
+          description: 'the connection breaks',
+          meta: { rule: 'SESSION-46' },
+        },
         RENEW: [
           {
             guard: 'passwordIsRight',
             actions: ['closeEarlierConnection', 'takeOver', 'welcome'],
+            description: 'a reconnection moves it, and closes the old connection',
             meta: { rule: 'SESSION-44' },
           },
           {
             target: 'detached',
             actions: ['closeEarlierConnection', 'detach', 'refuse'],
+            description: 'a handshake with a wrong password closes its connection',
             meta: { rule: 'SESSION-41' },
           },
         ],
-        ...whileOpen,
-        CLOSE: { target: 'closing', actions: 'orderCloseSession', meta: { rule: 'SESSION-60' } },
+        ...whileOpen(
+          'the leader hears nothing from the client for the whole timeout, and expires the session',
+        ),
+        CLOSE: {
+          target: 'closing',
+          actions: 'orderCloseSession',
+          description: 'the client closes the session',
+          meta: { rule: 'SESSION-60', way: 'normal' },
+        },
       },
     },
     detached: {
+      description:
+        'no connection, but the session and its ephemeral znodes stay; the timeout runs from the last request',
       on: {
         RENEW: [
           {
             guard: 'passwordIsRight',
             target: 'attached',
             actions: ['takeOver', 'welcome'],
+            description: 'the client reconnects in time, to any server, with id and password',
             meta: { rule: 'SESSION-43' },
           },
           { actions: 'refuse', meta: { rule: 'SESSION-41' } },
         ],
-        ...whileOpen,
-        CLOSE: { target: 'closing', actions: 'orderCloseSession', meta: { rule: 'SESSION-64' } },
+        ...whileOpen('the timeout passes without a reconnection: the leader expires the session'),
+        CLOSE: {
+          target: 'closing',
+          actions: 'orderCloseSession',
+          description: 'a closeSession sent before the break is served',
+          meta: { rule: 'SESSION-64' },
+        },
       },
     },
-    // Its end is decided: nothing renews it.
     closing: {
+      description: 'its end is decided: nothing renews it',
       on: {
         DISCONNECT: { actions: 'detach', meta: { rule: 'SESSION-46' } },
         RENEW: {
@@ -170,13 +206,19 @@ export const sessionMachine = setup({
         ENDED: {
           target: 'ended',
           actions: ['deleteEphemerals', 'closeConnection', 'detach'],
-          meta: { rule: 'SESSION-33' },
+          description: 'closeSession is committed',
+          meta: { rule: 'SESSION-33', way: 'normal' },
         },
       },
     },
     ended: {
+      description: 'its ephemeral znodes are deleted, which fires watches; its connection is closed',
       on: {
-        RENEW: { actions: 'refuse', meta: { rule: 'SESSION-42' } },
+        RENEW: {
+          actions: 'refuse',
+          description: 'a client that reconnects is refused: only then does it see Expired',
+          meta: { rule: 'SESSION-42' },
+        },
       },
     },
   },

@@ -58,13 +58,17 @@ interface Transition {
   readonly guard?: keyof typeof guards
   readonly target?: string
   readonly actions?: keyof typeof notifications
-  readonly meta: { readonly rule: string }
+  readonly description?: string
+  readonly meta: { readonly rule: string; readonly way?: 'normal' }
 }
 type On = Readonly<Partial<Record<WatcherEvents['type'], Transition | readonly Transition[]>>>
 interface Table {
   readonly on: On
-  readonly states: Readonly<Record<Mode | 'none', { readonly on?: On }>>
+  readonly states: Readonly<Record<Mode | 'none', { readonly description?: string; readonly on?: On }>>
 }
+
+/** The event that an action sends: `NodeCreated` for `tellCreated`. */
+const eventName = (action: keyof typeof notifications): string => action.replace('tell', 'Node')
 
 /** The modes of a table, which differ in how its changes fire a watch: each change with its notification and rule. */
 function modesWith(
@@ -76,13 +80,31 @@ function modesWith(
     none: {},
     // WATCHER-36
     standard: {
-      on: on((actions, rule) => ({ guard: 'isHere', target: 'none', actions, meta: { rule } })),
+      description: 'fires once',
+      on: on((actions, rule) => ({
+        guard: 'isHere',
+        target: 'none',
+        actions,
+        description: eventName(actions),
+        meta: { rule, way: 'normal' },
+      })),
     },
-    persistent: { on: on((actions, rule) => ({ guard: 'isHere', actions, meta: { rule } })) },
-    // Here and below. Its client is notified of the child itself, not of its parent's changed children.
+    persistent: {
+      description: 'fires each time',
+      on: on((actions, rule) => ({
+        guard: 'isHere',
+        actions,
+        description: eventName(actions),
+        meta: { rule },
+      })),
+    },
+    // Its client is notified of the child itself, not of its parent's changed children.
     persistentRecursive: {
+      description: 'fires each time, here and below',
       on: on((actions) =>
-        actions === 'tellChildrenChanged' ? [] : { actions, meta: { rule: 'WATCHER-34' } },
+        actions === 'tellChildrenChanged'
+          ? []
+          : { actions, description: eventName(actions), meta: { rule: 'WATCHER-34' } },
       ),
     },
   }
@@ -91,30 +113,59 @@ function modesWith(
 /** Persistent watches are set in both tables. */
 const setPersistent = {
   ADD_WATCH: [
-    { guard: 'isPersistent', target: '.persistent', meta: { rule: 'WATCHER-25' } },
-    { guard: 'isRecursive', target: '.persistentRecursive', meta: { rule: 'WATCHER-25' } },
+    { guard: 'isPersistent', target: '.persistent', description: 'addWatch', meta: { rule: 'WATCHER-25' } },
+    {
+      guard: 'isRecursive',
+      target: '.persistentRecursive',
+      description: 'recursive addWatch',
+      meta: { rule: 'WATCHER-25' },
+    },
   ],
-  SET_PERSISTENT: { target: '.persistent', meta: { rule: 'WATCHER-64' } },
-  SET_RECURSIVE: { target: '.persistentRecursive', meta: { rule: 'WATCHER-64' } },
+  SET_PERSISTENT: { target: '.persistent', description: 'setWatches2', meta: { rule: 'WATCHER-64' } },
+  SET_RECURSIVE: { target: '.persistentRecursive', description: 'setWatches2', meta: { rule: 'WATCHER-64' } },
 } as const
 
 /** Both tables, in xstate's notation. */
 export const tables = {
   data: {
+    description: 'the znode and its data',
     initial: 'none',
     on: {
-      EXISTS: { guard: 'succeedsOrNoNode', target: '.standard', meta: { rule: 'WATCHER-21' } },
-      GET_DATA: { guard: 'succeeds', target: '.standard', meta: { rule: 'WATCHER-22' } },
+      EXISTS: {
+        guard: 'succeedsOrNoNode',
+        target: '.standard',
+        description: 'exists, even with NoNode',
+        meta: { rule: 'WATCHER-21', way: 'normal' },
+      },
+      GET_DATA: {
+        guard: 'succeeds',
+        target: '.standard',
+        description: 'getData',
+        meta: { rule: 'WATCHER-22', way: 'normal' },
+      },
       ...setPersistent,
-      REMOVE_WATCHES: { guard: 'namesData', target: '.none', meta: { rule: 'WATCHER-51' } },
+      REMOVE_WATCHES: {
+        guard: 'namesData',
+        target: '.none',
+        description: 'removeWatches',
+        meta: { rule: 'WATCHER-51' },
+      },
       SET_DATA: [
         { guard: 'isGone', actions: 'tellDeleted', meta: { rule: 'WATCHER-61' } },
         { guard: 'dataChangedSince', actions: 'tellDataChanged', meta: { rule: 'WATCHER-61' } },
-        { target: '.standard', meta: { rule: 'WATCHER-61' } },
+        {
+          target: '.standard',
+          description: 'setWatches, if nothing was missed',
+          meta: { rule: 'WATCHER-61', way: 'normal' },
+        },
       ],
       SET_EXIST: [
         { guard: 'isThere', actions: 'tellCreated', meta: { rule: 'WATCHER-62' } },
-        { target: '.standard', meta: { rule: 'WATCHER-62' } },
+        {
+          target: '.standard',
+          description: 'setWatches, if nothing was missed',
+          meta: { rule: 'WATCHER-62', way: 'normal' },
+        },
       ],
     },
     states: modesWith({
@@ -124,15 +175,30 @@ export const tables = {
     }),
   },
   child: {
+    description: 'its list of children',
     initial: 'none',
     on: {
-      GET_CHILDREN: { guard: 'succeeds', target: '.standard', meta: { rule: 'WATCHER-23' } },
+      GET_CHILDREN: {
+        guard: 'succeeds',
+        target: '.standard',
+        description: 'getChildren',
+        meta: { rule: 'WATCHER-23', way: 'normal' },
+      },
       ...setPersistent,
-      REMOVE_WATCHES: { guard: 'namesChild', target: '.none', meta: { rule: 'WATCHER-51' } },
+      REMOVE_WATCHES: {
+        guard: 'namesChild',
+        target: '.none',
+        description: 'removeWatches',
+        meta: { rule: 'WATCHER-51' },
+      },
       SET_CHILD: [
         { guard: 'isGone', actions: 'tellDeleted', meta: { rule: 'WATCHER-63' } },
         { guard: 'childrenChangedSince', actions: 'tellChildrenChanged', meta: { rule: 'WATCHER-63' } },
-        { target: '.standard', meta: { rule: 'WATCHER-63' } },
+        {
+          target: '.standard',
+          description: 'setWatches, if nothing was missed',
+          meta: { rule: 'WATCHER-63', way: 'normal' },
+        },
       ],
     },
     states: modesWith({

@@ -20,12 +20,17 @@ export const watcherMachine = setup({
   },
 }).createMachine({
   id: 'watcher',
+  description: "The server's two tables: one connection's watches on one path",
   initial: 'watching',
   states: {
     watching: {
       type: 'parallel',
       on: {
-        CONNECTION_LOST: { target: 'ended', meta: { rule: 'WATCHER-70' } },
+        CONNECTION_LOST: {
+          target: 'ended',
+          description: 'the connection ends; the client sets them again on its next one',
+          meta: { rule: 'WATCHER-70', way: 'error' },
+        },
       },
       states: tables,
     },

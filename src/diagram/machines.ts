@@ -1,9 +1,12 @@
 /** All machines of spec and implementation, for the diagrams. A test finds missing ones. */
 import type { AnyStateMachine } from 'xstate'
 import { aclMachine } from '../../spec/acl/acl-machine.js'
+import { identitiesMachine } from '../../spec/acl/identities-machine.js'
+import { permissionMachine } from '../../spec/acl/permission-machine.js'
 import { answersMachine } from '../../spec/answers/answers-machine.js'
 import { authenticationMachine } from '../../spec/authentication/authentication-machine.js'
 import { clientMachine } from '../../spec/client/client-machine.js'
+import { keeperStateMachine } from '../../spec/client/keeper-state-machine.js'
 import { followerMachine } from '../../spec/broadcast/follower-machine.js'
 import { leaderMachine } from '../../spec/broadcast/leader-machine.js'
 import { learnerHandlerMachine } from '../../spec/broadcast/learner-handler-machine.js'
@@ -25,6 +28,7 @@ import { topicMachine } from '../../spec/recipes/topic/topic-machine.js'
 import { valueMachine } from '../../spec/recipes/value/value-machine.js'
 import { sessionMachine } from '../../spec/session/session-machine.js'
 import { treeMachine } from '../../spec/tree/tree-machine.js'
+import { watchLifeMachine } from '../../spec/watcher/watch-life-machine.js'
 import { watcherMachine } from '../../spec/watcher/watcher-machine.js'
 import { tlsMachine } from '../../spec/tls/tls-machine.js'
 import { wireMachine } from '../../spec/wire/wire-machine.js'
@@ -67,10 +71,13 @@ function machineOf(file: string, machine: AnyStateMachine): RegisteredMachine {
 
 export const machines: readonly RegisteredMachine[] = [
   machineOf('spec/tree/tree-machine.ts', treeMachine),
+  machineOf('spec/acl/permission-machine.ts', permissionMachine),
+  machineOf('spec/acl/identities-machine.ts', identitiesMachine),
   machineOf('spec/acl/acl-machine.ts', aclMachine),
   machineOf('spec/authentication/authentication-machine.ts', authenticationMachine),
   machineOf('spec/session/session-machine.ts', sessionMachine),
   machineOf('spec/session/local-session-machine.ts', localSessionMachine),
+  machineOf('spec/watcher/watch-life-machine.ts', watchLifeMachine),
   machineOf('spec/watcher/watcher-machine.ts', watcherMachine),
   machineOf('spec/wire/wire-machine.ts', wireMachine),
   machineOf('spec/tls/tls-machine.ts', tlsMachine),
@@ -84,6 +91,7 @@ export const machines: readonly RegisteredMachine[] = [
   machineOf('spec/restoration/restoration-machine.ts', restorationMachine),
   machineOf('spec/election/election-machine.ts', electionMachine),
   machineOf('spec/client/client-machine.ts', clientMachine),
+  machineOf('spec/client/keeper-state-machine.ts', keeperStateMachine),
   machineOf('spec/recipes/lock/lock-machine.ts', lockMachine),
   machineOf('spec/recipes/membership/membership-machine.ts', membershipMachine),
   machineOf('spec/recipes/semaphore/semaphore-machine.ts', semaphoreMachine),

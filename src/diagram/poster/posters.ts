@@ -6,19 +6,19 @@ import { pairPoster } from './pair-poster.js'
 import { described, type PosterWords } from './poster-words.js'
 import { broadcastPair } from './broadcast-rows.js'
 import { compositionChart } from './composition-chart.js'
-import { clientWords } from './words/client-words.js'
-import { aclWords, localSessionWords } from './words/connection-words.js'
-import { sessionWords } from './words/session-words.js'
-import { watcherWords } from './words/watcher-words.js'
 
 /** The posters of the spec's machines, by machine, in the order in which they are read. */
 export const posters: Readonly<Record<string, PosterStyle>> = {
   election: { colour: 'looking' },
   'learner-handler': { colour: 'leading' },
   session: { colour: 'client' },
+  keeperState: { colour: 'client' },
   localSession: { colour: 'client' },
   client: { colour: 'client' },
+  watchLife: { colour: 'client' },
   watcher: { colour: 'client' },
+  permission: { colour: 'client' },
+  identities: { colour: 'client' },
   acl: { colour: 'client' },
   tree: {
     colour: 'client',
@@ -41,13 +41,7 @@ export const posters: Readonly<Record<string, PosterStyle>> = {
 }
 
 /** The words of machines without descriptions. */
-const posterWords: Readonly<Record<string, PosterWords>> = {
-  client: clientWords,
-  session: sessionWords,
-  localSession: localSessionWords,
-  watcher: watcherWords,
-  acl: aclWords,
-}
+const posterWords: Readonly<Record<string, PosterWords>> = {}
 
 /** The file of a machine's poster. The leader's shows its followers, too. */
 export function posterFileOf(id: string): string | undefined {

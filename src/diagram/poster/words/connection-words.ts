@@ -80,42 +80,6 @@ export const authenticationWords: PosterWords = {
   },
 }
 
-export const aclWords: PosterWords = {
-  title: 'May this client do that?',
-  colour: 'client',
-  states: { asked: 'about a request, a proof or a new list' },
-  normal: {
-    'asked → permitted': 'an entry allows it, the client is super, or the list is empty or ignored',
-  },
-  other: {
-    'asked → proved': 'the client proves an identity',
-    'asked → provedSuper': 'the client proves that it may do everything',
-    'asked → given': 'the new list is valid',
-  },
-  errors: {
-    'asked → refused': 'no entry allows it, or the proof is wrong',
-    'asked → invalid': 'the new list makes no sense',
-  },
-}
-
-export const localSessionWords: PosterWords = {
-  title: 'A session that only one server knows',
-  colour: 'client',
-  states: {
-    local: 'no other server knows of it',
-    becomingGlobal: 'all servers are being told',
-    global: 'like any other session',
-  },
-  normal: {
-    'local → becomingGlobal': 'the client creates an ephemeral znode',
-    'becomingGlobal → global': 'a quorum has the session on disk',
-  },
-  errors: {
-    'local → ended': 'closed, overdue, or the leader is lost',
-    'becomingGlobal → ended': 'the leader is lost, and the session with it',
-  },
-}
-
 export const treeWords: PosterWords = {
   title: 'A request to the tree is granted or refused',
   colour: 'client',

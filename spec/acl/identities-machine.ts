@@ -1,0 +1,112 @@
+/**
+ * The identities of one connection as states: proofs add identities, and none is removed (ACL-12). `acl-model.ts` decides
+ * what an `auth` request proves. A model test compares every transition with the server.
+ */
+import { setup } from 'xstate'
+import { named } from '../notation/named.js'
+import type { Bytes, Id } from '../vocabulary/index.js'
+import type { AclContext } from './acl-machine.js'
+import { adding, authenticate } from './acl-model.js'
+
+export type IdentitiesEvent =
+  | { readonly type: 'AUTH'; readonly scheme: string; readonly auth: Bytes | null }
+  /** A certificate or a SASL exchange has proved these identities. */
+  | { readonly type: 'PROVED'; readonly identities: readonly Id[] }
+
+/** The identities after a proof; undefined if it proves nothing. */
+const after = ({ identities, settings }: AclContext, event: IdentitiesEvent): readonly Id[] | undefined =>
+  event.type === 'AUTH'
+    ? authenticate(event.scheme, event.auth, identities, settings)
+    : event.identities.reduce(adding, identities)
+
+const { when, does } = named<AclContext, IdentitiesEvent>()
+
+const provesNothing = {
+  guard: 'provesNothing',
+  target: 'AuthFailed',
+  description: 'auth proves nothing: its scheme is unknown, for example',
+  meta: { rule: ['ACL-33', 'SERVICE-37'], way: 'error' },
+} as const
+
+const superDigest = {
+  guard: 'isSuperAfterwards',
+  target: 'superUser',
+  actions: 'add',
+  description: 'auth matches the configured super digest',
+  meta: { rule: 'ACL-31' },
+} as const
+
+const superName = {
+  guard: 'isSuperAfterwards',
+  target: 'superUser',
+  actions: 'add',
+  description: 'SASL or a certificate proves a configured super user',
+  meta: { rule: ['AUTHENTICATION-23', 'TLS-31'] },
+} as const
+
+const addsMore = {
+  actions: 'add',
+  description: 'further proofs add identities; none is ever removed',
+  meta: { rule: 'ACL-12' },
+} as const
+
+export const identitiesMachine = setup({
+  types: { context: {} as AclContext, events: {} as IdentitiesEvent, input: {} as AclContext },
+  guards: {
+    provesNothing: when((context, event) => after(context, event) === undefined),
+    isSuperAfterwards: when((context, event) =>
+      after(context, event)!.some(({ scheme }) => scheme === 'super'),
+    ),
+    schemeIsIp: when<'AUTH'>((_, { scheme }) => scheme === 'ip'),
+  },
+  actions: { add: does((context, event) => ({ identities: after(context, event)! })) },
+}).createMachine({
+  id: 'identities',
+  description: 'Who a client is: the identities of its connection',
+  context: ({ input }) => input,
+  initial: 'addressOnly',
+  states: {
+    addressOnly: {
+      description: 'every connection starts with only its ip identity, also after a reconnection',
+      on: {
+        AUTH: [
+          provesNothing,
+          superDigest,
+          {
+            guard: 'schemeIsIp',
+            description: 'auth with the scheme ip adds nothing',
+            meta: { rule: 'ACL-32' },
+          },
+          {
+            target: 'proved',
+            actions: 'add',
+            description: 'auth with digest and any user:password',
+            meta: { rule: 'ACL-30', way: 'normal' },
+          },
+        ],
+        PROVED: [
+          superName,
+          {
+            target: 'proved',
+            actions: 'add',
+            description: 'SASL or a TLS certificate proves a user',
+            meta: { rule: ['AUTHENTICATION-23', 'TLS-30'], way: 'normal' },
+          },
+        ],
+      },
+    },
+    proved: {
+      description:
+        'a wrong digest password is no error: it proves another identity, and requests that need the right one get NoAuth',
+      on: { AUTH: [provesNothing, superDigest, addsMore], PROVED: [superName, addsMore] },
+    },
+    superUser: {
+      description: 'every request is permitted, whatever the ACL',
+      on: { AUTH: [provesNothing, addsMore], PROVED: addsMore },
+    },
+    AuthFailed: {
+      type: 'final',
+      description: 'the server answers AuthFailed and closes the connection; the session continues',
+    },
+  },
+})

@@ -1,0 +1,193 @@
+/**
+ * A request's way through access control: the permission that it needs and on which znode (ACL-50), then the checks of
+ * `acl-machine.ts` as states, in their order. A test compares every way with the tree's model.
+ */
+import { setup } from 'xstate'
+import { named } from '../notation/named.js'
+import { type Acl, Perms, type Request } from '../vocabulary/index.js'
+import { type AclContext, guards as aclGuards } from './acl-machine.js'
+
+export interface PermissionContext extends AclContext {
+  /** The ACL that decides, and the bits of `Perms` of which the request needs one. */
+  readonly acl: readonly Acl[]
+  readonly perms: number
+}
+
+/** A request that has passed the checks before its permission (`check-order.ts`), with the ACLs of its znode and the parent. */
+export interface PermissionEvent {
+  readonly type: 'REQUEST'
+  readonly op: Request['op']
+  readonly znode: readonly Acl[]
+  readonly parent: readonly Acl[]
+}
+
+const { when, does } = named<PermissionContext, PermissionEvent>()
+const is = (...ops: readonly Request['op'][]) => when((_, { op }) => ops.includes(op))
+const passes = (check: keyof typeof aclGuards) =>
+  when((context) =>
+    aclGuards[check]({ context, event: { type: 'JUDGE', acl: context.acl, perms: context.perms } }),
+  )
+const lookUp = (perms: number, on: 'znode' | 'parent') => does((_, event) => ({ perms, acl: event[on] }))
+
+const rule = 'ACL-50'
+
+export const permissionMachine = setup({
+  types: { context: {} as PermissionContext, events: {} as PermissionEvent, input: {} as AclContext },
+  guards: {
+    isCreate: is('create', 'create2', 'createContainer', 'createTTL'),
+    isDelete: is('delete'),
+    isSetData: is('setData'),
+    isRead: is('getData', 'getChildren', 'getChildren2', 'getAllChildrenNumber', 'check'),
+    isGetAcl: is('getACL'),
+    isSetAcl: is('setACL'),
+    needsNone: is(
+      'exists',
+      'getEphemerals',
+      'sync',
+      'addWatch',
+      'checkWatches',
+      'removeWatches',
+      'setWatches',
+      'setWatches2',
+    ),
+    aclIsSkipped: passes('aclIsSkipped'),
+    listIsEmpty: passes('listIsEmpty'),
+    clientIsSuper: passes('clientIsSuper'),
+    someEntryPermits: passes('someEntryPermits'),
+  },
+  actions: {
+    needCreateOnParent: lookUp(Perms.CREATE, 'parent'),
+    needDeleteOnParent: lookUp(Perms.DELETE, 'parent'),
+    needWrite: lookUp(Perms.WRITE, 'znode'),
+    needRead: lookUp(Perms.READ, 'znode'),
+    needReadOrAdmin: lookUp(Perms.READ | Perms.ADMIN, 'znode'),
+    needAdmin: lookUp(Perms.ADMIN, 'znode'),
+  },
+}).createMachine({
+  id: 'permission',
+  description: 'Which permission a request needs, and who has it',
+  context: ({ input }) => ({ ...input, acl: [], perms: 0 }),
+  initial: 'request',
+  states: {
+    request: {
+      description: 'or one part of a multi. If the znode whose ACL decides is missing, NoNode comes first',
+      on: {
+        REQUEST: [
+          {
+            guard: 'isCreate',
+            target: 'onTheParent',
+            actions: 'needCreateOnParent',
+            description: 'create needs CREATE',
+            meta: { rule, way: 'normal' },
+          },
+          {
+            guard: 'isDelete',
+            target: 'onTheParent',
+            actions: 'needDeleteOnParent',
+            description: 'delete needs DELETE',
+            meta: { rule, way: 'normal' },
+          },
+          {
+            guard: 'isSetData',
+            target: 'onTheZnode',
+            actions: 'needWrite',
+            description: 'setData needs WRITE',
+            meta: { rule, way: 'normal' },
+          },
+          {
+            guard: 'isRead',
+            target: 'onTheZnode',
+            actions: 'needRead',
+            description: 'getData, getChildren, getAllChildrenNumber and check need READ',
+            meta: { rule, way: 'normal' },
+          },
+          {
+            guard: 'isGetAcl',
+            target: 'onTheZnode',
+            actions: 'needReadOrAdmin',
+            description: 'getACL needs READ or ADMIN',
+            meta: { rule, way: 'normal' },
+          },
+          {
+            guard: 'isSetAcl',
+            target: 'onTheZnode',
+            actions: 'needAdmin',
+            description: 'setACL needs ADMIN',
+            meta: { rule, way: 'normal' },
+          },
+          {
+            guard: 'needsNone',
+            target: 'permitted',
+            description:
+              "exists, sync, getEphemerals and addWatch need none (Apache's exists needs READ since 3.8.4 and 3.9.2)",
+            meta: { rule: [rule, 'TREE-72'] },
+          },
+        ],
+      },
+    },
+    onTheParent: {
+      description: "only the parent's ACL counts, not that of the znode itself",
+      always: {
+        target: 'firstCheck',
+        description: "with the parent's ACL",
+        meta: { rule: 'ACL-10', way: 'normal' },
+      },
+    },
+    onTheZnode: {
+      description: "only the znode's own ACL counts: nothing is inherited",
+      always: {
+        target: 'firstCheck',
+        description: "with the znode's ACL",
+        meta: { rule: 'ACL-10', way: 'normal' },
+      },
+    },
+    firstCheck: {
+      description: 'is the ACL enforced?',
+      always: [
+        {
+          guard: 'aclIsSkipped',
+          target: 'permitted',
+          description: 'no: the server has skipACL',
+          meta: { rule: 'ACL-20' },
+        },
+        {
+          guard: 'listIsEmpty',
+          target: 'permitted',
+          description: 'no: the ACL is empty',
+          meta: { rule: 'ACL-21' },
+        },
+        { target: 'secondCheck', description: 'yes', meta: { rule: 'ACL-21', way: 'normal' } },
+      ],
+    },
+    secondCheck: {
+      description: 'is the client a super user?',
+      always: [
+        {
+          guard: 'clientIsSuper',
+          target: 'permitted',
+          description: 'yes: super may do everything',
+          meta: { rule: 'ACL-22' },
+        },
+        { target: 'thirdCheck', description: 'no', meta: { rule: 'ACL-22', way: 'normal' } },
+      ],
+    },
+    thirdCheck: {
+      description:
+        "does an entry grant the permission to world:anyone, or to one of the connection's identities?",
+      always: [
+        {
+          guard: 'someEntryPermits',
+          target: 'permitted',
+          description: 'yes: one entry is enough',
+          meta: { rule: ['ACL-23', 'ACL-24'], way: 'normal' },
+        },
+        { target: 'NoAuth', description: 'no entry grants it', meta: { rule: 'ACL-23', way: 'error' } },
+      ],
+    },
+    permitted: {
+      type: 'final',
+      description: 'the request continues to its other checks, such as the version, and its result',
+    },
+    NoAuth: { type: 'final', description: 'the request fails; connection and session continue' },
+  },
+})

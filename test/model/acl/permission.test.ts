@@ -1,0 +1,102 @@
+/** The machine of a request's permission, compared with the tree's model and with the server. */
+import test from 'ava'
+import { permissionMachine } from '../../../spec/acl/permission-machine.js'
+import { defaultSettings } from '../../../spec/tree/default-settings.js'
+import { emptyTree, evaluate } from '../../../spec/tree/tree-model.js'
+import { type Acl, ErrorCode, type Id, openAcl, Perms, type Request } from '../../../spec/vocabulary/index.js'
+import { Bench } from '../../support/bench.js'
+import { create, exists, get } from '../../support/requests.js'
+import { follow } from '../support/followed-machine.js'
+import { TransitionCoverage } from '../support/transition-coverage.js'
+
+const ann: Id = { scheme: 'digest', id: 'ann:x' }
+const path = '/parent/znode'
+const other = create('/parent/other')
+
+const treeRequests: readonly Request[] = [
+  other,
+  { ...other, op: 'create2' },
+  { ...other, op: 'createContainer', flags: 4 },
+  { ...other, op: 'createTTL', flags: 5, ttl: 1000n },
+  { op: 'delete', path, version: -1 },
+  { op: 'setData', path, data: null, version: -1 },
+  { op: 'setACL', path, acl: openAcl, version: -1 },
+  { op: 'check', path, version: -1 },
+  get(path),
+  exists(path),
+  { op: 'getChildren', path, watch: false },
+  { op: 'getChildren2', path, watch: false },
+  { op: 'getAllChildrenNumber', path },
+  { op: 'getACL', path },
+  { op: 'getEphemerals', prefixPath: '/' },
+]
+
+const acls: readonly (readonly Acl[])[] = [
+  [],
+  ...[Perms.READ, Perms.WRITE, Perms.CREATE, Perms.DELETE, Perms.ADMIN].map((perms) => [{ perms, id: ann }]),
+]
+
+const clients = [
+  { identities: [ann], skipAcl: false },
+  { identities: [], skipAcl: false },
+  { identities: [], skipAcl: true },
+  { identities: [{ scheme: 'super', id: '' }], skipAcl: false },
+].map(({ identities, skipAcl }) => ({
+  identities,
+  settings: { ...defaultSettings, extendedTypes: true, skipAcl },
+}))
+
+const at = { zxid: 1n, now: 0 }
+
+/** The ACLs are put in directly, because no client can set an empty one. */
+function treeWith(parent: readonly Acl[], znode: readonly Acl[]) {
+  let tree = emptyTree()
+  for (const each of ['/parent', path])
+    tree = evaluate(tree, create(each), { sessionId: 1n, identities: [] }, at, defaultSettings).tree
+  return new Map(tree)
+    .set('/parent', { ...tree.get('/parent')!, acl: parent })
+    .set(path, { ...tree.get(path)!, acl: znode })
+}
+
+test('ACL-20 to ACL-23, ACL-50: the machine ends in NoAuth exactly where the tree answers it, on every transition', (t) => {
+  const coverage = new TransitionCoverage()
+  const results: Readonly<Record<string, number>> = { permitted: ErrorCode.Ok, NoAuth: ErrorCode.NoAuth }
+  for (const [parent, znode] of acls.flatMap((first) => acls.map((second) => [first, second] as const))) {
+    const tree = treeWith(parent, znode)
+    for (const client of clients)
+      for (const request of treeRequests) {
+        const machine = follow(permissionMachine, coverage, client)
+        machine.send({ type: 'REQUEST', op: request.op, znode, parent })
+        const by = { sessionId: 1n, identities: client.identities }
+        const { err } = evaluate(tree, request, by, at, client.settings)
+        if (results[machine.state] !== err)
+          t.fail(
+            `${request.op}: ${machine.state}, but ${err} with ${JSON.stringify({ parent, znode, client })}`,
+          )
+      }
+  }
+  t.deepEqual(coverage.missed(permissionMachine), [])
+})
+
+test('ACL-50: sync and the requests about watches need no permission, in the machine and on the server', (t) => {
+  const locked = [{ perms: Perms.ALL, id: ann }]
+  const lists = { relativeZxid: 100n, dataWatches: ['/locked'], existWatches: [], childWatches: [] }
+  const requests: readonly Request[] = [
+    { op: 'sync', path: '/locked' },
+    { op: 'addWatch', path: '/locked', mode: 0 },
+    { op: 'checkWatches', path: '/locked', type: 3 },
+    { op: 'removeWatches', path: '/locked', type: 3 },
+    { op: 'setWatches', ...lists },
+    { op: 'setWatches2', ...lists, persistentWatches: [], persistentRecursiveWatches: [] },
+  ]
+  const bench = new Bench()
+  bench.connect(1)
+  bench.send(1, 1, create('/locked', 0, locked), get('/locked'), ...requests)
+  bench.durable()
+  t.deepEqual(bench.errors(1), [ErrorCode.Ok, ErrorCode.NoAuth, ...requests.map(() => ErrorCode.Ok)])
+  for (const { op } of requests) {
+    const machine = follow(permissionMachine, new TransitionCoverage(), clients[1])
+    machine.send({ type: 'REQUEST', op, znode: locked, parent: locked })
+    t.is(machine.state, 'permitted', op)
+  }
+})
