@@ -3,7 +3,6 @@ import { machines } from '../machines.js'
 import { type Chart, chartOf } from '../chart.js'
 import { machinePoster, type PosterStyle } from './machine-poster.js'
 import { pairPoster } from './pair-poster.js'
-import { described, type PosterWords } from './poster-words.js'
 import { broadcastPair } from './broadcast-rows.js'
 import { compositionChart } from './composition-chart.js'
 
@@ -40,9 +39,6 @@ export const posters: Readonly<Record<string, PosterStyle>> = {
   value: { colour: 'client' },
 }
 
-/** The words of machines without descriptions. */
-const posterWords: Readonly<Record<string, PosterWords>> = {}
-
 /** The file of a machine's poster. The leader's shows its followers, too. */
 export function posterFileOf(id: string): string | undefined {
   if (id === 'leader' || id === 'follower') return pairFile
@@ -67,10 +63,7 @@ export async function drawPosters(): Promise<readonly PosterFile[]> {
 
 export const drawPoster = (id: string): Promise<string> => machinePoster(chartCalled(id), posters[id]!)
 
-export function chartCalled(id: string): Chart {
-  const chart = chartOf(machineCalled(id))
-  return chart.root.description === undefined ? described(chart, posterWords[id]!) : chart
-}
+export const chartCalled = (id: string): Chart => chartOf(machineCalled(id))
 
 export const drawComposition = (): Promise<string> =>
   machinePoster(compositionChart(), { colour: 'leading', outside: ['client', 'otherServers'] })
