@@ -97,7 +97,7 @@ export const identitiesMachine = setup({
     },
     proved: {
       description:
-        'a wrong digest password is no error: it proves another identity, and requests that need the right one get NoAuth',
+        "it has a user's identity. A wrong digest password is no error: it proves another identity, and requests that need the right one get NoAuth",
       on: { AUTH: [provesNothing, superDigest, addsMore], PROVED: [superName, addsMore] },
     },
     superUser: {

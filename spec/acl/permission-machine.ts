@@ -119,7 +119,7 @@ export const permissionMachine = setup({
             guard: 'needsNone',
             target: 'permitted',
             description:
-              "exists, sync, getEphemerals and addWatch need none (Apache's exists needs READ since 3.8.4 and 3.9.2)",
+              'exists, sync, getEphemerals and addWatch need none (newer Apache releases demand READ for exists)',
             meta: { rule: [rule, 'TREE-72'] },
           },
         ],
@@ -153,7 +153,7 @@ export const permissionMachine = setup({
         {
           guard: 'listIsEmpty',
           target: 'permitted',
-          description: 'no: the ACL is empty',
+          description: 'no: the ACL is empty, which no request can set',
           meta: { rule: 'ACL-21' },
         },
         { target: 'secondCheck', description: 'yes', meta: { rule: 'ACL-21', way: 'normal' } },

@@ -13,10 +13,10 @@ export const parts = {
   session: 'takes the requests of each client in order, and ends sessions',
   broadcast: 'gives all writes one order, on the disks of a quorum',
   election: 'chooses the leader',
-  tree: 'the znodes: each server has a copy',
+  tree: 'the data, in znodes: each server has a copy',
   watcher: 'remembers which connection waits for which change',
   ACL: 'decides who may do what',
-  otherServers: 'each runs the same five machines',
+  otherServers: 'each runs the same subsystems',
 } as const
 type Part = keyof typeof parts
 
@@ -43,7 +43,13 @@ type Table<Name extends string> = Readonly<Record<Name, Passing | null>>
 /** `service-machine.ts` */
 const withClients: Table<ServiceEvent['type'] | ServiceOutput['type']> = {
   request: passes('client', 'session', 'SERVICE-11', '1. a request', 'normal'),
-  reply: passes('session', 'client', 'SERVICE-12', '6. the reply', 'normal'),
+  reply: passes(
+    'session',
+    'client',
+    'SERVICE-12',
+    '6. the reply, once this server has applied the write',
+    'normal',
+  ),
   notification: passes('watcher', 'client', 'SERVICE-40', 'an event, before any reply that shows the change'),
   connect: passes('client', 'session', 'SERVICE-50', 'opens or renews its session'),
   expire: passes('session', 'broadcast', 'SERVICE-56', 'opening, closing and expiry are writes too'),
@@ -76,7 +82,7 @@ const withBroadcast: Table<AnswersEvent['type'] | 'CLIENT'> = {
     'session',
     'broadcast',
     'BROADCAST-50',
-    '2. a write goes to the leader, which checks it',
+    '2. a write goes to the leader, which checks it by tree and ACL',
     'normal',
   ),
   WRITTEN: passes(
@@ -103,7 +109,7 @@ const withElection: Table<CausedEvent['type'] | 'ELECTED' | 'notifications' | 'p
   START: passes('broadcast', 'election', 'ENSEMBLE-42', 'START: vote with this epoch and last zxid'),
   LOOK: passes('broadcast', 'election', 'ENSEMBLE-42', 'LOOK: the leader or the quorum is lost', 'error'),
   ESTABLISHED: passes('broadcast', 'election', 'ENSEMBLE-43', 'ESTABLISHED: the new epoch'),
-  notifications: passes('election', 'otherServers', 'ELECTION-31', 'votes, in both directions'),
+  notifications: passes('election', 'otherServers', 'ELECTION-31', 'votes are exchanged'),
   packets: passes('broadcast', 'otherServers', 'BROADCAST-51', '3. PROPOSAL, ACK, COMMIT', 'normal'),
   CRASH: null,
 }

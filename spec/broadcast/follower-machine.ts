@@ -151,7 +151,7 @@ export const followerMachine = setup({
         GIVE_UP: {
           target: 'left',
           actions: 'closeConnection',
-          description: 'the leader is silent for too long',
+          description: 'the leader is silent for initLimit ticks',
           meta: { rule: 'BROADCAST-60', way: 'error' },
         },
       },
@@ -212,7 +212,7 @@ export const followerMachine = setup({
           },
         },
         truncating: {
-          description: 'removes writes that were never committed',
+          description: 'removes writes that the leader lacks: they were never committed',
           on: {
             WRITE: {
               target: 'receiving',
@@ -271,7 +271,7 @@ export const followerMachine = setup({
           },
         },
         loggingCommitted: {
-          description: 'writes it to disk',
+          description: 'logs the committed writes',
           on: {
             WRITE: {
               target: 'writingEpoch',
@@ -284,7 +284,7 @@ export const followerMachine = setup({
         },
         // The epoch is written once everything before it is on disk; then the leader may count on it.
         writingEpoch: {
-          description: 'stores whose writes it has',
+          description: "stores that it has this epoch's history",
           on: {
             WRITE: {
               target: 'awaitingUptodate',
@@ -330,13 +330,14 @@ export const followerMachine = setup({
         GIVE_UP: {
           target: 'left',
           actions: ['closeConnection', 'forgetSynchronization'],
-          description: 'the leader is silent for too long',
+          description: 'the leader is silent for initLimit ticks',
           meta: { rule: 'BROADCAST-64', way: 'error' },
         },
       },
     },
     broadcast: {
-      description: 'answers reads from its own tree, which may lag',
+      description:
+        'answers reads from its own tree, which may lag; a sync request waits until it has caught up with its leader',
       on: {
         PROPOSAL: {
           guard: 'isNextProposal',
@@ -383,12 +384,12 @@ export const followerMachine = setup({
         GIVE_UP: {
           target: 'left',
           actions: ['closeConnection', 'flushLog', 'catchUpWithLog'],
-          description: 'the leader is silent for too long',
+          description: 'the leader is silent for syncLimit ticks',
           meta: { rule: 'BROADCAST-63', way: 'error' },
         },
       },
     },
     // The election continues.
-    left: { description: 'a new election', type: 'final' },
+    left: { description: 'its role ends: a new election', type: 'final' },
   },
 })

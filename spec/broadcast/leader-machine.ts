@@ -179,7 +179,8 @@ export const leaderMachine = setup({
       states: {
         // Followers can have everything on disk before the leader itself.
         writingEpoch: {
-          description: 'and sends each follower what it lacks',
+          description:
+            "and sends each follower what it lacks. All in the leader's log survives, even if it was not committed yet",
           on: {
             ACK: { guard: 'isNewLeaderAck', actions: 'addSynced', meta: { rule: 'BROADCAST-38' } },
             WRITE: [
@@ -200,7 +201,7 @@ export const leaderMachine = setup({
           },
         },
         awaitingNewLeaderAcks: {
-          description: 'needs a quorum with all of its writes',
+          description: 'needs a quorum that has all earlier writes',
           on: {
             ACK: [
               {
@@ -265,7 +266,7 @@ export const leaderMachine = setup({
       },
     },
     // The election continues.
-    left: { description: 'a new election', type: 'final' },
+    left: { description: 'its role ends: a new election', type: 'final' },
   },
   on: {
     CLOSED: { actions: 'dropLearner', meta: { rule: 'BROADCAST-61' } },

@@ -38,7 +38,8 @@ export const keeperStateMachine = setup({
   },
   states: {
     Disconnected: {
-      description: 'it tries one server after another; its session may be alive or not',
+      description:
+        'it tries one server after another, and those behind its last zxid turn it away; its session may be alive or not',
       on: {
         WELCOME: [
           {
@@ -87,7 +88,7 @@ export const keeperStateMachine = setup({
       },
     },
     Expired: {
-      description: 'the session is over for good, with its ephemeral znodes and watches',
+      description: 'this session never returns: it has ended, with its ephemeral znodes and watches',
       on: {
         NEW_SESSION: {
           target: 'Disconnected',
@@ -96,7 +97,10 @@ export const keeperStateMachine = setup({
         },
       },
     },
-    AuthFailed: { type: 'final', description: 'the client stops, and waiting requests fail' },
+    AuthFailed: {
+      type: 'final',
+      description: 'the client stops, and waiting requests fail; the session is left to expire',
+    },
     Closed: { type: 'final', description: 'the session ends at once if connected, else by its timeout' },
   },
 })

@@ -92,7 +92,7 @@ export const electionConfig = {
     NAMED: {
       target: '.looking.decided',
       actions: 'voteForNamed',
-      description: 'the members have changed, and name the leader',
+      description: 'after a reconfig, the old leader names its successor',
       meta: { rule: 'RECONFIGURATION-32' },
     },
   },
@@ -110,7 +110,7 @@ export const electionConfig = {
     },
     looking: {
       description:
-        'A vote names a server as leader: (epoch, last zxid, sid), where epoch is that of its last leader. The greater epoch is better, then the greater zxid, then the greater sid.',
+        "A vote proposes a leader, with that server's (epoch, last zxid, sid). The greater epoch is better, then the greater zxid, then the greater sid, its number.",
       initial: 'counting',
       on: {
         NOTIFICATION: [
@@ -118,7 +118,7 @@ export const electionConfig = {
           {
             guard: 'isLagging',
             actions: 'answerLagging',
-            description: "a vote of an earlier round doesn't count; its sender gets the current one",
+            description: "a vote of an earlier round doesn't count; its sender is told the later round",
             meta: { rule: 'ELECTION-33' },
           },
           { guard: 'isIgnored', meta: { rule: 'ELECTION-32' } },
@@ -147,14 +147,14 @@ export const electionConfig = {
             guard: 'isDecidedInRound',
             target: '.decided',
             actions: 'followRound',
-            description: 'a quorum already has a leader, which confirms it: no new election',
+            description: 'a quorum already follows a server that says it leads: no new election',
             meta: { rule: 'ELECTION-52' },
           },
           {
             guard: 'isDecidedOutside',
             target: '.decided',
             actions: 'followEstablished',
-            description: 'a quorum already has a leader, which confirms it: no new election',
+            description: 'a quorum already follows a server that says it leads: no new election',
             meta: { rule: 'ELECTION-54' },
           },
           {

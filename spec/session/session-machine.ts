@@ -119,7 +119,7 @@ export const sessionMachine = setup({
   initial: 'opening',
   states: {
     opening: {
-      description: 'the server negotiates the timeout: by default 2 to 20 ticks',
+      description: 'the server negotiates the timeout: 2 to 20 ticks, by default; a tick is usually 2 s',
       on: {
         CREATED: [
           {
@@ -157,7 +157,7 @@ export const sessionMachine = setup({
           {
             target: 'detached',
             actions: ['closeEarlierConnection', 'detach', 'refuse'],
-            description: 'a handshake with a wrong password closes its connection',
+            description: 'a second connection with a wrong password: both are closed',
             meta: { rule: 'SESSION-41' },
           },
         ],
@@ -190,7 +190,7 @@ export const sessionMachine = setup({
         CLOSE: {
           target: 'closing',
           actions: 'orderCloseSession',
-          description: 'a closeSession sent before the break is served',
+          description: 'the server serves a closeSession that was already waiting',
           meta: { rule: 'SESSION-64' },
         },
       },

@@ -188,7 +188,7 @@ export const watchLifeMachine = setup({
           {
             guard: 'isReached',
             target: 'usedUp',
-            description: 'a change of a znode that the client may not READ: no event',
+            description: 'the client lacks READ on the changed znode: used up without an event',
             meta: { rule: 'WATCHER-39' },
           },
         ],
@@ -288,7 +288,7 @@ export const watchLifeMachine = setup({
     },
     usedUp: {
       type: 'final',
-      description: 'the event names the path, not the data: the client reads and watches again',
+      description: 'an event names the path, not the data: the client reads and watches again',
     },
     lost: {
       type: 'final',

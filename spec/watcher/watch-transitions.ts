@@ -121,14 +121,22 @@ const setPersistent = {
       meta: { rule: 'WATCHER-25' },
     },
   ],
-  SET_PERSISTENT: { target: '.persistent', description: 'setWatches2', meta: { rule: 'WATCHER-64' } },
-  SET_RECURSIVE: { target: '.persistentRecursive', description: 'setWatches2', meta: { rule: 'WATCHER-64' } },
+  SET_PERSISTENT: {
+    target: '.persistent',
+    description: 'a reconnected client sets it again',
+    meta: { rule: 'WATCHER-64' },
+  },
+  SET_RECURSIVE: {
+    target: '.persistentRecursive',
+    description: 'a reconnected client sets it again',
+    meta: { rule: 'WATCHER-64' },
+  },
 } as const
 
 /** Both tables, in xstate's notation. */
 export const tables = {
   data: {
-    description: 'the znode and its data',
+    description: 'the znode and its data; a new mode replaces the old one',
     initial: 'none',
     on: {
       EXISTS: {
@@ -175,7 +183,7 @@ export const tables = {
     }),
   },
   child: {
-    description: 'its list of children',
+    description: 'its list of children; an event in both tables is sent once',
     initial: 'none',
     on: {
       GET_CHILDREN: {

@@ -38,6 +38,6 @@ export function compositionChart(): Chart {
   const states = Object.entries(parts).map(([part, description]) => stateOf(part, description))
   return {
     id: 'composition',
-    root: { ...stateOf('', 'One server: five machines and the tree'), kind: 'compound', states },
+    root: { ...stateOf('', 'One server: five state machines around the tree'), kind: 'compound', states },
   }
 }
