@@ -1,4 +1,5 @@
 /** Sequence diagrams of ensembles are short enough to read, without overlapping labels or cut numbers, and with the start in one row. */
+import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { networkModel } from '../../src/check/spaces/network-model.js'
 import { composed } from '../../src/check/systems/composed-system.js'
@@ -27,29 +28,67 @@ function electionWalk(seed: number): Sequence {
   return sequenceOf({ processes: model.processes, steps, violation: null })
 }
 
-interface Box {
-  readonly text: string
-  readonly left: number
-  readonly right: number
-  readonly y: number
-}
-
-function labelsIn(svg: string): readonly Box[] {
-  const labels = svg.matchAll(/<text class="action label[^"]*" x="([\d.]+)" y="([\d.]+)">(.*?)<\/text>/g)
-  return [...labels].map(([, x, y, text = '']) => {
-    return { text, left: Number(x), right: Number(x) + textWidth({ text, style: 'action' }), y: Number(y) }
+/** The labels of an SVG that touch an arrow or another label. It reads the drawing, and follows each arrow pixel by pixel. */
+function touchingLabels(svg: string): readonly string[] {
+  const labels = [
+    ...svg.matchAll(/<text class="action label[^"]*" x="([\d.]+)" y="([\d.]+)">(.*?)<\/text>/g),
+  ].map(([, x, y, escaped = '']) => {
+    const text = escaped
+      .replaceAll('&gt;', '>')
+      .replaceAll('&lt;', '<')
+      .replaceAll('&quot;', '"')
+      .replaceAll('&amp;', '&')
+    const right = Number(x) + textWidth({ text, style: 'action' })
+    return { text, left: Number(x) - 1, right: right + 1, top: Number(y) - 10, bottom: Number(y) + 3 }
   })
+  const touching = new Set(
+    labels.filter((a) =>
+      labels.some(
+        (b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom,
+      ),
+    ),
+  )
+  for (const [, path = ''] of svg.matchAll(/<path class="(?:message|lost|underway)" d="M([^"]*)"/g)) {
+    const points = path.split('L').map((point) => point.split(' ').map(Number) as [number, number])
+    if (points.length < 2 || points.flat().some(Number.isNaN)) throw new Error(`can't read the arrow ${path}`)
+    for (const [at, [x2, y2]] of points.slice(1).entries()) {
+      const [x1, y1] = points[at]!
+      const length = Math.hypot(x2 - x1, y2 - y1)
+      for (const label of labels.filter(({ top, bottom }) => bottom >= y1 && top <= y2))
+        for (let way = 0; way < length; way++) {
+          const [x, y] = [x1 + ((x2 - x1) * way) / length, y1 + ((y2 - y1) * way) / length]
+          if (x >= label.left && x <= label.right && y >= label.top && y <= label.bottom) touching.add(label)
+        }
+    }
+  }
+  return [...touching].map(({ text, top }) => `${text} at ${top}`)
 }
 
-test('no message is named over another one', (t) => {
+test('in crowded sequences no label touches an arrow or a label, and every message is named', (t) => {
   for (let seed = 1; seed <= 3; seed++) {
-    const boxes = labelsIn(sequenceSvg(electionWalk(seed), 'an election'))
-    t.true(boxes.length > 40)
-    for (const [at, one] of boxes.entries())
-      for (const other of boxes.slice(at + 1)) {
-        const isApart = one.right < other.left || other.right < one.left || Math.abs(one.y - other.y) >= 11
-        t.true(isApart, `${seed}: ${one.text} and ${other.text} at ${one.y}`)
-      }
+    const sequence = electionWalk(seed)
+    const svg = sequenceSvg(sequence, 'an election')
+    t.deepEqual(touchingLabels(svg), [], `seed ${seed}`)
+    t.regex(svg, /class="action label/)
+    const words = svg.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ')
+    for (const [end, count] of [
+      ['(lost)', sequence.messages.filter(({ lost }) => lost).length],
+      ['(under way)', sequence.messages.filter(({ ends }) => ends === undefined).length],
+    ] as const)
+      t.is(words.split(end).length - 1, count)
+    t.deepEqual(
+      sequence.messages.filter(({ text }) => !words.includes(text)),
+      [],
+    )
+  }
+})
+
+test('in the kept counterexamples no label touches an arrow or a label, as saved and as drawn now', (t) => {
+  for (const name of readdirSync('docs/bugs')) {
+    const path = `docs/bugs/${name}`
+    if (name.endsWith('.svg')) t.deepEqual(touchingLabels(readFileSync(path, 'utf8')), [], name)
+    else if (name.endsWith('.txt'))
+      t.deepEqual(touchingLabels(sequenceSvg(sequenceOf(readCounterexampleFile(path)), '')), [], name)
   }
 })
 

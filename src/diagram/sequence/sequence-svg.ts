@@ -2,6 +2,7 @@
 import { escape, num } from '../svg.js'
 import { type Line, textWidth, wrapText } from '../text-width.js'
 import { formatChange } from '../../base/text/changed-part.js'
+import { type Box, boxAround, placeLabel, type Point, type Segment } from './place-labels.js'
 import {
   downTimes,
   type DrawnChange,
@@ -47,8 +48,14 @@ interface Place {
   readonly wordsX: number
   /** By row. Row 0 is the start, and the last row the end. */
   readonly y: readonly number[]
-  /** Also by row. */
-  readonly labels: readonly (readonly Label[])[]
+  readonly bottom: number
+}
+
+/** A message's name and its place. */
+interface Label {
+  readonly message: SequenceMessage
+  readonly text: string
+  readonly box: Box
 }
 
 interface Row {
@@ -58,9 +65,8 @@ interface Row {
 
 /** The SVG document. */
 export function sequenceSvg(sequence: Sequence, title: string): string {
-  const rows = sequence.steps.map((step) => rowOf(step, sequence.lifelines))
-  const place = placeOf(sequence, rows)
-  const bottom = place.y.at(-1)! + levelsOf(place.labels.at(-1)!) * labelHeight
+  const { rows, last, place, labels } = layOut(sequence)
+  const { bottom } = place
   const verdict = verdictOf(sequence.violation, place.width - 2 * margin - 24)
   const height = bottom + (verdict.length === 0 ? margin : verdict.length * lineHeight + 34)
   return [
@@ -76,7 +82,8 @@ export function sequenceSvg(sequence: Sequence, title: string): string {
     ...lifelines(sequence, place, bottom),
     ...sequence.messages.map((message) => arrow(message, place)),
     ...rows.flatMap((row) => stepMarks(row, place)),
-    ...place.labels.flatMap((labels, row) => labels.flatMap((label) => labelAt(label, place.y[row]!))),
+    ...last.map((line, at) => textAt(line, place.wordsX, place.y.at(-1)! + 4 + at * lineHeight, '')),
+    ...labels.flatMap(labelAt),
     ...(verdict.length === 0
       ? []
       : [
@@ -98,7 +105,71 @@ function verdictOf(violation: Sequence['violation'], width: number): Line {
   ]
 }
 
-function placeOf({ lifelines, messages }: Sequence, rows: readonly Row[]): Place {
+/**
+ * Places the rows and the labels. A message without room for a label is named in the text of the row where it ends. That moves
+ * the rows below, so the labels are placed again.
+ */
+function layOut(sequence: Sequence) {
+  const { lifelines, steps, messages } = sequence
+  const plain = steps.map((step) => rowOf(step, lifelines))
+  const crowded = new Set<SequenceMessage>()
+  const listed = (step?: SequenceStep): Line[] =>
+    messages
+      .filter((message) => crowded.has(message) && message.ends === step?.number && !isNamedBy(step, message))
+      .map((message) => `${lifelines[message.from]} to ${lifelines[message.to]}: ${labelText(message)}`)
+      .flatMap((text) => wrapText(text, 'note', words).map((text): Line => [{ text, style: 'note' }]))
+  for (;;) {
+    const rows = plain.map(({ step, lines }) => ({ step, lines: [...lines, ...listed(step)] }))
+    const last = listed()
+    const place = placeOf(sequence, rows, last.length)
+    const wanted = messages.filter((message) => !crowded.has(message))
+    const labels = placeLabels(sequence, wanted, place)
+    const failed = wanted.filter((message) => !labels.some((label) => label.message === message))
+    if (failed.every((message) => isNamedBy(steps[(message.ends ?? 0) - 1], message)))
+      return { rows, last, place, labels }
+    for (const message of failed) crowded.add(message)
+  }
+}
+
+const labelText = ({ text, lost, ends }: SequenceMessage): string =>
+  text + (lost ? ' (lost)' : ends === undefined ? ' (under way)' : '')
+
+const isNamedBy = (step: SequenceStep | undefined, message: SequenceMessage): boolean =>
+  step?.text.includes(labelText(message)) === true
+
+/** The labels that have room. If a step's text names its message, the message's type is enough. */
+function placeLabels(
+  { steps, messages }: Sequence,
+  wanted: readonly SequenceMessage[],
+  place: Place,
+): Label[] {
+  const { x, y, wordsX, bottom } = place
+  const arrows = new Map(messages.map((message) => [message, segmentsOf(message, place)]))
+  const marks = [
+    ...steps.flatMap(({ number, at, kind }) =>
+      at.map((lifeline) => boxAround([x[lifeline]!, y[number]!], kind === 'crash' ? 9 : 5)),
+    ),
+    // Heads and crosses.
+    ...messages.flatMap((message) =>
+      message.ends === undefined ? [] : boxAround(arrows.get(message)!.at(-1)![1], 6),
+    ),
+  ]
+  const area = { left: margin + numbers - 4, top: headerHeight - 4, right: wordsX - 8, bottom }
+  const drawn = { arrows: [...arrows.values()], marks, lifelines: x, area }
+  return wanted.flatMap((message) => {
+    const type = isNamedBy(steps[(message.ends ?? 0) - 1], message) ? message.text.split(' ', 1) : []
+    for (const text of new Set([labelText(message), ...type])) {
+      const box = placeLabel(textWidth({ text, style: 'action' }), arrows.get(message)!, drawn)
+      if (box === null) continue
+      marks.push(box)
+      return [{ message, text, box }]
+    }
+    return []
+  })
+}
+
+/** @param lastLines lines of text below the last step */
+function placeOf({ lifelines, messages }: Sequence, rows: readonly Row[], lastLines: number): Place {
   const widest = Math.max(60, ...lifelines.map((name) => textWidth({ text: name, style: 'title' }) + 34))
   const longest = Math.max(0, ...messages.map(({ text }) => textWidth({ text, style: 'action' })))
   const most = Math.max(90, 520 / Math.max(1, lifelines.length))
@@ -107,20 +178,17 @@ function placeOf({ lifelines, messages }: Sequence, rows: readonly Row[]): Place
   const gap = Math.max(widest, Math.min(Math.max(longest + 30, 100), most), (longest + 90) / count)
   const x = lifelines.map((_, at) => margin + numbers + gap * (at + 0.5))
   const wordsX = margin + numbers + gap * lifelines.length + 10
-  const labelled = (ended: readonly SequenceMessage[]) => labelsOf(ended, x, margin + numbers, wordsX - 8)
-  const labels = [
-    [],
-    ...rows.map(({ step }) => labelled(messages.filter(({ ends }) => ends === step.number))),
-    labelled(messages.filter(({ ends }) => ends === undefined)),
-  ]
   const y = [headerHeight + 4]
   let at = headerHeight + 20
-  rows.forEach(({ lines }, row) => {
+  for (const { step, lines } of rows) {
     y.push(at)
-    at += Math.max(lines.length * lineHeight + 7, levelsOf(labels[row + 1]!) * labelHeight + 13, 22)
-  })
+    const hasArrow = messages.some(({ sent, ends }) => sent === step.number || ends === step.number)
+    at += Math.max(lines.length * lineHeight + 7, hasArrow ? 34 : 22)
+  }
   y.push(at)
-  return { width: wordsX + words + margin, x, wordsX, y, labels }
+  const isUnderWay = messages.some(({ ends }) => ends === undefined)
+  const bottom = at + Math.max(lastLines * lineHeight, isUnderWay ? 18 : 0)
+  return { width: wordsX + words + margin, x, wordsX, y, bottom }
 }
 
 function rowOf(step: SequenceStep, lifelines: readonly string[]): Row {
@@ -180,30 +248,36 @@ function lifelines(sequence: Sequence, { x, y }: Place, bottom: number): string[
   })
 }
 
-/** From its sending to its end; lost messages end halfway. */
-function endsOf(message: SequenceMessage, { x, y }: Place) {
-  const [fromX, toX] = [x[message.from] ?? 0, x[message.to] ?? 0]
-  const fromY = y[message.sent] ?? 0
-  const toY = y[message.ends ?? y.length - 1] ?? 0
-  return { fromX, fromY, toX: fromX + (toX - fromX) * partOf(message), toY }
+/** From its sending to its end. Messages that don't arrive end halfway, and one to the sender itself is a loop. */
+function segmentsOf({ from, to, sent, ends, lost }: SequenceMessage, { x, y }: Place): readonly Segment[] {
+  const [fromX, toX] = [x[from] ?? 0, x[to] ?? 0]
+  const [fromY, toY] = [y[sent] ?? 0, y[ends ?? y.length - 1] ?? 0]
+  const part = lost ? 0.6 : ends === undefined ? 0.5 : 1
+  const endX = part === 1 ? toX - Math.sign(toX - fromX) * 5 : fromX + (toX - fromX) * part
+  const way: readonly Point[] =
+    from === to
+      ? [
+          [fromX + 24, fromY],
+          [fromX + 24, toY],
+          [fromX + 6, toY],
+        ]
+      : [[endX, toY]]
+  return way.map((point, at) => [way[at - 1] ?? [fromX, fromY], point])
 }
 
 function arrow(message: SequenceMessage, place: Place): string {
-  const { fromX, fromY, toX, toY } = endsOf(message, place)
-  if (message.from === message.to)
-    return `<path class="message" d="M${num(fromX)} ${num(fromY)}h24V${num(toY)}H${num(fromX + 6)}" marker-end="url(#head)"/>`
-  const shift = (toX > fromX ? 1 : -1) * (message.lost || message.ends === undefined ? 0 : 5)
-  const line = `d="M${num(fromX)} ${num(fromY)}L${num(toX - shift)} ${num(toY)}"`
-  if (message.lost) return `<path class="lost" ${line}/>${cross(toX, toY, 5)}`
+  const segments = segmentsOf(message, place)
+  const points = [segments[0]![0], ...segments.map(([, to]) => to)]
+  const line = `d="M${points.map((point) => point.map(num).join(' ')).join('L')}"`
+  if (message.lost) return `<path class="lost" ${line}/>${cross(...points.at(-1)!, 5)}`
   if (message.ends === undefined) return `<path class="underway" ${line}/>`
   return `<path class="message" ${line} marker-end="url(#head)"/>`
 }
 
-function labelAt({ message, text, x, width, level }: Label, rowY: number): string[] {
-  const y = rowY + 14 + level * labelHeight
+function labelAt({ message, text, box: { left, top, right, bottom } }: Label): string[] {
   return [
-    `<rect class="paper" x="${num(x - 2)}" y="${num(y - 10)}" width="${num(width + 4)}" height="12"/>`,
-    `<text class="action label${message.lost ? ' badtext' : ''}" x="${num(x)}" y="${num(y)}">${escape(text)}</text>`,
+    `<rect class="paper" x="${num(left)}" y="${num(top)}" width="${num(right - left)}" height="${num(bottom - top)}"/>`,
+    `<text class="action label${message.lost ? ' badtext' : ''}" x="${num(left)}" y="${num(bottom - 2)}">${escape(text)}</text>`,
   ]
 }
 
@@ -232,59 +306,3 @@ function textAt(pieces: Line, x: number, y: number, also: string): string {
   const spans = more.map(({ text, style }) => `<tspan class="${style}" dx="8">${escape(text)}</tspan>`)
   return `<text class="${first?.style ?? 'action'}${also === '' ? '' : ` ${also}`}" x="${num(x)}" y="${num(y)}">${escape(first?.text ?? '')}${spans.join('')}</text>`
 }
-
-// Places the names of messages in a sequence diagram below their heads, without overlaps.
-
-/** A message's name and its place: `level` lines below the row in which it ends. */
-interface Label {
-  readonly message: SequenceMessage
-  readonly text: string
-  readonly x: number
-  readonly width: number
-  readonly level: number
-}
-
-/** Height of a line of labels, in px. */
-const labelHeight = 13
-/** The gap between two labels on one line. */
-const apart = 8
-
-/** The drawn part of a message that doesn't arrive. */
-const partOf = ({ lost, ends }: SequenceMessage): number => (lost ? 0.6 : ends === undefined ? 0.5 : 1)
-
-/**
- * The labels of the messages that end in one row, or never.
- * @param x by lifeline, in px
- * @param from the left end of where labels may stand
- * @param to the right end
- */
-function labelsOf(
-  messages: readonly SequenceMessage[],
-  x: readonly number[],
-  from: number,
-  to: number,
-): readonly Label[] {
-  const taken: { readonly x: number; readonly end: number }[][] = []
-  return messages.map((message) => {
-    const text = message.text + (message.lost ? ' (lost)' : message.ends === undefined ? ' (under way)' : '')
-    const width = textWidth({ text, style: 'action' })
-    const start = Math.max(from, Math.min(startOf(message, x, width), to - width))
-    const isFree = (line: (typeof taken)[number]) =>
-      line.every((other) => start >= other.end + apart || start + width + apart <= other.x)
-    const found = taken.findIndex(isFree)
-    const level = found === -1 ? taken.length : found
-    ;(taken[level] ??= []).push({ x: start, end: start + width })
-    return { message, text, x: start, width, level }
-  })
-}
-
-/** Beside the head, on the line's side. */
-function startOf(message: SequenceMessage, x: readonly number[], width: number): number {
-  const [fromX, toX] = [x[message.from] ?? 0, x[message.to] ?? 0]
-  if (message.from === message.to) return toX + 28
-  const end = fromX + (toX - fromX) * partOf(message)
-  return toX > fromX ? end - 10 - width : end + 10
-}
-
-/** The number of lines that labels need. */
-const levelsOf = (labels: readonly Label[]): number => Math.max(0, ...labels.map(({ level }) => level + 1))

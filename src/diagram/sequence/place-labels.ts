@@ -1,0 +1,108 @@
+/** Places the names of messages beside their arrows, where they touch no arrow, mark or other name. */
+
+export type Point = readonly [x: number, y: number]
+export type Segment = readonly [from: Point, to: Point]
+
+export interface Box {
+  readonly left: number
+  readonly top: number
+  readonly right: number
+  readonly bottom: number
+}
+
+/** What labels must avoid. */
+export interface Drawn {
+  readonly arrows: readonly (readonly Segment[])[]
+  readonly marks: readonly Box[]
+  /** A label may cover a lifeline, but rather doesn't. */
+  readonly lifelines: readonly number[]
+  /** Labels stay inside it. */
+  readonly area: Box
+}
+
+const height = 12
+/** The least distance to anything else, and the distance to a label's own arrow. */
+const clearance = 3
+const offset = 4
+/** Places that are tried along a segment. */
+const stops = 16
+
+/** The best free place for a label beside one of the arrows; null if there is none. */
+export function placeLabel(width: number, own: readonly Segment[], drawn: Drawn): Box | null {
+  const { area, lifelines } = drawn
+  const ys = own.flat().map(([, y]) => y)
+  const [low, high] = [Math.min(...ys) - 2 * height, Math.max(...ys) + 2 * height]
+  const others = drawn.arrows
+    .filter((arrow) => arrow !== own)
+    .flat()
+    .filter(([[, a], [, b]]) => Math.max(a, b) >= low && Math.min(a, b) <= high)
+  const marks = drawn.marks.filter(({ top, bottom }) => bottom >= low && top <= high)
+  const isFree = (box: Box): boolean => {
+    const around = grow(box, clearance)
+    return (
+      box.left >= area.left &&
+      box.right <= area.right &&
+      box.top >= area.top &&
+      box.bottom <= area.bottom &&
+      !own.some((segment) => crosses(segment, around)) &&
+      !marks.some((mark) => overlap(mark, around)) &&
+      !others.some((segment) => crosses(segment, around))
+    )
+  }
+  // Readers give a label to the nearest arrow, and look for it at the head, in the row of its step.
+  const costOf = ({ left, top, right, bottom }: Box): number => {
+    const center: Point = [(left + right) / 2, (top + bottom) / 2]
+    const nearest = (segments: readonly Segment[]) =>
+      Math.min(...segments.map((each) => distance(center, each)))
+    const covered = lifelines.filter((x) => x > left - 2 && x < right + 2).length
+    return nearest(own) + (nearest(others) < nearest(own) ? 60 : 0) + 10 * covered + (high - bottom) / 10
+  }
+  const free = own
+    .flatMap((segment) => candidates(segment, width))
+    .filter(isFree)
+    .map((box) => ({ box, cost: costOf(box) }))
+  return free.sort((a, b) => a.cost - b.cost)[0]?.box ?? null
+}
+
+/** Boxes with a corner at the segment. */
+function candidates([[x1, y1], [x2, y2]]: Segment, width: number): Box[] {
+  return Array.from({ length: stops + 1 }, (_, stop) => stop / stops).flatMap((part) => {
+    const [x, y] = [x1 + (x2 - x1) * part, y1 + (y2 - y1) * part]
+    return [x + offset, x - offset - width].flatMap((left) =>
+      [y + offset, y - offset - height].map((top) => ({
+        left,
+        top,
+        right: left + width,
+        bottom: top + height,
+      })),
+    )
+  })
+}
+
+const grow = ({ left, top, right, bottom }: Box, by: number): Box => ({
+  left: left - by,
+  top: top - by,
+  right: right + by,
+  bottom: bottom + by,
+})
+
+export const boxAround = ([x, y]: Point, radius: number): Box =>
+  grow({ left: x, top: y, right: x, bottom: y }, radius)
+
+const overlap = (a: Box, b: Box): boolean =>
+  a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+
+/** A segment crosses a box if their bounds overlap, and the box has corners on both sides of it. */
+function crosses([[x1, y1], [x2, y2]]: Segment, { left, top, right, bottom }: Box): boolean {
+  if (Math.max(x1, x2) < left || Math.min(x1, x2) > right) return false
+  if (Math.max(y1, y2) < top || Math.min(y1, y2) > bottom) return false
+  const sideOf = (x: number, y: number) => (x2 - x1) * (y - y1) - (y2 - y1) * (x - x1)
+  const sides = [sideOf(left, top), sideOf(right, top), sideOf(left, bottom), sideOf(right, bottom)]
+  return Math.min(...sides) <= 0 && Math.max(...sides) >= 0
+}
+
+function distance([x, y]: Point, [[x1, y1], [x2, y2]]: Segment): number {
+  const [dx, dy] = [x2 - x1, y2 - y1]
+  const part = Math.max(0, Math.min(1, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)))
+  return Math.hypot(x - x1 - dx * part, y - y1 - dy * part)
+}
