@@ -44,6 +44,8 @@ export interface Znode {
   readonly version?: number
   /** The client whose session it belongs to, if it is an ephemeral. */
   readonly owner: string | null
+  /** Its ACL, `alice cdrwa, anyone r`; absent while anyone may do everything to every znode. */
+  readonly acl?: string
 }
 
 export type ClientMood = 'idle' | 'waiting' | 'done' | 'failed'

@@ -49,6 +49,34 @@ test('the leader fails: server 4 leads, then nobody, then somebody again', (t) =
   t.true(endOf(3).servers.some(({ isServing }) => isServing))
 })
 
+test('the better vote: of the zxids 9, 8 and 8 that are left, the smallest server has the 9, and leads', (t) => {
+  const { endOf, textsOf } = told('better-vote')
+  const lengths = ({ servers }: Picture): string => servers.map(({ log }) => log.length).join()
+  t.regex(textsOf(0), /^Server 2 crashes/)
+  t.is(lengths(endOf(0)), '9,9,9,8,8')
+  t.is(endOf(0).committed.length, 9)
+  t.deepEqual(
+    endOf(0).servers.map(({ vote }) => vote),
+    [null, null, '3', '4', '5'],
+  )
+  t.is(new Set(endOf(0).servers.map(({ epoch }) => epoch)).size, 1)
+  t.regex(textsOf(1), /Server 4 now votes for server 3 as well: server 3 has later writes/)
+  t.is(roles(endOf(2)), 'down,down,leading,following,following')
+  t.is(lengths(endOf(2)), '9,9,9,9,9')
+})
+
+test('ACLs: a list counts for its own znode, and for deleting its children', (t) => {
+  const { endOf } = told('acl')
+  const tree = (scene: number) => endOf(scene).tree!.map(({ path, data, acl }) => `${path}=${data} ${acl}`)
+  const app = '/app=1 alice cdrwa, anyone r'
+  const job = '/app/job=2 anyone cdrwa'
+  t.deepEqual([0, 1, 2, 3, 4].map(tree), [[app], [app], [app, job], [app, job], [app]])
+  t.deepEqual(
+    [1, 3].map((scene) => endOf(scene).clients[1]!.says),
+    ['NoAuth', 'NoAuth'],
+  )
+})
+
 test('catching up: by DIFF, by TRUNC, by SNAP', (t) => {
   const { endOf, textsOf } = told('catching-up')
   t.regex(textsOf(1), /gets only the writes that it lacks/)

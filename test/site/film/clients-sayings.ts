@@ -44,6 +44,15 @@ export const clientsSayings: readonly Saying[] = [
     ({ client }, name, server) =>
       client(name!).server === Number(server) - 1 && client(name!).mood === 'waiting',
   ],
+  [/^(\S+) is deleted/, ({ picture }, path) => znode(picture, path!) === undefined],
+  [
+    /^The server adds this identity to the connection of client (\w)/,
+    ({ client }, name) => client(name!).says.startsWith('auth'),
+  ],
+  [
+    /^The request is refused: no entry in the ACL of (\S+) permits/,
+    ({ picture }, path) => !znode(picture, path!)!.acl!.includes('anyone cdrwa'),
+  ],
   [/^(\S+) is created/, ({ picture }, path) => znode(picture, path!) !== undefined],
   [
     /^(\S+) is changed, and its version is (\d)/,

@@ -29,7 +29,7 @@ test('a counterexample begins with its name and what goes wrong, and ends with t
   )
 })
 
-test('a lost write ends with who has it, and who notices', (t) => {
+test('a lost write ends with who has it, and what the model does next', (t) => {
   const endOf = (name: string): string => {
     const file = `docs/bugs/${name}.txt`
     return filmed(readFileSync(file, 'utf8'), file).scenes.at(-1)!.text
@@ -38,8 +38,11 @@ test('a lost write ends with who has it, and who notices', (t) => {
     endOf('acks-outlive-connection'),
     /^The client was told that write 1 is done, and only server 1 has/,
   )
-  t.regex(endOf('zookeeper-4643'), /only server 2 has it on disk\. Server 3 leads without it/)
-  t.regex(endOf('zookeeper-3642'), /^Server 3 has write 2 on disk, and lacks write 1/)
+  t.regex(
+    endOf('zookeeper-4643'),
+    /only server 2 has it on disk\. If all servers run and reach each other, every server ends up without/,
+  )
+  t.regex(endOf('zookeeper-3642'), /^Server 3 has write 2 on disk, and lacks write 1.* If it restarts now/)
 })
 
 for (const name of [
@@ -80,7 +83,7 @@ test('servers whose members change are on the common stage, each with its own li
     servers.map(({ members }) => members),
     ['1 2', '1 2', '3'],
   )
-  t.regex(scenes.at(-1)!.text, /each list can elect a leader of its own/)
+  t.regex(scenes.at(-1)!.text, /different lists of members: .* server 3 by \{3\}\.$/)
 })
 
 test('single steps lead to what has gone wrong, and back', (t) => {

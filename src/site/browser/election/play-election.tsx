@@ -45,6 +45,10 @@ function ElectionPage({ first }: { first: Played }) {
   return (
     <>
       <h1>Play an election</h1>
+      <p>
+        The example with five servers is also a short film:{' '}
+        <a href="index.html#chapter=better-vote">The better vote</a>.
+      </p>
       <div class="tools">
         {examples.map((example) => (
           <button

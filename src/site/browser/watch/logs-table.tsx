@@ -3,7 +3,7 @@ import { lostWrites } from '../../film/lost-writes.js'
 import type { LogEntry, Picture, ServerPicture } from '../../film/picture.js'
 
 /** The writes that fit. The newest are shown. */
-const most = 7
+const most = 6
 
 export function LogsTable({ picture: { servers, committed } }: { readonly picture: Picture }) {
   const lost = lostWrites({ servers, committed })

@@ -59,19 +59,26 @@ function Committed({ writes, lost }: CommittedProps) {
 }
 
 function Tree({ tree }: { readonly tree: readonly Znode[] }) {
-  const top = (-(tree.length + 1) * line) / 2 + line / 2
+  // An ACL takes a line of its own.
+  const each = tree.some(({ acl }) => acl !== undefined) ? 2 : 1
+  const top = (-tree.length * each * line) / 2
   return (
     <>
       <text class="title" y={top} dy="0.35em">
         {tree.length === 0 ? 'no znodes' : 'znodes'}
       </text>
-      {tree.map(({ path, data, version, owner }, at) => (
-        <text class="znode" key={path} y={top + (at + 1) * line} dy="0.35em">
+      {tree.map(({ path, data, version, owner, acl }, at) => (
+        <text class="znode" key={path} y={top + (at * each + 1) * line} dy="0.35em">
           <tspan class="path">{path}</tspan>
           {data === '' ? '' : ` = ${data}`}
           <tspan class="more">
             {owner !== null ? ` of session ${owner}` : version === undefined ? '' : ` v${version}`}
           </tspan>
+          {acl !== undefined && (
+            <tspan class="more" x={0} dy={line * 0.8}>
+              {acl}
+            </tspan>
+          )}
         </text>
       ))}
     </>

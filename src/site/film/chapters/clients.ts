@@ -101,3 +101,46 @@ export const versions: Chapter = {
         'B setData /counter data=7 version=1',
       ),
 }
+
+export const permissions: Chapter = {
+  id: 'acl',
+  title: 'ACLs',
+  tell: () =>
+    clients('A', 'B')
+      .scene(
+        'Each znode has an ACL',
+        'An access control list gives permissions to identities: create, delete, read, write and admin, in short cdrwa. Client A will prove that it is alice, keep all five on /app, and let anyone read it.',
+        'A connect 1',
+        'B connect 2',
+        settle,
+        'A auth digest alice:secret',
+        settle,
+        'A create /app data=1 acl=auth::cdrwa;world:anyone:r',
+      )
+      .scene(
+        'Reading is allowed, writing is not',
+        'A request needs an entry that has its permission, for anyone or for an identity of its connection. No entry forbids anything.',
+        'B getData /app',
+        settle,
+        'B setData /app data=2',
+      )
+      .scene(
+        'An ACL is not inherited',
+        'Client A will create a child that gives anyone all permissions. Only that list decides who can write to the child.',
+        'A create /app/job data=1 acl=world:anyone:cdrwa',
+        settle,
+        'B setData /app/job data=2',
+      )
+      .scene(
+        'The parent’s ACL decides a delete',
+        'Creating or deleting a znode needs the permission on its parent. The list of the znode itself doesn’t count.',
+        'B delete /app/job',
+      )
+      .scene(
+        'An identity belongs to a connection',
+        'Any client that knows the password can prove the identity. Client B will do so, and try again.',
+        'B auth digest alice:secret',
+        settle,
+        'B delete /app/job',
+      ),
+}

@@ -1,6 +1,6 @@
 /** How servers find a leader. */
 import { type Chapter, cutShort, until } from './chapter.js'
-import { servingEnsemble, stoppedEnsemble } from './ensembles.js'
+import { servingEnsemble, stoppedEnsemble, unevenEnsemble } from './ensembles.js'
 
 export const firstElection: Chapter = {
   id: 'election',
@@ -49,4 +49,31 @@ export const leaderFails: Chapter = {
       )
       .scene('A server restarts', 'What does an ensemble without a leader need?', 'start 1')
       .outcome('Three servers can reach each other again, and that is enough.'),
+}
+
+export const betterVote: Chapter = {
+  id: 'better-vote',
+  title: 'The better vote',
+  tell: () =>
+    unevenEnsemble()
+      .scene(
+        'The leader and a follower crash',
+        'The zxid numbers the writes. The five logs end at zxids 9, 9, 9, 8 and 8. The leader and one follower will crash. Who leads next?',
+        'crash 2',
+        'crash 1',
+        until(({ servers }) => servers.slice(2).every(({ role }) => role === 'looking')),
+        cutShort,
+      )
+      .outcome('Each server votes for itself, with its number and its last zxid: (3, 9), (4, 8) and (5, 8).')
+      .scene(
+        '(3, 9) beats (4, 8)',
+        'Votes are compared by epoch, then by zxid, and only then by number. The epochs are equal here, so (3, 9) beats (4, 8) and (5, 8).',
+        until(({ servers }) => servers.every(({ role }) => role !== 'looking')),
+        cutShort,
+      )
+      .scene(
+        'No committed write is lost',
+        'A committed write is on a quorum of disks, and two quorums always share a server. So the best vote of a quorum has every committed write.',
+      )
+      .outcome('The new leader has sent the ninth write to both followers.'),
 }

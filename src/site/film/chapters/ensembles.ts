@@ -9,6 +9,27 @@ import { Storyteller } from './chapter.js'
 export const stoppedEnsemble = (servers: number): Storyteller =>
   new Storyteller(new EnsembleFilm(endlessModel('composed', { servers })))
 
+/** Server 2 leads five servers. Servers 1, 2 and 3 have logged nine writes, and 4 and 5 eight. */
+export function unevenEnsemble(): Storyteller {
+  const model = endlessModel('composed', { servers: 5 })
+  const before = new EnsembleFilm(model)
+  // Server 2 wins the second election, in which server 4 has no data.
+  const phases = [
+    ['start 1', 'start 2', 'start 3'],
+    ['crash 3', 'start 4'],
+    ['start 3', 'start 5'],
+  ]
+  for (const commands of [...phases, Array<string>(8).fill('write 2')]) {
+    for (const command of commands) before.do(command, before.end)
+    settle(before)
+  }
+  before.do('write 2')
+  for (const { id, to, endsAt } of before.film.flights)
+    if (endsAt === undefined && (to === 'server 3' || to === 'server 4')) before.do(`hold ${id}`)
+  settle(before)
+  return new Storyteller(new EnsembleFilm(model, before.state))
+}
+
 /** The last server leads, and all serve. With `hasWrite` all of them have write 1. */
 export function servingEnsemble(servers: number, hasWrite = false, variant?: Variant): Storyteller {
   const model = endlessModel('composed', { servers }, variant)

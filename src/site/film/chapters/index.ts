@@ -1,7 +1,7 @@
 /** All chapters, in reading order. */
 import type { Chapter } from './chapter.js'
-import { movingSession, oneWatch, versions } from './clients.js'
-import { firstElection, leaderFails } from './elections.js'
+import { movingSession, oneWatch, permissions, versions } from './clients.js'
+import { betterVote, firstElection, leaderFails } from './elections.js'
 import { lostWrite } from './lost-write.js'
 import { noAnswer } from './no-answer.js'
 import { twoHolders } from './two-holders.js'
@@ -11,11 +11,13 @@ export const chapters: readonly Chapter[] = [
   firstElection,
   committedWrite,
   leaderFails,
+  betterVote,
   noAnswer,
   catchingUp,
   movingSession,
   oneWatch,
   versions,
+  permissions,
   twoHolders,
   lostWrite,
 ]

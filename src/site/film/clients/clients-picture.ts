@@ -2,7 +2,7 @@
 import type { Service } from '../../../../spec/service/service-state.js'
 import type { Tree } from '../../../../spec/tree/tree-types.js'
 import type { Watches } from '../../../../spec/watcher/watcher-model.js'
-import type { SessionId } from '../../../../spec/vocabulary/index.js'
+import type { Acl, SessionId } from '../../../../spec/vocabulary/index.js'
 import type { ClientPicture, Picture, ServerPicture, Znode, ClientMood } from '../picture.js'
 import type { ServingServers } from './serving-servers.js'
 
@@ -79,14 +79,28 @@ const most = 6
 
 /** The first znodes that clients created. */
 export function treeOf(tree: Tree, clients: readonly Pick<Client, 'name' | 'session'>[]): readonly Znode[] {
-  return [...tree]
+  const shown = [...tree]
     .filter(([path]) => path !== '/' && !path.startsWith('/zookeeper'))
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .slice(0, most)
-    .map(([path, { data, version, ephemeralOwner }]) => ({
-      path,
-      data: data === null ? '' : text.decode(data),
-      version,
-      owner: clients.find(({ session }) => session !== 0n && session === ephemeralOwner)?.name ?? null,
-    }))
+  const isOpen = shown.every(([, { acl }]) => formatAcl(acl) === 'anyone cdrwa')
+  return shown.map(([path, { data, version, ephemeralOwner, acl }]) => ({
+    ...(isOpen ? {} : { acl: formatAcl(acl) }),
+    path,
+    data: data === null ? '' : text.decode(data),
+    version,
+    owner: clients.find(({ session }) => session !== 0n && session === ephemeralOwner)?.name ?? null,
+  }))
 }
+
+/** ACL-10, in the order in which ZooKeeper's tools print them. */
+const letters = Object.entries({ c: 4, d: 8, r: 1, w: 2, a: 16 })
+
+/** A user is named without its digest. */
+const formatAcl = (acl: readonly Acl[]): string =>
+  acl
+    .map(({ id: { scheme, id }, perms }) => {
+      const name = scheme === 'digest' ? id?.split(':')[0] : id
+      return `${name} ${letters.flatMap(([letter, bit]) => (perms & bit ? letter : [])).join('')}`
+    })
+    .join(', ')

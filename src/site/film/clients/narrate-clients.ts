@@ -2,6 +2,7 @@
 import type { ServiceOutput } from '../../../../spec/service/service-events.js'
 import type { Service } from '../../../../spec/service/service-state.js'
 import { ErrorCode, EventType, errorName, type Request } from '../../../../spec/vocabulary/index.js'
+import { parentOf } from '../../../../spec/tree/paths.js'
 import type { ClientMood, MessageKind } from '../picture.js'
 import type { Narrated } from '../ensemble/server-step.js'
 import type { ServingServers } from './serving-servers.js'
@@ -20,6 +21,8 @@ export function labelOfRequest(request: Request): string {
     case 'getData':
     case 'exists':
       return `${request.op === 'getData' ? 'get' : 'exists'}${path}${request.watch ? ' and watch' : ''}`
+    case 'auth':
+      return `auth as ${dataOf(request.auth).split(':')[0]}`
     default:
       return `${request.op}${path}`
   }
@@ -114,6 +117,11 @@ export function narrateServed(name: string, request: Request, before: Service, a
     const { version } = before.tree.get(path ?? '')!
     return `The write is refused: ${path} has version ${version}, and client ${name} expected ${'version' in request ? request.version : ''}.`
   }
+  if (code === ErrorCode.NoAuth) {
+    // ACL-50
+    const asked = request.op === 'create' || request.op === 'delete' ? parentOf(path!) : path
+    return `The request is refused: no entry in the ACL of ${asked} permits it to client ${name}.`
+  }
   if (code !== 0) return `The request fails: ${errorName(code) ?? code}.`
   switch (request.op) {
     case 'create':
@@ -122,6 +130,10 @@ export function narrateServed(name: string, request: Request, before: Service, a
         : `${path} is created on a quorum of servers.`
     case 'setData':
       return `${path} is changed, and its version is ${after.tree.get(path ?? '')!.version} now.`
+    case 'delete':
+      return `${path} is deleted.`
+    case 'auth':
+      return `The server adds this identity to the connection of client ${name}.`
     case 'getData':
     case 'exists':
       return request.watch
