@@ -189,13 +189,13 @@ test('what is broken exits with 1, is shown, kept in files, and replays', async 
     /violated after step 7: LEASE-9 at most one client works\n {2}client 1 and client 2 both work/,
   )
   t.regex(output.text(), /●◀─+grant/)
-  t.deepEqual(
-    readdirSync(out).sort(),
-    ['itf.json', 'json', 'md', 'svg', 'txt'].map((form) => `lease-lease-9.${form}`),
-  )
+  t.deepEqual(readdirSync(out).sort(), [
+    ...['itf.json', 'json', 'md', 'svg', 'txt'].map((form) => `lease-lease-9.${form}`),
+    'report.md',
+  ])
   t.regex(
     output.text(),
-    /\nsaved: npx zoospec replay .*lease-lease-9\.txt\n {7}npx zoospec explore .*lease-9\.txt\n$/,
+    /\nsaved: npx zoospec replay .*lease-lease-9\.txt\n {7}npx zoospec explore .*lease-9\.txt\nreport: .*report\.md\n$/,
   )
   const { vars, states } = JSON.parse(readFileSync(join(out, 'lease-lease-9.itf.json'), 'utf8')) as {
     vars: string[]

@@ -2,20 +2,37 @@
 import { allStates, type Chart, type ChartState, type ChartTransition } from '../../diagram/chart.js'
 import { mermaidOf } from '../../diagram/mermaid.js'
 import { picturesOf } from '../../diagram/pictures.js'
-import { svgOf } from '../../diagram/svg.js'
+import { escape, svgOf } from '../../diagram/svg.js'
+import { textWidth } from '../../diagram/text-width.js'
+import { isWithin } from '../../diagram/view.js'
 import type { NamedFile } from '../files/named-file.js'
-import { type ReplacedFunction, isCallOf, namesOf } from './compare-functions.js'
+import { callsReplaced, changedStates, markTransitions } from './changed-parts.js'
+import { type ReplacedFunction, namesOf } from './compare-functions.js'
 import { linesOf } from './function-source.js'
 import type { MachineDiff, StateDiff } from './compare-machines.js'
 
-export async function diffFiles(machines: readonly MachineDiff[]): Promise<NamedFile[]> {
-  const files: NamedFile[] = []
+export interface DiffFile extends NamedFile {
+  /** A part without a change keeps its file, which only names the pictures to open. */
+  readonly isUnchanged?: true
+}
+
+export async function diffFiles(machines: readonly MachineDiff[]): Promise<DiffFile[]> {
+  const files: DiffFile[] = []
   for (const machine of machines.filter(({ kind }) => kind !== 'same')) {
     const chart = mergedChart(machine)
-    for (const { part, drawing } of await picturesOf(chart)) {
-      const name = `diff-${machine.id}${part === '' ? '' : `.${part}`}.svg`
-      files.push({ name, text: svgOf(drawing, `what differs in ${machine.id}`, signs) })
-    }
+    const pictures = await picturesOf(chart)
+    const changed = partsWithChange(
+      machine,
+      pictures.map(({ part }) => part),
+    )
+    const nameOf = (part: string) => `diff-${machine.id}${part === '' ? '' : `.${part}`}.svg`
+    const note = noteSvg(`Nothing differs in this part. See ${changed.map(nameOf).join(', ')}.`)
+    for (const { part, drawing } of pictures)
+      files.push(
+        changed.includes(part)
+          ? { name: nameOf(part), text: svgOf(drawing, `what differs in ${machine.id}`, signs) }
+          : { name: nameOf(part), text: note, isUnchanged: true },
+      )
     files.push({
       name: `diff-${machine.id}.md`,
       text: `# What differs in ${machine.id}\n\n+ is new, − is gone, ~ has another function behind a name.\n\n\`\`\`mermaid\n${mermaidOf(chart)}${classes(chart)}\`\`\`\n${machine.functions.map(functionText).join('')}`,
@@ -23,6 +40,25 @@ export async function diffFiles(machines: readonly MachineDiff[]): Promise<Named
   }
   return files
 }
+
+/** The parts whose pictures show a change; the outermost if none does. @param parts outermost first */
+function partsWithChange(machine: MachineDiff, parts: readonly string[]): readonly string[] {
+  const paths = [
+    ...changedStates(machine).keys(),
+    ...markTransitions(machine).flatMap(({ kind, transition }) => (kind === 'same' ? [] : transition.source)),
+  ]
+  // A state is drawn in the innermost part around it, and in its own picture if it has one.
+  const showing = paths.flatMap((path) => [
+    path,
+    parts.findLast((part) => part !== path && isWithin(path, part)),
+  ])
+  const changed = parts.filter((part) => showing.includes(part))
+  return changed.length === 0 ? [''] : changed
+}
+
+const noteSvg = (text: string): string =>
+  `<svg xmlns="http://www.w3.org/2000/svg" width="${Math.ceil(textWidth({ text, style: 'title' })) + 24}" height="36" style="background:#fff">` +
+  `<text x="12" y="23" font-family="sans-serif" font-size="14">${escape(text)}</text></svg>\n`
 
 /** A function of both versions, where the diagram names it, for a page that shows `diff` blocks in colours. */
 function functionText({ kind, name, before, after, uses }: ReplacedFunction): string {
@@ -64,17 +100,16 @@ function classes(chart: Chart): string {
 const signs = { removed: '− ', added: '+ ', changed: '~ ' } as const
 
 export function mergedChart(diff: MachineDiff): Chart {
-  const replaced = diff.functions.map(({ name }) => name)
   const byPath = new Map(diff.states.map((state) => [state.path, state]))
   const root = byPath.get('')
   if (root === undefined) throw new Error(`machine ${diff.id} has no states to draw`)
-  return { id: diff.id, root: mergedState(root, byPath, replaced) }
+  return { id: diff.id, root: mergedState(root, byPath, diff) }
 }
 
 function mergedState(
   diff: StateDiff,
   byPath: ReadonlyMap<string, StateDiff>,
-  replaced: readonly string[],
+  machine: MachineDiff,
 ): ChartState {
   const { path, before, after, kind, transitions } = diff
   const state = after ?? before
@@ -85,19 +120,19 @@ function mergedState(
     if (each.kind === 'changed') return [signed('removed', each.before), signed('added', each.after)]
     if (each.kind !== 'same') return [signed(each.kind, each.transition)]
     const { transition } = each
-    const isReplaced = namesOf(transition).some((named) => replaced.some((name) => isCallOf(named, name)))
-    return [isReplaced ? signed('changed', transition) : transition]
+    return [callsReplaced(machine, namesOf(transition)) ? signed('changed', transition) : transition]
   })
+  const signedCall = (name: string) => (callsReplaced(machine, [name]) ? signs.changed + name : name)
   return {
     path,
     name: path === '' || kind === 'same' || kind === 'changed' ? state.name : signs[kind] + state.name,
     kind: isOpen ? 'compound' : state.kind,
     initial: state.initial,
-    entry: both(before?.entry, after?.entry),
-    exit: both(before?.exit, after?.exit),
+    entry: both(before?.entry, after?.entry).map(signedCall),
+    exit: both(before?.exit, after?.exit).map(signedCall),
     rules: both(before?.rules, after?.rules),
     transitions: drawn,
-    states: inner.map((each) => mergedState(each, byPath, replaced)),
+    states: inner.map((each) => mergedState(each, byPath, machine)),
   }
 }
 

@@ -18,20 +18,34 @@ export function formatDiff(
   look: Look,
 ): string {
   const { paint } = look
-  const changed = machines.filter(({ kind }) => kind !== 'same')
-  const files = differingFiles(before, after)
   const head = [before, after].map(
     ({ name, about }, at) => `${at === 0 ? '-' : '+'} ${paint.strong(name)}  ${paint.faint(about)}`,
   )
   const forbidden = [before, after].flatMap(({ variant }) => variant?.forbidden ?? [])
+  return [
+    ...head,
+    ...(forbidden.length > 0 ? [`  violates ${forbidden.map(paint.rule).join(' ')}`] : []),
+    '',
+    formatDifferences(before, after, machines, rules, look),
+  ].join('\n')
+}
+
+/** The same without the versions' names. */
+export function formatDifferences(
+  before: Version,
+  after: Version,
+  machines: readonly MachineDiff[],
+  rules: readonly RuleDiff[],
+  look: Look,
+): string {
+  const { paint } = look
+  const changed = machines.filter(({ kind }) => kind !== 'same')
+  const files = differingFiles(before, after)
   const judged = [before, after].flatMap(({ variant }, at) =>
     judgementLines(variant, at === 0 ? '-' : '+', look),
   )
   const quorums = quorumLines(before.variant, after.variant, look)
   const lines = [
-    ...head,
-    ...(forbidden.length > 0 ? [`  violates ${forbidden.map(paint.rule).join(' ')}`] : []),
-    '',
     ...changed.flatMap((machine) => [...machineLines(machine, look), '']),
     ...(rules.length > 0
       ? [paint.strong('rules'), ...rules.flatMap((rule) => ruleLines(rule, look)), '']

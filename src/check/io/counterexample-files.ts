@@ -31,11 +31,7 @@ export function counterexampleFiles(
   { folder, number = 1, trace = [] }: Keeping,
 ): NamedFile[] {
   const { request, violation } = counterexample
-  const model = basename(request.model).replace(/\.[^.]*$/, '')
-  const name = `${model}-${violation.rule.toLowerCase()}${number === 1 ? '' : `-${number}`}`.replace(
-    /[^\w.-]+/g,
-    '-',
-  )
+  const name = counterexampleName(counterexample, number)
   const kept = { ...counterexample, request: requestFrom(request, folder) }
   const sequence = sequenceOf(counterexample)
   const title = `${violation.rule}: ${violation.name} (${formatRequest(request)})`
@@ -47,6 +43,15 @@ export function counterexampleFiles(
     { name: `${name}.md`, text: `# ${title}\n\n\`\`\`mermaid\n${sequenceMermaid(sequence)}\`\`\`\n` },
     ...(trace.length === 0 ? [] : [{ name: `${name}.itf.json`, text: `${JSON.stringify(itf, null, 1)}\n` }]),
   ]
+}
+
+/** The name of its files, without an extension. */
+export function counterexampleName({ request, violation }: Counterexample, number: number): string {
+  const model = basename(request.model).replace(/\.[^.]*$/, '')
+  return `${model}-${violation.rule.toLowerCase()}${number === 1 ? '' : `-${number}`}`.replace(
+    /[^\w.-]+/g,
+    '-',
+  )
 }
 
 /** The request with paths relative to a folder. */

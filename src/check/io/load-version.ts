@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import type { AnyStateMachine } from 'xstate'
-import { varied } from '../../../spec/variants/variant.js'
+import { varied, type Variant } from '../../../spec/variants/variant.js'
 import { machines as own, type RegisteredMachine } from '../../diagram/machines.js'
 import { readRules, type Rule, rules } from '../../base/io/read-rules.js'
 import { InputError } from '../model/input-error.js'
@@ -13,27 +13,19 @@ import { loadVariant } from './variant-file.js'
 
 /** Loads the version named on the command line. Throws an {@link InputError}. */
 export async function loadVersion(name: string): Promise<Version> {
-  if (name === 'spec') {
-    return {
-      name,
-      about: 'the unchanged spec',
-      machines: ofSpec(own),
-      rules: textsOf(rules()),
-      files: ownFiles(),
-    }
-  }
+  if (name === 'spec') return ownVersion(name)
   if (existsSync(name) && statSync(name).isDirectory()) return loadBuilt(name)
   if (!existsSync(name) && !/\.[mc]?[jt]s$/.test(name))
     throw new InputError(`${name}: expected spec, a variant's file, or the folder of a built checkout`)
-  const variant = await loadVariant(name)
-  return {
-    name,
-    about: `${variant.id}: ${variant.title}`,
-    machines: ofSpec(own).map((machine) => varied(machine, variant)),
-    rules: textsOf(rules()),
-    files: ownFiles(),
-    variant,
-  }
+  return ownVersion(name, await loadVariant(name))
+}
+
+/** This package's spec, unchanged or with a variant. */
+export function ownVersion(name: string, variant?: Variant): Version {
+  const spec = { name, rules: textsOf(rules()), files: ownFiles() }
+  if (variant === undefined) return { ...spec, about: 'the unchanged spec', machines: ofSpec(own) }
+  const machines = ofSpec(own).map((machine) => varied(machine, variant))
+  return { ...spec, about: `${variant.id}: ${variant.title}`, machines, variant }
 }
 
 async function loadBuilt(folder: string): Promise<Version> {

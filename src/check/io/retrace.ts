@@ -3,6 +3,7 @@ import type { Counterexample } from '../model/counterexample.js'
 import type { ModelWalk } from '../replay/model-walk.js'
 import { openingOf, withEveryStep } from '../replay/opening.js'
 import { replay } from '../replay/replay-counterexample.js'
+import { variantSteps } from '../replay/variant-steps.js'
 import { tracePath, type TracedState } from '../traces/spec-trace.js'
 import type { Engine } from './engine.js'
 
@@ -10,6 +11,8 @@ export interface Retraced {
   readonly counterexample: Counterexample
   /** The states of the path, for other tools. */
   readonly trace: readonly TracedState[]
+  /** The steps, from 1, in which a variant differs from the spec. */
+  readonly variantSteps: readonly number[]
 }
 
 /** Adds the opening to a counterexample. It ends before the first step of a variant that differs from the spec. */
@@ -19,12 +22,14 @@ export async function retrace(on: Pick<Engine, 'replayable'>, recorded: Countere
   walk.start(recorded.start)
   const actions = steps.map(({ action }) => action)
   const { variant, ...bare } = request
-  const until = variant === undefined ? undefined : firstOther(recorded, await on.replayable(bare))
+  const spec = variant === undefined ? undefined : await on.replayable(bare)
+  const until = spec && firstOther(recorded, spec)
   const opening = openingOf(walk.plain, walk.state, actions, until)
   const counterexample = withEveryStep(recorded)
   return {
     counterexample: opening === null ? counterexample : { ...counterexample, opening },
     trace: tracePath(walk.plain, walk.state, actions),
+    variantSteps: spec === undefined ? [] : variantSteps(walk.plain, spec.plain, walk.state, actions),
   }
 }
 

@@ -40,7 +40,7 @@ function formatDifference({ steps, violation }: Counterexample, { width, paint }
 }
 
 /** `BROADCAST-77 is violated after 3 steps`. */
-function formatHead(counterexample: Counterexample): string {
+export function formatHead(counterexample: Counterexample): string {
   const { kind, rule } = counterexample.violation
   const { length } = counterexample.steps
   const steps = length === 1 ? '1 step' : `${length} steps`
@@ -163,11 +163,13 @@ export function formatViolation(violation: Violation, step: number, { width, pai
 
 /** The request on one line: `ensemble, servers 3, crashes 1, variant ./late.ts`. */
 export function formatRequest({ model, bounds, variant }: ModelRequest): string {
-  const parts = Object.entries(bounds).map(([name, bound]) =>
+  return [model, ...formatBounds(bounds), ...(variant === undefined ? [] : [`variant ${variant}`])].join(', ')
+}
+
+export const formatBounds = (bounds: ModelRequest['bounds']): readonly string[] =>
+  Object.entries(bounds).map(([name, bound]) =>
     bound === true ? name : bound === false ? `no ${name}` : `${name} ${bound}`,
   )
-  return [model, ...parts, ...(variant === undefined ? [] : [`variant ${variant}`])].join(', ')
-}
 
 /** A state, a part a line, as wide as there is room. */
 export function formatState(state: ShownState, { width, paint }: Look): string[] {

@@ -26,11 +26,39 @@ export interface Beside extends LargerBounds {
   readonly halfQuorums?: { readonly own: readonly string[]; readonly usual: readonly string[] }
 }
 
+/** A line of the summary. A row without a name continues the one before. */
+export type SummaryRow = readonly [name: string, value: string]
+
 /** The summary, without the counterexamples. */
 export function formatResult(
   request: ModelRequest,
   result: CheckResult,
   { width, paint }: Look,
+  beside: Beside = {},
+): string {
+  const dye = {
+    holds: paint.good,
+    'not exercised': paint.old,
+    failed: paint.bad,
+    'found nothing': paint.old,
+    violated: paint.bad,
+    unfinished: paint.old,
+  }[result.verdict]
+  const lines = [
+    `${dye(`${result.verdict}:`)} ${paint.strong(formatRequest(request))}`,
+    ...summaryRows(request, result, beside).flatMap(([name, value]) =>
+      wrapWords(value, width - 15).map(
+        (line, at) => `  ${paint.faint((at === 0 ? name : '').padEnd(11))}  ${line}`,
+      ),
+    ),
+  ]
+  return `${lines.join('\n')}\n`
+}
+
+/** The content of the summary, for the terminal and for the report. */
+export function summaryRows(
+  request: ModelRequest,
+  result: CheckResult,
   {
     beyond,
     ahead,
@@ -44,7 +72,7 @@ export function formatResult(
     notRun = [],
     untested = [],
   }: Beside = {},
-): string {
+): readonly SummaryRow[] {
   const {
     generated,
     distinct,
@@ -56,14 +84,6 @@ export function formatResult(
     replaced = [],
     inSpec = [],
   } = result
-  const dye = {
-    holds: paint.good,
-    'not exercised': paint.old,
-    failed: paint.bad,
-    'found nothing': paint.old,
-    violated: paint.bad,
-    unfinished: paint.old,
-  }[result.verdict]
   // Walks don't know which states they saw before.
   const counted = distinct === 0 ? '' : `, ${amount(distinct)} distinct, depth ${depth}`
   const rate = seconds > 0 ? Math.round(generated / seconds) : generated
@@ -92,15 +112,7 @@ export function formatResult(
     ['reductions', reductions.length === 0 ? 'none' : reductions.join('; ')],
     ['collisions', `${formatProbability(collision)} (probability that two states were counted as one)`],
   ]
-  const lines = [
-    `${dye(`${result.verdict}:`)} ${paint.strong(formatRequest(request))}`,
-    ...rows.flatMap(([name, value]) =>
-      (typeof value === 'string' ? wrapWords(value, width - 15) : []).map(
-        (line, at) => `  ${paint.faint((at === 0 ? name : '').padEnd(11))}  ${line}`,
-      ),
-    ),
-  ]
-  return `${lines.join('\n')}\n`
+  return rows.filter((row): row is SummaryRow => typeof row[1] === 'string')
 }
 
 function formatWithoutFaults({ verdict, distinct }: NonNullable<Beside['withoutFaults']>): string {

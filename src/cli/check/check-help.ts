@@ -33,7 +33,11 @@ const own = {
   'max-violations': { value: 'N', about: 'stop after N different violations (default 1)' },
   checkpoint: { value: 'DIR', about: 'save checkpoints in DIR' },
   resume: { about: 'continue from the checkpoint in --checkpoint DIR' },
-  out: { value: 'DIR', about: 'write each counterexample to DIR: JSON, scenario, SVG, Mermaid, ITF' },
+  out: {
+    value: 'DIR',
+    about:
+      'write report.md to DIR, a page for a pull request, and each counterexample: JSON, scenario, SVG, Mermaid, ITF',
+  },
   ...partFlags,
   after: {
     value: 'FILE',

@@ -56,6 +56,8 @@ interface RaiseOptions {
   readonly minutes: number
   readonly signal: AbortSignal
   onProgress(progress: Progress): void
+  /** Called for larger bounds without a violation. */
+  onExplored(request: ModelRequest, result: CheckResult): void
   /** Called for larger bounds with a violation. */
   onBroken(request: ModelRequest, result: CheckResult): Promise<void>
 }
@@ -67,7 +69,7 @@ interface RaiseOptions {
 export async function checkLargerBounds(
   on: Engine,
   run: CompleteRun,
-  { plan, minutes, signal, onProgress, onBroken }: RaiseOptions,
+  { plan, minutes, signal, onProgress, onExplored, onBroken }: RaiseOptions,
   output: Output,
 ): Promise<CheckResult> {
   const { request } = run
@@ -78,7 +80,10 @@ export async function checkLargerBounds(
   for await (const { request: above, result } of explored) {
     const { bounds } = above
     if (violationsIn(result).length > 0) await onBroken(above, result)
-    else if (!plan.json) output.write(formatRaisedBounds(bounds, result, request.bounds, output.look))
+    else {
+      onExplored(above, result)
+      if (!plan.json) output.write(formatRaisedBounds(bounds, result, request.bounds, output.look))
+    }
     if (result.violations.length > 0 || (standing.verdict !== 'holds' && result.verdict === 'holds'))
       standing = result
     if (result.exhausted) search.reached({ bounds, states: result.distinct, seconds: result.seconds })

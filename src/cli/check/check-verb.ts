@@ -3,12 +3,11 @@ import { join } from 'node:path'
 import { besideSpec } from '../../check/io/beside-spec.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { engine, type Engine } from '../../check/io/engine.js'
-import type { Counterexample, ModelRequest } from '../../check/model/counterexample.js'
+import type { ModelRequest } from '../../check/model/counterexample.js'
 import { duration } from '../../base/text/format-numbers.js'
 import { progressLine } from '../../check/report/progress-line.js'
 import { neverTests } from '../../check/variants/changed-events.js'
 import { halfQuorums } from '../../check/variants/half-quorums.js'
-import { type Beside, summaryJson, formatResult } from '../../check/report/format-result.js'
 import {
   alsoRunning,
   changedMachines,
@@ -17,7 +16,7 @@ import {
   type ModelOption,
 } from '../../check/model/model-options.js'
 import { type CheckResult, type Progress, violationsIn } from '../../check/engine/check-result.js'
-import { exitCodeOf, type Verdict, verdictOf, worstOf } from '../../check/engine/verdict.js'
+import { exitCodeOf, type Verdict, worstOf } from '../../check/engine/verdict.js'
 import { checkLargerBounds, largerBoundsOf } from './check-larger-bounds.js'
 import { checkFlags, checkHelpFor } from './check-help.js'
 import { type Checked, type CheckedPlan, checkPart } from './check-part.js'
@@ -25,7 +24,8 @@ import { clusterEngine, clusterPlan, helpCluster } from './check-cluster.js'
 import { planChecks, type CheckPlan } from './check-plan.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
 import { terminal, type Output } from '../terminal/output.js'
-import { saveViolations, printViolations } from './write-violations.js'
+import { ShownRuns } from './shown-runs.js'
+import type { PlanReport } from './write-report.js'
 import { partOf } from '../part/part-flags.js'
 import { parseArguments } from '../usage.js'
 
@@ -44,40 +44,68 @@ export async function checkWith(
   const plans = await planChecks(flags, on.models)
   const part = partOf(flags, help)
   const cluster = flags.get('cluster')
+  const reports: PlanReport[] = []
+  const written = new Set<string>()
+  const run = async (plan: CheckPlan, by = on): Promise<CheckedPlan> => {
+    const shown = new ShownRuns(by, plan, written, output)
+    const { verdict, missing, ...checked } = await checkPlan(by, plan, shown, output, signal)
+    reports.push({ plan, verdict, missing, runs: shown.runs })
+    return checked
+  }
+  const report = async (code: number, name = 'report.md'): Promise<number> => {
+    const out = flags.get('out')
+    if (typeof out !== 'string' || reports.length === 0) return code
+    // Loaded on demand: it imports every machine.
+    const { writeReport } = await import('./write-report.js')
+    writeReport(join(out, name), reports, output)
+    return code
+  }
   if (typeof cluster === 'string') {
     const { plan, request, part: own } = clusterPlan(plans, part, flags, help)
     if (own.shard.number > 1) return helpCluster(request, plan, cluster, own, output, signal)
-    return (await checkPlan(clusterEngine(on, cluster, own, output), plan, output, signal)).code
+    return report((await run(plan, clusterEngine(on, cluster, own, output))).code)
   }
+  // Parts may share the folder, and none has the whole verdict.
   if (part !== undefined)
-    return checkPart(plans, part, flags, output, (plan) => checkPlan(on, plan, output, signal))
+    return report(await checkPart(plans, part, flags, output, run), `report-part-${part.shard.number}.md`)
   const codes: number[] = []
   for (const plan of plans) {
-    if (signal.aborted) return Math.min(3, ...codes.filter((code) => code > 0))
+    if (signal.aborted) {
+      reports.push({
+        plan,
+        verdict: 'unfinished',
+        runs: [],
+        missing: plan.requests.map(({ model }) => model),
+      })
+      codes.push(exitCodeOf(['unfinished']))
+      continue
+    }
     if (plans.length > 1 && !plan.json) output.write(`\n${plan.requests[0]?.variant}\n`)
-    codes.push((await checkPlan(on, plan, output, signal)).code)
+    codes.push((await run(plan)).code)
   }
-  return worstOf(codes)
+  return report(worstOf(codes))
 }
 
 async function checkPlan(
   given: Engine,
   plan: CheckPlan,
+  shown: ShownRuns,
   output: Output,
   signal: AbortSignal,
-): Promise<CheckedPlan> {
+): Promise<CheckedPlan & Pick<PlanReport, 'verdict' | 'missing'>> {
   const on = besideSpec(given)
   const began = performance.now()
   const checked: Checked[] = []
   for (const request of plan.requests) {
     if (signal.aborted) break
-    checked.push(await checkOne(on, request, plan, output, signal))
+    checked.push(await checkOne(on, request, plan, shown, output, signal))
   }
   const results = checked.map(({ result }) => result)
   if (!plan.json) showTotal(plan, results, (performance.now() - began) / 1000, output)
-  const missing = plan.requests.slice(results.length).map((): Verdict => 'unfinished')
-  const verdicts = [...results.map(({ verdict }) => verdict), ...missing]
-  return { checked, code: exitCodeOf(verdicts, changedBy(plan, on.models)) }
+  const missing = plan.requests.slice(results.length).map(({ model }) => model)
+  const verdicts = [...results.map(({ verdict }) => verdict), ...missing.map((): Verdict => 'unfinished')]
+  const code = exitCodeOf(verdicts, changedBy(plan, on.models))
+  return { checked, code, missing, verdict: verdicts.find((each) => exitCodeOf([each]) === code)! }
 }
 
 /** For each request, the machines of its model that the variant changes. */
@@ -93,6 +121,7 @@ async function checkOne(
   on: Engine,
   asked: ModelRequest,
   plan: CheckPlan,
+  shown: ShownRuns,
   output: Output,
   signal: AbortSignal,
 ): Promise<Checked> {
@@ -116,7 +145,7 @@ async function checkOne(
       return {
         request: plain,
         result: first,
-        kept: await showResult(on, plain, first, { ...before }, plan, output),
+        kept: await shown.show(plain, first, { ...before }),
       }
     }
     const result = await on.runCheck(request, own, onProgress, signal)
@@ -140,14 +169,15 @@ async function checkOne(
       ...before,
     }
     line.clear()
-    const kept = [...(await showResult(on, request, result, beside, plan, output))]
-    if (beside.ahead?.broken) return await showLargerViolation(on, result, beside.ahead.broken, plan, output)
+    const kept = [...(await shown.show(request, result, beside))]
+    if (beside.ahead?.broken) return await shown.showLargerViolation(result, beside.ahead.broken)
     if (!whole || isSmall || plan.minutes === undefined) return { request, result, kept }
     const onBroken = async (above: ModelRequest, result: CheckResult) => {
       line.clear()
-      kept.push(...(await showResult(on, above, result, {}, plan, output)))
+      kept.push(...(await shown.show(above, result, {})))
     }
-    const larger = { plan, minutes: plan.minutes, signal, onProgress, onBroken }
+    const onExplored = (above: ModelRequest, result: CheckResult) => shown.add(above, result)
+    const larger = { plan, minutes: plan.minutes, signal, onProgress, onExplored, onBroken }
     return { request, result: await checkLargerBounds(on, whole, larger, output), kept }
   } finally {
     line.clear()
@@ -178,42 +208,6 @@ const uncheckedIn = (
     requests.map(({ model }) => model),
     models.filter((model) => neverTests(model, variant) === (because === 'no event')),
   ).map(({ name }) => name)
-
-/** Shows a violation at larger bounds, which then is the variant's verdict. */
-async function showLargerViolation(
-  on: Engine,
-  result: CheckResult,
-  broken: Counterexample,
-  { json, out, all }: CheckPlan,
-  output: Output,
-): Promise<Checked> {
-  const saved = await saveViolations(on, [broken], { all, out })
-  if (!json) printViolations(saved, output)
-  const { request } = broken
-  return {
-    request,
-    result: { ...result, verdict: verdictOf([broken], false), violations: [broken] },
-    kept: saved.kept,
-  }
-}
-
-/** Prints the result of a run with its counterexamples, and writes the files of `--out`. @returns the scenarios' names */
-async function showResult(
-  on: Engine,
-  request: ModelRequest,
-  result: CheckResult,
-  beside: Beside,
-  { json, out, all }: CheckPlan,
-  output: Output,
-): Promise<readonly string[]> {
-  const saved = await saveViolations(on, violationsIn(result), { all, out })
-  if (json) output.write(`${summaryJson(request, result, beside)}\n`)
-  else {
-    output.write(`${formatResult(request, result, output.look, beside)}\n`)
-    printViolations(saved, output)
-  }
-  return saved.kept
-}
 
 /** Prints a summary of all models. */
 function showTotal(

@@ -1,18 +1,20 @@
 /** Writes a run's counterexamples to files, if `--out` is given, and to the terminal. */
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import type { Counterexample } from '../../check/model/counterexample.js'
+import { keyOf } from '../../check/model/findings.js'
 import { withEveryStep } from '../../check/replay/opening.js'
-import { formatCounterexample } from '../../check/report/format-counterexample.js'
+import { formatCounterexample, formatHead } from '../../check/report/format-counterexample.js'
+import type { ReportedViolation } from '../../check/report/report-page.js'
 import { sequenceOf } from '../../diagram/sequence/sequence.js'
 import { formatSequence } from '../../diagram/sequence/sequence-text.js'
-import { counterexampleFiles } from '../../check/io/counterexample-files.js'
+import { counterexampleFiles, counterexampleName } from '../../check/io/counterexample-files.js'
 import type { Engine } from '../../check/io/engine.js'
 import { retrace, type Retraced } from '../../check/io/retrace.js'
 import type { Output } from '../terminal/output.js'
 
 interface SavedViolations {
-  readonly counterexamples: readonly Counterexample[]
+  readonly violations: readonly ReportedViolation[]
   /** The scenario files. */
   readonly kept: readonly string[]
   /** Why they could not be written. */
@@ -22,35 +24,49 @@ interface SavedViolations {
 /** More lifelines than this are illegible. */
 const mostLifelines = 9
 
-/**
- * Replays and saves counterexamples, before anything is printed, since the terminal may be gone. @param all keeps every
- * step instead of an opening @param out the target folder
- */
+interface Saving {
+  /** Keeps every step instead of an opening. */
+  readonly all: boolean
+  /** The target folder. */
+  readonly out: string | undefined
+  /** The files that this command has written: a later variant must not overwrite them. */
+  readonly written: Set<string>
+}
+
+/** Replays and saves counterexamples, before anything is printed, since the terminal may be gone. */
 export async function saveViolations(
   on: Engine,
-  violations: readonly Counterexample[],
-  { all, out }: { readonly all: boolean; readonly out: string | undefined },
+  counterexamples: readonly Counterexample[],
+  { all, out, written }: Saving,
 ): Promise<SavedViolations> {
-  const found = await Promise.all(violations.map((each) => retrace(on, each)))
-  const replayed = found.map(({ counterexample, trace }) => ({
-    counterexample: all ? withEveryStep(counterexample) : counterexample,
-    trace,
-  }))
-  const counterexamples = replayed.map(({ counterexample }) => counterexample)
-  if (out === undefined || replayed.length === 0) return { counterexamples, kept: [] }
+  const found = await Promise.all(counterexamples.map((each) => retrace(on, each)))
+  const violations = found.map((each) =>
+    all ? { ...each, counterexample: withEveryStep(each.counterexample) } : each,
+  )
+  if (out === undefined || violations.length === 0) return { violations, kept: [] }
   try {
-    return { counterexamples, kept: keep(replayed, out) }
+    const kept = violations.map((each) => keep(each, out, written))
+    return { violations: violations.map((each, at) => ({ ...each, file: basename(kept[at]!) })), kept }
   } catch (error) {
-    return {
-      counterexamples,
-      kept: [],
-      lost: `the counterexamples could not be written to ${out}: ${(error as Error).message}`,
-    }
+    const lost = `the counterexamples could not be written to ${out}: ${(error as Error).message}`
+    return { violations, kept: [], lost }
   }
 }
 
-export function printViolations({ counterexamples, kept, lost }: SavedViolations, output: Output): void {
-  for (const counterexample of counterexamples) write(counterexample, output)
+/** @param earlier violations that were printed for other models or bounds; they get one line */
+export function printViolations(
+  { violations, kept, lost }: SavedViolations,
+  earlier: readonly ReportedViolation[],
+  output: Output,
+): void {
+  const printed = earlier.map(({ counterexample }) => keyOf(counterexample.violation))
+  for (const { counterexample } of violations) {
+    if (!printed.includes(keyOf(counterexample.violation))) write(counterexample, output)
+    else
+      output.write(
+        `${formatHead(counterexample)}, as above${kept.length === 0 ? '; --out saves these steps' : ''}\n\n`,
+      )
+  }
   for (const scenario of kept)
     output.write(`saved: npx zoospec replay ${scenario}\n       npx zoospec explore ${scenario}\n`)
   if (lost !== undefined) output.aside.write(`${lost}\n`)
@@ -63,16 +79,15 @@ function write(counterexample: Counterexample, output: Output): void {
   output.write(`${formatSequence(sequenceOf(counterexample), output.look)}\n`)
 }
 
-/** Writes the files. @returns the scenarios' names */
-function keep(found: readonly Retraced[], folder: string): readonly string[] {
+/** Writes the files, with the first number that is free. @returns the scenario's name */
+function keep({ counterexample, trace }: Retraced, folder: string, written: Set<string>): string {
   mkdirSync(folder, { recursive: true })
-  const seen = new Map<string, number>()
-  return found.map(({ counterexample, trace }) => {
-    const { rule } = counterexample.violation
-    const number = (seen.get(rule) ?? 0) + 1
-    seen.set(rule, number)
-    const files = counterexampleFiles(counterexample, { folder, number, trace })
-    for (const { name, text } of files) writeFileSync(join(folder, name), text)
-    return join(folder, files.find(({ name }) => name.endsWith('.txt'))!.name)
-  })
+  for (let number = 1; ; number++) {
+    const path = join(folder, counterexampleName(counterexample, number))
+    if (written.has(path)) continue
+    written.add(path)
+    for (const { name, text } of counterexampleFiles(counterexample, { folder, number, trace }))
+      writeFileSync(join(folder, name), text)
+    return `${path}.txt`
+  }
 }

@@ -45,6 +45,8 @@ export async function diffWith(
     mkdirSync(out, { recursive: true })
     const written = files.filter(({ name, text }) => writeOrReport(join(out, name), text, output))
     output.write(`${written.length} files in ${out}\n`)
+    for (const { name, isUnchanged } of written)
+      if (!isUnchanged) output.write(`  shows the change: ${join(out, name)}\n`)
   }
   if (!flags.has('check')) return 0
   const differing = machines.filter(({ kind }) => kind !== 'same').map(({ id }) => id)

@@ -1,16 +1,28 @@
 /** A sequence diagram as Mermaid's sequenceDiagram, which GitHub shows in Markdown. */
 import type { Sequence, SequenceMessage, SequenceStep } from './sequence.js'
 
-/** The diagram, without the Markdown fence. Messages are written where they arrive, with the number of the sending step. */
-export function sequenceMermaid({ lifelines, steps, messages, violation }: Sequence): string {
+/**
+ * The diagram, without the Markdown fence. Messages are written where they arrive, with the number of the sending step.
+ * @param marked the labels of steps that get a star and a background
+ */
+export function sequenceMermaid(
+  { lifelines, steps, messages, violation }: Sequence,
+  marked: ReadonlySet<string> = new Set(),
+): string {
   const lines = ['sequenceDiagram']
   lifelines.forEach((name, at) => lines.push(`participant p${at} as ${escape(name)}`))
+  // Mermaid's notes need a lifeline, and some models have no processes.
+  if (lifelines.length === 0) lines.push('participant p0 as model')
   const labelOf = (row: number): string => steps[row - 1]?.label ?? 'the start'
   const all = lifelines.length > 1 ? `p0,p${lifelines.length - 1}` : 'p0'
   for (const step of steps) {
     const ends = messages.filter(({ ends }) => ends === step.number)
-    for (const message of ends) lines.push(messageLine(message, step.number, labelOf(message.sent)))
-    lines.push(`Note over ${placeOf(step, all)}: ${escape(formatStep(step))}`)
+    const isMarked = marked.has(step.label)
+    const own = [
+      ...ends.map((message) => messageLine(message, step.number, labelOf(message.sent))),
+      `Note over ${placeOf(step, all)}: ${isMarked ? '★ ' : ''}${escape(formatStep(step))}`,
+    ]
+    lines.push(...(isMarked ? ['rect rgba(191, 135, 0, 0.3)', ...own, 'end'] : own))
   }
   for (const { from, to, text, sent } of messages.filter(({ ends }) => ends === undefined))
     lines.push(`p${from}--)p${to}: ${escape(`${text} (under way since ${labelOf(sent)})`)}`)
@@ -37,5 +49,5 @@ function placeOf({ at }: SequenceStep, all: string): string {
 }
 
 function escape(text: string): string {
-  return text.replace(/[#;<>&]/g, (character) => `#${character.charCodeAt(0)};`).replace(/\s+/g, ' ')
+  return text.replace(/[#;<>&%$`]/g, (character) => `#${character.charCodeAt(0)};`).replace(/\s+/g, ' ')
 }

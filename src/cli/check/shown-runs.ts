@@ -1,0 +1,76 @@
+/** Prints the runs of one plan, saves their counterexamples, and keeps them for the report. */
+import { type CheckResult, violationsIn } from '../../check/engine/check-result.js'
+import { verdictOf } from '../../check/engine/verdict.js'
+import type { Engine } from '../../check/io/engine.js'
+import type { Counterexample, ModelRequest } from '../../check/model/counterexample.js'
+import { type Beside, formatResult, summaryJson, summaryRows } from '../../check/report/format-result.js'
+import type { ReportedRun, ReportedViolation } from '../../check/report/report-page.js'
+import type { Output } from '../terminal/output.js'
+import type { Checked } from './check-part.js'
+import type { CheckPlan } from './check-plan.js'
+import { printViolations, saveViolations } from './write-violations.js'
+
+export class ShownRuns {
+  readonly runs: ReportedRun[] = []
+
+  /** @param written the counterexamples' files that the command has written so far */
+  constructor(
+    private readonly on: Engine,
+    private readonly plan: CheckPlan,
+    private readonly written: Set<string>,
+    private readonly output: Output,
+  ) {}
+
+  /** Prints the result of a run with its counterexamples, and writes their files. @returns the scenarios' names */
+  async show(request: ModelRequest, result: CheckResult, beside: Beside): Promise<readonly string[]> {
+    const { output } = this
+    const saved = await this.save(violationsIn(result))
+    if (this.plan.json) output.write(`${summaryJson(request, result, beside)}\n`)
+    else {
+      output.write(`${formatResult(request, result, output.look, beside)}\n`)
+      printViolations(saved, this.violations, output)
+    }
+    // The violations of the unchanged spec come last.
+    const violations = saved.violations.map((each, at) => ({
+      ...each,
+      isInSpec: at >= result.violations.length,
+    }))
+    this.add(request, result, beside, violations)
+    return saved.kept
+  }
+
+  /** Shows a violation at larger bounds, which then is the variant's verdict. */
+  async showLargerViolation(result: CheckResult, broken: Counterexample): Promise<Checked> {
+    const saved = await this.save([broken])
+    if (!this.plan.json) printViolations(saved, this.violations, this.output)
+    const { request } = broken
+    const verdict = verdictOf([broken], false)
+    const rows = [['explored', 'stopped after 1 violation, beyond the first bounds']] as const
+    this.runs.push({ request, verdict, rows, violations: saved.violations })
+    return { request, result: { ...result, verdict, violations: [broken] }, kept: saved.kept }
+  }
+
+  /** Keeps a run without printing it. */
+  add(
+    request: ModelRequest,
+    result: CheckResult,
+    beside: Beside = {},
+    violations: readonly ReportedViolation[] = [],
+  ): void {
+    this.runs.push({
+      request,
+      verdict: result.verdict,
+      rows: summaryRows(request, result, beside),
+      violations,
+    })
+  }
+
+  /** Those that the spec has too don't stand for one of the variant. */
+  private get violations(): readonly ReportedViolation[] {
+    return this.runs.flatMap(({ violations }) => violations).filter(({ isInSpec }) => !isInSpec)
+  }
+
+  private save(counterexamples: readonly Counterexample[]) {
+    return saveViolations(this.on, counterexamples, { ...this.plan, written: this.written })
+  }
+}
