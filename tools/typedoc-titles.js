@@ -1,14 +1,37 @@
-// A plugin for typedoc: it lists pages of docs/ and spec/ by their headings instead of file names, and links each page to the site.
+// A plugin for typedoc: it names modules as programs import them, and pages of docs/ and spec/ by their headings. It links each page to the site.
 import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { JSX } from 'typedoc'
+import { join, relative } from 'node:path'
+import { JSX, ReflectionKind } from 'typedoc'
 import { forwardingPage } from '../dist/src/site/page-frame.js'
 import { forwardedGuides } from '../dist/src/site/site-pages.js'
 
 /** A page's address comes from its heading. These pages had another one: headings by earlier file name. */
 const moved = { 'authentication.html': 'Diagrams: authentication' }
 
+const checkout = join(import.meta.dirname, '..')
+const { exports } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'))
+
+/** The name under which a source file is imported. Throws an Error if package.json doesn't export it. */
+function importName(file) {
+  const path = relative(checkout, file).replaceAll('\\', '/').replace(/\.ts$/, '')
+  const name = Object.keys(exports).find((each) => exports[each].default === `./dist/${path}.js`)
+  if (name !== undefined) return `zoospec${name.slice(1)}`
+  if (path.startsWith('spec/') && !(`./${path}` in exports)) return `zoospec/${path}`
+  throw new Error(`typedoc.json: ${path}.ts is an entry point, but package.json doesn't export it`)
+}
+
 export function load(application) {
+  application.converter.on('createDeclaration', (context, declaration) => {
+    if (!declaration.kindOf(ReflectionKind.Module)) return
+    declaration.name = importName(context.getSymbolFromReflection(declaration).declarations[0].fileName)
+  })
+  // A comment can link to an export of another module by its name alone.
+  application.converter.addUnknownSymbolResolver(({ symbolReference }, { project }, link) => {
+    const path = symbolReference?.path?.map((each) => each.path) ?? []
+    if (link === undefined || path.length === 0) return undefined
+    const target = project.children.map((module) => module.getChildByName(path)).find(Boolean)
+    return target && { target }
+  })
   application.converter.on('resolveBegin', (context) => {
     for (const page of context.project.documents ?? []) {
       const heading = page.content

@@ -56,7 +56,10 @@ export interface ModelStates extends Readonly<Record<RecipeName, [world: RecipeW
   readonly client: [world: ClientWorld]
 }
 
-/** The models that can have invariants of a variant. */
+/**
+ * The models that can have invariants of a variant.
+ * @internal `zoospec/variant` exports only the types of this file.
+ */
 export const judgedModels = [
   'ensemble',
   'composed',

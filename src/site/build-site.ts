@@ -1,12 +1,20 @@
 /** Builds the site's pages from the repository's files. A pure function: files in, files out. */
 import { escape } from '../diagram/svg.js'
 import type { SpecIndex, IndexedRule, Place, PlaceKind } from '../base/rules/spec-index.js'
-import { machines } from '../diagram/machines.js'
-import { posterFileOf } from '../diagram/poster/posters.js'
+import {
+  drawingsOf,
+  machineFiles,
+  mainSubsystems,
+  postersOf,
+  savableDrawing,
+  serverPoster,
+  specMachinesOf,
+  titleOf,
+} from './drawn-machines.js'
 import { chapters } from './film/chapters/index.js'
 import { homePage } from './home-page.js'
-import { drawnInText, inlineDiagram } from './inline-diagram.js'
-import { forwardingPage, pageFrame } from './page-frame.js'
+import { inlineDiagram, legibleWidth } from './inline-diagram.js'
+import { type Framed, forwardingPage, pageFrame } from './page-frame.js'
 import { plainText, type Rendering, renderMarkdown } from './render-markdown.js'
 import { openedScenarios, scenarioSection, scenarioLinks } from './scenario-links.js'
 import { searchRows } from './search-rows.js'
@@ -22,8 +30,6 @@ interface SiteSources {
   readonly diagrams: readonly string[]
   /** Counterexamples, walks and traces that are kept: paths. */
   readonly scenarios: readonly string[]
-  /** Whether the site has the API's pages, in `api/`. */
-  readonly hasApi: boolean
   /** The published site's address, with a slash at its end. Previews of links need it; the pages work without it. */
   readonly address: string | undefined
 }
@@ -34,10 +40,18 @@ export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<s
   const site = new Map<string, string>()
   for (const page of sitePages) site.set(page.name, specPage(page, sources, index, links))
   const { address } = sources
-  site.set(
-    'index.html',
-    pageFrame(homePage(index, abstracts(sources), drawnIn(sources), sources.hasApi), address),
-  )
+  const posters = [
+    serverPoster,
+    ...mainSubsystems.flatMap((name) => postersOf(name, sources.diagrams).slice(0, 1)),
+  ].map((name) => figure(name, sources, links))
+  site.set('index.html', pageFrame(homePage(index, abstracts(sources), drawnIn(sources), posters), address))
+  site.set('api/index.html', withoutApi)
+  for (const [name, text] of machineFiles()) site.set(name, text)
+  for (const name of sources.diagrams.filter((each) => each.endsWith('.md')))
+    site.set(
+      `machines/${name.replace(/md$/, 'mmd')}`,
+      /```mermaid\s+([^]*?)```/.exec(sources.read(`docs/diagrams/${name}`))![1]!,
+    )
   const about = 'A file of zoospec: a specification of Apache ZooKeeper that runs.'
   site.set(
     'source.html',
@@ -77,6 +91,9 @@ export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<s
   return site
 }
 
+/** `npm run site` replaces this page, and `zoospec explore` in a checkout serves typedoc's instead. */
+const withoutApi = forwardingPage('../importing.html', { section: 'The API’s pages' })
+
 const sourceMain = '<h1 id="file">Source</h1>\n<div id="source" aria-live="polite"></div>\n'
 
 /** The spec's machines that are drawn. */
@@ -104,20 +121,26 @@ function specPage(page: SitePage, sources: SiteSources, index: SpecIndex, links:
       if (/\.(png|gif)$/.test(address)) return `<img src="${address}" alt="${escape(text)}">`
       const file = siteLink(address, source, links)?.replace('source.html#', '')
       if (file === undefined) throw new Error(`${source}: there is no picture ${address}`)
-      return drawnInText(sources.read(file), file, text)
+      return savableDrawing(sources.read(file), file, text)
     },
   }
   const markdown = sources.read(source)
   const scenarios = subsystem === undefined ? '' : scenarioSection(subsystem, index, sources)
-  const aside = subsystem === undefined ? [] : machineFigures(subsystem, sources, markdown)
+  const posters = subsystem === undefined ? [] : postersOf(subsystem, sources.diagrams)
+  const aside = subsystem === undefined ? undefined : machineFigures(subsystem, sources, links)
+  // The page begins with its posters, so its text doesn't repeat them.
+  const text = markdown.replaceAll(/^!\[.*\]\(.*\/(.*)\)$/gm, (picture, file: string) =>
+    posters.includes(file) ? '' : picture,
+  )
+  const html = renderMarkdown(text, rendering) + scenarios
+  const end = html.indexOf('</h1>') + '</h1>'.length
+  const opening = `${html.slice(0, end)}\n${tableOfContents(html, aside !== undefined)}`
+  const main =
+    aside === undefined
+      ? opening + html.slice(end)
+      : `<div class="opening">${opening}<div class="drawings">${posters.map((file) => figure(file, sources, links)).join('\n')}</div></div>\n<div class="text">${html.slice(end)}</div>`
   return pageFrame(
-    {
-      title,
-      name,
-      about: firstSentences(markdown),
-      main: withContents(renderMarkdown(markdown, rendering) + scenarios, aside.length > 0),
-      ...(aside.length === 0 ? {} : { aside: aside.join('\n') }),
-    },
+    { title, name, about: firstSentences(markdown), main, aside, isWide: html.includes('<svg ') },
     sources.address,
   )
 }
@@ -157,40 +180,28 @@ const abstracts = ({ read }: SiteSources): ReadonlyMap<string, string> =>
     ),
   ])
 
-interface Drawings {
-  /** The names in `docs/diagrams`. */
-  readonly diagrams: readonly string[]
-  read(path: string): string
+/** A drawing of `docs/diagrams`, under its own title or a given one. */
+function figure(file: string, { read }: SiteSources, links: SiteLinks, title?: string): string {
+  const path = `docs/diagrams/${file}`
+  links.files.add(path)
+  return savableDrawing(read(path), path, title ?? titleOf(read(path)))
 }
 
-/**
- * The drawings of a subsystem's machines, beside its rules: for each machine the poster, then all of its transitions.
- * @param page the page's Markdown: its own pictures aren't repeated
- */
-function machineFigures(subsystem: string, { diagrams, read }: Drawings, page: string): readonly string[] {
-  const shown = new Set<string>()
-  const figure = (file: string, name: string, caption: string): string =>
-    `<figure><figcaption>${escape(caption)}</figcaption><div tabindex="0">${inlineDiagram(read(`docs/diagrams/${file}`), name.replaceAll('.', '-'))}</div></figure>`
-  const figures = machines
-    .filter((each) => each.layer === 'spec' && each.subsystem === subsystem)
-    .flatMap(({ machine, file }) => {
-      const base = diagrams.includes(`spec-${machine.id}.svg`)
-        ? machine.id
-        : file.replace(/^.*\/|-machine\.ts$/g, '')
-      const references = diagrams
-        .filter((name) => name === `spec-${base}.svg` || name.startsWith(`spec-${base}.`))
-        .toSorted((a, b) => a.length - b.length)
-        .map((name) => figure(name, name.slice(5, -4), `${name.slice(5, -4)}, all transitions`))
-      const poster = posterFileOf(machine.id)
-      if (poster === undefined || shown.has(poster) || page.includes(poster)) return references
-      shown.add(poster)
-      return [figure(poster, `poster-${machine.id}`, machine.id), ...references]
-    })
-  return figures.length === 0 ? [] : [referenceLegend, ...figures]
+/** The drawings with all transitions of a subsystem's machines; undefined if it has no machine. */
+function machineFigures(subsystem: string, sources: SiteSources, links: SiteLinks): Framed['aside'] {
+  const files = specMachinesOf(subsystem).flatMap((each) => drawingsOf(each, sources.diagrams))
+  if (files.length === 0) return undefined
+  const figures = files.map((file) =>
+    figure(file, sources, links, `${file.slice('spec-'.length, -'.svg'.length)}, all transitions`),
+  )
+  return {
+    html: `${referenceLegend}\n<div class="drawings">${figures.join('\n')}</div>`,
+    width: Math.max(...files.map((file) => legibleWidth(sources.read(`docs/diagrams/${file}`)))),
+  }
 }
 
 const referenceLegend = `<details class="key"><summary>How to read the drawings</summary>
-<p>First the poster of a machine: its states, and a plain phrase for each arrow. Then the same machine with everything that it does:</p>
+<p>A poster has a plain phrase for each arrow. These drawings show the same machines with everything that they do:</p>
 <dl>
 <dt><b>EVENT</b> <i>#2</i></dt><dd>the event that starts a transition; the first of several whose condition holds is taken</dd>
 <dt class="guard">[isQuorum]</dt><dd>its condition</dd>
@@ -205,17 +216,16 @@ const least = 4
 
 /**
  * The table of contents of a long page.
- * @param hasMachines whether the page has drawings of machines, which come last on a phone
+ * @param hasMachines whether the page has drawings of machines, which come last unless they fit beside the text
  */
-function withContents(html: string, hasMachines: boolean): string {
+function tableOfContents(html: string, hasMachines: boolean): string {
   const sections = [...html.matchAll(/<h2 id="([^"]*)">(.*?)<\/h2>/g)]
-  if (sections.length < least && !hasMachines) return html
+  if (sections.length < least && !hasMachines) return ''
   const items = sections.map(
     ([, id, name = '']) => `<li><a href="#${id}">${name.replaceAll(/<\/?a\b[^>]*>/g, '')}</a></li>`,
   )
   if (hasMachines) items.unshift('<li><a href="#machines">State machines</a></li>')
-  const list = `<nav class="contents" aria-label="On this page"><ul>${items.join('')}</ul></nav>`
-  return html.replace('</h1>', () => `</h1>\n${list}`)
+  return `<nav class="contents" aria-label="On this page"><ul>${items.join('')}</ul></nav>`
 }
 
 const kinds: Readonly<Record<PlaceKind, readonly [one: string, more: string]>> = {

@@ -10,14 +10,19 @@ export interface Framed {
   /** One or two sentences, for search engines and for previews of a link. */
   readonly about: string
   readonly main: string
-  /** Shown beside the content. */
-  readonly aside?: string
+  /** Drawings and their width in pixels. They stand beside the content where both fit, and otherwise below it. */
+  readonly aside?: { readonly html: string; readonly width: number } | undefined
+  /** Whether drawings within the content can use the whole screen. */
+  readonly isWide?: boolean
   readonly scripts?: readonly string[]
 }
 
+/** Pixels that the text needs beside drawings, with all margins and scroll bars. */
+const narrowestText = 620
+
 /** @param address the published site's address, with a slash at its end; undefined if it isn't known */
 export function pageFrame(
-  { title, name, about, main, aside, scripts = [] }: Framed,
+  { title, name, about, main, aside, isWide = false, scripts = [] }: Framed,
   address: string | undefined,
 ): string {
   return `<!doctype html>
@@ -26,7 +31,7 @@ export function pageFrame(
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escape(title)} · zoospec</title>
-<link rel="stylesheet" href="site.css">
+<link rel="stylesheet" href="site.css">${aside === undefined ? '' : `\n<link rel="stylesheet" href="beside.css" media="screen and (min-width: ${aside.width + narrowestText}px)">`}
 <link rel="icon" href="icon.svg" type="image/svg+xml">
 <meta name="description" content="${escape(about)}">
 <meta property="og:title" content="${escape(title)}">
@@ -50,10 +55,10 @@ ${navigation(name)}
 </nav>
 <form class="search" role="search"><input type="search" aria-label="Search terms, guides, rules, errors, operations, messages" placeholder="Search" autocomplete="off"><div class="found" role="listbox" hidden></div></form>
 </header>
-<div class="${aside === undefined ? 'page' : 'page beside'}">
+${aside === undefined ? `<div class="page${isWide ? ' wide' : ''}">` : `<div class="page beside" style="--drawings: ${aside.width}px">`}
 <main id="main" tabindex="-1">
 ${main}</main>
-${aside === undefined ? '' : `<aside id="machines" aria-label="State machines" tabindex="0">${aside}</aside>`}
+${aside === undefined ? '' : `<aside id="machines" aria-label="State machines" tabindex="0">${aside.html}</aside>`}
 </div>
 </body>
 </html>
@@ -64,7 +69,10 @@ ${aside === undefined ? '' : `<aside id="machines" aria-label="State machines" t
  * The page at a guide's earlier address. It forwards the reader with the anchor, also that of a table's row (`heading.row`).
  * Without JavaScript it forwards to the guide's beginning.
  */
-export function forwardingPage(address: string, { section, anchors = {} }: ForwardedGuide): string {
+export function forwardingPage(
+  address: string,
+  { section, anchors = {} }: Pick<ForwardedGuide, 'section' | 'anchors'>,
+): string {
   const beginning = section === undefined ? address : `${address}#${slug(section)}`
   return `<!doctype html>
 <html lang="en">
@@ -100,6 +108,7 @@ function navigation(current: string): string {
       'Try it',
       programPages.map(({ name, title }) => ({ name: `${name}.html`, title })),
     ),
+    link({ name: 'api/index.html', title: 'API' }),
   ].join('\n')
 }
 

@@ -27,6 +27,9 @@ export function siteLink(href: string, from: string, links: SiteLinks): string |
   if (page !== undefined) return page + hash
   if (!links.has(file)) return null
   if (!/\.\w+$/.test(file)) return `spec.html`
+  const [, folder, drawn] = /^docs\/(machines|diagrams)\/(.*)\.md$/.exec(file) ?? []
+  if (folder === 'diagrams') return `machines/${drawn}.mmd`
+  if (folder === 'machines') return drawn === 'README' ? 'diagrams.html' : `diagrams.html#${drawn}`
   // Files with steps open as a film, or in the explorer at a step.
   if (isWalked(file)) {
     const name = posix.basename(file)

@@ -55,6 +55,9 @@ const guides: readonly (readonly [name: string, title: string, page?: string])[]
   ['writing-a-client', 'Write a client'],
   ['writing-a-server', 'Write a server'],
   ['changing-the-protocol', 'Change the protocol'],
+  ['importing', 'Import modules'],
+  ['embedded-server', 'A server inside a test'],
+  ['embedding-broadcast', 'Embed the broadcast'],
   ['check', 'Check'],
   ['testing-a-server', 'Test a server'],
   ['testing-a-client', 'Test a client'],
@@ -91,6 +94,7 @@ export const sitePages: readonly SitePage[] = [
   })),
   { name: 'bytes.html', title: 'bytes', source: 'spec/wire/bytes.md', group: 'rules' },
   { name: 'file-bytes.html', title: 'bytes of files', source: 'spec/files/bytes.md', group: 'rules' },
+  { name: 'packets.html', title: 'packets', source: 'docs/machines/ensemble.md', group: 'rules' },
   { name: 'variants.html', title: 'variants', source: 'spec/variants/README.md', group: 'rules' },
   ...guides.map(([name, title, page = name]): SitePage => ({
     name: `${page}.html`,

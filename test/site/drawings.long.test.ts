@@ -1,6 +1,7 @@
 /** Drawings of machines on the pages: seen as a whole, made larger, saved, and printed on one sheet of A3. */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
+import { mainSubsystems, postersOf } from '../../src/site/drawn-machines.js'
 import { readerTests } from './reader.js'
 
 const test = readerTests()
@@ -9,11 +10,79 @@ const drawing = (page: Page) => page.locator('dialog svg')
 const open = (page: Page, name: string) =>
   page.getByRole('button', { name: `${name}, larger`, exact: true }).click()
 
+/** Runs in the page: the smallest rendered text of any drawing, the drawings that are cut, and the page's overflow. */
+const measure = `(() => {
+  for (const fold of document.querySelectorAll('main > details')) fold.open = true
+  const sizes = [...document.querySelectorAll('svg.diagram')].flatMap((svg) => {
+    const scale = svg.getBoundingClientRect().width / svg.viewBox.baseVal.width
+    return [...svg.querySelectorAll('text, tspan')].map((text) => parseFloat(getComputedStyle(text).fontSize) * scale)
+  })
+  const frames = [...document.querySelectorAll('.frame-of-drawing, aside')]
+  return {
+    texts: sizes.length,
+    smallest: Math.min(...sizes),
+    cut: frames.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.querySelector('svg').dataset.machine),
+    overflow: document.documentElement.scrollWidth - document.documentElement.clientWidth,
+  }
+})()`
+
+interface Measured {
+  readonly texts: number
+  readonly smallest: number
+  readonly cut: readonly string[]
+  readonly overflow: number
+}
+
+test('no text of a drawing is below 11 pixels: a screen shows all of it, and a phone pans', async (t, {
+  page,
+  go,
+}) => {
+  for (const name of ['index', 'diagrams', ...mainSubsystems]) {
+    await go(`${name}.html`)
+    for (const width of [1440, 390]) {
+      await page.setViewportSize({ width, height: 850 })
+      const { texts, smallest, cut, overflow } = await page.evaluate<Measured>(measure)
+      t.true(texts > 0 && smallest >= 10.99, `${name} at ${width}: ${smallest} px`)
+      t.is(overflow, 0, `${name} at ${width}`)
+      if (width === 1440) t.deepEqual(cut, [], name)
+    }
+    if (mainSubsystems.includes(name))
+      t.is(
+        await page.locator('.opening svg').count(),
+        postersOf(name, readdirSync('docs/diagrams')).length,
+        name,
+      )
+  }
+})
+
+test('a rule opens its transitions where the drawings don’t fit beside it', async (t, { page, go }) => {
+  await go('election.html')
+  await page.locator('#ELECTION-23').getByRole('button', { name: 'Show in the drawing' }).click()
+  t.regex((await page.locator('dialog .is-marked').first().textContent())!, /ELECTION-23/)
+  await page.keyboard.press('Escape')
+  await page.setViewportSize({ width: 1920, height: 850 })
+  await t.notThrowsAsync(page.locator('#ELECTION-23 .to-drawing').waitFor({ state: 'hidden' }))
+})
+
+test('a machine is saved as SVG, Mermaid and JSON', async (t, { page, go }) => {
+  await go('session.html')
+  for (const [format, content] of [
+    ['SVG', /^<svg /],
+    ['Mermaid', /^stateDiagram-v2\n/],
+    ['JSON', /"id": "session"/],
+  ] as const) {
+    const download = page.waitForEvent('download')
+    await page.getByRole('link', { name: `session, all transitions, ${format}`, exact: true }).click()
+    t.regex(readFileSync(await (await download).path(), 'utf8'), content)
+  }
+})
+
 test('a larger drawing fits the screen, and becomes larger still', async (t, { page, go, complaints }) => {
   for (const width of [1440, 390]) {
     await page.setViewportSize({ width, height: 850 })
     await go('client.html')
     await open(page, 'client, all transitions')
+    await page.getByRole('button', { name: 'Whole drawing' }).click()
     const whole = (await drawing(page).boundingBox())!
     t.true(whole.x >= 0 && whole.x + whole.width <= width, `${whole.width} px of ${width}`)
     t.true(whole.y + whole.height <= 850)
@@ -43,7 +112,7 @@ test('an open drawing is printed alone, on one sheet of A3, with the heads of it
   go,
 }) => {
   await go('client.html')
-  await open(page, 'client')
+  await page.locator('.opening .drawn button').last().click()
   const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
   t.is(pdf.match(/\/Type \/Page\b/g)?.length, 1)
   const [, width, height] = /\/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]/.exec(pdf)!

@@ -36,6 +36,19 @@ test('a link to a guide leads to a page, and not to its Markdown', (t) => {
   t.deepEqual([...new Set(links)], [])
 })
 
+test('no link to diagrams opens Markdown', (t) => {
+  const links = [...pages.values()].flatMap(
+    (html) => html.match(/source\.html#docs\/(machines|diagrams)\/[\w-]+\.md/g) ?? [],
+  )
+  t.deepEqual([...new Set(links)], [])
+})
+
+test('the page of diagrams has every drawing of a machine and every poster, once', (t) => {
+  const html = pages.get('diagrams.html')!
+  for (const name of readdirSync('docs/diagrams').filter((each) => /^(spec|src|poster)-/.test(each)))
+    t.is(html.split(`href="docs/diagrams/${name}" download`).length, 2, name)
+})
+
 test('each thing that the search finds has its place', (t) => {
   const found = JSON.parse(readFileSync(`${site}search.json`, 'utf8')) as { to: string; name: string }[]
   const dead = found.filter(({ to }) => !isThere(...(to.split('#') as [string, string])))

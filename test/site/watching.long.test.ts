@@ -14,6 +14,25 @@ const step = (page: Page) => page.locator('.film .step').innerText()
 /** A server's button is drawn: the keyboard reaches it as well as the mouse. */
 const server = (page: Page, sid: number) => page.getByRole('button', { name: `Server ${sid}:` })
 
+readerTest(
+  'the first page opens in the middle of a write, which plays unless motion is reduced',
+  async (t, reader) => {
+    const { page } = reader
+    await page.setViewportSize({ width: 390, height: 664 })
+    for (const [reducedMotion, button] of [
+      ['no-preference', 'Pause'],
+      ['reduce', 'Play'],
+    ] as const) {
+      await page.emulateMedia({ reducedMotion })
+      await watch(reader, '')
+      t.is(await play(page).innerText(), button)
+      t.true(await page.getByRole('button', { name: 'Server 3: leads' }).isVisible())
+      t.is(await page.evaluate<number>('scrollY'), 0)
+    }
+    t.is(await page.getByRole('button', { name: 'Message PROPOSAL' }).count(), 2)
+  },
+)
+
 readerTest('a scene plays, stops at its end, and leads to the next one', async (t, reader) => {
   const { page, complaints } = reader
   await watch(reader, 'chapter=write')

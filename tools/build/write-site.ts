@@ -30,13 +30,14 @@ const files = buildSite(
         .filter((name) => /\.(txt|ndjson)$/.test(name))
         .map((name) => `${folder}/${name}`),
     ),
-    hasApi: process.argv[2] !== undefined,
     address: process.env['SITE_ADDRESS']?.replace(/\/*$/, '/'),
   },
   index,
 )
 
 rmSync(out, { recursive: true, force: true })
+// `zoospec explore` writes the API's pages again when they are next visited.
+rmSync(join(root, 'dist/api'), { recursive: true, force: true })
 for (const [name, text] of files) {
   mkdirSync(dirname(join(out, name)), { recursive: true })
   writeFileSync(join(out, name), text)
@@ -54,6 +55,7 @@ const entries = [
   'explorer/check-worker.ts',
   'xstate.ts',
   'site.css',
+  'beside.css',
 ]
 await build({
   entryPoints: entries.map((name) => join(root, 'src/site/browser', name)),

@@ -2,6 +2,7 @@
 import { allStates, chartOf } from '../../src/diagram/chart.js'
 import { type DiagramFile, diagramName } from '../../src/diagram/draw.js'
 import { drawChanged, indexName, keptIndex } from '../../src/diagram/io/kept-drawings.js'
+import { diagramsPage } from './diagrams-page.js'
 import { drawFlows } from './message-flows.js'
 import { drawPosters } from '../../src/diagram/poster/posters.js'
 import { machines, type RegisteredMachine } from '../../src/diagram/machines.js'
@@ -24,6 +25,9 @@ export async function committedFiles(readPage: ReadPage): Promise<Map<string, st
   for (const { name, text } of drawFlows()) files.set(`diagrams/${name}`, text)
   for (const [path, text] of subsystemPages(readPage, (registered) => pictures.get(registered)!))
     files.set(path, text)
+  const names = [...files.keys()].flatMap((path) => /^diagrams\/(.*)/.exec(path)?.[1] ?? [])
+  const read = (name: string) => files.get(`diagrams/${name}`)!
+  files.set('diagrams.md', diagramsPage(readPage('diagrams.md') ?? '', { names, read }))
   return files
 }
 

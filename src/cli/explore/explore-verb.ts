@@ -8,6 +8,7 @@ import { loadModel, loadProcedure } from '../../check/io/model-file.js'
 import { isProcedureFile, isModelFile, readCounterexampleFile } from '../../check/io/counterexample-files.js'
 import { importFile } from '../../check/io/source-file.js'
 import { loadVariant } from '../../check/io/variant-file.js'
+import { apiPages } from '../../site/io/api-pages.js'
 import { serveSite } from '../../site/io/serve-site.js'
 import { procedureModule, variantModules } from '../../site/io/variant-modules.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
@@ -58,8 +59,9 @@ export async function exploreUntil(
       : variant === undefined
         ? () => null
         : variantModules(variant)
+  const api = apiPages(resolve(site, '../..'), signal)
   const served = await serveSite(site, port, (path) =>
-    path === `opened/${opened.file?.name}` ? opened.file!.text : modules(path),
+    path === `opened/${opened.file?.name}` ? opened.file!.text : (modules(path) ?? api(path)),
   )
   const address = served.address + opened.page
   write(`${address}\n`)

@@ -59,7 +59,7 @@ export function parseProgram(text: string, file: string): readonly Case[] {
 }
 
 /**
- * Parses the cases of a file. Throws {@link CaseFileError}.
+ * Parses the cases of a file. Throws a CaseFileError.
  * @param before the heading of commands before the first heading
  */
 export function parseCases(text: string, file: string, before?: string): readonly Case[] {

@@ -1,11 +1,9 @@
-/** Opens a drawing in a dialog: as a whole, then larger or smaller, to be saved, or printed on A3. */
+/** Opens a drawing in a dialog: larger, smaller or as a whole, to be saved, or printed on A3. */
 import { saveDrawing } from './save-drawing.js'
 
 const zoomStep = 1.25
 /** A small drawing isn't blown up more than this. */
 const largestFit = 1.6
-/** Below this scale, nobody reads a letter. */
-const illegible = 0.45
 /** The scale at which a state is read. */
 const legible = 1.2
 
@@ -15,6 +13,8 @@ export function enlarge(drawing: SVGSVGElement, name: string): void {
   dialog.setAttribute('aria-label', name)
   const copy = copyOf(drawing)
   const { width, height } = drawing.viewBox.baseVal
+  const smallest = Number.parseFloat(copy.style.minWidth) / width || 1
+  copy.style.minWidth = ''
   const view = document.createElement('div')
   view.className = 'view'
   view.tabIndex = 0
@@ -72,11 +72,12 @@ export function enlarge(drawing: SVGSVGElement, name: string): void {
   document.body.append(dialog)
   dialog.showModal()
   fit()
-  // A long drawing is read from its top.
-  if (scale < illegible) {
-    zoom(Math.min(view.clientWidth / width, 1))
-    view.scrollTop = 0
+  // A large drawing opens with legible text, at its top.
+  if (scale < smallest) {
+    zoom(Math.max(smallest, Math.min(view.clientWidth / width, legible)))
+    view.scrollTo(0, 0)
   }
+  copy.querySelector('.is-marked')?.scrollIntoView({ block: 'center', inline: 'center' })
 }
 
 /** A copy with heads of arrows of its own: those of a hidden drawing aren't shown, and the page is hidden from the printer. */
@@ -88,10 +89,10 @@ function copyOf(drawing: SVGSVGElement): SVGSVGElement {
 
 /** Gives each drawing of a page a button for it. */
 export function enlargeDrawings(): void {
-  for (const holder of document.querySelectorAll('aside figcaption, .drawn > .about')) {
+  for (const holder of document.querySelectorAll('.drawn > .about')) {
     const drawing = holder.parentElement!.querySelector('svg')
     if (drawing === null) continue
-    const name = holder.textContent ?? ''
+    const name = holder.querySelector('.name')!.textContent
     const button = document.createElement('button')
     button.textContent = 'Larger'
     button.setAttribute('aria-label', `${name}, larger`)

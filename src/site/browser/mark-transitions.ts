@@ -1,5 +1,7 @@
 /** Hovering over a rule marks its transitions in the drawings beside it; a click on a transition goes to its rule. */
 
+import { enlarge } from './enlarge-drawing.js'
+
 const ids = /[A-Z]+-\d+/g
 
 export function markTransitions(): void {
@@ -44,6 +46,20 @@ export function markTransitions(): void {
     }
     rule.addEventListener('mouseenter', show)
     rule.addEventListener('focusin', show)
+    const drawing = carriers
+      .get(rule.id)
+      ?.find((each) => diagrams.contains(each))
+      ?.closest('svg')
+    if (!drawing) continue
+    // The style sheet shows this button where the drawings don't fit beside the text.
+    const button = document.createElement('button')
+    button.className = 'to-drawing'
+    button.textContent = 'Show in the drawing'
+    button.addEventListener('click', () => {
+      mark(rule.id)
+      enlarge(drawing, rule.id)
+    })
+    rule.append(button)
   }
   const followHash = () => {
     mark(location.hash.slice(1))

@@ -5,7 +5,8 @@ import { enlarge } from './enlarge-drawing.js'
 export function openFlows(): void {
   document.addEventListener('click', (event) => {
     const link = event.target instanceof Element ? event.target.closest('a') : null
-    if (link === null || event.ctrlKey || event.metaKey || event.shiftKey) return
+    if (link === null || link.hasAttribute('download') || event.ctrlKey || event.metaKey || event.shiftKey)
+      return
     const flow = link.dataset['flow']
     const drawing = /^(?!\w+:).*\.svg$/.exec(link.getAttribute('href') ?? '')?.[0]
     if (flow === undefined && drawing === undefined) return
@@ -32,7 +33,5 @@ async function textOf(address: string): Promise<string> {
 function show(svg: string, name: string): void {
   const holder = document.createElement('div')
   holder.innerHTML = inlineDiagram(svg, 'flow')
-  const drawing = holder.querySelector('svg')!
-  drawing.classList.add('flow')
-  enlarge(drawing, name)
+  enlarge(holder.querySelector('svg')!, name)
 }

@@ -22,12 +22,12 @@ const types: Readonly<Record<string, string>> = {
 
 /**
  * @param port 0 for any that is free
- * @param more texts that are not in the folder, by path: looked at first
+ * @param more files that are not in the folder, by path: looked at first
  */
 export async function serveSite(
   folder: string,
   port: number,
-  more: (path: string) => string | null,
+  more: (path: string) => string | Buffer | null,
 ): Promise<ServedSite> {
   const server = createServer((request, response) => {
     // Another site's name that leads here would let that site read what is served.

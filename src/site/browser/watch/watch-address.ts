@@ -1,5 +1,6 @@
 /** Writes a film's moment and the user's commands into the page's address, so that others see the same. */
 import { chapters } from '../../film/chapters/index.js'
+import { committedWrite } from '../../film/chapters/writes.js'
 import type { Story } from '../../film/chapters/chapter.js'
 import { type Intervention, Player } from '../../film/player.js'
 import { counterexampleStory } from '../../film/opened/counterexample-story.js'
@@ -37,8 +38,20 @@ export async function readWatched(hash: string): Promise<Watched> {
     const story = await openStory(file, fields.get('variant'))
     return { source: { file }, player: playerAt(story, () => story, fields) }
   }
+  if (!fields.has('chapter') && !fields.has('at')) return openingFilm()
   const chapter = chapters.find(({ id }) => id === fields.get('chapter')) ?? chapters[0]!
   return { source: { chapter: chapter.id }, player: playerAt(chapter.tell(), chapter.tell, fields) }
+}
+
+/** A visitor first sees a working ensemble in the middle of a write. It stands still for those who prefer reduced motion. */
+function openingFilm(): Watched {
+  const player = new Player(committedWrite.tell())
+  const { sentAt, endsAt = sentAt } = player.story.maker.film.flights.find(({ label }) =>
+    label.startsWith('PROPOSAL'),
+  )!
+  player.seek(sentAt + (endsAt - sentAt) / 3)
+  if (!matchMedia('(prefers-reduced-motion: reduce)').matches) player.play()
+  return { source: { chapter: committedWrite.id }, player }
 }
 
 function playerAt(story: Story, again: () => Story, fields: URLSearchParams): Player {

@@ -32,6 +32,9 @@ interface Following {
   open(): void
 }
 
+/** Read before the film writes its own moment into the address. */
+const isShared = location.hash !== ''
+
 export function WatchPage({ player, keep, restart, following }: WatchProps) {
   const box = useRef<HTMLDivElement>(null)
   const slider = useRef<HTMLInputElement>(null)
@@ -76,7 +79,7 @@ export function WatchPage({ player, keep, restart, following }: WatchProps) {
   // A shared address opens at its moment, with the film on the screen.
   useLayoutEffect(() => {
     const film = box.current!.closest('.watched')!
-    if (layout.isNarrow && player.time > 0) film.scrollIntoView()
+    if (layout.isNarrow && isShared && player.time > 0) film.scrollIntoView()
   }, [player, layout.isNarrow])
   // Whoever copies the address while the film plays shares this sentence.
   useEffect(keep, [player.isPlaying, player.caption])

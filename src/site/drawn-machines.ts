@@ -1,0 +1,73 @@
+/** Which posters and drawings belong to a subsystem, and the files in which a machine can be saved. */
+import { chartOf } from '../diagram/chart.js'
+import { jsonOf } from '../diagram/json.js'
+import { machines, type RegisteredMachine } from '../diagram/machines.js'
+import { mermaidOf } from '../diagram/mermaid.js'
+import { posterFileOf, posters } from '../diagram/poster/posters.js'
+import { diagramName } from '../diagram/draw.js'
+import { escape } from '../diagram/svg.js'
+import { drawnInText } from './inline-diagram.js'
+
+/** The subsystems that make a server, in reading order. */
+export const mainSubsystems: readonly string[] = ['election', 'broadcast', 'session', 'watcher', 'acl']
+
+/** The picture of the whole server. */
+export const serverPoster = 'poster-composition.svg'
+
+export const specMachinesOf = (subsystem: string): readonly RegisteredMachine[] =>
+  machines.filter((each) => each.layer === 'spec' && each.subsystem === subsystem)
+
+/** Machines of another folder whose posters a subsystem also shows. */
+const borrowed: Readonly<Record<string, readonly string[]>> = { session: ['keeperState'] }
+
+/** A subsystem's posters among the names in `docs/diagrams`: that of two machines first, then in the order of `posters.ts`. */
+export function postersOf(subsystem: string, names: readonly string[]): readonly string[] {
+  const order = Object.keys(posters)
+  const own = specMachinesOf(subsystem).map(({ machine }) => machine.id)
+  const ids = [...own, ...(borrowed[subsystem] ?? [])].toSorted((a, b) => order.indexOf(a) - order.indexOf(b))
+  return [...new Set(ids.flatMap((id) => posterFileOf(id) ?? []))].filter((name) => names.includes(name))
+}
+
+/** A machine's drawings among the names in `docs/diagrams`: the whole machine first, then its parts. A new machine has none until `npm run diagrams`, which builds the site first. */
+export function drawingsOf(registered: RegisteredMachine, names: readonly string[]): readonly string[] {
+  const whole = diagramName(registered)
+  const parts = names.filter((name) => name.startsWith(`${whole}.`) && name !== `${whole}.svg`)
+  return [`${whole}.svg`, ...parts.toSorted()].filter((name) => names.includes(name))
+}
+
+/** The title of a poster, as plain text. */
+export const titleOf = (svg: string): string =>
+  /<title>(.*?)<\/title>/
+    .exec(svg)![1]!
+    .replaceAll('&lt;', '<')
+    .replaceAll('&gt;', '>')
+    .replaceAll('&quot;', '"')
+    .replaceAll('&amp;', '&')
+
+/** Each machine as Mermaid and as xstate's JSON, by its address on the site. */
+export const machineFiles = (): readonly (readonly [address: string, text: string])[] =>
+  machines.flatMap((registered) => [
+    [`machines/${diagramName(registered)}.mmd`, mermaidOf(chartOf(registered.machine))] as const,
+    [`machines/${diagramName(registered)}.json`, jsonOf(registered.machine)] as const,
+  ])
+
+/**
+ * A drawing with its name, and links that save it. The poster or drawing of a machine also offers that machine's other formats.
+ * @param path the drawing's path in the checkout, and its address on the site
+ */
+export function savableDrawing(svg: string, path: string, name: string): string {
+  const file = path.replace(/^.*\//, '')
+  const shown = machines.filter(
+    (each) =>
+      file.startsWith(`${diagramName(each)}.`) ||
+      (each.layer === 'spec' && posterFileOf(each.machine.id) === file),
+  )
+  const link = (address: string, format: string) =>
+    `<a href="${address}" download aria-label="${escape(`${name}, ${format}`)}">${escape(format)}</a>`
+  const formats = shown.flatMap((each) => {
+    const which = shown.length > 1 ? ` (${each.machine.id})` : ''
+    const address = `machines/${diagramName(each)}`
+    return [link(`${address}.mmd`, `Mermaid${which}`), link(`${address}.json`, `JSON${which}`)]
+  })
+  return drawnInText(svg, path, name, [link(path, 'SVG'), ...formats].join(' '))
+}

@@ -1,0 +1,92 @@
+/** Renews the pictures of `docs/diagrams.md`, which stand between `<!-- drawings: NAME -->` and `<!-- /drawings -->`. */
+import { machines, type RegisteredMachine } from '../../src/diagram/machines.js'
+import { drawingsOf, postersOf, serverPoster, titleOf } from '../../src/site/drawn-machines.js'
+import { sitePages } from '../../src/site/site-pages.js'
+
+/** The names in `docs/diagrams`, and their content. */
+interface Drawings {
+  readonly names: readonly string[]
+  read(name: string): string
+}
+
+const block = /(<!-- drawings: (\w+) -->)[^]*?(<!-- \/drawings -->)/g
+
+/** The spec's machine for each machine of the implementation that has another id. */
+const mirrored: Readonly<Record<string, string>> = {
+  learner: 'follower',
+  learnerHandler: 'learner-handler',
+  sessionLife: 'session',
+  watch: 'watcher',
+  credentials: 'identities',
+  member: 'server',
+  clientConnection: 'client',
+}
+
+/** A block's name is a subsystem, `composition` for the whole server, or `others` for all subsystems without a block. */
+export function diagramsPage(page: string, drawings: Drawings): string {
+  const named = Array.from(page.matchAll(block), ([, , name]) => name)
+  const others = [...new Set(machines.map(({ subsystem }) => subsystem))].filter(
+    (each) => !named.includes(each),
+  )
+  const above = named.flatMap((name) => postersOf(name!, drawings.names))
+  const remaining = { ...drawings, names: drawings.names.filter((name) => !above.includes(name)) }
+  const paragraphsOf = (name: string): readonly string[] => {
+    if (name === 'composition') return [poster(serverPoster, drawings)]
+    if (name !== 'others') return subsystemParagraphs(name, drawings)
+    return [
+      others.map((each) => `[${each}](#${each})`).join(', '),
+      ...others.flatMap((each) => [
+        `### ${each}`,
+        ...rulesLink(each),
+        ...subsystemParagraphs(each, remaining),
+      ]),
+    ]
+  }
+  return page.replaceAll(block, (_, start: string, name: string, end: string) =>
+    [start, ...paragraphsOf(name), end].join('\n\n'),
+  )
+}
+
+const poster = (name: string, { read }: Drawings): string => `![${titleOf(read(name))}](diagrams/${name})`
+
+const rulesLink = (subsystem: string): readonly string[] =>
+  sitePages.filter((page) => page.subsystem === subsystem).map(({ source }) => `[Rules](../${source})`)
+
+function subsystemParagraphs(subsystem: string, drawings: Drawings): readonly string[] {
+  const own = machines.filter((each) => each.subsystem === subsystem)
+  const specOf = ({ machine: { id } }: RegisteredMachine) =>
+    own.find(({ layer, machine }) => layer === 'spec' && machine.id === (mirrored[id] ?? id))
+  const groups = own
+    .filter((each) => each.layer === 'spec' || specOf(each) === undefined)
+    .map((first) => [first, ...own.filter((each) => each.layer === 'src' && specOf(each) === first)])
+  const posters = postersOf(subsystem, drawings.names).map((name) => poster(name, drawings))
+  return [
+    ...(posters.length === 0 ? [] : [posters.join('\n')]),
+    ...groups.flatMap((group) => foldedMachines(group, drawings, posters.length === 0)),
+  ]
+}
+
+const layerNames = { spec: 'spec', src: 'implementation' } as const
+
+/** A machine of the spec and its implementation share a paragraph, so they stand side by side where both fit. */
+function foldedMachines(
+  group: readonly RegisteredMachine[],
+  { names }: Drawings,
+  isOpen: boolean,
+): readonly string[] {
+  const pictures = group.map((each) =>
+    drawingsOf(each, names).map(
+      (name) => `![${layerNames[each.layer]}: ${name.replace(/^\w+-|\.svg$/g, '')}](diagrams/${name})`,
+    ),
+  )
+  const summary = group
+    .map(({ layer, machine }) => `the ${layerNames[layer]}’s <b>${machine.id}</b>`)
+    .join(' and ')
+  const parts = pictures.flatMap((each) => each.slice(1))
+  return [
+    `<details${isOpen ? ' open' : ''}><summary>All transitions of ${summary}</summary>`,
+    pictures.map(([whole]) => whole).join('\n'),
+    ...(parts.length === 0 ? [] : [parts.join('\n')]),
+    '</details>',
+  ]
+}
