@@ -64,15 +64,17 @@ export const isOfClients = (
 ): event is Extract<AnsweringEvent, { readonly type: 'ASK' | 'ANSWER' }> =>
   event.type === 'ASK' || event.type === 'ANSWER'
 
-const withoutClients = (server: Server): AnsweringServer => ({
-  server,
-  answering: 'away',
-  clients: newAnswers(server.peer.sid),
-})
+function withoutClients({ machines }: Parts, server: Server): AnsweringServer {
+  const clients = newAnswers(server.peer.sid)
+  const { value, context } = machines.answers.initial?.(clients) ?? { value: 'away', context: clients }
+  return { server, answering: value, clients: context }
+}
 
 /** A server that may serve already. */
 export const withClients = (parts: Parts, server: Server): AnsweringServer =>
-  isServing(server) ? tell(parts, withoutClients(server), [begins(server)]).local : withoutClients(server)
+  isServing(server)
+    ? tell(parts, withoutClients(parts, server), [begins(server)]).local
+    : withoutClients(parts, server)
 
 /** The server after an event, or null if no rule allows it. */
 export function stepAnswering(
@@ -86,7 +88,7 @@ export function stepAnswering(
   if (taken === null) return null
   // ENSEMBLE-55: a process that ends closes all connections.
   if (taken.local.life === 'down')
-    return { ...taken, local: withoutClients(taken.local), notes: [...taken.notes, { type: 'gone' }] }
+    return { ...taken, local: withoutClients(parts, taken.local), notes: [...taken.notes, { type: 'gone' }] }
   return followedBy(parts, local, taken, consequences(local.server, event, taken.local))
 }
 

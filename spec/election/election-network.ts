@@ -16,7 +16,7 @@ import { isQuorumOfAll, type Sid } from '../quorum/quorum.js'
 import { serverName } from '../quorum/server-name.js'
 import type { BrokenByStep, ElectionWorld } from './election-world.js'
 import { brokenByStep } from './election-invariants.js'
-import { type ElectionLocal, isLooking, ownEvents, queued, stepLocal, stoppedLocal } from './process-state.js'
+import { type ElectionLocal, firstLocal, isLooking, ownEvents, queued, stepLocal } from './process-state.js'
 import { formatAction, type ElectionWorldAction } from './format-election-step.js'
 import { stepElection, type StepElection } from './step-election.js'
 import type { ElectionEvent, Ensemble, History, Send, Server, Vote } from './election-types.js'
@@ -182,7 +182,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
   return {
     servers,
     initial: () => ({
-      locals: servers.map(() => stoppedLocal),
+      locals: servers.map((server) => firstLocal(step, server)),
       world: {
         established: 0,
         histories,

@@ -1,5 +1,5 @@
 /** A server's state in networks of elections: its machine's state without constant and empty fields. */
-import { addedFields } from '../notation/added-fields.js'
+import { otherFields } from '../notation/added-fields.js'
 import type { StepElection } from './step-election.js'
 import {
   type ElectionContext,
@@ -22,6 +22,17 @@ export interface LocalStep {
 
 /** A server that has not started. */
 export const stoppedLocal: ElectionLocal = { value: 'stopped', ...nothingKnown }
+
+/** A server's first state by its machine. */
+export function firstLocal(step: StepElection, server: Server): ElectionLocal {
+  if (step.first === undefined) return stoppedLocal
+  const { value, context } = step.first(server)
+  if (value !== 'stopped' || context.outbox.length > 0)
+    throw new Error(
+      'machine election: a server begins in stopped, and sends nothing; change the transition on START instead',
+    )
+  return localOf(value, context)
+}
 
 /** A server's step by its machine; null if no transition accepts the event. */
 export function stepLocal(
@@ -60,5 +71,5 @@ function localOf(value: string, context: ElectionContext): ElectionLocal {
   const { round, own, vote, last, received, established, supporters } = context
   const local = { value, round, own, vote, last, received, established, supporters }
   if (Object.keys(context).length === variables) return local
-  return { ...addedFields(context, [...Object.keys(local), 'server', 'outbox']), ...local }
+  return { ...otherFields(context, [...Object.keys(local), 'server', 'outbox']), ...local }
 }

@@ -19,7 +19,11 @@ export interface ElectionStep extends ElectionState {
 }
 
 /** Null: no transition accepts the event in this state. */
-export type StepElection = (state: ElectionState, event: ElectionEvent) => ElectionStep | null
+export interface StepElection {
+  (state: ElectionState, event: ElectionEvent): ElectionStep | null
+  /** A server's first state, if a variant may change it. */
+  readonly first?: (server: Server) => ElectionState
+}
 
 /** A server that has not started. */
 export function stopped(server: Server): ElectionState {

@@ -3,7 +3,7 @@
  * election, where ensemble-network.ts has one step. Everything else is from ensemble-network.ts.
  */
 import type { Packet } from '../broadcast/broadcast-types.js'
-import { ownEvents, queued, stoppedLocal } from '../election/process-state.js'
+import { firstLocal, ownEvents, queued } from '../election/process-state.js'
 import type { StepElection } from '../election/step-election.js'
 import type { Notification, Server as Voter } from '../election/election-types.js'
 import { serverOf } from '../election/vote.js'
@@ -73,7 +73,11 @@ export function composedNetwork(machines: Machines, stepElection: StepElection, 
     initial() {
       const { locals, world } = broadcast.initial()
       const down = locals.map((server) => stepServer(machines, server, { type: 'CRASH' })!.server)
-      return { locals: down.map((server): ComposedLocal => ({ election: stoppedLocal, server })), world }
+      const elections = voters.map((voter) => firstLocal(stepElection, voter))
+      return {
+        locals: down.map((server, at): ComposedLocal => ({ election: elections[at]!, server })),
+        world,
+      }
     },
 
     events: (process: number, { election, server }: ComposedLocal): readonly ComposedEvent[] => [

@@ -25,7 +25,11 @@ export interface ServerStep extends Effects {
 interface Taken<Context> {
   readonly value: string
   readonly context: Context
-  readonly transition: { readonly rules: readonly string[]; readonly actions: readonly string[] }
+  readonly transition: {
+    readonly eventType?: string
+    readonly rules: readonly string[]
+    readonly actions: readonly string[]
+  }
 }
 
 /** A machine as a pure step; null if no transition accepts the event. */
@@ -95,15 +99,29 @@ export function stepServer(machines: Machines, server: Server, event: Event): Se
 /** Events of a server's life, which its role's machine doesn't get. */
 const ofLife = ['START', 'CRASH', 'ELECTED', 'LEFT']
 
+/** A role's `'*'` that does nothing doesn't hide an event from the machine of the server's life. */
+const isLeftToServer = (
+  machines: Machines,
+  { life, state, peer }: Extract<Server, { readonly state: string }>,
+  event: Event,
+  { value, transition }: Taken<unknown>,
+): boolean =>
+  transition.eventType === '*' &&
+  transition.actions.length === 0 &&
+  value === state &&
+  machines.server.can(life, plain(peer), event as ServerEvent)
+
 function takeEvent(machines: Machines, server: Server, event: Event): ServerStep | null {
   if (!ofLife.includes(event.type)) {
     if (server.life === 'following' && !isOfAnother(server, event)) {
       const taken = machines.follower.step(server.state, server.peer, event as FollowerEvent)
-      if (taken !== null) return afterRole(machines, server, taken)
+      if (taken !== null && !isLeftToServer(machines, server, event, taken))
+        return afterRole(machines, server, taken)
     }
     if (server.life === 'leading') {
       const taken = machines.leader.step(server.state, server.peer, event as LeaderEvent)
-      if (taken !== null) return afterRole(machines, server, taken)
+      if (taken !== null && !isLeftToServer(machines, server, event, taken))
+        return afterRole(machines, server, taken)
     }
   }
   const taken = machines.server.step(server.life, plain(server.peer), event as ServerEvent)

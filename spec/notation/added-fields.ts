@@ -5,7 +5,13 @@
 
 export type Fields = Readonly<Record<string, unknown>>
 
-/** The fields of a value except the known ones and empty ones. */
+/** The fields of a value except the known ones. Empty ones stay: a guard can tell `null` or `[]` from a missing field. */
+export const otherFields = (value: object, known: readonly string[]): Fields =>
+  Object.fromEntries(
+    Object.entries(value).filter(([name, held]) => !known.includes(name) && held !== undefined),
+  )
+
+/** The same without empty ones, for display. */
 export function addedFields(value: object, known: readonly string[]): Fields {
   const added = Object.entries(value).filter(([name, held]) => !known.includes(name) && !isNothing(held))
   return Object.fromEntries(added)

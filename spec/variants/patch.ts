@@ -53,10 +53,17 @@ function patchedState(machine: AnyStateMachine, path: string, config: Fields, ch
       )
     } else if (key === 'always') {
       made[key] = patchedTransitions(machine, `${place(path)} always`, config[key], value)
-    } else if (key === 'meta' || key === 'context') made[key] = merged(config[key], value)
+    } else if (key === 'context') made[key] = patchedContext(config[key], value)
+    else if (key === 'meta') made[key] = merged(config[key], value)
     else made[key] = value
   }
   return made
+}
+
+/** Fields are merged into the context, also into one that a function makes of the input. */
+function patchedContext(before: unknown, change: unknown): unknown {
+  if (typeof before !== 'function' || !isPlain(change)) return merged(before, change)
+  return (args: unknown) => merged(before(args), change)
 }
 
 function patchedEach(

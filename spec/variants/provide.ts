@@ -34,6 +34,7 @@ export function provide<Machine extends AnyStateMachine = AnyStateMachine>(
   overrides: Overrides<Machine>,
 ): Change {
   return (machine) => {
+    refuseOtherKinds(machine, overrides)
     for (const kind of ['guards', 'actions'] as const) {
       const known = Object.keys(machine.implementations[kind])
       for (const name of Object.keys(overrides[kind] ?? {})) {
@@ -44,11 +45,18 @@ export function provide<Machine extends AnyStateMachine = AnyStateMachine>(
   }
 }
 
+/** xstate would ignore a misspelt kind. */
+function refuseOtherKinds({ id, implementations }: AnyStateMachine, given: object): void {
+  const wrong = Object.keys(given).find((kind) => !Object.hasOwn(implementations, kind))
+  if (wrong !== undefined) throw new VariantError(id, 'kind of function', wrong, '', ['guards', 'actions'])
+}
+
 /** Adds guards and actions under new names, for `patch` and `add`. */
 export function bring<Machine extends AnyStateMachine = AnyStateMachine>(
   brought: Readonly<Partial<Record<'guards' | 'actions', Readonly<Record<string, unknown>>>>>,
 ): (machine: Machine) => Machine {
   return (machine) => {
+    refuseOtherKinds(machine, brought)
     for (const kind of ['guards', 'actions'] as const) {
       const known = Object.keys(machine.implementations[kind])
       const twice = Object.keys(brought[kind] ?? {}).find((name) => known.includes(name))

@@ -6,13 +6,13 @@ import type { Asks } from '../recipes/request.js'
 /** A guard or an action, by name or with parameters. */
 export type Named<Name extends string = string> =
   | Name
-  | { readonly type: Name; readonly params?: Readonly<Record<string, unknown>> }
+  | { readonly type: Name; readonly params?: Readonly<Record<string, unknown>> | ((args: never) => unknown) }
 
 /** A transition as a definition has it. */
 export interface NewTransition<Guard extends string = string, Action extends string = string> {
   readonly target?: string
-  readonly guard?: Named<Guard>
-  readonly actions?: Named<Action> | readonly Named<Action>[]
+  readonly guard?: Named<Guard> | Take
+  readonly actions?: Named<Action> | Take | readonly (Named<Action> | Take)[]
   readonly reenter?: boolean
   readonly description?: string
   readonly meta?: Meta

@@ -1,6 +1,8 @@
 #!/usr/bin/env node
 /** The `zoospec` command; `verbs.ts` lists its verbs. */
+import { inspect } from 'node:util'
 import { InputError } from '../check/model/input-error.js'
+import { CompileError } from '../core/machine/structure.js'
 import { runCommand } from './run-command.js'
 import { UsageError } from './usage.js'
 import { EncodingError } from '../base/text/decode-text.js'
@@ -23,13 +25,25 @@ function shortened(help: string): string {
 const isAboutInput = (error: unknown): error is Error =>
   error instanceof InputError ||
   error instanceof EncodingError ||
+  error instanceof CompileError ||
   (error instanceof Error && 'syscall' in error)
+
+function report(error: unknown): void {
+  if (error instanceof UsageError) process.stderr.write(`${error.message}\n\n${shortened(error.help)}`)
+  else process.stderr.write(`${isAboutInput(error) ? error.message : inspect(error)}\n`)
+}
+
+// Node's own exit code for an uncaught error is 1, which means "violated". Rejected promises arrive here too.
+process.on('uncaughtException', (error) => {
+  report(error)
+  process.exit(2)
+})
 
 try {
   process.exitCode = await runCommand(process.argv.slice(2), (text) => void process.stdout.write(text))
 } catch (error) {
-  if (error instanceof UsageError) process.stderr.write(`${error.message}\n\n${shortened(error.help)}`)
-  else if (isAboutInput(error)) process.stderr.write(`${error.message}\n`)
-  else throw error
+  // After an unexpected error, threads and sockets may be left that would keep the process alive.
+  if (!(error instanceof UsageError || isAboutInput(error))) throw error
+  report(error)
   process.exitCode = 2
 }

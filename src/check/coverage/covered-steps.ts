@@ -1,18 +1,27 @@
 /** The spec's machines as models run them: compiled, with each transition counted. A variant's machine is also compared with the spec's. */
-import type { AnyStateMachine } from 'xstate'
+import type { AnyStateMachine, ContextFrom } from 'xstate'
 import { varied, type Variant } from '../../../spec/variants/variant.js'
-import { compilePure } from '../../core/machine/compile-pure.js'
+import { compilePure, firstContext, type PureState } from '../../core/machine/compile-pure.js'
 import { type Steady, steadyByXstate, stepOf, withOneState } from '../../core/machine/compile-steady.js'
+import { isSameValue } from '../../core/machine/same-value.js'
 import type { Transition } from '../../core/machine/structure.js'
 import type { Coverage } from './coverage.js'
-import { failingIn, isSameOutcome, type Pure, PureSteps } from './pure-steps.js'
+import { refuseLostVariables } from './kept-variables.js'
+import { failingIn, impure, isSameOutcome, MachineFailure, type Pure, PureSteps } from './pure-steps.js'
+import { transitionsOf } from './transitions-of.js'
+import { XstateSample } from './xstate-sample.js'
+
+type Covered<Machine extends AnyStateMachine> = Omit<Pure<Machine>, 'initial'> & {
+  /** The first state for the machine's input, with the context that the machine makes of it. */
+  initial(input?: unknown): PureState<ContextFrom<Machine>>
+}
 
 /** @param coverage counts the transitions */
 export function coveredMachine<Machine extends AnyStateMachine>(
   machine: Machine,
   variant: Variant | undefined,
   coverage: Coverage,
-): Pure<Machine> {
+): Covered<Machine> {
   expectDifference(machine, variant, coverage)
   return covered(machine, varied(machine, variant), coverage)
 }
@@ -26,7 +35,14 @@ export function coveredSteady<Machine extends AnyStateMachine>(
   const made = varied(machine, variant)
   const usual = withOneState(machine)
   const one = made === machine ? usual : withOneState(made)
-  if (usual === null || one === null) return steadyByXstate(made)
+  if (usual === null || one === null) {
+    const step = steadyByXstate(made)
+    return (context, event) => {
+      const after = step(context, event)
+      if (after !== null) refuseLostVariables(machine.id, context, after)
+      return after
+    }
+  }
   expectDifference(machine, variant, coverage)
   return stepOf<Machine>(covered(usual, one, coverage) as Parameters<typeof stepOf>[0])
 }
@@ -40,10 +56,11 @@ function covered<Machine extends AnyStateMachine>(
   machine: Machine,
   made: Machine,
   coverage: Coverage,
-): Pure<Machine> {
+): Covered<Machine> {
   coverage.add(machine, made)
   const compiled = compilePure(made, (taken) => coverage.take(taken))
-  return made === machine ? compiled : comparedWithSpec(machine, made, compiled, coverage)
+  if (made !== machine) return comparedWithSpec(machine, made, compiled, coverage)
+  return { ...compiled, initial: (input) => compiled.initial(firstContext(made, input), input) }
 }
 
 /** A variant's machine that checks its own steps, and reports each that differs from the spec's. */
@@ -52,23 +69,42 @@ function comparedWithSpec<Machine extends AnyStateMachine>(
   made: Machine,
   compiled: Pure<Machine>,
   coverage: Coverage,
-): Pure<Machine> {
+): Covered<Machine> {
   const pure = new PureSteps(made)
+  const sample = new XstateSample(made)
   /** Those of the last step of `variant` or `spec`. */
   const transitions: Transition[] = []
   const record = (transition: Transition) => void transitions.push(transition)
   const [variant, spec] = [compilePure(made, record), compilePure(machine, record)]
+  const hasWildcard = transitionsOf(made).some(({ event }) => event === '*')
   const specStates = new Set(spec.values)
   /** The spec's outcome; null where its machine lacks the state or variables that the variant added. */
   const bySpec = <Result>(value: string, step: () => Result): Result | null =>
     specStates.has(value) ? orNull(step) : null
   return {
     ...compiled,
+    initial(input) {
+      const start = () =>
+        failingIn(machine.id, 'its first state', { type: 'the start' }, () =>
+          compiled.initial(frozen(firstContext(made, frozen(input))), input),
+        )
+      const first = start()
+      if (!isSameValue(first, start())) throw new MachineFailure(`machine ${machine.id}, at the start: ${impure}`)
+      if (sample.isDue()) sample.compareStart(input, first)
+      const usual = spec.initial(firstContext(machine, input), input)
+      refuseLostVariables(machine.id, usual.context, first.context)
+      // A new variable alone makes no difference yet.
+      const context = { ...(first.context as object), ...(usual.context as object) }
+      if (!isSameValue(first, { ...usual, context })) coverage.differ([])
+      return first
+    },
     step(value, context, event) {
       const outcome = failingIn(machine.id, value, event, () =>
         compiled.step(value, frozen(context), frozen(event)),
       )
       const taken = pure.checkStep({ value, context, event, outcome })
+      if (sample.isDue(taken)) sample.compareStep({ value, context }, event, outcome)
+      if (outcome !== null) refuseLostVariables(machine.id, context, outcome.context)
       transitions.length = 0
       const expected = bySpec(value, () => spec.step(value, context, event))
       // If the variant ignores the event, the spec's transition is the one that differs.
@@ -78,7 +114,17 @@ function comparedWithSpec<Machine extends AnyStateMachine>(
     can(value, context, event) {
       const can = failingIn(machine.id, value, event, () => compiled.can(value, frozen(context), frozen(event)))
       pure.checkGuards(value, context, event, can)
+      // A model never takes a step that `can` denies, so only this compares it.
+      if (!can && sample.isDue()) sample.compareStep({ value, context }, event, variant.step(value, context, event))
       const expected = bySpec(value, () => spec.can(value, context, event)) ?? false
+      // A `'*'` that ignores an event is exercised by it, although no model takes that step.
+      if (!can && !expected && hasWildcard) {
+        transitions.length = 0
+        if (variant.step(value, context, event) !== null && bySpec(value, () => spec.step(value, context, event)) === null) {
+          for (const each of transitions) coverage.take(each)
+          coverage.differ(transitions)
+        }
+      }
       if (can === expected) return can
       // The machine that takes the event shows which transition differs.
       transitions.length = 0

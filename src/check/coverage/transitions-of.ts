@@ -1,6 +1,8 @@
 /** A machine's transitions with their places, which identify them in two versions of the machine. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
-import { type Reference, rulesOf, type Transition } from '../../core/machine/structure.js'
+import { isSameValue } from '../../core/machine/same-value.js'
+import { rulesOf, type Transition } from '../../core/machine/structure.js'
+import { actionName, guardName } from '../../diagram/chart.js'
 
 export interface DefinedTransition {
   readonly definition: Transition
@@ -18,12 +20,11 @@ export interface DefinedTransition {
 }
 
 export function transitionsOf(machine: AnyStateMachine): readonly DefinedTransition[] {
-  const { guards, actions } = machine.implementations
   const ofState = (node: AnyStateNode): DefinedTransition[] => [
     ...[...node.transitions.values(), node.always ?? []].flatMap((alike) =>
       alike.map((definition, at): DefinedTransition => {
-        const guard = definition.guard === undefined ? undefined : nameOf(definition.guard)
-        const names = definition.actions.map(nameOf)
+        const guard = definition.guard === undefined ? undefined : nameOf(definition.guard, guardName)
+        const names = definition.actions.map((action) => nameOf(action, actionName))
         const target = definition.target?.map(({ path }) => path.join('.')).join()
         return {
           definition,
@@ -33,7 +34,7 @@ export function transitionsOf(machine: AnyStateMachine): readonly DefinedTransit
           guard,
           actions: names,
           rules: rulesOf(definition.meta),
-          does: [target, guard, guards[guard ?? ''], ...names.flatMap((name) => [name, actions[name]])],
+          does: [target, definition.reenter, meaningOf(machine.implementations.guards, definition.guard), actionsIn(machine, definition.actions)],
         }
       }),
     ),
@@ -47,8 +48,37 @@ export const placeOf = ({ source, event, turn }: Pick<DefinedTransition, 'source
   `${source} ${event} ${turn}`
 
 export const doTheSame = ({ does: a }: DefinedTransition, { does: b }: DefinedTransition): boolean =>
-  a.length === b.length && a.every((each, at) => each === b[at])
+  isSameValue(a, b)
 
-function nameOf(named: unknown): string {
-  return typeof named === 'string' ? named : (named as Reference).type
+/** All that a machine does besides its transitions: two machines with the same of these start and enter states alike. */
+export function statesOf(machine: AnyStateMachine): readonly unknown[] {
+  const ofState = (node: AnyStateNode): unknown[] => [
+    [node.id, node.type, node.config.initial, actionsIn(machine, node.entry), actionsIn(machine, node.exit)],
+    ...Object.values<AnyStateNode>(node.states).flatMap(ofState),
+  ]
+  return [machine.config.context, ...ofState(machine.root)]
+}
+
+const actionsIn = ({ implementations }: AnyStateMachine, actions: readonly unknown[]): readonly unknown[] =>
+  actions.map((action) => meaningOf(implementations.actions, action))
+
+/** A guard or an action as it is written, with all functions that it names, also through aliases, `and`, `or` and `not`. */
+function meaningOf(named: Readonly<Record<string, unknown>>, written: unknown, seen: readonly string[] = []): unknown {
+  if (typeof written === 'function') {
+    const { guards = [] } = written as { readonly guards?: readonly unknown[] }
+    return [written, ...guards.map((guard) => meaningOf(named, guard, seen))]
+  }
+  if (written === undefined) return undefined
+  const { type, params } = typeof written === 'string' ? { type: written } : (written as Reference)
+  return seen.includes(type) ? type : [type, params, meaningOf(named, named[type], [...seen, type])]
+}
+
+interface Reference {
+  readonly type: string
+  readonly params?: unknown
+}
+
+function nameOf(written: unknown, inline: (written: unknown) => string): string {
+  if (typeof written === 'function') return inline(written)
+  return typeof written === 'string' ? written : (written as Reference).type
 }

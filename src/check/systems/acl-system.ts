@@ -88,8 +88,10 @@ export function acl(
   const coverage = new Coverage()
   const machine: PureMachine<AclContext, AclEvent> = coveredMachine(aclMachine, variant, coverage)
   const places = Array.from({ length: connections }, (_, at) => at)
-  const stepOf = (state: AclState, action: AclAction) =>
-    machine.step('asked', contextOf(state, action), eventOf(state, action))
+  const stepOf = (state: AclState, action: AclAction) => {
+    const { value, context } = machine.initial(contextOf(state, action))
+    return machine.step(value, context, eventOf(state, action))
+  }
 
   return {
     name: 'acl',

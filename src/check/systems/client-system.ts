@@ -1,6 +1,6 @@
 /** The model `client`: a client with a few requests, with lost connections and ended sessions without limit. */
 import { clientInvariants } from '../../../spec/client/client-invariants.js'
-import { clientMachine, type ClientContext, type ClientEvents } from '../../../spec/client/client-machine.js'
+import { clientMachine, type ClientContext } from '../../../spec/client/client-machine.js'
 import {
   type ClientStep,
   type ClientWorld,
@@ -9,7 +9,6 @@ import {
   stepsOf,
 } from '../../../spec/client/client-world.js'
 import type { Variant } from '../../../spec/variants/variant.js'
-import type { PureMachine } from '../../core/machine/compile-pure.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
 import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'
@@ -27,7 +26,7 @@ export function client(
 ): Model<ClientWorld, ClientStep> {
   const { requests } = withDefaults(clientBounds, bounds)
   const coverage = new Coverage()
-  const machine: PureMachine<ClientContext, ClientEvents> = coveredMachine(clientMachine, variant, coverage)
+  const machine = coveredMachine(clientMachine, variant, coverage)
 
   function stepped(before: ClientWorld, step: ClientStep) {
     const { world, event } = serve(before, step)
@@ -41,7 +40,7 @@ export function client(
     name: 'client',
     coverage,
     processes: [],
-    initial: () => [firstWorld],
+    initial: () => [{ ...firstWorld, ...machine.initial() }],
     actions: (world) => stepsOf(world).filter(({ kind }) => kind !== 'ask' || world.asked < requests),
     next: (world, step) => stepped(world, step).world,
     invariants: clientInvariants,

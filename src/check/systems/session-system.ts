@@ -10,7 +10,7 @@ import {
   type SessionInput,
 } from '../../../spec/session/session-machine.js'
 import type { Session, Sessions, SessionSettings } from '../../../spec/session/session-model.js'
-import { varied, type Variant } from '../../../spec/variants/variant.js'
+import { type Variant } from '../../../spec/variants/variant.js'
 import type { PureMachine, PureState } from '../../core/machine/compile-pure.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
@@ -69,11 +69,9 @@ export function session(
   variant?: Variant,
 ): Model<SessionState, SessionAction> {
   const { sessions, connections } = withDefaults(sessionBounds, bounds)
-  const made = varied(sessionMachine, variant)
   const coverage = new Coverage()
-  const machine: Machine = coveredMachine(sessionMachine, variant, coverage)
+  const machine = coveredMachine(sessionMachine, variant, coverage)
   const spec = specBeside(sessionMachine, variant)
-  const contextOf = made.config.context as unknown as (given: { input: SessionInput }) => SessionContext
   const all = Array.from({ length: sessions }, (_, at) => at)
   const none = all.map(() => null)
 
@@ -136,8 +134,8 @@ export function session(
       const at = action.session
       if (action.kind === 'open') {
         const { asked, connection } = action
-        const input = { id: idOf(at), settings, asked, connection, now: epoch + state.phase }
-        return judged(state, action, machine.initial(contextOf({ input })), null, true)
+        const input: SessionInput = { id: idOf(at), settings, asked, connection, now: epoch + state.phase }
+        return judged(state, action, machine.initial(input), null, true)
       }
       const known = state.machines[at]!
       const taken = stepBy(machine.step, state, action)

@@ -12,7 +12,7 @@ import {
   type Request,
 } from '../../../spec/vocabulary/index.js'
 import { treeInvariants, treeStepInvariants } from '../../../spec/tree/tree-invariants.js'
-import { treeMachine, type TreeContext, type TreeEvent } from '../../../spec/tree/tree-machine.js'
+import { treeMachine } from '../../../spec/tree/tree-machine.js'
 import { closeSession, emptyTree, evaluate, reapable } from '../../../spec/tree/tree-model.js'
 import { childrenOf } from '../../../spec/tree/stat.js'
 import { defaultSettings } from '../../../spec/tree/default-settings.js'
@@ -20,7 +20,6 @@ import type { Evaluation, Reaping, Settings, Tree } from '../../../spec/tree/tre
 import type { Variant } from '../../../spec/variants/variant.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
-import type { PureMachine } from '../../core/machine/compile-pure.js'
 import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'
 import type { Model, TracedEvent } from '../model/model.js'
 import { brokenOf, comparison, statement, type Broken, type Statement, violationsOf } from './statements.js'
@@ -113,7 +112,8 @@ export function tree(
 ): Model<TreeState, TreeAction> {
   const { requests } = withDefaults(treeBounds, bounds)
   const coverage = new Coverage()
-  const machine: PureMachine<TreeContext, TreeEvent> = coveredMachine(treeMachine, variant, coverage)
+  const machine = coveredMachine(treeMachine, variant, coverage)
+  const begun = machine.initial()
 
   /** The outcomes of an action in the plain model and in the machine. */
   function evaluated(before: Tree, action: TreeAction): { after: Evaluation; broken: readonly Broken[] } {
@@ -126,7 +126,6 @@ export function tree(
     const request = requestOf(action)
     const after = evaluate(before, request, by, at, defaultSettings)
     const asked = { tree: before, request, by, at, settings: defaultSettings }
-    const begun = machine.initial({ asked: null, outcome: null })
     const outcome = machine.step(begun.value, begun.context, { type: 'REQUEST', asked })?.context.outcome
     if (outcome?.err === after.err && outcome.rule === after.rule) return { after, broken: [] }
     const found = `the machine says ${outcome?.err} by ${outcome?.rule}, the model ${after.err} by ${after.rule}`

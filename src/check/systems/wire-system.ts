@@ -1,8 +1,8 @@
 /** The model `wire`: a client's connection, with the invariants of spec/wire and a count of the replies that are due. */
+import { otherFields } from '../../../spec/notation/added-fields.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { wireInvariants } from '../../../spec/wire/wire-invariants.js'
 import { wireMachine, type WireContext, type WireEvents } from '../../../spec/wire/wire-machine.js'
-import type { PureMachine } from '../../core/machine/compile-pure.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
 import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'
@@ -103,10 +103,14 @@ export function wire(
 ): Model<WireState, WireEvents> {
   const { outstanding: most } = withDefaults(wireBounds, bounds)
   const coverage = new Coverage()
-  const machine: PureMachine<WireContext, WireEvents> = coveredMachine(wireMachine, variant, coverage)
+  const machine = coveredMachine(wireMachine, variant, coverage)
   const spec = specBeside(wireMachine, variant)
-  const contextOf = ({ answered, outstanding }: WireState): WireContext => ({ answered, outstanding })
-  const start = machine.initial({ answered: false, outstanding: 0 })
+  const contextOf = (state: WireState): WireContext => ({
+    ...otherFields(state, ['value', 'owed', 'isLeaving', 'broken']),
+    answered: state.answered,
+    outstanding: state.outstanding,
+  })
+  const start = machine.initial()
   /** The spec's step with an event that the machine ignores. */
   const ignored = (state: WireState, event: WireEvents) =>
     spec === null || progress.includes(event.type) ? null : spec(state.value, contextOf(state), event)

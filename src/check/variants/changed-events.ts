@@ -3,7 +3,8 @@ import type { AnyStateMachine } from 'xstate'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
 import { varied, type Variant } from '../../../spec/variants/variant.js'
-import { transitionsOf, doTheSame, placeOf } from '../coverage/transitions-of.js'
+import { isSameValue } from '../../core/machine/same-value.js'
+import { transitionsOf, doTheSame, placeOf, statesOf } from '../coverage/transitions-of.js'
 import type { ModelOption } from '../model/model-options.js'
 
 /** Whether a model never brings about any event whose handling the variant changes. */
@@ -19,6 +20,7 @@ export function changedEvents(variant: Variant): readonly string[] | null {
   const own = [followerMachine, leaderMachine] as readonly AnyStateMachine[]
   const isOther = Object.keys(machines).some((id) => !own.some((machine) => machine.id === id))
   if (isOther || quorums !== undefined || invariants.length + goals.length > 0) return null
+  if (own.some((machine) => !isSameValue(statesOf(machine), statesOf(varied(machine, variant))))) return null
   const events = new Set(own.flatMap((machine) => eventsApart(machine, varied(machine, variant))))
   return events.size === 0 ? null : [...events]
 }

@@ -1,5 +1,10 @@
 /** Rejects changes that the models can't run, and names the alternative. */
-import type { AnyStateMachine } from 'xstate'
+import type { AnyStateMachine, AnyStateNode } from 'xstate'
+import { compilePure } from '../../core/machine/compile-pure.js'
+import { withOneState } from '../../core/machine/compile-steady.js'
+import { isSameValue } from '../../core/machine/same-value.js'
+import { CompileError, leavesOf } from '../../core/machine/structure.js'
+import { refuseActorFeatures } from '../../core/machine/vocabulary.js'
 import { makesRequests, misplacedRequest } from '../systems/recipes/misplaced-requests.js'
 
 /** The states of a server (ENSEMBLE-20 to 31). The models elect, connect, crash and start servers by them. */
@@ -7,6 +12,60 @@ const states = ['down', 'looking', 'following', 'leading']
 
 /** An error message; null for a machine that the models can run. @param machine the spec's */
 export function refusalOf(made: AnyStateMachine, machine = made): string | null {
+  return misplacedPart(made, machine) ?? unsupportedPart(made, machine) ?? changedStart(made, machine)
+}
+
+/** xstate itself steps a machine that has parallel states in the spec; all others are compiled. */
+function unsupportedPart(made: AnyStateMachine, machine: AnyStateMachine): string | null {
+  try {
+    const compiled = firstStates(machine.root).some(({ type }) => type === 'parallel')
+      ? withOneState(made)
+      : made
+    if (compiled === null) leavesOf(made.root, refuseActorFeatures)
+    else compilePure(compiled)
+    return null
+  } catch (error) {
+    if (error instanceof CompileError) return `machine ${error.message}`
+    throw error
+  }
+}
+
+/** The machines whose models make the first state themselves, and where a change of it belongs. */
+const startedByModels: Readonly<Record<string, string>> = {
+  server: 'change the transitions on START and ELECTED, or the context of follower or leader',
+  restoration: 'change the transitions on LEADS',
+  service: 'change its transitions',
+  watcher: 'change its transitions',
+}
+
+function changedStart(made: AnyStateMachine, machine: AnyStateMachine): string | null {
+  const advice = startedByModels[made.id]
+  if (advice === undefined) return null
+  const [now, before] = [firstStates(made.root), firstStates(machine.root)]
+  // A server begins in the middle of its life, and enters `down` by a crash.
+  const entered = made.id === 'server' ? [made.root] : now
+  // The watcher's machine enters its first states again when a watch fires.
+  const once = made.id === 'watcher' ? entered.filter(({ type }) => type !== 'atomic') : entered
+  const changes = {
+    context: made.id !== 'watcher' && !isSameValue(made.config.context, machine.config.context),
+    initial: before.some(({ id }) => !now.some((node) => node.id === id)),
+    entry: once.some(({ entry }) => entry.length > 0),
+  }
+  const [key] = Object.entries(changes).find(([, isChanged]) => isChanged) ?? []
+  return key === undefined
+    ? null
+    : `machine ${made.id}: its model makes the first state, so \`${key}\` would have no effect there; ${advice} instead`
+}
+
+/** The states that a machine enters at its start. */
+function firstStates(node: AnyStateNode): readonly AnyStateNode[] {
+  const inner = Object.values<AnyStateNode>(node.states)
+  const { initial } = node.config
+  const first = typeof initial === 'object' ? initial.target : initial
+  return [node, ...inner.filter(({ key }) => node.type === 'parallel' || key === first).flatMap(firstStates)]
+}
+
+function misplacedPart(made: AnyStateMachine, machine: AnyStateMachine): string | null {
   const { id, root } = made
   if (makesRequests(machine.root)) {
     const misplaced = misplacedRequest(root)

@@ -1,19 +1,23 @@
 /** The spec's machines in compiled form, which the checker and the validators run instead of xstate's slower transitions. */
 import type { ContextFrom, EventFrom } from 'xstate'
 import type { ElectionMachine } from '../../../spec/election/election-machine.js'
-import type { StepElection } from '../../../spec/election/step-election.js'
-import { compilePure, type PureMachine } from '../../core/machine/compile-pure.js'
+import type { Server } from '../../../spec/election/election-types.js'
+import type { ElectionState, StepElection } from '../../../spec/election/step-election.js'
+import { compilePure, firstContext, type PureMachine } from '../../core/machine/compile-pure.js'
 
 /** The election's step, equal to `stepOf(machine)`. */
 export function compiledElection(machine: ElectionMachine): StepElection {
-  return electionStep(compilePure(machine))
+  const pure = compilePure(machine)
+  return electionStep({ ...pure, initial: (server) => pure.initial(firstContext(machine, server), server) })
 }
 
 /** The same of a machine that is compiled. */
 export function electionStep(
-  pure: PureMachine<ContextFrom<ElectionMachine>, EventFrom<ElectionMachine>>,
+  pure: Pick<PureMachine<ContextFrom<ElectionMachine>, EventFrom<ElectionMachine>>, 'step'> & {
+    initial(server: Server): ElectionState
+  },
 ): StepElection {
-  return ({ value, context }, event) => {
+  const step: StepElection = ({ value, context }, event) => {
     const taken = pure.step(value, context, event)
     if (taken === null) return null
     const { outbox, ...after } = taken.context
@@ -24,4 +28,5 @@ export function electionStep(
       rules: taken.transition.rules,
     }
   }
+  return Object.assign(step, { first: (server: Server) => pure.initial(server) })
 }

@@ -1,18 +1,16 @@
 /**
  * Compiles an xstate machine with `assign` actions to a pure function (state, context, event) to (state, context), for programs
- * that take millions of steps. Other actions are only reported by name. `test/core/machine` holds it equal to xstate's `transition`.
+ * that take millions of steps. Plain actions are called too. `test/core/machine` holds it equal to xstate's `transition`.
  */
 import type { AnyStateMachine, AnyStateNode, ContextFrom, EventFrom } from 'xstate'
+import { actionsOf, type Call, formatResult, guardOf, type ResolvedAction, verdictOf } from './functions.js'
 import {
-  actionsOf,
   CompileError,
   descend,
   resolveTransition,
-  guardOf,
   leavesOf,
   lineage,
   type Params,
-  refuseUncompiled,
   rulesOf,
   type Transition,
   transitionsOf,
@@ -20,6 +18,7 @@ import {
   entryActionsOf,
   isEnd,
 } from './structure.js'
+import { refuseUncompiled } from './vocabulary.js'
 
 /** The transition of the event, and the `always` transitions after it. */
 export interface PureTransition {
@@ -49,26 +48,24 @@ export interface PureMachine<Context, Event extends { readonly type: string }> {
   readonly id: string
   /** The paths of all leaf states, in the machine's order. */
   readonly values: readonly string[]
-  /** The first state, after its entry actions; they see the event `xstate.init`. */
-  initial(context: Context): PureState<Context>
+  /** The first state, after its entry actions; they see the event `xstate.init`, with the input. */
+  initial(context: Context, input?: unknown): PureState<Context>
   /** The state after an event; null when no transition takes it. Throws a {@link CompileError} for a value that isn't a leaf. */
   step(value: string, context: Context, event: Event): PureStep<Context> | null
-  /** Whether some transition takes the event. Runs guards, no actions. */
+  /** Whether some transition takes the event, other than a `'*'` that does nothing. Runs guards, no actions. */
   can(value: string, context: Context, event: Event): boolean
   isFinal(value: string): boolean
 }
 
-interface Args {
-  readonly context: unknown
-  readonly event: unknown
-}
-type Assignment = (args: Args, params: Params) => object
-
 interface Row extends PureTransition {
   readonly definition: Transition
-  readonly check: ((args: Args, params: Params) => boolean) | undefined
+  readonly check: Call | undefined
   readonly checkParams: Params
-  readonly run: readonly { readonly type: string; readonly assignment: Assignment; readonly params: Params }[]
+  readonly run: readonly ResolvedAction[]
+  /** Whether state and context stay. xstate looks for no more `always` transitions after such a one. */
+  readonly stays: boolean
+  /** Whether it is a `'*'` without target and actions. */
+  readonly ignores: boolean
 }
 
 interface Leaf {
@@ -84,6 +81,32 @@ export const latest = { machine: '', value: '', event: '', name: '', calls: 0 }
 /** How many `always` transitions may follow one event: more are a circle. */
 const mostAlways = 100
 
+function noActor(): never {
+  throw new CompileError('self, system and spawn are not supported; assign messages to the context')
+}
+
+/** The arguments of an action. xstate's others are on the prototype, where they cost nothing. */
+class ActionArgs {
+  readonly context: unknown
+  readonly event: unknown
+  constructor(context: unknown, event: unknown) {
+    this.context = context
+    this.event = event
+  }
+}
+const absentActor = new Proxy({}, { get: noActor })
+Object.assign(ActionArgs.prototype, { self: absentActor, system: absentActor, spawn: noActor })
+
+/** The context that a machine's definition makes of an input, before any entry action. */
+export function firstContext<Machine extends AnyStateMachine>(
+  machine: Machine,
+  input: unknown,
+): ContextFrom<Machine> {
+  const { context = {} } = machine.config
+  if (typeof context !== 'function') return context as ContextFrom<Machine>
+  return { ...context({ input, self: absentActor, spawn: noActor }) }
+}
+
 /**
  * Compiles a machine. Throws a {@link CompileError} that names an unsupported feature. @param watch called for each
  * transition, as the machine defines it
@@ -94,7 +117,10 @@ export function compilePure<Machine extends AnyStateMachine>(
 ): PureMachine<ContextFrom<Machine>, EventFrom<Machine>> {
   type Context = ContextFrom<Machine>
   type Event = EventFrom<Machine>
-  const nodes = leavesOf(machine.root, (node) => refuseUncompiled(node, true))
+  const nodes = leavesOf(machine.root, (node) => {
+    refuseUncompiled(node, true)
+    actionsOf(machine, [...node.entry, ...node.exit], node)
+  })
   const leaves = new Map(nodes.map((node) => [pathOf(node), compileLeaf(machine, node)]))
   const first = descend(machine.root)
   const entering = running(machine, entryActionsOf(first), first)
@@ -123,17 +149,19 @@ export function compilePure<Machine extends AnyStateMachine>(
   return {
     id: machine.id,
     values: [...leaves.keys()],
-    initial(context) {
-      const event = { type: 'xstate.init' }
+    initial(context, input) {
+      const event = { type: 'xstate.init', input }
       let value = pathOf(first)
       let after: unknown = assigned(entering.run, context, event)
       for (let turns = 0; ; turns++) {
         const row = enabled(leafAt(value).always, after, event)
-        if (row === undefined) return { value, context: after as Context }
+        if (row === undefined) break
         if (turns === mostAlways) throw new CompileError(`${machine.id}: \`always\` goes round at ${value}`)
         after = assigned(row.run, after, event)
         value = row.to
+        if (row.stays) break
       }
+      return { value, context: after as Context }
     },
     step(value, context, event) {
       const row = select(value, context, event)
@@ -141,19 +169,24 @@ export function compilePure<Machine extends AnyStateMachine>(
       watch(row.definition)
       let after: unknown = assigned(row.run, context, event)
       let transition: PureTransition = row
-      for (let turns = 0; ; turns++) {
-        const leaf = leafAt(transition.to)
-        const next = leaf.isFinal ? undefined : enabled(leaf.always, after, event)
+      for (let turns = 0, last = row; last.eventType !== '' || !last.stays; turns++) {
+        const next = enabled(leafAt(transition.to).always, after, event)
         if (next === undefined) break
         if (turns === mostAlways)
           throw new CompileError(`${machine.id}: \`always\` goes round at ${next.from}`)
         watch(next.definition)
         after = assigned(next.run, after, event)
         transition = followedBy(transition, next)
+        last = next
       }
       return { value: transition.to, context: after as Context, transition }
     },
-    can: (value, context, event: Event) => select(value, context, event) !== undefined,
+    can(value, context, event: Event) {
+      const row = select(value, context, event)
+      return (
+        row !== undefined && (!row.ignores || enabled(leafAt(value).always, context, event) !== undefined)
+      )
+    },
     isFinal: (value) => leafAt(value).isFinal,
   }
 }
@@ -164,27 +197,21 @@ function enabled(rows: readonly Row[], context: unknown, event: unknown): Row | 
     if (row.check === undefined) return row
     latest.name = row.guard ?? ''
     latest.calls++
-    const holds: unknown = row.check({ context, event }, row.checkParams)
-    if (holds === true) return row
-    if (holds !== false)
-      throw new TypeError(`guard ${row.guard} gives ${named(holds)}, and not true or false`)
+    if (verdictOf(row.guard, row.check({ context, event }, row.checkParams))) return row
   }
   return undefined
 }
 
-/** An invalid result of a guard: a promise from an async one, or nothing from one without `return`. */
-const named = (value: unknown): string =>
-  value instanceof Promise ? 'a promise' : value === undefined ? 'nothing' : JSON.stringify(value)
-
-/** The context after some assignments, each applied to the result of the earlier ones. */
+/** The context after some actions. Each sees the result of the assignments before it. */
 function assigned(run: Row['run'], context: unknown, event: unknown): unknown {
   let after = context
-  for (const { type, assignment, params } of run) {
+  for (const { type, call, params, assigns } of run) {
     latest.name = type
     latest.calls++
-    const fields: unknown = assignment({ context: after, event }, params)
+    const fields = call(new ActionArgs(after, event), params)
+    if (!assigns) continue
     if (typeof fields !== 'object' || fields === null || fields instanceof Promise)
-      throw new TypeError(`an action gives ${named(fields)}, and not the fields that change`)
+      throw new TypeError(`an action gives ${formatResult(fields)}, and not the fields that change`)
     after = { ...(after as object), ...fields }
   }
   return after
@@ -204,14 +231,15 @@ function compileLeaf(machine: AnyStateMachine, leaf: AnyStateNode): Leaf {
   return {
     on: new Map([...types].map((type) => [type, rows(transitionsOf(leaf, type))])),
     others: rows(transitionsOf(leaf, '*')),
-    always: rows(lineage(leaf).flatMap((node) => node.always ?? [])),
+    always: isEnd(leaf) ? [] : rows(lineage(leaf).flatMap((node) => node.always ?? [])),
     isFinal: isEnd(leaf),
   }
 }
 
 function compileRow(machine: AnyStateMachine, leaf: AnyStateNode, transition: Transition): Row {
   const { after, actions } = resolveTransition(machine.root, leaf, transition)
-  const guard = guardOf(machine, transition)
+  const guard = guardOf(machine, transition, leaf)
+  const does = running(machine, actions, transition.source)
   return {
     definition: transition,
     from: pathOf(leaf),
@@ -219,44 +247,18 @@ function compileRow(machine: AnyStateMachine, leaf: AnyStateNode, transition: Tr
     eventType: transition.eventType,
     guard: guard?.type,
     rules: rulesOf(transition.meta),
-    check: guard?.check as Row['check'],
+    check: guard?.call,
     checkParams: guard?.params,
-    ...running(machine, actions, transition.source),
+    ...does,
+    stays: after === leaf && !does.run.some(({ assigns }) => assigns),
+    ignores: transition.eventType === '*' && transition.target === undefined && actions.length === 0,
   }
 }
 
-/** The actions by name, and those that run. */
-function running(
-  machine: AnyStateMachine,
-  actions: readonly unknown[],
-  at: AnyStateNode,
-): { actions: string[]; run: { type: string; assignment: Assignment; params: Params }[] } {
-  const found = actionsOf(machine, actions, at)
-  const run = found.flatMap(({ type, params, action }) => {
-    if (!('resolve' in action)) return [] // only a name, implemented elsewhere
-    if (!('assignment' in action)) {
-      throw new CompileError(
-        `${at.id}: action ${type} is not an assign, and xstate's others are not compiled`,
-      )
-    }
-    return [{ type, assignment: compileAssignment(action.assignment), params }]
-  })
-  return { actions: found.map(({ type }) => type), run }
-}
-
-/** An assignment in its one form: a function to the fields that change. */
-function compileAssignment(assignment: unknown): Assignment {
-  if (typeof assignment === 'function') return assignment as Assignment
-  const fields = Object.entries(assignment as Record<string, unknown>)
-  return (args, params) =>
-    Object.fromEntries(
-      fields.map(([key, value]) => [
-        key,
-        typeof value === 'function'
-          ? (value as (args: Args, params: Params) => unknown)(args, params)
-          : value,
-      ]),
-    )
+/** The actions by name, and as functions. */
+function running(machine: AnyStateMachine, actions: readonly unknown[], at: AnyStateNode) {
+  const run = actionsOf(machine, actions, at)
+  return { actions: run.map(({ type }) => type), run }
 }
 
 function pathOf(node: AnyStateNode): string {

@@ -1,24 +1,23 @@
 /**
  * Compiles an xstate machine to a table lookup, so that the machine in the diagrams is the one that runs. It supports nested
- * states, named guards and actions, entry and exit. `test/core/machine` holds it equal to xstate.
+ * states, guards, plain actions, entry and exit. `test/core/machine` holds it equal to xstate.
  */
 import type { AnyStateMachine, AnyStateNode, ContextFrom, EventFrom } from 'xstate'
+import { actionsOf, guardOf } from './functions.js'
 import {
-  actionsOf,
   CompileError,
   descend,
   resolveTransition,
-  guardOf,
   leavesOf,
   lineage,
   type Params,
-  refuseUncompiled,
   type Transition,
   transitionsOf,
   transitionWatch,
   entryActionsOf,
   isEnd,
 } from './structure.js'
+import { refuseUncompiled } from './vocabulary.js'
 
 export { CompileError, rulesOf } from './structure.js'
 
@@ -88,7 +87,7 @@ export function compile<Machine extends AnyStateMachine>(
     const rows = (tables.get(event.type) ?? others)[state]
     if (rows === undefined || finals[state]) return undefined
     for (const row of rows) {
-      if (row.check === undefined || row.check(context, event) === true) return row
+      if (row.check === undefined || row.check(context, event)) return row
     }
     return undefined
   }
@@ -135,24 +134,23 @@ function compileTransition(
   numbers: ReadonlyMap<AnyStateNode, StateNumber>,
 ): Row {
   const { after, actions } = resolveTransition(machine.root, leaf, transition)
-  const guard = guardOf(machine, transition)
+  const guard = guardOf(machine, transition, leaf)
   return {
     definition: transition,
-    check: guard && bindCall(guard.check as Given, guard.params),
+    check: guard && bindCall(guard.call as Given, guard.params),
     run: actionCalls(machine, actions, transition.source),
     target: numberOf(numbers, after),
   }
 }
 
 function actionCalls(machine: AnyStateMachine, actions: readonly unknown[], at: AnyStateNode): Call[] {
-  return actionsOf(machine, actions, at).map(({ type, params, action }) => {
-    // assign, raise and their like carry a `resolve` for xstate's interpreter.
-    if ('resolve' in action) {
+  return actionsOf(machine, actions, at).map(({ type, params, call, assigns }) => {
+    if (assigns) {
       throw new CompileError(
         `${at.id}: action ${type} is one of xstate's own; implementation actions change the context in place`,
       )
     }
-    return bindCall(action as Given, params)
+    return bindCall(call as Given, params)
   })
 }
 

@@ -1,5 +1,5 @@
-/** Reads the structure of xstate machines for both compilers, and rejects unsupported features by name. */
-import type { AnyStateMachine, AnyStateNode } from 'xstate'
+/** Reads the structure of xstate machines for both compilers. */
+import type { AnyStateNode, StateValue } from 'xstate'
 
 /** An unsupported feature of a machine. */
 export class CompileError extends Error {
@@ -14,11 +14,23 @@ export const transitionWatch: { observer: ((taken: Transition) => void) | undefi
   observer: undefined,
 }
 
-/** A guard or an action by its name, with its parameters. */
-export interface Reference {
-  readonly type: string
-  readonly params: Params
+/** Throws a {@link CompileError} for a key that isn't known. @param instead advice by key */
+export function refuseOtherKeys(
+  what: string,
+  fields: object,
+  known: readonly string[],
+  instead: Readonly<Record<string, string>> = {},
+): void {
+  for (const [key, value] of Object.entries(fields)) {
+    if (value === undefined || known.includes(key)) continue
+    const advice = instead[key] ?? `the keys are ${known.join(', ')}`
+    throw new CompileError(`${what} has \`${key}\`, which is not supported; ${advice}`)
+  }
 }
+
+/** A leaf state's path as xstate's nested value. */
+export const stateValueOf = ([outer = '', ...inner]: readonly string[]): StateValue =>
+  inner.length === 0 ? outer : { [outer]: stateValueOf(inner) }
 
 /** A state, its parent, and so on to the root. */
 export function lineage(node: AnyStateNode): AnyStateNode[] {
@@ -31,11 +43,6 @@ export function lineage(node: AnyStateNode): AnyStateNode[] {
 export function descend(node: AnyStateNode): AnyStateNode {
   let at = node
   while (at.type === 'compound') {
-    if (at.initial.actions.length > 0) {
-      throw new CompileError(
-        `${at.id}: actions of the initial transition are not compiled; use entry actions`,
-      )
-    }
     const next = at.initial.target?.[0]
     if (next === undefined) throw new CompileError(`${at.id} has no initial state`)
     at = next
@@ -43,11 +50,13 @@ export function descend(node: AnyStateNode): AnyStateNode {
   return at
 }
 
-/** The entry actions of a machine's start, from the root down to its first leaf state. */
-export const entryActionsOf = (first: AnyStateNode): readonly unknown[] =>
-  lineage(first)
+/** The actions of a machine's start: it enters each state down to its first leaf, and leaves them if it ends there. */
+export const entryActionsOf = (first: AnyStateNode): readonly unknown[] => [
+  ...lineage(first)
     .reverse()
-    .flatMap((node) => node.entry)
+    .flatMap((node) => node.entry),
+  ...(isEnd(first) ? lineage(first).flatMap((node) => node.exit) : []),
+]
 
 /** Whether the machine ends in a state. */
 export const isEnd = ({ type, path }: AnyStateNode): boolean => type === 'final' && path.length === 1
@@ -57,22 +66,6 @@ export function leavesOf(node: AnyStateNode, refuse: (node: AnyStateNode) => voi
   refuse(node)
   const children = Object.values<AnyStateNode>(node.states)
   return children.length === 0 ? [node] : children.flatMap((child) => leavesOf(child, refuse))
-}
-
-/** Rejects features that no compiled machine supports. */
-export function refuseUncompiled(node: AnyStateNode, mayHaveAlways = false): void {
-  const refuse = (what: string) => {
-    throw new CompileError(`${node.id}: ${what}; a compiled machine does without`)
-  }
-  if (node.type === 'parallel' || node.type === 'history') refuse(`${node.type} states are not compiled`)
-  if (!mayHaveAlways && node.always !== undefined && node.always.length > 0)
-    refuse('`always` transitions are not compiled')
-  if (node.invoke.length > 0) refuse('`invoke` is not compiled')
-  if (node.after.length > 0) refuse('`after` is not compiled: time is an input')
-  for (const type of node.transitions.keys()) {
-    if (type.startsWith('xstate.')) refuse(`\`${type}\` transitions are not compiled`)
-    if (type.endsWith('.*')) refuse(`partial wildcards such as ${type} are not compiled`)
-  }
 }
 
 /** The transitions of a leaf for an event type: its own before its parent's, exact before wildcard. */
@@ -91,7 +84,9 @@ export function resolveTransition(
   const source: AnyStateNode = transition.source
   const targets: readonly AnyStateNode[] = transition.target ?? []
   if (targets.length > 1) {
-    throw new CompileError(`${source.id}: a transition on ${transition.eventType} has several targets`)
+    throw new CompileError(
+      `${source.id}: a transition on ${transition.eventType} has several targets; name one`,
+    )
   }
   const target = targets[0]
   if (target === root) {
@@ -127,46 +122,6 @@ function transitionDomain(
   return lineage(source)
     .slice(1)
     .find((node) => ancestors.includes(node))
-}
-
-/** A transition's guard: its name, and the function that it names. */
-export function guardOf(
-  machine: AnyStateMachine,
-  transition: Transition,
-): (Reference & { readonly check: unknown }) | undefined {
-  const source: AnyStateNode = transition.source
-  const guard = reference(transition.guard, `${source.id}: a guard on ${transition.eventType}`)
-  if (guard === undefined) return undefined
-  const check: unknown = machine.implementations.guards[guard.type]
-  if (check === undefined) throw new CompileError(`${source.id}: no guard is named ${guard.type}`)
-  return { ...guard, check }
-}
-
-/** Actions: their names, and the functions that they name. */
-export function actionsOf(
-  machine: AnyStateMachine,
-  actions: readonly unknown[],
-  at: AnyStateNode,
-): (Reference & { readonly action: object })[] {
-  return actions.map((each) => {
-    const found = reference(each, `${at.id}: an action`)
-    if (found === undefined) throw new CompileError(`${at.id}: an action is undefined`)
-    const action: unknown = machine.implementations.actions[found.type]
-    if (typeof action !== 'function') throw new CompileError(`${at.id}: no action is named ${found.type}`)
-    return { ...found, action }
-  })
-}
-
-function reference(value: unknown, what: string): Reference | undefined {
-  if (value === undefined) return undefined
-  if (typeof value === 'string') return { type: value, params: undefined }
-  if (typeof value === 'object' && value !== null && 'type' in value && typeof value.type === 'string') {
-    const params = 'params' in value ? value.params : undefined
-    if (typeof params === 'function')
-      throw new CompileError(`${what} has computed params; they are not compiled`)
-    return { type: value.type, params: params as Params }
-  }
-  throw new CompileError(`${what} has no name; name it in setup(), so that diagrams can show it`)
 }
 
 /** The rule ids in a transition's or a state's `meta`. */

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import test from 'ava'
 import fc from 'fast-check'
-import { assign, initialTransition, setup, transition, type AnyStateMachine } from 'xstate'
+import { assign, initialTransition, raise, setup, transition, type AnyStateMachine } from 'xstate'
 import { compilePure, type PureState, type PureStep } from '../../../src/core/machine/compile-pure.js'
 import { CompileError } from '../../../src/core/machine/structure.js'
 import { letters, pathOf, randomMachines, actionText } from '../../support/random-machines.js'
@@ -72,7 +72,9 @@ test("a compiled pure step equals xstate's transition: state, context and action
         const before: PureState<Context> = structuredClone(state)
         const could = pure.can(state.value, state.context, event)
         const taken = pure.step(state.value, state.context, event)
-        assert.equal(taken !== null, could)
+        // `can` also denies a `'*'` that does nothing.
+        if (could || taken?.transition.eventType !== '*') assert.equal(taken !== null, could)
+        else assert.deepEqual([taken.value, taken.transition.actions], [state.value, []])
         assert.deepEqual(state, before) // nothing was changed in place
         snapshot = transition(machine, snapshot, event)[0]
         if (taken !== null) {
@@ -106,9 +108,7 @@ const turnstile = setup({
       event.type === 'coin' ? { coins: context.coins + event.value } : {},
     ),
     pass: assign({ coins: 0, passed: ({ context }) => context.passed + 1 }),
-    ring: () => {
-      throw new Error('a name is told, not run')
-    },
+    ring: () => {},
   },
 }).createMachine({
   id: 'turnstile',
@@ -164,8 +164,8 @@ test('a feature that pure machines don’t support is rejected by name and place
     t.regex(error.message, pattern)
   }
   refused({ states: { s: { type: 'parallel', states: { a: {}, b: {} } } } }, /m\.s: parallel/)
-  refused({ states: { s: { on: { E: { actions: assign({ n: 1 }) } } } } }, /m\.s: an action has no name/)
-  refused({ states: { s: { on: { E: { guard: () => true } } } } }, /m\.s: a guard on E has no name/)
+  refused({ states: { s: { on: { E: { actions: raise({ type: 'F' }) } } } } }, /m\.s: .*raise.*`always`/)
+  refused({ states: { s: { on: { E: { gaurd: 'g' } } } } }, /m\.s: the transition on E has `gaurd`.*guard/)
   refused({ states: { s: { on: { E: { actions: 'missing' } } } } }, /m\.s: no action is named missing/)
   refused({ states: { s: { always: 't' }, t: { always: 's' } } }, /m: `always` goes round/)
   t.throws(() => compilePure(turnstile).step('ajar', { coins: 0, passed: 0 }, { type: 'push' }), {

@@ -143,8 +143,6 @@ test('an unsupported feature is rejected by name and place', (t) => {
   refused({ states: { s: { after: { 10: 't' } }, t: {} } }, /m\.s: `after`.*time is an input/)
   refused({ states: { s: { type: 'parallel', states: { a: {}, b: {} } } } }, /m\.s: parallel/)
   refused({ states: { s: { on: { E: { actions: 'set' } } } } }, /m\.s: action set is one of xstate's own/)
-  refused({ states: { s: { on: { E: { actions: () => undefined } } } } }, /m\.s: an action has no name/)
-  refused({ states: { s: { on: { E: { guard: () => true } } } } }, /m\.s: a guard on E has no name/)
   refused({ states: { s: { on: { E: '#m' } } } }, /m\.s: a transition on E targets the whole machine/)
   refused({ states: { s: { on: { 'E.*': {} } } } }, /partial wildcards/)
 })

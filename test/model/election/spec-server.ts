@@ -4,8 +4,7 @@ import type { ElectionEvent, Ensemble, Heard, Send, Vote } from '../../../spec/e
 import { type ElectionState, type StepElection, stopped } from '../../../spec/election/step-election.js'
 import { serverOf } from '../../../spec/election/vote.js'
 import { isQuorumOfAll } from '../../../spec/quorum/quorum.js'
-import { electionStep } from '../../../src/compare/traces/compiled-election.js'
-import { compilePure } from '../../../src/core/machine/compile-pure.js'
+import { compiledElection } from '../../../src/compare/traces/compiled-election.js'
 import type { Command, Program } from './commands.js'
 
 /** An entry of a trace. */
@@ -29,7 +28,7 @@ export class Reached {
   desertions = 0
 }
 
-const compiled = electionStep(compilePure(electionMachine))
+const compiled = compiledElection(electionMachine)
 /** ELECTION-44 */
 const wait = 200
 

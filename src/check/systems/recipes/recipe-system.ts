@@ -93,7 +93,7 @@ export function recipeModel<Context>(
     Answer | { readonly type: string }
   >
   const made = varied(recipe.machine, variant)
-  const first = machine.initial(made.config.context ?? {})
+  const first = machine.initial(undefined)
   const requestIn = requestsOf<unknown>(made)
   const requests: typeof requestIn = (client) => {
     const request = requestIn(client)

@@ -44,7 +44,7 @@ export function serviceMachineWith(variant: Variant | undefined, coverage: Cover
 
 function byTree(variant: Variant, coverage: Coverage): Pick<Parts, 'evaluate'> {
   const tree = coveredMachine(treeMachine, variant, coverage)
-  const { value, context } = tree.initial({ asked: null, outcome: null })
+  const { value, context } = tree.initial()
   const judge: Judge = (_, asked) => {
     const event = { type: 'REQUEST', asked: { ...asked, at: { zxid: 0n, now: 0 } } } as const
     const outcome = tree.step(value, context, event)?.context.outcome
@@ -55,8 +55,10 @@ function byTree(variant: Variant, coverage: Coverage): Pick<Parts, 'evaluate'> {
 
 function withAcl(parts: Parts, variant: Variant, coverage: Coverage): Parts {
   const acl = coveredMachine(aclMachine, variant, coverage)
-  const decide: Decide = ({ identities }, event) =>
-    acl.step('asked', { identities, settings }, event)?.value ?? 'refused'
+  const decide: Decide = ({ identities }, event) => {
+    const { value, context } = acl.initial({ identities, settings })
+    return acl.step(value, context, event)?.value ?? 'refused'
+  }
   const deciding = (given: Settings) => ({ ...given, decide })
   return {
     ...parts,
@@ -79,11 +81,8 @@ function byWatcher(variant: Variant, coverage: Coverage): Pick<Parts, 'watch' | 
 /** The session's machine decides when a session is overdue, and which handshake renews it. */
 function bySession(variant: Variant, coverage: Coverage) {
   const machine = coveredMachine(sessionMachine, variant, coverage)
-  const contextOf = varied(sessionMachine, variant).config.context as unknown as (
-    given: object,
-  ) => SessionContext
   const lastHeard = (id: bigint, heard: number, connection: number | null): SessionContext => ({
-    ...contextOf({ input: { id, settings, asked: timeOut, connection, now: heard } }),
+    ...machine.initial({ id, settings, asked: timeOut, connection, now: heard }).context,
     // SESSION-31: the service allows any phase of the ticks.
     expiresAt: heard + timeOut + 1,
   })

@@ -1,9 +1,11 @@
 /** The effects of the watcher's machine, the spec's or a variant's. Each is computed once, and compared with the spec's. */
 import { isSameValue } from '../../../core/machine/same-value.js'
-import { initialTransition, transition } from 'xstate'
+import { initialTransition } from 'xstate'
 import { type Modes, noModes } from '../../../../spec/watcher/watch-tables.js'
 import { type Effect, effectOf, notifications, tables } from '../../../../spec/watcher/watch-transitions.js'
 import { watcherMachine, type WatcherEvents } from '../../../../spec/watcher/watcher-machine.js'
+import { stepByXstate } from '../../../core/machine/by-xstate.js'
+import { refuseLostVariables } from '../../coverage/kept-variables.js'
 import type { Transition } from '../../../core/machine/structure.js'
 import { impure, MachineFailure } from '../../coverage/pure-steps.js'
 import type { Coverage } from '../../coverage/coverage.js'
@@ -86,18 +88,19 @@ function effectBy(
   see: (taken: Transition) => void = () => {},
 ): Effect {
   const [start] = initialTransition(machine)
+  if (start.status === 'error') throw start.error
   const before = machine.resolveState({ ...start, value: { watching: modes } })
   const taken = machine.getTransitionData(before, event)
   taken.forEach(see)
   const rules = taken.flatMap(
     ({ meta }) => (meta as { rule?: string | readonly string[] } | undefined)?.rule ?? [],
   )
-  const [{ value }, actions] = transition(machine, before, event)
+  const { after, called } = stepByXstate(machine, before, event)
+  refuseLostVariables(machine.id, before.context, after.context)
+  const { value } = after
   return {
     modes: value === 'ended' ? noModes : (value as { watching: Modes }).watching,
-    tells: [
-      ...new Set(actions.flatMap(({ type }) => notifications[type as keyof typeof notifications] ?? [])),
-    ],
+    tells: [...new Set(called.flatMap((type) => notifications[type as keyof typeof notifications] ?? []))],
     rules,
   }
 }

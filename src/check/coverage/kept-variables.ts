@@ -1,0 +1,27 @@
+/** Some models store only a part of a machine's context. A variant that changes another part is refused, not ignored. */
+import { isSameValue } from '../../core/machine/same-value.js'
+import { MachineFailure } from './pure-steps.js'
+
+/** The variables that last from one step to the next, by machine; `known` are all that the spec has. */
+const kept: Readonly<Record<string, readonly string[] | 'known'>> = {
+  session: ['timeOut', 'expiresAt', 'connection'],
+  restoration: [],
+  watcher: [],
+  service: 'known',
+}
+
+/** Throws a {@link MachineFailure} if the model would lose a difference between two contexts. */
+export function refuseLostVariables(machine: string, before: object, after: object): void {
+  const names = kept[machine]
+  if (names === undefined) return
+  const isLost = (name: string): boolean =>
+    names === 'known'
+      ? !(name in before)
+      : !names.includes(name) && !isSameValue(before[name as never], after[name as never])
+  const lost = Object.keys(after).filter(isLost)
+  if (lost.length > 0)
+    throw new MachineFailure(
+      `machine ${machine}: its model can't keep the variable ${lost.join(', ')}; ` +
+        (names === 'known' ? "use the spec's variables" : 'add states instead'),
+    )
+}
