@@ -109,6 +109,8 @@ class ExplorerThread {
 
   constructor() {
     this.thread.on('message', (answer: Answer) => {
+      // An answer may arrive after the thread's uncaught error, which has rejected its question.
+      if (this.dead !== null) return
       const { resolve, reject } = this.waiting.shift()!
       this.isSpent ||= 'error' in answer || (answer.value as Report | undefined)?.status === 'heap'
       if ('value' in answer) resolve(answer.value)
