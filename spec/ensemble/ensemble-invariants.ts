@@ -6,7 +6,7 @@ import type { Invariant } from '../notation/invariant.js'
 import { isQuorum } from '../broadcast/ensemble-quorums.js'
 import { lastLogged } from '../broadcast/store.js'
 import type { Disk, Ensemble, Note, Txn } from '../broadcast/broadcast-types.js'
-import { counterOf, follows, formatZxid, lastCounter } from '../broadcast/zxid.js'
+import { counterOf, epochOf, follows, formatZxid, lastCounter } from '../broadcast/zxid.js'
 import type { Server } from './ensemble-server.js'
 import { sidsWhere, type View, type World } from './ensemble-world.js'
 import { serverName } from '../quorum/server-name.js'
@@ -73,6 +73,7 @@ export const ofWorld: readonly Invariant<[World]>[] = [
   noted('BROADCAST-71', "an established leader's log is complete"),
   noted('BROADCAST-75', 'global primary order: commits go up by zxid'),
   noted('BROADCAST-51', 'a leader proposes within the counters of its epoch'),
+  noted('BROADCAST-39', "a leader's zxids continue from its epoch"),
   noted('BROADCAST-79', 'epochs do not go back'),
   {
     rule: 'BROADCAST-78',
@@ -196,17 +197,6 @@ export interface Known<Local = Server> extends Each<Local> {
 /** Of each server and the history. */
 export const ofKnown: readonly Invariant<[Known]>[] = [
   {
-    rule: 'BROADCAST-39',
-    name: 'a leader that serves is established',
-    broken({ process, local, world }) {
-      if (local.life !== 'leading' || !isServing(local)) return null
-      const { epoch } = local.peer
-      return world.established.some((each) => each.epoch === epoch && each.leader === process + 1)
-        ? null
-        : `server ${process + 1} serves as leader of epoch ${epoch}, and no step noted that it is established`
-    },
-  },
-  {
     rule: 'BROADCAST-73',
     name: 'integrity: what is served was proposed',
     broken({ local, world }) {
@@ -262,6 +252,10 @@ export function epochsWentBack(before: Disk, after: Disk): string | null {
   }
   return null
 }
+
+/** BROADCAST-39: a new write gets no zxid of an earlier epoch than its leader's. */
+export const beforeEpoch = ({ zxid }: Txn, epoch: number): string | null =>
+  epochOf(zxid) < epoch ? `the leader of epoch ${epoch} proposes ${formatZxid(zxid)}` : null
 
 /** BROADCAST-10, BROADCAST-51: a transaction's counter is neither 0 nor the reserved one. */
 export function beyondEpoch(said: Note, { counterLimit }: Ensemble): string | null {

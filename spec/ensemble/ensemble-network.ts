@@ -32,6 +32,7 @@ import {
 import type { QuorumRules } from '../quorum/quorum.js'
 import { serverName } from '../quorum/server-name.js'
 import { showServer, showWorld } from './show-ensemble.js'
+import { proposalsOf, shownNotes } from './shown-notes.js'
 import { tellEvent } from './tell-event.js'
 import { worldSteps } from './world-steps.js'
 import { subsets } from '../notation/subsets.js'
@@ -125,11 +126,14 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
       if (taken === null || (event.type === 'CLIENT' && isIdle(server, taken))) return null
       const isIgnored = event.type === 'REQUEST' && isIdle(server, taken)
       const wrong = invariants.epochsWentBack(server.peer.disk, taken.server.peer.disk)
-      const beyond = taken.notes.flatMap((said) => invariants.beyondEpoch(said, ensemble) ?? [])
+      const shown = shownNotes(server, event, taken)
+      const early = tooEarly(server, event, taken.server)
+      const beyond = shown.flatMap((said) => invariants.beyondEpoch(said, ensemble) ?? [])
       const notes: readonly Seen[] = [
-        ...taken.notes,
+        ...shown,
         ...(isIgnored ? [{ type: 'ignored' as const, request: event.request }] : []),
         ...(wrong === null ? [] : [{ type: 'broken' as const, rule: 'BROADCAST-79', found: wrong }]),
+        ...early.map((found) => ({ type: 'broken' as const, rule: 'BROADCAST-39', found })),
         ...beyond.map((found) => ({ type: 'broken' as const, rule: 'BROADCAST-51', found })),
       ]
       return {
@@ -213,6 +217,14 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
     show: (_process: number, server: Server) => showServer(server),
     showWorld,
   }
+}
+
+/** The proposals of a step that have zxids of an earlier epoch. */
+function tooEarly(before: Server, event: Event, after: Server): readonly string[] {
+  if (before.life !== 'leading' || after.life !== 'leading') return []
+  return proposalsOf(event, before.peer, after.peer).flatMap(
+    (txn) => invariants.beforeEpoch(txn, before.peer.epoch) ?? [],
+  )
 }
 
 /** Whether a step changes and sends nothing. */

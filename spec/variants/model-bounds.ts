@@ -32,7 +32,13 @@ const broadcastBounds = {
 } as const
 
 export const modelBounds = {
-  ensemble: { ...broadcastBounds, epochs: 'number', history: 'number', symmetry: 'boolean' },
+  ensemble: {
+    ...broadcastBounds,
+    epochs: 'number',
+    history: 'number',
+    symmetry: 'boolean',
+    counters: 'number',
+  },
   broadcast: {
     ...broadcastBounds,
     committed: 'number',

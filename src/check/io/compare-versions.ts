@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import type { CheckOptions, Engine } from './engine.js'
 import type { ModelRequest } from '../model/counterexample.js'
-import { type ModelOption, modelsFor } from '../model/model-options.js'
+import { defaultsOf, type ModelOption, modelsFor } from '../model/model-options.js'
 import type { VersionComparison } from '../diff/format-comparison.js'
 import type { CheckResult, Progress } from '../engine/check-result.js'
 import type { Version } from '../diff/spec-version.js'
@@ -28,9 +28,10 @@ function requestsOf(
       : models.filter(({ name }) => named.includes(name))
   return asked.map(({ name, bounds }) => ({
     model: name,
-    bounds: Object.fromEntries(
-      Object.entries(bounds).map(([bound, { default: usual }]) => [bound, shown[bound] ?? usual]),
-    ),
+    bounds: {
+      ...defaultsOf({ bounds }),
+      ...Object.fromEntries(Object.entries(shown).filter(([bound]) => Object.hasOwn(bounds, bound))),
+    },
   }))
 }
 

@@ -70,7 +70,9 @@ export class BoundsSearch {
   private raises(bounds: Bounds): number {
     const [first] = this.explored
     return Math.max(
-      ...Object.keys(this.model.bounds).map((name) => Number(bounds[name]) - Number(first!.bounds[name])),
+      ...Object.keys(this.model.bounds).map(
+        (name) => Number(bounds[name] ?? 0) - Number(first!.bounds[name] ?? 0),
+      ),
     )
   }
 

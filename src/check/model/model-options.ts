@@ -12,6 +12,8 @@ export interface BoundOption {
   readonly reduces?: true
   /** Whether 0 sets no limit. */
   readonly zeroIsAny?: true
+  /** Whether requests, and so outputs and saved files, have the bound only if it is given. */
+  readonly onlyIfGiven?: true
   /** Whether the switch demands what the spec doesn't promise, or drops one of its assumptions. No search turns it on. */
   readonly demands?: true
   /** Whether the bound counts faults. These are tried first, since most mistakes need one. */
@@ -156,7 +158,8 @@ export function withDefaults<Options extends BoundOptions>(
   return { ...Object.fromEntries(defaults), ...given }
 }
 
-export const defaultsOf = ({ bounds }: Pick<ModelOption, 'bounds'>): BoundValues => withDefaults(bounds)
+export const defaultsOf = ({ bounds }: Pick<ModelOption, 'bounds'>): BoundValues =>
+  withDefaults(Object.fromEntries(Object.entries(bounds).filter(([, { onlyIfGiven }]) => !onlyIfGiven)))
 
 /** The bounds of some models, by name. The first model with a bound decides. */
 export function boundsOf(models: readonly ModelOption[]): BoundOptions {

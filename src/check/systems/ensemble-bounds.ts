@@ -41,6 +41,8 @@ export interface Bounds
   readonly epochs: number
   /** Symmetry: states that differ only in names are one, and either of two equal votes may win. */
   readonly symmetry: boolean
+  /** The writes that an epoch has zxids for (BROADCAST-51); 0 or absent for all of 32 bits. */
+  readonly counters?: number
 }
 
 export const defaultBounds: Bounds = {

@@ -49,7 +49,8 @@ export function ensemble(bounds: Partial<Bounds & CounterLimit> = {}, variant?: 
 
 /** An ensemble with other machines. */
 export function ensembleOf(machines: Machines, bounds: Partial<Bounds & CounterLimit>): EnsembleNetwork {
-  const all = { ...defaultBounds, ...bounds }
+  const { counters = 0 } = bounds
+  const all = { ...defaultBounds, ...(counters > 0 ? { counterLimit: counters + 1 } : {}), ...bounds }
   const network = ensembleNetwork(machines, { ...all, anyTie: all.symmetry })
   const holds = (world: World, views: readonly View[]) => network.goal.holds(world, views)
   return {

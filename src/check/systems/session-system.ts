@@ -220,7 +220,7 @@ function judged(
 /** What clients and other servers notice of a session. */
 function formatStep({ value, context }: PureState<SessionContext>): string {
   if (value === 'ended') return value
-  const life = value === 'closing' ? value : 'open'
+  const life = isClosing(value) ? 'closing' : 'open'
   return `${life} on connection ${context.connection}, overdue at ${context.expiresAt}, timeout ${context.timeOut}`
 }
 
@@ -245,7 +245,9 @@ function passed(state: SessionState): SessionState {
 }
 
 /** Whether a session's end is decided. When it would have been overdue plays no part any more. */
-const isOver = ({ value }: Pick<PlainSession, 'value'>): boolean => value === 'ended' || value === 'closing'
+/** Variants can add states within `closing`. */
+const isClosing = (value: string): boolean => value.split('.')[0] === 'closing'
+const isOver = ({ value }: Pick<PlainSession, 'value'>): boolean => value === 'ended' || isClosing(value)
 
 function machineContext({ machines, phase }: SessionState, at: number): SessionContext {
   const { timeOut, overdueIn, connection } = machines[at]!
@@ -260,7 +262,7 @@ export function sessionsSeen(
   state.machines.forEach((machine, at) => {
     if (machine === null || machine.value === 'ended') return
     const { id, timeOut, expiresAt, connection } = machineContext(state, at)
-    const closing = machine.value === 'closing'
+    const closing = isClosing(machine.value)
     sessions.set(id, { id, timeOut, expiresAt, connection, owner: null, closing })
   })
   const heard = new Map(state.silent.map((each, at) => [idOf(at), epoch + state.phase - each]))

@@ -48,6 +48,7 @@ const about: Readonly<Record<NamesIn<EnsembleBounds>, string>> = {
   servers: 'servers that vote',
   observers: 'servers that do not vote',
   epochs: 'successful elections',
+  counters: 'writes that an epoch has zxids for; 0 for no limit',
   rounds: 'highest round that an election may reach',
   clients: 'clients, each on a server of its choice',
   requests: 'writes, reads and syncs of all clients together',
@@ -124,7 +125,17 @@ const ensembleSystem: System = {
   never: ofChangingMembers,
   about: 'a leader, its learners, crashes and cut links; an election is one step',
   machines: ['server', 'leader', 'follower'],
-  bounds: boundsFrom(defaultBounds),
+  bounds: {
+    ...boundsFrom(defaultBounds),
+    counters: {
+      default: 0,
+      about: about.counters,
+      max: 1000,
+      zeroIsAny: true,
+      demands: true,
+      onlyIfGiven: true,
+    },
+  },
   make: (bounds, variant) =>
     networkSpace(networkWithChecks(ensemble(bounds, variant), variant, { ensemble: (state) => [state] })),
 }

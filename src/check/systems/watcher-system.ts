@@ -9,14 +9,7 @@ import {
   watcherInvariants,
 } from '../../../spec/watcher/watcher-invariants.js'
 import { watcherMachine } from '../../../spec/watcher/watcher-machine.js'
-import {
-  type Modes,
-  modesOf,
-  noWatches,
-  type Watches,
-  withModes,
-  noModes,
-} from '../../../spec/watcher/watch-tables.js'
+import { modesOf, noModes, type Watches } from '../../../spec/watcher/watch-tables.js'
 import type { Effect, EffectOf } from '../../../spec/watcher/watch-transitions.js'
 import type { Fired } from '../../../spec/watcher/watcher-model.js'
 import { type BoundOptions, type BoundValues, clientSymmetry, withDefaults } from '../model/model-options.js'
@@ -25,6 +18,7 @@ import { Coverage } from '../coverage/coverage.js'
 import type { Model } from '../model/model.js'
 import { brokenOf, comparison, rulesOf, type Broken, type Statement, violationsOf } from './statements.js'
 import { awaitedAfter, isAway, missedBy, setAgain } from './watcher/away-client.js'
+import { changeJudge, stillNotifies, tablesOf } from './watcher/judge-change.js'
 import type { PlainWatch } from './watcher/plain-watch.js'
 import { effectsOf } from './watcher/watch-effects.js'
 import {
@@ -68,6 +62,7 @@ const statements: readonly Statement[] = [
   sameTold,
   ...watcherInvariants,
   ...firingInvariants,
+  stillNotifies,
   ...returnInvariants,
 ]
 
@@ -80,6 +75,7 @@ export function watcher(
   const places = Array.from({ length: size.paths }, (_, at) => at)
   const coverage = new Coverage()
   const effects = effectsOf(varied(watcherMachine, variant), coverage)
+  const judgeChange = changeJudge(effects.preview)
   const fresh = places.map(() => noModes)
 
   /** The outcome of an action, before connections are sorted. */
@@ -139,7 +135,7 @@ export function watcher(
       const outcome = outcomeOf(state, action, effects.take)
       return {
         watches: size.symmetry ? sorted(outcome.watches) : outcome.watches,
-        broken: [...outcome.different, ...judged(state, action, outcome)],
+        broken: [...outcome.different, ...judged(state, action, outcome, judgeChange)],
       }
     },
     invariants: statements.map(brokenOf),
@@ -213,6 +209,7 @@ function judged(
   state: WatcherState,
   action: WatcherAction,
   { tables, watches, told }: Outcome,
+  judgeChange: ReturnType<typeof changeJudge>,
 ): readonly Broken[] {
   const found = () => formatAction(action)
   const alive = new Set(watches.flatMap((own, connection) => (isAway(own) ? [] : [connection])))
@@ -220,10 +217,7 @@ function judged(
   const broken = violationsOf(watcherInvariants, found, tables, alive)
   if (action.kind === 'change') {
     const change = { type: action.type, path: paths[action.path]! }
-    return [
-      ...broken,
-      ...violationsOf(firingInvariants, found, tablesOf(state.watches), change, tables, told),
-    ]
+    return [...broken, ...judgeChange(found, state.watches, change, watches, told)]
   }
   if (action.kind !== 'back') return broken
   const missed = missedBy(state.watches[action.connection]!)
@@ -254,13 +248,6 @@ function formatWatch({ data, child, awaited }: PlainWatch): string {
   const tables = (['data', 'child'] as const).filter((table) => awaited[table]).join(' and ')
   return `${watched}, its client waits for ${tables}${awaited.missed === null ? '' : ` and has missed: ${awaited.missed}`}`
 }
-
-const tablesOf = (watches: readonly (readonly Modes[])[]): Watches =>
-  watches.reduce(
-    (tables, own, connection) =>
-      own.reduce((made, modes, path) => withModes(made, paths[path]!, connection, modes), tables),
-    noWatches,
-  )
 
 /** Connections in the order of what they watch: their names play no part. */
 function sorted(watches: readonly (readonly PlainWatch[])[]): readonly (readonly PlainWatch[])[] {

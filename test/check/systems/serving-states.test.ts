@@ -1,12 +1,12 @@
-/** How invariants recognize a serving server, whatever a variant changes. */
+/** How invariants recognize a serving server and a closing session, whatever a variant changes. */
 import test from 'ava'
 import { add, provide, type Variant } from 'zoospec/variant'
-import { establish } from '../../../spec/broadcast/leader-actions.js'
 import type { LeaderContext, LeaderEvent } from '../../../spec/broadcast/leader-context.js'
 import { named } from '../../../spec/notation/named.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import { ensemble } from '../../../src/check/systems/ensemble-system.js'
 import { check, requestOf } from '../../../src/check/io/explore-space.js'
+import { spaceOf } from '../verdicts/compared-models.js'
 
 async function found(machines: Variant['machines']): Promise<string> {
   const variant: Variant = { id: 'serving', title: 'a change', forbidden: [], bounds: {}, machines }
@@ -15,13 +15,29 @@ async function found(machines: Variant['machines']): Promise<string> {
   return violations[0]?.violation.rule ?? verdict
 }
 
-test('BROADCAST-39: a leader that serves without a word of being established is found', async (t) => {
+test('BROADCAST-39: a leader whose zxids do not begin anew is found', async (t) => {
   const { does } = named<LeaderContext, LeaderEvent>()
-  const silently = does((leader) => ({ ...establish(leader), notes: leader.notes }))
-  t.is(await found({ leader: provide({ actions: { establish: silently } }) }), 'BROADCAST-39')
+  t.is(await found({ leader: provide({ actions: { establish: does((leader) => leader) } }) }), 'BROADCAST-39')
 })
 
 test('a server serves in the states that a variant adds within broadcast', async (t) => {
   const within = add({ states: { broadcast: { initial: 'idle', states: { idle: {} } } } })
   t.is(await found({ follower: within, leader: within }), 'holds')
+})
+
+test('a session is closing in the states that a variant adds within closing', async (t) => {
+  const within = add({ states: { closing: { initial: 'idle', states: { idle: {} } } } })
+  const variant: Variant = {
+    id: 'closing',
+    title: 'a change',
+    forbidden: [],
+    bounds: {},
+    machines: { session: within },
+  }
+  const space = spaceOf('session', { sessions: 1, connections: 1 }, variant)
+  const { violations } = await check(space, { request: requestOf('session') })
+  t.deepEqual(
+    violations.map(({ violation }) => violation.found),
+    [],
+  )
 })

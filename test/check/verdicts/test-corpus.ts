@@ -8,6 +8,7 @@ import { elections } from './corpus/elections.js'
 import { sabotaged } from './corpus/failing-functions.js'
 import { faults } from './corpus/faults.js'
 import { onceMore } from './corpus/once-more.js'
+import { ownWays } from './corpus/own-ways.js'
 import { recipes } from './corpus/recipes.js'
 import { safeFollowers } from './corpus/safe-followers.js'
 import { safeLeaders } from './corpus/safe-leaders.js'
@@ -31,6 +32,7 @@ export const corpus: readonly Case[] = [
   ...surroundings,
   ...answered,
   ...onceMore,
+  ...ownWays,
 ]
 
 /** Every fifth of those that take a moment: for the quick tests. */

@@ -1,0 +1,40 @@
+/** What a leader's step shows, whether or not its actions note it: a variant's own actions are judged by their effects. */
+import type { Note, Txn } from '../broadcast/broadcast-types.js'
+import type { LeaderContext } from '../broadcast/leader-context.js'
+import { isSame } from '../broadcast/store.js'
+import { isServing } from './ensemble-invariants.js'
+import type { Event, Server, ServerStep } from './ensemble-server.js'
+
+/** The notes of a step, and those that its effects imply. */
+export function shownNotes(before: Server, event: Event, { server, notes }: ServerStep): readonly Note[] {
+  if (before.life !== 'leading' || server.life !== 'leading' || !isServing(server)) return notes
+  const { epoch, sid, database } = server.peer
+  const unnoted = (type: Note['type']) => (txn: Txn) =>
+    !notes.some((said) => said.type === type && 'txn' in said && isSame(said.txn, txn))
+  const isInNewEpoch = !isServing(before) || before.peer.epoch !== epoch
+  const established: readonly Note[] =
+    isInNewEpoch && !notes.some(({ type }) => type === 'established')
+      ? [{ type: 'established', epoch, leader: sid, history: database.txns }]
+      : []
+  const proposed = proposalsOf(event, before.peer, server.peer).filter(unnoted('proposed'))
+  const committed = commitsOf(before.peer, server.peer).filter(unnoted('committed'))
+  return [
+    ...proposed.map((txn): Note => ({ type: 'proposed', epoch, txn })),
+    ...notes,
+    ...committed.map((txn): Note => ({ type: 'committed', txn })),
+    ...established,
+  ]
+}
+
+const has = (txns: readonly Txn[], txn: Txn): boolean => txns.some((other) => isSame(other, txn))
+const openOf = ({ outstanding }: LeaderContext): readonly Txn[] => outstanding.map(({ txn }) => txn)
+
+/** The transactions that a leader makes of a client's request. */
+export function proposalsOf(event: Event, before: LeaderContext, after: LeaderContext): readonly Txn[] {
+  if (!('request' in event)) return []
+  return openOf(after).filter((txn) => txn.request === event.request && !has(openOf(before), txn))
+}
+
+/** The proposals that a leader has applied, and no longer waits for. */
+const commitsOf = (before: LeaderContext, after: LeaderContext): readonly Txn[] =>
+  openOf(before).filter((txn) => !has(openOf(after), txn) && has(after.database.txns, txn))
