@@ -251,7 +251,7 @@ import { title } from './beside.js'
 export const variant = defineVariant({ id: 'change', title, forbidden: [], bounds: {}, machines: { wire: patch({ states: { connected: { on: { NOTIFY: { actions: null } } } } }) } })\n`,
   )
   const args = ['--variant', file, '--workers', '1', '--checkpoint', saved]
-  const run = (...more: string[]) => checkWith(atItsBounds, [...args, ...more], kept(), never)
+  const run = (...more: string[]) => checkWith(atItsBounds, [...args, '--no-beyond', ...more], kept(), never)
   t.is(await run('--depth', '2'), 3)
   t.is(await run('--resume'), 0)
   writeFileSync(beside, `export const title = 'another change'\n`)

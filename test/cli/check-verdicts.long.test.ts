@@ -11,6 +11,7 @@ import { cliPath } from '../support/cli.js'
 import { exampleFile } from '../support/example-variant.js'
 import { temporaryFile } from '../support/folders.js'
 import { kept } from '../support/output.js'
+import { atNight } from '../support/skips.js'
 
 /** A variant of a machine, in a file. */
 function variantOf(t: ExecutionContext, change: string, machine = 'wire'): string {
@@ -75,8 +76,7 @@ test.serial('a change that holds at its bounds and breaks at larger ones is viol
   const small = ['--variant', change, '--model', 'ensemble', '--crashes', '0', '--workers', '1']
   const output = kept()
   t.is(await checkWith(engine, small, output, new AbortController().signal), 1)
-  t.regex(output.text(), /^holds: ensemble/)
-  t.regex(output.text(), /\n {2}beyond {7}BROADCAST-28 is violated at --\w+ 1: see below\n/)
+  t.regex(output.text(), /^violated: ensemble with --\w+ 1\n/)
   t.regex(output.text(), /\nBROADCAST-28 is violated after /)
 })
 
@@ -208,18 +208,18 @@ test.serial('--raise-bounds raises the bounds until something is violated', asyn
   t.regex(text, /largest bounds explored completely: --outstanding 2\n/)
 })
 
-test.serial(
+atNight(test.serial)(
   'where a change makes no difference, the bounds are named that its transitions ask for',
   async (t) => {
     const restored = variantOf(t, 'provide({ guards: { isOfLaterEpoch: () => false } })', 'restoration')
     const small = ['--model', 'restoration', '--servers', '2', '--transactions', '0', '--crashes', '0']
     const { code, text } = await run('--variant', restored, ...small)
-    t.is(code, 3)
-    t.regex(text, /\n {2}try {10}--later: random walks there show a difference/)
+    t.is(code, 1)
+    t.regex(text, /^violated: restoration with --.* --later\n/)
     const failing = variantOf(t, 'patch({ states: { broadcast: { on: { DISK_ERROR: null } } } })', 'follower')
     const disk = await run('--variant', failing, '--model', 'ensemble', '--servers', '2', '--crashes', '0')
     t.is(disk.code, 3)
-    t.regex(disk.text, /\n {2}try {10}--errors 1: random walks there show a difference/)
+    t.regex(disk.text, /\n {2}try {10}--errors 1: the variant differs from the spec there/)
   },
 )
 
@@ -227,11 +227,10 @@ test.serial('a change that needs a second crash is found beyond its bounds', asy
   const change = exampleFile('epoch-twice')
   const { code, text } = await run('--variant', change, '--model', 'ensemble', '--crashes', '1')
   t.is(code, 1)
-  t.regex(text, /^holds: ensemble/)
-  t.regex(text, /\n {2}beyond {7}BROADCAST-28 is violated at --crashes 2: see below\n/)
+  t.regex(text, /^violated: ensemble with --crashes 2\n/)
 })
 
-test.serial(
+atNight(test.serial)(
   'a goal without repairs is judged within its own faults, and the total has the whole time',
   async (t) => {
     t.timeout(600_000)

@@ -37,7 +37,7 @@ for (const [declare, [, name = '', holds, rule]] of rotate(test.serial, [...rows
   declare(`${name}: ${holds ?? `violates ${rule}`}`, async (t) => {
     t.timeout(300_000)
     const output = kept()
-    const args = ['--variant', exampleFile(name), '--workers', '1']
+    const args = ['--variant', exampleFile(name), '--workers', '1', '--no-beyond']
     const code = await checkWith(atItsBounds, args, output, new AbortController().signal)
     t.is(code, holds === undefined ? 1 : 0)
     t.regex(output.text(), holds === undefined ? new RegExp(`${rule} is (violated|unreachable) after`) : /^holds: /)

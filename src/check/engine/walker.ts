@@ -9,13 +9,28 @@ import type { RareSteps } from './rare-steps.js'
 /** How much a walk prefers some kinds of steps; it avoids a quarter of the kinds. */
 const swarmWeights = [0, 1, 1, 4] as const
 
-/** Walks. */
+/** The weights of faults. Faults are possible in most states, so at full weight a walk spends them all in its first steps. */
+const faultWeights = [1, 0.1, 0.03, 0.01] as const
+/** The weights of processes: a slow one moves only when the others can't. */
+const processWeights = [0.001, 1, 1] as const
+/** The mean number of steps after which other processes are slow. */
+const phaseSteps = 30
+
+/**
+ * Takes walks that each have their own weight of faults. Half of them prefer some kinds of steps (swarm testing), and half have
+ * slow processes (as in PCT). Each of these finds mistakes that the others miss.
+ */
 export class Walker {
   /** States generated, over all walks. */
   generated = 0
   private random = new Random(0)
   private salt = 0
   private weights: number[] = []
+  private faultWeight = 1
+  /** By the first slot that a step changes, which in a network is its process. */
+  private slotWeights: number[] = []
+  private hasSwarm = false
+  private hasSlowProcesses = false
   private readonly chosen: Int32Array
   private chosenCode = -1
   private started = false
@@ -49,11 +64,15 @@ export class Walker {
     this.random = new Random(this.seed, number)
     this.salt = this.random.word()
     this.weights = []
+    this.faultWeight = faultWeights[this.random.below(faultWeights.length)]!
+    this.hasSwarm = this.random.below(2) === 0
+    this.hasSlowProcesses = this.random.below(2) === 0
     const start = this.start()
     this.rare?.begin(this.random)
     const codes: number[] = []
     if (this.violation !== null) return { start, codes, violation: this.violation }
     while (codes.length < depth) {
+      if (codes.length === 0 || this.random.below(phaseSteps) === 0) this.slotWeights = []
       const ended = this.step(codes)
       if (this.violation !== null) return { start, codes, violation: this.violation }
       if (ended) return null
@@ -124,7 +143,16 @@ export class Walker {
   }
 
   private weight(): number {
-    return this.preference(this.space.kind) * (this.rare?.weight() ?? 1)
+    const { fault, kind } = this.space
+    const priority = fault ? this.faultWeight : this.hasSlowProcesses ? this.processWeight() : 1
+    return (this.hasSwarm ? this.preference(kind) : 1) * priority * (this.rare?.weight() ?? 1)
+  }
+
+  private processWeight(): number {
+    const { current, next, slots } = this.space
+    let slot = 0
+    while (slot < slots && current[slot] === next[slot]) slot++
+    return (this.slotWeights[slot] ??= processWeights[this.random.below(processWeights.length)]!)
   }
 
   /** By the kind's name, since its number depends on which walks this thread took before. */

@@ -27,11 +27,8 @@ const heap = 1500
 const patience = 300_000
 
 interface BoundedWalkOptions {
-  /** The number and the length of walks at each bounds. */
-  readonly walks: number
-  readonly depth: number
-  /** Whether to stop at bounds where a variant has made a difference. */
-  readonly untilExercised?: boolean
+  /** The number of walks at each bounds. They are the first that `--walk` takes. */
+  readonly walks: readonly number[]
   readonly signal: AbortSignal
 }
 
@@ -41,14 +38,14 @@ interface BoundedWalkOptions {
  */
 async function* boundedWalks(
   requests: readonly ModelRequest[],
-  { walks, depth, untilExercised = false, signal }: BoundedWalkOptions,
+  { walks, signal }: BoundedWalkOptions,
 ): AsyncGenerator<ThreadWalks> {
   if (requests.length === 0) return
   const thread = startThread(
     {
       task: 'walk each',
-      tries: requests.map((request) => ({ source: sourceOf(request), request })),
-      options: { seed: 1, walks, depth, untilExercised },
+      tries: requests.map((request, at) => ({ source: sourceOf(request), request, walks: walks[at]! })),
+      options: { seed: 1, depth: usualDepth },
       shared: makeSharedCounters(1),
     } satisfies BoundedWalksStart,
     heap,

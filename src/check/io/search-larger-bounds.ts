@@ -1,22 +1,23 @@
 /**
- * The search of larger bounds after a complete run. It goes from bounds to bounds until it finds what it looks for or
- * reaches its deadline, and returns what it reached.
+ * The searches of larger bounds after a complete run.
  *
- * | after | order | at each bounds | looks for |
- * | --- | --- | --- | --- |
- * | `--raise-bounds` | the cheapest first | every state | a violation |
- * | a variant that holds | those that test it most first | random walks, then the first states | a violation |
- * | a variant that changed nothing | the same | random walks | a difference from the spec |
+ * | search | order | at each bounds |
+ * | --- | --- | --- |
+ * | `--raise-bounds` | the cheapest first | every state |
+ * | for a variant, first | corners, then the next bounds | a few random walks, which show where the variant differs |
+ * | then its corners | those in which it differs first | every state of the small ones, more walks in the others |
+ * | then its next bounds | those that test it most first | the first states |
  */
 import type { CheckResult, Progress } from '../engine/check-result.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import type { ModelOption } from '../model/model-options.js'
 import { BoundsSearch } from '../larger-bounds/bounds-search.js'
+import { cornersAround } from '../larger-bounds/corners.js'
 import { byDemand, boundsToWalk, shareOfChange } from '../larger-bounds/demanded-bounds.js'
-import { type Bounds, boundsAbove } from '../larger-bounds/raise-bounds.js'
-import type { Difference, Ahead } from '../larger-bounds/reached-bounds.js'
+import { type Bounds, boundsAbove, keyOfBounds } from '../larger-bounds/raise-bounds.js'
+import type { Ahead, Difference, ExploredCorner } from '../larger-bounds/reached-bounds.js'
 import type { CheckOptions, Engine } from './engine.js'
-import type { ThreadWalks } from './walk-space.js'
+import { firstWalks, oneThread, type Probe, probeOf, Prober } from './prober.js'
 
 /** Where a search begins. */
 export interface CompleteRun {
@@ -68,91 +69,145 @@ export async function* exploreLargerBounds(
   }
 }
 
-/** Distinct states at all larger bounds together: as many as the run had, within limits. */
+/** Distinct states at all next bounds together: as many as the run had, within limits. */
 const statesFor = ({ distinct }: CheckResult): number => Math.min(400_000, Math.max(50_000, distinct))
 
-/** Looks whether a variant that holds violates something at larger bounds: with walks, then state by state. */
-export async function findViolation(
+/** The walks in a corner that isn't explored completely. */
+const cornerWalks = 600
+
+/**
+ * Looks for a violation of a variant at larger bounds; and for a difference from the spec, if the run showed none.
+ * @param workers with more than one, walks run beside the other searches; the result is the same
+ */
+export async function searchBeyond(
   on: Engine,
   run: CompleteRun,
+  workers: number,
   signal: AbortSignal,
-  deadline: Deadline = { states: statesFor(run.result) },
-): Promise<Ahead> {
+): Promise<{ readonly ahead: Ahead } & Partial<Difference>> {
   const { request, model, result } = run
-  const candidates = boundsToWalk(request.bounds, model, result.covered)
-  const walked = await walkUntil('violation', on, run, candidates, signal)
-  const shareAt = (bounds: Bounds): number => {
-    const at = walked.find((each) => JSON.stringify(each.bounds) === JSON.stringify(bounds))
-    return at === undefined ? 0 : shareOfChange(at.walks.covered)
-  }
-  const byShare = boundsAbove(request.bounds, model).toSorted((a, b) => shareAt(b.bounds) - shareAt(a.bounds))
-  const ranked = byDemand(byShare, model, result.covered).map(({ bounds }) => bounds)
-  const explored: Bounds[] = []
-  const begun: Bounds[] = []
-  const reached = { tried: walked.map(({ bounds }) => bounds), ranked, explored, begun }
-  const [met] = walked.flatMap(({ walks }) => walks.met)
-  if (met !== undefined) return { ...reached, broken: met.counterexample }
-
-  // Several workers would reach the limit with other states each time.
-  const options = { workers: 1, seed: 1, walk: false, resume: false, maxViolations: 1 }
-  const search = searchAbove(run, ranked)
-  for await (const above of exploreLargerBounds(on, request, search, deadline, options, signal)) {
-    const { violations, exhausted, inSpec } = above.result
-    const [broken] = violations
-    if (broken !== undefined) return { ...reached, broken }
-    if (inSpec === undefined) (exhausted ? explored : begun).push(above.request.bounds)
-  }
-  return { ...reached, broken: null }
-}
-
-/** Looks for the smallest bounds at which a variant makes a difference, where it made none. */
-export async function findDifference(on: Engine, run: CompleteRun, signal: AbortSignal): Promise<Difference> {
-  const { request, model, result } = run
-  const firstOf = async (candidates: readonly Bounds[]) => {
-    const walked = await walkUntil('difference', on, run, candidates, signal)
-    return { walked, found: walked.find(({ walks }) => walks.covered.exercised) }
-  }
-  const candidates = boundsToWalk(request.bounds, model, result.covered)
-  const { walked, found } = await firstOf([...candidates, ...withThirdServer(request.bounds, model)])
-  if (found === undefined) return { exercise: null, tried: walked.map(({ bounds }) => bounds) }
-  let least = found
-  for (const [name, value] of Object.entries(request.bounds))
-    if (least.bounds[name] !== value)
-      least = (await firstOf([{ ...least.bounds, [name]: value }])).found ?? least
-  const rule = least.walks.met[0]?.counterexample.violation.rule
-  return { exercise: { bounds: least.bounds, ...(rule === undefined ? {} : { breaks: rule }) }, tried: [] }
-}
-
-/** Two servers need each other. Only with a third can one be left behind. */
-const withThirdServer = (bounds: Bounds, model: ModelOption): readonly Bounds[] =>
-  bounds.servers === 2
-    ? boundsAbove(bounds, model).flatMap((larger) => (larger.raised === 'servers' ? [larger.bounds] : []))
-    : []
-
-interface Walked {
-  readonly bounds: Bounds
-  readonly walks: ThreadWalks
-}
-
-/** Takes random walks at some bounds in turn. Their cost doesn't depend on the number of states. */
-async function walkUntil(
-  sought: 'violation' | 'difference',
-  on: Engine,
-  { request, model }: CompleteRun,
-  candidates: readonly Bounds[],
-  signal: AbortSignal,
-): Promise<readonly Walked[]> {
-  const requests = candidates.map((bounds) => ({ ...request, bounds: withoutReductions(bounds, model) }))
-  const untilExercised = sought === 'difference'
-  const walked: Walked[] = []
-  for await (const walks of on.walkEach(requests, { walks: 100, depth: 150, untilExercised, signal })) {
-    walked.push({ bounds: candidates[walked.length]!, walks })
-    if (untilExercised ? walks.covered.exercised : walks.met.length > 0) break
-  }
-  return walked
-}
-
-const withoutReductions = (bounds: Bounds, { bounds: options }: ModelOption): Bounds =>
-  Object.fromEntries(
-    Object.entries(bounds).map(([name, value]) => [name, options[name]?.reduces ? false : value]),
+  // Walks can't check a goal, and a goal may need the writes or servers that a corner leaves out.
+  const corners = 'goal' in request.bounds ? [] : cornersAround(request.bounds, model)
+  const next = boundsToWalk(request.bounds, model, result.covered)
+  const prober = new Prober(on, request, model, signal)
+  const first = await inTurn(
+    () =>
+      prober.walk(
+        corners.map(({ bounds }) => bounds),
+        firstWalks,
+      ),
+    (stop) => prober.walk(next, firstWalks, stop),
+    workers > 1,
   )
+  const differs = (bounds: Bounds) => probesAt(first, bounds).some(({ covered }) => covered.exercised)
+  const ordered = corners.toSorted((a, b) => Number(differs(b.bounds)) - Number(differs(a.bounds)))
+  const ranked = rankNext(run, first)
+
+  const states = async (): Promise<readonly Probe[]> => {
+    const probes: Probe[] = []
+    for (const { bounds } of ordered.filter(({ isSmall }) => isSmall)) {
+      if (signal.aborted || probes.some(isBroken)) return probes
+      probes.push(await prober.explore(bounds))
+    }
+    const unfinished = probes.flatMap(({ bounds, complete }) => (complete ? [] : [bounds]))
+    if (!probes.some(isBroken)) probes.push(...(await prober.walk(unfinished, cornerWalks)))
+    return probes.some(isBroken) ? probes : [...probes, ...(await exploreNext(on, run, ranked, signal))]
+  }
+  const large = ordered.flatMap(({ bounds, isSmall }) => (isSmall ? [] : [bounds]))
+  const walks = (stop: AbortSignal) => prober.walk(large, cornerWalks, stop)
+  const probes = first.some(isBroken) ? first : [...first, ...(await inTurn(states, walks, workers > 1))]
+
+  const found = probes.find(isBroken)
+  const least = found && (await prober.fewestFlags(found))
+  const isCorner = (bounds: Bounds) => probesAt(corners, bounds).length > 0
+  const searched = probes.filter((each) => each.walks === 0 && !isCorner(each.bounds) && !isBroken(each))
+  const ahead: Ahead = {
+    tried: first.map(({ bounds }) => bounds),
+    ranked,
+    explored: searched.flatMap(({ bounds, complete }) => (complete ? [bounds] : [])),
+    begun: searched.flatMap(({ bounds, complete }) => (complete ? [] : [bounds])),
+    corners: ordered.flatMap(({ bounds }) => summarize(bounds, probesAt(probes, bounds))),
+    broken: least?.broken ?? null,
+    ...(least === undefined ? {} : { repeat: prober.flagsFor(least) }),
+  }
+  if (result.verdict !== 'not exercised') return { ahead }
+  if (least?.broken)
+    return { ahead, exercise: { bounds: least.bounds, breaks: least.broken.violation.rule }, tried: [] }
+  const differing = probes.filter(({ covered }) => covered.exercised)
+  const nearest = differing.find(({ bounds }) => !isCorner(bounds)) ?? differing[0]
+  if (nearest === undefined)
+    return { ahead, exercise: null, tried: ahead.tried.filter((each) => !isCorner(each)) }
+  const { bounds, broken } = await prober.nearestDifference(nearest)
+  if (broken === null) return { ahead, exercise: { bounds }, tried: [] }
+  const late = await prober.fewestFlags({ ...nearest, bounds, broken })
+  return { ahead: { ...ahead, broken: late.broken, repeat: prober.flagsFor(late) } }
+}
+
+const isBroken = ({ broken }: Probe): boolean => broken !== null
+
+const probesAt = <Each extends { readonly bounds: Bounds }>(all: readonly Each[], bounds: Bounds) =>
+  all.filter((each) => keyOfBounds(each.bounds) === keyOfBounds(bounds))
+
+/** The probes of one search, then those of another unless the first found a violation. Running both at once only saves time. */
+async function inTurn(
+  first: () => Promise<readonly Probe[]>,
+  second: (stop: AbortSignal) => Promise<readonly Probe[]>,
+  atOnce: boolean,
+): Promise<readonly Probe[]> {
+  const stop = new AbortController()
+  const early = atOnce ? second(stop.signal) : undefined
+  // Its failure is thrown below, if its result is needed.
+  early?.catch(() => {})
+  try {
+    const probes = await first()
+    return probes.some(isBroken) ? probes : [...probes, ...(await (early ?? second(stop.signal)))]
+  } finally {
+    stop.abort()
+  }
+}
+
+/** The bounds with one of them raised, in the order in which they test the variant. */
+function rankNext({ request, model, result }: CompleteRun, walked: readonly Probe[]): readonly Bounds[] {
+  const shareAt = (bounds: Bounds) =>
+    Math.max(0, ...probesAt(walked, bounds).map(({ covered }) => shareOfChange(covered)))
+  const byShare = boundsAbove(request.bounds, model).toSorted((a, b) => shareAt(b.bounds) - shareAt(a.bounds))
+  return byDemand(byShare, model, result.covered).map(({ bounds }) => bounds)
+}
+
+async function exploreNext(
+  on: Engine,
+  run: CompleteRun,
+  ranked: readonly Bounds[],
+  signal: AbortSignal,
+): Promise<readonly Probe[]> {
+  const probes: Probe[] = []
+  const deadline = { states: statesFor(run.result) }
+  const search = searchAbove(run, ranked)
+  for await (const { request, result } of exploreLargerBounds(
+    on,
+    run.request,
+    search,
+    deadline,
+    oneThread,
+    signal,
+  )) {
+    if (result.inSpec === undefined || result.violations.length > 0)
+      probes.push(probeOf(request.bounds, result))
+    if (result.violations.length > 0) break
+  }
+  return probes
+}
+
+/** Empty if the search ended before the corner. */
+function summarize(bounds: Bounds, probes: readonly Probe[]): readonly ExploredCorner[] {
+  if (probes.length === 0) return []
+  const corner = {
+    bounds,
+    complete: probes.some(({ complete }) => complete),
+    states: Math.max(...probes.map(({ states }) => states)),
+    walks: Math.max(...probes.map(({ walks }) => walks)),
+    differs: probes.some(({ covered }) => covered.exercised),
+    violates: probes.find(isBroken)?.broken?.violation.rule ?? null,
+  }
+  return [corner]
+}

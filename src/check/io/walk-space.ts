@@ -38,8 +38,6 @@ interface WalkOptions {
   readonly shard?: Shard | undefined
   /** Counts the steps, and prefers those that earlier walks took seldom; `{}` counts alone. */
   readonly earlier?: WalkedSteps
-  /** Whether to stop as soon as a variant has made a difference (false). */
-  readonly untilExercised?: boolean
   /** Different violations (rule and name) after which the walks stop (1). */
   readonly maxViolations?: number
   readonly signal?: AbortSignal
@@ -103,8 +101,12 @@ type PlainWalkOptions = Omit<WalkOptions, 'signal' | 'progress'>
 /** What a thread is started with that takes some walks through one space after the other. */
 export interface BoundedWalksStart {
   readonly task: 'walk each'
-  readonly tries: readonly { readonly source: SpaceSource; readonly request: ModelRequest }[]
-  readonly options: Omit<PlainWalkOptions, 'request'>
+  readonly tries: readonly {
+    readonly source: SpaceSource
+    readonly request: ModelRequest
+    readonly walks: number
+  }[]
+  readonly options: Omit<PlainWalkOptions, 'request' | 'walks'>
   readonly shared: SharedCounters
 }
 
@@ -188,7 +190,6 @@ export async function takeWalks(
     shared.counts[counterAt(thread, 0)] = walker.generated
     shared.counts[counterAt(thread, 1)]!++
     if (met.size >= maxViolations) stopAll(shared)
-    if (options.untilExercised && space.coverage().exercised) stopAll(shared)
     if (performance.now() < turnEnds) continue
     await new Promise<void>((resolve) => setImmediate(resolve))
     turnEnds = performance.now() + turn

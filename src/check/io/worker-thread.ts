@@ -18,8 +18,8 @@ async function main(port: MessagePort, start: Start): Promise<void> {
 }
 
 async function walkEach(port: MessagePort, { tries, options, shared }: BoundedWalksStart): Promise<void> {
-  for (const { source, request } of tries) {
-    const walks = { options: { ...options, request }, shared, first: 0, stride: 1, thread: 0 }
+  for (const { source, ...own } of tries) {
+    const walks = { options: { ...options, ...own }, shared, first: 0, stride: 1, thread: 0 }
     port.postMessage(await takeWalks(await makeSpace(source), walks))
     shared.stop[0] = 0
   }

@@ -1,7 +1,7 @@
 /** Chooses the next larger bounds to explore, and estimates their time from those explored before. */
 import type { ModelOption } from '../model/model-options.js'
 import { growthOf } from './state-growth.js'
-import { type Bounds, isWithin, type RaisedBounds, boundsAbove } from './raise-bounds.js'
+import { type Bounds, isWithin, keyOfBounds, type RaisedBounds, boundsAbove } from './raise-bounds.js'
 
 /** Explored bounds, and the cost. */
 export interface Explored {
@@ -32,7 +32,7 @@ export class BoundsSearch {
 
   /** Records completely explored bounds. */
   reached(explored: Explored): void {
-    this.given.add(keyOf(explored.bounds))
+    this.given.add(keyOfBounds(explored.bounds))
     this.explored.push(explored)
   }
 
@@ -44,7 +44,7 @@ export class BoundsSearch {
     const [least] = this.explored
       .flatMap((from) =>
         boundsAbove(from.bounds, this.model)
-          .filter(({ bounds }) => !this.given.has(keyOf(bounds)))
+          .filter(({ bounds }) => !this.given.has(keyOfBounds(bounds)))
           .filter(({ raised }) => (this.growthSeen(raised) ?? Infinity) > 1)
           .map((larger) => this.estimate(from, larger)),
       )
@@ -56,13 +56,13 @@ export class BoundsSearch {
           a.seconds - b.seconds,
       )
     if (least === undefined) return null
-    this.given.add(keyOf(least.bounds))
+    this.given.add(keyOfBounds(least.bounds))
     return least
   }
 
   /** The place in the ranking; those without one come last. */
   private rank(bounds: Bounds): number {
-    const at = this.ranked.findIndex((each) => keyOf(each) === keyOf(bounds))
+    const at = this.ranked.findIndex((each) => keyOfBounds(each) === keyOfBounds(bounds))
     return at === -1 ? this.ranked.length : at
   }
 
@@ -93,7 +93,7 @@ export class BoundsSearch {
     for (const after of this.explored.toReversed()) {
       const before = this.explored.find(({ bounds }) =>
         boundsAbove(bounds, this.model).some(
-          (larger) => larger.raised === raised && keyOf(larger.bounds) === keyOf(after.bounds),
+          (larger) => larger.raised === raised && keyOfBounds(larger.bounds) === keyOfBounds(after.bounds),
         ),
       )
       if (before !== undefined) return after.states / before.states
@@ -101,6 +101,3 @@ export class BoundsSearch {
     return null
   }
 }
-
-const keyOf = (bounds: Bounds): string =>
-  JSON.stringify(Object.entries(bounds).toSorted(([a], [b]) => (a < b ? -1 : 1)))

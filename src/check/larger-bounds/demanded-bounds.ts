@@ -51,6 +51,6 @@ function allRaised(bounds: Bounds, from: Bounds, model: Model): Bounds {
   )
 }
 
-/** More servers make walks slow, and seldom show more. */
+/** Corners have the large ensembles. Two servers get a third, since only then can one be left behind. */
 const usefulBounds = (bounds: Bounds, model: Model) =>
-  boundsAbove(bounds, model).filter(({ raised }) => raised !== 'servers')
+  boundsAbove(bounds, model).filter(({ raised }) => raised !== 'servers' || bounds['servers'] === 2)

@@ -2,9 +2,11 @@
 import type { CheckResult } from '../engine/check-result.js'
 import { amount, duration } from '../../base/text/format-numbers.js'
 import type { Look } from '../../base/text/colors.js'
+import type { ModelRequest } from '../model/counterexample.js'
+import { corners } from './corners.js'
 import type { Estimated, Explored } from './bounds-search.js'
 import { type Bounds, flagsBeyond } from './raise-bounds.js'
-import type { Ahead, Beyond, Difference } from './reached-bounds.js'
+import type { Ahead, Beyond, Difference, ExploredCorner } from './reached-bounds.js'
 
 type Rows = readonly (readonly [name: string, value: string])[]
 
@@ -23,11 +25,7 @@ const formatEstimate = ({ states, seconds }: Estimated): string =>
 
 /** The row `beyond`. */
 export function formatAhead({ tried, explored, begun, broken }: Ahead, from: Bounds): Rows {
-  if (tried.length + explored.length + begun.length === 0) return []
-  if (broken !== null) {
-    const { violation, request } = broken
-    return [['beyond', `${violation.rule} is violated at ${flagsBeyond(request.bounds, from)}: see below`]]
-  }
+  if (broken !== null || tried.length + explored.length + begun.length === 0) return []
   const searched = [
     ...(explored.length === 0 ? [] : [`at ${flagsOfAll(explored, from)}`]),
     ...(begun.length === 0 ? [] : [`in the first states at ${flagsOfAll(begun, from)}`]),
@@ -48,9 +46,38 @@ export function formatDifference({ exercise, tried }: Difference, from: Bounds):
     return tried.length === 0
       ? 'larger bounds of your choice: random walks at the next ones took too long or too much memory'
       : `nothing found: random walks at these bounds show no difference either: ${flagsOfAll(tried, from)}`
-  const { bounds, breaks } = exercise
-  const broken = breaks === undefined ? '' : `, and violate ${breaks}`
-  return `${flagsBeyond(bounds, from)}: random walks there show a difference${broken}`
+  return `${flagsBeyond(exercise.bounds, from)}: the variant differs from the spec there`
+}
+
+/** The table of corners, with its head; empty without corners. The columns are the bounds that all corners name. */
+export function cornerTable(
+  explored: readonly ExploredCorner[],
+  { model, bounds: own }: ModelRequest,
+): readonly (readonly string[])[] {
+  if (explored.length === 0) return []
+  const all = corners[model]!
+  const names = Object.keys(all[0]!.bounds).filter((name) => all.every(({ bounds }) => name in bounds))
+  const rows = explored.map((corner) => {
+    const { bounds } = corner
+    const others = flagsBeyond(bounds, {
+      ...own,
+      ...Object.fromEntries(names.map((name) => [name, bounds[name]!])),
+    })
+    return [
+      ...names.map((name) => `${bounds[name]}`),
+      `${formatCorner(corner)}${others && `, with ${others}`}`,
+    ]
+  })
+  return [[...names, 'explored'], ...rows]
+}
+
+function formatCorner({ complete, states, walks, differs, violates }: ExploredCorner): string {
+  if (violates !== null) return `violates ${violates}`
+  const parts = [
+    ...(states === 0 ? [] : [`${complete ? 'all' : 'first'} ${amount(states)} states`]),
+    ...(walks === 0 || complete ? [] : [`${amount(walks)} walks`]),
+  ]
+  return [...parts, ...(differs ? [] : ['no difference'])].join(', ')
 }
 
 /** The result of `--raise-bounds` at one set of larger bounds. */

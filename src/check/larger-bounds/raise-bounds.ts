@@ -54,3 +54,7 @@ export function flagsBeyond(bounds: Bounds, usual: Bounds): string {
     )
     .join(' ')
 }
+
+/** Equal bounds have equal keys. */
+export const keyOfBounds = (bounds: Bounds): string =>
+  JSON.stringify(Object.entries(bounds).toSorted(([a], [b]) => (a < b ? -1 : 1)))

@@ -11,7 +11,21 @@ export interface Beyond {
   readonly next: Estimated | null
 }
 
-/** For a variant that holds: where else it holds, or what it violates. */
+/** How far a corner was explored. */
+export interface ExploredCorner {
+  readonly bounds: Bounds
+  /** Whether every state was explored. */
+  readonly complete: boolean
+  /** Distinct states, and random walks. */
+  readonly states: number
+  readonly walks: number
+  /** Whether the variant differed from the spec there. */
+  readonly differs: boolean
+  /** The rule that is violated there. */
+  readonly violates: string | null
+}
+
+/** For a variant without a violation at its own bounds: where else it has none, or what it violates. */
 export interface Ahead {
   /** Bounds with random walks. */
   readonly tried: readonly Bounds[]
@@ -21,7 +35,10 @@ export interface Ahead {
   readonly explored: readonly Bounds[]
   /** Bounds of which only the first states were explored. */
   readonly begun: readonly Bounds[]
+  readonly corners: readonly ExploredCorner[]
   readonly broken: Counterexample | null
+  /** The flags that repeat the violation, when they are added to the command. */
+  readonly repeat?: string
 }
 
 /** For a variant that changed nothing: where it makes a difference. */
@@ -39,6 +56,8 @@ export interface Difference {
 export interface LargerBounds extends Partial<Difference> {
   readonly beyond?: Beyond
   readonly ahead?: Ahead
+  /** Bounds that the search didn't change, and why. */
+  readonly fixed?: string
   /** The time of the walks and searches at larger bounds. */
   readonly secondsBeyond?: number
 }

@@ -3,9 +3,14 @@ import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { CheckResult, ClusterEffort } from '../engine/check-result.js'
 import { formatRequest } from './format-counterexample.js'
 import { formatCovered } from './format-covered.js'
-import { formatAhead, formatBeyond, formatDifference } from '../larger-bounds/format-larger-bounds.js'
+import {
+  cornerTable,
+  formatAhead,
+  formatBeyond,
+  formatDifference,
+} from '../larger-bounds/format-larger-bounds.js'
 import type { LargerBounds } from '../larger-bounds/reached-bounds.js'
-import { wrapWords } from '../../base/text/wrap-lines.js'
+import { alignColumns, wrapWords } from '../../base/text/wrap-lines.js'
 import { amount, bytes, formatProbability, duration } from '../../base/text/format-numbers.js'
 import type { Elsewhere } from '../model/model-options.js'
 import type { Look } from '../../base/text/colors.js'
@@ -26,7 +31,7 @@ export interface Beside extends LargerBounds {
   readonly halfQuorums?: { readonly own: readonly string[]; readonly usual: readonly string[] }
 }
 
-/** A line of the summary. A row without a name continues the one before. */
+/** A line of the summary. A row without a name continues the one before. The row `corners` is a table of several lines. */
 export type SummaryRow = readonly [name: string, value: string]
 
 /** The summary, without the counterexamples. */
@@ -44,10 +49,13 @@ export function formatResult(
     violated: paint.bad,
     unfinished: paint.old,
   }[result.verdict]
+  const repeat = beside.ahead?.repeat
+  const head = repeat === undefined ? formatRequest(request) : `${request.model} with ${repeat}`
+  const rows = summaryRows(request, result, beside)
   const lines = [
-    `${dye(`${result.verdict}:`)} ${paint.strong(formatRequest(request))}`,
-    ...summaryRows(request, result, beside).flatMap(([name, value]) =>
-      wrapWords(value, width - 15).map(
+    `${dye(`${result.verdict}:`)} ${paint.strong(head)}`,
+    ...rows.flatMap(([name, value]) =>
+      (name === 'corners' ? value.split('\n') : wrapWords(value, width - 15)).map(
         (line, at) => `  ${paint.faint((at === 0 ? name : '').padEnd(11))}  ${line}`,
       ),
     ),
@@ -62,6 +70,7 @@ export function summaryRows(
   {
     beyond,
     ahead,
+    fixed,
     secondsBeyond,
     exercise,
     tried = [],
@@ -88,18 +97,27 @@ export function summaryRows(
   const counted = distinct === 0 ? '' : `, ${amount(distinct)} distinct, depth ${depth}`
   const rate = seconds > 0 ? Math.round(generated / seconds) : generated
   const later = secondsBeyond === undefined ? '' : `; then ${duration(secondsBeyond)} at larger bounds`
+  const corners = alignColumns(cornerTable(ahead?.corners ?? [], request)).join('\n')
+  const repeat = ahead?.repeat
+  const isOwn = repeat === undefined
   const rows: readonly (readonly [name: string, value: string | false | undefined])[] = [
+    ['repeat', !isOwn && `add ${repeat} to the command`],
     ['states', `${amount(generated)} generated${counted}`],
     ['time', `${duration(seconds)}, ${amount(rate)} states a second, ${bytes(memoryBytes)}${later}`],
-    ['explored', formatCoverage(result)],
+    [
+      'explored',
+      isOwn ? formatCoverage(result) : `larger bounds, after no violation in ${formatRequest(request)}`,
+    ],
     ['faults', withoutFaults && formatWithoutFaults(withoutFaults)],
     ['cluster', result.cluster && formatEffort(result.cluster)],
     ['assumed', assumes],
-    ...(beyond === undefined ? [] : formatBeyond(beyond, request.bounds)),
+    ...(beyond === undefined || !isOwn ? [] : formatBeyond(beyond, request.bounds)),
+    ['corners', corners !== '' && corners],
+    ['fixed', fixed],
     ...(ahead === undefined ? [] : formatAhead(ahead, request.bounds)),
-    ['variant', result.covered.exercised !== undefined && formatExercised(result)],
-    ['try', exercise !== undefined && formatDifference({ exercise, tried }, request.bounds)],
-    ...(formatCovered(result.covered) ?? []).map(
+    ['variant', isOwn && result.covered.exercised !== undefined && formatExercised(result)],
+    ['try', isOwn && exercise !== undefined && formatDifference({ exercise, tried }, request.bounds)],
+    ...((isOwn ? formatCovered(result.covered) : undefined) ?? []).map(
       (line, at) => [at === 0 ? 'transitions' : '', line] as const,
     ),
     ['quorums', halfQuorums && formatHalfQuorums(halfQuorums)],

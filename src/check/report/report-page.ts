@@ -24,6 +24,8 @@ export interface ReportedRun {
   readonly verdict: Verdict
   /** Those of the terminal's summary. */
   readonly rows: readonly SummaryRow[]
+  /** The table of corners, with its head; empty without any. */
+  readonly corners: readonly (readonly string[])[]
   readonly violations: readonly ReportedViolation[]
 }
 
@@ -91,6 +93,7 @@ const unlisted = [
   'time',
   'cluster',
   'next',
+  'corners',
   'transitions',
   '',
   'reductions',
@@ -115,7 +118,7 @@ function verdictBlocks({ runs, missing }: ReportedCheck): string[] {
   const summaries = runs.map(({ request, verdict, rows }) =>
     [
       `${verdict}: ${formatRequest(request)}`,
-      ...rows.map(([name, value]) => `  ${name.padEnd(11)}  ${value}`),
+      ...rows.filter(([name]) => name !== 'corners').map(([name, value]) => `  ${name.padEnd(11)}  ${value}`),
     ].join('\n'),
   )
   return [
@@ -131,6 +134,9 @@ function verdictBlocks({ runs, missing }: ReportedCheck): string[] {
         return `- **${name}**${where}: ${markdownText(value)}`
       }),
     ].join('\n'),
+    ...runs.flatMap(({ request, corners: [head, ...rows] }) =>
+      head === undefined ? [] : [`**Corners** of ${markdownText(request.model)}:`, table(head, rows)],
+    ),
     ...(runs.length === 0
       ? []
       : [

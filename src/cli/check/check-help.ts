@@ -26,7 +26,7 @@ const own = {
     value: 'N',
     about: 'stop after N distinct states, or N steps of random walks (default: no limit)',
   },
-  'no-beyond': { about: 'check a variant only within its bounds: no walks or searches at larger ones' },
+  'no-beyond': { about: 'check a variant only within its bounds: no corners, nor other larger bounds' },
   'raise-bounds': { about: 'continue with growing bounds until a violation is found' },
   rungs: { about: 'alias of --raise-bounds' },
   minutes: { value: 'N', about: 'time limit of --raise-bounds for each model (default 5)' },

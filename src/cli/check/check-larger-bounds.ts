@@ -2,14 +2,13 @@
 import { type CheckResult, type Progress, violationsIn } from '../../check/engine/check-result.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { formatLargest, formatRaisedBounds } from '../../check/larger-bounds/format-larger-bounds.js'
-import { type Bounds, leftOut } from '../../check/larger-bounds/raise-bounds.js'
+import { leftOut } from '../../check/larger-bounds/raise-bounds.js'
 import type { LargerBounds } from '../../check/larger-bounds/reached-bounds.js'
 import {
   type CompleteRun,
   exploreLargerBounds,
-  findDifference,
-  findViolation,
   searchAbove,
+  searchBeyond,
 } from '../../check/io/search-larger-bounds.js'
 import type { Engine } from '../../check/io/engine.js'
 import type { CheckPlan } from './check-plan.js'
@@ -25,18 +24,36 @@ export async function largerBoundsOf(
   const { request, model, result } = complete
   const { variant, minutes } = plan
   const run = withinOwnFaults(complete, plan)
-  const beyond = (ranked?: readonly Bounds[]) => ({
-    leftOut: leftOut(request.bounds, model),
-    next: searchAbove(run, ranked).next(),
-  })
-  if (variant === undefined || minutes !== undefined || !plan.beyond) return { beyond: beyond() }
+  const beyond = { leftOut: leftOut(request.bounds, model), next: searchAbove(run).next() }
+  if (variant === undefined || minutes !== undefined || !plan.beyond) return { beyond }
   const began = performance.now()
-  const time = () => ({ secondsBeyond: (performance.now() - began) / 1000 })
-  if (result.verdict === 'not exercised')
-    return { beyond: beyond(), ...(await findDifference(on, run, signal)), ...time() }
-  if (result.verdict !== 'holds') return { beyond: beyond() }
-  const ahead = await findViolation(on, run, signal)
-  return { beyond: beyond(ahead.ranked), ahead, ...time() }
+  // Quorums count servers, so they are meant for one size. If they are majorities at this size, it must be another.
+  const isOneSize = variant.quorums !== undefined && 'servers' in model.bounds && result.verdict === 'holds'
+  const searched = isOneSize ? withFixedServers(run) : run
+  const { ahead, ...difference } = await searchBeyond(on, searched, plan.options.workers, signal)
+  // Other models may lack these bounds, or never end at them.
+  const isAlone = plan.requests.every((other) => other.model === request.model)
+  return {
+    beyond: { ...beyond, next: searchAbove(searched, ahead.ranked).next() },
+    ahead:
+      ahead.repeat === undefined || isAlone
+        ? ahead
+        : { ...ahead, repeat: `--model ${request.model} ${ahead.repeat}` },
+    ...difference,
+    ...(isOneSize
+      ? {
+          fixed: `${request.bounds['servers']} servers, since the variant's quorums are for one size; --servers checks another`,
+        }
+      : {}),
+    secondsBeyond: (performance.now() - began) / 1000,
+  }
+}
+
+function withFixedServers(run: CompleteRun): CompleteRun {
+  const { request, model } = run
+  const size = Number(request.bounds['servers'])
+  const servers = { ...model.bounds['servers']!, min: size, max: size }
+  return { ...run, model: { ...model, bounds: { ...model.bounds, servers } } }
 }
 
 /** A goal without repairs is a claim about the faults that its file allows. One more crash or cut link can refute any such goal. */

@@ -16,7 +16,7 @@ import {
   type ModelOption,
 } from '../../check/model/model-options.js'
 import { type CheckResult, type Progress, violationsIn } from '../../check/engine/check-result.js'
-import { exitCodeOf, type Verdict, worstOf } from '../../check/engine/verdict.js'
+import { exitCodeOf, type Verdict, verdictOf, worstOf } from '../../check/engine/verdict.js'
 import { checkLargerBounds, largerBoundsOf } from './check-larger-bounds.js'
 import { checkFlags, checkHelpFor } from './check-help.js'
 import { type Checked, type CheckedPlan, checkPart } from './check-part.js'
@@ -98,7 +98,9 @@ async function checkPlan(
   const checked: Checked[] = []
   for (const request of plan.requests) {
     if (signal.aborted) break
-    checked.push(await checkOne(on, request, plan, shown, output, signal))
+    // Larger bounds can't change the verdict of a variant that is violated.
+    const beyond = plan.beyond && checked.every(({ result }) => result.verdict !== 'violated')
+    checked.push(await checkOne(on, request, { ...plan, beyond }, shown, output, signal))
   }
   const results = checked.map(({ result }) => result)
   if (!plan.json) showTotal(plan, results, (performance.now() - began) / 1000, output)
@@ -169,8 +171,12 @@ async function checkOne(
       ...before,
     }
     line.clear()
+    const broken = beside.ahead?.broken
+    if (broken) {
+      const violated = { ...result, verdict: verdictOf([broken], false), violations: [broken] }
+      return { request: broken.request, result: violated, kept: await shown.show(request, violated, beside) }
+    }
     const kept = [...(await shown.show(request, result, beside))]
-    if (beside.ahead?.broken) return await shown.showLargerViolation(result, beside.ahead.broken)
     if (!whole || isSmall || plan.minutes === undefined) return { request, result, kept }
     const onBroken = async (above: ModelRequest, result: CheckResult) => {
       line.clear()

@@ -1,12 +1,11 @@
 /** Prints the runs of one plan, saves their counterexamples, and keeps them for the report. */
 import { type CheckResult, violationsIn } from '../../check/engine/check-result.js'
-import { verdictOf } from '../../check/engine/verdict.js'
 import type { Engine } from '../../check/io/engine.js'
+import { cornerTable } from '../../check/larger-bounds/format-larger-bounds.js'
 import type { Counterexample, ModelRequest } from '../../check/model/counterexample.js'
 import { type Beside, formatResult, summaryJson, summaryRows } from '../../check/report/format-result.js'
 import type { ReportedRun, ReportedViolation } from '../../check/report/report-page.js'
 import type { Output } from '../terminal/output.js'
-import type { Checked } from './check-part.js'
 import type { CheckPlan } from './check-plan.js'
 import { printViolations, saveViolations } from './write-violations.js'
 
@@ -39,17 +38,6 @@ export class ShownRuns {
     return saved.kept
   }
 
-  /** Shows a violation at larger bounds, which then is the variant's verdict. */
-  async showLargerViolation(result: CheckResult, broken: Counterexample): Promise<Checked> {
-    const saved = await this.save([broken])
-    if (!this.plan.json) printViolations(saved, this.violations, this.output)
-    const { request } = broken
-    const verdict = verdictOf([broken], false)
-    const rows = [['explored', 'stopped after 1 violation, beyond the first bounds']] as const
-    this.runs.push({ request, verdict, rows, violations: saved.violations })
-    return { request, result: { ...result, verdict, violations: [broken] }, kept: saved.kept }
-  }
-
   /** Keeps a run without printing it. */
   add(
     request: ModelRequest,
@@ -58,7 +46,8 @@ export class ShownRuns {
     violations: readonly ReportedViolation[] = [],
   ): void {
     this.runs.push({
-      request,
+      request: beside.ahead?.broken?.request ?? request,
+      corners: cornerTable(beside.ahead?.corners ?? [], request),
       verdict: result.verdict,
       rows: summaryRows(request, result, beside),
       violations,

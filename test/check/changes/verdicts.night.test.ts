@@ -3,7 +3,7 @@ import test from 'ava'
 import { fileURLToPath } from 'node:url'
 import { isWithin } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { engine } from '../../../src/check/io/engine.js'
-import { type CompleteRun, findDifference } from '../../../src/check/io/search-larger-bounds.js'
+import { type CompleteRun, searchBeyond } from '../../../src/check/io/search-larger-bounds.js'
 import type { ModelRequest } from '../../../src/check/model/counterexample.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
 import { smallEngine } from '../../support/small-engine.js'
@@ -92,7 +92,7 @@ test.serial('where a change makes no difference, larger bounds are found at whic
   ]
   for (const { least, ...tried } of wanted) {
     const request = requestOf(tried)
-    const { exercise: found } = await findDifference(engine, await unexercised(request), never)
+    const { exercise: found } = await searchBeyond(engine, await unexercised(request), 1, never)
     t.not(found, null)
     t.true(isWithin(least, found!.bounds))
     const raised = Object.entries(found!.bounds).filter(([name, value]) => value !== request.bounds[name])
@@ -106,7 +106,7 @@ test.serial('where a change makes no difference, larger bounds are found at whic
 test.serial('the search for such bounds ends when it is told to, whatever they would take', async (t) => {
   const request = requestOf({ change: 'changes-nothing', model: 'broadcast', bounds: {} })
   const started = performance.now()
-  const { exercise } = await findDifference(engine, await unexercised(request), AbortSignal.timeout(3000))
+  const { exercise } = await searchBeyond(engine, await unexercised(request), 1, AbortSignal.timeout(3000))
   t.is(exercise, null)
   t.true(performance.now() - started < 30_000)
 })

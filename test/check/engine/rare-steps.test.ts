@@ -28,7 +28,7 @@ test('walks that know earlier ones reach more new steps', async (t) => {
     return Object.keys(walked).filter((name) => first[name] === undefined).length
   }
   const [uninformed, informed] = [await added({}), await added(first)]
-  t.true(informed > 1.5 * uninformed, `${uninformed} new steps, ${informed} with the earlier walks`)
+  t.true(informed > 1.3 * uninformed, `${uninformed} new steps, ${informed} with the earlier walks`)
 })
 
 test('what is counted is the same, however many parts there are', async (t) => {

@@ -2,10 +2,12 @@
 import test from 'ava'
 import type { Covered } from '../../../src/check/coverage/coverage.js'
 import { boundsToWalk, byDemand } from '../../../src/check/larger-bounds/demanded-bounds.js'
-import { boundsAbove } from '../../../src/check/larger-bounds/raise-bounds.js'
+import { corners, cornersAround } from '../../../src/check/larger-bounds/corners.js'
+import { boundsAbove, type Bounds } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
-import { type CheckOptions, engine, type Engine } from '../../../src/check/io/engine.js'
-import { findViolation } from '../../../src/check/io/search-larger-bounds.js'
+import { engine, type Engine } from '../../../src/check/io/engine.js'
+import { searchBeyond } from '../../../src/check/io/search-larger-bounds.js'
+import { oneThread } from '../../../src/check/io/prober.js'
 import { smallEngine } from '../../support/small-engine.js'
 
 const modelNamed = (name: string) => engine.models.find((model) => model.name === name)!
@@ -38,27 +40,56 @@ test('where a change makes no difference, bounds that bring about its events are
   t.true(later < transactions, `${later} ${transactions}`)
 })
 
-test('limits count states, so that a busy machine reaches the same verdict', async (t) => {
-  const asked: CheckOptions[] = []
-  const model = modelNamed('ensemble')
-  const request = { model: 'ensemble', bounds: defaultsOf(model) }
-  const small = smallEngine()
-  const result = await small.runCheck(request, {} as CheckOptions, () => {}, new AbortController().signal)
+test('corners name only bounds that their models have', (t) => {
+  for (const [name, all] of Object.entries(corners))
+    for (const { bounds } of all)
+      for (const bound of Object.keys(bounds)) t.true(bound in modelNamed(name).bounds, `${name} ${bound}`)
+})
+
+const ensemble = modelNamed('ensemble')
+const usual = defaultsOf(ensemble)
+
+test("corners keep the variant's other bounds, and leave out what its bounds include", (t) => {
+  const around = cornersAround({ ...usual, servers: 4, errors: 1 }, ensemble).map(({ bounds }) => bounds)
+  t.true(around.every(({ errors }) => errors === 1))
+  t.false(around.some(({ servers, epochs }) => servers === 4 && epochs === 1))
+  t.true(around.some(({ servers }) => servers === 2))
+})
+
+/** Searches with an engine that explores nothing. @param differsAt where the variant differs from the spec */
+async function search(differsAt: (bounds: Bounds) => boolean, workers = 1) {
+  const asked: { readonly bounds: Bounds; readonly states?: number | undefined; readonly workers: number }[] =
+    []
+  const never = new AbortController().signal
+  const result = await smallEngine().runCheck({ model: 'quiet', bounds: {} }, oneThread, () => {}, never)
+  const covered = (bounds: Bounds) => ({ transitions: [], exercised: differsAt(bounds) })
   const on: Engine = {
-    ...small,
-    async runCheck(_, options) {
-      asked.push(options)
-      const distinct = asked.length === 2 ? 10 : options.states!
-      return { ...result, violations: [], distinct, exhausted: distinct === 10 }
+    ...smallEngine(),
+    async *walkEach(requests) {
+      for (const { bounds } of requests) yield { met: [], walked: {}, covered: covered(bounds) }
+    },
+    async runCheck({ bounds }, { states, workers }) {
+      asked.push({ bounds, states, workers })
+      return { ...result, distinct: states!, exhausted: false, covered: covered(bounds) }
     },
   }
-  const run = { request, model, result }
-  const signal = new AbortController().signal
-  const { ranked, explored, begun } = await findViolation(on, run, signal, { states: 80_000 })
+  const run = { request: { model: 'ensemble', bounds: usual }, model: ensemble, result }
+  return { asked, ...(await searchBeyond(on, run, workers, never)) }
+}
+
+test('corners in which the variant differs are explored first', async (t) => {
+  const { asked, ahead } = await search(({ transactions }) => Number(transactions) > 5)
+  t.like(asked[0]?.bounds, { servers: 2, transactions: 9 })
+  t.like(ahead.corners[0], { differs: true, complete: false, walks: 600 })
+  t.false(ahead.corners.at(-1)?.differs)
+})
+
+test('limits count states, so that a busy machine and more workers reach the same verdict', async (t) => {
+  const alone = await search(() => true)
+  t.true(alone.asked.every(({ states, workers }) => states! <= 100_000 && workers === 1))
   t.deepEqual(
-    asked.map(({ states, workers }) => [states, workers]),
-    [40_000, 20_000, 19_995, 9998].map((states) => [states, 1]),
+    alone.asked.slice(-3).map(({ states }) => states),
+    [25_000, 12_500, 6250],
   )
-  t.deepEqual(explored, [ranked[1]])
-  t.deepEqual(begun, [ranked[0], ranked[2], ranked[3]])
+  t.deepEqual(await search(() => true, 2), alone)
 })

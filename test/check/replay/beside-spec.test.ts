@@ -82,8 +82,7 @@ test('in random walks, too, only the variant’s own violations count', async (t
       },
     })
     let count = 0
-    for await (const walks of walking.walkEach([], { walks: 1, depth: 9, signal: never }))
-      count += walks.met.length
+    for await (const walks of walking.walkEach([], { walks: [1], signal: never })) count += walks.met.length
     return count
   }
   t.is(await metBeside(smallEngine()), 0)

@@ -181,7 +181,7 @@ test('a rule that the variant replaces is not asked, and the report says so', as
   const rule = /violated after step \d+: (\S+)/.exec(strict.text)?.[1] ?? ''
   t.is(rule, 'ELECTION-80')
   const file = written(t, joining([rule]))
-  const { text } = await run(checkWith, '--variant', file, '--workers', '2')
+  const { text } = await run(checkWith, '--variant', file, '--workers', '2', '--no-beyond')
   // What remains is what comes of it.
   t.regex(text, /violated after step \d+: ELECTION-83/)
   t.regex(text, /\n {2}skipped +ELECTION-80: replaced by the variant\n/)

@@ -1,0 +1,140 @@
+/** Tries a variant at other bounds than its own, and finds the fewest flags that repeat what it saw. All limits count states or walks. */
+import type { Covered } from '../coverage/coverage.js'
+import type { CheckResult } from '../engine/check-result.js'
+import { type Bounds, flagsBeyond } from '../larger-bounds/raise-bounds.js'
+import type { Counterexample, ModelRequest } from '../model/counterexample.js'
+import { InputError } from '../model/input-error.js'
+import type { ModelOption } from '../model/model-options.js'
+import type { Engine } from './engine.js'
+
+/** What was seen at some bounds. */
+export interface Probe {
+  readonly bounds: Bounds
+  /** Distinct states, or random walks; the other is 0. */
+  readonly states: number
+  readonly walks: number
+  readonly complete: boolean
+  readonly covered: Covered
+  readonly broken: Counterexample | null
+}
+
+/** Several workers would reach a limit with other states each time. */
+export const oneThread = { workers: 1, seed: 1, walk: false, resume: false, maxViolations: 1 }
+/** Enough walks to see whether a variant differs. */
+export const firstWalks = 100
+/** The most distinct states of one probe. Symmetry compares 24 renamings of each state of four servers. */
+const mostStates = ({ servers }: Bounds): number => (Number(servers) > 3 ? 40_000 : 100_000)
+/** With more servers, symmetry makes each state too slow for a probe. */
+const mostServers = 4
+
+export function probeOf(bounds: Bounds, result: CheckResult): Probe {
+  const { distinct, exhausted, covered, violations, inSpec } = result
+  const complete = exhausted && inSpec === undefined
+  return { bounds, states: distinct, walks: 0, complete, covered, broken: violations[0] ?? null }
+}
+
+export class Prober {
+  /** @param request the variant at its own bounds */
+  constructor(
+    private readonly on: Engine,
+    private readonly request: ModelRequest,
+    private readonly model: ModelOption,
+    private readonly signal: AbortSignal,
+  ) {}
+
+  /** Explores the states of some bounds, up to the limit. */
+  async explore(bounds: Bounds): Promise<Probe> {
+    const options = { ...oneThread, states: mostStates(bounds) }
+    const run = (at: Bounds) =>
+      this.on.runCheck({ ...this.request, bounds: at }, options, () => {}, this.signal)
+    // A variant may tell servers apart only in larger ensembles. Symmetry fails or is refused there, and the variant isn't to blame.
+    const plain = this.withoutReductions(bounds)
+    if (flagsBeyond(plain, bounds) === '') return probeOf(bounds, await run(bounds))
+    const result = await run(bounds).catch((error: unknown) => {
+      if (!(error instanceof InputError)) throw error
+    })
+    return probeOf(bounds, result === undefined || result.verdict === 'failed' ? await run(plain) : result)
+  }
+
+  /** Takes the first walks of `--walk` at each bounds in turn, until one finds a violation. */
+  async walk(all: readonly Bounds[], usual: number, stop = this.signal): Promise<readonly Probe[]> {
+    const signal = AbortSignal.any([this.signal, stop])
+    const requests = all.map((bounds) => ({ ...this.request, bounds: this.withoutReductions(bounds) }))
+    // Walks of more than five servers seldom meet a known state, and take five times as long.
+    const walks = all.map(({ servers }) => (Number(servers) > 5 ? Math.ceil(usual / 5) : usual))
+    const probes: Probe[] = []
+    for await (const { met, covered } of this.on.walkEach(requests, { walks, signal })) {
+      const [first] = met
+      const taken = first === undefined ? walks[probes.length]! : first.walk + 1
+      const broken = first?.counterexample ?? null
+      probes.push({ bounds: all[probes.length]!, states: 0, walks: taken, complete: false, covered, broken })
+      if (broken !== null) break
+    }
+    return probes
+  }
+
+  /** A violation with as many of the variant's own bounds as possible. States are preferred to walks: they give a shortest path. */
+  async fewestFlags(found: Probe): Promise<Probe> {
+    const isError = ({ broken }: Probe) => broken?.violation.kind === 'error'
+    const shows = (probe: Probe) => probe.broken !== null && isError(probe) === isError(found)
+    const byStates = async (probe: Probe) => {
+      if (probe.walks === 0 || Number(probe.bounds['servers'] ?? 0) > mostServers) return probe
+      const explored = await this.explore(probe.bounds)
+      return shows(explored) ? explored : probe
+    }
+    const start = await byStates(found)
+    const least = await this.withOwnBounds(start, shows)
+    return least === start ? least : byStates(least)
+  }
+
+  /** A difference from the spec with as many of the variant's own bounds as possible. */
+  nearestDifference(found: Probe): Promise<Probe> {
+    return this.withOwnBounds(found, ({ covered }) => covered.exercised === true)
+  }
+
+  /** The flags that repeat a violation, when they are added to the command. */
+  flagsFor({ broken, walks }: Probe): string {
+    return `${flagsBeyond(broken!.request.bounds, this.request.bounds)}${walks > 0 ? ' --walk' : ''}`
+  }
+
+  /** Moves one bound after the other as near to the variant's own as the same kind of probe still shows it. */
+  private async withOwnBounds(found: Probe, shows: (probe: Probe) => boolean): Promise<Probe> {
+    const own = this.request.bounds
+    let least = found
+    for (const [name, from] of Object.entries(own)) {
+      const candidates = valuesBefore(from, least.bounds[name]!)
+        .map((value) => ({ ...least.bounds, [name]: value }))
+        .filter((bounds) => flagsBeyond(bounds, own) !== '')
+      least = (await this.firstThat(shows, candidates, found.walks)) ?? least
+    }
+    return least
+  }
+
+  private async firstThat(
+    shows: (probe: Probe) => boolean,
+    all: readonly Bounds[],
+    walks: number,
+  ): Promise<Probe | undefined> {
+    if (walks > 0) return (await this.walk(all, Math.max(firstWalks, 2 * walks))).find(shows)
+    for (const bounds of all) {
+      if (this.signal.aborted) break
+      const probe = await this.explore(bounds)
+      if (shows(probe)) return probe
+    }
+    return undefined
+  }
+
+  private withoutReductions(bounds: Bounds): Bounds {
+    const { bounds: options } = this.model
+    return Object.fromEntries(
+      Object.entries(bounds).map(([name, value]) => [name, options[name]?.reduces ? false : value]),
+    )
+  }
+}
+
+/** The own value of a bound, and those between it and a higher one. */
+function valuesBefore(own: Bounds[string], found: Bounds[string]): readonly Bounds[string][] {
+  if (own === found) return []
+  if (typeof own !== 'number' || Number(found) < own) return [own]
+  return Array.from({ length: Number(found) - own }, (_, more) => own + more)
+}

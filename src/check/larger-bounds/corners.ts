@@ -1,0 +1,82 @@
+/** Corners: bounds that are large in one direction and tiny in the others, and therefore cheap. */
+import type { ModelOption } from '../model/model-options.js'
+import { type Bounds, isWithin, keyOfBounds } from './raise-bounds.js'
+
+export interface Corner {
+  /** The bounds that it doesn't name stay as they are. */
+  readonly bounds: Bounds
+  /** Whether seconds suffice for all its states, or for those of its short paths. The other corners get only random walks. */
+  readonly isSmall: boolean
+}
+
+const small = (bounds: Bounds): Corner => ({ bounds, isSmall: true })
+const large = (bounds: Bounds): Corner => ({ bounds, isSmall: false })
+const manyServers = [5, 6, 7]
+
+/** The corners of each model: many servers, many epochs, many writes, then some of each. */
+export const corners: Readonly<Record<string, readonly Corner[]>> = {
+  ensemble: [
+    small({ servers: 4, epochs: 1, transactions: 1, crashes: 0 }),
+    small({ servers: 4, epochs: 1, transactions: 0, crashes: 1 }),
+    ...manyServers.map((servers) => large({ servers, epochs: 1, transactions: 1, crashes: 0 })),
+    small({ servers: 4, epochs: 2, transactions: 0, crashes: 2 }),
+    ...manyServers.map((servers) => large({ servers, epochs: 2, transactions: 0, crashes: 1 })),
+    small({ servers: 2, epochs: 4, transactions: 0, crashes: 3 }),
+    small({ servers: 2, epochs: 3, transactions: 1, crashes: 3 }),
+    small({ servers: 2, epochs: 4, transactions: 1, crashes: 3 }),
+    small({ servers: 3, epochs: 3, transactions: 0, crashes: 2 }),
+    large({ servers: 3, epochs: 4, transactions: 1, crashes: 3 }),
+    small({ servers: 2, epochs: 1, transactions: 9, crashes: 0 }),
+    small({ servers: 2, epochs: 2, transactions: 5, crashes: 1 }),
+    small({ servers: 2, epochs: 1, transactions: 0, crashes: 0, forwarded: 5 }),
+    small({ servers: 2, epochs: 3, transactions: 3, crashes: 2 }),
+    large({ servers: 3, epochs: 2, transactions: 5, crashes: 1 }),
+    large({ servers: 5, epochs: 3, transactions: 2, crashes: 2 }),
+  ],
+  broadcast: [
+    ...[4, 5].map((servers) => large({ servers, committed: 1, uncommitted: 0, transactions: 1 })),
+    small({ servers: 2, committed: 6, uncommitted: 1, transactions: 1 }),
+    small({ servers: 2, committed: 1, uncommitted: 5, transactions: 1 }),
+    small({ servers: 2, committed: 1, uncommitted: 1, transactions: 5 }),
+  ],
+  election: [
+    ...[4, ...manyServers].map((servers) => large({ servers, rounds: 1, crashes: 0, epochs: 1 })),
+    small({ servers: 2, rounds: 4, crashes: 2, epochs: 2, lapses: 1 }),
+    large({ servers: 3, rounds: 4, crashes: 3, epochs: 3, lapses: 1 }),
+    large({ servers: 5, rounds: 2, crashes: 1, epochs: 2, unequal: true }),
+  ],
+  composed: [
+    ...[4, 5].map((servers) => large({ servers, rounds: 1, transactions: 1, crashes: 0 })),
+    large({ servers: 2, rounds: 5, transactions: 1, crashes: 3 }),
+    large({ servers: 2, rounds: 1, transactions: 5, crashes: 0 }),
+  ],
+  answers: [
+    small({ servers: 3, clients: 2, requests: 2, crashes: 0 }),
+    large({ servers: 5, clients: 2, requests: 2, crashes: 0 }),
+    large({ servers: 2, clients: 2, requests: 6, crashes: 0 }),
+  ],
+  reconfiguration: [
+    ...[4, 5].map((servers) => large({ servers, epochs: 1, transactions: 1, crashes: 0 })),
+    large({ servers: 2, epochs: 3, transactions: 0, crashes: 3 }),
+  ],
+  restoration: [
+    ...[4, 5].map((servers) => large({ servers, epochs: 1, transactions: 1, crashes: 0 })),
+    large({ servers: 2, epochs: 4, transactions: 1, crashes: 3 }),
+  ],
+}
+
+/** A model's corners with all bounds filled in from `own`, within the model's limits. Those that `own` includes are left out. */
+export function cornersAround(own: Bounds, model: Pick<ModelOption, 'name' | 'bounds'>): readonly Corner[] {
+  const limited = ([name, value]: [string, Bounds[string]]) => {
+    const { min = 0, max = Infinity } = model.bounds[name]!
+    return [name, typeof value === 'number' ? Math.max(min, Math.min(max, value)) : value] as const
+  }
+  const filled = (corners[model.name] ?? []).map((corner) => {
+    const bounds = { ...own, ...Object.fromEntries(Object.entries(corner.bounds).map(limited)) }
+    return { bounds, isSmall: corner.isSmall && bounds['servers']! <= corner.bounds['servers']! }
+  })
+  const keys = filled.map(({ bounds }) => keyOfBounds(bounds))
+  // A larger ensemble doesn't include a smaller one: its quorums are others.
+  const isIncluded = (bounds: Bounds) => bounds['servers'] === own['servers'] && isWithin(bounds, own)
+  return filled.filter(({ bounds }, at) => keys.indexOf(keys[at]!) === at && !isIncluded(bounds))
+}

@@ -1,0 +1,73 @@
+/** `zoospec check` with its default search, on the corpus's changes that fail only in larger worlds, and on safe changes. */
+import { readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { engine } from '../../../src/check/io/engine.js'
+import { checkWith } from '../../../src/cli/check/check-verb.js'
+import { exampleFile } from '../../support/example-variant.js'
+import { temporaryFile } from '../../support/folders.js'
+import { kept } from '../../support/output.js'
+import { atNight, rotate } from '../../support/skips.js'
+import type { Case } from '../verdicts/corpus/case.js'
+import { largerWorlds } from '../verdicts/corpus/larger-worlds.js'
+import { safeFollowers } from '../verdicts/corpus/safe-followers.js'
+import { safeLeaders } from '../verdicts/corpus/safe-leaders.js'
+import { flagsBeyond } from '../../../src/check/larger-bounds/raise-bounds.js'
+
+/** A file with the variant of a case, which other threads can load. */
+function fileOf(t: ExecutionContext, { change }: Case): string {
+  const url = (name: string) => JSON.stringify(new URL(`../verdicts/corpus/${name}.js`, import.meta.url).href)
+  return temporaryFile(
+    t,
+    'change.mjs',
+    `import { variantOf } from ${url('case')}
+import { largerWorlds } from ${url('larger-worlds')}
+import { safeFollowers } from ${url('safe-followers')}
+import { safeLeaders } from ${url('safe-leaders')}
+const all = [...largerWorlds, ...safeLeaders, ...safeFollowers]
+export const variant = variantOf(all.find(({ change }) => change === ${JSON.stringify(change)}))\n`,
+  )
+}
+
+/** Runs `check`, and logs its processor time. */
+async function run(t: ExecutionContext, file: string, ...more: string[]) {
+  t.timeout(900_000)
+  const output = kept()
+  const before = process.cpuUsage()
+  const args = ['--variant', file, '--workers', '2', ...more]
+  const code = await checkWith(engine, args, output, new AbortController().signal)
+  const { user, system } = process.cpuUsage(before)
+  t.log(`${output.text().split('\n')[0]}; ${Math.round((user + system) / 1e6)} s of processor time`)
+  return { code, text: output.text() }
+}
+
+const unsafe = largerWorlds.filter(({ verdict }) => verdict === 'violated')
+
+for (const [declare, each] of rotate(test.serial, unsafe, unsafe.length))
+  declare(`the default search finds that ${each.change}, and its flags repeat the violation`, async (t) => {
+    const file = fileOf(t, each)
+    const out = join(dirname(file), 'out')
+    const { code, text } = await run(t, file, '--model', 'ensemble', '--out', out)
+    t.is(code, 1)
+    const [, flags = ''] = /^violated: ensemble with (--.*)\n/.exec(text) ?? []
+    t.not(flags, '', text)
+    t.regex(text, /\n {2}corners {6}servers {2}epochs {2}transactions {2}crashes {2}explored\n/)
+    t.regex(readFileSync(join(out, 'report.md'), 'utf8'), /: violated\n[^]*\n\| servers \| epochs \|/)
+    t.is((await run(t, file, '--model', 'ensemble', '--no-beyond', ...flags.split(' '))).code, 1)
+  })
+
+const safe = [...safeLeaders, ...safeFollowers].filter(({ verdict }) => verdict === 'holds')
+
+for (const each of [...safe, ...largerWorlds.filter(({ verdict }) => verdict === 'holds')])
+  atNight(test.serial)(`no corner refutes that ${each.change}`, async (t) => {
+    const own = flagsBeyond(each.bounds, {}).split(' ').filter(Boolean)
+    const { code, text } = await run(t, fileOf(t, each), '--model', each.model, ...own)
+    t.is(code, 0, text)
+  })
+
+for (const name of ['flexible-quorums', 'witness'])
+  atNight(test.serial)(`the quorums of ${name} are judged at their own number of servers`, async (t) => {
+    const { code, text } = await run(t, exampleFile(name))
+    t.is(code, 0, text)
+    t.regex(text, /\n {2}fixed {8}\d servers/)
+  })
