@@ -5,7 +5,7 @@
  * | --- | --- | --- |
  * | `--raise-bounds` | the cheapest first | every state |
  * | for a variant, first | corners, then the next bounds | a few random walks, which show where the variant differs |
- * | then its corners | those in which it differs first | every state of the small ones, more walks in the others |
+ * | then its corners | those in which it differs first, then those of its size | every state of the small ones, more walks in the others |
  * | then its next bounds | those that test it most first | the first states |
  */
 import type { CheckResult, Progress } from '../engine/check-result.js'
@@ -100,7 +100,10 @@ export async function searchBeyond(
     workers > 1,
   )
   const differs = (bounds: Bounds) => probesAt(first, bounds).some(({ covered }) => covered.exercised)
-  const ordered = corners.toSorted((a, b) => Number(differs(b.bounds)) - Number(differs(a.bounds)))
+  // A mistake just beyond the variant's bounds must not wait for the slow states of larger ensembles.
+  const hasOwnSize = (bounds: Bounds) => bounds['servers'] === request.bounds['servers']
+  const rank = (bounds: Bounds) => 2 * Number(differs(bounds)) + Number(hasOwnSize(bounds))
+  const ordered = corners.toSorted((a, b) => rank(b.bounds) - rank(a.bounds))
   const ranked = rankNext(run, first)
 
   const states = async (): Promise<readonly Probe[]> => {

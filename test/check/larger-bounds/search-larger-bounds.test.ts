@@ -84,6 +84,11 @@ test('corners in which the variant differs are explored first', async (t) => {
   t.false(ahead.corners.at(-1)?.differs)
 })
 
+test("among those, corners with the variant's number of servers come first", async (t) => {
+  const { asked } = await search(() => true)
+  t.is(asked[0]?.bounds['servers'], usual['servers'])
+})
+
 test('limits count states, so that a busy machine and more workers reach the same verdict', async (t) => {
   const alone = await search(() => true)
   t.true(alone.asked.every(({ states, workers }) => states! <= 100_000 && workers === 1))
