@@ -3,6 +3,7 @@
  * checker explores.
  */
 import type { AnyStateMachine } from 'xstate'
+import type { ProtocolChange } from '../proof/protocol.js'
 import type { QuorumRules } from '../quorum/quorum.js'
 import type { VariantBounds } from './model-bounds.js'
 import type { OwnGoal } from './own-goals.js'
@@ -29,6 +30,8 @@ export interface Variant {
   readonly invariants?: readonly OwnInvariant[]
   /** Its own goals. Each is checked in a run of its own. */
   readonly goals?: readonly OwnGoal[]
+  /** Changes of the abstract protocol and its lemmas, which `zoospec prove --variant` proves. */
+  readonly proof?: ProtocolChange
   /** Rules that it changes on purpose: their invariants are skipped. */
   readonly replaces?: readonly string[]
 }

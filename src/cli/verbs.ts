@@ -114,6 +114,12 @@ const groups: Readonly<Record<string, readonly Verb[]>> = {
       load: async () => (await import('./check/check-verb.js')).checkVerb,
     },
     {
+      name: 'prove',
+      about: 'prove that the abstract protocol loses no write, for any number of servers',
+      help: async () => (await import('./prove/prove-help.js')).proveHelp,
+      load: async () => (await import('./prove/prove-verb.js')).proveVerb,
+    },
+    {
       name: 'replay',
       about: 'replay a counterexample, or turn it into a test',
       help: async () => (await import('./replay/replay-help.js')).replayHelp,

@@ -30,6 +30,7 @@ const subsystems = [
   'answers',
   'reconfiguration',
   'restoration',
+  'proof',
   'client',
 ]
 
@@ -39,6 +40,7 @@ const recipes = [...new Set(recipeSystems.map(({ machine }) => machine))]
 /** A guide has a page name of its own where a page of rules has its name. */
 const guides: readonly (readonly [name: string, title: string, page?: string])[] = [
   ['how-servers-agree', 'How servers agree'],
+  ['why-writes-are-safe', 'Why writes are safe'],
   ['if-you-know-raft', 'If you know Raft'],
   ['if-you-run-zookeeper', 'If you run ZooKeeper'],
   ['exploring', 'Use these pages'],
@@ -59,6 +61,7 @@ const guides: readonly (readonly [name: string, title: string, page?: string])[]
   ['embedded-server', 'A server inside a test'],
   ['embedding-broadcast', 'Embed the broadcast'],
   ['check', 'Check'],
+  ['prove', 'Prove'],
   ['testing-a-server', 'Test a server'],
   ['testing-a-client', 'Test a client'],
   ['spec-traces', 'Test a subsystem'],

@@ -7,7 +7,7 @@ import { spaceOfModel } from '../systems/recipes/recipe-space.js'
 import type { Space, SpaceSource } from '../model/space.js'
 import { loadVariant } from './variant-file.js'
 import { forGoal } from '../systems/variant-checks.js'
-import { systems } from '../systems/systems-table.js'
+import { systemNamed } from '../systems/systems-table.js'
 
 /** Throws an {@link InputError} for an unknown model or bound, or an invalid file. */
 export async function spaceOf(argument: unknown): Promise<Space> {
@@ -18,7 +18,7 @@ export async function spaceOf(argument: unknown): Promise<Space> {
     if (isProcedureFile(request.model)) return loadProcedure(request)
     return spaceOfModel(await loadModel(request))
   }
-  const system = systems.find(({ name }) => name === request.model)
+  const system = systemNamed(request.model)
   if (system === undefined) throw new InputError(`there is no model ${request.model}`)
   const known = Object.keys(system.bounds)
   const { goal, ...bounds } = request.bounds

@@ -1,5 +1,7 @@
 /** Loads a variant's file and validates it before anything is explored: its fields, its rule ids, and each change on its machine. */
 import { StateMachine, type AnyStateMachine } from 'xstate'
+import { changedProtocol } from '../../../spec/proof/protocol.js'
+import { zab } from '../../../spec/proof/zab-lemmas.js'
 import { type Change, type Variant, VariantError } from '../../../spec/variants/variant.js'
 import { judgedModels } from '../../../spec/variants/own-invariants.js'
 import { isFields } from '../values/canonical.js'
@@ -25,6 +27,11 @@ export async function loadVariant(
   }
   const variant = readVariant(exported['variant'], path)
   for (const [id, change] of Object.entries(variant.machines)) tryChange(id, change, machines, path)
+  try {
+    changedProtocol(zab, variant.proof)
+  } catch (error) {
+    throw new InputError(`${path}: ${(error as Error).message}`, { cause: error })
+  }
   checkRules('forbidden', variant.forbidden, path)
   checkRules('replaces', variant.replaces ?? [], path)
   const unasked = (variant.replaces ?? []).find((rule) => !checkedRules().includes(rule))
@@ -59,6 +66,7 @@ function readVariant(value: unknown, path: string): Variant {
     'quorums',
     'invariants',
     'goals',
+    'proof',
     'replaces',
   ]
   for (const key of Object.keys(value))

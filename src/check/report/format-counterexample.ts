@@ -1,4 +1,5 @@
 /** Formats a counterexample for the terminal: numbered steps with their changes, then the violation. */
+import { refinementRule } from '../proof/within-proof.js'
 import { formatPart } from '../model/changes.js'
 import type { Counterexample, ModelRequest, Opening, PathStep, Violation } from '../model/counterexample.js'
 import { type ToldMessage, isComparison } from '../model/model.js'
@@ -45,6 +46,7 @@ export function formatHead(counterexample: Counterexample): string {
   const { length } = counterexample.steps
   const steps = length === 1 ? '1 step' : `${length} steps`
   if (isDifference(counterexample)) return `the variant differs from the spec after ${steps}`
+  if (rule === refinementRule) return `the machines leave the proof after ${steps}`
   return {
     invariant: `${rule} is violated after ${steps}`,
     deadlock: `deadlock after ${steps}`,
@@ -149,7 +151,8 @@ export function formatViolation(violation: Violation, step: number, { width, pai
   const { kind, rule, name } = violation
   const what = { invariant: 'violated', deadlock: 'deadlock', goal: 'unreachable', error: 'failed' }[kind]
   const when = step === 0 ? 'at the start' : `after step ${step}`
-  const head = `${what} ${when}:`
+  const isDeparture = rule === refinementRule
+  const head = `${isDeparture ? 'outside the proof' : what} ${when}:`
   const [first = '', ...rest] = wrapWords(
     /^[A-Z]/.test(rule) ? `${rule} ${name}` : name,
     width - head.length - 1,

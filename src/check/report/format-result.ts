@@ -1,6 +1,7 @@
 /** Formats the result of a run, as a summary or as JSON. */
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { CheckResult, ClusterEffort } from '../engine/check-result.js'
+import type { Verdict } from '../engine/verdict.js'
 import { formatRequest } from './format-counterexample.js'
 import { formatCovered } from './format-covered.js'
 import {
@@ -12,6 +13,7 @@ import {
 import type { LargerBounds } from '../larger-bounds/reached-bounds.js'
 import { alignColumns, wrapWords } from '../../base/text/wrap-lines.js'
 import { amount, bytes, formatProbability, duration } from '../../base/text/format-numbers.js'
+import { formatWithinProof, type WithinProof } from '../proof/within-proof.js'
 import type { Elsewhere } from '../model/model-options.js'
 import type { Look } from '../../base/text/colors.js'
 
@@ -21,6 +23,7 @@ export interface Beside extends LargerBounds {
   readonly elsewhere?: Elsewhere
   /** The run without faults, which comes first for a model of one's own. */
   readonly withoutFaults?: Pick<CheckResult, 'verdict' | 'distinct'>
+  readonly proof?: WithinProof
   /** What the model takes for granted. */
   readonly assumes?: string
   /** Models that run the variant's machines too, and were not asked to check it. */
@@ -33,6 +36,11 @@ export interface Beside extends LargerBounds {
 
 /** A line of the summary. A row without a name continues the one before. The row `corners` is a table of several lines. */
 export type SummaryRow = readonly [name: string, value: string]
+
+export const verdictInWords = (verdict: Verdict, leavesProof = false): string =>
+  leavesProof && verdict !== 'violated'
+    ? `${verdict}, ${verdict === 'holds' ? 'but' : 'and'} leaves the proof`
+    : verdict
 
 /** The summary, without the counterexamples. */
 export function formatResult(
@@ -50,10 +58,11 @@ export function formatResult(
     unfinished: paint.old,
   }[result.verdict]
   const repeat = beside.ahead?.repeat
+  const isOutside = beside.proof?.verdict === 'leaves' && result.violations.length === 0
   const head = repeat === undefined ? formatRequest(request) : `${request.model} with ${repeat}`
   const rows = summaryRows(request, result, beside)
   const lines = [
-    `${dye(`${result.verdict}:`)} ${paint.strong(head)}`,
+    `${(isOutside ? paint.old : dye)(`${verdictInWords(result.verdict, isOutside)}:`)} ${paint.strong(head)}`,
     ...rows.flatMap(([name, value]) =>
       (name === 'corners' ? value.split('\n') : wrapWords(value, width - 15)).map(
         (line, at) => `  ${paint.faint((at === 0 ? name : '').padEnd(11))}  ${line}`,
@@ -77,6 +86,7 @@ export function summaryRows(
     elsewhere,
     halfQuorums,
     assumes,
+    proof,
     withoutFaults,
     notRun = [],
     untested = [],
@@ -108,6 +118,7 @@ export function summaryRows(
       'explored',
       isOwn ? formatCoverage(result) : `larger bounds, after no violation in ${formatRequest(request)}`,
     ],
+    ['proof', proof && formatWithinProof(proof)],
     ['faults', withoutFaults && formatWithoutFaults(withoutFaults)],
     ['cluster', result.cluster && formatEffort(result.cluster)],
     ['assumed', assumes],

@@ -5,8 +5,9 @@ import { sequenceOf } from '../../diagram/sequence/sequence.js'
 import type { Verdict } from '../engine/verdict.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import { keyOf } from '../model/findings.js'
+import { refinementRule } from '../proof/within-proof.js'
 import { formatBounds, formatHead, formatRequest } from './format-counterexample.js'
-import type { SummaryRow } from './format-result.js'
+import { type SummaryRow, verdictInWords } from './format-result.js'
 
 export interface ReportedViolation {
   readonly counterexample: Counterexample
@@ -22,6 +23,7 @@ export interface ReportedViolation {
 export interface ReportedRun {
   readonly request: ModelRequest
   readonly verdict: Verdict
+  readonly leavesProof?: boolean
   /** Those of the terminal's summary. */
   readonly rows: readonly SummaryRow[]
   /** The table of corners, with its head; empty without any. */
@@ -55,7 +57,7 @@ export function reportPage(checks: readonly ReportedCheck[]): string {
       ['check', 'verdict', 'violates'],
       checks.map((check) => [
         nameOf(check),
-        check.verdict,
+        verdictOf(check),
         [...new Set(violationsOf(check).map(({ counterexample }) => counterexample.violation.rule))].join(
           ', ',
         ),
@@ -68,12 +70,18 @@ export function reportPage(checks: readonly ReportedCheck[]): string {
 const nameOf = ({ change, runs, missing }: ReportedCheck): string =>
   change?.id ?? [...new Set([...runs.map(({ request }) => request.model), ...missing])].join(', ')
 
+const verdictOf = ({ verdict, runs }: ReportedCheck): string =>
+  verdictInWords(
+    verdict,
+    runs.some(({ leavesProof }) => leavesProof),
+  )
+
 const violationsOf = ({ runs }: ReportedCheck) => runs.flatMap(({ violations }) => violations)
 
 function checkBlocks(check: ReportedCheck): string[] {
-  const { change, verdict } = check
+  const { change } = check
   return [
-    `## ${markdownText(nameOf(check))}: ${verdict}`,
+    `## ${markdownText(nameOf(check))}: ${verdictOf(check)}`,
     ...(change === undefined
       ? []
       : [
@@ -149,9 +157,9 @@ function verdictBlocks({ runs, missing }: ReportedCheck): string[] {
 function counterexampleBlocks(violations: readonly ReportedViolation[]): string[] {
   const rowsOf = ({ counterexample: { steps, opening } }: ReportedViolation): number =>
     steps.length - (opening === undefined ? 0 : opening.steps - 1)
-  const byLength = violations.toSorted(
-    (a, b) => Number(a.isInSpec ?? false) - Number(b.isInSpec ?? false) || rowsOf(a) - rowsOf(b),
-  )
+  const rankOf = ({ isInSpec, counterexample }: ReportedViolation): number =>
+    isInSpec ? 2 : Number(counterexample.violation.rule === refinementRule)
+  const byLength = violations.toSorted((a, b) => rankOf(a) - rankOf(b) || rowsOf(a) - rowsOf(b))
   const keys = byLength.map(({ counterexample }) => keyOf(counterexample.violation))
   const [shortest, ...others] = byLength.filter((_, at) => keys.indexOf(keys[at]!) === at)
   if (shortest === undefined) return []

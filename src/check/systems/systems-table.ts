@@ -6,6 +6,7 @@ import { serverOf } from '../../../spec/election/vote.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { ModelRequest } from '../model/counterexample.js'
 import type { ModelOption, BoundOptions, BoundValues } from '../model/model-options.js'
+import { refinementName } from '../proof/within-proof.js'
 import { networkSpace } from '../spaces/network-space.js'
 import type { AnyNetwork } from '../spaces/network-values.js'
 import type { Space } from '../model/space.js'
@@ -28,6 +29,7 @@ import {
   restoration,
   type RestorationBounds,
 } from './restoration/restoration-system.js'
+import { refinement } from './refinement-system.js'
 import { subsystems, type Subsystem } from './subsystems.js'
 
 /** A model with its options, and the function that makes its space. */
@@ -138,6 +140,14 @@ const ensembleSystem: System = {
   },
   make: (bounds, variant) =>
     networkSpace(networkWithChecks(ensemble(bounds, variant), variant, { ensemble: (state) => [state] })),
+}
+
+/** It is run beside `ensemble`, and not chosen by name: leaving the proof is no violation. */
+export const refinementSystem: System = {
+  ...ensembleSystem,
+  name: refinementName,
+  about: 'the ensemble beside the proved abstract protocol',
+  make: (bounds, variant) => networkSpace(refinement(bounds, variant)),
 }
 
 const broadcastAlone: System = {
@@ -289,5 +299,5 @@ const baseOf = (file: string): string => file.replace(/^.*\//, '')
 
 /** Counterexamples name a file from their own folder, so its last part decides. */
 export const systemNamed = (name: string): System | undefined =>
-  systems.find((each) => each.name === name) ??
+  [...systems, refinementSystem].find((each) => each.name === name) ??
   systems.find((each) => /\.([cm]?[jt]s|txt)$/i.test(name) && baseOf(each.name) === baseOf(name))

@@ -27,6 +27,9 @@ const own = {
     about: 'stop after N distinct states, or N steps of random walks (default: no limit)',
   },
   'no-beyond': { about: 'check a variant only within its bounds: no corners, nor other larger bounds' },
+  proof: {
+    about: 'exit with 3 unless the machines stay within the proof, in every state and in the corners',
+  },
   'raise-bounds': { about: 'continue with growing bounds until a violation is found' },
   rungs: { about: 'alias of --raise-bounds' },
   minutes: { value: 'N', about: 'time limit of --raise-bounds for each model (default 5)' },
@@ -95,7 +98,7 @@ Exit codes:
   0  everything holds, or random walks found no violation
   1  a violation was found
   2  usage error, or a function of the model or variant failed
-  3  nothing is proved: the run was stopped early, or the variant never differs from the spec`,
+  3  nothing is proved: the run was stopped early, the variant never differs from the spec, or with --proof it leaves the proof`,
     checkFlags(models),
   )
 }

@@ -49,7 +49,7 @@ export async function largerBoundsOf(
   }
 }
 
-function withFixedServers(run: CompleteRun): CompleteRun {
+export function withFixedServers(run: CompleteRun): CompleteRun {
   const { request, model } = run
   const size = Number(request.bounds['servers'])
   const servers = { ...model.bounds['servers']!, min: size, max: size }

@@ -4,6 +4,7 @@ import { formatTransition } from '../../check/coverage/format-transition.js'
 import type { CheckResult } from '../../check/engine/check-result.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { keyOf } from '../../check/model/findings.js'
+import type { WithinProof } from '../../check/proof/within-proof.js'
 import { digestOfFiles, digestsOf } from '../../check/io/source-digest.js'
 import type { PartFinding } from '../../base/shards/part-report.js'
 import { formatShard, ownOf } from '../../base/shards/shard.js'
@@ -20,6 +21,7 @@ export interface Checked {
   readonly request: ModelRequest
   readonly result: CheckResult
   readonly kept: readonly string[]
+  readonly proof?: WithinProof | undefined
 }
 
 export interface CheckedPlan {

@@ -29,6 +29,10 @@ export interface CheckPlan {
   readonly minutes?: number
   /** Whether a variant is also tried at larger bounds. */
   readonly beyond: boolean
+  /** Whether leaving the proof decides the exit code. */
+  readonly proof: boolean
+  /** Whether other processes share the work. */
+  readonly isShared: boolean
   /** Whether counterexamples show every step. */
   readonly all: boolean
 }
@@ -76,6 +80,7 @@ async function planCheck(flags: Flags, models: readonly ModelOption[]): Promise<
       )
   if (raisesBounds && flags.has('no-beyond'))
     throw new UsageError("--raise-bounds and --no-beyond can't be combined", help)
+  if (flags.has('proof')) requireWholeEnsemble(flags, requests, help)
   const depth = whole('depth', 1)
   const states = whole('states', 1)
   const memory = whole('max-memory', 100)
@@ -98,8 +103,26 @@ async function planCheck(flags: Flags, models: readonly ModelOption[]): Promise<
     json: flags.has('json'),
     ...(raisesBounds ? { minutes: whole('minutes', 1) ?? defaultMinutes } : {}),
     beyond: !flags.has('no-beyond'),
+    proof: flags.has('proof'),
+    isShared: flags.has('cluster') || flags.has('shard'),
     all: flags.has('all'),
   }
+}
+
+function requireWholeEnsemble(flags: Flags, requests: readonly ModelRequest[], help: string): void {
+  const partial = ['walk', 'depth', 'states', 'checkpoint', 'cluster', 'shard'].find((name) =>
+    flags.has(name),
+  )
+  if (partial !== undefined)
+    throw new UsageError(
+      `--proof explores every state in one run; it can't be combined with --${partial}`,
+      help,
+    )
+  if (requests.every(({ model }) => model !== 'ensemble'))
+    throw new UsageError(
+      '--proof compares the model ensemble with the proof, and this check runs another; add --model ensemble for a change of server, leader or follower',
+      help,
+    )
 }
 
 interface EarlierWalks {

@@ -24,6 +24,7 @@ import { clusterEngine, clusterPlan, helpCluster } from './check-cluster.js'
 import { planChecks, type CheckPlan } from './check-plan.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
 import { terminal, type Output } from '../terminal/output.js'
+import { proofCodeOf, proofOf } from './check-proof.js'
 import { ShownRuns } from './shown-runs.js'
 import type { PlanReport } from './write-report.js'
 import { partOf } from '../part/part-flags.js'
@@ -87,13 +88,12 @@ export async function checkWith(
 }
 
 async function checkPlan(
-  given: Engine,
+  on: Engine,
   plan: CheckPlan,
   shown: ShownRuns,
   output: Output,
   signal: AbortSignal,
 ): Promise<CheckedPlan & Pick<PlanReport, 'verdict' | 'missing'>> {
-  const on = besideSpec(given)
   const began = performance.now()
   const checked: Checked[] = []
   for (const request of plan.requests) {
@@ -107,7 +107,8 @@ async function checkPlan(
   const missing = plan.requests.slice(results.length).map(({ model }) => model)
   const verdicts = [...results.map(({ verdict }) => verdict), ...missing.map((): Verdict => 'unfinished')]
   const code = exitCodeOf(verdicts, changedBy(plan, on.models))
-  return { checked, code, missing, verdict: verdicts.find((each) => exitCodeOf([each]) === code)! }
+  const verdict = verdicts.find((each) => exitCodeOf([each]) === code)!
+  return { checked, code: code === 0 ? proofCodeOf(plan, checked, output) : code, missing, verdict }
 }
 
 /** For each request, the machines of its model that the variant changes. */
@@ -120,13 +121,14 @@ function changedBy({ requests, variant }: CheckPlan, models: readonly ModelOptio
 }
 
 async function checkOne(
-  on: Engine,
+  given: Engine,
   asked: ModelRequest,
   plan: CheckPlan,
   shown: ShownRuns,
   output: Output,
   signal: AbortSignal,
 ): Promise<Checked> {
+  const on = besideSpec(given)
   const { checkpoint, ...options } = plan.options
   const model = on.models.find(({ name }) => name === asked.model) ?? (await on.optionsOfFile(asked.model))
   const request =
@@ -170,21 +172,22 @@ async function checkOne(
       ...(model?.assumes === undefined ? {} : { assumes: model.assumes }),
       ...before,
     }
-    line.clear()
     const broken = beside.ahead?.broken
-    if (broken) {
-      const violated = { ...result, verdict: verdictOf([broken], false), violations: [broken] }
-      return { request: broken.request, result: violated, kept: await shown.show(request, violated, beside) }
-    }
-    const kept = [...(await shown.show(request, result, beside))]
-    if (!whole || isSmall || plan.minutes === undefined) return { request, result, kept }
+    const judged = broken ? { ...result, verdict: verdictOf([broken], false), violations: [broken] } : result
+    // A step of the unchanged spec that leaves the proof is no excuse, so this engine doesn't compare with the spec.
+    const proof =
+      model && (await proofOf(given, { request, model, result: judged }, plan, output, signal, onProgress))
+    line.clear()
+    const kept = [...(await shown.show(request, judged, proof ? { ...beside, proof } : beside))]
+    if (broken) return { request: broken.request, result: judged, kept, proof }
+    if (!whole || isSmall || plan.minutes === undefined) return { request, result, kept, proof }
     const onBroken = async (above: ModelRequest, result: CheckResult) => {
       line.clear()
       kept.push(...(await shown.show(above, result, {})))
     }
     const onExplored = (above: ModelRequest, result: CheckResult) => shown.add(above, result)
     const larger = { plan, minutes: plan.minutes, signal, onProgress, onExplored, onBroken }
-    return { request, result: await checkLargerBounds(on, whole, larger, output), kept }
+    return { request, result: await checkLargerBounds(on, whole, larger, output), kept, proof }
   } finally {
     line.clear()
   }

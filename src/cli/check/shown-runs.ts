@@ -23,16 +23,17 @@ export class ShownRuns {
   /** Prints the result of a run with its counterexamples, and writes their files. @returns the scenarios' names */
   async show(request: ModelRequest, result: CheckResult, beside: Beside): Promise<readonly string[]> {
     const { output } = this
-    const saved = await this.save(violationsIn(result))
+    const departure = beside.proof?.departure
+    const saved = await this.save([...violationsIn(result), ...(departure ? [departure] : [])])
     if (this.plan.json) output.write(`${summaryJson(request, result, beside)}\n`)
     else {
       output.write(`${formatResult(request, result, output.look, beside)}\n`)
       printViolations(saved, this.violations, output)
     }
-    // The violations of the unchanged spec come last.
+    // The violations of the unchanged spec come after the variant's, and a departure from the proof comes last.
     const violations = saved.violations.map((each, at) => ({
       ...each,
-      isInSpec: at >= result.violations.length,
+      isInSpec: at >= result.violations.length && at < violationsIn(result).length,
     }))
     this.add(request, result, beside, violations)
     return saved.kept
@@ -49,6 +50,7 @@ export class ShownRuns {
       request: beside.ahead?.broken?.request ?? request,
       corners: cornerTable(beside.ahead?.corners ?? [], request),
       verdict: result.verdict,
+      leavesProof: beside.proof?.verdict === 'leaves',
       rows: summaryRows(request, result, beside),
       violations,
     })

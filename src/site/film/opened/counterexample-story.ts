@@ -14,7 +14,15 @@ import { filmOfSteps } from './steps-film.js'
 import { tellEnding } from './tell-ending.js'
 
 /** Models whose processes are servers of an ensemble. */
-const ensembles = ['ensemble', 'broadcast', 'composed', 'election', 'reconfiguration', 'restoration']
+const ensembles = [
+  'ensemble',
+  'broadcast',
+  'composed',
+  'election',
+  'reconfiguration',
+  'restoration',
+  'refinement',
+]
 
 /** @param about what the file says of a path that breaks no rule: `An unanswered write survives: the leader crashes` */
 export function counterexampleStory(counterexample: Counterexample, variant?: Variant, about = ''): Story {

@@ -1,0 +1,116 @@
+/** Computes formulas and steps on finite states. */
+import type { Assignment, Formula, Sort, Term } from './logic.js'
+import type { Guard, Step } from './protocol.js'
+
+/** The facts that hold. A key is a relation with its first arguments, as in `acked 1 2`; its value lists the last ones, ascending. */
+export type State = Readonly<Record<string, readonly number[]>>
+
+/** What the sorts consist of. Epochs and zxids are ordered as numbers. */
+export interface Universe {
+  readonly elements: Readonly<Record<Sort, readonly number[]>>
+  isMember(server: number, sort: Sort, quorum: number): boolean
+  epochOf(zxid: number): number
+}
+
+/** The values of a step's parameters, by name. */
+export type Arguments = Readonly<Record<string, number>>
+
+/** The last arguments with which a relation holds. */
+export const factsOf = (state: State, relation: string, ...first: readonly number[]): readonly number[] =>
+  state[[relation, ...first].join(' ')] ?? []
+
+export const holds = (formula: Formula, universe: Universe, state: State, given: Arguments = {}): boolean =>
+  cached(formula, () => compile(formula, 0))({ universe, state, given, bound: [] })
+
+/** The first guard of a step that is false; undefined if the step can be taken. */
+export const lackedGuard = (
+  step: Step,
+  universe: Universe,
+  state: State,
+  given: Arguments,
+): Guard | undefined =>
+  Object.values(step.guards).find((guard) => !holds(guard.holds, universe, state, given))
+
+/** The state after a step's effects. */
+export function after({ effects }: Step, universe: Universe, state: State, given: Arguments): State {
+  const scope: Scope = { universe, state, given, bound: [] }
+  const next = { ...state }
+  for (const effect of effects) {
+    const test = cached(effect, () => compile(effect.holds(variable(effect.sort, 0)), 1))
+    const key = keyOf(effect.relation, effect.first)(scope)
+    const facts = universe.elements[effect.sort].filter((last) => {
+      scope.bound[0] = last
+      return test(scope)
+    })
+    if (facts.length > 0) next[key] = facts
+    else delete next[key]
+  }
+  return next
+}
+
+interface Scope {
+  readonly universe: Universe
+  readonly state: State
+  readonly given: Arguments
+  /** The values of the bound variables, outermost first. */
+  readonly bound: number[]
+}
+type Test = (scope: Scope) => boolean
+
+// The checker evaluates the same few formulas millions of times, so each is turned into a function once.
+const tests = new WeakMap<Formula | Assignment, Test>()
+const cached = (of: Formula | Assignment, make: () => Test): Test =>
+  tests.get(of) ?? tests.set(of, make()).get(of)!
+
+/** A bound variable is named by its place in {@link Scope.bound}. */
+const variable = (sort: Sort, place: number): Term => ({ sort, name: String(place) })
+
+function valueOf({ name, epochOf }: Term): (scope: Scope) => number {
+  if (epochOf !== undefined) {
+    const zxid = valueOf(epochOf)
+    return (scope) => scope.universe.epochOf(zxid(scope))
+  }
+  const place = Number(name)
+  if (Number.isInteger(place)) return ({ bound }) => bound[place]!
+  return ({ given }) => {
+    if (given[name] === undefined)
+      throw new Error(`proof: a formula reads ${name}, which is no parameter of its step`)
+    return given[name]
+  }
+}
+
+function keyOf(relation: string, first: readonly Term[]): (scope: Scope) => string {
+  const values = first.map(valueOf)
+  return (scope) => values.reduce((key, value) => `${key} ${value(scope)}`, relation)
+}
+
+function compile(formula: Formula, depth: number): Test {
+  if (formula.is === 'fact') {
+    const key = keyOf(formula.relation, formula.terms.slice(0, -1))
+    const last = valueOf(formula.terms.at(-1)!)
+    return (scope) => scope.state[key(scope)]?.includes(last(scope)) === true
+  }
+  if ('terms' in formula) {
+    const [a, b] = [valueOf(formula.terms[0]), valueOf(formula.terms[1])]
+    if (formula.is === 'same') return (scope) => a(scope) === b(scope)
+    if (formula.is === 'upTo') return (scope) => a(scope) <= b(scope)
+    return (scope) => scope.universe.isMember(a(scope), formula.terms[1].sort, b(scope))
+  }
+  if ('parts' in formula) {
+    const parts = formula.parts.map((part) => compile(part, depth))
+    if (formula.is === 'not') return (scope) => !parts[0]!(scope)
+    const combine = formula.is === 'and' ? 'every' : 'some'
+    return (scope) => parts[combine]((part) => part(scope))
+  }
+  const variables = formula.sorts.map((sort, at) => variable(sort, depth + at))
+  const combine = formula.is === 'all' ? 'every' : 'some'
+  return variables.reduceRight(
+    (inner: Test, { sort }, at): Test =>
+      (scope) =>
+        scope.universe.elements[sort][combine]((value) => {
+          scope.bound[depth + at] = value
+          return inner(scope)
+        }),
+    compile(formula.body(...variables), depth + variables.length),
+  )
+}

@@ -1,0 +1,98 @@
+/**
+ * Looks for a step that leaves the proof, with the model `refinement`. A mistake needs faults and bad luck to lose a write, but it
+ * leaves the proved protocol at once, so this search reaches deeper than that for violations.
+ */
+import { amount } from '../../base/text/format-numbers.js'
+import type { CheckResult, Progress } from '../engine/check-result.js'
+import { cornersAround } from '../larger-bounds/corners.js'
+import type { Counterexample, ModelRequest } from '../model/counterexample.js'
+import { formatStates, refinementName, refinementRule, type WithinProof } from '../proof/within-proof.js'
+import { replay } from '../replay/replay-counterexample.js'
+import type { CheckOptions, Engine } from './engine.js'
+import { firstWalks, oneThread, Prober } from './prober.js'
+import { type CompleteRun, searchBeyond } from './search-larger-bounds.js'
+
+export interface DepartureSearch {
+  /** Every state within the bounds, however many, and the corners as far as for violations. */
+  readonly isThorough: boolean
+  readonly hasCorners: boolean
+  readonly options: CheckOptions
+  readonly signal: AbortSignal
+  onProgress(progress: Progress): void
+}
+
+/** Unless the search is thorough, it adds only seconds to a check of any size. */
+const mostStates = 150_000
+
+const refined = (request: ModelRequest): ModelRequest => ({ ...request, model: refinementName })
+
+/** @param run a run of `ensemble` without a violation */
+export async function searchDeparture(
+  on: Engine,
+  { request, model }: Omit<CompleteRun, 'result'>,
+  search: DepartureSearch,
+): Promise<WithinProof> {
+  const { isThorough, hasCorners, options, signal } = search
+  const own = refined(request)
+  const limits = isThorough ? { ...options, maxViolations: 1 } : { ...oneThread, states: mostStates }
+  const result = await on.runCheck(own, limits, (progress) => search.onProgress(progress), signal)
+  if (result.violations[0] !== undefined) return departed(result.violations[0], '')
+  const states = formatStates(result.distinct, result.exhausted)
+  if (isCutShort(result, search)) return { verdict: 'open', says: `only ${states} were explored` }
+  if (!hasCorners) return { verdict: 'within', says: `in ${states}` }
+
+  const beyond = isThorough
+    ? await inCorners(on, { request: own, model, result: { ...result, verdict: 'holds' } }, search)
+    : await byWalks(
+        new Prober(on, own, model, signal),
+        cornersAround(own.bounds, model).map(({ bounds }) => bounds),
+      )
+  if (typeof beyond !== 'string') return beyond
+  return signal.aborted
+    ? { verdict: 'open', says: 'the search of corners was interrupted' }
+    : { verdict: 'within', says: `in ${states}, and ${beyond}` }
+}
+
+const isCutShort = ({ exhausted, stopped }: CheckResult, { isThorough, signal }: DepartureSearch): boolean =>
+  !exhausted && (isThorough || signal.aborted || stopped !== null)
+
+async function inCorners(
+  on: Engine,
+  run: CompleteRun,
+  { options, signal }: DepartureSearch,
+): Promise<WithinProof | string> {
+  const { broken, repeat, corners } = (await searchBeyond(on, run, options.workers, signal)).ahead
+  if (broken !== null) return departed(broken, ` with ${repeat}`)
+  return `in ${corners.length} corners, ${corners.filter(({ complete }) => complete).length} of them explored completely`
+}
+
+async function byWalks(
+  prober: Prober,
+  corners: Parameters<Prober['walk']>[0],
+): Promise<WithinProof | string> {
+  const probes = await prober.walk(corners, firstWalks)
+  const found = probes.find(({ broken }) => broken !== null)
+  if (found === undefined)
+    return `in ${amount(probes.reduce((sum, { walks }) => sum + walks, 0))} random walks in ${probes.length} corners; --proof explores more`
+  const least = await prober.fewestFlags(found)
+  return departed(least.broken!, ` with ${prober.flagsFor(least)}`)
+}
+
+/** The model also stops at a packet without a rule, and at a function that fails. */
+function departed(departure: Counterexample, where: string): WithinProof {
+  const { steps, violation } = departure
+  return violation.rule === refinementRule
+    ? { verdict: 'leaves', says: `in step ${steps.length}${where}: ${violation.found}`, departure }
+    : { verdict: 'open', says: `the search ends in step ${steps.length}${where}: ${violation.found}` }
+}
+
+/** Follows the path of a violation, which costs no search. */
+export async function departureOnPath(on: Engine, counterexample: Counterexample): Promise<WithinProof> {
+  const { steps, violation } = replay(counterexample, await on.replayable(refined(counterexample.request)))
+  return violation?.rule === refinementRule
+    ? { verdict: 'leaves', says: `in step ${steps.length} of the counterexample: ${violation.found}` }
+    : {
+        verdict: 'open',
+        says: `the counterexample stays within the proof, which doesn't cover its violation of ${counterexample.violation.rule}`,
+      }
+}

@@ -1,0 +1,69 @@
+/** The verdict of `prove`, for people. */
+import type { Protocol } from '../../../spec/proof/protocol.js'
+import type { Obligation } from './obligations.js'
+import type { Proof } from './prove.js'
+
+/** What is wrong, or open, in one line. */
+export function headlineOf(proof: Proof): string {
+  switch (proof.verdict) {
+    case 'proved':
+      return 'the abstract protocol has its guarantees, for any number of servers, epochs and writes'
+    case 'vacuous':
+      return proof.found
+    case 'unknown':
+      return `the solver reached its limit of work before it showed that ${claimOf(proof.obligation, true)}`
+    case 'refuted':
+      return claimOf(proof.obligation, false)
+  }
+}
+
+function claimOf({ kind, step, goal }: Obligation, isTrue: boolean): string {
+  const named = `${goal.rule}: ${goal.says}`
+  if (step !== undefined) return `the step ${step.rule} ${isTrue ? 'keeps' : 'breaks'} ${named}`
+  if (kind === 'start') return `the start ${isTrue ? 'has' : 'lacks'} ${named}`
+  return `the lemmas ${isTrue ? '' : "don't "}imply ${named}`
+}
+
+/** The lines below the headline. */
+export function detailsOf(proof: Proof, { axioms, steps, lemmas, guarantees }: Protocol): readonly string[] {
+  const count = (all: object) => Object.keys(all).length
+  const rows = (title: string, lines: readonly string[]) =>
+    lines.map((line, at) => `  ${(at === 0 ? title : '').padEnd(12)}${line}`)
+  switch (proof.verdict) {
+    case 'proved':
+      return [
+        ...rows(
+          'guarantees',
+          Object.values(guarantees).map(({ rule, says }) => `${rule} ${says}`),
+        ),
+        ...rows('assumed', [
+          ...Object.values(axioms).map(({ says }) => says),
+          'synced disks keep their data, and the members stay the same',
+        ]),
+        ...rows('shown', [
+          `${proof.obligations} obligations: the start has ${count(lemmas)} lemmas, ${count(steps)} steps keep them, and they imply the guarantees`,
+          'no contradiction: an example meets the axioms, takes each step, and commits a write',
+        ]),
+        ...rows('not proved', [
+          'liveness, and that the machines follow this protocol: check --proof explores that within bounds',
+        ]),
+      ]
+    case 'vacuous':
+      return [
+        'Each obligation holds, but of a protocol that does nothing. Look for axioms or guards that contradict each other.',
+      ]
+    case 'unknown':
+      return [
+        'Try another --solver. A formula with "for all … there is" from a sort back to itself may have no answer.',
+      ]
+    case 'refuted':
+      return [
+        '',
+        ...(proof.counterexample.length > 0
+          ? proof.counterexample
+          : ['Each counterexample has more than 3 servers, epochs or writes, or more than 2 quorums.']),
+        '',
+        'The state has all lemmas. If the protocol reaches it, a guard is missing; if not, a lemma that excludes it is missing.',
+      ]
+  }
+}

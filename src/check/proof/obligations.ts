@@ -1,0 +1,58 @@
+/** The obligations of a proof by induction: the start has each lemma, each step keeps it, and the lemmas imply the guarantees. */
+import { all, type Formula, not } from '../../../spec/proof/logic.js'
+import type { Protocol, Statement, Step } from '../../../spec/proof/protocol.js'
+
+/** It holds if no state has the premises and, after the step if there is one, lacks the goal. */
+export interface Obligation {
+  /** For files: `copy-keeps-acksStay`. */
+  readonly name: string
+  readonly kind: 'start' | 'step' | 'guarantee'
+  readonly premises: readonly Formula[]
+  readonly step?: Step
+  readonly goal: Statement
+}
+
+export function obligationsOf({
+  relations,
+  axioms,
+  steps,
+  lemmas,
+  guarantees,
+}: Protocol): readonly Obligation[] {
+  const assumed = Object.values(axioms).map(({ holds }) => holds)
+  const known = [...assumed, ...Object.values(lemmas).map(({ holds }) => holds)]
+  const nothingHolds = relations.map(({ id, sorts }) =>
+    all(sorts, (...terms) => not({ is: 'fact', relation: id, terms })),
+  )
+  const ofStep = (stepName: string, step: Step) =>
+    Object.entries(lemmas)
+      // A step keeps every lemma that reads none of the relations that it assigns.
+      .filter(([, { holds }]) => step.effects.some(({ relation }) => reads(holds, relation)))
+      .map(([name, goal]): Obligation => {
+        const premises = [...known, ...Object.values(step.guards).map(({ holds }) => holds)]
+        return { name: `${stepName}-keeps-${name}`, kind: 'step', premises, step, goal }
+      })
+  return [
+    ...Object.entries(lemmas).map(([name, goal]): Obligation => ({
+      name: `start-has-${name}`,
+      kind: 'start',
+      premises: [...assumed, ...nothingHolds],
+      goal,
+    })),
+    ...Object.entries(steps).flatMap(([name, step]) => ofStep(name, step)),
+    ...Object.entries(guarantees).map(([name, goal]): Obligation => ({
+      name: `lemmas-imply-${name}`,
+      kind: 'guarantee',
+      premises: known,
+      goal,
+    })),
+  ]
+}
+
+function reads(formula: Formula, relation: string): boolean {
+  if (formula.is === 'fact') return formula.relation === relation
+  if ('parts' in formula) return formula.parts.some((part) => reads(part, relation))
+  return (
+    'body' in formula && reads(formula.body(...formula.sorts.map((sort) => ({ sort, name: '' }))), relation)
+  )
+}

@@ -1,0 +1,76 @@
+/** Proves an abstract protocol with a solver. Only `unsat` for every obligation, of a protocol that can commit, is a proof. */
+import type { Protocol } from '../../../spec/proof/protocol.js'
+import { contradictionIn } from './example-run.js'
+import { type Obligation, obligationsOf } from './obligations.js'
+import { formatSmallState, smallCounterexample } from './small-state.js'
+import { scriptOf, type Solver } from './smt-lib.js'
+
+export type Proof =
+  | { readonly verdict: 'proved'; readonly obligations: number }
+  /** The lemmas would hold for no good reason. */
+  | { readonly verdict: 'vacuous'; readonly found: string }
+  | { readonly verdict: 'unknown'; readonly obligation: Obligation }
+  /** The counterexample is empty if all are too large to print. */
+  | {
+      readonly verdict: 'refuted'
+      readonly obligation: Obligation
+      readonly counterexample: readonly string[]
+    }
+
+const attempts = 4
+
+/** The first obligation that is open, in their order, decides: so the result doesn't depend on which answer comes first. */
+export async function prove(
+  protocol: Protocol,
+  solver: Solver,
+  onProgress: (done: number, all: number) => void = () => {},
+): Promise<Proof> {
+  const obligations = obligationsOf(protocol)
+  const open: Proof[] = []
+  let [begun, done] = [0, 0]
+  const work = async (): Promise<void> => {
+    while (begun < obligations.length && open.length === 0) {
+      const at = begun++
+      const failure = await discharge(protocol, obligations[at]!, solver)
+      if (failure !== undefined) open[at] = failure
+      onProgress(++done, obligations.length)
+    }
+  }
+  await Promise.all(Array.from({ length: solver.width }, work))
+  const [first] = Object.values(open)
+  if (first !== undefined) return first
+  const found = contradictionIn(protocol)
+  return found === undefined
+    ? { verdict: 'proved', obligations: obligations.length }
+    : { verdict: 'vacuous', found }
+}
+
+/** Undefined if the obligation holds. */
+export async function discharge(
+  protocol: Protocol,
+  obligation: Obligation,
+  solver: Solver,
+): Promise<Proof | undefined> {
+  for (let attempt = 0; attempt < attempts; attempt++) {
+    const answer = answerIn(await solver.solve(scriptOf(protocol, obligation), attempt), obligation, solver)
+    if (answer === 'unsat') return undefined
+    // Solvers find small states much faster than any state, so the search for one comes before more work.
+    const small = attempt === 0 ? await smallCounterexample(protocol, obligation, solver) : undefined
+    if (small !== undefined || answer === 'sat')
+      return {
+        verdict: 'refuted',
+        obligation,
+        counterexample: small ? formatSmallState(protocol, obligation, small) : [],
+      }
+  }
+  return { verdict: 'unknown', obligation }
+}
+
+/** A solver continues after an error in a script, and may answer `unsat` for the rest. So anything but one word is refused. */
+function answerIn(output: string, { name }: Obligation, solver: Solver): string {
+  const answer = output.trim()
+  if (['sat', 'unsat', 'unknown'].includes(answer)) return answer
+  throw new Error(
+    `${solver.name} can't solve the obligation ${name}: ${answer.split('\n')[0] || 'it printed nothing'}`,
+  )
+}

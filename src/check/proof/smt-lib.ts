@@ -1,0 +1,146 @@
+/**
+ * Prints obligations in SMT-LIB. For a proof, the sorts are uninterpreted: they have any size. For a small counterexample, they
+ * are the first few integers, and quantifiers are written out.
+ */
+import {
+  all,
+  and,
+  type Assignment,
+  Epoch,
+  epochOf,
+  type Formula,
+  implies,
+  or,
+  same,
+  type Sort,
+  sorts,
+  type Term,
+  upTo,
+  Zxid,
+} from '../../../spec/proof/logic.js'
+import type { Protocol } from '../../../spec/proof/protocol.js'
+import type { Obligation } from './obligations.js'
+
+export interface Solver {
+  /** With its version. */
+  readonly name: string
+  /** How many scripts it solves at once. */
+  readonly width: number
+  /** What it prints for a script. Its work is limited, not its time; each later attempt has another seed and twice the work. */
+  solve(script: string, attempt: number): Promise<string>
+}
+
+export type Sizes = Readonly<Record<Sort, number>>
+
+interface Printing {
+  /** Relations that are read after the step. */
+  readonly primed: ReadonlySet<string>
+  readonly sizes: Sizes | undefined
+}
+
+/** What `logic.ts` says of orders. Integers have it anyway. */
+const orders: readonly Formula[] = ([Epoch, Zxid] as const).flatMap((sort) => [
+  all([sort, sort], (a, b) =>
+    and(or(upTo(a, b), upTo(b, a)), implies(and(upTo(a, b), upTo(b, a)), same(a, b))),
+  ),
+  all([sort, sort, sort], (a, b, c) => implies(and(upTo(a, b), upTo(b, c)), upTo(a, c))),
+])
+const zxidsFollowEpochs = all([Zxid, Zxid], (a, b) => implies(upTo(a, b), upTo(epochOf(a), epochOf(b))))
+
+/** The script whose answer is `unsat` if the obligation holds. @param sizes for a search among small states only */
+export function scriptOf(
+  { relations }: Protocol,
+  { name, premises, step, goal }: Obligation,
+  sizes?: Sizes,
+): string {
+  const now = { primed: new Set<string>(), sizes }
+  const effects = step?.effects ?? []
+  const next = { primed: new Set(effects.map(({ relation }) => relation)), sizes }
+  const parameters = step?.parameters ?? []
+  const within = (term: string, sort: Sort) => `(assert (and (<= 1 ${term}) (<= ${term} ${sizes![sort]})))`
+  return [
+    `; ${name}: unsat means that it holds`,
+    `(set-logic ${sizes === undefined ? 'UF' : 'QF_UFLIA'})`,
+    ...sorts.map((sort) =>
+      sizes === undefined ? `(declare-sort ${sort} 0)` : `(define-sort ${sort} () Int)`,
+    ),
+    '(declare-fun epochOf (Zxid) Epoch)',
+    ...['Epoch', 'Zxid'].map((sort) => `(declare-fun upTo${sort} (${sort} ${sort}) Bool)`),
+    ...['EpochQuorum', 'WriteQuorum'].map((sort) => `(declare-fun member${sort} (Server ${sort}) Bool)`),
+    ...relations.map(({ id, sorts: over }) => `(declare-fun ${id} (${over.join(' ')}) Bool)`),
+    ...parameters.map((each) => `(declare-const ${each.name} ${each.sort})`),
+    ...(sizes === undefined
+      ? []
+      : [
+          ...parameters.map((each) => within(each.name, each.sort)),
+          ...elements(sizes.Zxid).map((zxid) => within(`(epochOf ${zxid})`, Epoch)),
+        ]),
+    ...[...(sizes === undefined ? orders : []), zxidsFollowEpochs, ...premises].map(
+      (each) => `(assert ${print(each, now)})`,
+    ),
+    ...effects.map((effect) => define(effect, now)),
+    `(assert (not ${print(goal.holds, next)}))`,
+    '(check-sat)\n',
+  ].join('\n')
+}
+
+export const elements = (size: number): readonly number[] => Array.from({ length: size }, (_, at) => at + 1)
+
+/** A relation after the step. */
+function define({ relation, first, sort, holds }: Assignment, printing: Printing): string {
+  const last = { sort, name: 'last' }
+  const others = first.map((term, at) => ({ sort: term.sort, name: `first${at}` }))
+  const isAssigned = print(and(...others.map((other, at) => same(other, first[at]!))), printing)
+  const unchanged = print({ is: 'fact', relation, terms: [...others, last] }, printing)
+  return `(define-fun ${relation}After (${declared([...others, last])}) Bool (ite ${isAssigned} ${print(holds(last), printing)} ${unchanged}))`
+}
+
+const declared = (variables: readonly Term[]): string =>
+  variables.map(({ name, sort }) => `(${name} ${sort})`).join(' ')
+
+const printTerm = (term: Term): string =>
+  term.epochOf === undefined ? term.name : `(epochOf ${printTerm(term.epochOf)})`
+
+/** @param depth how many variables are bound around the formula: each gets a name of its own */
+function print(formula: Formula, printing: Printing, depth = 0): string {
+  const { primed, sizes } = printing
+  const call = (name: string, terms: readonly Term[]) => `(${name} ${terms.map(printTerm).join(' ')})`
+  switch (formula.is) {
+    case 'fact':
+      return call(formula.relation + (primed.has(formula.relation) ? 'After' : ''), formula.terms)
+    case 'same':
+      return call('=', formula.terms)
+    case 'upTo':
+      return call(sizes === undefined ? `upTo${formula.terms[0].sort}` : '<=', formula.terms)
+    case 'member':
+      return call(`member${formula.terms[1].sort}`, formula.terms)
+    case 'not':
+    case 'and':
+    case 'or': {
+      const parts = formula.parts.map((part) => print(part, printing, depth))
+      if (parts.length > 1 || formula.is === 'not') return `(${formula.is} ${parts.join(' ')})`
+      return parts[0] ?? String(formula.is === 'and')
+    }
+    case 'all':
+    case 'some': {
+      if (sizes !== undefined) {
+        const cases = tuplesOf(formula.sorts, sizes).map((tuple) =>
+          formula.body(...tuple.map((value, at) => ({ sort: formula.sorts[at]!, name: String(value) }))),
+        )
+        return print({ is: formula.is === 'all' ? 'and' : 'or', parts: cases }, printing)
+      }
+      const variables = formula.sorts.map((sort, at) => ({
+        sort,
+        name: `${sort[0]!.toLowerCase()}${depth + at}`,
+      }))
+      const body = print(formula.body(...variables), printing, depth + variables.length)
+      return `(${formula.is === 'all' ? 'forall' : 'exists'} (${declared(variables)}) ${body})`
+    }
+  }
+}
+
+export const tuplesOf = (over: readonly Sort[], sizes: Sizes): readonly (readonly number[])[] =>
+  over.reduce<number[][]>(
+    (tuples, sort) => tuples.flatMap((tuple) => elements(sizes[sort]).map((value) => [...tuple, value])),
+    [[]],
+  )

@@ -1,0 +1,24 @@
+/** Whether the machines take only steps of the proved protocol, as far as that was explored. The field names are those of `--json`. */
+import { amount } from '../../base/text/format-numbers.js'
+import type { Counterexample } from '../model/counterexample.js'
+
+export const refinementName = 'refinement'
+export const refinementRule = 'PROOF-55'
+
+export interface WithinProof {
+  /** `open`: no departure was seen, and too little was explored to say more. */
+  readonly verdict: 'within' | 'leaves' | 'open'
+  /** What was explored, or where the departure is. */
+  readonly says: string
+  /** A path to a step that leaves the proof. */
+  readonly departure?: Counterexample
+}
+
+/** The rows of the summary. */
+export const formatWithinProof = ({ verdict, says }: WithinProof): string =>
+  `${{ within: 'stays within the proof', leaves: 'leaves the proof', open: 'not known' }[verdict]}: ${says}`
+
+export const formatStates = (distinct: number, isAll: boolean): string =>
+  isAll
+    ? `all ${amount(distinct)} states within the bounds`
+    : `the first ${amount(distinct)} states within the bounds`

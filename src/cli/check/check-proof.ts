@@ -1,0 +1,91 @@
+/** The line `proof` of a verdict, and the exit code of `check --proof`. */
+import { changedProtocol } from '../../../spec/proof/protocol.js'
+import { zab } from '../../../spec/proof/zab-lemmas.js'
+import type { Variant } from '../../../spec/variants/variant.js'
+import type { Progress } from '../../check/engine/check-result.js'
+import type { Engine } from '../../check/io/engine.js'
+import { departureOnPath, searchDeparture } from '../../check/io/search-departure.js'
+import type { CompleteRun } from '../../check/io/search-larger-bounds.js'
+import { changedMachines } from '../../check/model/model-options.js'
+import { headlineOf } from '../../check/proof/format-proof.js'
+import type { WithinProof } from '../../check/proof/within-proof.js'
+import { proveWithProgress } from '../prove/prove-verb.js'
+import type { Output } from '../terminal/output.js'
+import { withFixedServers } from './check-larger-bounds.js'
+import type { Checked } from './check-part.js'
+import type { CheckPlan } from './check-plan.js'
+
+const mapped = ['server', 'leader', 'follower']
+
+/** Undefined for a run that says nothing about the proof. @param run with the verdict of its larger bounds */
+export async function proofOf(
+  on: Engine,
+  run: CompleteRun,
+  plan: CheckPlan,
+  output: Output,
+  signal: AbortSignal,
+  onProgress: (progress: Progress) => void,
+): Promise<WithinProof | undefined> {
+  const { request, result } = run
+  const { variant, proof: isThorough, beyond, options } = plan
+  const isChanged = variant !== undefined && changedMachines(variant).some((id) => mapped.includes(id))
+  if (request.model !== 'ensemble') {
+    const isUnchecked =
+      isChanged &&
+      request.model === plan.requests[0]!.model &&
+      plan.requests.every(({ model }) => model !== 'ensemble')
+    return isUnchecked
+      ? { verdict: 'open', says: 'only --model ensemble is compared with the proof' }
+      : undefined
+  }
+  if ('goal' in request.bounds || (variant !== undefined && !isChanged && !isThorough)) return undefined
+  const [violation] = result.violations
+  if (result.verdict === 'failed' || plan.isShared || (violation === undefined && !result.exhausted))
+    return isChanged || isThorough
+      ? { verdict: 'open', says: 'the comparison with the proof follows a complete run in one process' }
+      : undefined
+
+  const hasCorners = violation === undefined && beyond && (variant !== undefined || isThorough)
+  const search = { isThorough, hasCorners, options, signal, onProgress }
+  const searched = variant?.quorums === undefined ? run : withFixedServers(run)
+  if (violation !== undefined) {
+    const shortest = isThorough ? await searchDeparture(on, searched, search) : undefined
+    return shortest?.verdict === 'leaves' ? shortest : departureOnPath(on, violation)
+  }
+  const found = await searchDeparture(on, searched, search)
+  return found.verdict === 'within' && variant?.proof !== undefined
+    ? withOwnProtocol(found, variant, plan, output, signal)
+    : found
+}
+
+/** Staying within a protocol of one's own means nothing until that is proved. */
+async function withOwnProtocol(
+  { says }: WithinProof,
+  variant: Variant,
+  plan: CheckPlan,
+  output: Output,
+  signal: AbortSignal,
+): Promise<WithinProof> {
+  const within = `it stays within its own abstract protocol ${says}`
+  if (!plan.proof) return { verdict: 'open', says: `${within}. --proof also proves that protocol` }
+  const { proof, solver } =
+    (await proveWithProgress(changedProtocol(zab, variant.proof), undefined, output, signal)) ?? {}
+  if (proof?.verdict === 'proved')
+    return { verdict: 'within', says: `${says}. ${solver} has proved its own abstract protocol` }
+  return {
+    verdict: 'open',
+    says: `${within}, but that is not proved: ${proof ? headlineOf(proof) : 'interrupted'}`,
+  }
+}
+
+/** With `--proof`, 0 also needs that the machines stay within the proof, and that a variant was seen to differ. */
+export function proofCodeOf(
+  { proof, variant, json }: CheckPlan,
+  checked: readonly Checked[],
+  output: Output,
+): number {
+  if (!proof) return 0
+  const isTested = variant === undefined || checked.some(({ result }) => result.covered.exercised === true)
+  if (!isTested && !json) output.write('--proof: the variant differs from the spec in no explored state\n')
+  return isTested && checked.some((each) => each.proof?.verdict === 'within') ? 0 : 3
+}

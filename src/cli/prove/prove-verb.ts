@@ -1,0 +1,115 @@
+/** `zoospec prove`: discharges the obligations of the abstract protocol, and prints the verdict. */
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { changedProtocol, type Protocol } from '../../../spec/proof/protocol.js'
+import { zab } from '../../../spec/proof/zab-lemmas.js'
+import { duration } from '../../base/text/format-numbers.js'
+import { openSolver, type SolverName, solverNames } from '../../check/io/solver/solvers.js'
+import { loadVariant } from '../../check/io/variant-file.js'
+import { InputError } from '../../check/model/input-error.js'
+import { detailsOf, headlineOf } from '../../check/proof/format-proof.js'
+import { obligationsOf } from '../../check/proof/obligations.js'
+import { type Proof, prove } from '../../check/proof/prove.js'
+import { scriptOf } from '../../check/proof/smt-lib.js'
+import { checkWritableFolder } from '../arguments/output-files.js'
+import { untilInterrupted } from '../terminal/interrupt.js'
+import { type Output, progress, terminal } from '../terminal/output.js'
+import { withProgressLines } from '../terminal/progress-lines.js'
+import { parseArguments, UsageError } from '../usage.js'
+import { proveFlags, proveHelp } from './prove-help.js'
+
+const exitCodes = { proved: 0, refuted: 1, vacuous: 1, unknown: 3 } as const
+
+export const proveVerb = (args: readonly string[]): Promise<number> =>
+  untilInterrupted((signal) => proveWith(args, terminal(), signal), ['SIGINT', 'SIGTERM'])
+
+export async function proveWith(
+  args: readonly string[],
+  output: Output,
+  signal: AbortSignal,
+): Promise<number> {
+  const { flags } = parseArguments(args, proveFlags, 0, proveHelp)
+  const [file, wanted, out] = ['variant', 'solver', 'out'].map(
+    (name) => flags.get(name) as string | undefined,
+  )
+  const name = solverNames.find((each) => each === wanted)
+  if (wanted !== name)
+    throw new UsageError(`--solver must be one of ${solverNames.join(', ')}, found "${wanted}"`, proveHelp)
+  checkWritableFolder(flags, 'out', proveHelp)
+  const protocol = file === undefined ? zab : await protocolOf(file)
+  if (out !== undefined) output.aside.write(`${writeObligations(protocol, out)} obligations are in ${out}\n`)
+
+  const began = performance.now()
+  const result = await proveWithProgress(protocol, name, output, signal)
+  if (result === undefined) {
+    output.aside.write('interrupted: nothing is proved\n')
+    return 3
+  }
+  const { proof, solver } = result
+  const seconds = (performance.now() - began) / 1000
+  if (flags.has('json')) {
+    const obligation = 'obligation' in proof ? proof.obligation.name : undefined
+    output.write(
+      `${JSON.stringify({ ...proof, obligation, found: headlineOf(proof), variant: file, solver, seconds })}\n`,
+    )
+  } else {
+    const paint = output.look.paint[proof.verdict === 'proved' ? 'good' : 'bad']
+    const lines = [
+      `${paint(proof.verdict)}: ${headlineOf(proof)}`,
+      ...detailsOf(proof, protocol),
+      `${solver}, ${duration(seconds)}`,
+    ]
+    output.write(`${lines.join('\n')}\n`)
+  }
+  return exitCodes[proof.verdict]
+}
+
+/** Undefined if it is interrupted. */
+export async function proveWithProgress(
+  protocol: Protocol,
+  name: SolverName | undefined,
+  output: Output,
+  signal: AbortSignal,
+): Promise<{ readonly proof: Proof; readonly solver: string } | undefined> {
+  const solver = await openSolver(name)
+  let line = 'prove: starting the solver'
+  const onProgress = (done: number, all: number) =>
+    progress(output, (line = `prove: ${done} of ${all} obligations`))
+  const interrupted = new Promise<undefined>((resolve) => {
+    if (signal.aborted) resolve(undefined)
+    signal.addEventListener('abort', () => resolve(undefined), { once: true })
+  })
+  try {
+    const proof = await withProgressLines(
+      output,
+      () => line,
+      () => Promise.race([prove(protocol, solver, onProgress), interrupted]),
+      5000,
+    )
+    return proof && { proof, solver: solver.name }
+  } finally {
+    progress(output, '')
+    await solver.close()
+  }
+}
+
+async function protocolOf(file: string): Promise<Protocol> {
+  const { proof } = await loadVariant(file)
+  // Proving the unchanged protocol would look like a proof of the variant.
+  if (proof === undefined)
+    throw new InputError(
+      `${file} has no field proof, so there is nothing of its own to prove; run zoospec check --proof --variant ${file}`,
+    )
+  return changedProtocol(zab, proof)
+}
+
+/** Obligations of an earlier protocol would be solved with these, so they are removed. @returns their number */
+function writeObligations(protocol: Protocol, folder: string): number {
+  mkdirSync(folder, { recursive: true })
+  for (const name of readdirSync(folder))
+    if (/^(start-has|\w+-keeps|lemmas-imply)-\w+\.smt2$/.test(name)) rmSync(join(folder, name))
+  const obligations = obligationsOf(protocol)
+  for (const obligation of obligations)
+    writeFileSync(join(folder, `${obligation.name}.smt2`), scriptOf(protocol, obligation))
+  return obligations.length
+}

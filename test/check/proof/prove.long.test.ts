@@ -1,0 +1,129 @@
+/** The proof with real solvers: it holds, nothing in it is superfluous, and mistakes are refuted with a small state. */
+import { execFile, spawnSync } from 'node:child_process'
+import { readdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import test, { type ExecutionContext } from 'ava'
+import { changedProtocol, type ProtocolChange } from '../../../spec/proof/protocol.js'
+import { zab } from '../../../spec/proof/zab-lemmas.js'
+import { openSolver, type SolverName } from '../../../src/check/io/solver/solvers.js'
+import { obligationsOf } from '../../../src/check/proof/obligations.js'
+import { discharge, type Proof, prove } from '../../../src/check/proof/prove.js'
+import { cliPath } from '../../support/cli.js'
+import { temporaryFolder } from '../../support/folders.js'
+import { atNight, ifInstalled, rotate } from '../../support/skips.js'
+import { mistakes } from './mistakes.js'
+
+const has = (program: string) => spawnSync(program, ['--version']).status === 0
+const withZ3 = ifInstalled(has('z3'), 'z3', test.serial)
+const withCvc5 = ifInstalled(has('cvc5'), 'cvc5', test.serial)
+
+async function solverFor(t: ExecutionContext, name: SolverName) {
+  t.timeout(600_000)
+  const solver = await openSolver(name)
+  t.teardown(() => solver.close())
+  return solver
+}
+
+/** The first failure among the obligations of one lemma. */
+async function failureOf(
+  t: ExecutionContext,
+  change: ProtocolChange,
+  names: RegExp,
+  name: SolverName = 'z3',
+) {
+  const [protocol, solver] = [changedProtocol(zab, change), await solverFor(t, name)]
+  for (const obligation of obligationsOf(protocol).filter(({ name, goal }) =>
+    names.test(`${name} ${goal.rule}`),
+  )) {
+    const failure = await discharge(protocol, obligation, solver)
+    if (failure !== undefined) return failure
+  }
+  return undefined
+}
+
+const isRefuted = (proof: Proof | undefined) =>
+  proof?.verdict === 'refuted' && proof.counterexample.length > 0
+
+const zoospec = (...args: string[]) =>
+  new Promise<{ code: unknown; text: string }>((resolve) =>
+    execFile(process.execPath, [cliPath, ...args], (error, out, aside) =>
+      resolve({ code: error?.code ?? 0, text: out + aside }),
+    ),
+  )
+
+test.serial(
+  'PROOF-10 to PROOF-12, PROOF-20 to PROOF-28, PROOF-30 to PROOF-41: prove needs nothing but npm ci',
+  async (t) => {
+    t.timeout(600_000)
+    const { code, text } = await zoospec('prove')
+    t.is(code, 0, text)
+    t.regex(text, /^proved: the abstract protocol[^]*BROADCAST-77[^]*not proved[^]*z3-solver/)
+  },
+)
+
+withZ3('z3 discharges the written obligations, and none of an earlier run is left', async (t) => {
+  t.timeout(600_000)
+  const folder = temporaryFolder(t)
+  writeFileSync(join(folder, 'copy-keeps-anEarlierLemma.smt2'), '(check-sat)')
+  const { code, text } = await zoospec('prove', '--solver', 'z3', '--out', folder, '--json')
+  t.is(code, 0, text)
+  const files = readdirSync(folder)
+  t.like(JSON.parse(text.split('\n')[0]!), { verdict: 'proved', obligations: files.length })
+  for (const file of files)
+    t.is((await promisify(execFile)('z3', [join(folder, file)])).stdout, 'unsat\n', file)
+})
+
+withCvc5('cvc5 proves it too', async (t) =>
+  t.is((await prove(zab, await solverFor(t, 'cvc5'))).verdict, 'proved'),
+)
+
+for (const [declare, [mistake, [change, lemma]]] of rotate(withZ3, Object.entries(mistakes), 3))
+  declare(`${lemma} fails if ${mistake}`, async (t) =>
+    t.true(isRefuted(await failureOf(t, change, new RegExp(lemma)))),
+  )
+
+const guards = Object.entries(zab.steps).flatMap(([step, { guards }]) =>
+  Object.entries(guards).map(([guard, { neededBy }]) => ({ step, guard, neededBy })),
+)
+for (const [declare, { step, guard, neededBy }] of rotate(withZ3, guards, 3))
+  declare(`the lemma ${neededBy} needs the guard ${guard} of ${step}`, async (t) => {
+    const change = { steps: { [step]: { guards: { [guard]: null } } } }
+    t.true(isRefuted(await failureOf(t, change, new RegExp(`^${step}-keeps-${neededBy} `))))
+  })
+
+for (const [declare, lemma] of rotate(withZ3, Object.keys(zab.lemmas), 11))
+  declare(`the proof needs the lemma ${lemma}`, async (t) =>
+    t.true(
+      isRefuted(await prove(changedProtocol(zab, { lemmas: { [lemma]: null } }), await solverFor(t, 'z3'))),
+    ),
+  )
+
+for (const [declare, name] of [
+  [test.serial, 'z3-solver'],
+  [withCvc5, 'cvc5'],
+] as const)
+  declare(`${name} refutes a mistake with a state and a step in the spec's words`, async (t) => {
+    const failure = await failureOf(t, mistakes['TRUNC cuts a commit']![0], /^truncate-keeps-commits/, name)
+    t.regex(
+      failure?.verdict === 'refuted' ? failure.counterexample.join('\n') : '',
+      /epoch 1 has committed write 1[^]*removes write 1 and all later writes from its disk \(PROOF-23\)[^]*- server \d, in epoch 1, has acknowledged write 1/,
+    )
+  })
+
+withZ3('the example of a changed abstract protocol is proved', async (t) => {
+  t.timeout(600_000)
+  const { code, text } = await zoospec(
+    'prove',
+    '--solver',
+    'z3',
+    '--variant',
+    'docs/examples/witness-proved.ts',
+  )
+  t.is(code, 0, text)
+})
+
+atNight(test.serial)('the package proves the example too', async (t) => {
+  t.timeout(600_000)
+  t.is((await zoospec('prove', '--variant', 'docs/examples/witness-proved.ts')).code, 0)
+})
