@@ -104,8 +104,9 @@ function answerEpoch(follower: FollowerContext, currentEpoch: number): FollowerC
   return send(follower, follower.leader, { type: 'ACKEPOCH', currentEpoch, lastZxid })
 }
 
+/** The zxid 0 of a learner that starts over hides its writes from BROADCAST-27, so it claims a later epoch instead (BROADCAST-41). */
 export const ackEpoch = (follower: FollowerContext): FollowerContext =>
-  answerEpoch(follower, follower.disk.currentEpoch)
+  answerEpoch(follower, follower.disk.currentEpoch + (follower.startsOver ? 1 : 0))
 
 export const ackEpochAgain = (follower: FollowerContext): FollowerContext => answerEpoch(follower, -1)
 
@@ -369,8 +370,11 @@ export const answerPing = (follower: FollowerContext): FollowerContext =>
 export const closeConnection = (follower: FollowerContext): FollowerContext =>
   close(follower, follower.leader)
 
-/** The synchronization's changes in memory may not be on disk; the disk decides. */
-export const forgetSynchronization = (follower: FollowerContext): FollowerContext => reload(follower)
+/** The synchronization's changes in memory may not be on disk; the disk decides. A learner starts over only once (BROADCAST-41). */
+export const forgetSynchronization = (follower: FollowerContext): FollowerContext => ({
+  ...reload(follower),
+  startsOver: false,
+})
 
 export const flushLog = (follower: FollowerContext): FollowerContext => flush(follower)
 

@@ -188,7 +188,7 @@ export const followerMachine = setup({
               {
                 guard: 'isWithinSnapshot',
                 target: '#follower.left',
-                actions: ['startOver', 'closeConnection', 'forgetSynchronization'],
+                actions: ['closeConnection', 'forgetSynchronization', 'startOver'],
                 description: 'TRUNC would cut its snapshot: it asks again, as an empty server',
                 meta: { rule: 'BROADCAST-41', way: 'error' },
               },

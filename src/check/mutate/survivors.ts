@@ -346,7 +346,6 @@ export const survivors: readonly Survivor[] = [
     'follower/discovery.awaitingLeaderInfo.LEADERINFO#2/swap-rememberEpoch-ackEpochAgain',
     'follower/discovery.acceptingEpoch.WRITE/swap-writeAcceptedEpoch-ackEpoch',
     'follower/synchronization.GIVE_UP/swap-closeConnection-forgetSynchronization',
-    'follower/synchronization.awaitingSync.TRUNC#1/swap-startOver-closeConnection',
     'follower/synchronization.awaitingSync.TRUNC#1/swap-closeConnection-forgetSynchronization',
   ),
   ...asserts(
@@ -363,7 +362,10 @@ export const survivors: readonly Survivor[] = [
   ...because(
     'liveness only',
     'the learner returns unchanged and gets TRUNC again, until its leader is established and sends a snapshot',
-  )('follower/synchronization.awaitingSync.TRUNC#1/drop-action-startOver'),
+  )(
+    'follower/synchronization.awaitingSync.TRUNC#1/drop-action-startOver',
+    'follower/synchronization.awaitingSync.TRUNC#1/swap-forgetSynchronization-startOver',
+  ),
   ...because(
     'equivalent',
     'the learner acknowledges no proposal before the write is done, so no write of the epoch depends on it',

@@ -35,6 +35,8 @@ export class LearnerRole {
   private isDiff = false
   private readonly isObserver: boolean
   private isStartingOver: boolean
+  /** Whether this role's TRUNC has failed. */
+  private isUncut = false
   private truncateTo: Zxid = 0n
   private snapshotZxid: Zxid = -1n
   /** The configuration in NEWLEADER, which UPTODATE activates. */
@@ -82,7 +84,8 @@ export class LearnerRole {
   }
 
   ackEpoch(): void {
-    const { currentEpoch } = this.options
+    // BROADCAST-41: the zxid 0 hides this server's writes, so only a leader with a later currentEpoch may count it.
+    const currentEpoch = this.options.currentEpoch + (this.isStartingOver ? 1 : 0)
     this.send({ type: 'ACKEPOCH', currentEpoch, lastZxid: this.lastZxid })
   }
 
@@ -122,7 +125,7 @@ export class LearnerRole {
   }
 
   startOver(): void {
-    this.isStartingOver = true
+    this.isUncut = true
   }
 
   /** BROADCAST-42 */
@@ -347,8 +350,9 @@ export class LearnerRole {
     this.leave('kept')
   }
 
-  /** BROADCAST-64 */
+  /** BROADCAST-64. A learner starts over only once (BROADCAST-41). */
   leaveFromDisk(): void {
+    this.isStartingOver = this.isUncut
     this.leave('fromDisk')
   }
 

@@ -2,6 +2,10 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
+import { send } from '../../../spec/broadcast/effects.js'
+import type { FollowerContext, FollowerEvent } from '../../../spec/broadcast/follower-actions.js'
+import { named } from '../../../spec/notation/named.js'
+import { defineVariant, provide } from '../../../spec/variants/index.js'
 import { variantFile } from '../../../tools/checkout.js'
 import { runEnsembleScenario } from '../../../src/check/scenario/play-ensemble.js'
 import { loadVariant } from '../../../src/check/io/variant-file.js'
@@ -64,4 +68,26 @@ test('a violated invariant is shown below its step', async (t) => {
   const scenario = parseScenario(readFileSync(join(folderOf('ensemble'), 'committed-log.txt'), 'utf8'))
   const lines = runEnsembleScenario(scenario, 'committed-log.txt', variant).flat()
   t.true(lines.some((line) => line.startsWith('  broken: BROADCAST-76: it serves ')))
+})
+
+test('BROADCAST-41: a committed write is lost if a learner that starts over reports its own currentEpoch', (t) => {
+  const ackEpoch = named<FollowerContext, FollowerEvent>().does((follower) =>
+    send(follower, follower.leader, {
+      type: 'ACKEPOCH',
+      currentEpoch: follower.disk.currentEpoch,
+      lastZxid: follower.startsOver ? 0 : follower.database.lastProcessed,
+    }),
+  )
+  const machines = { follower: provide({ actions: { ackEpoch } }) }
+  const variant = defineVariant({
+    id: 'own-epoch',
+    title: 'its own epoch',
+    forbidden: [],
+    bounds: {},
+    machines,
+  })
+  const file = 'empty-learner-is-ahead.txt'
+  const scenario = parseScenario(readFileSync(join(folderOf('ensemble'), file), 'utf8'))
+  const lines = runEnsembleScenario(scenario, file, variant).flat()
+  t.true(lines.some((line) => line.startsWith('  broken: BROADCAST-71: server 7 leads epoch 4 without')))
 })

@@ -104,7 +104,7 @@ test('BROADCAST-41: a restarted learner reports an empty log until it has saved 
   const rig = following({ acceptedEpoch: 2, currentEpoch: 2, snapshot }, { startsOver: true })
   rig.learner.received({ type: 'LEADERINFO', epoch: 3, protocolVersion: 0x10000 })
   rig.write()
-  t.is(rig.sent.at(-1), 'ACKEPOCH 2 0')
+  t.is(rig.sent.at(-1), 'ACKEPOCH 3 0')
   rig.learner.received({ type: 'SNAP', zxid: makeZxid(1, 1n) })
   rig.server.takeTree(makeZxid(1, 1n), [numbered(1, 1)])
   rig.learner.snapshotReceived()
@@ -113,6 +113,15 @@ test('BROADCAST-41: a restarted learner reports an empty log until it has saved 
   rig.write()
   rig.write()
   t.is(rig.learner.state, 'synchronization.awaitingUptodate')
+  rig.learner.disconnected()
+  t.false(rig.leaving?.startsOver)
+})
+
+test('BROADCAST-41: a learner that starts over and is refused reports its disk again', (t) => {
+  const snapshot = { zxid: makeNumber(2, 1), txns: [txn(2, 1)] }
+  const rig = following({ acceptedEpoch: 2, currentEpoch: 2, snapshot }, { startsOver: true })
+  rig.learner.received({ type: 'LEADERINFO', epoch: 3, protocolVersion: 0x10000 })
+  rig.write()
   rig.learner.disconnected()
   t.false(rig.leaving?.startsOver)
 })

@@ -129,8 +129,8 @@ export class LearnerModel implements Model<LearnerInput, LearnerModel> {
     else this.step({ type: 'WRITE' })
     // BROADCAST-41: the log ends before the zxid of TRUNC.
     if (this.context.database.lastProcessed >= truncateTo || counterOf(truncateTo) === 0) return
-    this.context = { ...this.context, startsOver: true }
     this.leave()
+    this.context = { ...this.context, startsOver: true }
   }
 
   private readOldest(): void {
