@@ -395,6 +395,7 @@ export class LearnerRole {
   }
 
   private commit(transaction: Transaction): void {
+    this.snapshotZxid = -1n // BROADCAST-42: what the snapshot has comes first
     this.options.committedLog.add(transaction)
     this.effects.push({ type: 'COMMIT', transaction })
   }
