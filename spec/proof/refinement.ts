@@ -1,5 +1,5 @@
 /**
- * The mapping from servers to the abstract protocol (PROOF-50 to PROOF-54). It sees disks, proposals and what is served, and no
+ * The mapping from servers to the abstract protocol (PROOF-50 to PROOF-55). It sees disks, proposals and what is served, and no
  * packets. For each change of a server it takes the abstract steps that lead to the same disk, or names the condition that is lacking.
  */
 import { epochOf, formatZxid, type Sid, type Zxid } from '../broadcast/zxid.js'

@@ -36,6 +36,7 @@ export const acked = relation('acked', [Server, Epoch, Zxid], '$1, in $2, has ac
 export const committed = relation('committed', [Epoch, Zxid], '$1 has committed $2')
 export const relations = [accepted, left, current, disk, promised, leads, started, history, acked, committed]
 
+/** PROOF-12: no step loses a disk or changes the quorums. */
 export const axioms: Readonly<Record<string, Statement>> = {
   epochQuorumsMeet: {
     rule: 'PROOF-11',

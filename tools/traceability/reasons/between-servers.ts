@@ -3,6 +3,15 @@ import { concernsBytes, followsFromOthers, type Reason } from './reason.js'
 
 export const betweenServers: readonly Reason[] = [
   {
+    rules: [
+      10, 11, 12, 20, 21, 22, 23, 24, 25, 26, 27, 28, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 50, 51,
+      52, 53, 54, 55,
+    ].map((number) => `PROOF-${number}`),
+    forms: ['code'],
+    because:
+      'it belongs to the abstract protocol or its mapping, which judge the server and are no part of it',
+  },
+  {
     rules: ['ENSEMBLE-24'],
     forms: ['machine'],
     because: 'it concerns time, and the machines have no clock',

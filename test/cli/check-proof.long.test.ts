@@ -1,0 +1,118 @@
+/** The line `proof` of `zoospec check`, and the exit codes of `--proof`. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { engine } from '../../src/check/io/engine.js'
+import { checkWith } from '../../src/cli/check/check-verb.js'
+import { replayWith } from '../../src/cli/replay/replay-verb.js'
+import { exampleFile } from '../support/example-variant.js'
+import { temporaryFile, temporaryFolder } from '../support/folders.js'
+import { kept } from '../support/output.js'
+import { atNight } from '../support/skips.js'
+
+async function check(t: ExecutionContext, flags: string, ...more: string[]) {
+  t.timeout(900_000)
+  const output = kept()
+  const args = ['--model', 'ensemble', '--workers', '2', ...flags.split(' '), ...more]
+  const code = await checkWith(engine, args, output, new AbortController().signal)
+  return { code, text: output.text().replaceAll(/\n {15}/g, ' ') }
+}
+
+const small = '--servers 2 --epochs 1 --transactions 1 --crashes 0 --no-beyond'
+
+const variantFile = (t: ExecutionContext, fields: string): string =>
+  temporaryFile(
+    t,
+    'change.ts',
+    `import { joined } from 'zoospec/spec/broadcast/leader-context'
+import { named } from 'zoospec/spec/notation/named'
+import { defineVariant, provide } from 'zoospec/variant'
+const { does } = named()
+const withoutEpoch = provide({ actions: { writeCurrentEpoch: does((leader) => ({ synced: joined(leader, leader.synced, leader.sid) })) } })
+export const variant = defineVariant({ id: 'change', title: 'a change', forbidden: [], bounds: {}, machines: {}, ${fields} })\n`,
+  )
+
+test.serial('PROOF-55: the spec stays within the proof', async (t) => {
+  const { code, text } = await check(
+    t,
+    '--servers 2 --epochs 2 --transactions 1 --crashes 2 --no-beyond --proof',
+  )
+  t.is(code, 0)
+  t.regex(text, /^holds: [^]*proof {8}stays within the proof: in all [\d,]+ states within the bounds\n/)
+})
+
+test.serial(
+  'PROOF-55: a change that holds and leaves the proof exits with 0, and with --proof with 3',
+  async (t) => {
+    const [file, out] = [variantFile(t, 'machines: { leader: withoutEpoch }'), temporaryFolder(t)]
+    const { code, text } = await check(t, small, '--variant', file, '--out', out)
+    t.is(code, 0)
+    t.regex(text, /^holds, but leaves the proof: ensemble/)
+    t.regex(
+      text,
+      /leaves the proof: in step 19: .*This condition is false: .*currentEpoch\. The lemma PROOF-41 needs it/,
+    )
+    t.regex(text, /\nthe machines leave the proof after 19 steps/)
+    t.regex(readFileSync(join(out, 'report.md'), 'utf8'), /^## change: holds, but leaves the proof\n/)
+    t.is(await replayWith(engine, [join(out, 'refinement-proof-55.txt')], kept()), 1)
+    t.is((await check(t, small, '--variant', file, '--proof')).code, 3)
+  },
+)
+
+test.serial('a violation keeps exit code 1, and its line names the step that leaves the proof', async (t) => {
+  const { code, text } = await check(t, small, '--variant', exampleFile('ack-early'))
+  t.is(code, 1)
+  t.regex(text, /^violated: [^]*leaves the proof: in step \d+ of the counterexample: .*PROOF-28/)
+})
+
+test.serial('PROOF-11: quorums that are apart leave the proof before any step', async (t) => {
+  const file = variantFile(t, 'quorums: { epoch: (servers) => servers.length >= 1 }')
+  const { code, text } = await check(t, `${small} --epochs 0 --transactions 0 --proof`, '--variant', file)
+  t.is(code, 3)
+  t.regex(text, /leaves the proof: in step 0: the proof assumes that any two quorums for an epoch/)
+})
+
+test.serial('with --proof, a variant that never differs from the spec exits with 3', async (t) => {
+  const file = variantFile(
+    t,
+    `invariants: [{ model: 'ensemble', rule: 'MINE-1', name: 'always', broken: () => null }]`,
+  )
+  t.is((await check(t, small, '--variant', file)).code, 0)
+  const { code, text } = await check(t, small, '--variant', file, '--proof')
+  t.is(code, 3)
+  t.regex(text, /differs from the spec in no explored state/)
+})
+
+test.serial(
+  'a change that is allowed by a protocol of its own, which is refuted, exits with 3',
+  async (t) => {
+    const proof = `proof: { steps: { acknowledge: { guards: { isCurrent: null } } } }`
+    const file = variantFile(t, `machines: { leader: withoutEpoch }, ${proof}`)
+    const { code, text } = await check(t, small, '--variant', file, '--proof')
+    t.is(code, 3)
+    t.regex(
+      text,
+      /not known: it stays within its own abstract protocol .* not proved: the step PROOF-26 breaks PROOF-38/,
+    )
+  },
+)
+
+test('--proof refuses runs that are partial or of another model', async (t) => {
+  await t.throwsAsync(check(t, '--proof --walk'), { message: /can't be combined with --walk/ })
+  await t.throwsAsync(check(t, '--proof --model election'), { message: /add --model ensemble/ })
+})
+
+atNight(test.serial)(
+  'PROOF-55: the spec stays within the proof at its usual bounds and in the corners',
+  async (t) => {
+    const { code, text } = await check(t, '--proof')
+    t.is(code, 0, text)
+    t.regex(text, /stays within the proof: .* and in \d+ corners/)
+  },
+)
+
+for (const name of ['batched-acks', 'log-then-leave', 'flexible-quorums', 'witness-proved'])
+  atNight(test.serial)(`${name} stays within the proof`, async (t) => {
+    const { code, text } = await check(t, '--proof --no-beyond --variant', exampleFile(name))
+    t.is(code, 0, text)
+  })
