@@ -90,6 +90,13 @@ function describe({ found, lemma = '' }: Departure, { lemmas }: Protocol): strin
 const zxidsOf = (txns: readonly Txn[]): readonly number[] =>
   [...new Set(txns.map(({ zxid }) => zxid))].sort((a, b) => a - b)
 
+/** A log may repeat the writes of its snapshot. A write that it has twice counts twice, since a start would apply it twice. */
+function writesOn({ snapshot, log }: Server['peer']['disk']): readonly number[] {
+  const saved = zxidsOf(snapshot.txns)
+  const logged = log.map(({ zxid }) => zxid).filter((zxid) => !saved.includes(zxid))
+  return [...saved, ...logged].sort((a, b) => a - b)
+}
+
 function observe(server: Server, notes: readonly Seen[]): Observed {
   const { sid, disk, database } = server.peer
   const noted = (type: 'proposed' | 'committed') =>
@@ -99,7 +106,7 @@ function observe(server: Server, notes: readonly Seen[]): Observed {
   return {
     acceptedEpoch: disk.acceptedEpoch,
     currentEpoch: disk.currentEpoch,
-    disk: zxidsOf([...disk.snapshot.txns, ...disk.log]),
+    disk: writesOn(disk),
     leader: server.life === 'following' ? server.peer.leader : server.life === 'leading' ? sid : 0,
     leads: isPastDiscovery ? server.peer.epoch : 0,
     proposed: noted('proposed'),
