@@ -5,6 +5,7 @@ import { machinePoster, type PosterStyle } from './machine-poster.js'
 import { pairPoster } from './pair-poster.js'
 import { broadcastPair } from './broadcast-rows.js'
 import { compositionChart } from './composition-chart.js'
+import { proofChart } from './proof-chart.js'
 
 /** The posters of the spec's machines, by machine, in the order in which they are read. */
 export const posters: Readonly<Record<string, PosterStyle>> = {
@@ -56,6 +57,7 @@ export async function drawPosters(): Promise<readonly PosterFile[]> {
   const files: PosterFile[] = [
     { name: 'poster-composition.svg', text: await drawComposition() },
     { name: pairFile, text: drawPair() },
+    { name: 'poster-proof.svg', text: await drawProof() },
   ]
   for (const id of Object.keys(posters)) files.push({ name: posterFileOf(id)!, text: await drawPoster(id) })
   return files
@@ -67,6 +69,8 @@ export const chartCalled = (id: string): Chart => chartOf(machineCalled(id))
 
 export const drawComposition = (): Promise<string> =>
   machinePoster(compositionChart(), { colour: 'leading', outside: ['client', 'otherServers'] })
+
+export const drawProof = (): Promise<string> => machinePoster(proofChart(), { colour: 'leading' })
 
 export const drawPair = (): string =>
   pairPoster({ left: chartCalled('leader'), right: chartCalled('follower') }, broadcastPair)
