@@ -28,6 +28,8 @@ export class SimulatedDisk implements Disk {
   fault: Fault = () => {}
   /** Called when a sync begins; {@link finishSync} ends it. */
   syncBegins = (): void => {}
+  /** Called after each sync of a file or a folder. */
+  synced = (): void => {}
 
   constructor(private readonly folders = new Set<string>()) {}
 
@@ -125,11 +127,13 @@ export class SimulatedDisk implements Disk {
     const cut = this.fileAt(file)
     cut.change({ kind: 'size', size })
     cut.beginSync()()
+    this.synced()
   }
 
   syncFile(file: string): void {
     this.fault('sync', file)
     this.fileAt(file).beginSync()()
+    this.synced()
   }
 
   rename(from: string, to: string): void {
@@ -151,10 +155,11 @@ export class SimulatedDisk implements Disk {
 
   syncFolder(folder: string): void {
     this.fault('syncFolder', folder)
-    if (!this.nameChanges.some((change) => change.folder === folder)) return
+    if (!this.nameChanges.some((change) => change.folder === folder)) return this.synced()
     this.nameSyncs++
     for (const change of this.nameChanges) if (change.folder === folder) change.apply(this.durableNames)
     this.nameChanges = this.nameChanges.filter((change) => change.folder !== folder)
+    this.synced()
   }
 
   lock(folder: string): Promise<Claim> {
@@ -181,6 +186,7 @@ export class SimulatedDisk implements Disk {
             return done(error as Error)
           }
           finish()
+          this.synced()
           done(null)
         })
         this.syncBegins()

@@ -37,6 +37,28 @@ test('a schedule file runs with the servers’ logs, or as JSON', async (t) => {
   t.like(JSON.parse(text), { seed: 3, violation: null })
 })
 
+test('PROOF-12, PROOF-55: --proof reports how far a run was compared with the proof', async (t) => {
+  const fault = { type: 'reconfigure', voters: [1, 2], observers: [3], moved: [] } as const
+  const schedule = {
+    seed: 1,
+    servers: 3,
+    observers: 0,
+    clients: 2,
+    duration: 3000,
+    faults: [{ at: 2000, fault }],
+  }
+  const { code, text } = await run(
+    '--schedule',
+    temporaryFile(t, 's.json', scheduleText(schedule)),
+    '--proof',
+  )
+  t.is(code, 0)
+  t.regex(
+    text,
+    /within the proof: \d{3} steps, .*the rest is not compared: at [\d.]+ s, a leader proposes other members/,
+  )
+})
+
 test('clients use recipes, and their story is a part of the log', async (t) => {
   const file = join(temporaryFolder(t), 's.json')
   const schedule = { seed: 1, servers: 3, observers: 0, clients: 2, duration: 2000, faults: [] }

@@ -1,5 +1,6 @@
 /** Prints what a simulated run came to, and shortens the schedule of one that failed. */
 import type { Schedule } from '../../simulate/ensemble/fault.js'
+import type { ProofResult } from '../../simulate/ensemble/judge/proof-steps.js'
 import type { Violation } from '../../simulate/ensemble/judge/violation.js'
 import type { RunResult } from '../../simulate/ensemble/run-schedule.js'
 import { shrink } from '../../simulate/ensemble/shrink.js'
@@ -21,10 +22,11 @@ export function reportRun(
   if (flags.has('json')) {
     const broken = violation === undefined ? null : { rule: violation.rule, message: violation.message }
     const line = { seed, faults: faults.length, time: Math.round(time), events, elections, commits, answers }
-    const { reconfigurations } = result
+    const { reconfigurations, proof } = result
     const rest = {
       ...{ judgedReads: judged, unjudgedReads: unjudged, expired, reconfigurations },
       recovery: Math.round(recovery),
+      proof,
     }
     return output.write(`${JSON.stringify({ ...line, ...rest, violation: broken })}\n`)
   }
@@ -34,6 +36,15 @@ export function reportRun(
     `seed ${seed}: ${verdict}; ${faults.length} faults, ${elections} elections, ${commits} writes, ` +
       `${answers} answers, ${reads}, ${expired} sessions expired${more}\n`,
   )
+  if (result.proof !== undefined) output.write(`  ${describeProof(result.proof)}\n`)
+}
+
+function describeProof({ steps, epochs, truncations, snapshots, departure, excluded }: ProofResult): string {
+  const followed = `within the proof: ${steps} steps, ${epochs} epochs, ${truncations} truncations, ${snapshots} snapshots`
+  if (departure !== undefined) return `${followed}; then a step leaves it: ${departure}`
+  return excluded === undefined
+    ? followed
+    : `${followed}; the rest is not compared: ${excluded}, which the proof excludes (PROOF-12)`
 }
 
 export const shortened = (schedule: Schedule, result: RunResult, output: Output) =>

@@ -15,6 +15,7 @@ export const simulateFlags = {
   'local-sessions': { about: 'sessions are local to a server until they create an ephemeral znode' },
   minutes: { value: 'M', about: 'simulated minutes of load and faults in each run (default 2)' },
   faults: { value: 'NAMES', about: 'only these kinds of faults, such as powerLoss,slowDisk' },
+  proof: { about: 'also check that the servers take only steps of the proved protocol (slower)' },
   schedule: { value: 'FILE', about: 'replay the schedule of an earlier run' },
   out: { value: 'FILE', about: 'write the schedule of a failing run to FILE (default simulation-SEED.json)' },
   'no-shrink': { about: 'do not shrink the schedule of a failing run' },

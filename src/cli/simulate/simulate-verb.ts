@@ -35,7 +35,9 @@ export async function simulate(args: readonly string[], output: Output = termina
   checkWritable(flags, ['out', 'trace'], simulateHelp)
   const file = flags.get('schedule')
   if (file !== undefined) {
-    const other = [...flags.keys()].find((name) => !['schedule', 'log', 'trace', 'json'].includes(name))
+    const other = [...flags.keys()].find(
+      (name) => !['schedule', 'log', 'trace', 'json', 'proof'].includes(name),
+    )
     if (other !== undefined)
       throw new UsageError(
         `--${other} can't be combined with --schedule, which defines the whole run`,
@@ -80,6 +82,7 @@ export async function simulate(args: readonly string[], output: Output = termina
     progress,
     only,
     earlier,
+    followsProof: flags.has('proof'),
     ...logOf(flags, output),
     ...trace.options,
   }
@@ -112,6 +115,8 @@ function traceOf(flags: Flags): { readonly options: Pick<RunOptions, 'tracer'>; 
     close: () => writeFileSync(String(file), lines.map((line) => `${line}\n`).join('')),
   }
 }
+
+const replayFlags = (flags: Flags): string => (flags.has('proof') ? '--proof --log' : '--log')
 
 /** What `--log` prints. */
 function logOf(flags: Flags, output: Output): Pick<RunOptions, 'logger' | 'told'> {
@@ -153,7 +158,11 @@ async function again(file: string, flags: Flags, output: Output): Promise<number
     throw new UsageError(`${file}: ${(error as Error).message}`, simulateHelp)
   }
   const trace = traceOf(flags)
-  const result = await runSchedule(schedule, { ...logOf(flags, output), ...trace.options })
+  const result = await runSchedule(schedule, {
+    followsProof: flags.has('proof'),
+    ...logOf(flags, output),
+    ...trace.options,
+  })
   trace.close()
   reportRun(schedule, result, flags, output, '')
   if (result.violation === undefined) return 0
@@ -184,7 +193,7 @@ async function fails(
     output.write(
       `after ${(shrunk.result.time / 1000).toFixed(1)} simulated seconds and ${shrunk.schedule.faults.length} faults ` +
         `(${schedule.faults.length} before shortening)\n` +
-        `replay it: zoospec simulate --schedule ${file} --log\n`,
+        `replay it: zoospec simulate --schedule ${file} ${replayFlags(flags)}\n`,
     )
   return 1
 }
@@ -218,7 +227,8 @@ async function simulatePart(part: Part, work: SimulatedSeeds, flags: Flags, outp
   const schedules = [...(earlier?.schedules ?? [])]
   record.covers(() => ({ reached: [...reached], schedules }))
   const rules = new Set<string>()
-  for await (const { schedule, result, added } of search(size, seed, seeds, { only, earlier, shard })) {
+  const options = { only, earlier, shard, followsProof: flags.has('proof') }
+  for await (const { schedule, result, added } of search(size, seed, seeds, options)) {
     for (const step of result.reached) reached.add(step)
     if (added > 0) schedules.push(schedule)
     reportRun(schedule, result, flags, output, '')
@@ -233,7 +243,7 @@ async function simulatePart(part: Part, work: SimulatedSeeds, flags: Flags, outp
     const finding: PartFinding = {
       key: violation.rule,
       text: `${violation.rule}: ${violation.message}`,
-      again: `npx zoospec simulate --schedule {dir}/${name} --log`,
+      again: `npx zoospec simulate --schedule {dir}/${name} ${replayFlags(flags)}`,
     }
     record.ran([finding])
     await keep(join(part.folder, name), schedule, result, isNew && !flags.has('no-shrink'), output)

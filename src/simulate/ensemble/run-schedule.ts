@@ -5,6 +5,7 @@ import { nodesOf } from '../../server/trace-start.js'
 import { applyFault, healAll } from './apply-fault.js'
 import { copyFilesRegularly } from './copy-files.js'
 import type { Schedule } from './fault.js'
+import type { ProofResult } from './judge/proof-steps.js'
 import { Violation } from './judge/violation.js'
 import { type EnsembleOptions, SimulatedEnsemble } from './simulated-ensemble.js'
 import type { SimulatedMember } from './simulated-member.js'
@@ -38,6 +39,8 @@ export interface RunResult {
   readonly recovery: number
   /** The steps of the servers' machines, with the faults that were active. */
   readonly reached: ReadonlySet<string>
+  /** Undefined unless `followsProof` is set. */
+  readonly proof: ProofResult | undefined
   /** The last faults, and what clients told meanwhile. */
   readonly story: readonly string[]
 }
@@ -71,6 +74,9 @@ export async function runSchedule(schedule: Schedule, options: RunOptions = {}):
     compareTrees(ensemble)
     compareSessions(ensemble)
     ensemble.recipes?.checkEnd()
+    // Last, because a step outside the proof may be safe: a broken guarantee says more.
+    const departure = ensemble.proof?.result.departure
+    if (departure !== undefined) throw new Violation('PROOF-55', departure)
   })
   const { shared, counts, violation } = ensemble
   return {
@@ -85,6 +91,7 @@ export async function runSchedule(schedule: Schedule, options: RunOptions = {}):
     reconfigurations: ensemble.active.changes,
     recovery,
     reached: ensemble.reached.turns,
+    proof: ensemble.proof?.result,
     story: ensemble.story.lines,
   }
 }

@@ -14,7 +14,8 @@ export async function shrink(
   result: RunResult,
   most: number,
   progress: (runs: number, faults: number) => void,
-  run: (schedule: Schedule) => Promise<RunResult> = runSchedule,
+  run: (schedule: Schedule) => Promise<RunResult> = (tried) =>
+    runSchedule(tried, { followsProof: result.proof !== undefined }),
 ): Promise<Shrunk> {
   const rule = result.violation!.rule
   let best = { schedule, result }

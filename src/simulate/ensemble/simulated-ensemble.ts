@@ -19,6 +19,8 @@ import { ActiveMembers } from './judge/active-members.js'
 import { ClientHistory, type Shared } from './judge/client-history.js'
 import { CommitOrder } from './judge/commit-order.js'
 import { judgeHandshake } from './judge/handshake.js'
+import { DurableData } from './judge/durable-data.js'
+import { ProofSteps } from './judge/proof-steps.js'
 import { DurableQuorum } from './judge/durable-quorum.js'
 import { SpecOrder } from './judge/spec-order.js'
 import { Violation } from './judge/violation.js'
@@ -51,6 +53,8 @@ export interface EnsembleOptions {
   readonly told?: (line: string) => void
   /** The recipes that a schedule can name. */
   readonly recipes?: Workloads
+  /** Whether the servers' steps are compared with the proved protocol. Their disks must be empty at the start. */
+  readonly followsProof?: boolean
 }
 
 /** Streams of the seed; 1 is the schedule's. */
@@ -78,8 +82,11 @@ export class SimulatedEnsemble {
   readonly shared: Shared
   private readonly commits: CommitOrder
   readonly active: ActiveMembers
-  private readonly disks = new DurableQuorum(() =>
-    this.active.voters.map((voters) => this.members.filter(({ sid }) => voters.has(sid))),
+  readonly proof: ProofSteps | undefined
+  private readonly durable = new DurableData()
+  private readonly disks = new DurableQuorum(
+    () => this.active.voters.map((voters) => this.members.filter(({ sid }) => voters.has(sid))),
+    this.durable,
   )
   private readonly histories = new Map<bigint, ClientHistory>()
   private readonly hosts: readonly string[]
@@ -89,7 +96,7 @@ export class SimulatedEnsemble {
 
   constructor(
     readonly schedule: Schedule,
-    { logger, steering, tracer, told, recipes = workloads }: EnsembleOptions = {},
+    { logger, steering, tracer, told, recipes = workloads, followsProof }: EnsembleOptions = {},
   ) {
     this.tracer = tracer
     this.story = new Story(this.queue, told)
@@ -158,6 +165,8 @@ export class SimulatedEnsemble {
       this.recipes?.check()
       steering?.committed(transaction)
     })
+    if (followsProof === true)
+      this.proof = new ProofSteps(sids.slice(0, servers), this.durable, () => this.queue.now)
     this.members = sids.map(
       (sid) =>
         new SimulatedMember({
@@ -169,10 +178,12 @@ export class SimulatedEnsemble {
           config: { ...config, purgeInterval: 1 / 60 },
           ...(logger === undefined ? {} : { logger: logger(BigInt(sid)) }),
           ...(steering === undefined ? {} : { steering: steering.member(sid) }),
-          appended: (...of) => this.judge(() => this.commits.appended(...of)),
+          appended: (...of) => this.appended(...of),
           committed: (...of) => this.committed(...of),
           established: (...of) => this.established(...of),
-          stepped: (event) => this.checkStep(event),
+          stepped: (event) => this.checkStep(sid, event),
+          synced: () => this.judge(() => this.proof?.synced(this.member(sid))),
+          lostDisk: () => this.proof?.lostDisk(this.member(sid)),
           tracesClients: seed % clientsTraced === 0,
           failed: (of, error) => this.failed(of, error),
         }),
@@ -264,8 +275,16 @@ export class SimulatedEnsemble {
     return client
   }
 
+  private appended(sid: bigint, transaction: Transaction, after: Zxid): void {
+    this.judge(() => {
+      this.proof?.appended(this.member(Number(sid)), transaction)
+      this.commits.appended(sid, transaction, after)
+    })
+  }
+
   private committed(sid: bigint, transaction: Transaction, after: Zxid): void {
     this.judge(() => {
+      this.proof?.committed(this.member(Number(sid)), transaction)
       const { last } = this.commits
       this.commits.committed(sid, transaction, after)
       if (this.commits.last > last) this.disks.committed(this.commits.last)
@@ -274,6 +293,7 @@ export class SimulatedEnsemble {
 
   private established(sid: bigint, epoch: number, isLeader: boolean, data: EstablishedWith): void {
     this.judge(() => {
+      this.proof?.established(this.member(Number(sid)), data)
       if (!isLeader) {
         this.commits.serves(sid, data)
         return this.disks.serves(sid, epoch)
@@ -286,8 +306,9 @@ export class SimulatedEnsemble {
   }
 
   /** Checks every step of every server against the spec's machines. */
-  private checkStep(event: TraceEvent): void {
+  private checkStep(sid: number, event: TraceEvent): void {
     this.tracer?.(event)
+    this.judge(() => this.proof?.stepped(this.member(sid), event))
     if (event.before !== event.after) this.reached.mayHaveTurned()
     if (this.administrator !== undefined && (event.subsystem === 'leader' || event.subsystem === 'learner'))
       return

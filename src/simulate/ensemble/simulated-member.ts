@@ -59,6 +59,9 @@ interface SimulatedMemberOptions {
   readonly committed: (sid: bigint, transaction: Transaction, after: Zxid) => void
   /** A leader has a quorum, or a learner begins to serve. */
   readonly established: (sid: bigint, epoch: number, isLeader: boolean, data: EstablishedWith) => void
+  /** Its disk has synced a file or a folder. */
+  readonly synced?: () => void
+  readonly lostDisk?: () => void
   /** A step of one of its roles, as an event of a trace. */
   readonly stepped: (event: TraceEvent) => void
   /** Whether clients' requests and replies are traced too. */
@@ -203,6 +206,7 @@ export class SimulatedMember {
   wipe(): void {
     this.crash('kill')
     this.disk = new SimulatedDisk()
+    this.options.lostDisk?.()
   }
 
   private leave(isOff: boolean): void {
@@ -221,6 +225,9 @@ export class SimulatedMember {
       }
       if (steering?.holdsSync(finish) === true) return
       network.queue.after((0.2 + random.part() * this.syncTime) * this.diskFactor, finish)
+    }
+    disk.synced = () => {
+      if (this.disk === disk) this.options.synced?.()
     }
     disk.fault = (operation, path) => {
       const { crashIn } = this

@@ -201,11 +201,30 @@ const own: readonly Omit<Mutant, 'tests'>[] = [
   },
 ]
 
+/** Mistakes that lose no write in most runs, but leave the proved protocol at once. */
+const unproved: readonly Omit<Mutant, 'tests'>[] = [
+  {
+    id: 'current-epoch-written-with-the-accepted-one',
+    file: 'src/server/storage/epoch-files.ts',
+    find: "await this.write('accepted', epoch);",
+    replace: "await this.write('accepted', epoch);\n        await this.write('current', epoch);",
+    rules: ['BROADCAST-47', 'PROOF-55'],
+  },
+  {
+    id: 'trunc-cuts-one-write-too-many',
+    file: 'src/server/ensemble/member-data.ts',
+    find: 'truncateLog(disk, this.directory.folders, zxid);',
+    replace: 'truncateLog(disk, this.directory.folders, zxid - 1n);',
+    rules: ['BROADCAST-41', 'PROOF-55'],
+  },
+]
+
 const missing = shared.find((id) => !known.some((mutant) => mutant.id === id))
 if (missing !== undefined) throw new Error(`no list has the mutant ${missing}`)
 
 export const simulatedMutants: readonly Mutant[] = [
   ...own.map((mutant) => ({ ...mutant, tests })),
+  ...unproved.map((mutant) => ({ ...mutant, tests: ['dist/test/simulate/proof-steps.test.js'] })),
   ...known
     .filter(({ id }) => shared.includes(id))
     .map((mutant) => ({ ...mutant, id: `${mutant.id}-simulated`, tests })),

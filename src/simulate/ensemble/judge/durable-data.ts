@@ -1,0 +1,90 @@
+/** Reads the epochs, snapshots and logs that are durable on simulated disks. */
+import type { Zxid } from '../../../../spec/vocabulary/index.js'
+import { logHeaderSize, recordAt } from '../../../server/storage/log/log-format.js'
+import { sorted } from '../../../server/storage/names.js'
+import type { SimulatedDisk } from '../../simulated-disk.js'
+import type { DurableFile } from '../../simulated-file.js'
+
+const folder = '/data/version-2'
+/** Only the header of each record is needed. */
+const lastZxid = 2n ** 63n - 1n
+/** The prefix of a leader's snapshot that replaces all other files, at the next start at the latest. */
+const installing = 'installing.'
+
+/** The names that are durable on a disk, as of a sync of them. */
+interface Listing {
+  readonly nameSyncs: number
+  readonly files: ReadonlyMap<string, DurableFile>
+  /** Oldest first. */
+  readonly logs: readonly DurableFile[]
+  /** -1 without a snapshot. */
+  readonly lastSnapshot: Zxid
+}
+
+/** The part of a log that was read. */
+interface Read {
+  readonly cuts: number
+  offset: number
+  readonly zxids: Zxid[]
+}
+
+export class DurableData {
+  private readonly listings = new WeakMap<SimulatedDisk, Listing>()
+  private readonly logs = new WeakMap<DurableFile, Read>()
+
+  /** -1 without the file. */
+  epoch(disk: SimulatedDisk, name: 'acceptedEpoch' | 'currentEpoch'): number {
+    const file = this.list(disk).files.get(name)
+    return file === undefined ? -1 : Number(file.durableBytes().toString())
+  }
+
+  /** The zxid of the newest snapshot; -1 without one. */
+  snapshot(disk: SimulatedDisk): Zxid {
+    return this.list(disk).lastSnapshot
+  }
+
+  /** The zxids in the logs that are later than one, in the logs' order. */
+  loggedAfter(disk: SimulatedDisk, zxid: Zxid): Zxid[] {
+    const found: Zxid[] = []
+    for (const file of this.list(disk).logs) {
+      const zxids = this.read(file)
+      found.push(...zxids.slice(zxids.findLastIndex((each) => each <= zxid) + 1))
+    }
+    return found
+  }
+
+  private list(disk: SimulatedDisk): Listing {
+    const known = this.listings.get(disk)
+    const { nameSyncs } = disk
+    if (known?.nameSyncs === nameSyncs) return known
+    const files = new Map(disk.durableFiles(folder))
+    const installed = [...files.keys()].find((name) => name.startsWith(installing))
+    const names = installed === undefined ? [...files.keys()] : [installed.slice(installing.length)]
+    const listing = {
+      nameSyncs,
+      files,
+      logs: sorted('log', names).map(({ name }) => files.get(name)!),
+      lastSnapshot: sorted('snapshot', names).at(-1)?.zxid ?? -1n,
+    }
+    this.listings.set(disk, listing)
+    return listing
+  }
+
+  /** Logs grow, and are read once; one that was cut is read again. */
+  private read(file: DurableFile): readonly Zxid[] {
+    const known = this.logs.get(file)
+    const { cuts } = file
+    const read = known?.cuts === cuts ? known : { cuts, offset: logHeaderSize, zxids: [] }
+    if (read !== known) this.logs.set(file, read)
+    const bytes = file.durableBytes()
+    for (
+      let at = recordAt(bytes, read.offset, lastZxid);
+      at.kind === 'earlier';
+      at = recordAt(bytes, read.offset, lastZxid)
+    ) {
+      read.zxids.push(at.zxid)
+      read.offset = at.end
+    }
+    return read.zxids
+  }
+}
