@@ -110,6 +110,12 @@ class Run {
     return factsOf(this.state, relation, ...first)
   }
 
+  isInQuorum(sid: Sid): boolean {
+    return (['EpochQuorum', 'WriteQuorum'] as const).some((sort) =>
+      this.universe.elements[sort].some((quorum) => this.universe.isMember(sid, sort, quorum)),
+    )
+  }
+
   /** Takes a step if its guards allow it, with any quorum. */
   tries(name: string, given: Arguments): boolean {
     const step = this.protocol.steps[name]!
@@ -201,8 +207,9 @@ const writes: Part = (run, N, { acceptedEpoch: E, disk }) => {
       )
 }
 
-/** PROOF-52 */
+/** PROOF-52: an observer writes its currentEpoch before its log (BROADCAST-46), and no quorum relies on it. */
 const epochs: Part = (run, N, { currentEpoch: E }) => {
+  if (!run.isInQuorum(N)) return undefined
   const known = run.facts('current', N).at(-1) ?? 0
   if (E < known)
     return new Departure(`the currentEpoch of server ${N} falls from ${known} to ${E}`, 'acksStay')

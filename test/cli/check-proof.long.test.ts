@@ -32,14 +32,18 @@ const withoutEpoch = provide({ actions: { writeCurrentEpoch: does((leader) => ({
 export const variant = defineVariant({ id: 'change', title: 'a change', forbidden: [], bounds: {}, machines: {}, ${fields} })\n`,
   )
 
-test.serial('PROOF-55: the spec stays within the proof', async (t) => {
-  const { code, text } = await check(
-    t,
-    '--servers 2 --epochs 2 --transactions 1 --crashes 2 --no-beyond --proof',
-  )
-  t.is(code, 0)
-  t.regex(text, /^holds: [^]*proof {8}stays within the proof: in all [\d,]+ states within the bounds\n/)
-})
+const worlds = [
+  '--servers 2 --epochs 2 --transactions 1 --crashes 2',
+  '--servers 1 --observers 1 --history 1 --epochs 2 --transactions 2 --crashes 1',
+  '--servers 2 --epochs 2 --transactions 2 --crashes 1 --snap --snapshots 1',
+  '--servers 2 --epochs 2 --transactions 1 --crashes 0 --errors 1 --partitions 1',
+]
+for (const world of worlds)
+  test.serial(`PROOF-55: the spec stays within the proof with ${world}`, async (t) => {
+    const { code, text } = await check(t, `${world} --no-beyond --proof`)
+    t.is(code, 0)
+    t.regex(text, /^holds: [^]*proof {8}stays within the proof: in all [\d,]+ states within the bounds\n/)
+  })
 
 test.serial(
   'PROOF-55: a change that holds and leaves the proof exits with 0, and with --proof with 3',
