@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
-import { engine } from '../../src/check/io/engine.js'
+import { type Engine, engine } from '../../src/check/io/engine.js'
 import { checkWith } from '../../src/cli/check/check-verb.js'
 import { replayWith } from '../../src/cli/replay/replay-verb.js'
 import { exampleFile } from '../support/example-variant.js'
@@ -98,6 +98,17 @@ test.serial(
       text,
       /not known: it stays within its own abstract protocol .* not proved: the step PROOF-26 breaks PROOF-38/,
     )
+  },
+)
+
+test.serial(
+  'a check that is interrupted in the corners is unfinished, and says nothing of the proof',
+  async (t) => {
+    const [stop, output] = [new AbortController(), kept()]
+    const stopping: Engine = { ...engine, walkEach: (...args) => (stop.abort(), engine.walkEach(...args)) }
+    const args = ['--model', 'ensemble', '--servers', '2', '--variant', exampleFile('batched-acks')]
+    t.is(await checkWith(stopping, args, output, stop.signal), 3)
+    t.regex(output.text(), /^unfinished: [^]*proof {8}not known/)
   },
 )
 

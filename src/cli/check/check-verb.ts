@@ -173,14 +173,19 @@ async function checkOne(
       ...before,
     }
     const broken = beside.ahead?.broken
-    const judged = broken ? { ...result, verdict: verdictOf([broken], false), violations: [broken] } : result
+    // The corners may hide a violation, so a search of them that is interrupted is no all-clear.
+    const stopped = { ...result, verdict: 'unfinished', exhausted: false, stopped: 'interrupted' } as const
+    const standing = beside.ahead !== undefined && signal.aborted ? stopped : result
+    const judged = broken
+      ? { ...result, verdict: verdictOf([broken], false), violations: [broken] }
+      : standing
     // A step of the unchanged spec that leaves the proof is no excuse, so this engine doesn't compare with the spec.
     const proof =
       model && (await proofOf(given, { request, model, result: judged }, plan, output, signal, onProgress))
     line.clear()
     const kept = [...(await shown.show(request, judged, proof ? { ...beside, proof } : beside))]
     if (broken) return { request: broken.request, result: judged, kept, proof }
-    if (!whole || isSmall || plan.minutes === undefined) return { request, result, kept, proof }
+    if (!whole || isSmall || plan.minutes === undefined) return { request, result: judged, kept, proof }
     const onBroken = async (above: ModelRequest, result: CheckResult) => {
       line.clear()
       kept.push(...(await shown.show(above, result, {})))
