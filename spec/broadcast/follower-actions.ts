@@ -11,7 +11,7 @@ import type {
   Store,
   Txn,
 } from './broadcast-types.js'
-import { counterOf, follows, makeZxid, type Sid, type Zxid } from './zxid.js'
+import { counterOf, epochOf, follows, makeZxid, type Sid, type Zxid } from './zxid.js'
 
 /** How the leader synchronizes a learner. */
 export type SyncMode = 'DIFF' | 'TRUNC' | 'SNAP'
@@ -104,9 +104,12 @@ function answerEpoch(follower: FollowerContext, currentEpoch: number): FollowerC
   return send(follower, follower.leader, { type: 'ACKEPOCH', currentEpoch, lastZxid })
 }
 
-/** The zxid 0 of a learner that starts over hides its writes from BROADCAST-27, so it claims a later epoch instead (BROADCAST-41). */
-export const ackEpoch = (follower: FollowerContext): FollowerContext =>
-  answerEpoch(follower, follower.disk.currentEpoch + (follower.startsOver ? 1 : 0))
+/** BROADCAST-41: the zxid 0 of a learner that starts over hides its writes from BROADCAST-27, so it claims a later epoch instead. */
+export function ackEpoch(follower: FollowerContext): FollowerContext {
+  const { currentEpoch } = follower.disk
+  const hidesWrites = follower.startsOver && epochOf(follower.database.lastProcessed) >= currentEpoch
+  return answerEpoch(follower, hidesWrites ? currentEpoch + 1 : currentEpoch)
+}
 
 export const ackEpochAgain = (follower: FollowerContext): FollowerContext => answerEpoch(follower, -1)
 

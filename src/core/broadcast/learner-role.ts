@@ -2,7 +2,7 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
 import type { LearnerMessage } from '../wire/peer/quorum-message.js'
-import { counterOf, formatHex, makeZxid, mustBeLater } from '../tree/zxid.js'
+import { counterOf, epochOf, formatHex, makeZxid, mustBeLater } from '../tree/zxid.js'
 import { Fifo } from '../../base/collections/fifo.js'
 import type { HalfTicks } from './half-ticks.js'
 import { KeptProposals } from './kept-proposals.js'
@@ -85,8 +85,13 @@ export class LearnerRole {
 
   ackEpoch(): void {
     // BROADCAST-41: the zxid 0 hides this server's writes, so only a leader with a later currentEpoch may count it.
-    const currentEpoch = this.options.currentEpoch + (this.isStartingOver ? 1 : 0)
-    this.send({ type: 'ACKEPOCH', currentEpoch, lastZxid: this.lastZxid })
+    const { currentEpoch, lastZxid } = this.options
+    const hidesWrites = this.isStartingOver && epochOf(lastZxid) >= currentEpoch
+    this.send({
+      type: 'ACKEPOCH',
+      currentEpoch: hidesWrites ? currentEpoch + 1 : currentEpoch,
+      lastZxid: this.lastZxid,
+    })
   }
 
   ackEpochAgain(): void {
