@@ -47,7 +47,7 @@ async function violationsOfSpec(
 async function isInSpec(on: Engine, counterexample: Counterexample): Promise<boolean> {
   const { variant, ...bare } = counterexample.request
   if (variant === undefined || counterexample.violation.kind === 'error') return false
-  const { steps, violation } = replay(counterexample, await on.replayable(bare))
+  const { steps, violation } = replay(counterexample, await on.replayable(bare), false)
   return (
     steps.length === counterexample.steps.length &&
     violation !== null &&

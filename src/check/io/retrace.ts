@@ -34,6 +34,6 @@ export async function retrace(on: Pick<Engine, 'replayable'>, recorded: Countere
 }
 
 function firstOther(recorded: Counterexample, spec: ModelWalk): number {
-  const { differs, diverged, steps } = replay(recorded, spec)
+  const { differs, diverged, steps } = replay(recorded, spec, false)
   return Math.max(1, Math.min(differs ?? Infinity, diverged?.at ?? Infinity, steps.length + 1))
 }

@@ -21,8 +21,11 @@ export interface Replay {
   readonly undecided?: string
 }
 
-/** Takes the steps until a violation, a refusal, or the end of the path. */
-export function replay(counterexample: Counterexample, spec: ModelWalk): Replay {
+/**
+ * Takes the steps until a violation, a refusal, or the end of the path.
+ * @param judgesRefusal whether the goal is searched for where a step is refused. At large bounds that takes minutes
+ */
+export function replay(counterexample: Counterexample, spec: ModelWalk, judgesRefusal = true): Replay {
   const start = spec.start(counterexample.start)
   const steps: PathStep[] = []
   let differs = isSameState(start, counterexample.start) ? null : 0
@@ -38,7 +41,7 @@ export function replay(counterexample: Counterexample, spec: ModelWalk): Replay 
   if (atStart !== null) return end(atStart)
   for (const recorded of counterexample.steps) {
     const taken = spec.step(recorded.action)
-    if (isRefusal(taken)) return end(spec.violation(true), { at: steps.length + 1, refusal: taken })
+    if (isRefusal(taken)) return end(spec.violation(judgesRefusal), { at: steps.length + 1, refusal: taken })
     steps.push(taken)
     if (differs === null && !isAsRecorded(counterexample, steps.length - 1, taken, spec))
       differs = steps.length

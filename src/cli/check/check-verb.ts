@@ -174,7 +174,12 @@ async function checkOne(
     }
     const broken = beside.ahead?.broken
     // The corners may hide a violation, so a search of them that is interrupted is no all-clear.
-    const stopped = { ...result, verdict: 'unfinished', exhausted: false, stopped: 'interrupted' } as const
+    const stopped = {
+      ...result,
+      verdict: 'unfinished',
+      exhausted: false,
+      stopped: 'it was interrupted',
+    } as const
     const standing = beside.ahead !== undefined && signal.aborted ? stopped : result
     const judged = broken
       ? { ...result, verdict: verdictOf([broken], false), violations: [broken] }
