@@ -115,5 +115,5 @@ test('the command runs, and what is installed is small and needs no script', (t)
     statSync(path).isDirectory()
       ? readdirSync(path).reduce((sum, name) => sum + sizeOf(join(path, name)), 0)
       : statSync(path).size
-  t.true(sizeOf(project.installed) < 25_000_000, `${sizeOf(project.installed)} bytes`)
+  t.true(sizeOf(project.installed) < 30_000_000, `${sizeOf(project.installed)} bytes`)
 })

@@ -43,7 +43,16 @@ async function run(t: ExecutionContext, file: string, ...more: string[]) {
 
 const unsafe = largerWorlds.filter(({ verdict }) => verdict === 'violated')
 
-for (const [declare, each] of rotate(test.serial, unsafe, unsafe.length))
+// The others take up to minutes.
+const quick = unsafe.filter(({ change }) =>
+  /two buffers|every five servers|its offer twice|of the one before/.test(change),
+)
+const declared = [
+  ...rotate(test.serial, quick, quick.length),
+  ...unsafe.filter((each) => !quick.includes(each)).map((each) => [atNight(test.serial), each] as const),
+]
+
+for (const [declare, each] of declared)
   declare(`the default search finds that ${each.change}, and its flags repeat the violation`, async (t) => {
     const file = fileOf(t, each)
     const out = join(dirname(file), 'out')
