@@ -272,4 +272,12 @@ export const safeFollowers: readonly Case[] = [
     },
     verdict: 'holds',
   },
+  {
+    change: 'a follower remembers its zxid from before its last commit',
+    why: 'no guard reads it, and each commit overwrites it',
+    model: 'ensemble',
+    bounds: { ...two, transactions: 2 },
+    machines: keeping(({ database }) => ({ kept: database.lastProcessed })),
+    verdict: 'holds',
+  },
 ]
