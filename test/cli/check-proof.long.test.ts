@@ -51,7 +51,7 @@ test.serial(
     const [file, out] = [variantFile(t, 'machines: { leader: withoutEpoch }'), temporaryFolder(t)]
     const { code, text } = await check(t, small, '--variant', file, '--out', out)
     t.is(code, 0)
-    t.regex(text, /^holds, but leaves the proof: ensemble/)
+    t.regex(text, /^holds: ensemble, .*; it leaves the proof\n/)
     t.regex(
       text,
       /leaves the proof: in step 19: .*This condition is false: .*currentEpoch\. The lemma PROOF-41 needs it/,

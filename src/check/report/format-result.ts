@@ -1,7 +1,6 @@
 /** Formats the result of a run, as a summary or as JSON. */
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { CheckResult, ClusterEffort } from '../engine/check-result.js'
-import type { Verdict } from '../engine/verdict.js'
 import { formatRequest } from './format-counterexample.js'
 import { formatCovered } from './format-covered.js'
 import {
@@ -37,11 +36,6 @@ export interface Beside extends LargerBounds {
 /** A line of the summary. A row without a name continues the one before. The row `corners` is a table of several lines. */
 export type SummaryRow = readonly [name: string, value: string]
 
-export const verdictInWords = (verdict: Verdict, leavesProof = false): string =>
-  leavesProof && verdict !== 'violated'
-    ? `${verdict}, ${verdict === 'holds' ? 'but' : 'and'} leaves the proof`
-    : verdict
-
 /** The summary, without the counterexamples. */
 export function formatResult(
   request: ModelRequest,
@@ -62,7 +56,8 @@ export function formatResult(
   const head = repeat === undefined ? formatRequest(request) : `${request.model} with ${repeat}`
   const rows = summaryRows(request, result, beside)
   const lines = [
-    `${(isOutside ? paint.old : dye)(`${verdictInWords(result.verdict, isOutside)}:`)} ${paint.strong(head)}`,
+    // Programs match the beginning of this line, so the proof comes last.
+    `${dye(`${result.verdict}:`)} ${paint.strong(head)}${isOutside ? paint.old('; it leaves the proof') : ''}`,
     ...rows.flatMap(([name, value]) =>
       (name === 'corners' ? value.split('\n') : wrapWords(value, width - 15)).map(
         (line, at) => `  ${paint.faint((at === 0 ? name : '').padEnd(11))}  ${line}`,

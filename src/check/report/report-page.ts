@@ -7,7 +7,7 @@ import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import { keyOf } from '../model/findings.js'
 import { refinementRule } from '../proof/within-proof.js'
 import { formatBounds, formatHead, formatRequest } from './format-counterexample.js'
-import { type SummaryRow, verdictInWords } from './format-result.js'
+import type { SummaryRow } from './format-result.js'
 
 export interface ReportedViolation {
   readonly counterexample: Counterexample
@@ -69,6 +69,11 @@ export function reportPage(checks: readonly ReportedCheck[]): string {
 
 const nameOf = ({ change, runs, missing }: ReportedCheck): string =>
   change?.id ?? [...new Set([...runs.map(({ request }) => request.model), ...missing])].join(', ')
+
+const verdictInWords = (verdict: Verdict, leavesProof = false): string =>
+  leavesProof && verdict !== 'violated'
+    ? `${verdict}, ${verdict === 'holds' ? 'but' : 'and'} leaves the proof`
+    : verdict
 
 const verdictOf = ({ verdict, runs }: ReportedCheck): string =>
   verdictInWords(
