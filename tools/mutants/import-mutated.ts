@@ -6,8 +6,11 @@ import { build, type Plugin } from 'esbuild'
 import { root } from '../checkout.js'
 import { applyMutant, builtFile, type Mutant } from './mutant.js'
 
-/** @param module the built file, from the checkout's root */
-export async function importMutated(module: string, mutant: Mutant): Promise<unknown> {
+/**
+ * Writes the module, its imports and the mutant into one file, which the caller removes.
+ * @param module the built file, from the checkout's root
+ */
+export async function bundleMutated(module: string, mutant: Mutant): Promise<string> {
   // In the build's folder, because packages are found from there.
   const outfile = join(root, 'dist', `mutant-${mutant.id}-${process.pid}.mjs`)
   await build({
@@ -21,10 +24,15 @@ export async function importMutated(module: string, mutant: Mutant): Promise<unk
     logLevel: 'error',
     plugins: [mistakeOf(mutant)],
   })
+  return outfile
+}
+
+export async function importMutated(module: string, mutant: Mutant): Promise<unknown> {
+  const file = await bundleMutated(module, mutant)
   try {
-    return await import(pathToFileURL(outfile).href)
+    return await import(pathToFileURL(file).href)
   } finally {
-    await rm(outfile)
+    await rm(file)
   }
 }
 
