@@ -1,12 +1,8 @@
 /** The type of a peer case: what the other members of an ensemble do, and the rules that it tests. */
 import { type PlayedCase, rulesOf } from '../suite/played-cases.js'
-import type { Stage } from './stage.js'
+import type { Setup, Stage } from './stage.js'
 
-export interface PeerCase extends PlayedCase {
-  /** How many servers the ensemble has, the one under test among them. */
-  readonly servers: number
-  /** Whether the case waits for a timeout, so that limits must be short. */
-  readonly isTimed: boolean
+export interface PeerCase extends PlayedCase, Setup {
   /** Throws `DeviationError` if the server violates a rule. */
   readonly play: (stage: Stage) => Promise<void>
 }
@@ -19,6 +15,7 @@ export function peerCases(
   file: string,
   plays: Readonly<Record<string, PeerCase['play']>>,
   servers = 3,
+  setup: Partial<Setup> = {},
 ): readonly PeerCase[] {
   return Object.entries(plays).map(([name, play]) => {
     const rules = rulesOf(name)
@@ -28,6 +25,7 @@ export function peerCases(
       file: `src/conform/peer/cases/${file}`,
       servers,
       isTimed: timed.some((rule) => rules.includes(rule)),
+      ...setup,
       play,
     }
   })

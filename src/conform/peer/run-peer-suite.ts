@@ -15,6 +15,6 @@ export function runPeerSuite(
 }
 
 async function playPeerCase(each: PeerCase, options: StageOptions): Promise<Result> {
-  const stage = await Stage.set(each.servers, options, each.isTimed)
+  const stage = await Stage.set(each, options)
   return resultOf(each, () => stage.run(() => each.play(stage)), { transcript: stage.transcript.lines })
 }

@@ -2,13 +2,14 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client, Hello } from '../../client/recording-client.js'
 import { connectClient, openClient } from '../../client/io/client-socket.js'
-import { memberLine, membersOn, portsPerMember } from '../../base/io/ensemble-processes.js'
+import { type Member, memberLine, membersOn, portsPerMember } from '../../base/io/ensemble-processes.js'
 import { freePorts } from '../../base/io/free-ports.js'
 import { ScratchFolder } from '../../base/io/scratch-folder.js'
 import { ServerProcess } from '../../base/io/server-process.js'
 import { SocketPeerNetwork } from '../../server/io/peers/socket-peer-network.js'
 import type { Notification } from '../../core/wire/peer/notification.js'
 import { DeviationError } from '../suite/judge/deviation.js'
+import { SkippedCase } from '../suite/played-cases.js'
 import { UnusableTarget } from '../suite/suite-root.js'
 import type { PortRange } from './port-range.js'
 import { longestSession } from './leader-connection.js'
@@ -27,6 +28,20 @@ export interface StageOptions {
   readonly patience: number
   /** The ports of all members; by default any free ones. */
   readonly ports?: PortRange | undefined
+}
+
+/** The ensemble of a case. */
+export interface Setup {
+  /** How many servers there are, the one under test among them. */
+  readonly servers: number
+  /** Whether the case waits for {@link initLimit} or {@link syncLimit}, so that they must be short. */
+  readonly isTimed?: boolean
+  /** The sids in the server's list of members; by default all. */
+  readonly listed?: readonly number[]
+  /** Whether the server under test is an observer. */
+  readonly isObserver?: boolean
+  /** Additional lines of zoo.cfg. The case is skipped if the server exits with them. */
+  readonly settings?: readonly string[]
 }
 
 const host = '127.0.0.1'
@@ -56,6 +71,9 @@ export class Stage {
 
   private constructor(
     options: StageOptions,
+    readonly setup: Setup,
+    /** All servers, listed or not. */
+    readonly members: readonly Member[],
     private readonly folder: ScratchFolder,
     private readonly server: ServerProcess,
     own: Ports,
@@ -72,20 +90,18 @@ export class Stage {
     this.others = others.map((ports) => new ScriptedMember({ ...ports, ...shared, tickTime, patience }))
   }
 
-  /**
-   * Creates the ensemble: the scripted members listen, and the server does not run yet.
-   * @param isTimed whether the case waits for {@link initLimit} or {@link syncLimit}
-   */
-  static async set(servers: number, options: StageOptions, isTimed = true): Promise<Stage> {
+  /** Creates the ensemble: the scripted members listen, and the server does not run yet. */
+  static async set(setup: Setup, options: StageOptions): Promise<Stage> {
+    const { servers, isTimed = false, isObserver = false, listed } = setup
     const { ports: range } = options
     const ports = await (range?.take(portsPerMember * servers) ?? freePorts(portsPerMember * servers))
-    const members = membersOn(ports)
+    const sid = Math.ceil(servers / 2)
+    const members = membersOn(ports).map((each) => ({ ...each, isObserver: isObserver && each.sid === sid }))
     const portsOf = ({ sid, quorum, election }: (typeof members)[0]): Ports => ({
       sid,
       quorum: { host, port: quorum },
       election: { host, port: election },
     })
-    const sid = Math.ceil(servers / 2)
     const own = members[sid - 1]!
     const { command, tickTime } = options
     const factor = isTimed ? 1 : untimedFactor
@@ -99,13 +115,15 @@ export class Stage {
         `syncLimit=${syncLimit * factor}`,
         `maxSessionTimeout=${longestSession}`,
         'admin.enableServer=false',
-        ...members.map(memberLine),
+        ...addedSettings(setup),
+        ...members.filter((each) => listed?.includes(each.sid) ?? true).map(memberLine),
       ],
       clientPort: own.client,
       sid,
     })
     const others = members.filter((each) => each !== own).map(portsOf)
-    const stage = new Stage(options, folder, server, portsOf(own), others, () => range?.release(ports))
+    const release = () => range?.release(ports)
+    const stage = new Stage(options, setup, members, folder, server, portsOf(own), others, release)
     await Promise.all(stage.others.map((other) => other.listen()))
     return stage
   }
@@ -136,7 +154,7 @@ export class Stage {
     if (this.garbled !== undefined) throw this.garbled
     const [vote] = votes()
     if (vote !== undefined && this.isRunning) {
-      if (!this.hasVoted) checkFirstVote(this.sid, vote)
+      if (!this.hasVoted) checkFirstVote(this.sid, vote, this.setup.isObserver)
       this.hasVoted = true
       return
     }
@@ -146,6 +164,9 @@ export class Stage {
         `after a crash the server ${this.isRunning ? 'does not vote' : 'does not start'}`,
         ['it looks for a leader'],
       )
+    const added = addedSettings(this.setup)
+    if (!this.isRunning && added.length > 0)
+      throw new SkippedCase(`the server exits with ${added.join(', ')}`)
     const printed = this.server.output === '' ? 'it printed nothing' : `it printed:\n${this.server.output}`
     const what = this.isRunning ? `sends no vote within ${longestStart / 1000} s` : 'exits'
     throw new UnusableTarget(`the server that the command starts ${what}; ${printed}`)
@@ -242,4 +263,8 @@ export class Stage {
   get latestClient(): Client {
     return this.clients.at(-1)!
   }
+}
+
+function addedSettings({ isObserver = false, settings = [] }: Setup): readonly string[] {
+  return isObserver ? ['peerType=observer', ...settings] : settings
 }

@@ -6,6 +6,8 @@ import { describeVote } from './transcript.js'
 
 const fields = ['state', 'leader', 'peerEpoch', 'zxid', 'round'] as const
 
+const least = -(2n ** 63n)
+
 const shown = (value: string | bigint): string => (typeof value === 'string' ? value : formatHex(value))
 
 /** For example `zxid is 0x0, not 0x100000002`. */
@@ -24,9 +26,14 @@ export function checkVote(rule: string, which: string, found: Vote, wanted: Vote
 }
 
 /** The first vote of a new server is always the same. */
-export function checkFirstVote(sid: number, found: Vote): void {
+export function checkFirstVote(sid: number, found: Vote, isObserver = false): void {
   const wanted = { state: 'LOOKING', leader: BigInt(sid), zxid: 0n, peerEpoch: 0n, round: 1n } as const
-  checkVote('ELECTION-73', 'the first vote of a new server', found, wanted)
+  if (!isObserver) return checkVote('ELECTION-73', 'the first vote of a new server', found, wanted)
+  // This mistake concerns observers only, so the other cases are played.
+  const nobody = { ...wanted, leader: least, zxid: least, peerEpoch: least }
+  const wrong = differences(found, nobody)
+  if (wrong !== '')
+    throw new DeviationError('ELECTION-21', `in its first vote, ${wrong}`, ['a vote for nobody'])
 }
 
 const wrongFields = (found: Vote, wanted: Vote) => fields.filter((field) => found[field] !== wanted[field])

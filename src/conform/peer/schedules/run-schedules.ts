@@ -54,7 +54,7 @@ export async function runSchedules(options: ScheduleOptions): Promise<readonly R
 /** Choices that the spec no longer allows are left out. */
 async function play(schedule: Schedule, options: StageOptions): Promise<Played> {
   const ensemble = replaySchedule(schedule)
-  const stage = await Stage.set(schedule.initial.servers, options)
+  const stage = await Stage.set({ servers: schedule.initial.servers, isTimed: true }, options)
   const played = new SchedulePlay(stage)
   let outcome: Pick<Result, 'outcome' | 'why' | 'deviation'> = { outcome: 'kept' }
   try {
