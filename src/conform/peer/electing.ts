@@ -9,9 +9,13 @@ import { waitUntil } from './wait-until.js'
 /** Milliseconds between votes that ask for the leader: a shorter time than an election's wait would never let it end (ELECTION-44). */
 const askInterval = 500
 
-/** The server's first proposal, as the first scripted member receives it. */
-export function firstVote(stage: Stage, rule = 'ELECTION-31'): Promise<Notification> {
-  return stage.first.voter.expectVote(rule, 'LOOKING', ({ state }) => state === 'LOOKING')
+/** The server's first proposal, as a scripted member receives it. */
+export function firstVote(
+  stage: Stage,
+  rule = 'ELECTION-31',
+  { voter } = stage.first,
+): Promise<Notification> {
+  return voter.expectVote(rule, 'LOOKING', ({ state }) => state === 'LOOKING')
 }
 
 /** The server joins scripted members that already have a leader. Returns its connection to the leader. */
@@ -21,7 +25,8 @@ export async function joinLeader(
   vote: { readonly zxid?: bigint; readonly peerEpoch?: bigint } = {},
 ): Promise<LearnerConnection> {
   const { round } = await firstVote(stage)
-  for (const { sid, voter } of stage.others)
+  const listed = stage.others.filter(({ sid }) => stage.setup.listed?.includes(sid) ?? true)
+  for (const { sid, voter } of listed)
     await voter.sendVote({
       state: sid === leader.sid ? 'LEADING' : 'FOLLOWING',
       leader: BigInt(leader.sid),

@@ -7,10 +7,14 @@ import type { DataTree } from '../../core/tree/data-tree.js'
 import { readLeaderMessage } from '../../core/wire/peer/leader-message-bytes.js'
 import { learnerPacket } from '../../core/wire/peer/learner-message-bytes.js'
 import type { LeaderMessage, LearnerMessage } from '../../core/wire/peer/quorum-message.js'
+import { JuteWriter, writeRequest } from '../../core/wire/index.js'
 import { DeviationError } from '../suite/judge/deviation.js'
 import { nameOfMessage } from '../../simulate/on-servers/spec-packets.js'
 import { longestData, PacketConnection } from './packet-connection.js'
 import { writesOf } from './transactions.js'
+
+/** Bytes before the record of a request: the frame's length, the xid and the operation. */
+const requestHeaderSize = 12
 
 /** A learner's history when it gets NEWLEADER. */
 interface Synchronized {
@@ -43,10 +47,20 @@ export class LeaderConnection extends PacketConnection<LeaderMessage, LearnerMes
     return sessionId
   }
 
+  /** Forwards a `reconfig` of the super user. @param list the lines of all new members */
+  requestMembers(sessionId: bigint, list: string, version: bigint): void {
+    const writer = new JuteWriter()
+    const fields = { joiningServers: null, leavingServers: null, newMembers: list, curConfigId: version }
+    writeRequest(writer, 0, { op: 'reconfig', ...fields })
+    const body = writer.take().subarray(requestHeaderSize)
+    const identities = [{ scheme: 'super', id: '' }]
+    this.send({ type: 'REQUEST', sessionId, cxid: ++this.requests, op: OpCode.reconfig, body, identities })
+  }
+
   /** The next message is to be this one. */
   async expect(
     rule: string,
-    type: 'PROPOSAL' | 'COMMIT' | 'INFORM' | 'DIFF' | 'TRUNC',
+    type: 'PROPOSAL' | 'COMMIT' | 'COMMITANDACTIVATE' | 'INFORM' | 'DIFF' | 'TRUNC',
     zxid: bigint,
   ): Promise<void> {
     const found = await this.next(rule, type)

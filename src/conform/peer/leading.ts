@@ -69,21 +69,46 @@ const zxidsOf = (history: readonly Transaction[]): readonly bigint[] =>
   history.map(({ header }) => header.zxid)
 
 /** A learner with `history` joins an established leader and must have `wanted` after its synchronization. */
-export async function expectSynchronized(
+export function expectSynchronized(
   stage: Stage,
   rule: string,
   history: readonly Transaction[],
+  wanted: readonly Transaction[],
+): Promise<void> {
+  return expectEachSynchronized(stage, rule, [history], wanted)
+}
+
+/** The same for learners with different histories, one after the other. */
+export async function expectEachSynchronized(
+  stage: Stage,
+  rule: string,
+  histories: readonly (readonly Transaction[])[],
   wanted: readonly Transaction[],
 ): Promise<void> {
   const last = zxidsOf(wanted).at(-1)!
   const has = { currentEpoch: epochOf(last), lastZxid: last }
   const { epoch, learners } = await connectLearners(stage, [1], has)
   await establishLeader(learners, epoch)
-  const lastZxid = zxidsOf(history).at(-1) ?? 0n
-  const late = await connectLearners(stage, [3], { currentEpoch: epochOf(lastZxid), lastZxid })
-  const found = (await late.learners[0]!.synchronized(epoch, zxidsOf(history))).has
-  if (found.join() === zxidsOf(wanted).join()) return
-  stage.deviates(rule, `the learner has ${found.map(formatHex).join(', ') || 'nothing'}`, [
-    zxidsOf(wanted).map(formatHex).join(', '),
-  ])
+  for (const history of histories) {
+    const lastZxid = zxidsOf(history).at(-1) ?? 0n
+    const late = (await connectLearners(stage, [3], { currentEpoch: epochOf(lastZxid), lastZxid }))
+      .learners[0]!
+    const found = (await late.synchronized(epoch, zxidsOf(history))).has
+    if (found.join() !== zxidsOf(wanted).join())
+      stage.deviates(rule, `the learner has ${formatZxids(found)}`, [formatZxids(zxidsOf(wanted))])
+    late.close()
+  }
+}
+
+/** Long runs of consecutive zxids are written as ranges. */
+function formatZxids(zxids: readonly bigint[]): string {
+  const runs: bigint[][] = []
+  for (const zxid of zxids) {
+    const run = runs.at(-1)
+    if (run?.at(-1) === zxid - 1n) run.push(zxid)
+    else runs.push([zxid])
+  }
+  const format = (run: readonly bigint[]) =>
+    run.length > 6 ? `${formatHex(run[0]!)} to ${formatHex(run.at(-1)!)}` : run.map(formatHex).join(', ')
+  return runs.map(format).join(', ') || 'nothing'
 }

@@ -31,12 +31,22 @@ export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMe
   protected readonly read = readLearnerMessage
   protected readonly bytesOf = leaderPacket
 
+  /** Whether the server is to be an observer. */
+  get isObserver(): boolean {
+    return this.options.isObserved
+  }
+
   /** Sends SNAP and a tree that contains the transactions. */
   sendSnapshot(zxid: bigint, transactions: readonly Transaction[]): void {
+    this.send({ type: 'SNAP', zxid })
+    this.sendTree(zxid, transactions)
+  }
+
+  /** The stream that follows SNAP. */
+  sendTree(zxid: bigint, transactions: readonly Transaction[]): void {
     const tree = new DataTree()
     for (const transaction of transactions) tree.apply(transaction, () => {})
     tree.lastProcessedZxid = zxid
-    this.send({ type: 'SNAP', zxid })
     const sessions = transactions.flatMap(({ header, txn }) =>
       txn.op === 'createSession' ? [[header.clientId, txn.timeOut] as const] : [],
     )
@@ -49,6 +59,10 @@ export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMe
 
   commit(...transactions: readonly Transaction[]): void {
     for (const { header } of transactions) this.send({ type: 'COMMIT', zxid: header.zxid })
+  }
+
+  inform(transaction: Transaction): void {
+    this.send({ type: 'INFORM', transaction })
   }
 
   /** The server acknowledges a zxid `times` times. It may acknowledge others too (BROADCAST-57). */
@@ -119,7 +133,8 @@ export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMe
         const session = sessionOf(message)
         if (session === undefined) return false
         this.sessions.add(++this.last)
-        this.link.send(leaderPacket({ type: 'PROPOSAL', transaction: withZxid(session, this.last) }))
+        const type = this.isObserver ? 'INFORM' : 'PROPOSAL'
+        this.link.send(leaderPacket({ type, transaction: withZxid(session, this.last) }))
         return true
       }
       case 'REVALIDATE': {

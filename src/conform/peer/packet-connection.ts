@@ -19,6 +19,8 @@ export interface ConnectionOptions {
   readonly patience: number
   /** Milliseconds. */
   readonly tickTime: number
+  /** Whether the server under test is an observer. */
+  readonly isObserved: boolean
   /** The server has sent bytes that are no message. */
   readonly garbled: (fault: DeviationError) => void
 }

@@ -1,7 +1,7 @@
 /** An ensemble with one server under test, whose other members are scripted. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client, Hello } from '../../client/recording-client.js'
-import { connectClient, openClient } from '../../client/io/client-socket.js'
+import { openClient } from '../../client/io/client-socket.js'
 import { type Member, memberLine, membersOn, portsPerMember } from '../../base/io/ensemble-processes.js'
 import { freePorts } from '../../base/io/free-ports.js'
 import { ScratchFolder } from '../../base/io/scratch-folder.js'
@@ -11,6 +11,7 @@ import type { Notification } from '../../core/wire/peer/notification.js'
 import { DeviationError } from '../suite/judge/deviation.js'
 import { SkippedCase } from '../suite/played-cases.js'
 import { UnusableTarget } from '../suite/suite-root.js'
+import { withLimit } from '../suite/with-limit.js'
 import type { PortRange } from './port-range.js'
 import { longestSession } from './leader-connection.js'
 import { ScriptedMember } from './scripted-member.js'
@@ -86,8 +87,11 @@ export class Stage {
     this.sid = own.sid
     this.electionPort = own.election.port
     const garbled = (fault: DeviationError): void => void (this.garbled ??= fault)
+    const isObserved = setup.isObserver === true
     const shared = { network: new SocketPeerNetwork(), server: own, transcript: this.transcript, garbled }
-    this.others = others.map((ports) => new ScriptedMember({ ...ports, ...shared, tickTime, patience }))
+    this.others = others.map(
+      (ports) => new ScriptedMember({ ...ports, ...shared, tickTime, patience, isObserved }),
+    )
   }
 
   /** Creates the ensemble: the scripted members listen, and the server does not run yet. */
@@ -222,23 +226,21 @@ export class Stage {
   }
 
   /** A client with a session, as soon as the server serves; undefined if it doesn't within `within` ms. */
-  async client(within = this.patience): Promise<Client | undefined> {
-    const port = this.server.clientPort
-    const connect = async (): Promise<Client | undefined> => {
-      const client = await connectClient({ port, timeOut: longestSession }).catch(() => undefined)
-      if (client !== undefined) this.clients.push(client)
-      return client?.sessionId === 0n ? undefined : client
-    }
-    return waitUntil(connect, within)
+  client(within = this.patience): Promise<Client | undefined> {
+    return this.greeted({ timeOut: longestSession }, within)
   }
 
   /** A client of an earlier session, as soon as the server serves; undefined if it doesn't accept the client in time. */
-  returningClient(hello: Hello): Promise<Client | undefined> {
+  returningClient(hello: Hello, within = this.patience): Promise<Client | undefined> {
+    return this.greeted(hello, within)
+  }
+
+  private greeted(hello: Hello, within: number): Promise<Client | undefined> {
     return waitUntil(async () => {
       const client = await this.open()
-      const response = await client?.greet(hello).catch(() => undefined)
+      const response = client && (await withLimit(client.greet(hello), this.patience).catch(() => undefined))
       return response === undefined || response.timeOut === 0 ? undefined : client
-    }, this.patience)
+    }, within)
   }
 
   /** Requests a session, again if the server closes the connection, until `isHeard`. */

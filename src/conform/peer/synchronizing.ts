@@ -11,7 +11,7 @@ type Answer<Type> = Extract<LearnerMessage, { readonly type: Type }>
 
 /** Sends LEADERINFO, and expects the server to accept the epoch. */
 export async function acceptEpoch(learner: LearnerConnection, epoch: number): Promise<Answer<'ACKEPOCH'>> {
-  await learner.next('BROADCAST-20', 'FOLLOWERINFO')
+  await learner.next('BROADCAST-20', learner.isObserver ? 'OBSERVERINFO' : 'FOLLOWERINFO')
   learner.send({ type: 'LEADERINFO', epoch, protocolVersion: 0x1_0000 })
   return learner.next('BROADCAST-24', 'ACKEPOCH')
 }
@@ -34,8 +34,12 @@ export function sendCommitted(learner: LearnerConnection, transactions: readonly
 }
 
 /** Sends NEWLEADER, which the server acknowledges when everything before it is on disk. */
-export async function acknowledgeNewLeader(learner: LearnerConnection, epoch: number): Promise<void> {
-  learner.send({ type: 'NEWLEADER', epoch, config: null })
+export async function acknowledgeNewLeader(
+  learner: LearnerConnection,
+  epoch: number,
+  config: string | null = null,
+): Promise<void> {
+  learner.send({ type: 'NEWLEADER', epoch, config })
   await learner.expectAck('BROADCAST-47', makeZxid(epoch, 0))
 }
 
@@ -46,9 +50,31 @@ export async function becomeUpToDate(learner: LearnerConnection, epoch: number):
 }
 
 /** NEWLEADER and UPTODATE, after which the server is synchronized. */
-export async function finishSynchronization(learner: LearnerConnection, epoch: number): Promise<void> {
-  await acknowledgeNewLeader(learner, epoch)
+export async function finishSynchronization(
+  learner: LearnerConnection,
+  epoch: number,
+  config: string | null = null,
+): Promise<void> {
+  await acknowledgeNewLeader(learner, epoch, config)
   await becomeUpToDate(learner, epoch)
+}
+
+/** A leader with `history` synchronizes the server from the zxid that it has reported (BROADCAST-31 to 33). */
+export async function synchronizeFrom(
+  learner: LearnerConnection,
+  epoch: number,
+  lastZxid: bigint,
+  history: readonly Transaction[],
+): Promise<void> {
+  const later = history.filter(({ header }) => header.zxid > lastZxid)
+  const common = history.findLast(({ header }) => header.zxid <= lastZxid)?.header.zxid
+  // Sessions are not in the history, so a zxid after its end is no surplus.
+  if (common === undefined || common === lastZxid || later.length === 0) sendDiff(learner, later, lastZxid)
+  else {
+    learner.send({ type: 'TRUNC', zxid: common })
+    sendCommitted(learner, later)
+  }
+  await finishSynchronization(learner, epoch)
 }
 
 /** The server joins a leader and accepts its epoch. */

@@ -1,4 +1,4 @@
-/** Cases of a follower's clients: what it asks its leader, and may not answer alone. */
+/** Cases of a learner's clients: what it asks its leader, and may not answer alone. */
 import type { Client } from '../../../client/recording-client.js'
 import type { LeaderMessage } from '../../../core/wire/peer/quorum-message.js'
 import { succeeds } from '../../suite/with-limit.js'
@@ -12,10 +12,11 @@ import { holdsWithin, waitUntil } from '../wait-until.js'
 /** Milliseconds in which a server that doesn't wait for its leader would have answered. */
 const moment = 300
 
-async function serveClient(stage: Stage): Promise<{ learner: LearnerConnection; client: Client }> {
+/** The server follows a leader, and has a client. */
+export async function serveClient(stage: Stage): Promise<LearnerConnection> {
   const learner = await followLeader(stage, 1)
   await expectServed(stage, learner, 'BROADCAST-49', 1, [])
-  return { learner, client: stage.latestClient }
+  return learner
 }
 
 /** The server asks its leader, and answers the client after the leader's answer. */
@@ -38,16 +39,17 @@ async function expectToWait(
     stage.deviates(rule, 'the client is not answered, though the leader has answered', ['an answer'])
 }
 
-export const followerClientCases = peerCases('follower-client-cases.ts', {
-  'BROADCAST-59, ANSWERS-20: a sync is answered after the leader has answered it': async (stage) => {
-    const { learner, client } = await serveClient(stage)
+type ClientPlay = (stage: Stage, learner: LearnerConnection, client: Client) => Promise<void>
+
+/** They hold for followers and for observers. */
+export const clientPlays = {
+  async waitsForSync(stage, learner, client) {
     learner.unanswered.add('SYNC')
     const answer = client.request({ op: 'sync', path: '/' })
     await expectToWait(stage, 'ANSWERS-20', learner, answer, { type: 'SYNC' })
   },
 
-  'SESSION-53: the leader decides whether a returning client’s session is alive': async (stage) => {
-    const { learner, client } = await serveClient(stage)
+  async asksAboutSession(stage, learner, client) {
     learner.unanswered.add('REVALIDATE')
     const { sessionId, passwd, timeOut } = client.response!
     client.destroy()
@@ -59,8 +61,7 @@ export const followerClientCases = peerCases('follower-client-cases.ts', {
     })
   },
 
-  'BROADCAST-90, BROADCAST-94: a forwarded write has the identities of its client': async (stage) => {
-    const { learner, client } = await serveClient(stage)
+  async forwardsIdentities(stage, learner, client) {
     await client.request({ op: 'auth', authType: 0, scheme: 'digest', auth: Buffer.from('ann:secret') })
     void client.request({ op: 'create', path: '/x', data: new Uint8Array(), acl: [], flags: 0 })
     const { identities } = await learner.next('BROADCAST-50', 'REQUEST')
@@ -69,8 +70,7 @@ export const followerClientCases = peerCases('follower-client-cases.ts', {
     stage.deviates('BROADCAST-90', `identities of the REQUEST: ${found}`, ['digest, of the user ann'])
   },
 
-  'BROADCAST-59: a follower reports which sessions it has heard from': async (stage) => {
-    const { learner, client } = await serveClient(stage)
+  async reportsSessions(stage, learner, client) {
     learner.touched.clear()
     const isReported = async (): Promise<true | undefined> => {
       await client.request({ op: 'exists', path: '/', watch: false })
@@ -81,4 +81,24 @@ export const followerClientCases = peerCases('follower-client-cases.ts', {
         'the session, in the next answer',
       ])
   },
+} satisfies Record<string, ClientPlay>
+
+const withClient = (play: ClientPlay) => async (stage: Stage) => {
+  const learner = await serveClient(stage)
+  await play(stage, learner, stage.latestClient)
+}
+
+export const followerClientCases = peerCases('follower-client-cases.ts', {
+  'BROADCAST-59, ANSWERS-20: a sync is answered after the leader has answered it': withClient(
+    clientPlays.waitsForSync,
+  ),
+  'SESSION-53: the leader decides whether a returning client’s session is alive': withClient(
+    clientPlays.asksAboutSession,
+  ),
+  'BROADCAST-90, BROADCAST-94: a forwarded write has the identities of its client': withClient(
+    clientPlays.forwardsIdentities,
+  ),
+  'BROADCAST-59: a follower reports which sessions it has heard from': withClient(
+    clientPlays.reportsSessions,
+  ),
 })

@@ -3,12 +3,17 @@ import type { PeerCase } from '../peer-case.js'
 import { discoveryCases } from './discovery-cases.js'
 import { electionCases } from './election-cases.js'
 import { electionPortCases } from './election-port-cases.js'
+import { evenElectionCases, evenLeaderCases } from './even-ensemble-cases.js'
 import { followerCases } from './follower-cases.js'
 import { followerClientCases } from './follower-client-cases.js'
 import { joiningCases } from './joining-cases.js'
 import { leaderCases } from './leader-cases.js'
 import { leaderDiscoveryCases } from './leader-discovery-cases.js'
 import { learnerSyncCases } from './learner-sync-cases.js'
+import { localFollowerCases, localLeaderCases } from './local-session-cases.js'
+import { lostLeaderCases } from './lost-leader-cases.js'
+import { observerCases } from './observer-cases.js'
+import { changingFollowerCases, changingLeaderCases } from './reconfiguration-cases.js'
 import { seenZxidCases } from './seen-zxid-cases.js'
 import { synchronizationCases } from './synchronization-cases.js'
 import { truncationCases } from './truncation-cases.js'
@@ -18,18 +23,37 @@ export const peerLevels = ['election', 'follower', 'leader'] as const
 export type PeerLevel = (typeof peerLevels)[number]
 
 const byLevel: Readonly<Record<PeerLevel, readonly PeerCase[]>> = {
-  election: [...electionCases, ...joiningCases, ...electionPortCases],
+  election: [...electionCases, ...joiningCases, ...electionPortCases, ...evenElectionCases],
   follower: [
     ...discoveryCases,
     ...synchronizationCases,
     ...truncationCases,
     ...followerCases,
     ...followerClientCases,
+    ...lostLeaderCases,
   ],
-  leader: [...leaderDiscoveryCases, ...learnerSyncCases, ...leaderCases, ...seenZxidCases],
+  leader: [
+    ...leaderDiscoveryCases,
+    ...learnerSyncCases,
+    ...leaderCases,
+    ...seenZxidCases,
+    ...evenLeaderCases,
+  ],
 }
 
-export const allPeerCases: readonly PeerCase[] = peerLevels.flatMap((level) => byLevel[level])
+/** Cases of features that need a key in zoo.cfg. They are in no level: a new member gets them last. */
+const ofFeatures = [
+  ...observerCases,
+  ...localFollowerCases,
+  ...localLeaderCases,
+  ...changingFollowerCases,
+  ...changingLeaderCases,
+]
+
+export const allPeerCases: readonly PeerCase[] = [
+  ...peerLevels.flatMap((level) => byLevel[level]),
+  ...ofFeatures,
+]
 
 /** The cases of one level. Some of a follower continue with it as the leader: what it passes on to learners (BROADCAST-16). */
 export function casesOfLevel(level: PeerLevel): readonly PeerCase[] {

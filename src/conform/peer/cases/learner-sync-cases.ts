@@ -1,9 +1,9 @@
 /** Cases of a leader that synchronizes learners with missing or surplus transactions. They compare the learner's resulting history. */
 import { makeZxid } from '../../../core/tree/zxid.js'
-import { connectLearners, expectSynchronized, electWithHistory } from '../leading.js'
+import { connectLearners, expectEachSynchronized, expectSynchronized, electWithHistory } from '../leading.js'
 import { dropLeader } from '../electing.js'
 import { peerCases } from '../peer-case.js'
-import { followLeader } from '../synchronizing.js'
+import { finishSynchronization, followLeader, joinEpoch } from '../synchronizing.js'
 import { write, writes } from '../transactions.js'
 
 export const learnerSyncCases = peerCases('learner-sync-cases.ts', {
@@ -40,6 +40,28 @@ export const learnerSyncCases = peerCases('learner-sync-cases.ts', {
   'BROADCAST-34: an empty learner gets all writes': async (stage) => {
     await electWithHistory(stage, writes(1, 1, 4))
     await expectSynchronized(stage, 'BROADCAST-34', [], writes(1, 1, 4))
+  },
+
+  'BROADCAST-34: no DIFF crosses the gap that SNAP has left in the leader’s log': async (stage) => {
+    dropLeader(stage, await followLeader(stage, 1, writes(1, 1, 3)))
+    const learner = await joinEpoch(stage, 2)
+    const history = [...writes(1, 1, 5), ...writes(2, 1, 2)]
+    learner.sendSnapshot(makeZxid(2, 2), history)
+    await finishSynchronization(learner, 2)
+    dropLeader(stage, learner)
+    await electWithHistory(stage)
+    const prefixes = history.map((_, count) => history.slice(0, count))
+    await expectEachSynchronized(stage, 'BROADCAST-34', prefixes, history)
+  },
+
+  'BROADCAST-33, BROADCAST-34: learners around the start of the committed log get all writes': async (
+    stage,
+  ) => {
+    // The committed log has the last 500 (BROADCAST-16).
+    const history = writes(1, 1, 520)
+    await electWithHistory(stage, history)
+    const prefixes = [1, 18, 19, 20, 21, 22].map((count) => history.slice(0, count))
+    await expectEachSynchronized(stage, 'BROADCAST-34', prefixes, history)
   },
 
   'BROADCAST-71, BROADCAST-36: the logged writes of a new leader are committed with its epoch': async (
