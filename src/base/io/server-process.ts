@@ -45,13 +45,18 @@ export class ServerProcess {
     const config = join(folder, 'zoo.cfg')
     mkdirSync(data, { recursive: true })
     if (sid !== undefined) writeFileSync(join(data, 'myid'), `${sid}\n`)
-    const lines = [...settings, `dataDir=${data}`, `clientPort=${clientPort}`]
-    writeFileSync(config, `${lines.join('\n')}\n`)
+    this.configure(settings)
     const values = { config, dir: folder, port: String(clientPort), sid: String(sid ?? '') }
     this.command = command.replace(
       /\{(config|dir|port|sid)\}/g,
       (_, name: keyof typeof values) => values[name],
     )
+  }
+
+  /** Writes zoo.cfg with these lines, for the next start. */
+  configure(settings: readonly string[]): void {
+    const lines = [...settings, `dataDir=${this.dataFolder}`, `clientPort=${this.clientPort}`]
+    writeFileSync(join(this.options.folder, 'zoo.cfg'), `${lines.join('\n')}\n`)
   }
 
   get dataFolder(): string {

@@ -2,9 +2,9 @@
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
-import { freeMembers, memberLine } from '../../base/io/ensemble-processes.js'
+import { freeMembers, type Member, memberLine } from '../../base/io/ensemble-processes.js'
 import { type ServerStatus, statusOf } from '../../base/io/four-letter-words.js'
-import { cutNotifications, cutPackets, type ElectionPiece } from './peer-pieces.js'
+import { type Cut, cutNotifications, cutPackets, type ElectionPiece } from './peer-pieces.js'
 import { PeerProxies } from './peer-proxies.js'
 import { ServerProcess } from '../../base/io/server-process.js'
 
@@ -23,48 +23,106 @@ interface ProxiedEnsembleOptions {
   readonly observers: number
 }
 
+/** Members by their names. */
+export interface NamedMembers {
+  readonly participants: readonly number[]
+  readonly observers: readonly number[]
+}
+
 export class ProxiedEnsemble {
   /** Between leaders and learners. */
-  readonly quorum = new PeerProxies<QuorumPacket>({ cut: () => cutPackets(), patience: 3000 })
+  readonly quorum: PeerProxies<QuorumPacket> = new PeerProxies<QuorumPacket>({
+    cut: (from, to) => this.translating(from, to, cutPackets()),
+    patience: 3000,
+  })
   readonly election: PeerProxies<ElectionPiece> = new PeerProxies<ElectionPiece>({
     cut: (from, to, isCaller) =>
-      cutNotifications(isCaller ? { host, port: this.election.portOf(to, from)! } : undefined),
+      this.translating(
+        from,
+        to,
+        cutNotifications(isCaller ? { host, port: this.election.portOf(to, from)! } : undefined),
+      ),
     // As a server's own queue does for one that is slow (ELECTION-75).
     keepsNewest: true,
   })
   private servers: readonly ServerProcess[] = []
 
-  private constructor(readonly sids: readonly number[]) {}
+  readonly sids: readonly number[]
+
+  private constructor(
+    private readonly options: ProxiedEnsembleOptions,
+    private readonly members: readonly Member[],
+  ) {
+    this.sids = options.sids
+  }
 
   /** Creates the ensemble without starting the servers. */
   static async make(options: ProxiedEnsembleOptions): Promise<ProxiedEnsemble> {
-    const { command, folder, settings, sids, observers } = options
-    const made = new ProxiedEnsemble(sids)
-    const { quorum, election } = made
-    const members = (await freeMembers(sids.length)).map((each, at) => ({
-      ...each,
-      sid: sids[at]!,
-      isObserver: at >= sids.length - observers,
-    }))
-    await quorum.open(members.map((each) => each.quorum))
-    await election.open(members.map((each) => each.election))
-    made.servers = members.map(({ sid, client, isObserver }, at) => {
-      // Each server has its own proxies to the others.
-      const seen = members.map((other, to) => ({
-        ...other,
-        quorum: quorum.portOf(at + 1, to + 1) ?? other.quorum,
-        election: election.portOf(at + 1, to + 1) ?? other.election,
-      }))
-      const role = isObserver ? ['peerType=observer'] : []
-      return new ServerProcess({
-        command,
-        folder: join(folder, String(sid)),
-        settings: [`clientPortAddress=${host}`, ...settings, ...seen.map(memberLine), ...role],
-        clientPort: client,
-        sid,
-      })
-    })
+    const { command, folder, sids, observers } = options
+    const members = (await freeMembers(sids.length)).map((each, at) => ({ ...each, sid: sids[at]! }))
+    const made = new ProxiedEnsemble(options, members)
+    await made.quorum.open(members.map((each) => each.quorum))
+    await made.election.open(members.map((each) => each.election))
+    const voters = sids.length - observers
+    const all = { participants: made.names.slice(0, voters), observers: made.names.slice(voters) }
+    made.servers = members.map(
+      ({ sid, client }, at) =>
+        new ServerProcess({
+          command,
+          folder: join(folder, String(sid)),
+          settings: made.settingsOf(at + 1, all),
+          clientPort: client,
+          sid,
+        }),
+    )
     return made
+  }
+
+  /** Gives a server this list for its next start. A server needs a line of its own, so one that isn't listed is an observer. */
+  list(name: number, { participants, observers }: NamedMembers): void {
+    const own = [...participants, ...observers].includes(name) ? [] : [name]
+    this.server(name).configure(this.settingsOf(name, { participants, observers: [...observers, ...own] }))
+  }
+
+  /** The lines `server.N` for a server: it reaches each of the others through a proxy of its own. */
+  linesFor(name: number, { participants, observers }: NamedMembers): readonly string[] {
+    return this.names
+      .filter((other) => [...participants, ...observers].includes(other))
+      .map((other) => memberLine({ ...this.seenBy(name, other), isObserver: observers.includes(other) }))
+  }
+
+  private settingsOf(name: number, members: NamedMembers): readonly string[] {
+    const role = members.observers.includes(name) ? ['peerType=observer'] : []
+    return [`clientPortAddress=${host}`, ...this.options.settings, ...this.linesFor(name, members), ...role]
+  }
+
+  private seenBy(name: number, other: number): Member {
+    const member = this.members[other - 1]!
+    return {
+      ...member,
+      quorum: this.quorum.portOf(name, other) ?? member.quorum,
+      election: this.election.portOf(name, other) ?? member.election,
+    }
+  }
+
+  /**
+   * Servers send each other their configurations, in packets, snapshots and notifications. The receiver gets the ports of its own proxies
+   * instead of the sender's. All ports have five digits, so no length changes.
+   */
+  private translating<T>(from: number, to: number, cut: Cut<T>): Cut<T> {
+    const portsOf = ({ quorum, election }: Member): string => `:${quorum}:${election}`
+    const ports = new Map(
+      this.names.map((name) => [portsOf(this.seenBy(from, name)), portsOf(this.seenBy(to, name))]),
+    )
+    const translate = (bytes: Buffer): Buffer =>
+      Buffer.from(
+        bytes.toString('latin1').replace(/:\d{5}:\d{5}/g, (found) => ports.get(found) ?? found),
+        'latin1',
+      )
+    return (bytes) => {
+      const { pieces, rest } = cut(bytes)
+      return { pieces: pieces.map((piece) => ({ ...piece, bytes: translate(piece.bytes) })), rest }
+    }
   }
 
   /** The servers' names: 1, 2, ... */

@@ -9,14 +9,25 @@ import type { WalkedStep, WorldDoes } from '../../simulate/on-servers/walked-pat
 export function chooseSids(path: readonly WalkedStep[]): readonly number[] {
   const lost = path.flatMap(tiesOf)
   const names = path[0]!.before.locals.map((_, at) => at + 1)
-  const wins = (sids: readonly number[]) =>
-    lost.filter(({ leader, rival }) => sids[leader - 1]! > sids[rival - 1]!).length
-  return permutations(names).reduce((best, sids) => (wins(sids) > wins(best) ? sids : best))
+  const winsOf = (ties: readonly Tie[], sids: readonly number[]) =>
+    ties.filter(({ leader, rival }) => sids[leader - 1]! > sids[rival - 1]!).length
+  const wins = (sids: readonly number[]) => winsOf(lost, sids)
+  const first = tiesOfBeginning(path[0]!)
+  const possible = permutations(names).filter((sids) => winsOf(first, sids) === first.length)
+  return possible.reduce((best, sids) => (wins(sids) > wins(best) ? sids : best))
 }
 
 interface Tie {
   readonly leader: number
   readonly rival: number
+}
+
+/** A scenario whose members change begins with a leader, which must win the first election. */
+function tiesOfBeginning({ after }: WalkedStep): readonly Tie[] {
+  const leader = after.locals.findIndex(({ life }) => life === 'leading') + 1
+  if (after.world.established.at(-1)?.leader !== leader) return []
+  const rivals = after.locals[leader - 1]!.peer.ensemble.participants.filter((name) => name !== leader)
+  return rivals.map((rival) => ({ leader, rival }))
 }
 
 function tiesOf({ action, before }: WalkedStep): readonly Tie[] {

@@ -12,28 +12,35 @@ import { withLimit } from '../suite/with-limit.js'
 import { untilServing } from './until-serving.js'
 import { ephemeralOf, pathOf, type Writers } from './writers.js'
 
+/** @param names the members, if they have changed */
 export async function checkFinalState(
   ensemble: ProxiedEnsemble,
   writers: Writers,
+  names = ensemble.names,
 ): Promise<BrokenRule | undefined> {
-  const before = await checkServers(ensemble, writers)
+  const before = await checkServers(ensemble, writers, names)
   if (before !== undefined) return before
-  await writers.close(ensemble.server(1).clientPort)
-  const left = await ephemeralLeft(ensemble, writers)
+  await writers.close(ensemble.server(names[0]!).clientPort)
+  const left = await ephemeralLeft(ensemble, writers, names)
   if (left !== undefined) return left
   await ensemble.killAll()
-  const after = await checkServers(ensemble, writers)
+  const after = await checkServers(ensemble, writers, names)
   return after && { ...after, found: `after a crash of all, ${after.found}` }
 }
 
-async function checkServers(ensemble: ProxiedEnsemble, writers: Writers): Promise<BrokenRule | undefined> {
-  const silent = await untilServing(ensemble)
+async function checkServers(
+  ensemble: ProxiedEnsemble,
+  writers: Writers,
+  names: readonly number[],
+): Promise<BrokenRule | undefined> {
+  const silent = await untilServing(ensemble, names)
   if (silent !== undefined) return silent
   const twoLeaders = leadersOfOneEpoch(ensemble)
   if (twoLeaders !== undefined) return twoLeaders
-  const trees = await readTrees(ensemble)
+  const trees = await readTrees(ensemble, names)
   if ('rule' in trees) return trees
-  const isLost = (write: number) => [...trees.values()].every((tree) => !tree.has(pathOf(write)))
+  const isLost = (write: number) =>
+    !writers.changes.has(write) && [...trees.values()].every((tree) => !tree.has(pathOf(write)))
   const [acknowledged] = writers.acknowledged.filter(isLost)
   if (acknowledged !== undefined) return lost('SERVICE-20', acknowledged, 'acknowledged')
   const [seen] = [...writers.seen].filter(isLost)
@@ -47,9 +54,12 @@ const lost = (rule: string, write: number, how: string): BrokenRule => ({
   found: `write ${write} was ${how}, and is lost: no server has ${pathOf(write)}`,
 })
 
-async function readTrees(ensemble: ProxiedEnsemble): Promise<ReadonlyMap<number, Tree> | BrokenRule> {
+async function readTrees(
+  ensemble: ProxiedEnsemble,
+  names: readonly number[],
+): Promise<ReadonlyMap<number, Tree> | BrokenRule> {
   const trees = new Map<number, Tree>()
-  for (const name of ensemble.names) {
+  for (const name of names) {
     const tree = await readTree(ensemble.server(name).clientPort)
     if (tree === undefined)
       return { rule: 'BROADCAST-85', found: `server ${name} serves, but does not answer a client` }
@@ -58,8 +68,12 @@ async function readTrees(ensemble: ProxiedEnsemble): Promise<ReadonlyMap<number,
   return trees
 }
 
-async function ephemeralLeft(ensemble: ProxiedEnsemble, writers: Writers): Promise<BrokenRule | undefined> {
-  const trees = await readTrees(ensemble)
+async function ephemeralLeft(
+  ensemble: ProxiedEnsemble,
+  writers: Writers,
+  names: readonly number[],
+): Promise<BrokenRule | undefined> {
+  const trees = await readTrees(ensemble, names)
   if ('rule' in trees) return trees
   for (const [name, tree] of trees)
     for (const path of writers.numbers.map(ephemeralOf))

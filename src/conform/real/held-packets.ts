@@ -2,8 +2,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
 import { PacketType, type QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
+import { newConfiguration } from '../../core/tree/txn.js'
 import { holdsWithin } from '../peer/wait-until.js'
 import { messageOf, type SharedHistory, describeMessage, type Write } from './shared-zxids.js'
+import type { Writers } from './writers.js'
 
 /** Packets that scenarios leave out. */
 const free: readonly number[] = [PacketType.PING, PacketType.REVALIDATE, PacketType.SYNC]
@@ -27,6 +29,7 @@ export class HeldPackets {
   constructor(
     private readonly ensemble: ProxiedEnsemble,
     private readonly past: SharedHistory,
+    private readonly writers: Writers,
   ) {
     for (const write of past.writes) this.writes.set(write.number, write)
     for (const [from, to] of pairsOf(ensemble.names)) ensemble.quorum.hold(from, to, isHeld)
@@ -76,10 +79,13 @@ export class HeldPackets {
 
   /** Waits until a leader has assigned a zxid to a write. */
   async untilProposed(write: number): Promise<void> {
-    await holdsWithin(() => {
-      for (const [from, to] of pairsOf(this.ensemble.names)) this.waiting(from, to)
-      return this.writes.has(write)
-    }, quiet)
+    await holdsWithin(() => this.zxidOf(write) !== undefined, quiet)
+  }
+
+  /** The zxid with which a write was proposed. */
+  zxidOf(write: number): bigint | undefined {
+    for (const [from, to] of pairsOf(this.ensemble.names)) this.waiting(from, to)
+    return this.writes.get(write)?.zxid
   }
 
   cut(a: number, b: number): void {
@@ -120,7 +126,10 @@ export class HeldPackets {
     const message = messageOf(packet)
     if (!('transaction' in message)) return
     const { txn, header } = message.transaction
-    const [, number] = ('path' in txn && /^\/write-(\d+)$/.exec(txn.path)) || []
+    const isChange = newConfiguration(message.transaction) !== undefined
+    const number = isChange
+      ? this.writers.numbers.find((write) => this.writers.sessionOf(write) === header.clientId)
+      : ('path' in txn ? /^\/write-(\d+)$/.exec(txn.path) : null)?.[1]
     if (number !== undefined) this.writes.set(Number(number), { number: Number(number), zxid: header.zxid })
   }
 }

@@ -5,6 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Txn } from '../../../spec/broadcast/broadcast-types.js'
 import type { Notification } from '../../../spec/election/election-types.js'
+import type { ChangingStep } from '../../../spec/reconfiguration/own-elections.js'
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
 import { isQuorum } from '../../../spec/broadcast/ensemble-quorums.js'
 import {
@@ -18,12 +19,13 @@ import {
 import type { BrokenRule, LedServers } from '../../simulate/on-servers/follow-path.js'
 import { isLate, type WalkedStep, type WorldDoes } from '../../simulate/on-servers/walked-path.js'
 import type { Leaving } from '../io/peer-proxies.js'
-import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
+import type { NamedMembers, ProxiedEnsemble } from '../io/proxied-ensemble.js'
 import { PacketType, type QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
-import { holdsWithin } from '../peer/wait-until.js'
+import { holdsWithin, waitUntil } from '../peer/wait-until.js'
 import { checkFinalState } from './final-state.js'
 import { Elections } from './elections.js'
 import { HeldPackets } from './held-packets.js'
+import { MemberChanges, settledMembers } from './member-changes.js'
 import type { Election } from './settled-elections.js'
 import { type SharedHistory, describePacket } from './shared-zxids.js'
 import type { Writers } from './writers.js'
@@ -41,8 +43,13 @@ const starting = 30_000
 /** A server's role as far as it is known: the leader that it follows, or itself. */
 type Role = 'down' | 'looking' | number
 
+/** A scenario whose members change begins with an ensemble that serves. */
+type Action = WorldDoes | ChangingStep['action'] | { readonly do: 'begin'; readonly leader: number }
+
 export class RealServers implements LedServers {
-  broken: BrokenRule | undefined
+  private found: BrokenRule | undefined
+  /** Set in scenarios whose members change. */
+  private changes: MemberChanges | undefined
   /** A server has left its leader for no reason that the rules know. */
   private left: BrokenRule | undefined
   private readonly packets: HeldPackets
@@ -61,10 +68,14 @@ export class RealServers implements LedServers {
     /** Of a scenario that has them message by message. */
     private readonly settled: ReadonlyMap<WalkedStep, Election>,
   ) {
-    this.packets = new HeldPackets(ensemble, past)
+    this.packets = new HeldPackets(ensemble, past, writers)
     this.elections = new Elections(ensemble, this.packets)
     this.roles = ensemble.names.map(() => 'looking')
     ensemble.quorum.onLeaving = (leaving) => this.judgeLeaving(leaving)
+  }
+
+  get broken(): BrokenRule | undefined {
+    return (this.found ??= this.changes?.judgePackets())
   }
 
   get acknowledged(): number {
@@ -87,6 +98,11 @@ export class RealServers implements LedServers {
 
   async letGo(last: WalkedStep): Promise<void> {
     this.arrive()
+    if (this.changes !== undefined) {
+      await sleep(settlingTime)
+      this.found = this.broken ?? (await this.changes.judgeActive()) ?? (await this.checkLastMembers(last))
+      return
+    }
     const holders = serversWithLastWrite(last)
     const stopWatching = () => (this.ensemble.quorum.onLeaving = () => {})
     if (holders.length > 0) {
@@ -97,8 +113,32 @@ export class RealServers implements LedServers {
     this.elections.release()
     await sleep(settlingTime)
     stopWatching()
-    if (holders.length > 0) this.broken = await electWithout(this.ensemble, holders)
-    this.broken ??= (await checkFinalState(this.ensemble, this.writers)) ?? this.left
+    if (holders.length > 0) this.found = await electWithout(this.ensemble, holders)
+    this.found ??= (await checkFinalState(this.ensemble, this.writers)) ?? this.left
+  }
+
+  /** Lets the servers run freely, and checks the members that a leader has in the end. */
+  private async checkLastMembers({ after }: WalkedStep): Promise<BrokenRule | undefined> {
+    const { ensemble } = this
+    // A pending configuration may need any of them.
+    for (const name of ensemble.names) if (!ensemble.server(name).isRunning) await this.restart(name, after)
+    await this.packets.release()
+    this.elections.release()
+    await sleep(settlingTime)
+    const members = await waitUntil(() => settledMembers(ensemble), 2 * starting, 100)
+    if (members === undefined)
+      return {
+        rule: 'RECONFIGURATION-85',
+        found: `no leader commits a write within ${(2 * starting) / 1000} s`,
+      }
+    return checkFinalState(ensemble, this.writers, members.length > 0 ? members : ensemble.names)
+  }
+
+  /** A server that is no member can't start with the list that it has stored, so it gets one with a line of its own. */
+  private restart(name: number, { locals }: WalkedStep['after']): Promise<boolean> {
+    const knows = locals[name - 1]!.peer.ensemble
+    if (![...knows.participants, ...knows.observers].includes(name)) this.ensemble.list(name, knows)
+    return this.ensemble.start(name, starting)
   }
 
   async deliver(from: number, to: number, expected: Expected, step: WalkedStep): Promise<Match> {
@@ -174,12 +214,23 @@ export class RealServers implements LedServers {
     return Promise.resolve(same)
   }
 
-  async act(action: WorldDoes, step: WalkedStep): Promise<Match> {
+  async act(action: Action, step: WalkedStep): Promise<Match> {
     this.arrive()
     const { ensemble } = this
     switch (action.do) {
       // Its disks are those with which the servers have started.
       case 'find':
+        return same
+      case 'begin':
+        this.roles.fill(action.leader)
+        this.changes = new MemberChanges(ensemble, this.packets)
+        return same
+      case 'reconfigure':
+      case 'compete':
+        return this.reconfigure(action.server, action.members, step)
+      // The servers do that by themselves; the next packets show whether the same one leads.
+      case 'take over':
+        this.roles[action.server - 1] = action.server
         return same
       case 'elect': {
         const { leader, quorum } = action
@@ -228,7 +279,7 @@ export class RealServers implements LedServers {
             )
       }
       case 'start':
-        if (!(await ensemble.start(action.server, starting))) return none('it does not start')
+        if (!(await this.restart(action.server, step.after))) return none('it does not start')
         this.roles[action.server - 1] = 'looking'
         return same
       case 'cut':
@@ -238,6 +289,25 @@ export class RealServers implements LedServers {
         this.packets.heal(...action.between)
         return same
     }
+  }
+
+  private async reconfigure(
+    leader: number,
+    members: NamedMembers,
+    { before, after }: WalkedStep,
+  ): Promise<Match> {
+    const { ensemble } = this
+    if (members.participants.some((name) => !ensemble.names.includes(name)))
+      return none('the list has a server that does not exist')
+    const write = after.world.requests
+    const lines = ensemble.linesFor(leader, members)
+    if (!(await this.writers.reconfigure(ensemble.server(leader).clientPort, write, lines)))
+      return none(`server ${leader} serves no clients`)
+    const from = before.locals[leader - 1]!.peer.ensemble.participants
+    this.changes!.add({ write, leader, from, to: members.participants })
+    await this.packets.untilProposed(write)
+    const isProposed = after.world.proposed.some(({ request }) => request === write)
+    return isProposed && this.packets.zxidOf(write) === undefined ? other('it does not propose them') : same
   }
 
   private arrive(): void {

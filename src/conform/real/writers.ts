@@ -3,9 +3,10 @@
  * ephemeral, which must disappear with it.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { openAcl } from '../../../spec/vocabulary/index.js'
+import { openAcl, type Request } from '../../../spec/vocabulary/index.js'
 import type { Client } from '../../client/recording-client.js'
 import { connectClient } from '../../client/io/client-socket.js'
+import { superUser } from '../suite/target/configured.js'
 import { withLimit } from '../suite/with-limit.js'
 
 /** Milliseconds: longer than any scenario. */
@@ -25,6 +26,8 @@ interface Writer {
 export class Writers {
   /** Writes that a client has read. */
   readonly seen = new Set<number>()
+  /** Writes that change the members, and create no znode. */
+  readonly changes = new Set<number>()
   private readonly writers = new Map<number, Writer>()
 
   /** Acknowledged writes. */
@@ -61,12 +64,36 @@ export class Writers {
   }
 
   /** Sends a write. Returns whether the server accepts requests at all. */
-  async write(port: number, write: number): Promise<boolean> {
+  write(port: number, write: number): Promise<boolean> {
+    return this.send(port, write, {
+      op: 'create',
+      path: pathOf(write),
+      data: dataOf(write),
+      acl: openAcl,
+      flags: 0,
+    })
+  }
+
+  /** The same for a write that is a `reconfig`. */
+  reconfigure(port: number, write: number, lines: readonly string[]): Promise<boolean> {
+    this.changes.add(write)
+    const fields = {
+      joiningServers: null,
+      leavingServers: null,
+      newMembers: lines.join(','),
+      curConfigId: -1n,
+    }
+    return this.send(port, write, { op: 'reconfig', ...fields })
+  }
+
+  private async send(port: number, write: number, request: Request): Promise<boolean> {
     const writer = this.writers.get(write)!
     const client = await connected(port, writer.session)
     if (client === undefined) return false
     writer.state = 'pending'
-    client.request({ op: 'create', path: pathOf(write), data: dataOf(write), acl: openAcl, flags: 0 }).then(
+    if (request.op === 'reconfig')
+      void client.request({ op: 'auth', authType: 0, scheme: 'digest', auth: Buffer.from(superUser) })
+    client.request(request).then(
       ({ err }) => (writer.state = err === 0 ? 'acknowledged' : 'refused'),
       () => (writer.state = 'disconnected'),
     )

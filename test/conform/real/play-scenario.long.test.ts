@@ -8,6 +8,7 @@ import { spaceOf } from '../../../src/check/io/requested-space.js'
 import { UsageError } from '../../../src/cli/usage.js'
 import { cliPath } from '../../support/cli.js'
 import { kept } from '../../support/output.js'
+import { rotate } from '../../support/skips.js'
 
 const own = `exec "${process.execPath}" "${cliPath}" serve {config}`
 
@@ -108,3 +109,21 @@ async function electionScenario() {
   const { plain } = await spaceOf(scenario.request)
   return { scenario: { ...scenario, request: { ...scenario.request, model: 'election' } }, spec: plain }
 }
+
+const changes = [
+  ['old-quorum-only', 4],
+  ['two-changes-pending', 3],
+  ['pending-members-activated', 3],
+  ['zookeeper-2172', 3],
+  ['zookeeper-3829', 3],
+] as const
+
+for (const [declare, [name, servers]] of rotate(test, changes))
+  declare(`RECONFIGURATION-21, 80: real servers change their members along ${name}.txt`, async (t) => {
+    const scenario = ['--scenario', `docs/bugs/${name}.txt`]
+    const { code, text } = await run(own, '--real', `${servers}`, ...scenario, '--json')
+    const { broken, matched, steps } = JSON.parse(text) as Told
+    t.is(broken, null)
+    t.is(code, 0)
+    t.true(matched >= 0.7 * steps.length, `${matched} of ${steps.length} steps`)
+  })

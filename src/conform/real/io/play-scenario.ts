@@ -21,6 +21,7 @@ import { ScratchFolder } from '../../../base/io/scratch-folder.js'
 import { epochOf } from '../../../core/tree/zxid.js'
 import { waitUntil } from '../../peer/wait-until.js'
 import { UnusableTarget } from '../../suite/suite-root.js'
+import { superDigest } from '../../suite/target/configured.js'
 import { installDisks, writesOf } from '../install-disks.js'
 import type { SharedHistory } from '../shared-zxids.js'
 import { RealServers } from '../real-servers.js'
@@ -64,6 +65,13 @@ const longTicks = ['tickTime=200000', 'initLimit=2', 'syncLimit=2']
 
 const starting = 30_000
 
+const playedModels = [...steeredModels, 'reconfiguration']
+const changingSettings = [
+  'reconfigEnabled=true',
+  'standaloneEnabled=false',
+  `DigestAuthenticationProvider.superDigest=${superDigest}`,
+]
+
 /**
  * @param spec the spec with the scenario's mistake
  * @throws InputError for a scenario that servers can't be led along, UnusableTarget where the servers don't serve at all
@@ -74,16 +82,17 @@ export async function playScenario(
   { launch, taken, keep }: PlayOptions,
 ): Promise<Played> {
   const { request } = scenario
-  if (!steeredModels.includes(request.model))
+  if (!playedModels.includes(request.model))
     throw new InputError(
-      `--real plays scenarios of the models ${steeredModels.join(', ')}; this one is of ${request.model}`,
+      `--real plays scenarios of the models ${playedModels.join(', ')}; this one is of ${request.model}`,
     )
   const path = walkPath(scenario, new ModelWalk(spec) as unknown as EnsembleWalk)
   const [first] = path
   if (first === undefined) throw new InputError('the spec does not allow the first step of this scenario')
   const sids = chooseSids(path)
   const folder = new ScratchFolder('real')
-  const settings = settingsFor(path)
+  const isChanging = request.model === 'reconfiguration'
+  const settings = [...settingsFor(path), ...(isChanging ? changingSettings : [])]
   const { observers } = first.before.locals[0]!.peer.ensemble
   const ensemble = await ProxiedEnsemble.make({
     command: launch,
@@ -94,9 +103,9 @@ export async function playScenario(
   })
   try {
     const writers = new Writers()
-    const past = await writeHistory(ensemble, writers, path)
+    const past = await (isChanging ? startAtRest : writeHistory)(ensemble, writers, path)
     const servers = new RealServers(ensemble, writers, past, settledElections(path))
-    await startAll(ensemble, first.before.locals)
+    if (!isChanging) await startAll(ensemble, first.before.locals)
     return {
       ...(await followPath(path, postponed(path), servers, taken)),
       sids,
@@ -115,6 +124,27 @@ function keepFolders(from: string, to: string, sids: readonly number[]): void {
     rmSync(copy, { recursive: true, force: true }) // of an earlier try
     cpSync(join(from, String(sid)), copy, { recursive: true })
   }
+}
+
+/** The scenario's first leader leads the first members, the other servers follow it without a vote, and its clients have sessions. */
+async function startAtRest(
+  ensemble: ProxiedEnsemble,
+  writers: Writers,
+  path: readonly WalkedStep[],
+): Promise<SharedHistory> {
+  const { locals } = path[0]!.after
+  const leader = locals.findIndex(({ life }) => life === 'leading') + 1
+  if (leader === 0)
+    throw new InputError('--real plays changes of members only from an ensemble that has a leader')
+  const { ensemble: members, disk } = locals[leader - 1]!.peer
+  for (const name of ensemble.names) ensemble.list(name, members)
+  // The leader starts first, so that no other server is elected without it.
+  await ensemble.start(leader, starting)
+  const wrong = (await untilServing(ensemble, members.participants)) ?? (await untilServing(ensemble))
+  if (wrong !== undefined) throw new UnusableTarget(`the servers form no ensemble: ${wrong.found}`)
+  for (let write = 1; write <= Math.max(1, path.at(-1)!.after.world.requests); write++)
+    await writers.prepare(ensemble.server(leader).clientPort, write)
+  return { epochsAhead: epochOf(await untilSame(ensemble)) - disk.acceptedEpoch, writes: [] }
 }
 
 /** The servers get the past that the scenario's have in common, and the sessions of its clients; then all are killed. */

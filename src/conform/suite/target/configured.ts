@@ -24,7 +24,7 @@ export interface Configured {
 }
 
 /** The super user that cases are about, with the password that they know. */
-const superUser = 'super:secret'
+export const superUser = 'super:secret'
 export const superDigest = digestOf(Buffer.from(superUser))
 
 /** Longest interval at which cases can wait for a server to delete containers, in milliseconds. */
