@@ -30,7 +30,7 @@ export const conformPeerFlags = {
   },
   level: {
     value: peerLevels.join('|'),
-    about: 'run only the cases for electing, following or leading; implement a member in this order',
+    about: 'run only the cases of one level; implement a member in this order',
   },
   only: { value: 'TEXT', about: 'run only cases with this text in their name, for example BROADCAST-61' },
   walks: { value: 'N', about: 'after the cases, run N generated schedules (default 0)' },

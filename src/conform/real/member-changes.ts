@@ -4,10 +4,16 @@ import { ask } from '../../base/io/four-letter-words.js'
 import { connectClient } from '../../client/io/client-socket.js'
 import { epochOf, makeZxid } from '../../core/tree/zxid.js'
 import { PacketType, type QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
+import { type Match, none, other, same } from '../../simulate/on-servers/follow-action.js'
 import type { BrokenRule } from '../../simulate/on-servers/follow-path.js'
-import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
+import type { WalkedStep } from '../../simulate/on-servers/walked-path.js'
+import type { NamedMembers, ProxiedEnsemble } from '../io/proxied-ensemble.js'
+import { waitUntil } from '../peer/wait-until.js'
+import { UnusableTarget } from '../suite/suite-root.js'
 import { withLimit } from '../suite/with-limit.js'
+import { checkFinalState } from './final-state.js'
 import { type HeldPackets, pairsOf } from './held-packets.js'
+import type { Writers } from './writers.js'
 
 /** A client's `reconfig`. Servers have their names in the scenario. */
 interface Change {
@@ -21,6 +27,8 @@ type Proposed = Change & { readonly zxid: bigint }
 
 /** Time limit for a leader's new session, in milliseconds. */
 const committing = 5000
+/** Milliseconds in which servers that run freely must complete or drop a change. */
+const patience = 120_000
 
 const format = (names: readonly number[]): string => `{${names.join(' ')}}`
 
@@ -30,10 +38,23 @@ export class MemberChanges {
   constructor(
     private readonly ensemble: ProxiedEnsemble,
     private readonly packets: HeldPackets,
+    private readonly writers: Writers,
   ) {}
 
-  add(change: Change): void {
-    this.asked.push(change)
+  /** A client asks a leader for other members. */
+  async request(leader: number, members: NamedMembers, { before, after }: WalkedStep): Promise<Match> {
+    const { ensemble, packets } = this
+    if (members.participants.some((name) => !ensemble.names.includes(name)))
+      return none('the list has a server that does not exist')
+    const write = after.world.requests
+    const lines = ensemble.linesFor(leader, members)
+    if (!(await this.writers.reconfigure(ensemble.server(leader).clientPort, write, lines)))
+      return none(`server ${leader} serves no clients`)
+    const from = before.locals[leader - 1]!.peer.ensemble.participants
+    this.asked.push({ write, leader, from, to: members.participants })
+    await packets.untilProposed(write)
+    const isProposed = after.world.proposed.some(({ request }) => request === write)
+    return isProposed && packets.zxidOf(write) === undefined ? other('it does not propose them') : same
   }
 
   /** The first rule that the packets so far violate. */
@@ -52,16 +73,24 @@ export class MemberChanges {
     return undefined
   }
 
-  /** Asks the servers for their active configuration. */
+  /** A server that serves shows its active configuration in `conf`, any other in its notifications. */
   async judgeActive(): Promise<BrokenRule | undefined> {
     for (const name of this.ensemble.names) {
       const { version } = await configurationOf(this.ensemble, name)
-      const change = this.proposed().find(({ zxid }) => zxid === version)
+      const versions = [version, ...this.notifiedVersions(name)]
+      const change = this.proposed().findLast(({ zxid }) => versions.includes(zxid))
       const lacking = change && this.lackingQuorum(change)
       if (lacking !== undefined)
         return { rule: 'RECONFIGURATION-80', found: `server ${name} has activated ${lacking}` }
     }
     return undefined
+  }
+
+  private notifiedVersions(name: number): readonly (bigint | undefined)[] {
+    const { names, election } = this.ensemble
+    return names
+      .flatMap((other) => [...election.passed(name, other), ...election.waiting(name, other)])
+      .map((sent) => (sent === null || sent === 'hello' ? undefined : versionOf(sent.config ?? '')))
   }
 
   private proposed(): readonly Proposed[] {
@@ -119,8 +148,20 @@ async function configurationOf(ensemble: ProxiedEnsemble, name: number) {
   }
 }
 
+/** Checks the members that a leader has in the end. Removed servers need not serve, and can't restart. */
+export async function checkLastMembers(
+  ensemble: ProxiedEnsemble,
+  writers: Writers,
+): Promise<BrokenRule | undefined> {
+  const members = await waitUntil(() => settledMembers(ensemble), patience, 100)
+  if (members === undefined)
+    return { rule: 'RECONFIGURATION-85', found: `no leader commits a write within ${patience / 1000} s` }
+  if (members.length === 0) throw new UnusableTarget('the leader lists no members in its answer to `conf`')
+  return checkFinalState(ensemble, writers, members)
+}
+
 /** The members of a leader that has just committed a write, so that no earlier change is pending. Undefined if there is no such leader. */
-export async function settledMembers(ensemble: ProxiedEnsemble): Promise<readonly number[] | undefined> {
+async function settledMembers(ensemble: ProxiedEnsemble): Promise<readonly number[] | undefined> {
   for (const name of ensemble.names) {
     if ((await ensemble.status(name))?.mode !== 'leader') continue
     const session = connectClient({ port: ensemble.server(name).clientPort }).then((client) =>

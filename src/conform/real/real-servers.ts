@@ -7,7 +7,6 @@ import type { Txn } from '../../../spec/broadcast/broadcast-types.js'
 import type { Notification } from '../../../spec/election/election-types.js'
 import type { ChangingStep } from '../../../spec/reconfiguration/own-elections.js'
 import type { Server } from '../../../spec/ensemble/ensemble-server.js'
-import { isQuorum } from '../../../spec/broadcast/ensemble-quorums.js'
 import {
   type Expected,
   kindOf,
@@ -19,17 +18,17 @@ import {
 import type { BrokenRule, LedServers } from '../../simulate/on-servers/follow-path.js'
 import { isLate, type WalkedStep, type WorldDoes } from '../../simulate/on-servers/walked-path.js'
 import type { Leaving } from '../io/peer-proxies.js'
-import type { NamedMembers, ProxiedEnsemble } from '../io/proxied-ensemble.js'
+import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
 import { PacketType, type QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
-import { holdsWithin, waitUntil } from '../peer/wait-until.js'
+import { holdsWithin } from '../peer/wait-until.js'
 import { checkFinalState } from './final-state.js'
 import { Elections } from './elections.js'
 import { HeldPackets } from './held-packets.js'
-import { MemberChanges, settledMembers } from './member-changes.js'
+import { checkLastMembers, MemberChanges } from './member-changes.js'
 import type { Election } from './settled-elections.js'
 import { type SharedHistory, describePacket } from './shared-zxids.js'
 import type { Writers } from './writers.js'
-import { untilServing } from './until-serving.js'
+import { crashAround, electWithout, serversWithLastWrite } from './too-few-disks.js'
 
 /** Time for a server to finish its own steps before it is killed, in milliseconds. */
 const settlingTime = 500
@@ -100,7 +99,7 @@ export class RealServers implements LedServers {
     this.arrive()
     if (this.changes !== undefined) {
       await sleep(settlingTime)
-      this.found = this.broken ?? (await this.changes.judgeActive()) ?? (await this.checkLastMembers(last))
+      this.found = this.broken ?? (await this.changes.judgeActive()) ?? (await this.checkMembers(last))
       return
     }
     const holders = serversWithLastWrite(last)
@@ -117,28 +116,14 @@ export class RealServers implements LedServers {
     this.found ??= (await checkFinalState(this.ensemble, this.writers)) ?? this.left
   }
 
-  /** Lets the servers run freely, and checks the members that a leader has in the end. */
-  private async checkLastMembers({ after }: WalkedStep): Promise<BrokenRule | undefined> {
+  private async checkMembers({ after }: WalkedStep): Promise<BrokenRule | undefined> {
     const { ensemble } = this
     // A pending configuration may need any of them.
-    for (const name of ensemble.names) if (!ensemble.server(name).isRunning) await this.restart(name, after)
+    for (const name of ensemble.names)
+      if (!ensemble.server(name).isRunning) await restart(ensemble, name, after.locals[name - 1]!)
     await this.packets.release()
     this.elections.release()
-    await sleep(settlingTime)
-    const members = await waitUntil(() => settledMembers(ensemble), 2 * starting, 100)
-    if (members === undefined)
-      return {
-        rule: 'RECONFIGURATION-85',
-        found: `no leader commits a write within ${(2 * starting) / 1000} s`,
-      }
-    return checkFinalState(ensemble, this.writers, members.length > 0 ? members : ensemble.names)
-  }
-
-  /** A server that is no member can't start with the list that it has stored, so it gets one with a line of its own. */
-  private restart(name: number, { locals }: WalkedStep['after']): Promise<boolean> {
-    const knows = locals[name - 1]!.peer.ensemble
-    if (![...knows.participants, ...knows.observers].includes(name)) this.ensemble.list(name, knows)
-    return this.ensemble.start(name, starting)
+    return checkLastMembers(ensemble, this.writers)
   }
 
   async deliver(from: number, to: number, expected: Expected, step: WalkedStep): Promise<Match> {
@@ -223,11 +208,11 @@ export class RealServers implements LedServers {
         return same
       case 'begin':
         this.roles.fill(action.leader)
-        this.changes = new MemberChanges(ensemble, this.packets)
+        this.changes = new MemberChanges(ensemble, this.packets, this.writers)
         return same
       case 'reconfigure':
       case 'compete':
-        return this.reconfigure(action.server, action.members, step)
+        return this.changes!.request(action.server, action.members, step)
       // The servers do that by themselves; the next packets show whether the same one leads.
       case 'take over':
         this.roles[action.server - 1] = action.server
@@ -279,7 +264,8 @@ export class RealServers implements LedServers {
             )
       }
       case 'start':
-        if (!(await this.restart(action.server, step.after))) return none('it does not start')
+        if (!(await restart(ensemble, action.server, step.after.locals[action.server - 1]!)))
+          return none('it does not start')
         this.roles[action.server - 1] = 'looking'
         return same
       case 'cut':
@@ -289,25 +275,6 @@ export class RealServers implements LedServers {
         this.packets.heal(...action.between)
         return same
     }
-  }
-
-  private async reconfigure(
-    leader: number,
-    members: NamedMembers,
-    { before, after }: WalkedStep,
-  ): Promise<Match> {
-    const { ensemble } = this
-    if (members.participants.some((name) => !ensemble.names.includes(name)))
-      return none('the list has a server that does not exist')
-    const write = after.world.requests
-    const lines = ensemble.linesFor(leader, members)
-    if (!(await this.writers.reconfigure(ensemble.server(leader).clientPort, write, lines)))
-      return none(`server ${leader} serves no clients`)
-    const from = before.locals[leader - 1]!.peer.ensemble.participants
-    this.changes!.add({ write, leader, from, to: members.participants })
-    await this.packets.untilProposed(write)
-    const isProposed = after.world.proposed.some(({ request }) => request === write)
-    return isProposed && this.packets.zxidOf(write) === undefined ? other('it does not propose them') : same
   }
 
   private arrive(): void {
@@ -364,41 +331,9 @@ function nameOf(packet: Expected, { before, after }: WalkedStep): string {
   return describePacket(packet, writes)
 }
 
-// Extends a scenario that ends with a committed write on too few disks: the other servers crash, a client reads the write, and the others
-// elect a leader before the rest is back.
-
-/** The servers with the last committed write on disk, if one of them leads and the others are a quorum. */
-export function serversWithLastWrite({ after }: WalkedStep): readonly number[] {
-  const { committed, established } = after.world
-  const last = committed.at(-1)
-  const holders = after.locals.flatMap(({ peer: { disk } }, at) =>
-    [...disk.snapshot.txns, ...disk.log].some(({ request }) => request === last?.request) ? [at + 1] : [],
-  )
-  const leads = holders.includes(established.at(-1)?.leader ?? 0)
-  const { ensemble } = after.locals[0]!.peer
-  const others = ensemble.participants.filter((sid) => !holders.includes(sid))
-  return leads && isQuorum(ensemble, others) ? holders : []
-}
-
-/** Crashes the others, and then the holders. */
-async function crashAround(
-  { names, server }: ProxiedEnsemble,
-  writers: Writers,
-  holders: readonly number[],
-): Promise<void> {
-  const others = names.filter((name) => !holders.includes(name))
-  await Promise.all(others.map((name) => server(name).kill()))
-  for (const name of holders) if (server(name).isRunning) await writers.readWrites(server(name).clientPort)
-  await Promise.all(holders.map((name) => server(name).kill()))
-}
-
-/** The others elect a leader without them. */
-function electWithout(
-  ensemble: ProxiedEnsemble,
-  holders: readonly number[],
-): Promise<BrokenRule | undefined> {
-  return untilServing(
-    ensemble,
-    ensemble.names.filter((name) => !holders.includes(name)),
-  )
+/** A server that is no member can't start with the list that it has stored, so it gets one with a line of its own. */
+function restart(ensemble: ProxiedEnsemble, name: number, { peer }: Server): Promise<boolean> {
+  const { participants, observers } = peer.ensemble
+  if (![...participants, ...observers].includes(name)) ensemble.list(name, peer.ensemble)
+  return ensemble.start(name, starting)
 }

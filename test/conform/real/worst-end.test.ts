@@ -1,7 +1,7 @@
 import test from 'ava'
 import { type EnsembleWalk, walkPath } from '../../../src/simulate/on-servers/walked-path.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
-import { serversWithLastWrite } from '../../../src/conform/real/real-servers.js'
+import { serversWithLastWrite } from '../../../src/conform/real/too-few-disks.js'
 import { readCounterexampleFile } from '../../../src/check/io/counterexample-files.js'
 import { spaceOf } from '../../../src/check/io/requested-space.js'
 

@@ -19,7 +19,7 @@ import { synchronizationCases } from './synchronization-cases.js'
 import { truncationCases } from './truncation-cases.js'
 
 /** What a new member learns first, and what comes after it. */
-export const peerLevels = ['election', 'follower', 'leader'] as const
+export const peerLevels = ['election', 'follower', 'leader', 'features'] as const
 export type PeerLevel = (typeof peerLevels)[number]
 
 const byLevel: Readonly<Record<PeerLevel, readonly PeerCase[]>> = {
@@ -39,25 +39,20 @@ const byLevel: Readonly<Record<PeerLevel, readonly PeerCase[]>> = {
     ...seenZxidCases,
     ...evenLeaderCases,
   ],
+  features: [
+    ...observerCases,
+    ...localFollowerCases,
+    ...localLeaderCases,
+    ...changingFollowerCases,
+    ...changingLeaderCases,
+  ],
 }
 
-/** Cases of features that need a key in zoo.cfg. They are in no level: a new member gets them last. */
-const ofFeatures = [
-  ...observerCases,
-  ...localFollowerCases,
-  ...localLeaderCases,
-  ...changingFollowerCases,
-  ...changingLeaderCases,
-]
-
-export const allPeerCases: readonly PeerCase[] = [
-  ...peerLevels.flatMap((level) => byLevel[level]),
-  ...ofFeatures,
-]
+export const allPeerCases: readonly PeerCase[] = peerLevels.flatMap((level) => byLevel[level])
 
 /** The cases of one level. Some of a follower continue with it as the leader: what it passes on to learners (BROADCAST-16). */
 export function casesOfLevel(level: PeerLevel): readonly PeerCase[] {
   const leads = ({ rules }: PeerCase): boolean => rules.includes('BROADCAST-16')
   if (level === 'follower') return byLevel.follower.filter((each) => !leads(each))
-  return level === 'leader' ? [...byLevel.follower.filter(leads), ...byLevel.leader] : byLevel.election
+  return level === 'leader' ? [...byLevel.follower.filter(leads), ...byLevel.leader] : byLevel[level]
 }

@@ -50,15 +50,17 @@ export interface Played extends Followed {
  * A leader notices the loss of its quorum once a tick, and timeouts are some ticks. If no step needs that, a tick is longer than any
  * scenario.
  */
-function settingsFor(path: readonly WalkedStep[]): readonly string[] {
-  const givesUp = path.some(
-    ({ action }) => action.kind === 'world' && (action.action as WorldDoes).do === 'give up',
-  )
+function settingsFor(path: readonly WalkedStep[], isChanging: boolean): readonly string[] {
+  // A change that can't be completed ends when its leader gives up (RECONFIGURATION-35).
+  const givesUp =
+    isChanging ||
+    path.some(({ action }) => action.kind === 'world' && (action.action as WorldDoes).do === 'give up')
   return [
     ...(givesUp ? ['tickTime=10000', 'initLimit=20', 'syncLimit=20'] : longTicks),
     'maxSessionTimeout=3600000',
     'admin.enableServer=false',
     '4lw.commands.whitelist=*',
+    ...(isChanging ? changingSettings : []),
   ]
 }
 const longTicks = ['tickTime=200000', 'initLimit=2', 'syncLimit=2']
@@ -92,7 +94,7 @@ export async function playScenario(
   const sids = chooseSids(path)
   const folder = new ScratchFolder('real')
   const isChanging = request.model === 'reconfiguration'
-  const settings = [...settingsFor(path), ...(isChanging ? changingSettings : [])]
+  const settings = settingsFor(path, isChanging)
   const { observers } = first.before.locals[0]!.peer.ensemble
   const ensemble = await ProxiedEnsemble.make({
     command: launch,
