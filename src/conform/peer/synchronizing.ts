@@ -6,6 +6,7 @@ import { DeviationError } from '../suite/judge/deviation.js'
 import { joinLeader } from './electing.js'
 import type { LearnerConnection } from './learner-connection.js'
 import type { Stage } from './stage.js'
+import { holdsWithin } from './wait-until.js'
 
 type Answer<Type> = Extract<LearnerMessage, { readonly type: Type }>
 
@@ -94,6 +95,9 @@ export async function followLeader(
   const { lastZxid } = await acceptEpoch(learner, epoch)
   sendDiff(learner, committed, lastZxid)
   await finishSynchronization(learner, epoch)
+  // A server that logs these late (BROADCAST-46) has a case of its own, and must not fail others now and then.
+  const last = committed.at(-1)?.header.zxid ?? 0n
+  if (last > lastZxid) await holdsWithin(() => learner.acks.includes(last), 500)
   return learner
 }
 
