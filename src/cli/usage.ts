@@ -18,6 +18,8 @@ export class UsageError extends Error {
 export interface Flag {
   /** The name of its value in the help; undefined for a flag without a value. */
   readonly value?: string
+  /** All of its values count, not only the last; {@link valuesOf} returns them. */
+  readonly isRepeatable?: boolean
   readonly about: string
 }
 
@@ -64,12 +66,21 @@ export function parseArguments(
     if (value === undefined || (inline === undefined && value.startsWith('--'))) {
       throw new UsageError(`--${name} needs a value: ${flag.value}`, help)
     }
-    given.set(name, reading.has(name) ? shippedFile(value) : value)
+    const earlier = flag.isRepeatable === true ? valuesOf(given, name) : []
+    given.set(name, [...earlier, reading.has(name) ? shippedFile(value) : value].join(separator))
   }
   if (positional.length > maxPositional) {
     throw new UsageError(`unexpected argument "${positional[maxPositional]!}"`, help)
   }
   return { positional, flags: given }
+}
+
+/** No argument can contain it. */
+const separator = '\0'
+
+export function valuesOf(flags: Flags, name: string): readonly string[] {
+  const given = flags.get(name)
+  return typeof given === 'string' ? given.split(separator) : []
 }
 
 function splitOnce(argument: string): [string, string | undefined] {

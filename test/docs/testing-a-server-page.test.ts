@@ -1,15 +1,23 @@
-/** The sample report in `docs/testing-a-server.md` is what the suite prints. */
-import { readFileSync } from 'node:fs'
+/** The sample report in `docs/testing-a-server.md` is what the suite prints, and its workflow is valid. */
+import { readFileSync, writeFileSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
+import { createRequire } from 'node:module'
+import { join } from 'node:path'
 import test from 'ava'
+import { parse } from 'yaml'
+import { conformArguments } from '../../src/cli/conform/conform-arguments.js'
+import { temporaryFolder } from '../support/folders.js'
+import { onPosix } from '../support/skips.js'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
 import { runConform } from '../conform/suite/run-conform.js'
 import { startFaultyServer } from '../support/faulty-server.js'
 
-/** Removes what differs in each run: addresses, zxids, sessions, seconds. */
+/** Removes what differs in each run: addresses, zxids, sessions, seconds. The untested rules change with the spec. */
 const steady = (text: string): string =>
   text
     .replaceAll(/127\.0\.0\.1:\d+/g, 'HOST:PORT')
     .replaceAll(/0x[0-9a-f]+/g, '0x…')
+    .replaceAll(/^(not tested), .*$/gm, '$1')
     .replaceAll(/[\d.]+ s$/gm, 'N s')
 
 test('the sample report is real output', async (t) => {
@@ -24,4 +32,32 @@ test('the sample report is real output', async (t) => {
   t.teardown(() => server.stop())
   const { text } = await runConform(String(server.port), '--only', 'TREE-49')
   t.is(steady(text), steady(shown!))
+})
+
+const workflow = readFileSync('docs/examples/apache-zookeeper.yml', 'utf8')
+
+test('GitHub Actions accepts the workflow for Apache’s repository, which names this release', (t) => {
+  const { validateWorkflow } = createRequire(import.meta.url)('@action-validator/core') as {
+    validateWorkflow(text: string): { readonly errors: readonly unknown[] }
+  }
+  t.deepEqual(validateWorkflow(workflow).errors, [])
+  const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string }
+  t.true(workflow.includes(`zoospec@${version}\n`))
+})
+
+onPosix(test)('the workflow takes a baseline of the base, and tests the change against it', (t) => {
+  const { jobs } = parse(workflow) as { jobs: { conformance: { steps: { run?: string }[] } } }
+  const cwd = temporaryFolder(t)
+  writeFileSync(join(cwd, 'mvn'), '#!/bin/sh\n', { mode: 0o755 })
+  writeFileSync(join(cwd, 'npx'), '#!/bin/sh\nshift 3; printf "%s\\n" "$@"; exit 1\n', { mode: 0o755 })
+  const env = { ...process.env, PATH: `${cwd}:${process.env['PATH']}` }
+  const scripts = jobs.conformance.steps.flatMap(({ run }) => run ?? [])
+  const ran = scripts.map((script) => spawnSync('sh', ['-ec', script], { cwd, env, encoding: 'utf8' }))
+  t.deepEqual(ran.map(({ status }) => status), [0, 0, 0, 1])
+  const printed = [readFileSync(join(cwd, 'baseline.json'), 'utf8'), ran.at(-1)!.stdout]
+  const [base, change] = printed.map((text) => conformArguments(text.trimEnd().split('\n')))
+  t.regex(base!.launch!, /\/base\/zookeeper-server\/target\/classes:/)
+  t.regex(change!.launch!, /\/change\/zookeeper-server\/target\/classes:/)
+  t.true(base!.flags.has('json'))
+  t.is(change!.flags.get('baseline'), 'baseline.json')
 })

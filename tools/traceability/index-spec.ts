@@ -6,8 +6,8 @@ import { subsystemOf } from '../../src/diagram/machines.js'
 import type { IndexedRule, IndexedTransition, Place, SpecIndex } from '../../src/base/rules/spec-index.js'
 import { type Explained, forms, inPageOrder, type SourceFile, type Traceability } from './rule-forms.js'
 
-/** Known deviations of a server: lines `RULE: deviation` in a file of waivers. */
-const waivers = /^docs\/waivers\/(.*)\.txt$/
+/** Known deviations of a server: lines `RULE: deviation` or `RULE in "case": deviation` in a file of waivers. */
+const waivers = /^docs\/waivers\/(.*?)(-timing)?\.txt$/
 
 export function indexSpec(
   files: readonly SourceFile[],
@@ -23,7 +23,8 @@ export function indexSpec(
   )
   const textOf = new Map(files.map(({ path, text }) => [path, text.split('\n')]))
   const transitions = transitionsByRule()
-  const otherwise = files.flatMap(waived)
+  // One deviation may fail several cases.
+  const otherwise = [...new Map(files.flatMap(waived).map((each) => [JSON.stringify(each), each])).values()]
   const placesOf = (id: string, paths: readonly string[]): Place[] =>
     paths.map((path) => ({ path, line: lineOf(id, textOf.get(path)!) }))
   return {
@@ -87,7 +88,8 @@ function transitionsByRule(): ReadonlyMap<string, readonly IndexedTransition[]> 
 function waived({ path, text }: SourceFile) {
   const [, server] = waivers.exec(path) ?? []
   if (server === undefined) return []
-  return [...text.matchAll(/^([A-Z]+-\d+): (.*)$/gm)].map(([, rule, does = '']) => ({
+  const lines = [...text.matchAll(/^([A-Z]+-\d+)(?: in (?:\w+ )?".+?")?: (.*)$/gm)]
+  return lines.map(([, rule, does = '']) => ({
     rule,
     server: server.replace(/^apache-/, 'Apache ').replaceAll('-', ', '),
     does,

@@ -3,9 +3,6 @@
  * at the next rule or heading.
  */
 
-/** How binding a rule is for a server, or for a client if the rule is one of spec/client. */
-export type Level = 'must' | 'should' | 'may'
-
 interface Placed {
   /** From 1. */
   readonly line: number
@@ -16,7 +13,6 @@ export interface RuleText extends Placed {
   readonly id: string
   /** Markdown without the id: every paragraph, list, table and code block, each paragraph on one line. */
   readonly text: string
-  readonly level: Level
 }
 
 export interface TableRow extends Placed {
@@ -56,8 +52,7 @@ export function readSpecPage(text: string): SpecPage {
     parts: parts.map(({ id, lines }) => ({ ...(id !== undefined && { id }), markdown: lines.join('\n') })),
     rules: parts.flatMap(({ id, lines, line, heading: under }) => {
       if (id === undefined) return []
-      const whole = unwrapped(lines)
-      return [{ id, text: whole, level: levelOf(id, whole), line, heading: under }]
+      return [{ id, text: unwrapped(lines), line, heading: under }]
     }),
     rows,
   }
@@ -68,24 +63,6 @@ const plainLines = (text: string): readonly string[] =>
     .replace(/^\uFEFF/, '')
     .split('\n')
     .map((line) => line.trimEnd())
-
-/**
- * The strongest keyword of a rule about servers: requirements on clients and remarks in parentheses don't count. A plain statement means
- * MUST.
- */
-function levelOf(id: string, text: string): Level {
-  const own = withoutRemarks(text)
-  const ofServers = id.startsWith('CLIENT-') ? own : own.replaceAll(/\bclients? (MUST|SHOULD|MAY)\b/gi, '')
-  if (/\bMUST\b/.test(ofServers)) return 'must'
-  if (/\bSHOULD\b/.test(ofServers)) return 'should'
-  return /\bMAY\b/.test(ofServers) ? 'may' : 'must'
-}
-
-/** Innermost parentheses first. */
-function withoutRemarks(text: string): string {
-  const without = text.replaceAll(/\([^()]*\)/g, '')
-  return without === text ? text : withoutRemarks(without)
-}
 
 /** Joins the lines of each paragraph and list item; tables and code blocks don't change. */
 function unwrapped(lines: readonly string[]): string {

@@ -13,7 +13,6 @@ export const conformClientFlags = {
   seed: { value: 'N', about: 'the seed of the random programs' },
   patience: { value: 'S', about: 'seconds to wait for a reply or a connection (default 15)' },
   'at-once': { value: 'N', about: 'concurrent cases, each with its own client and servers (default 4)' },
-  waive: { value: 'FILE', about: 'accepted deviations, one per line: "RULE-12: reason"' },
   ...reportFlags,
 } satisfies Record<string, Flag>
 
@@ -21,6 +20,6 @@ export const conformClientHelp = formatHelp(
   "conform client --launch 'COMMAND {servers}' [--only TEXT] [--minutes M] [--waive FILE] [--json]",
   `Tests a ZooKeeper client library. The suite acts as the server, and delays, drops, truncates and corrupts replies.
 An adapter drives the client through lines of JSON (docs/testing-a-client.md).
-Exit code 0: conformant; 1: a MUST rule is violated; 2: the adapter doesn't work, or no case ran.`,
+Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the baseline; 2: the adapter doesn't work, or no case ran.`,
   conformClientFlags,
 )

@@ -5,6 +5,7 @@ import { allClientCases } from '../../conform/client/cases/index.js'
 import { runClientPrograms } from '../../conform/client/random/run-programs.js'
 import { runClientSuite } from '../../conform/client/run-client-suite.js'
 import { wholeNumber } from '../arguments/whole-number.js'
+import { baselineOf } from '../conform/baseline-argument.js'
 import { waiversOf } from '../conform/waivers-argument.js'
 import { printReport, tryReportFiles } from '../conform/write-report.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
@@ -42,6 +43,7 @@ export async function conformClientWith(args: readonly string[], output: Output)
   if (flags.has('seed') && random.milliseconds === 0)
     throw new UsageError('--seed is for random programs: add --minutes M', conformClientHelp)
   const waivers = waiversOf(flags, conformClientHelp)
+  const baseline = baselineOf(flags, ['client'], conformClientHelp)
   requireShell('conform client')
   let done = 0
   let programs = 0
@@ -68,7 +70,7 @@ export async function conformClientWith(args: readonly string[], output: Output)
     progress(output, '')
     const seconds = (performance.now() - began) / 1000
     return printReport(
-      { subject: given, target: { command: given }, results, waivers, seconds },
+      { subject: given, target: { command: given }, suite: 'client', results, waivers, baseline, seconds },
       flags,
       output,
     )

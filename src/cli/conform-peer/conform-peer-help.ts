@@ -4,6 +4,9 @@ import { reportFlags } from '../conform/write-report.js'
 import { partFlags } from '../part/part-flags.js'
 import { type Flag, formatHelp } from '../usage.js'
 
+export const usualTickTime = 200
+export const usualAtOnce = 4
+
 /** Flags of `--real N`. */
 export const realFlags = {
   real: {
@@ -40,9 +43,9 @@ export const conformPeerFlags = {
     value: 'S',
     about: 'seconds for shrinking a failing schedule; 0 disables shrinking (default 20)',
   },
-  'tick-time': { value: 'MS', about: 'tickTime of the servers in milliseconds (default 200)' },
+  'tick-time': { value: 'MS', about: `tickTime of the servers in milliseconds (default ${usualTickTime})` },
   patience: { value: 'S', about: 'seconds to wait for a message (default 10)' },
-  'at-once': { value: 'N', about: 'concurrent cases, each with its own server (default 4)' },
+  'at-once': { value: 'N', about: `concurrent cases, each with its own server (default ${usualAtOnce})` },
   ports: {
     value: 'FROM-TO',
     about: 'the ports of all members, 15 for each concurrent case (default: free ones from 12000 on)',
@@ -53,7 +56,6 @@ export const conformPeerFlags = {
     value: 'FILE',
     about: 'with --walks: the merged report of earlier schedules. Continue with new seeds',
   },
-  waive: { value: 'FILE', about: 'accepted deviations, one per line: "RULE-12: reason"' },
   ...reportFlags,
 } satisfies Record<string, Flag>
 
@@ -61,6 +63,6 @@ export const conformPeerHelp = formatHelp(
   "conform peer --launch 'COMMAND' [--only TEXT] [--walks N] [--seed N] [--waive FILE] [--json] | conform peer --launch 'COMMAND' --real N [--scenario FILE] [--json]",
   `Tests a ZooKeeper server as a member of an ensemble, through its election and quorum ports. The suite acts as the other members.
 With --real all members are your servers: the suite delays their packets and crashes them according to a scenario, then checks their data.
-Exit code 0: conformant; 1: a MUST rule is violated; 2: the server can't be started, or no case ran.`,
+Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the baseline; 2: the server can't be started, or no case ran.`,
   conformPeerFlags,
 )

@@ -1,4 +1,5 @@
 /** `zoospec conform peer`: reports which rules a server violates as a member of an ensemble. */
+import { createHash } from 'node:crypto'
 import { allPeerCases, casesOfLevel, peerLevels } from '../../conform/peer/cases/index.js'
 import type { PeerCase } from '../../conform/peer/peer-case.js'
 import { PortRange, portsPerCase } from '../../conform/peer/port-range.js'
@@ -6,19 +7,26 @@ import { runPeerSuite } from '../../conform/peer/run-peer-suite.js'
 import { runSchedules } from '../../conform/peer/schedules/run-schedules.js'
 import { UnusableTarget } from '../../conform/suite/suite-root.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
-import { printReport, tryReportFiles } from '../conform/write-report.js'
+import { baselineOf } from '../conform/baseline-argument.js'
+import { compared, printReport, tryReportFiles } from '../conform/write-report.js'
 import { formatShard, ownOf } from '../../base/shards/shard.js'
 import type { Result } from '../../conform/suite/result.js'
 import { partOf, type Part } from '../part/part-flags.js'
-import { type Flags, parseArguments, requireShell, UsageError } from '../usage.js'
+import { type Flags, parseArguments, requireShell, UsageError, valuesOf } from '../usage.js'
 import { waiversOf } from '../conform/waivers-argument.js'
 import { wholeNumber } from '../arguments/whole-number.js'
-import { levelOf, type Waivers, waiverOf } from '../../conform/suite/verdict.js'
+import { failsRun, type Waivers } from '../../conform/suite/verdict.js'
 import { digestOfFiles, digestOfFolders } from '../../check/io/source-digest.js'
 import type { PartFinding } from '../../base/shards/part-report.js'
 import { readMerged } from '../part/merged-report.js'
 import { PartRecord, sharedRun } from '../part/part-record.js'
-import { conformPeerFlags, conformPeerHelp, realFlags } from './conform-peer-help.js'
+import {
+  conformPeerFlags,
+  conformPeerHelp,
+  realFlags,
+  usualAtOnce,
+  usualTickTime,
+} from './conform-peer-help.js'
 import { conformReal } from './conform-real.js'
 
 export function conformPeer(args: readonly string[]): Promise<number> {
@@ -54,7 +62,8 @@ async function playScripted(command: string, flags: Flags, output: Output): Prom
   const walk = chosenWalk(flags)
   const cases = walk === undefined ? ownOf(part?.shard, casesOf(flags)) : []
   const waivers = waiversOf(flags, conformPeerHelp)
-  const tickTime = whole('tick-time', 200, 60_000)
+  const judging = { suite: 'peer' as const, waivers, baseline: baselineOf(flags, ['peer'], conformPeerHelp) }
+  const tickTime = whole('tick-time', usualTickTime, 60_000)
   const options = {
     command,
     tickTime,
@@ -72,13 +81,13 @@ async function playScripted(command: string, flags: Flags, output: Output): Prom
       ? [{ seed, schedules, skipped: (walk ?? 1) - 1 }]
       : ownOf(part.shard, groupsOf(seed, schedules))
   const planned = cases.length + groups.reduce((sum, { schedules }) => sum + schedules, 0)
-  const record = part && recordOf(part, flags, { seed: String(seed) }, planned)
+  const record = part && recordOf(part, flags, { seed: String(seed) }, planned, waivers)
   let done = 0
   const covered = new Set(earlier?.reached)
   record?.covers(() => ({ reached: [...covered] }))
   const ended = (result: Result) => {
     for (const step of [...result.decided, ...(result.steps ?? [])]) covered.add(step)
-    record?.ran(findingsOf(result, waivers, command))
+    record?.ran(findingsOf(compared({ ...judging, results: [result] })[0]!, waivers, command))
     progress(output, `${++done} of ${planned} cases and schedules`)
   }
   const began = performance.now()
@@ -92,7 +101,7 @@ async function playScripted(command: string, flags: Flags, output: Output): Prom
   }
   const seconds = (performance.now() - began) / 1000
   return printReport(
-    { subject: command, target: { command, tickTime }, results, waivers, seconds },
+    { subject: command, target: { command, tickTime }, results, seconds, ...judging },
     flags,
     output,
   )
@@ -109,7 +118,7 @@ function chosenWalk(flags: Flags): number | undefined {
 
 /** The chosen ports, and the number of concurrent cases, which they limit. */
 function portsOf(flags: Flags): { readonly ports?: PortRange; readonly atOnce: number } {
-  const atOnce = wholeNumber(flags, 'at-once', conformPeerHelp, { usual: 4, most: 100 })
+  const atOnce = wholeNumber(flags, 'at-once', conformPeerHelp, { usual: usualAtOnce, most: 100 })
   const given = flags.get('ports')
   if (given === undefined) return { atOnce }
   const [, first = 0, last = 0] = /^(\d+)-(\d+)$/.exec(String(given))?.map(Number) ?? []
@@ -174,26 +183,33 @@ function recordOf(
   flags: Flags,
   chosen: Readonly<Record<string, string>>,
   planned: number,
+  waivers: Waivers,
 ): PartRecord {
-  const waivers = flags.get('waive')
   const files = {
     'zoospec itself': digestOfFolders(['spec', 'src/compare', 'src/conform']),
-    ...digestOfFiles([waivers, flags.get('after')].filter((file) => typeof file === 'string')),
+    ...digestOfFiles(['baseline', 'after'].flatMap((name) => valuesOf(flags, name))),
+    // A file of waivers may include others.
+    ...(waivers.size === 0
+      ? {}
+      : {
+          waivers: createHash('sha256')
+            .update(JSON.stringify([...waivers]))
+            .digest('hex'),
+        }),
   }
   return new PartRecord(part, sharedRun('conform peer', flags, files, chosen), planned, 'cases and schedules')
 }
 
-/** Violations of binding rules that are not waived. */
+/** What makes the run fail: the violation of a MUST, or a change from the baseline. */
 function findingsOf(result: Result, waivers: Waivers, command: string): readonly PartFinding[] {
-  const { outcome, deviation, case: played } = result
-  if (outcome !== 'broken' || deviation === undefined) return []
-  if (waiverOf(result, waivers) !== undefined || levelOf(deviation.rule) !== 'must') return []
+  if (!failsRun(result, waivers)) return []
+  const { deviation, baseline, case: played } = result
   const [, seed] = /^schedule \d+ of seed (\d+)$/.exec(played.name) ?? []
   const which = seed === undefined ? `--only '${played.name}'` : `--seed ${seed} --walks ${groupSize}`
   return [
     {
-      key: deviation.rule,
-      text: `${deviation.rule}: ${deviation.why}`,
+      key: deviation?.rule ?? baseline!.text,
+      text: deviation === undefined ? baseline!.text : `${deviation.rule}: ${deviation.why}`,
       again: `npx zoospec conform peer --launch '${command.replaceAll("'", `'\\''`)}' ${which}`,
     },
   ]

@@ -1,16 +1,24 @@
 /** `zoospec conform peer --real N`: plays counterexamples of the checker on an ensemble of the user's servers. */
 import { existsSync, readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Counterexample } from '../../check/model/counterexample.js'
 import { followedJson, formatFollowed } from '../../simulate/on-servers/format-followed.js'
 import { type Played, playScenario } from '../../conform/real/io/play-scenario.js'
+import { scenarioResult } from '../../conform/real/io/scenario-result.js'
+import { findNotTested } from '../../conform/suite/report/not-tested.js'
+import { formatSummary } from '../../conform/suite/report/terminal-report.js'
+import type { Result } from '../../conform/suite/result.js'
+import { failsRun, waiverOf } from '../../conform/suite/verdict.js'
 import { locateRequest, readCounterexampleFile } from '../../check/io/counterexample-files.js'
 import { spaceOf } from '../../check/io/requested-space.js'
 import { type Output, progress } from '../terminal/output.js'
 import { type Flags, UsageError } from '../usage.js'
 import { checkWritableFolder } from '../arguments/output-files.js'
 import { wholeNumber } from '../arguments/whole-number.js'
+import { baselineOf } from '../conform/baseline-argument.js'
+import { waiversOf } from '../conform/waivers-argument.js'
+import { compared, exitCodeOf, judgeRun, writeReportFiles } from '../conform/write-report.js'
 
 /** Flags that `--real` excludes. */
 const caseFlags = [
@@ -27,16 +35,17 @@ const caseFlags = [
   'shard',
   'report',
   'after',
-  'waive',
-  'junit',
-  'tap',
-  'html',
 ]
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url))
 const mostServers = 7
 
-/** @returns the exit code: 0 if the servers follow the rules, 1 if they violate one. Throws `UnusableTarget` if they can't be started */
+interface ScenarioFile {
+  readonly file: string
+  readonly scenario: Counterexample
+}
+
+/** @returns the exit code: 1 if the servers violate a rule that is neither waived nor known, else 0. Throws `UnusableTarget` if they can't be started */
 export async function conformReal(
   launch: string,
   flags: Flags,
@@ -50,21 +59,52 @@ export async function conformReal(
   if (conflicting !== undefined) throw new UsageError(`--${conflicting} can't be combined with --real`, help)
   const scenarios = scenariosFor(servers, flags.get('scenario'), help)
   const keep = folderToKeep(flags, help)
-  let isBroken = false
-  for (const scenario of scenarios) {
-    const { plain } = await spaceOf(scenario.request)
-    const { steps } = scenario
-    const taken = (count: number) => progress(output, `${count} of ${steps.length} steps`)
-    let played = await playScenario(scenario, plain, { launch, taken, keep })
-    for (let left = tries - 1; left > 0 && played.broken === null; left--) {
-      const again = await playScenario(scenario, plain, { launch, taken, keep })
-      if (again.broken !== null || again.matched > played.matched) played = again
-    }
+  const waivers = waiversOf(flags, help)
+  const judging = { suite: 'real' as const, waivers, baseline: baselineOf(flags, ['real'], help) }
+  const began = performance.now()
+  const results: Result[] = []
+  for (const each of scenarios) {
+    const { scenario } = each
+    const taken = (count: number) => progress(output, `${count} of ${scenario.steps.length} steps`)
+    const { played, result: own } = await playUntilBroken(each, tries, { launch, taken, keep })
+    const result = compared({ ...judging, results: [own] })[0]!
+    results.push(result)
     progress(output, '')
-    printPlayed(scenario, played, flags, output)
-    isBroken ||= played.broken !== null
+    const { name } = result.case
+    if (flags.has('json')) {
+      const { sids, epochsAhead } = played
+      const waived = result.deviation && waiverOf(result, waivers)
+      const judged = { waived, baseline: result.baseline, notTested: findNotTested(results) }
+      const scenariosLeft = scenarios.length - results.length
+      output.write(followedJson(scenario, played, { sids, epochsAhead, name, scenariosLeft, ...judged }))
+    } else if (failsRun(result, waivers) || flags.has('scenario') || flags.has('details'))
+      printPlayed(each, played, result, output)
+    else if (played.broken === null)
+      output.write(
+        `all rules hold: ${name}, of whose ${scenario.steps.length} steps the servers took ${played.matched}\n`,
+      )
   }
-  return isBroken ? 1 : 0
+  const seconds = (performance.now() - began) / 1000
+  const report = judgeRun({ subject: launch, target: { command: launch }, results, seconds, ...judging })
+  writeReportFiles(report, flags, output)
+  if (!flags.has('json')) output.write(formatSummary(report, output.look))
+  return exitCodeOf(report)
+}
+
+/** Plays a scenario up to `tries` times. The result is of the play that violates a rule, or else of the closest one. */
+export async function playUntilBroken(
+  { file, scenario }: ScenarioFile,
+  tries: number,
+  options: Parameters<typeof playScenario>[2],
+): Promise<{ readonly played: Played; readonly result: Result }> {
+  const began = performance.now()
+  const { plain } = await spaceOf(scenario.request)
+  let played = await playScenario(scenario, plain, options)
+  for (let left = tries - 1; left > 0 && played.broken === null; left--) {
+    const again = await playScenario(scenario, plain, options)
+    if (again.broken !== null || again.matched > played.matched) played = again
+  }
+  return { played, result: scenarioResult(file, played, (performance.now() - began) / 1000) }
 }
 
 function folderToKeep(flags: Flags, help: string): string | undefined {
@@ -77,19 +117,23 @@ function folderToKeep(flags: Flags, help: string): string | undefined {
   return folder
 }
 
-function scenariosFor(servers: number, file: string | true | undefined, help: string): Counterexample[] {
-  if (typeof file === 'string') {
-    const scenario = located(file)
-    const needed = scenario.processes.length
-    if (needed === servers) return [scenario]
-    throw new UsageError(`${file} is a scenario of ${needed} servers; expected --real ${needed}`, help)
-  }
+function scenariosFor(servers: number, file: string | true | undefined, help: string): ScenarioFile[] {
+  if (typeof file !== 'string') return shippedScenarios(servers, help)
+  const scenario = located(file)
+  const needed = scenario.processes.length
+  if (needed === servers) return [{ file, scenario }]
+  throw new UsageError(`${file} is a scenario of ${needed} servers; expected --real ${needed}`, help)
+}
+
+/** The scenarios that are played without `--scenario`. */
+export function shippedScenarios(servers: number, help: string): ScenarioFile[] {
   const folder = join(root, 'docs/findings')
-  const all = readdirSync(folder).map((name) => located(join(folder, name)))
-  const playable = all.filter(({ request }) => isPlayable(request))
-  const found = playable.filter(({ processes }) => processes.length === servers)
+  const paths = readdirSync(folder).map((name) => join(folder, name))
+  const all = paths.map((path) => ({ file: relative(root, path), scenario: located(path) }))
+  const playable = all.filter(({ scenario }) => isPlayable(scenario.request))
+  const found = playable.filter(({ scenario }) => scenario.processes.length === servers)
   if (found.length > 0) return found
-  const sizes = [...new Set(playable.map(({ processes }) => processes.length))].sort()
+  const sizes = [...new Set(playable.map(({ scenario }) => scenario.processes.length))].sort()
   throw new UsageError(
     `docs/findings/ has no scenario for ${servers} servers; expected --real ${sizes.join(' or ')}, or --scenario FILE`,
     help,
@@ -106,12 +150,17 @@ function located(file: string): Counterexample {
   return { ...read, request: locateRequest(read.request, ['.', root]) }
 }
 
-function printPlayed(scenario: Counterexample, played: Played, flags: Flags, output: Output): void {
+function printPlayed(
+  { file, scenario }: ScenarioFile,
+  played: Played,
+  { baseline }: Result,
+  output: Output,
+): void {
   const { sids, epochsAhead } = played
-  if (flags.has('json')) return output.write(followedJson(scenario, played, { sids, epochsAhead }))
   const hasOwnIds = sids.some((sid, at) => sid !== at + 1)
   const ids = sids.map((sid, at) => `server ${at + 1} is ${sid}`).join(', ')
   const notes = [
+    baseline === undefined ? file : `${file}: ${baseline.text}`,
     "the servers are real processes: their disk writes can't be observed, and count as taken",
     ...(hasOwnIds ? [`ids: ${ids}; the highest id wins a tied election`] : []),
     ...(epochsAhead === 0 ? [] : [`the servers' epochs are ${epochsAhead} higher than in the scenario`]),

@@ -28,6 +28,7 @@ export interface ConformArguments {
   readonly servers: number
   /** The addresses of `--compare`. */
   readonly other: readonly Address[] | undefined
+  /** Empty with `--all`, which selects among the cases of all suites. */
   readonly cases: readonly Case[]
   readonly options: SuiteOptions
   readonly waivers: Waivers
@@ -42,6 +43,16 @@ export function conformArguments(args: readonly string[]): ConformArguments {
   const launch = textFlag(flags, 'launch')
   if (launch !== undefined && (positional.length > 0 || other !== undefined))
     throw new UsageError('--launch starts the server itself: omit HOST:PORT and --compare', conformHelp)
+  if (launch === undefined && flags.has('all'))
+    throw new UsageError(
+      "--all needs --launch 'COMMAND', because it starts servers and ensembles",
+      conformHelp,
+    )
+  for (const [flag, others] of Object.entries(excluding)) {
+    const conflicting = flags.has(flag) ? others.find((name) => flags.has(name)) : undefined
+    if (conflicting !== undefined)
+      throw new UsageError(`--${conflicting} can't be combined with --${flag}`, conformHelp)
+  }
   if (launch === undefined && flags.has('servers'))
     throw new UsageError(
       '--servers needs --launch; for a running ensemble, name all addresses instead',
@@ -64,7 +75,7 @@ export function conformArguments(args: readonly string[]): ConformArguments {
     lines,
     servers: whole('servers', 1, mostServers),
     other: typeof other === 'string' ? addressesOf(other) : undefined,
-    cases: chosenCases(flags, conformHelp),
+    cases: flags.has('all') ? [] : chosenCases(flags, conformHelp),
     options: {
       without: missing(flags),
       configured,
@@ -78,6 +89,11 @@ export function conformArguments(args: readonly string[]): ConformArguments {
     random: { seed, milliseconds: 60_000 * whole('minutes', 0) },
     flags,
   }
+}
+
+const excluding = {
+  all: ['servers', 'case', 'level', ...serverActions.map((action) => `exec-${action}`)],
+  compare: ['baseline'],
 }
 
 /** Cases name servers by one digit. */
@@ -128,12 +144,23 @@ function missing(flags: Flags): readonly Feature[] {
 
 /** The cases that `--case`, `--level`, `--only` and `--except` select. Throws `UsageError`. */
 export function chosenCases(flags: Flags, help: string): readonly Case[] {
-  const [file, level, only, except] = ['case', 'level', 'only', 'except'].map((name) => textFlag(flags, name))
+  const [file, level] = ['case', 'level'].map((name) => textFlag(flags, name))
   if (level !== undefined && level !== 'core')
     throw new UsageError(`--level is "${level}"; expected core, or no --level for all cases`, help)
   const all = file === undefined ? readCases() : ownCases(file, help)
-  const levelled = level === undefined ? all : all.filter(isCore)
-  const named = levelled.filter(({ name }) => only === undefined || name.includes(only))
+  return selected(level === undefined ? all : all.filter(isCore), flags, help)
+}
+
+type Named = Pick<Case, 'name' | 'rules'>
+
+/** Applies `--only` and `--except`. Throws `UsageError`. */
+export function selected<Each extends Named>(
+  all: readonly Each[],
+  flags: Flags,
+  help: string,
+): readonly Each[] {
+  const [only, except] = ['only', 'except'].map((name) => textFlag(flags, name))
+  const named = all.filter(({ name }) => only === undefined || name.includes(only))
   if (named.length === 0) throw new UsageError(`no case has "${String(only)}" in its name`, help)
   if (except === undefined) return named
   const remaining = named.filter((each) => !isNamed(each, except))
@@ -143,7 +170,7 @@ export function chosenCases(flags: Flags, help: string): readonly Case[] {
 }
 
 /** A rule's id has to match completely, other text only a part of the name. */
-function isNamed({ name, rules }: Case, text: string): boolean {
+function isNamed({ name, rules }: Named, text: string): boolean {
   return /^[A-Z]+-\d+$/.test(text) ? rules.includes(text) : name.includes(text)
 }
 

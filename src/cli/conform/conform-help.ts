@@ -22,7 +22,6 @@ export const conformFlags = {
     value: 'KEY=VALUE,...',
     about: `the server's configuration, where the suite can't detect it: ${Object.keys(configuredKeys).join(', ')}`,
   },
-  waive: { value: 'FILE', about: 'accepted deviations, one per line: "RULE-12: reason"' },
   minutes: { value: 'M', about: 'after the cases, run random programs of several clients for M minutes' },
   seed: { value: 'N', about: 'the seed of the random programs' },
   compare: { value: 'HOST:PORT', about: 'print only the differences to this second server' },
@@ -35,6 +34,10 @@ export const conformFlags = {
       'start the server with this command, with {config}, {dir}, {port} and {sid}; also tests crashes and pauses, and runs destructive cases',
   },
   servers: { value: 'N', about: 'with --launch: start an ensemble of N servers (default 1)' },
+  all: {
+    about:
+      'with --launch: test a single server, an ensemble of 3, one member (conform peer) and its --real 3, in one report',
+  },
   'exec-kill': {
     value: 'COMMAND',
     about:
@@ -50,9 +53,9 @@ export const conformFlags = {
 } satisfies Record<string, Flag>
 
 export const conformHelp = formatHelp(
-  'conform HOST:PORT[,HOST:PORT...]|--launch COMMAND [--servers N] [--only TEXT] [--without NAMES] [--waive FILE] [--minutes M] [--compare HOST:PORT] [--json] [--html FILE]',
+  'conform HOST:PORT[,HOST:PORT...]|--launch COMMAND [--servers N|--all] [--only TEXT] [--without NAMES] [--waive FILE] [--baseline FILE] [--minutes M] [--compare HOST:PORT] [--json] [--html FILE]',
   `Tests a ZooKeeper server against the rules of spec/, through its client port. Several addresses name the servers of one ensemble.
 The suite works below a znode of its own and deletes it at the end.
-Exit code 0: conformant; 1: a MUST rule is violated; 2: the server can't be reached, or no case ran.`,
+Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the baseline; 2: the server can't be reached, or no case ran.`,
   conformFlags,
 )

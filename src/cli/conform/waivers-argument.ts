@@ -1,6 +1,8 @@
-/** Reads `--waive FILE`: accepted deviations, one rule a line. */
+/** Reads `--waive FILE`: accepted deviations, one a line, of a rule or of a rule in one case. */
 import { readFileSync } from 'node:fs'
+import { dirname, isAbsolute, join, resolve } from 'node:path'
 import { rules } from '../../base/io/read-rules.js'
+import { suites, titleOf } from '../../conform/suite/result.js'
 import type { Waivers } from '../../conform/suite/verdict.js'
 import { type Flags, UsageError } from '../usage.js'
 import { decodeText } from '../../base/text/decode-text.js'
@@ -8,20 +10,37 @@ import { decodeText } from '../../base/text/decode-text.js'
 /** Throws {@link UsageError} for a file that can't be read, or a line that names no rule. */
 export function waiversOf(flags: Flags, help: string): Waivers {
   const file = flags.get('waive')
-  if (typeof file !== 'string') return new Map()
-  const waivers = new Map<string, string>()
-  for (const [at, written] of readText(file, help).split('\n').entries()) {
+  return new Map(typeof file === 'string' ? readWaivers(file, help, new Set()) : [])
+}
+
+type Waiver = readonly [key: string, reason: string]
+
+/** @param read the files so far, which an `include` doesn't read again */
+function readWaivers(file: string, help: string, read: Set<string>): readonly Waiver[] {
+  if (read.has(resolve(file))) return []
+  read.add(resolve(file))
+  const lines = readText(file, help).split('\n')
+  return lines.flatMap((written, at) => {
     const line = written.trimEnd()
-    if (line.trim() === '' || line.startsWith('#')) continue
-    const [, rule, why] = /^([A-Z]+-\d+): (.+)$/.exec(line) ?? []
-    const where = `${file}:${at + 1}`
-    if (rule === undefined || why === undefined)
-      throw new UsageError(`${where}: expected "RULE-12: reason", found "${line}"`, help)
-    if (!rules().has(rule))
-      throw new UsageError(`${where}: there is no rule ${rule}; npx zoospec explain finds rules`, help)
-    waivers.set(rule, why)
-  }
-  return waivers
+    if (line.trim() === '' || line.startsWith('#')) return []
+    const [, other] = /^include +(.+)$/.exec(line) ?? []
+    if (other === undefined) return [parseWaiver(line, `${file}:${at + 1}`, help)]
+    return readWaivers(isAbsolute(other) ? other : join(dirname(file), other), help, read)
+  })
+}
+
+function parseWaiver(line: string, where: string, help: string): Waiver {
+  const [, rule, suite, name, why] = /^([A-Z]+-\d+)(?: in (?:(\w+) )?"(.+?)")?: (.+)$/.exec(line) ?? []
+  const refuse = (problem: string) => new UsageError(`${where}: ${problem}`, help)
+  if (rule === undefined || why === undefined)
+    throw refuse(
+      `expected "RULE-12: reason", found "${line}". For one case, write RULE-12 in "its title": reason`,
+    )
+  if (!rules().has(rule)) throw refuse(`there is no rule ${rule}; npx zoospec explain finds rules`)
+  if (suite !== undefined && !suites.some((each) => each === suite))
+    throw refuse(`there is no suite ${suite}; expected one of ${suites.join(', ')}`)
+  if (name === undefined) return [rule, why]
+  return [`${rule} in ${suite === undefined ? '' : `${suite} `}"${titleOf(name)}"`, why]
 }
 
 function readText(file: string, help: string): string {

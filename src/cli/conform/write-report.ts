@@ -1,17 +1,30 @@
-/** Writes a suite's report to the terminal and to the files that the flags name. */
+/** Judges a run's results, and writes its report to the terminal and to the files that the flags name. */
+import type { Baseline } from '../../conform/suite/report/baseline.js'
 import { htmlReport } from '../../conform/suite/report/html-report.js'
 import { jsonReport } from '../../conform/suite/report/json-report.js'
 import { junitReport } from '../../conform/suite/report/junit-report.js'
+import { findNotTested } from '../../conform/suite/report/not-tested.js'
 import type { Report } from '../../conform/suite/report/report.js'
 import { tapReport } from '../../conform/suite/report/tap-report.js'
 import { formatReport } from '../../conform/suite/report/terminal-report.js'
-import { verdictOf } from '../../conform/suite/verdict.js'
+import type { Result, Suite } from '../../conform/suite/result.js'
+import { isWorse, verdictOf } from '../../conform/suite/verdict.js'
 import type { Output } from '../terminal/output.js'
 import { checkWritable, writeOrReport } from '../arguments/output-files.js'
 import type { Flag, Flags } from '../usage.js'
 
 /** Flags of all verbs that print a report. */
 export const reportFlags = {
+  waive: {
+    value: 'FILE',
+    about: 'accepted deviations, one per line: RULE-12: reason, or RULE-12 in "title of a case": reason',
+  },
+  baseline: {
+    value: 'FILE',
+    isRepeatable: true,
+    about: 'the --json report of an earlier run: fail only for what is worse now. Repeat it for several runs',
+  },
+  details: { about: 'show waived and known failures in full' },
   json: { about: 'print the report as JSON' },
   junit: { value: 'FILE', about: 'also write the report as JUnit XML' },
   tap: { value: 'FILE', about: 'also write it as TAP' },
@@ -22,25 +35,65 @@ export const reportFlags = {
 export const tryReportFiles = (flags: Flags, help: string): void =>
   checkWritable(flags, ['junit', 'tap', 'html'], help)
 
-/** @returns the exit code: 0 for conformant, 1 for not conformant, 2 if no case was played */
-export function printReport(
-  { isPartial = false, ...found }: Omit<Report, 'verdict'> & { readonly isPartial?: boolean },
-  flags: Flags,
-  output: Output,
-): number {
-  const { write, look } = output
-  const verdict = verdictOf(found.results, found.waivers)
+/** A run before it is judged. */
+export interface Run extends Pick<
+  Report,
+  'subject' | 'target' | 'results' | 'waivers' | 'seconds' | 'isPartial'
+> {
+  /** That of all results; undefined if each names its own. */
+  readonly suite?: Suite
+  readonly baseline?: Baseline | undefined
+}
+
+/** The results with their suite, and their standing against the baseline. */
+export function compared(run: Pick<Run, 'results' | 'waivers' | 'suite' | 'baseline'>): readonly Result[] {
+  const { suite, baseline, waivers } = run
+  const results = suite === undefined ? run.results : run.results.map((each) => ({ ...each, suite }))
+  return baseline?.compare(results, waivers) ?? results
+}
+
+export function judgeRun(run: Run): Report {
+  const { subject, target, waivers, seconds, baseline, isPartial = false } = run
+  const results = compared(run)
+  let verdict: Report['verdict'] = verdictOf(results, waivers)
+  if (verdict !== 'not conformant' && results.some(isWorse)) verdict = 'worse than the baseline'
   // The cases that were not played might have failed.
-  const report: Report = {
-    ...found,
-    verdict: isPartial && verdict !== 'not conformant' ? 'incomplete' : verdict,
+  else if (verdict !== 'not conformant' && isPartial) verdict = 'incomplete'
+  return {
+    ...{ subject, target, results, waivers, seconds, verdict, isPartial },
+    notTested: findNotTested(results),
+    ...(baseline === undefined ? {} : { absent: baseline.countAbsent(results) }),
   }
+}
+
+export function writeReportFiles(report: Report, flags: Flags, output: Output): void {
   const formats = { junit: junitReport, tap: tapReport, html: htmlReport }
   for (const [flag, format] of Object.entries(formats)) {
     const file = flags.get(flag)
-    if (typeof file === 'string') writeOrReport(file, format(report), output)
+    if (typeof file === 'string') writeOrReport(file, format(withSuitesInFiles(report)), output)
   }
-  write(flags.has('json') ? jsonReport(report) : formatReport(report, look))
-  if (report.verdict === 'incomplete') return 2
-  return report.verdict === 'not conformant' ? 1 : 0
+}
+
+export function exitCodeOf({ verdict }: Report): number {
+  if (verdict === 'incomplete') return 2
+  return verdict === 'not conformant' || verdict === 'worse than the baseline' ? 1 : 0
+}
+
+/** @returns the exit code */
+export function printReport(run: Run, flags: Flags, output: Output): number {
+  const report = judgeRun(run)
+  writeReportFiles(report, flags, output)
+  if (flags.has('json')) output.write(jsonReport(report))
+  else output.write(formatReport(withSuitesInFiles(report), output.look, flags.has('details')))
+  return exitCodeOf(report)
+}
+
+/** Two suites play the same files of cases, so a report of several names the suite before the file. */
+function withSuitesInFiles(report: Report): Report {
+  if (new Set(report.results.map(({ suite }) => suite)).size < 2) return report
+  const placed = (each: Result) => ({
+    ...each,
+    case: { ...each.case, file: `${each.suite!}: ${each.case.file}` },
+  })
+  return { ...report, results: report.results.map(placed) }
 }

@@ -17,7 +17,7 @@ import { type SuiteRoot, UnusableTarget } from './suite-root.js'
 import { acceptsLongFrames } from './target/probe.js'
 import type { Outages } from './target/outages.js'
 import { CasePlay, type Played, type PlayOptions } from './play-case.js'
-import { type Result, skipped } from './result.js'
+import { interrupted, type Result, skipped } from './result.js'
 import { type ServerControl, openTo, type Target } from './target/target.js'
 import type { SessionIds } from './judge/session-ids.js'
 import { ParallelSpec } from './judge/parallel-spec.js'
@@ -113,7 +113,7 @@ export class CasesOnTarget {
   /** Why a case can't be played; undefined when it can. */
   private whyNotPlayed(each: Case): string | undefined {
     const { addresses, missing, faulty } = this.target
-    if (this.isStopped) return 'the run was interrupted'
+    if (this.isStopped) return interrupted
     const { lost } = this.side.outages
     if (lost !== undefined) {
       const cause = `the server ${lost}`

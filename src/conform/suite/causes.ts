@@ -1,7 +1,9 @@
 /** Groups failed cases by cause, because one mistake can fail hundreds. */
+import { levelOf } from './judge/clauses.js'
 import { type Deviation, notReached } from './judge/deviation.js'
+import { outlineOf } from './report/way-of-failing.js'
 import type { Result } from './result.js'
-import { waiverOf, type Waivers } from './verdict.js'
+import { excuseOf, waiverOf, type Waivers } from './verdict.js'
 
 /** A mistake of the target, with the cases that it breaks. */
 export interface Cause {
@@ -16,35 +18,36 @@ export interface Cause {
   readonly unreached: readonly Result[]
   /** The number of affected cases: failed and prevented ones. */
   readonly cost: number
-  /** Why it does not count, if it is waived. */
+  /** The reason of its waiver. */
   readonly waived: string | undefined
+  /** It is waived, or the baseline has it. */
+  readonly isExcused: boolean
 }
 
 type Broken = Result & { readonly deviation: Deviation }
 
 const isBroken = (result: Result): result is Broken => result.deviation !== undefined
 
-/** The cause with the most affected cases first, waived ones last. */
+/** The cause with the most affected cases first, excused ones last. */
 export function causesOf(results: readonly Result[], waivers: Waivers = new Map()): readonly Cause[] {
   const groups = new Map<string, Broken[]>()
   for (const result of results.filter(isBroken)) {
-    const key = [waiverOf(result, waivers) ?? '', keyOf(result.deviation)].join('\n')
+    const key = [excuseOf(result, waivers) ?? '', levelOf(result), keyOf(result.deviation)].join('\n')
     groups.set(key, [...(groups.get(key) ?? []), result])
   }
-  const rank = ({ waived, cost }: Cause) => (waived === undefined ? results.length : 0) + cost
-  return [...groups.values()]
-    .map((own) => causeOf(own, results, waiverOf(own[0]!, waivers)))
-    .sort((a, b) => rank(b) - rank(a))
+  const rank = ({ isExcused, cost }: Cause) => (isExcused ? 0 : results.length) + cost
+  return [...groups.values()].map((own) => causeOf(own, results, waivers)).sort((a, b) => rank(b) - rank(a))
 }
 
-function causeOf(results: readonly Broken[], all: readonly Result[], waived: string | undefined): Cause {
+function causeOf(results: readonly Broken[], all: readonly Result[], waivers: Waivers): Cause {
   const reached = [isAbout, isAtEnd].map((is) => results.filter(is)).find((found) => found.length > 0) ?? []
   const example = shortest(ofMostFrequentRule(reached.length > 0 ? reached : results))
   const { rule, why, cause } = example.deviation
   const ended = results.filter((each) => each !== example && !reached.includes(each))
   const notBegun = cause === undefined ? [] : all.filter((each) => each.why === notReached(cause))
   const cost = results.length + notBegun.length
-  return { text: cause ?? why, rule, example, results, unreached: [...ended, ...notBegun], cost, waived }
+  const excuse = { waived: waiverOf(example, waivers), isExcused: excuseOf(example, waivers) !== undefined }
+  return { text: cause ?? why, rule, example, results, unreached: [...ended, ...notBegun], cost, ...excuse }
 }
 
 /** A case that names the violated rule has tested what it is for. */
@@ -65,5 +68,5 @@ const shortest = (results: readonly Broken[]): Broken =>
 
 /** Without the case's own names and numbers, if the mistake has no text of its own. */
 function keyOf({ rule, why, cause }: Deviation): string {
-  return cause ?? `${rule} ${why.replaceAll(/"[^"]*"|0x[0-9a-f]+|\/[^\s,:]*|\d+(\.\d+)?/g, '…')}`
+  return cause ?? `${rule} ${outlineOf(why)}`
 }

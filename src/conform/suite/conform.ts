@@ -24,7 +24,7 @@ export { Interrupted } from './visit-target.js'
 export interface ConformOptions extends SuiteOptions {
   /** All of `readCases()` by default. */
   readonly cases?: readonly Case[]
-  /** Rules that the target breaks on purpose, with the reasons. */
+  /** Rules that the target breaks on purpose, in all cases or in one, with the reasons. */
   readonly waivers?: Waivers
 }
 
@@ -44,5 +44,7 @@ export async function conform(
 ): Promise<Conformance> {
   const addresses = [target].flat().map(({ host = '127.0.0.1', port }) => ({ host, port }))
   const run = await runSuite(addresses, cases, options)
-  return { ...run, verdict: verdictOf([...run.faults, ...run.results], waivers) }
+  const suite = addresses.length > 1 ? ('ensemble' as const) : ('server' as const)
+  const results = [...run.faults, ...run.results].map((each) => ({ ...each, suite }))
+  return { ...run, verdict: verdictOf(results, waivers) }
 }

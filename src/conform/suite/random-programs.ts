@@ -8,7 +8,7 @@ import { parseCases } from './case-file.js'
 import { featuresOfRequest } from './target/features-of.js'
 import type { Result } from './result.js'
 import type { Target } from './target/target.js'
-import type { Waivers } from './verdict.js'
+import { waiverOf, type Waivers } from './verdict.js'
 import type { Visit } from './visit-target.js'
 
 const client = fc.constantFrom('a', 'b', 'c')
@@ -74,7 +74,7 @@ export async function runRandomPrograms(
     if (result.outcome === 'skipped') throw new Error(`${result.case.name} was not played: ${result.why!}`)
     programs++
     ended?.(programs)
-    if (result.deviation === undefined || waivers.has(result.deviation.rule)) return true
+    if (result.deviation === undefined || waiverOf(result, waivers, [result.deviation.rule])) return true
     broken = result // the last failure is the shortest
     return false
   })

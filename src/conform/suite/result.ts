@@ -18,6 +18,30 @@ export interface Result {
   /** What the target chose where a rule with MAY leaves the choice. */
   readonly choices?: readonly Choice[]
   readonly seconds: number
+  /** The suite that has played the case. */
+  readonly suite?: Suite
+  /** The comparison with a baseline. `known`: it fails as it did there. `new`: it was not played there. */
+  readonly baseline?: { readonly standing: 'known' | 'worse' | 'better' | 'new'; readonly text: string }
+}
+
+/** `server` and `ensemble` play the same cases. */
+export const suites = ['server', 'ensemble', 'peer', 'real', 'client'] as const
+export type Suite = (typeof suites)[number]
+
+/** Why the cases after Ctrl-C are skipped. */
+export const interrupted = 'the run was interrupted'
+
+const generated = [
+  [/^schedule \d+ of seed \d+/, 'a schedule'],
+  [/^(a|[\d,]+) random programs? of seed \d+/, 'a random program'],
+] as const
+
+export const isGenerated = (name: string): boolean => generated.some(([pattern]) => pattern.test(name))
+
+/** Identifies a case in waivers and baselines: its name without the rules. All generated cases of a kind have one title. */
+export function titleOf(name: string): string {
+  const [, title] = generated.find(([pattern]) => pattern.test(name)) ?? []
+  return title ?? name.replace(/^[A-Z]+-\d+(, [A-Z]+-\d+)*: /, '').replaceAll('’', "'")
 }
 
 export interface Choice {

@@ -1,6 +1,6 @@
 /** Runs cases on a target, many at once. */
 import type { Case } from './case.js'
-import { type Result, skipped } from './result.js'
+import { interrupted, type Result, skipped } from './result.js'
 import { needsTargetAlone } from './cases-on-target.js'
 import { severalAtOnce } from './played-cases.js'
 import type { Address, Target } from './target/target.js'
@@ -48,7 +48,7 @@ export async function runSuite(
     })
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error
-    const played = cases.map((each, at) => results[at] ?? skipped(each, 'the run was interrupted'))
+    const played = cases.map((each, at) => results[at] ?? skipped(each, interrupted))
     throw new Interrupted(error.message, [...known, ...played])
   }
 }

@@ -1,40 +1,58 @@
-/** Whether a target is conformant: violations of MUST rules count, deviations from SHOULD rules don't. */
-import type { Level } from '../../base/rules/spec-page.js'
-import { rules } from '../../base/io/read-rules.js'
-import type { Result } from './result.js'
+/** Whether a target is conformant: violations of a MUST count unless they are waived or known, deviations from a SHOULD don't. */
+import { levelOf } from './judge/clauses.js'
+import { type Result, titleOf } from './result.js'
 
 /** `incomplete`: nothing is broken, and nothing was tried either. */
 export type Verdict = 'conformant' | 'conformant with deviations' | 'not conformant' | 'incomplete'
 
-/** How binding a rule is for a server. */
-export const levelOf = (rule: string): Level => rules().get(rule)?.level ?? 'must'
-
-/** Rules that are broken on purpose, with the reasons. */
+/**
+ * Accepted deviations, with the reasons. A key is a rule, `TREE-49`, a rule in one case, `TREE-49 in "title"`, or in one case of one suite,
+ * `TREE-49 in ensemble "title"`. The title is the case's name without its rules.
+ */
 export type Waivers = ReadonlyMap<string, string>
 
-/** Why a broken case does not count; undefined when it does. */
-export function waiverOf(
-  { case: { rules: shown }, deviation }: Result,
-  waivers: Waivers,
-): string | undefined {
-  return [deviation?.rule ?? '', ...shown].map((id) => waivers.get(id)).find((reason) => reason !== undefined)
+/** The keys of the waivers that cover a result, the narrowest first. */
+function keysOf({ case: of, suite }: Result, rules: readonly string[]): readonly string[] {
+  const title = `"${titleOf(of.name)}"`
+  const places = [...(suite === undefined ? [] : [` in ${suite} ${title}`]), ` in ${title}`, '']
+  return places.flatMap((place) => rules.map((rule) => rule + place))
 }
 
-/** Waivers of rules that the target follows: cases that name them were played, and none needed the waiver. */
-export function unusedWaivers(results: readonly Result[], waivers: Waivers): readonly string[] {
-  const played = results.filter(({ outcome }) => outcome !== 'skipped')
-  return [...waivers.keys()].filter((rule) => {
-    const own = played.filter(
-      ({ case: of, deviation }) => of.rules.includes(rule) || deviation?.rule === rule,
-    )
-    return own.length > 0 && own.every(({ outcome }) => outcome === 'kept')
-  })
+const rulesOf = ({ case: { rules }, deviation }: Result): readonly string[] =>
+  deviation === undefined ? rules : [deviation.rule, ...rules]
+
+/** The reason of the waiver that covers a result. @param rules by default the violated one and those of the case */
+export function waiverOf(result: Result, waivers: Waivers, rules = rulesOf(result)): string | undefined {
+  return keysOf(result, rules)
+    .map((key) => waivers.get(key))
+    .find((reason) => reason !== undefined)
 }
+
+/** Why a failed case does not count: its waiver, or the baseline. */
+export function excuseOf(result: Result, waivers: Waivers): string | undefined {
+  const { standing, text } = result.baseline ?? {}
+  return waiverOf(result, waivers) ?? (standing === 'known' ? text : undefined)
+}
+
+/** Waivers whose cases were played, and all passed. */
+export function unusedWaivers(results: readonly Result[], waivers: Waivers): readonly string[] {
+  const covering = (outcome: Result['outcome']) =>
+    new Set(results.flatMap((each) => (each.outcome === outcome ? keysOf(each, rulesOf(each)) : [])))
+  const [passed, failed] = [covering('kept'), covering('broken')]
+  return [...waivers.keys()].filter((key) => passed.has(key) && !failed.has(key))
+}
+
+export const isWorse = ({ baseline }: Result): boolean => baseline?.standing === 'worse'
+
+const isViolation = (result: Result, waivers: Waivers): boolean =>
+  result.outcome === 'broken' && excuseOf(result, waivers) === undefined && levelOf(result) === 'must'
+
+/** Whether this result alone makes the exit code 1. */
+export const failsRun = (result: Result, waivers: Waivers): boolean =>
+  isWorse(result) || isViolation(result, waivers)
 
 export function verdictOf(results: readonly Result[], waivers: Waivers = new Map()): Verdict {
-  const broken = results.filter(({ outcome }) => outcome === 'broken')
-  const counting = broken.filter((result) => waiverOf(result, waivers) === undefined)
-  if (counting.some(({ deviation }) => levelOf(deviation!.rule) === 'must')) return 'not conformant'
-  if (broken.length > 0) return 'conformant with deviations'
+  if (results.some((result) => isViolation(result, waivers))) return 'not conformant'
+  if (results.some(({ outcome }) => outcome === 'broken')) return 'conformant with deviations'
   return results.some(({ outcome }) => outcome === 'kept') ? 'conformant' : 'incomplete'
 }

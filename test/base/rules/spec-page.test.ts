@@ -1,8 +1,7 @@
-/** The reader of the spec's prose: each rule whole, with how binding it is for a server; and all users of it read alike. */
+/** The reader of the spec's prose: each rule whole, and all users of it read alike. */
 import test from 'ava'
 import { formatRule } from '../../../src/compare/traces/format-rejection.js'
 import { readRules, rules } from '../../../src/base/io/read-rules.js'
-import { levelOf } from '../../../src/conform/suite/verdict.js'
 import { readSpecPage } from '../../../src/base/rules/spec-page.js'
 
 const page = `# Lamps
@@ -35,11 +34,9 @@ Nobody's text.
 **LAMP-4** Off is off.
 `
 
-const ruleOf = (text: string) => readSpecPage(`**LAMP-1** ${text}`).rules[0]!
-
 test('a rule has all its paragraphs, lists, tables and code, up to the next rule or heading', (t) => {
   t.deepEqual(readSpecPage(page).rules, [
-    { id: 'LAMP-1', text: 'A lamp MUST shine when it is on.', level: 'must', line: 5, heading: 'Lamps' },
+    { id: 'LAMP-1', text: 'A lamp MUST shine when it is on.', line: 5, heading: 'Lamps' },
     {
       id: 'LAMP-2',
       text: [
@@ -48,11 +45,10 @@ test('a rule has all its paragraphs, lists, tables and code, up to the next rule
         '```text\n**LAMP-3** is no rule\n# nor is this a heading\n```',
         'It MUST NOT hum.',
       ].join('\n\n'),
-      level: 'must',
       line: 7,
       heading: 'Lamps',
     },
-    { id: 'LAMP-4', text: 'Off is off.', level: 'must', line: 28, heading: 'Switches' },
+    { id: 'LAMP-4', text: 'Off is off.', line: 28, heading: 'Switches' },
   ])
 })
 
@@ -69,20 +65,6 @@ test('rows are read by their header; parts are the whole page', (t) => {
   )
   const whole = parts.map(({ id, markdown }) => (id === undefined ? markdown : `**${id}** ${markdown}`))
   t.is(whole.join('\n'), page)
-})
-
-test('a rule binds a server as strongly as the strongest word that it says of servers', (t) => {
-  t.is(ruleOf('Lamps shine.').level, 'must')
-  t.is(ruleOf('A server SHOULD dim. It MAY hum.').level, 'should')
-  t.is(ruleOf('A server MAY hum.').level, 'may')
-  t.is(ruleOf('A server SHOULD dim.\n\nIt MUST shine.').level, 'must')
-  t.is(ruleOf('A client MUST NOT look. A server SHOULD dim.').level, 'should')
-  t.is(ruleOf('A server SHOULD dim. (Others (old ones) MUST NOT.)').level, 'should')
-})
-
-test('WIRE-53: the part of the server is a SHOULD; SESSION-12: it MUST begin behind earlier ids', (t) => {
-  t.is(levelOf('WIRE-53'), 'should')
-  t.is(levelOf('SESSION-12'), 'must')
 })
 
 test('a report quotes the whole of a rule', (t) => {

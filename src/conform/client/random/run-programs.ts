@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { numbered } from '../../../base/text/format-numbers.js'
 import type { RandomOptions } from '../../suite/random-programs.js'
 import { choicesOf, type Result } from '../../suite/result.js'
+import { waiverOf } from '../../suite/verdict.js'
 import type { ClientCase } from '../client-case.js'
 import { type ClientSuiteOptions, playClientCase } from '../run-client-suite.js'
 import { playProgram } from './play-program.js'
@@ -27,7 +28,7 @@ export async function runClientPrograms(
       const result = await playClientCase(caseOf(steps, own), options)
       if (result.outcome === 'skipped') throw new Error(`${result.case.name} was not played: ${result.why}`)
       ended?.(played.push({ ...result, transcript: [] }))
-      if (result.deviation === undefined || waivers.has(result.deviation.rule) || isOver()) return true
+      if (result.deviation === undefined || waiverOf(result, waivers) || isOver()) return true
       // A shorter program that breaks another rule shows another mistake.
       if (failure === undefined) end = performance.now() + shortening
       else if (failure.result.deviation?.rule !== result.deviation.rule) return true

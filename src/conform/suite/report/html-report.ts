@@ -2,10 +2,11 @@
 import { duration } from '../../../base/text/format-numbers.js'
 import { rules } from '../../../base/io/read-rules.js'
 import { type Cause, causesOf } from '../causes.js'
+import { levelOf } from '../judge/clauses.js'
 import type { Result } from '../result.js'
-import { levelOf, waiverOf } from '../verdict.js'
+import { waiverOf } from '../verdict.js'
 import { escapeMarkup as text } from './escape-markup.js'
-import { headlineOf, type Report } from './report.js'
+import { headlineOf, otherChanges, type Report } from './report.js'
 import { picturesOfRules, type RulePicture } from '../io/rule-pictures.js'
 
 const style = `
@@ -36,6 +37,11 @@ export function htmlReport(report: Report): string {
     `<h1>${where} is <span class="${verdict === 'conformant' ? 'good' : 'bad'}">${verdict}</span></h1>`,
     `<p>${of('kept').length} cases passed, ${broken.length} failed, ${of('skipped').length} skipped, in ${duration(seconds)}.</p>`,
     ...(headline === undefined ? [] : [`<p class="bad">${text(headline)}</p>`]),
+    ...[...otherChanges(results)].map(
+      ([change, own]) =>
+        `<p class="bad">${text(`${change} (${own.map((each) => each.case.name).join('; ')})`)}</p>`,
+    ),
+    ...notTestedOf(report),
     ...(broken.length > 0 ? ['<h2>Deviations</h2>'] : []),
     ...causes.flatMap((cause) => causeOf(cause, report)),
     ...(pictures.length > 0 ? ['<h2>State diagrams of the violated rules</h2>'] : []),
@@ -45,6 +51,13 @@ export function htmlReport(report: Report): string {
     '</main></body></html>',
     '',
   ].join('\n')
+}
+
+function notTestedOf({ notTested }: Report): string[] {
+  if (notTested === undefined) return []
+  const { of, rules: ids, features } = notTested
+  const lists = [features, ids].map((names) => `<p>${text(names.join(', '))}</p>`).join('')
+  return [`<details><summary>Not tested: ${ids.length} of ${of} rules</summary>${lists}</details>`]
 }
 
 /** One case in full, the others folded. */
@@ -67,9 +80,10 @@ function deviationOf(result: Result, { waivers }: Report): string {
   const rows: [string, string][] = [
     ['Found', why],
     ...(allowed.length > 0 ? [['Allowed', allowed.join('\n')] as [string, string]] : []),
-    [`${rule}, ${levelOf(rule)}`, rules().get(rule)?.text ?? ''],
+    [`${rule}, ${levelOf(result)}`, rules().get(rule)?.text ?? ''],
     ...(of.source === undefined ? [] : [['Known', of.source] as [string, string]]),
     ...(waived === undefined ? [] : [['Waived', waived] as [string, string]]),
+    ...(result.baseline === undefined ? [] : [['Before', result.baseline.text] as [string, string]]),
   ]
   return [
     `<article><h3>${text(of.name)}</h3>`,

@@ -1,32 +1,49 @@
 /** The report as JSON: one object, its results in the order of the cases. */
 import { causesOf } from '../causes.js'
+import { levelOf } from '../judge/clauses.js'
 import { choicesOf } from '../result.js'
-import { levelOf, unusedWaivers, waiverOf } from '../verdict.js'
+import { unusedWaivers, waiverOf } from '../verdict.js'
+import { failureOf } from './baseline.js'
 import type { Report } from './report.js'
 
-export function jsonReport({ verdict, target, results, waivers, seconds }: Report): string {
+export function jsonReport({
+  verdict,
+  target,
+  results,
+  waivers,
+  seconds,
+  isPartial,
+  notTested,
+}: Report): string {
   const causes = causesOf(results, waivers)
   const report = {
     verdict,
+    isPartial,
     target,
     seconds: round(seconds),
     causes: causes.map(({ text, rule, example, results: own, unreached, waived }) => ({
-      ...{ cause: text, rule, level: levelOf(rule), example: example.case.name },
+      ...{ cause: text, rule, level: levelOf(example), example: example.case.name },
       ...{ cases: own.length, notReached: unreached.length, waived },
     })),
     needlessWaivers: unusedWaivers(results, waivers),
     choices: choicesOf(results),
+    notTested,
     results: results.map((result) => {
-      const { case: of, outcome, deviation, why, transcript } = result
+      const { case: of, outcome, deviation, why, transcript, suite, baseline, choices = [] } = result
       const { name, rules, file, source } = of
       const cause = causes.find((each) => each.results.includes(result))
       return {
-        ...{ name, rules, file, source, outcome, seconds: round(result.seconds), why },
+        ...{ suite, name, rules, file, source, outcome, seconds: round(result.seconds), why, baseline },
+        ...(choices.length === 0 ? {} : { choices: choicesOf([result]) }),
         ...(deviation === undefined
           ? {}
           : {
-              ...{ ...deviation, cause: cause?.text, isReached: cause?.unreached.includes(result) === false },
-              ...{ level: levelOf(deviation.rule), waived: waiverOf(result, waivers), transcript },
+              ...{
+                ...failureOf(result),
+                cause: cause?.text,
+                isReached: cause?.unreached.includes(result) === false,
+              },
+              ...{ level: levelOf(result), waived: waiverOf(result, waivers), transcript },
             }),
       }
     }),

@@ -1,5 +1,5 @@
 /** The report as JUnit XML: a suite for each file of cases. */
-import { waiverOf } from '../verdict.js'
+import { excuseOf, isWorse } from '../verdict.js'
 import type { Result } from '../result.js'
 import { escapeMarkup } from './escape-markup.js'
 import type { Report } from './report.js'
@@ -25,7 +25,7 @@ export function junitReport({ results, waivers, seconds }: Report): string {
 
 function countsOf(results: readonly Result[], waivers: Report['waivers']): string {
   const failures = results.filter(
-    (each) => each.outcome === 'broken' && waiverOf(each, waivers) === undefined,
+    (each) => isWorse(each) || (each.outcome === 'broken' && excuseOf(each, waivers) === undefined),
   )
   const skipped = results.filter((each) => each.outcome !== 'kept' && !failures.includes(each))
   return `tests="${results.length}" failures="${failures.length}" skipped="${skipped.length}"`
@@ -34,8 +34,12 @@ function countsOf(results: readonly Result[], waivers: Report['waivers']): strin
 function caseOf(result: Result, file: string, waivers: Report['waivers']): string[] {
   const { case: of, outcome, deviation, transcript, why } = result
   const opening = `    <testcase classname="${escapeMarkup(file)}" name="${escapeMarkup(of.name)}" time="${result.seconds.toFixed(3)}"`
+  if (isWorse(result) && deviation === undefined) {
+    const message = escapeMarkup(result.baseline!.text)
+    return [`${opening}>`, `      <failure type="baseline" message="${message}"/>`, '    </testcase>']
+  }
   if (outcome === 'kept') return [`${opening}/>`]
-  const reason = outcome === 'skipped' ? why : waiverOf(result, waivers)
+  const reason = outcome === 'skipped' ? why : excuseOf(result, waivers)
   if (reason !== undefined)
     return [`${opening}>`, `      <skipped message="${escapeMarkup(reason)}"/>`, '    </testcase>']
   const { rule, allowed, cause } = deviation!

@@ -1,5 +1,5 @@
-/** The report in the Test Anything Protocol, version 13. A waived failure is a TODO, which doesn't count. */
-import { waiverOf } from '../verdict.js'
+/** The report in the Test Anything Protocol, version 13. A waived or known failure is a TODO, which doesn't count. */
+import { excuseOf, isWorse } from '../verdict.js'
 import type { Report } from './report.js'
 
 export function tapReport({ results, waivers }: Report): string {
@@ -7,12 +7,19 @@ export function tapReport({ results, waivers }: Report): string {
   for (const [at, result] of results.entries()) {
     const { case: of, outcome, why, deviation, transcript } = result
     const name = of.name.replaceAll('#', '\\#')
-    if (outcome === 'skipped') lines.push(`ok ${at + 1} - ${name} # SKIP ${why!}`)
+    if (isWorse(result) && deviation === undefined)
+      lines.push(
+        `not ok ${at + 1} - ${name}`,
+        '  ---',
+        `  found: ${JSON.stringify(result.baseline!.text)}`,
+        '  ...',
+      )
+    else if (outcome === 'skipped') lines.push(`ok ${at + 1} - ${name} # SKIP ${why!}`)
     else if (outcome === 'kept') lines.push(`ok ${at + 1} - ${name}`)
     else {
-      const waived = waiverOf(result, waivers)
+      const excuse = excuseOf(result, waivers)
       lines.push(
-        `not ok ${at + 1} - ${name}${waived === undefined ? '' : ` # TODO ${waived}`}`,
+        `not ok ${at + 1} - ${name}${excuse === undefined ? '' : ` # TODO ${excuse}`}`,
         '  ---',
         `  rule: ${deviation!.rule}`,
         `  found: ${JSON.stringify(deviation!.why)}`,

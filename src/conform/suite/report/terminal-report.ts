@@ -1,52 +1,115 @@
 /** The report for the terminal: each mistake once, with one case that shows it, then the counts. */
 import type { Look, Paint } from '../../../base/text/colors.js'
 import { duration, numbered } from '../../../base/text/format-numbers.js'
+import { cutTo } from '../../../base/text/wrap-lines.js'
 import { indentedText } from '../../../base/io/read-rules.js'
 import { type Cause, causesOf } from '../causes.js'
+import { levelOf } from '../judge/clauses.js'
 import { choicesOf, type Result } from '../result.js'
-import { levelOf, unusedWaivers } from '../verdict.js'
-import { headlineOf, type Report } from './report.js'
+import { isWorse, unusedWaivers } from '../verdict.js'
+import type { NotTested } from './not-tested.js'
+import { headlineOf, otherChanges, type Report } from './report.js'
 
 /** Lines of a rule's text. */
 const ruleLines = 6
-/** Names of cases that fail for the same reason. */
+/** Names of cases that fail for the same reason, and of waivers that no case needs. */
 const namesShown = 3
 
-export function formatReport(report: Report, { paint }: Look): string {
-  const { results, verdict, waivers, subject, seconds } = report
-  const causes = causesOf(results, waivers)
+/** @param showsExcused whether waived and known failures are shown in full, too */
+export function formatReport(report: Report, look: Look, showsExcused = false): string {
+  const { paint } = look
+  const causes = causesOf(report.results, report.waivers)
   const headline = headlineOf(report, causes)
   const lines = headline === undefined ? [] : [paint.strong(headline), '']
-  for (const cause of causes) lines.push(...linesOf(cause, paint), '')
+  for (const cause of causes) if (showsExcused || !cause.isExcused) lines.push(...linesOf(cause, paint), '')
+  for (const [text, results] of otherChanges(report.results))
+    lines.push(`${paint.bad('WORSE')} ${paint.strong(text)}`, ...listed('in', results), '')
+  return lines.map((line) => `${line}\n`).join('') + formatSummary(report, look)
+}
+
+/** The end of a report: what doesn't count, what wasn't tested, and the verdict. */
+export function formatSummary(report: Report, { paint, width }: Look): string {
+  const { results, verdict, waivers, subject, seconds, notTested } = report
+  const causes = causesOf(results, waivers)
   const of = (outcome: Result['outcome']) => results.filter((result) => result.outcome === outcome)
   const unreached = new Set(causes.flatMap((cause) => cause.unreached))
   const skipped = of('skipped').filter((result) => !unreached.has(result))
+  const lines = [...excusedLines(causes, width), ...baselineLines(report)]
   for (const why of new Set(skipped.map((result) => result.why!)))
     lines.push(`${numbered(skipped.filter((result) => result.why === why).length, 'case')} skipped: ${why}`)
   for (const { rule, text } of choicesOf(results)) lines.push(`${paint.rule(rule)} leaves a choice: ${text}`)
-  for (const rule of unusedWaivers(results, waivers))
-    lines.push(`the waiver for ${rule} is not needed: its cases pass`)
+  const unused = unusedWaivers(results, waivers)
+  if (unused.length > namesShown)
+    lines.push(`${unused.length} waivers are not needed in this run (--json has them)`)
+  else for (const key of unused) lines.push(`the waiver for ${key} is not needed: its cases pass`)
+  if (notTested !== undefined) lines.push(...notTestedLines(notTested, width))
   const counts = [
     `${numbered(of('kept').length, 'case')} passed`,
     `${of('broken').filter((result) => !unreached.has(result)).length} failed`,
     ...(unreached.size === 0 ? [] : [`${unreached.size} not reached`]),
     `${skipped.length} skipped`,
   ]
-  const dye = verdict === 'conformant' ? paint.good : verdict === 'not conformant' ? paint.bad : paint.old
+  const isRed = verdict === 'not conformant' || verdict === 'worse than the baseline'
+  const dye = verdict === 'conformant' ? paint.good : isRed ? paint.bad : paint.old
   lines.push(`${subject}: ${dye(verdict)}. ${counts.join(', ')}, ${duration(seconds)}`)
   return `${lines.join('\n')}\n`
 }
 
+function excusedLines(causes: readonly Cause[], width: number): readonly string[] {
+  const excused = causes.filter(({ isExcused }) => isExcused)
+  const kinds = {
+    waived: excused.filter(({ waived }) => waived !== undefined),
+    'as in the baseline': excused.filter(({ waived }) => waived === undefined),
+  }
+  return Object.entries(kinds).flatMap(([kind, own]) => {
+    const failures = own.flatMap(({ results }) => results)
+    const rules = [...new Set(own.map(({ rule }) => rule))].sort().join(', ')
+    const line = `${numbered(failures.length, 'failure')} ${kind} (--details shows them): ${rules}`
+    return failures.length === 0 ? [] : [cutTo(line, width)]
+  })
+}
+
+function baselineLines({ results, absent = 0 }: Report): readonly string[] {
+  const count = (standing: string) => results.filter(({ baseline }) => baseline?.standing === standing).length
+  const counted = (cases: number, text: string) => (cases === 0 ? [] : [`${numbered(cases, 'case')} ${text}`])
+  const advice =
+    'if a case fails only now and then, waive it, or add a report in which it fails as another --baseline'
+  return [
+    ...(results.some((each) => isWorse(each) && each.outcome === 'broken') ? [advice] : []),
+    ...counted(
+      count('better'),
+      'failed in the baseline and passed now: renew the baseline, or it accepts a relapse',
+    ),
+    ...counted(count('new'), 'judged without the baseline, for lack of an earlier result'),
+    ...counted(absent, 'of the baseline not in this run'),
+  ]
+}
+
+function notTestedLines({ of, rules, features }: NotTested, width: number): readonly string[] {
+  const pages = rules.map((id) => id.replace(/-\d+$/, ''))
+  const counts = [...new Set(pages)].map(
+    (page) => [page, pages.filter((each) => each === page).length] as const,
+  )
+  const byPage = counts.sort((a, b) => b[1] - a[1]).map(([page, count]) => `${count} ${page}`)
+  const line = (count: string, names: readonly string[]) =>
+    names.length === 0 ? [] : [cutTo(`not tested, ${count}: ${names.join(', ')}`, width)]
+  return [
+    ...line(`${rules.length} of ${of} rules (--json has all)`, counts.length > 1 ? byPage : rules),
+    ...line(numbered(features.length, 'feature'), features),
+  ]
+}
+
 function linesOf(
-  { text, rule, example, results, unreached, waived }: Cause,
+  { text, rule, example, results, unreached, waived, isExcused }: Cause,
   paint: Paint,
 ): readonly string[] {
   const { name, file, source } = example.case
   const { why, allowed, line } = example.deviation!
+  const label = !isExcused ? levelOf(example).toUpperCase() : waived === undefined ? 'KNOWN' : 'WAIVED'
   const isOne = results.length === 1
   const others = results.filter((each) => each !== example && !unreached.includes(each))
   return [
-    `${paint.bad(waived === undefined ? levelOf(rule).toUpperCase() : 'WAIVED')} ${paint.strong(isOne ? name : `${rule}: ${text}`)}`,
+    `${paint.bad(label)} ${paint.strong(isOne ? name : `${rule}: ${text}`)}`,
     ...(isOne ? [] : [`  ${results.length} cases, for example ${name}`]),
     `  ${paint.faint(`${file}${line === undefined ? '' : `:${line}`}`)}`,
     ...example.transcript.map((each) => `    ${each}`),
@@ -55,6 +118,7 @@ function linesOf(
     `  rule     ${paint.rule(rule)}: ${shortened(rule)}`,
     ...(source === undefined ? [] : [`  known    ${source}`]),
     ...(waived === undefined ? [] : [`  waived   ${waived}`]),
+    ...(example.baseline === undefined ? [] : [`  before   ${example.baseline.text}`]),
     ...listed('also in', others),
     ...listed('not reached', unreached),
   ]

@@ -1,0 +1,133 @@
+/** `zoospec conform --launch COMMAND --all`: plays all suites for servers, with one report. */
+import { basename } from 'node:path'
+import { allPeerCases } from '../../conform/peer/cases/index.js'
+import { runPeerSuite } from '../../conform/peer/run-peer-suite.js'
+import { usualPatience } from '../../conform/suite/ask-within.js'
+import { type Case, serverActionsOf, serversOf } from '../../conform/suite/case.js'
+import { readCases } from '../../conform/suite/io/read-cases.js'
+import type { Result, Suite } from '../../conform/suite/result.js'
+import { UnusableTarget } from '../../conform/suite/suite-root.js'
+import { Interrupted } from '../../conform/suite/visit-target.js'
+import { usualAtOnce, usualTickTime } from '../conform-peer/conform-peer-help.js'
+import { playUntilBroken, shippedScenarios } from '../conform-peer/conform-real.js'
+import { type Output, progress } from '../terminal/output.js'
+import { withProgressLines } from '../terminal/progress-lines.js'
+import { baselineOf } from './baseline-argument.js'
+import { type ConformArguments, selected } from './conform-arguments.js'
+import { conformHelp } from './conform-help.js'
+import { failurePrinter, playTarget, withLaunched } from './play-target.js'
+import { printReport } from './write-report.js'
+
+const ensembleSize = 3
+
+interface Planned {
+  readonly suite: Suite
+  readonly size: number
+  /** Rejects with `Interrupted` if the signal ends it early. */
+  readonly play: (ended: (result: Result) => void) => Promise<readonly Result[]>
+}
+
+export async function conformAll(parsed: ConformArguments, command: string, output: Output): Promise<number> {
+  const { flags, waivers, options } = parsed
+  const unusable = new AbortController()
+  const signal = AbortSignal.any([unusable.signal, ...(options.signal === undefined ? [] : [options.signal])])
+  const planned = planSuites({ ...parsed, options: { ...options, signal } }, command, signal)
+  const suites = planned.map(({ suite }) => suite)
+  const baseline = baselineOf(flags, suites, conformHelp)
+  const found = new Map<Suite, readonly Result[]>(suites.map((suite) => [suite, []]))
+  const count = () =>
+    planned.map(({ suite, size }) => `${suite} ${found.get(suite)!.length}/${size}`).join(', ')
+
+  const playInTurn = async (lane: readonly Planned[]): Promise<void> => {
+    for (const { suite, play } of lane) {
+      if (signal.aborted) return
+      const printFailure = failurePrinter(output, flags, { suite, waivers, baseline })
+      const ended = (result: Result): void => {
+        found.set(suite, [...found.get(suite)!, result])
+        printFailure(result)
+        progress(output, count())
+      }
+      try {
+        found.set(suite, await play(ended))
+      } catch (error) {
+        if (signal.aborted) return
+        unusable.abort()
+        if (!(error instanceof UnusableTarget)) throw error
+        progress(output, '')
+        output.aside.write(`${suite}: ${error.message}\n`)
+      }
+    }
+  }
+
+  const began = performance.now()
+  // The ensemble takes as long as the others together, and mostly waits for timeouts.
+  const lanes = [true, false].map((is) => planned.filter(({ suite }) => (suite === 'ensemble') === is))
+  await withProgressLines(output, count, () => Promise.all(lanes.map(playInTurn)))
+  progress(output, '')
+  const results = [...found].flatMap(([suite, own]) => own.map((each) => ({ ...each, suite })))
+  if (results.length === 0 && unusable.signal.aborted) return 2
+  if (signal.aborted) output.aside.write('the run ended early: the report covers the cases played so far\n')
+  const seconds = (performance.now() - began) / 1000
+  const run = { subject: command, target: { command, suites }, results, waivers, baseline, seconds }
+  return printReport({ ...run, isPartial: signal.aborted }, flags, output)
+}
+
+/** The suites that `--only` and `--except` leave a case. */
+function planSuites(parsed: ConformArguments, command: string, signal: AbortSignal): readonly Planned[] {
+  const scenarios = shippedScenarios(ensembleSize, conformHelp).map((each) => ({
+    ...each,
+    name: basename(each.file),
+    rules: [],
+  }))
+  const cases = readCases()
+  const chosen = new Set(selected([...cases, ...allPeerCases, ...scenarios], parsed.flags, conformHelp))
+  const isChosen = (each: Case | (typeof allPeerCases | typeof scenarios)[number]) => chosen.has(each)
+  const stopIfAborted = (): void => {
+    if (signal.aborted) throw new Interrupted('interrupted', [])
+  }
+
+  const onServers = (suite: Suite, servers: number, own: readonly Case[]): Planned => ({
+    suite,
+    size: own.length,
+    play: (ended) =>
+      withLaunched({ ...parsed, servers, cases: own }, command, undefined, async (launched) => {
+        const { results } = await playTarget(launched, { ended })
+        return results
+      }),
+  })
+  const peerCases = allPeerCases.filter(isChosen)
+  const patience = parsed.options.patience ?? usualPatience
+  const playPeer: Planned['play'] = (ended) =>
+    runPeerSuite(peerCases, {
+      ...{
+        command,
+        tickTime: usualTickTime,
+        patience,
+        atOnce: Math.min(usualAtOnce, parsed.options.atOnce!),
+      },
+      ended: (result) => {
+        stopIfAborted()
+        ended(result)
+      },
+    })
+  const playReal: Planned['play'] = async (ended) => {
+    const results: Result[] = []
+    for (const each of scenarios.filter(isChosen)) {
+      const { result } = await playUntilBroken(each, 1, { launch: command, taken: stopIfAborted })
+      stopIfAborted()
+      results.push(result)
+      ended(result)
+    }
+    return results
+  }
+
+  const ofServer = cases.filter((each) => isChosen(each) && serversOf(each) === 1)
+  const ofEnsemble = cases.filter((each) => isChosen(each) && !serverActionsOf(each).includes('pause'))
+  const all: readonly Planned[] = [
+    onServers('server', 1, ofServer),
+    onServers('ensemble', ensembleSize, ofEnsemble),
+    { suite: 'peer', size: peerCases.length, play: playPeer },
+    { suite: 'real', size: scenarios.filter(isChosen).length, play: playReal },
+  ]
+  return all.filter(({ size }) => size > 0)
+}

@@ -1,0 +1,96 @@
+/** Starts a server or an ensemble, and plays cases and random programs on it. */
+import { LaunchedTarget } from '../../conform/io/launched-target.js'
+import { usualPatience } from '../../conform/suite/ask-within.js'
+import { levelOf } from '../../conform/suite/judge/clauses.js'
+import { runRandomPrograms } from '../../conform/suite/random-programs.js'
+import type { Result } from '../../conform/suite/result.js'
+import { runSuite } from '../../conform/suite/run-suite.js'
+import { UnusableTarget } from '../../conform/suite/suite-root.js'
+import { connectWhenReady } from '../../conform/suite/suite-sessions.js'
+import { excuseOf } from '../../conform/suite/verdict.js'
+import { Interrupted, visitTarget } from '../../conform/suite/visit-target.js'
+import { type Output, progress } from '../terminal/output.js'
+import { withProgressLines } from '../terminal/progress-lines.js'
+import type { Flags } from '../usage.js'
+import type { ConformArguments } from './conform-arguments.js'
+import { compared, type Run } from './write-report.js'
+
+/**
+ * Starts servers by the user's command, and stops them after the work.
+ * @param output gets the progress of a slow start
+ */
+export async function withLaunched<T>(
+  parsed: ConformArguments,
+  command: string,
+  output: Output | undefined,
+  work: (launched: ConformArguments) => Promise<T>,
+): Promise<T> {
+  const target = await LaunchedTarget.launch(command, parsed.servers, parsed.lines).catch((error: Error) => {
+    throw new UnusableTarget(error.message)
+  })
+  const { addresses } = target
+  const { patience = usualPatience, signal } = parsed.options
+  try {
+    for (const [at, address] of addresses.entries()) {
+      const hasEnded = () => target.hasEnded(at + 1)
+      const meeting = () => connectWhenReady(address, { hasEnded, patience, signal })
+      const starting = () => `waiting until server ${at + 1} of ${addresses.length} creates sessions`
+      const met = output === undefined ? meeting() : withProgressLines(output, starting, meeting)
+      const client = await met.catch((error: Error) => {
+        const why = hasEnded() ? 'the command ended' : `${error.message}\nIt printed`
+        throw new UnusableTarget(`${why}: ${target.outputOf(at + 1) || 'nothing'}`)
+      })
+      await client.close()
+    }
+    return await work({ ...parsed, addresses, options: { ...parsed.options, control: target } })
+  } finally {
+    await target.remove()
+  }
+}
+
+export interface Listeners {
+  readonly ended: (result: Result) => void
+  /** Called with the number of random programs so far. */
+  readonly programEnded?: (programs: number) => void
+}
+
+type Outcome = Pick<Run, 'target' | 'results'> & { readonly isPartial: boolean }
+
+export async function playTarget(parsed: ConformArguments, listeners: Listeners): Promise<Outcome> {
+  const { addresses, cases, waivers, random, options } = parsed
+  const { ended, programEnded = () => {} } = listeners
+  let known: Omit<Outcome, 'isPartial'> = { target: {}, results: [] }
+  try {
+    const { target, faults, results } = await runSuite(addresses, cases, { ...options, ended })
+    const { minSessionTimeout, maxSessionTimeout } = target.settings
+    const found = { minSessionTimeout, maxSessionTimeout, missing: [...target.missing] }
+    known = { target: found, results: [...faults, ...results] }
+    if (random.milliseconds === 0) return { ...known, isPartial: false }
+    const programs = await visitTarget(addresses, options, (visit) =>
+      runRandomPrograms(visit, { ...random, waivers, ended: programEnded }),
+    )
+    return { ...known, results: [...known.results, programs], isPartial: false }
+  } catch (error) {
+    if (!(error instanceof Interrupted)) throw error
+    return { ...known, results: [...known.results, ...error.results], isPartial: true }
+  }
+}
+
+/** Prints failed cases to the standard error output as they occur, one line for each cause. With `--json` it prints nothing. */
+export function failurePrinter(
+  output: Output,
+  flags: Flags,
+  run: Pick<Run, 'suite' | 'waivers' | 'baseline'>,
+): (result: Result) => void {
+  const printed = new Set<string>()
+  return (result) => {
+    const { case: of, deviation } = result
+    if (flags.has('json') || deviation === undefined) return
+    if (excuseOf(compared({ ...run, results: [result] })[0]!, run.waivers) !== undefined) return
+    const cause = deviation.cause ?? of.name
+    if (printed.has(cause)) return
+    printed.add(cause)
+    progress(output, '')
+    output.aside.write(`${levelOf(result).toUpperCase()} ${of.name}: ${deviation.why}\n`)
+  }
+}

@@ -1,0 +1,27 @@
+/** Turns a played scenario into the result of a case, for reports, waivers and baselines. */
+import { basename } from 'node:path'
+import { headingOf } from '../../suite/played-cases.js'
+import type { Result } from '../../suite/result.js'
+import type { Played } from './play-scenario.js'
+
+/** The rules that are checked after every scenario. */
+const checked = [
+  ...['BROADCAST-70', 'BROADCAST-74', 'BROADCAST-80', 'BROADCAST-82', 'BROADCAST-85'],
+  ...['SERVICE-20', 'SERVICE-24', 'SERVICE-56'],
+]
+
+/** The case has the file's name and no rules, so a waiver has to name the violated one. */
+export function scenarioResult(file: string, { steps, broken }: Played, seconds: number): Result {
+  const transcript = steps.map(({ text, match }) =>
+    match.as === 'same' ? text : `${text} (not so: ${match.why})`,
+  )
+  const common = {
+    case: headingOf({ name: basename(file), rules: [], file }),
+    transcript,
+    decided: checked,
+    seconds,
+  }
+  if (broken === null) return { ...common, outcome: 'kept' }
+  const deviation = { rule: broken.rule, why: broken.found, allowed: [], line: undefined }
+  return { ...common, outcome: 'broken', deviation }
+}

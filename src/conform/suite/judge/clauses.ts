@@ -1,0 +1,42 @@
+/**
+ * Finds how binding the clause is that a failed case has tested. A rule can have several clauses, so its keywords don't decide: a failure
+ * violates a MUST unless this file names the SHOULD that it tests.
+ */
+import type { Result } from '../result.js'
+
+interface TestedClause {
+  /** The rule's own words. They contain SHOULD if the clause is a recommendation. */
+  readonly words: string
+  /** Only failures with such a text test the clause, under whichever rule a case of this rule reports them. */
+  readonly found?: RegExp
+}
+
+/**
+ * What the suites test of each rule with a SHOULD. A test fails if such a rule is missing, or no longer has these words.
+ * Rules with a MAY need no entry: a permission can't be violated, only its limits.
+ */
+export const testedClauses: Readonly<Record<string, TestedClause>> = {
+  'BROADCAST-36': { words: 'none is left out, and none is sent twice' },
+  'BROADCAST-45': { words: 'a learner MUST write a snapshot and sync it' },
+  'CLIENT-12': { words: 'the client SHOULD wait for a random time' },
+  'CLIENT-76': { words: "SHOULD also refuse a certificate that doesn't name the host" },
+  'ELECTION-35': { words: 'it SHOULD notify all voters again' },
+  'SERVICE-34': { words: 'MUST be answered `Unimplemented`, and the connection closed' },
+  // The suite waits so much longer than a tick that it only finds sessions that never expire.
+  'SERVICE-56': { words: 'it MUST be expired' },
+  'SERVICE-60': { words: 'the service SHOULD look for such nodes', found: /may be reaped, and still exists/ },
+  'SESSION-63': { words: 'MUST have no effect' },
+  'WIRE-53': { words: 'a server SHOULD treat it as an unknown type' },
+  // A check that stops the server violates WIRE-44.
+  'WIRE-54': { words: 'A server SHOULD answer it with a header only', found: /^(?!the server ).*\bcheck\b/ },
+}
+
+export function levelOf({ case: { rules }, deviation }: Result): 'must' | 'should' {
+  if (deviation === undefined) return 'must'
+  const { rule, why, cause = why } = deviation
+  const isRecommended = (id: string): boolean => {
+    const { words = '', found } = testedClauses[id] ?? {}
+    return words.includes('SHOULD') && (found?.test(cause) ?? id === rule)
+  }
+  return [rule, ...rules].some(isRecommended) ? 'should' : 'must'
+}

@@ -1,0 +1,117 @@
+/** Compares the results of a run with those of earlier runs, so that only changes for the worse fail it. */
+import {
+  type Choice,
+  choicesOf,
+  interrupted,
+  isGenerated,
+  type Result,
+  type Suite,
+  titleOf,
+} from '../result.js'
+import { waiverOf, type Waivers } from '../verdict.js'
+import { ascii, type Failure, isSameWay } from './way-of-failing.js'
+
+/** A case in an earlier report. */
+export interface EarlierResult {
+  readonly suite: Suite
+  readonly name: string
+  readonly outcome: Result['outcome']
+  readonly failure: Failure | undefined
+  /** Reports of earlier releases have only the choices of the whole run. */
+  readonly choices: readonly Choice[]
+}
+
+export interface EarlierRun {
+  readonly results: readonly EarlierResult[]
+  readonly choices: readonly Choice[]
+}
+
+type Comparison = Result['baseline']
+
+/** Accepts whatever happened in one of its runs. */
+export class Baseline {
+  private readonly cases = new Map<string, EarlierResult[]>()
+  private readonly choices: readonly Choice[]
+
+  constructor(runs: readonly EarlierRun[]) {
+    this.choices = runs.flatMap(({ choices }) => choices)
+    for (const each of runs.flatMap(({ results }) => results)) {
+      const key = keyOf(each.suite, each.name)
+      this.cases.set(key, [...(this.cases.get(key) ?? []), each])
+    }
+  }
+
+  /** The results with their `baseline`. A waived result is never worse. */
+  compare(results: readonly Result[], waivers: Waivers): readonly Result[] {
+    const made = choicesOf(results)
+    return results.map((result) => {
+      const earlier = this.cases.get(keyOf(result.suite, result.case.name)) ?? []
+      const found = compareOutcomes(result, earlier)
+      const isWaived = found?.standing === 'worse' && waiverOf(result, waivers) !== undefined
+      const baseline = this.compareChoices(result, earlier, made, waivers) ?? (isWaived ? undefined : found)
+      return baseline === undefined ? result : { ...result, baseline }
+    })
+  }
+
+  /** The number of its played cases that a run of the same suites lacks: they were not selected, or no longer exist. */
+  countAbsent(results: readonly Result[]): number {
+    const suites = new Set(results.map(({ suite }) => suite))
+    const present = new Set(results.map(({ suite, case: { name } }) => keyOf(suite, name)))
+    const isDue = ({ suite, outcome }: EarlierResult) => suites.has(suite) && outcome !== 'skipped'
+    return [...this.cases].filter(([key, earlier]) => !present.has(key) && earlier.some(isDue)).length
+  }
+
+  /** @param made the choices of the whole run, because timing may move a choice to another case */
+  private compareChoices(
+    result: Result,
+    earlier: readonly EarlierResult[],
+    made: readonly Choice[],
+    waivers: Waivers,
+  ): Comparison {
+    const played = earlier.filter(({ outcome }) => outcome !== 'skipped')
+    if (result.outcome !== 'kept' || played.length === 0 || isGenerated(result.case.name)) return undefined
+    const counts = ({ rule }: Choice) => waiverOf(result, waivers, [rule]) === undefined
+    const begun = result.choices?.find((each) => !includes(this.choices, each) && counts(each))
+    if (begun !== undefined) return worse(`${begun.rule}: a choice that the baseline lacks: ${begun.text}`)
+    const usual = played[0]!.choices.filter((each) => played.every(({ choices }) => includes(choices, each)))
+    const ended = usual.find((each) => !includes(made, each) && counts(each))
+    return ended && worse(`${ended.rule}: a choice of the baseline is no longer made: ${ended.text}`)
+  }
+}
+
+function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Comparison {
+  const { outcome, why, case: of } = result
+  const played = earlier.filter((each) => each.outcome !== 'skipped')
+  const failures = earlier.flatMap(({ failure }) => failure ?? [])
+  if (outcome === 'skipped') {
+    const wasAlwaysPlayed = played.length > 0 && played.length === earlier.length
+    const isLost = wasAlwaysPlayed && why !== interrupted && !isGenerated(of.name)
+    return isLost ? worse(`played in the baseline, and skipped now: ${why!}`) : undefined
+  }
+  if (played.length === 0) return { standing: 'new', text: 'the baseline has not played this case' }
+  const failure = failureOf(result)
+  if (failure === undefined)
+    return failures.length === played.length
+      ? { standing: 'better', text: 'failed in the baseline' }
+      : undefined
+  if (failures.some((each) => isSameWay(each, failure)))
+    return { standing: 'known', text: 'fails as in the baseline' }
+  const [other] = failures
+  if (other === undefined) return worse('passed in the baseline')
+  const step = other.step === undefined || other.step === failure.step ? '' : ` at "${other.step}"`
+  return worse(`failed in another way in the baseline${step}: ${other.rule}: ${other.why}`)
+}
+
+/** A failed case's deviation, with the step in which it occurred. */
+export function failureOf({ case: { steps }, deviation }: Result): Failure | undefined {
+  if (deviation === undefined) return undefined
+  const step = steps.findLast(({ line }) => line <= (deviation.line ?? 0))
+  return { ...deviation, step: step?.text.map((line) => line.trim()).join('; ') }
+}
+
+const worse = (text: string): Comparison => ({ standing: 'worse', text })
+
+const keyOf = (suite: Suite | undefined, name: string): string => `${suite ?? ''} ${ascii(titleOf(name))}`
+
+const includes = (choices: readonly Choice[], { rule, text }: Choice): boolean =>
+  choices.some((each) => each.rule === rule && ascii(each.text) === ascii(text))

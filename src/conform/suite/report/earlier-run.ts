@@ -1,0 +1,96 @@
+/** Parses what `--json` has printed, in this release or an earlier one, for a baseline. */
+import { type Choice, interrupted, type Suite, suites } from '../result.js'
+import type { EarlierResult, EarlierRun } from './baseline.js'
+import type { Failure } from './way-of-failing.js'
+
+/** The message continues a sentence that begins with the file's name. */
+export class UnusableBaseline extends Error {
+  override readonly name = 'UnusableBaseline'
+}
+
+type Fields = Readonly<Record<string, unknown>>
+
+const expected = 'expected what a run of zoospec conform prints with --json'
+
+/** Throws {@link UnusableBaseline}, also for a run that was interrupted or played nothing. */
+export function parseEarlierRun(text: string): EarlierRun {
+  if (text.trim() === '')
+    throw new UnusableBaseline(`is empty; ${expected}. Don't redirect a run's output to its own baseline`)
+  const values = parseValues(text)
+  const [report = {}] = values
+  const run = 'matched' in report ? parseScenarios(values) : parseReport(report)
+  if (run.results.every(({ outcome }) => outcome === 'skipped'))
+    throw new UnusableBaseline('has no case that was played; expected the report of a complete run')
+  return run
+}
+
+/** One object, or one a line, as `--real` prints them. */
+function parseValues(text: string): readonly Fields[] {
+  const lines = text.trim().split('\n')
+  const texts = lines.every((line) => /^\{.*\}\s*$/.test(line)) ? lines : [text]
+  try {
+    return texts.map((each) => fieldsOf(JSON.parse(each)))
+  } catch (error) {
+    throw new UnusableBaseline(`is no JSON (${(error as Error).message.split('\n')[0]!}); ${expected}`)
+  }
+}
+
+function parseReport({ verdict, isPartial, target, results, choices }: Fields): EarlierRun {
+  if (!Array.isArray(results) || typeof verdict !== 'string')
+    throw new UnusableBaseline(`has no verdict and results; ${expected}`)
+  const entries = results.map(fieldsOf)
+  if (isPartial === true || entries.some(({ why }) => why === interrupted)) throw unfinished()
+  const usual = suiteOf(fieldsOf(target))
+  return {
+    results: entries.map((entry, at) => parseResult({ suite: usual, ...entry }, at)),
+    choices: parseChoices(choices),
+  }
+}
+
+/** Earlier releases don't name the suite. */
+function suiteOf({ addresses, tickTime, port }: Fields): Suite {
+  if (port !== undefined) return Array.isArray(addresses) && addresses.length > 1 ? 'ensemble' : 'server'
+  return tickTime === undefined ? 'client' : 'peer'
+}
+
+function parseScenarios(lines: readonly Fields[]): EarlierRun {
+  if (lines.some(({ name }) => name === undefined))
+    throw new UnusableBaseline(
+      "doesn't name its scenarios, because an earlier release wrote it; run --real again",
+    )
+  if (lines.at(-1)!['scenariosLeft'] !== 0) throw unfinished()
+  const results = lines.map(({ name, broken }, at) => {
+    const { rule, found: why } = fieldsOf(broken)
+    return parseResult({ suite: 'real', name, outcome: broken === null ? 'kept' : 'broken', rule, why }, at)
+  })
+  return { results, choices: [] }
+}
+
+function parseResult(entry: Fields, at: number): EarlierResult {
+  const { name } = entry
+  const suite = suites.find((each) => each === entry['suite'])
+  const outcome = (['kept', 'broken', 'skipped'] as const).find((each) => each === entry['outcome'])
+  const failure = outcome === 'broken' ? parseFailure(entry) : undefined
+  if (typeof name !== 'string' || !suite || !outcome || (outcome === 'broken' && !failure))
+    throw new UnusableBaseline(
+      `is damaged: result ${at + 1} lacks its name, suite, outcome or rule; ${expected}`,
+    )
+  return { suite, name, outcome, failure, choices: parseChoices(entry['choices']) }
+}
+
+function parseFailure({ rule, why, allowed, cause, step }: Fields): Failure | undefined {
+  if (typeof rule !== 'string' || typeof why !== 'string') return undefined
+  return { rule, why, allowed: listOf(allowed).map(String), cause: textOf(cause), step: textOf(step) }
+}
+
+const parseChoices = (value: unknown): readonly Choice[] =>
+  listOf(value)
+    .map(fieldsOf)
+    .map(({ rule, text }) => ({ rule: String(rule), text: String(text) }))
+
+const unfinished = () =>
+  new UnusableBaseline('is of an interrupted run; expected the report of a complete one')
+
+const fieldsOf = (value: unknown): Fields => (typeof value === 'object' && value !== null ? { ...value } : {})
+const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
+const textOf = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined)

@@ -1,0 +1,54 @@
+/** Finds the rules and features that a run has not tested, so that its verdict claims nothing about them. */
+import { type Rule, rules } from '../../../base/io/read-rules.js'
+import { causesOf } from '../causes.js'
+import type { Result } from '../result.js'
+import { featuresOf } from '../target/features-of.js'
+import { type Feature, features } from '../target/target.js'
+
+export interface NotTested {
+  /** The number of all rules for a server, or for a client. */
+  readonly of: number
+  readonly rules: readonly string[]
+  /** Names of `--without`, then pages of the spec, then sections of other pages, such as `session: Local sessions`. */
+  readonly features: readonly string[]
+}
+
+/** The folder of a rule's page below `spec/`. */
+const pageOf = ({ file }: Rule): string => file.split('/')[1]!
+const sectionOf = (rule: Rule): string => `${pageOf(rule)}: ${rule.heading}`
+
+/** Pages that bind no server. */
+const otherPages = ['client', 'recipes', 'proof']
+
+export function findNotTested(results: readonly Result[]): NotTested {
+  const unreached = new Set(causesOf(results).flatMap((cause) => cause.unreached))
+  const played = results.filter((each) => each.outcome !== 'skipped' && !unreached.has(each))
+  const tested = new Set(
+    played.flatMap(({ case: of, deviation, decided }) => [
+      ...of.rules,
+      ...(deviation ? [deviation.rule] : decided),
+    ]),
+  )
+  const isOfClient = results.some(({ suite }) => suite === 'client')
+  const binding = [...rules().values()].filter((rule) =>
+    isOfClient ? pageOf(rule) === 'client' : !otherPages.includes(pageOf(rule)),
+  )
+  const untouched = (among: readonly Rule[], partOf: (rule: Rule) => string): readonly string[] => {
+    const touched = new Set(among.filter(({ id }) => tested.has(id)).map(partOf))
+    return [...new Set(among.map(partOf))].filter((part) => !touched.has(part))
+  }
+  const pages = untouched(binding, pageOf)
+  const ofOtherPages = binding.filter((rule) => !pages.includes(pageOf(rule)))
+  return {
+    of: binding.length,
+    rules: binding.map(({ id }) => id).filter((id) => !tested.has(id)),
+    features: [...unusedFeatures(results, played), ...pages, ...untouched(ofOtherPages, sectionOf)],
+  }
+}
+
+/** Features that only cases need that were not played. */
+function unusedFeatures(results: readonly Result[], played: readonly Result[]): readonly Feature[] {
+  const neededBy = (some: readonly Result[]) => new Set(some.flatMap((each) => [...featuresOf(each.case)]))
+  const [needed, used] = [neededBy(results), neededBy(played)]
+  return (Object.keys(features) as Feature[]).filter((each) => needed.has(each) && !used.has(each))
+}

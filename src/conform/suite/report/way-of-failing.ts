@@ -1,0 +1,48 @@
+/** Decides whether a case has failed in the same way in two runs, whose sessions, zxids, ports and times differ. */
+
+/** A failure, as a JSON report has it. */
+export interface Failure {
+  readonly rule: string
+  readonly why: string
+  readonly allowed: readonly string[]
+  /** The mistake's own text, or else the `why` of a similar failure. */
+  readonly cause?: string | undefined
+  /** The commands at which a written case has failed. Reports of earlier releases lack them. */
+  readonly step?: string | undefined
+}
+
+export function isSameWay(one: Failure, other: Failure): boolean {
+  const isSameStep =
+    one.step === undefined || other.step === undefined || ascii(one.step) === ascii(other.step)
+  return one.rule === other.rule && isSameStep && wayOf(one) === wayOf(other)
+}
+
+/** PowerShell's `>` garbles all other characters. */
+export const ascii = (text: string): string => text.replaceAll(/[^ -~]|'/g, '')
+
+/** A text without any names and numbers. Failures with the same outline are one cause in a report. */
+export const outlineOf = (text: string): string =>
+  text.replaceAll(/"[^"]*"|0x[0-9a-f]+|\/[^\s,:]*|\d+(\.\d+)?/g, '…')
+
+function wayOf({ why, allowed, cause = why }: Failure): string {
+  if (outlineOf(cause) !== outlineOf(why)) return steady(cause, [])
+  // Where a case is a program, only its expectation shows how far it came.
+  const expected = allowed.join(' | ')
+  const zxids = [...new Set(expected.match(hexadecimal))]
+  return `${steady(why, zxids)}\n${steady(expected, zxids)}`
+}
+
+const hexadecimal = /-?0x[0-9a-f]+/g
+
+/**
+ * Removes what differs from run to run. Later lines are a server's own output.
+ * @param zxids those that the case expects. Their places in this list stay, so that the loss of another write is another failure
+ */
+function steady(text: string, zxids: readonly string[]): string {
+  return ascii(text.split('\n')[0]!)
+    .replaceAll(/zoospec-[\w-]+/g, 'zoospec')
+    .replaceAll(/\/[^\s,:]*/g, (path) => path.replaceAll(/\d+/g, '#'))
+    .replaceAll(hexadecimal, (zxid) => `<${'i'.repeat(1 + zxids.indexOf(zxid))}>`)
+    .replaceAll(/\b[0-9a-f]{12,}\b/g, '#')
+    .replaceAll(/[a-z]-\d\b|-?\d+(?:(?:\.|, ?)\d+)*/g, (found) => (/^[a-z]/.test(found) ? found : '#'))
+}

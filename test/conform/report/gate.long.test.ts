@@ -1,0 +1,84 @@
+/** The suites as a gate, on processes of zoospec's server: red for a planted mistake, whatever is waived or known. */
+import { join } from 'node:path'
+import test from 'ava'
+import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-verb.js'
+import { merge } from '../../../src/cli/merge/merge-verb.js'
+import { mutants } from '../../../tools/mutants/list/index.js'
+import type { Mutant } from '../../../tools/mutants/mutant.js'
+import { temporaryFile, temporaryFolder } from '../../support/folders.js'
+import { runVerb } from '../../support/output.js'
+import { mutatedServer } from '../mutated-server.js'
+import { conformPeer, zoospec } from '../peer/run-verb.js'
+import { runConform, runConformUntil } from '../suite/run-conform.js'
+
+const truncIgnored = mutants.find(({ id }) => id === 'trunc-ignored')!
+const cutting = 'TRUNC removes uncommitted writes'
+const showsUncommitted: Mutant = {
+  id: 'follower-shows-uncommitted-writes',
+  file: 'src/core/broadcast/learner-role.ts',
+  find: 'logProposal({ transaction }) {',
+  replace:
+    'logProposal({ transaction }) { if (transaction.txn.op !== "createSession") this.commit(transaction);',
+  rules: ['BROADCAST-55'],
+}
+
+interface Told {
+  readonly results: readonly { readonly suite: string; readonly outcome: string }[]
+}
+
+for (const [mutant, only] of [
+  [truncIgnored, cutting],
+  [showsUncommitted, 'applied when it is committed, and not before'],
+] as const)
+  test(`Apache's waivers don't hide ${mutant.id}, as a waiver of its rule does`, async (t) => {
+    const server = await mutatedServer(t, mutant)
+    const play = (waivers: string) => conformPeer(server, '--only', only, '--waive', waivers)
+    const { code, text } = await play('docs/waivers/apache-3.8.0-peers.txt')
+    t.is(code, 1, text)
+    t.is((await play(temporaryFile(t, 'waivers.txt', `${mutant.rules[0]!}: known`))).code, 0)
+  })
+
+// Serial, because a mutant has one file.
+test.serial('shards and their merge fail for what the baseline lacks', async (t) => {
+  const server = await mutatedServer(t, truncIgnored)
+  const only = ['--only', cutting]
+  const merged = async (earlier: string) => {
+    const baseline = temporaryFile(t, 'baseline.json', (await conformPeer(earlier, ...only, '--json')).text)
+    const parts = join(temporaryFolder(t), 'parts')
+    for (const shard of ['1/2', '2/2'])
+      await conformPeer(server, ...only, '--baseline', baseline, '--shard', shard, '--report', parts)
+    return (await runVerb((output) => merge([parts], output))).code
+  }
+  t.deepEqual([await merged(server), await merged(zoospec)], [0, 1])
+})
+
+const all = (only: string) => ['--launch', zoospec, '--patience', '60', '--all', '--only', only]
+
+test('--all has one report for its suites, which is their baseline too', async (t) => {
+  const { code, text } = await runConform(...all('identities'), '--json')
+  t.is(code, 0, text)
+  const { results } = JSON.parse(text) as Told
+  t.deepEqual([...new Set(results.map(({ suite }) => suite))], ['server', 'ensemble', 'peer'])
+  const baseline = ['--baseline', temporaryFile(t, 'baseline.json', text)]
+  t.regex(
+    (await conformPeer(zoospec, '--only', 'identities', ...baseline)).text,
+    /^not tested.*\n.*\n.*: conformant\./,
+  )
+  await t.throwsAsync(runConform(...all('two-trees'), ...baseline), { message: /but none of real/ })
+})
+
+test('the lines of --real --json are a baseline of --all', async (t) => {
+  const scenario = ['--real', '3', '--scenario', 'docs/findings/two-trees.txt', '--json']
+  const { text } = await runVerb((output) => conformPeerWith(['--launch', zoospec, ...scenario], output))
+  const failed = text.replace('"broken":null', '"broken":{"rule":"BROADCAST-74","found":"two trees"}')
+  const found = await runConform(...all('two-trees'), '--baseline', temporaryFile(t, 'baseline.json', failed))
+  t.regex(found.text, /^1 case failed in the baseline and passed now[^]*: conformant\. 1 case passed/)
+})
+
+test('--all is incomplete after Ctrl-C, or if the command starts no server', async (t) => {
+  const interrupted = await runConformUntil(AbortSignal.abort(), ...all('identities'))
+  t.regex(interrupted.text, /: incomplete\. 0 cases passed/)
+  const { code, text } = await runConform('--launch', 'echo no jar; exit 1', '--all')
+  t.is(code, 2)
+  t.regex(text, /^(server|ensemble): the command ended: no jar/)
+})

@@ -1,0 +1,52 @@
+/** Results of made-up cases, and their reports as the verbs print them. */
+import type { ExecutionContext } from 'ava'
+import { baselineOf } from '../../../src/cli/conform/baseline-argument.js'
+import { conformFlags } from '../../../src/cli/conform/conform-help.js'
+import { waiversOf } from '../../../src/cli/conform/waivers-argument.js'
+import { printReport, type Run } from '../../../src/cli/conform/write-report.js'
+import { parseArguments } from '../../../src/cli/usage.js'
+import type { Deviation } from '../../../src/conform/suite/judge/deviation.js'
+import { headingOf, rulesOf } from '../../../src/conform/suite/played-cases.js'
+import { type Result, skipped } from '../../../src/conform/suite/result.js'
+import { temporaryFile } from '../../support/folders.js'
+import { kept } from '../../support/output.js'
+
+const caseOf = (name: string) => headingOf({ name, rules: rulesOf(name), file: 'own.txt' })
+
+export const passes = (name: string, more: Partial<Result> = {}): Result => ({
+  ...{ case: caseOf(name), outcome: 'kept', transcript: [], decided: [], seconds: 0 },
+  ...more,
+})
+
+export const fails = (name: string, why = 'it is wrong', more: Partial<Deviation> = {}): Result =>
+  passes(name, {
+    outcome: 'broken',
+    transcript: ['> a request'],
+    deviation: { rule: rulesOf(name)[0]!, why, allowed: [], line: undefined, ...more },
+  })
+
+export const isSkipped = (name: string, why: string): Result => skipped(caseOf(name), why)
+
+export function report(results: readonly Result[], args: readonly string[] = [], more: Partial<Run> = {}) {
+  const { flags } = parseArguments(args, conformFlags, 0, '')
+  const { suite = 'peer' } = more
+  const judging = { suite, waivers: waiversOf(flags, ''), baseline: baselineOf(flags, [suite], '') }
+  const output = kept()
+  const code = printReport(
+    { subject: 'it', target: {}, results, seconds: 1, ...judging, ...more },
+    flags,
+    output,
+  )
+  return { code, text: output.text() }
+}
+
+/** The arguments that make these results the baseline. */
+export const baseline = (t: ExecutionContext, results: readonly Result[], more: Partial<Run> = {}) => [
+  '--baseline',
+  temporaryFile(t, 'baseline.json', report(results, ['--json'], more).text),
+]
+
+export const waive = (t: ExecutionContext, lines: string) => [
+  '--waive',
+  temporaryFile(t, 'waivers.txt', lines),
+]

@@ -1,0 +1,80 @@
+/** Waivers of rules and of single cases, and what a green report still tells. */
+import { readdirSync } from 'node:fs'
+import { basename } from 'node:path'
+import test from 'ava'
+import { waiversOf } from '../../../src/cli/conform/waivers-argument.js'
+import { allPeerCases } from '../../../src/conform/peer/cases/index.js'
+import { readCases } from '../../../src/conform/suite/io/read-cases.js'
+import type { NotTested } from '../../../src/conform/suite/report/not-tested.js'
+import { skipped, titleOf } from '../../../src/conform/suite/result.js'
+import { fails, passes, report, waive } from './runs.js'
+
+const [one, two] = [fails('BROADCAST-41: the log’s end: cut'), fails('BROADCAST-41: TRUNC')]
+
+test('the waiver of a case covers no other case, rule or suite', (t) => {
+  const codes = (line: string) => [one, two].map((each) => report([each], waive(t, line)).code)
+  t.deepEqual(codes('BROADCAST-41: all'), [0, 0])
+  t.deepEqual(codes('BROADCAST-41 in "the log\'s end: cut": a "known": mistake'), [0, 1])
+  t.deepEqual(codes('BROADCAST-41 in peer "TRUNC": known'), [1, 0])
+  t.deepEqual(codes('BROADCAST-41 in ensemble "TRUNC": known'), [1, 1])
+  t.deepEqual(codes('BROADCAST-42 in "TRUNC": known'), [1, 1])
+  t.throws(() => codes('BROADCAST-41 in pear "TRUNC": known'), { message: /:1: there is no suite pear/ })
+})
+
+test('all generated schedules have one title', (t) => {
+  const schedule = fails('schedule 3 of seed 7', 'wrong', { rule: 'BROADCAST-41' })
+  const args = waive(t, 'BROADCAST-41 in "a schedule": known')
+  t.deepEqual(
+    [schedule, one].map((each) => report([each], args).code),
+    [0, 1],
+  )
+})
+
+test('a file includes others, each once', (t) => {
+  const [, file] = waive(t, 'include waivers.txt\nBROADCAST-41: all')
+  t.is(report([one], waive(t, `include ${file!}`)).code, 0)
+})
+
+test('each shipped waiver names a case that exists', (t) => {
+  const titles = [...readCases(), ...allPeerCases].map(({ name }) => titleOf(name))
+  const scenarios = readdirSync('docs', { recursive: true, encoding: 'utf8' }).map((path) => basename(path))
+  const known = new Set([...titles, ...scenarios, 'a schedule', 'a random program'])
+  for (const name of readdirSync('docs/waivers')) {
+    const keys = [...waiversOf(new Map([['waive', `docs/waivers/${name}`]]), '').keys()]
+    t.true(keys.length > 0, name)
+    t.deepEqual(
+      keys.filter((key) => !known.has(/"(.*)"/.exec(key)?.[1] ?? '')),
+      [],
+      name,
+    )
+  }
+})
+
+test('a green report fits on a screen, and --details shows what is waived', (t) => {
+  const results = allPeerCases.map(({ name }, at) => (at % 2 === 0 ? fails(name) : passes(name)))
+  const args = waive(t, allPeerCases.map(({ name, rules }) => `${rules[0]!} in "${name}": known`).join('\n'))
+  const { code, text } = report(results, args)
+  t.is(code, 0)
+  t.regex(
+    text,
+    /^\d+ failures waived \(--details shows them\): .*\n\d+ waivers are not needed.*\n(not tested.*\n){2}it: .*\n$/,
+  )
+  t.regex(report(results, [...args, '--details']).text, /^WAIVED .*\n[^]*> a request/)
+})
+
+test('the report names the rules and features that no played case has tested', (t) => {
+  const multi = readCases().find(({ name }) => name.includes('a crash during multis'))!
+  const results = [passes('TREE-49: played', { decided: ['TREE-50'] }), skipped(multi, 'not offered')]
+  const notTested = (suite: 'server' | 'client') =>
+    (JSON.parse(report(results, ['--json'], { suite }).text) as { notTested: NotTested }).notTested
+  const { rules, features, of } = notTested('server')
+  t.is(rules.length, of - 2)
+  t.true(rules.includes('TREE-80') && !rules.includes('TREE-49') && !rules.includes('CLIENT-82'))
+  t.true(features.includes('multi') && features.includes('tls') && !features.includes('tree'))
+  t.true(features.some((each) => each.startsWith('tree: ')))
+  t.true(notTested('client').rules.every((rule) => rule.startsWith('CLIENT-')))
+  t.regex(
+    report(results).text,
+    /^not tested, \d+ of \d+ rules .*: \d+ [A-Z]+, .*\nnot tested, \d+ features: .*multi.*\nit: conformant\./m,
+  )
+})
