@@ -31,6 +31,9 @@ export async function expectServed(
   await expectVisible(stage, rule, history)
 }
 
+/** Of a longer history, a report names only the first difference. */
+const longestList = 8
+
 export async function expectVisible(
   stage: Stage,
   rule: string,
@@ -39,6 +42,12 @@ export async function expectVisible(
   const wanted = history.map(({ header }) => nameOfWrite(header.zxid)).toSorted()
   const found = await visibleWrites(stage)
   if (found.join() === wanted.join()) return
+  if (wanted.length > longestList) {
+    const missing = wanted.filter((name) => !found.includes(name))
+    const surplus = found.filter((name) => !wanted.includes(name))
+    const why = missing.length > 0 ? `clients don't see ${missing[0]!}` : `clients see ${surplus[0]!}`
+    stage.deviates(rule, why, [`exactly the ${wanted.length} writes of the history`])
+  }
   stage.deviates(rule, `clients see ${found.join(', ') || 'nothing'}`, [wanted.join(', ') || 'nothing'])
 }
 
