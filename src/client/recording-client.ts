@@ -64,6 +64,8 @@ export class Client {
   readonly closed: Promise<void>
   /** The handshake's answer, once it is there. */
   response: ConnectResponse | undefined
+  /** Called with each frame of the server, without its length, and with the event that it was read as. */
+  onFrame: ((frame: Buffer, event: ClientEvent) => void) | undefined
   private readonly link: Link
   private readonly splitter = new FrameSplitter(longestReply)
   private readonly reader = new JuteReader(Buffer.alloc(0))
@@ -192,7 +194,10 @@ export class Client {
     try {
       const { splitter } = this
       splitter.push(bytes)
-      while (splitter.next()) this.frame(this.reader.reset(splitter.bytes, splitter.start, splitter.end))
+      while (splitter.next()) {
+        this.frame(this.reader.reset(splitter.bytes, splitter.start, splitter.end))
+        this.onFrame?.(splitter.bytes.subarray(splitter.start, splitter.end), this.events.at(-1)!)
+      }
     } catch (error) {
       this.ended(error as Error)
       this.link.close()

@@ -1,9 +1,11 @@
 /** One server or an ensemble for the conformance suite: processes of the user's command, in a temporary folder. */
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ensembleProcesses, freeMembers, type Member } from '../../base/io/ensemble-processes.js'
 import { ScratchFolder } from '../../base/io/scratch-folder.js'
 import { ServerProcess } from '../../base/io/server-process.js'
+import { DataFolder } from './data-folder.js'
 
 /** Short ticks, so that sessions expire soon, and the settings that cases need. */
 const usual = ['tickTime=1000', 'maxClientCnxns=0', 'extendedTypesEnabled=true', 'admin.enableServer=false']
@@ -14,6 +16,8 @@ export class LaunchedTarget {
   private runs = 0
   private isRemoved = false
   private servers: readonly ServerProcess[]
+  /** The lines that {@link configure} has added to each zoo.cfg. */
+  private added: readonly string[] = []
 
   private constructor(
     private readonly command: string,
@@ -60,6 +64,23 @@ export class LaunchedTarget {
     if (!started.isRunning) throw new Error(`the command ended: ${started.output || 'it printed nothing'}`)
   }
 
+  dataFolderOf = (server: number): DataFolder => new DataFolder(this.servers[server - 1]!.dataFolder)
+
+  /** Undefined if the command doesn't pass zoo.cfg to the server. */
+  get configure(): ((lines: readonly string[]) => void) | undefined {
+    if (!/\{config\}|zoo\.cfg/.test(this.command)) return undefined
+    return (lines) => {
+      for (const { dataFolder } of this.servers) {
+        const file = join(dataFolder, '..', 'zoo.cfg')
+        const kept = readFileSync(file, 'utf8')
+          .split('\n')
+          .filter((line) => !this.added.includes(line))
+        writeFileSync(file, [...lines, ...kept].join('\n'))
+      }
+      this.added = lines
+    }
+  }
+
   hasEnded = (server: number): boolean => !this.servers[server - 1]!.isRunning
 
   pause = async (server: number): Promise<void> => this.servers[server - 1]!.pause()
@@ -69,6 +90,7 @@ export class LaunchedTarget {
     await this.killAll()
     this.demandFolder()
     this.servers = this.withoutData()
+    this.added = []
     await this.startAll()
   }
 

@@ -13,9 +13,11 @@ import type { Client } from '../../client/recording-client.js'
 import { type ClientEvent, UnreadableAnswer } from '../../client/recorded-events.js'
 import { malformedFrame } from '../../compare/scenario/malformed-frame.js'
 import { formatHex } from '../../core/tree/zxid.js'
+import { requestNames } from '../../core/wire/index.js'
 import { explainSilence } from './ask-within.js'
 import { DeviationError } from './judge/deviation.js'
 import { stillOpen } from './judge/still-open.js'
+import { type Answered, wrongBytes } from './judge/wrong-bytes.js'
 import { inTime } from './with-limit.js'
 
 /** A sent request with its xid and its reply, which is undefined if the connection ended without one. */
@@ -41,6 +43,10 @@ export class CaseClient {
   isIgnored = false
   /** It has stopped pinging, because its session should expire. */
   isSilent = false
+  /** The request that keeps its session alive, instead of a ping. */
+  renewal: Request | undefined
+  /** The first frame with bytes that the rules don't allow, although it can be read. */
+  wrongBytes: DeviationError | undefined
 
   constructor(
     readonly id: ConnectionId,
@@ -52,7 +58,9 @@ export class CaseClient {
     private readonly patience: number,
     /** The request that only tests whether the server answers. */
     private readonly probeRequest: Request = { op: 'ping' },
-  ) {}
+  ) {
+    client.onFrame = (frame, event) => (this.wrongBytes ??= wrongBytes(frame, this.answeredBy(event)))
+  }
 
   /** The handshake; undefined if the connection ends without an answer. */
   greet(hello: ConnectRequest): Promise<ConnectResponse | undefined> {
@@ -135,7 +143,7 @@ export class CaseClient {
     this.wasLate ||= this.silence > (this.client.response?.timeOut ?? Infinity) / 2
     if (this.isOver) return
     this.lastRequest = performance.now()
-    void this.probe()
+    void this.probe(this.renewal)
   }
 
   /** Sends a request that is not part of the case and doesn't count for the session's timeout. Undefined if no reply comes. */
@@ -169,8 +177,14 @@ export class CaseClient {
     return reply
   }
 
-  private probe(): Promise<Reply | undefined> {
-    return this.sendAside(this.probeRequest, fixedXids.get(this.probeRequest.op) ?? firstProbeXid)
+  private probe(request = this.probeRequest): Promise<Reply | undefined> {
+    return this.sendAside(request, fixedXids.get(request.op) ?? firstProbeXid)
+  }
+
+  private answeredBy(event: ClientEvent): Answered {
+    if (event.type !== 'reply') return event.type === 'connected' ? 'connect' : undefined
+    const request = this.requests.get(event.reply.xid)
+    return event.op ?? (request?.op === 'malformed' ? requestNames.get(request.opcode) : undefined)
   }
 
   /** The last write that the server has applied (WIRE-33); undefined if the connection has ended. */

@@ -5,7 +5,7 @@ import { passwordOf } from '../../../spec/session/password.js'
 import type { Client } from '../../client/recording-client.js'
 import type { ConnectTo } from './case.js'
 import { CaseClient, isProbeXid } from './case-client.js'
-import { DeviationError } from './judge/deviation.js'
+import { type Deviation, DeviationError, deviationOf } from './judge/deviation.js'
 import type { SessionIds } from './judge/session-ids.js'
 import type { ParallelSpec } from './judge/parallel-spec.js'
 import { withLimit } from './with-limit.js'
@@ -55,6 +55,12 @@ export class CaseClients {
       const isLast = this.all.findLast((each) => each.client.sessionId === sessionId)?.client === client
       return isLeft && isLast && silence >= response!.timeOut
     })
+  }
+
+  /** WIRE-36: the first frame of a client with bytes that the rules don't allow. */
+  get wrongBytes(): Deviation | undefined {
+    const found = this.all.find((each) => each.wrongBytes !== undefined)?.wrongBytes
+    return found && deviationOf(found, undefined)
   }
 
   /** SERVICE-26: a new session is a write, which needs a quorum. */

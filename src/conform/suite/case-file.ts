@@ -22,9 +22,12 @@
  *   while the target looks for empty containers; the Stat of `/x` is undefined afterwards.
  * - `a: race b /x` sets the data of `/x` many times without waiting. After each reply, `b` must find that write by `sync` and `exists`. The
  *   data and the Stat of `/x` are undefined afterwards.
+ * - `keep exists /x | getData /x` opens a session for each request, and sends only that request for longer than the session's timeout. The
+ *   sessions must survive. Znodes that these requests write are undefined afterwards.
+ * - `kinds: create2 | multi create` below the heading repeats the case for each kind, which replaces `KIND` in the heading and the commands.
  * - `destructive: why` below the heading marks a case that may stop a target or damage its data.
  */
-import { CommandError, parseCommand } from '../../compare/scenario/scenario-command.js'
+import { CommandError, parseCommand, parseRequest } from '../../compare/scenario/scenario-command.js'
 import type { Case, CaseCommand, Step } from './case.js'
 import { serverActions } from './target/target.js'
 
@@ -64,7 +67,7 @@ export function parseProgram(text: string, file: string): readonly Case[] {
  */
 export function parseCases(text: string, file: string, before?: string): readonly Case[] {
   const drafts: Draft[] = []
-  for (const [at, written] of text.split('\n').entries()) {
+  for (const [at, written] of withEachKind(text.split('\n'))) {
     const line = written.trimEnd()
     const fail = (why: string): never => {
       throw new CaseFileError(file, at + 1, why)
@@ -76,6 +79,7 @@ export function parseCases(text: string, file: string, before?: string): readonl
     }
     if (drafts.length === 0 && before !== undefined) drafts.push(draftOf(before)!)
     const draft = drafts.at(-1) ?? fail('a command before the first heading')
+    if (line.startsWith('kinds: ')) fail('"kinds:" must directly follow a heading that contains KIND')
     if (line.startsWith('source: ')) draft.source = line.slice('source: '.length)
     else if (line.startsWith('destructive: ')) draft.destructive = line.slice('destructive: '.length)
     else if (/^\s/.test(line)) {
@@ -92,6 +96,25 @@ export function parseCases(text: string, file: string, before?: string): readonl
   }
   return drafts.map((draft) => ({ ...draft, file }))
 }
+
+/** The lines with their indexes. The lines of a case with kinds come once for each kind. */
+function withEachKind(lines: readonly string[]): readonly (readonly [number, string])[] {
+  const blocks: [number, string][][] = [[]]
+  for (const [at, line] of lines.entries()) {
+    if (line.startsWith('#')) blocks.push([])
+    blocks.at(-1)!.push([at, line])
+  }
+  return blocks.flatMap((block) => {
+    const [first, kinds, ...rest] = block
+    const isRepeated = first?.[1].includes('KIND') === true && kinds?.[1].startsWith('kinds: ') === true
+    if (!isRepeated) return block
+    return alternatives(kinds[1].slice('kinds: '.length)).flatMap((kind) =>
+      [first, ...rest].map(([at, line]) => [at, line.replaceAll('KIND', () => kind)] as const),
+    )
+  })
+}
+
+const alternatives = (text: string): readonly string[] => text.split('|').map((each) => each.trim())
 
 function draftOf(line: string): Draft | undefined {
   const [, ids, says] = heading.exec(line) ?? []
@@ -126,6 +149,8 @@ function command(line: string, fail: (why: string) => never): CaseCommand {
   const [, server] = /^\w+: connect .*\bserver=(\S+)/.exec(line) ?? []
   if (server !== undefined && !/^[1-9]$/.test(server)) return fail(`server=${server}; expected 1 to 9`)
   try {
+    if (line.startsWith('keep '))
+      return { type: 'keeping', requests: alternatives(line.slice('keep '.length)).map(parseRequest) }
     const read = parseCommand(line)
     return read.type === 'connect' && server !== undefined ? { ...read, server: Number(server) } : read
   } catch (error) {

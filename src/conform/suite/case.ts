@@ -1,9 +1,11 @@
 /** The type of a conformance case: what clients do, and which rules it tests. The spec computes the expected results. */
+import type { Request } from '../../../spec/vocabulary/index.js'
 import type { Asked } from '../../../spec/service/service-events.js'
 import type { Command } from '../../compare/scenario/scenario-command.js'
 import type { ServerAction } from './target/target.js'
 import type { Exchange } from './bytes/exchange.js'
 import type { Crashes } from './crashes/crashes.js'
+import type { Files } from './storage/files.js'
 
 /** A line of a case: a scenario's command, or one that only cases have. */
 export type CaseCommand =
@@ -17,6 +19,8 @@ export type CaseCommand =
   | { readonly type: 'refilling'; readonly client: string; readonly path: string }
   /** One client changes a znode many times, and another reads it after a `sync`. */
   | { readonly type: 'racing'; readonly client: string; readonly reader: string; readonly path: string }
+  /** For each request, a new session sends only that one for longer than its timeout. */
+  | { readonly type: 'keeping'; readonly requests: readonly Request[] }
   | ToServer
 
 /** Stops or starts a server by its number in the case, from 1; without a number, all servers. */
@@ -53,6 +57,8 @@ export interface Case {
   readonly exchange?: (root: string) => Exchange
   /** Instead of steps: crashes while clients write. */
   readonly crashes?: Crashes
+  /** Instead of steps: the server starts on these snapshots and logs. */
+  readonly files?: () => Files
 }
 
 /** How many servers of an ensemble a case is about; 1 for most. */
@@ -71,8 +77,8 @@ export function serversOf({ steps, crashes }: Case): number {
 const leastWithQuorum = 3
 
 /** How the case stops and starts servers; most cases don't. */
-export function serverActionsOf({ steps, crashes }: Case): readonly ServerAction[] {
-  if (crashes !== undefined) return ['kill', 'start']
+export function serverActionsOf({ steps, crashes, files }: Case): readonly ServerAction[] {
+  if (crashes !== undefined || files !== undefined) return ['kill', 'start']
   return steps.flatMap(({ commands }) =>
     commands.flatMap((each) => (each.type === 'server' ? [each.action] : [])),
   )

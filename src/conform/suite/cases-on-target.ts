@@ -18,7 +18,9 @@ import { acceptsLongFrames } from './target/probe.js'
 import type { Outages } from './target/outages.js'
 import { CasePlay, type Played, type PlayOptions } from './play-case.js'
 import { interrupted, type Result, skipped } from './result.js'
-import { type ServerControl, openTo, type Target } from './target/target.js'
+import { historyRoot } from './storage/history.js'
+import { playFiles } from './storage/play-files.js'
+import { type Address, type ServerControl, openTo, type Target } from './target/target.js'
 import type { SessionIds } from './judge/session-ids.js'
 import { ParallelSpec } from './judge/parallel-spec.js'
 import type { TargetServers } from './target/target-servers.js'
@@ -135,6 +137,10 @@ export class CasesOnTarget {
     if (actions.length === 0) return undefined
     if (control === undefined)
       return 'the server has to be stopped (use --launch, or --exec-kill and --exec-start)'
+    if ((each.files ?? each.crashes?.settings) !== undefined && control.configure === undefined)
+      return 'the suite has to configure the server (use --launch with {config})'
+    if (each.files !== undefined && (addresses.length > 1 || control.dataFolderOf === undefined))
+      return 'only a single server can be given files (use --launch without --servers)'
     if (!actions.includes('pause')) return undefined
     if (addresses.length > 1) return 'only a single server can be paused'
     return control.pause === undefined
@@ -170,6 +176,7 @@ export class CasesOnTarget {
       isEnsemble,
       servers: addresses.length,
       control: (action, which) => servers.apply(action, which?.map(numberOf) ?? servers.all),
+      configure: (lines) => servers.configure(lines),
       areServing: () => servers.areServing,
       statOf: (path) => suiteRoot.statOf(path),
       survey: (path, server) =>
@@ -183,23 +190,14 @@ export class CasesOnTarget {
       tickTime: target.settings.minSessionTimeout / 2,
     }
     const clients = new CaseClients(spec, options)
-    const script =
-      each.crashes === undefined
-        ? new CasePlay(each, clients, spec, options)
-        : new CrashPlay(each.crashes, clients, spec, options)
     this.playing.add(clients)
-    const { deviation, isUnclear, isLate, transcript }: Played =
-      each.exchange === undefined
-        ? await clients.keepAliveDuring(() => script.play())
-        : await playBytes(each, addressOf(1), each.exchange(root), {
-            patience,
-            isAlone: needsTargetAlone(each, this.options.control),
-            maxBuffer: this.options.configured?.maxBuffer,
-          })
+    const played = await this.playScript(each, addressOf(1), clients, spec, options)
+    const { deviation, isUnclear, isLate, transcript } = played
     await clients.end()
     this.playing.delete(clients)
     coverage?.add(steps)
-    const paths = !needsZnode(each) ? [] : needsQuotas ? [root, quotas + root] : [root]
+    const paths: string[] = !needsZnode(each) ? [] : needsQuotas ? [root, quotas + root] : [root]
+    if (each.files !== undefined) paths.push(historyRoot)
     const { ended, isClean } = await this.cleanUp(each, paths, deviation !== undefined)
     // If the target no longer answers, a repetition would only lose the result.
     if ((isUnclear === true || isLate === true) && isClean && tries > 1)
@@ -207,7 +205,9 @@ export class CasesOnTarget {
     const seconds = (performance.now() - began) / 1000
     const own = (text: string) => unplaced(text, root)
     const common = { case: each, transcript: transcript.map(own), decided: [...steps.rules.keys()], seconds }
-    const found = deviation ?? ended
+    if (played.skipped !== undefined) return { result: skipped(each, played.skipped), isClean }
+    // Surplus bytes come last, so that they hide no other mistake.
+    const found = deviation ?? ended ?? clients.wrongBytes
     if (found === undefined) return { result: { ...common, outcome: 'kept' }, isClean }
     if (isLate === true) {
       const why = 'the server starts too slowly: sessions expire before their clients can return'
@@ -216,6 +216,30 @@ export class CasesOnTarget {
     const { why, allowed, ...rest } = found
     const shown = { ...rest, why: own(why), allowed: allowed.map(own) }
     return { result: { ...common, outcome: 'broken', deviation: shown }, isClean }
+  }
+
+  private playScript(
+    each: Case,
+    address: Address,
+    clients: CaseClients,
+    spec: ParallelSpec,
+    options: PlayOptions,
+  ): Promise<Played> {
+    const { control, configured } = this.options
+    const { root, patience } = options
+    if (each.exchange !== undefined) {
+      const known = { isAlone: needsTargetAlone(each, control), maxBuffer: configured?.maxBuffer }
+      return playBytes(each, address, each.exchange(root), { patience, ...known })
+    }
+    if (each.files !== undefined) {
+      const folder = control!.dataFolderOf!(1)
+      return playFiles(each, each.files(), { servers: this.side.servers, folder, root, patience })
+    }
+    const script =
+      each.crashes === undefined
+        ? new CasePlay(each, clients, spec, options)
+        : new CrashPlay(each.crashes, clients, spec, options)
+    return clients.keepAliveDuring(() => script.play())
   }
 
   /**
@@ -232,6 +256,7 @@ export class CasesOnTarget {
     const isAlone = needsTargetAlone(each, control)
     const canRenew = isAlone && control?.renew !== undefined
     try {
+      if (isAlone) servers.configure([])
       if (canRenew && (isBroken || each.destructive !== undefined)) await servers.renew()
       else {
         if (isAlone) await servers.restore()

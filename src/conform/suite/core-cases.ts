@@ -8,8 +8,8 @@ const core: ReadonlySet<Feature> = new Set([
 ])
 
 export function isCore(each: Case): boolean {
-  const { steps, exchange, crashes, destructive } = each
-  if (crashes !== undefined || destructive !== undefined || serversOf(each) > 1) return false
+  const { steps, exchange, crashes, files, destructive } = each
+  if ((crashes ?? files) !== undefined || destructive !== undefined || serversOf(each) > 1) return false
   if (![...featuresOf(each)].every((feature) => core.has(feature))) return false
   if (exchange !== undefined) {
     const { sent, closes } = exchange('/')

@@ -24,6 +24,8 @@ export interface Played {
   readonly isUnclear?: boolean
   /** A session may have expired before its client could reconnect ({@link CaseClients.areLate}), so a deviation doesn't count. */
   readonly isLate?: boolean
+  /** Why the case can't be played on this target. */
+  readonly skipped?: string
   /** The transcript: requests and outputs, one line each. */
   readonly transcript: readonly string[]
 }
@@ -36,6 +38,8 @@ export interface PlayOptions extends CaseClientsOptions, ReapingOptions {
    * quorum.
    */
   readonly control: (action: ServerAction, servers?: readonly number[]) => Promise<void>
+  /** Adds lines to zoo.cfg for the next starts, instead of those of the previous call. */
+  readonly configure: (lines: readonly string[]) => void
   /** Whether a quorum of the servers runs. */
   readonly areServing: () => boolean
   /** Reads a znode and all below it through another connection, on the given server or on any. */
@@ -48,6 +52,8 @@ export interface PlayOptions extends CaseClientsOptions, ReapingOptions {
 
 /** How much later than the rules demand a session may expire on a busy machine, in milliseconds. */
 const expiryTolerance = 2000
+/** How long a server may take to close the connection of an overdue session, in milliseconds. */
+const expiryDelay = 300
 /** How late a server of an ensemble may have reported what it has heard of clients, on a busy machine. */
 const reportTolerance = 2000
 
@@ -127,6 +133,9 @@ export class CasePlay {
         break
       case 'racing':
         await this.race(first)
+        break
+      case 'keeping':
+        await this.keep(first.requests)
         break
       case 'request':
         await this.request(commands as readonly Ask[])
@@ -214,6 +223,21 @@ export class CasePlay {
       )
     const parent = ephemeral === undefined ? undefined : await this.options.statOf(parentOf(ephemeral)!)
     this.spec.expire(sessionId, parent?.pzxid)
+  }
+
+  /** SESSION-25: each request renews a session, without any ping. A ping at the end shows that the session is alive. */
+  private async keep(requests: readonly Request[]): Promise<void> {
+    const { root, tickTime } = this.options
+    let longest = 0
+    for (const request of requests) {
+      await this.clients.connect({ ...newSession, client: request.op, timeOut: 1 })
+      const from = this.clients.latest(request.op)!
+      from.renewal = placedRequest(request, root)
+      longest = Math.max(longest, from.client.response?.timeOut ?? 0)
+    }
+    // SESSION-31: an expiry takes up to a tick, and the report of a learner half a tick.
+    await this.wait(longest + 1.5 * tickTime + expiryDelay)
+    await this.request(requests.map(({ op }) => ({ type: 'request', client: op, request: { op: 'ping' } })))
   }
 
   private async race({ client, reader, path }: Extract<CaseCommand, { type: 'racing' }>): Promise<void> {

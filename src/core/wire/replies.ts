@@ -1,4 +1,4 @@
-/** Encodes and decodes replies and notifications (WIRE-30, WIRE-34, WIRE-35, WIRE-50, WIRE-61 to WIRE-63). */
+/** Encodes and decodes replies and notifications (WIRE-30, WIRE-34, WIRE-35, WIRE-36, WIRE-50, WIRE-61 to WIRE-63). */
 import {
   ErrorCode,
   OpCode,

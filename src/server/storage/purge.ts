@@ -1,5 +1,5 @@
 /**
- * Deletes snapshots and logs that no restart needs. It counts only readable snapshots, and deletes nothing if there are too
+ * Deletes snapshots and logs that no restart needs (FILES-12). It counts only readable snapshots, and deletes nothing if there are too
  * few.
  */
 import { type Clock, nextTurn } from '../../base/platform/clock.js'

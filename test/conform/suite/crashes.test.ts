@@ -10,7 +10,7 @@ import { startServer } from '../../../src/server/io/embedded-server.js'
 import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
 import { OwnMachine } from '../../support/own-machine.js'
 
-const cases = crashCases().filter((each) => serversOf(each) === 1)
+const cases = crashCases().filter((each) => serversOf(each) === 1 && each.crashes!.settings === undefined)
 
 /** @param forceSync as in zoo.cfg: whether a write is on disk before it is answered */
 async function played(forceSync: boolean): Promise<readonly Result[]> {

@@ -47,7 +47,7 @@ test('zoospec passes the crash cases', async (t) => {
   await control.start()
   t.teardown(() => control.remove())
   const cases = readCases().filter(
-    (each) => serverActionsOf(each).includes('kill') && serversOf(each) === 1 && !each.crashes,
+    (each) => serverActionsOf(each).includes('kill') && serversOf(each) === 1 && each.steps.length > 0,
   )
   t.true(cases.length >= 9)
   const { results } = await runSuite([{ host: '127.0.0.1', port: control.port }], cases, { control })

@@ -11,6 +11,7 @@ import { simulatedMutants } from './simulated.js'
 import { sessionMutants } from './session.js'
 import { quorumPortMutants } from './quorum-port.js'
 import { ownerMutants } from './owners.js'
+import { outsideMutants } from './outside.js'
 import { readOnlyMutants } from './read-only.js'
 import { bugMutants } from './replayed.js'
 import { replicationMutants } from './replication.js'
@@ -37,6 +38,7 @@ export const mutants: readonly Mutant[] = [
   ...localSessionMutants,
   ...quorumPortMutants,
   ...storageMutants,
+  ...outsideMutants,
   ...electionMutants,
   ...zabMutants,
   ...lostOrderMutants,

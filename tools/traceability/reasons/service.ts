@@ -16,6 +16,7 @@ export const ofService: readonly Reason[] = [
       'WIRE-11',
       'WIRE-12',
       'WIRE-15',
+      'WIRE-36',
       'WIRE-50',
       'WIRE-51',
       'WIRE-54',

@@ -34,6 +34,6 @@ export const withoutCase: readonly Reason[] = (
     ['each write of a case would show it', 'SERVICE-28'],
     ['no client can create such a list', 'ACL-21'],
     ['it takes up to 20 seconds, and is configurable', 'WIRE-19'],
-    ['every case shows it, because cases run in parallel', 'WIRE-15 WIRE-44'],
+    ['every case shows it, because cases run in parallel', 'WIRE-44'],
   ] as const
 ).map(([because, rules]) => ({ rules: rules.split(' '), forms: ['case'], because }))

@@ -15,6 +15,7 @@ import { lostLeaderCases } from './lost-leader-cases.js'
 import { observerCases } from './observer-cases.js'
 import { changingFollowerCases, changingLeaderCases } from './reconfiguration-cases.js'
 import { seenZxidCases } from './seen-zxid-cases.js'
+import { storageCases } from './storage-cases.js'
 import { synchronizationCases } from './synchronization-cases.js'
 import { truncationCases } from './truncation-cases.js'
 
@@ -28,6 +29,7 @@ const byLevel: Readonly<Record<PeerLevel, readonly PeerCase[]>> = {
     ...discoveryCases,
     ...synchronizationCases,
     ...truncationCases,
+    ...storageCases,
     ...followerCases,
     ...followerClientCases,
     ...lostLeaderCases,

@@ -108,6 +108,12 @@ export const frameExchanges: Exchanges = (at) => [
     replies: [{ xid: 9, err: 0, body: '', zxid: 0n }],
   },
   {
+    rule: 'WIRE-36',
+    title: 'an empty list has the count 0, and nothing follows it',
+    sent: [ask(5, 103, buffer('/'))],
+    replies: [{ xid: 5, err: 0, body: '00000000' }],
+  },
+  {
     rule: 'WIRE-43',
     title: 'a truncated auth closes the connection',
     sent: [ask(-4, 100, no)],

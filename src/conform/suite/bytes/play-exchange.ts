@@ -15,6 +15,7 @@ import { nothing } from '../../../base/text/changed-part.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import { formatError } from '../../../compare/traces/format-event.js'
 import { type Mistake, overtaking, wrongField } from '../judge/wrong-output.js'
+import { wrongBytes } from '../judge/wrong-bytes.js'
 import { any, headerOf, hello, ping } from './by-hand.js'
 import type { Exchange, Reply } from './exchange.js'
 
@@ -101,6 +102,19 @@ export async function playExchange(
   if (closed !== closes) return wrong(closed ? 'the connection is closed' : 'the connection is not closed')
   if (asked.text !== undefined && !asked.text.test(rest.toString()))
     return wrong(`the reply is "${rest.toString()}"`, [String(asked.text)])
+  if (asked.text === undefined && closed && rest.length > 0)
+    return wrong(`the server sends ${shortened(rest)} after its last frame`, ['only complete frames'], {
+      rule: 'WIRE-15',
+      cause: 'bytes follow the last frame',
+    })
+  for (const [at, { op }] of due.entries()) {
+    const found = wrongBytes(frames[at]!, op === 'notification' ? undefined : op)
+    if (found !== undefined)
+      return wrong(`frame ${at + 1}: ${found.message}`, found.allowed, {
+        rule: found.rule,
+        cause: found.cause!,
+      })
+  }
   const zxids = frames.slice(1).map((each) => headerOf(each).zxid)
   const isCounted = (asked.zxids ?? []).every((more, at) => zxids[at + 1]! - zxids[at]! === more)
   if (!isAlone || isCounted) return { wrong: undefined, transcript }

@@ -17,6 +17,7 @@ const nullPathCases: readonly (readonly [title: string, type: number, err: numbe
   ['create', 1, -5, nothing, buffer('x'), acls, int(0)],
   ['create2', 15, -5, nothing, buffer('x'), acls, int(0)],
   ['createContainer', 19, -5, nothing, buffer('x'), acls, int(4)],
+  ['createTTL', 21, -5, nothing, buffer('x'), acls, int(5), long(1000n)],
   ['delete', 2, -5, nothing, int(-1)],
   ['setData', 5, -8, nothing, buffer('x'), int(-1)],
   ['setACL', 7, -8, nothing, acls, int(-1)],

@@ -1,6 +1,7 @@
 /** Crash cases: what the clients write, and when the server is killed. */
 import type { Case } from '../case.js'
 import { headingOf } from '../played-cases.js'
+import { purging, rolling } from '../storage/settings.js'
 import type { Crashes } from './crashes.js'
 
 interface CrashCase extends Crashes {
@@ -47,6 +48,16 @@ const cases: readonly CrashCase[] = [
       `create /n- mode=ephemeralSequential data=${client}${nth}-numbered`,
       `create /${client}/${nth} mode=ephemeral data=${client}${nth}`,
     ],
+  },
+  {
+    rules: 'SERVICE-70, SERVICE-21, FILES-12',
+    title: 'a crash loses no answered write while the server begins new logs, takes snapshots and purges',
+    after: [40, 60, 90],
+    settings: [...rolling, ...purging],
+    writes: (client, nth) => {
+      const [path, data] = [`/${client}/${nth}`, `${client}${nth}`]
+      return [`create ${path} data=${data}`, `multi create ${path}/one; create ${path}/two`]
+    },
   },
   {
     rules: 'SERVICE-26, SERVICE-70, SERVICE-55',

@@ -10,4 +10,6 @@ export interface Crashes {
   readonly after: readonly number[]
   /** Of an ensemble all servers but one are killed, and no quorum is left; else one is killed. */
   readonly leavesOne?: boolean
+  /** Additional lines of zoo.cfg during the writes. */
+  readonly settings?: readonly string[]
 }

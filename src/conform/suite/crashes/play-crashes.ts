@@ -37,6 +37,7 @@ export class CrashPlay {
   async play(): Promise<Played> {
     const { servers } = this.options
     try {
+      await this.configure()
       for (const [at, client] of names.entries()) {
         await this.clients.connect({ ...newSession, timeOut, client, server: this.serverOf(at) })
         await this.ask(client, `create /${client}`)
@@ -52,6 +53,15 @@ export class CrashPlay {
       const deviation = deviationOf(error, undefined)
       return { deviation, isLate: this.isLate, transcript: this.transcript }
     }
+  }
+
+  private async configure(): Promise<void> {
+    const { settings } = this.crashes
+    if (settings === undefined) return
+    this.transcript.push(`> ${named(this.all, this.options.servers)} restarted with ${settings.join(', ')}`)
+    this.options.configure(settings)
+    await this.options.control('kill')
+    await this.options.control('start')
   }
 
   private get all(): readonly number[] {
@@ -100,6 +110,7 @@ export class CrashPlay {
     const { control, servers } = this.options
     this.transcript.push(`> ${named(this.all, servers)} killed; no client has written since the last start`)
     await control('kill')
+    this.options.configure([]) // later cases need the usual settings
     await control('start')
     await this.reconnectAll([])
   }

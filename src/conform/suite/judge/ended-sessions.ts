@@ -26,18 +26,19 @@ export async function lateExpiry(
   )
 }
 
-/** SESSION-25: a client's session expired although it never stopped pinging. Undefined if the session still exists. */
+/** SESSION-25: a client's session expired although it never stopped sending. Undefined if the session still exists. */
 export async function earlyExpiry(
   of: CaseClient,
   options: CaseClientsOptions,
 ): Promise<DeviationError | undefined> {
   const { timeOut = Infinity } = of.client.response ?? {}
   if (!of.client.isClosed || of.age <= timeOut || !(await isExpired(of, options))) return undefined
+  const op = of.renewal?.op
   return new DeviationError(
     'SESSION-25',
-    `the session of ${of.name} expired ${Math.round(of.age)} ms after its handshake, though it pings several times a second`,
+    `the session of ${of.name} expired ${Math.round(of.age)} ms after its handshake, though it ${op === undefined ? 'pings' : `sends ${op}`} several times a second`,
     [`it lives as long as ${of.name} sends a request every ${timeOut} ms`],
-    'pings do not renew a session',
+    op === undefined ? 'pings do not renew a session' : `${op} does not renew a session`,
   )
 }
 

@@ -50,6 +50,8 @@ export function unexpectedOutput(
       : deviates(found.why, missing(spec, from, head))
   if (isOvertaking(output, head.output, expected.awaited(from.id)))
     return deviates(found.why, overtaking(operationOf(from, output)))
+  if (isRefusal(output) && head.output.type === 'connected' && !isRefusal(head.output))
+    return deviates(found.why, { rule: found.rule, cause: 'a valid handshake is refused' })
   const op = operationOf(from, head.output)
   const mistake =
     output.type === head.output.type

@@ -15,8 +15,15 @@ const byOperation = new Map<string, Feature>(
 
 const names = new Map<number, string>(Object.entries(OpCode).map(([name, code]) => [code, name]))
 
-export function featuresOf({ steps, exchange, crashes }: Case): ReadonlySet<Feature> {
+/** What generated histories contain, and the requests that read their result. */
+const featuresOfFiles: readonly Feature[] = [
+  ...(['create2', 'containers', 'ephemerals', 'delete', 'setData', 'setACL', 'acls', 'multi'] as const),
+  ...(['closeSession', 'getData', 'getChildren', 'getACL'] as const),
+]
+
+export function featuresOf({ steps, exchange, crashes, files }: Case): ReadonlySet<Feature> {
   if (exchange !== undefined) return new Set(featuresOfBytes(exchange('')))
+  if (files !== undefined) return new Set(featuresOfFiles)
   const found = new Set<Feature>()
   if (crashes !== undefined) {
     for (const text of crashes.writes('a', 1))
@@ -38,6 +45,8 @@ function featuresOfCommand(command: CaseCommand): readonly Feature[] {
     case 'expire':
     case 'reaping':
       return ['exists']
+    case 'keeping':
+      return ['ping', ...command.requests.flatMap(featuresOfRequest)]
     case 'racing':
       return ['setData', 'sync', 'exists']
     case 'refilling':

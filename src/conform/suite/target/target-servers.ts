@@ -62,7 +62,12 @@ export class TargetServers {
    */
   async apply(action: ServerAction, servers: readonly number[]): Promise<void> {
     const concerned = servers.filter((each) => (action === 'start') === this.down.has(each))
-    await Promise.all(concerned.map((each) => this.control![action]!(each)))
+    const act = (server: number) =>
+      this.control![action]!(server).catch((error: unknown) => {
+        // A server that refuses its data may end at once. It then fails like one that ends later.
+        if (action !== 'start' || this.control!.hasEnded?.(server) !== true) throw error
+      })
+    await Promise.all(concerned.map(act))
     const changed = action === 'kill' || action === 'start' ? this.down : this.paused
     for (const each of concerned)
       if (action === 'kill' || action === 'pause') changed.add(each)
@@ -76,6 +81,16 @@ export class TargetServers {
       throw new DeviationError(rule, `after a crash ${error.message}`)
     })
     await this.suiteRoot.ensureRoot()
+  }
+
+  /** Adds lines to the zoo.cfg of all servers, instead of those of the previous call. They take effect at the next start. */
+  configure(lines: readonly string[]): void {
+    this.control?.configure?.(lines)
+  }
+
+  /** The last lines that a server has printed, if they are known. */
+  lastOutputOf(server: number): readonly string[] {
+    return (this.control?.outputOf?.(server) ?? '').split('\n').filter(Boolean).slice(-3)
   }
 
   /**

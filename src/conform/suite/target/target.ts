@@ -2,6 +2,7 @@
 import type { Settings } from '../../../../spec/tree/tree-types.js'
 import type { Client } from '../../../client/recording-client.js'
 import { openClient } from '../../../client/io/client-socket.js'
+import type { DataFolder } from '../../io/data-folder.js'
 
 export interface Address {
   readonly host: string
@@ -88,6 +89,12 @@ export interface ServerControl {
   readonly hasEnded?: (server: number) => boolean
   /** Ends all servers and starts them without data. Absent if the data must be kept. */
   readonly renew?: () => Promise<void>
+  /** Adds lines to the zoo.cfg of all servers, for their later starts. They replace the lines of the previous call, and end with `renew`. */
+  readonly configure?: ((lines: readonly string[]) => void) | undefined
+  /** The server's snapshots and logs, if the suite may replace them. */
+  readonly dataFolderOf?: (server: number) => DataFolder
+  /** The end of what the server has printed. */
+  readonly outputOf?: (server: number) => string
 }
 
 export type ServerAction = 'kill' | 'start' | 'pause' | 'resume'

@@ -1,0 +1,53 @@
+/** The snapshots and logs in the `dataDir` of a server that the suite has launched (FILES-11). */
+import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { FileDisk } from '../../server/io/disk/file-disk.js'
+import { type LogReader, readLog } from '../../server/storage/log/log-reader.js'
+import { sorted, versionFolder } from '../../server/storage/names.js'
+import { isSnapshotHeader } from '../../server/storage/snapshot/snapshot-format.js'
+
+const disk = new FileDisk()
+
+export class DataFolder {
+  private readonly path: string
+
+  constructor(dataDir: string) {
+    this.path = join(dataDir, versionFolder)
+  }
+
+  /** The names of the snapshots, then those of the logs, each the oldest first. */
+  list(): readonly string[] {
+    return [...this.namesOf('snapshot'), ...this.namesOf('log')]
+  }
+
+  write(name: string, bytes: Uint8Array): void {
+    writeFileSync(join(this.path, name), bytes)
+  }
+
+  remove(names: readonly string[]): void {
+    for (const name of names) rmSync(join(this.path, name))
+  }
+
+  /** Whether the server's files have the format of `spec/files`: there is a snapshot, and a log has the creation of this znode. */
+  hasLogged(znode: string): boolean {
+    const isSnapshot = (name: string) =>
+      /\.(gz|snappy)$/.test(name) || isSnapshotHeader(disk.read(join(this.path, name)))
+    const hasCreation = (name: string) => readLog(disk, join(this.path, name), (log) => creates(log, znode))
+    return this.namesOf('snapshot').some(isSnapshot) && this.namesOf('log').toReversed().some(hasCreation)
+  }
+
+  private namesOf(kind: 'log' | 'snapshot'): readonly string[] {
+    const entries = existsSync(this.path) ? readdirSync(this.path, { withFileTypes: true }) : []
+    const files = entries.filter((each) => each.isFile()).map(({ name }) => name)
+    return sorted(kind, files).map(({ name }) => name)
+  }
+}
+
+function creates(log: LogReader, znode: string): boolean {
+  if (!log.header()) return false
+  for (let found = log.next(-1n); found.kind === 'record'; found = log.next(-1n)) {
+    const { txn } = found.transaction
+    if (txn.op === 'create' && txn.path === znode) return true
+  }
+  return false
+}

@@ -1,0 +1,81 @@
+/** Plays a case of files: kills the server, replaces its snapshots and logs, starts it, and compares its tree with the spec's. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { zxidOf } from '../../../server/storage/names.js'
+import type { DataFolder } from '../../io/data-folder.js'
+import type { Case } from '../case.js'
+import { DeviationError, deviationOf } from '../judge/deviation.js'
+import type { Played } from '../play-case.js'
+import type { TargetServers } from '../target/target-servers.js'
+import { expectHistory } from './expect-history.js'
+import type { Files } from './files.js'
+import { purging } from './settings.js'
+
+export interface FilesOptions {
+  /** A single server, which runs. */
+  readonly servers: TargetServers
+  readonly folder: DataFolder
+  /** A znode that was just created. */
+  readonly root: string
+  /** Time limit for answers, in milliseconds. */
+  readonly patience: number
+}
+
+/** How long a server that serves may take to purge, in milliseconds. */
+const purgeTime = 2000
+
+export async function playFiles({ rules }: Case, given: Files, options: FilesOptions): Promise<Played> {
+  const { servers, folder, root, patience } = options
+  const transcript: string[] = []
+  const skip = (skipped: string): Played => ({ deviation: undefined, skipped, transcript })
+  if (!folder.hasLogged(root)) return skip('the server does not keep the files of spec/files in its dataDir')
+  const { history, snapshot, files, retained } = given
+  const rule = rules[0]!
+  const note = (text: string) => void transcript.push(`  ${text}`)
+  const startAndCompare = async (): Promise<void> => {
+    transcript.push('> the server starts')
+    await servers.apply('start', [1]).catch((error: unknown) => {
+      if (!(error instanceof DeviationError)) throw error
+      for (const line of servers.lastOutputOf(1)) transcript.push(`< ${line}`)
+      throw new DeviationError(rule, 'the server does not start on these files', ['it serves their tree'])
+    })
+    await expectHistory(servers.clientOn(1)!, { history, snapshot, rule, patience, note })
+  }
+  try {
+    await servers.apply('kill', [1])
+    folder.remove(folder.list())
+    transcript.push(
+      `> the server is killed, and gets these files with ${history.transactions.length} transactions:`,
+    )
+    for (const { name, bytes, damage } of files) {
+      folder.write(name, bytes)
+      note(damage === undefined ? name : `${name}: ${damage}`)
+    }
+    if (retained !== undefined) servers.configure(purging)
+    await startAndCompare()
+    if (retained === undefined) return { deviation: undefined, transcript }
+    if (!(await isPurged(folder, files[0]!.name))) return skip('the server does not purge when it starts')
+    servers.configure([])
+    await servers.apply('kill', [1])
+    const left = folder.list()
+    transcript.push(`> the server is killed after its purge, which has left ${left.join(', ')}`)
+    const oldest = retained.find((name) => left.includes(name))
+    if (oldest !== undefined) {
+      folder.remove(left.filter((name) => (zxidOf('snapshot', name) ?? 0n) > zxidOf('snapshot', oldest)!))
+      transcript.push(`> the snapshots after ${oldest} are lost`)
+    }
+    await startAndCompare()
+    return { deviation: undefined, transcript }
+  } catch (error) {
+    if (!(error instanceof DeviationError)) throw error
+    return { deviation: deviationOf(error, undefined), transcript }
+  }
+}
+
+async function isPurged(folder: DataFolder, oldest: string): Promise<boolean> {
+  const until = performance.now() + purgeTime
+  while (folder.list().includes(oldest)) {
+    if (performance.now() > until) return false
+    await sleep(20)
+  }
+  return true
+}

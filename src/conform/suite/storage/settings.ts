@@ -1,0 +1,7 @@
+/** Lines of zoo.cfg with which a server does within a case what it otherwise does after hours. */
+
+/** A new log and a snapshot after at most ten transactions. Each log reserves 16 KB instead of 64 MB. */
+export const rolling: readonly string[] = ['snapCount=10', 'preAllocSize=16']
+
+/** A purge at each start (FILES-12). */
+export const purging: readonly string[] = ['autopurge.purgeInterval=1', 'autopurge.snapRetainCount=3']
