@@ -1,18 +1,23 @@
 // Drives Apache's Java client for `zoospec conform client`: java -cp JARS:FOLDER JavaClient {servers}
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
+import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.AsyncCallback;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
 
 public class JavaClient {
     static synchronized void tell(String line) {
@@ -61,19 +66,30 @@ public class JavaClient {
             int id = Integer.parseInt(field(line, "id"));
             String path = field(line, "path"), data = field(line, "data");
             boolean watch = "true".equals(field(line, "watch"));
+            int version = version(line);
             switch (field(line, "op")) {
-                case "create" -> client.create(path, data.getBytes(), Ids.OPEN_ACL_UNSAFE,
-                    "true".equals(field(line, "ephemeral")) ? CreateMode.EPHEMERAL : CreateMode.PERSISTENT,
+                case "create", "createSequential" -> client.create(path, data.getBytes(), Ids.OPEN_ACL_UNSAFE,
+                    CreateMode.fromFlag(("true".equals(field(line, "ephemeral")) ? 1 : 0) + (field(line, "op").equals("create") ? 0 : 2)),
                     (code, asked, context, name) -> answer(id, code, text(String.valueOf(name))), null);
-                case "delete" -> client.delete(path, -1, (code, asked, context) -> answer(id, code, null), null);
+                case "delete", "deleteIf" -> client.delete(path, version, (code, asked, context) -> answer(id, code, null), null);
                 case "exists" -> client.exists(path, watch,
                     (code, asked, context, stat) -> answer(id, code == -101 ? 0 : code, stat != null), null);
                 case "getData" -> client.getData(path, watch,
-                    (code, asked, context, found, stat) -> answer(id, code, code == 0 ? text(new String(found)) : null), null);
+                    (code, asked, context, found, stat) -> answer(id, code, found != null ? text(new String(found)) : null), null);
                 case "getChildren" -> client.getChildren(path, watch, (AsyncCallback.ChildrenCallback)
                     (code, asked, context, names) -> answer(id, code, code == 0 ? list(names) : null), null);
-                case "setData" -> client.setData(path, data.getBytes(), -1,
-                    (code, asked, context, stat) -> answer(id, code, null), null);
+                case "setData", "setDataIf" -> client.setData(path, data.getBytes(), version,
+                    (code, asked, context, stat) -> answer(id, code, code == 0 ? stat.getVersion() : null), null);
+                case "stat" -> client.exists(path, false,
+                    (code, asked, context, stat) -> answer(id, code == -101 ? 0 : code, code == 0 ? fields(stat) : null), null);
+                case "multi" -> client.multi(parts(line),
+                    (code, asked, context, results) -> answer(id, code, code == 0 ? paths(results) : null), null);
+                case "addWatch" -> client.addWatch(path,
+                    "true".equals(field(line, "recursive")) ? AddWatchMode.PERSISTENT_RECURSIVE : AddWatchMode.PERSISTENT,
+                    (code, asked, context) -> answer(id, code, null), null);
+                case "removeWatches" -> client.removeAllWatches(path, Watcher.WatcherType.Any, false,
+                    (code, asked, context) -> answer(id, code, null), null);
+                case "chroot" -> answer(id, 0, true);
                 case "close" -> {
                     client.close();
                     answer(id, 0, null);
@@ -81,6 +97,35 @@ public class JavaClient {
                 default -> tell("\"id\":" + id + ",\"error\":\"unsupported\"");
             }
         }
+    }
+
+    static int version(String call) {
+        return field(call, "version") == null ? -1 : Integer.parseInt(field(call, "version"));
+    }
+
+    static List<Op> parts(String line) {
+        List<Op> parts = new ArrayList<>();
+        for (String part : line.substring(line.indexOf('[')).split("},")) {
+            String path = field(part, "path"), data = field(part, "data");
+            parts.add(switch (field(part, "op")) {
+                case "create" -> Op.create(path, data.getBytes(), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                case "setData" -> Op.setData(path, data.getBytes(), version(part));
+                case "delete" -> Op.delete(path, version(part));
+                default -> Op.check(path, version(part));
+            });
+        }
+        return parts;
+    }
+
+    static String paths(List<OpResult> results) {
+        return list(results.stream().map(each -> each instanceof OpResult.CreateResult created ? created.getPath() : "").toList());
+    }
+
+    static String fields(Stat stat) {
+        return String.format("{'czxid':'%d','mzxid':'%d','ctime':%d,'mtime':%d,'version':%d,'cversion':%d,'aversion':%d,"
+            + "'ephemeralOwner':'%d','dataLength':%d,'numChildren':%d,'pzxid':'%d'}",
+            stat.getCzxid(), stat.getMzxid(), stat.getCtime(), stat.getMtime(), stat.getVersion(), stat.getCversion(), stat.getAversion(),
+            stat.getEphemeralOwner(), stat.getDataLength(), stat.getNumChildren(), stat.getPzxid()).replace('\'', '"');
     }
 
     static String list(List<String> names) {

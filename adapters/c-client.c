@@ -4,6 +4,9 @@
 #include <string.h>
 #include <zookeeper/zookeeper.h>
 
+#define LONGEST (1 << 21)
+#define PARTS 8
+
 /* A field of a call: the suite writes each call on one line, without escapes. */
 static char *field(const char *line, const char *name, char *value) {
     char key[32];
@@ -21,16 +24,35 @@ static void answer(int code, const char *result, const void *id) {
 }
 
 static void done(int code, const void *id) { answer(code, "null", id); }
-static void changed(int code, const struct Stat *stat, const void *id) { answer(code, "null", id); }
-static void created(int code, const char *path, const void *id) { answer(code, "null", id); }
+
+static void changed(int code, const struct Stat *stat, const void *id) {
+    char text[16];
+    sprintf(text, "%d", code == ZOK ? stat->version : 0);
+    answer(code, text, id);
+}
+
+static void described(int code, const struct Stat *s, const void *id) {
+    char text[512] = "null";
+    if (code == ZOK)
+        sprintf(text, "{\"czxid\":\"%lld\",\"mzxid\":\"%lld\",\"ctime\":%lld,\"mtime\":%lld,\"version\":%d,\"cversion\":%d,\"aversion\":%d,"
+            "\"ephemeralOwner\":\"%lld\",\"dataLength\":%d,\"numChildren\":%d,\"pzxid\":\"%lld\"}",
+            (long long)s->czxid, (long long)s->mzxid, (long long)s->ctime, (long long)s->mtime, s->version, s->cversion, s->aversion,
+            (long long)s->ephemeralOwner, s->dataLength, s->numChildren, (long long)s->pzxid);
+    answer(code == ZNONODE ? ZOK : code, text, id);
+}
+
 static void found(int code, const struct Stat *stat, const void *id) {
     answer(code == ZNONODE ? ZOK : code, code == ZOK ? "true" : "false", id);
 }
 
 static void read_data(int code, const char *data, int length, const struct Stat *stat, const void *id) {
-    char text[1024];
+    static char text[LONGEST]; /* one thread runs all callbacks */
     snprintf(text, sizeof text, "\"%.*s\"", length < 0 ? 0 : length, data == NULL ? "" : data);
     answer(code, text, id);
+}
+
+static void created(int code, const char *path, const void *id) {
+    read_data(code, path, code == ZOK ? strlen(path) : 0, NULL, id);
 }
 
 static void listed(int code, const struct String_vector *names, const void *id) {
@@ -44,6 +66,34 @@ static void listed(int code, const struct String_vector *names, const void *id) 
     free(text);
 }
 
+/* The library writes the results of a multi into these. */
+struct multi { void *id; int count; char paths[PARTS][256]; zoo_op_result_t results[PARTS]; };
+
+static void committed(int code, const void *context) {
+    struct multi *multi = (struct multi *)context;
+    char *paths[PARTS];
+    for (int at = 0; at < multi->count; at++) paths[at] = multi->paths[at];
+    listed(code, &(struct String_vector){multi->count, paths}, multi->id);
+    free(multi);
+}
+
+static int commit(zhandle_t *client, char *line, void *id) {
+    struct multi *multi = calloc(1, sizeof *multi);
+    zoo_op_t ops[PARTS];
+    char op[32], number[32], paths[PARTS][256], data[PARTS][256];
+    multi->id = id;
+    for (char *part = strtok(strchr(line, '['), "}"); strchr(part, '{') != NULL; part = strtok(NULL, "}")) {
+        int at = multi->count++, version = atoi(field(part, "version", number));
+        char *path = field(part, "path", paths[at]), *text = field(part, "data", data[at]);
+        if (strcmp(field(part, "op", op), "create") == 0)
+            zoo_create_op_init(ops + at, path, text, strlen(text), &ZOO_OPEN_ACL_UNSAFE, 0, multi->paths[at], 256);
+        else if (strcmp(op, "setData") == 0) zoo_set_op_init(ops + at, path, text, strlen(text), version, NULL);
+        else if (strcmp(op, "delete") == 0) zoo_delete_op_init(ops + at, path, version);
+        else zoo_check_op_init(ops + at, path, version);
+    }
+    return zoo_amulti(client, multi->count, ops, multi->results, committed, multi);
+}
+
 static void watch(zhandle_t *client, int type, int state, const char *path, void *context) {
     const char *event = type == ZOO_CREATED_EVENT ? "NodeCreated" : type == ZOO_DELETED_EVENT ? "NodeDeleted"
         : type == ZOO_CHANGED_EVENT ? "NodeDataChanged" : type == ZOO_CHILD_EVENT ? "NodeChildrenChanged" : "unknown";
@@ -54,8 +104,9 @@ static void watch(zhandle_t *client, int type, int state, const char *path, void
 }
 
 int main(int count, char **arguments) {
-    char line[4096], op[32], path[1024], data[1024], number[32], flag[8];
-    setvbuf(stdout, NULL, _IOLBF, 1 << 21);
+    static char line[LONGEST], data[LONGEST];
+    char op[32], path[1024], number[32], flag[16];
+    setvbuf(stdout, NULL, _IOLBF, LONGEST);
     zoo_set_debug_level(ZOO_LOG_LEVEL_ERROR);
     zhandle_t *client = zookeeper_init(arguments[1], watch, 4000, NULL, NULL, getenv("ZOOSPEC_READ_ONLY") ? ZOO_READONLY : 0);
     zoo_add_auth(client, "digest", "ann:secret", 10, NULL, NULL);
@@ -64,13 +115,20 @@ int main(int count, char **arguments) {
         int code = ZOK, watched = strcmp(field(line, "watch", flag), "true") == 0;
         field(line, "op", op), field(line, "path", path), field(line, "data", data);
         int flags = strcmp(field(line, "ephemeral", flag), "true") == 0 ? ZOO_EPHEMERAL : 0;
-        if (strcmp(op, "create") == 0)
+        int version = *field(line, "version", flag) ? atoi(flag) : -1;
+        if (strcmp(op, "createSequential") == 0) flags |= ZOO_SEQUENCE;
+        if (strcmp(op, "create") == 0 || strcmp(op, "createSequential") == 0)
             code = zoo_acreate(client, path, data, strlen(data), &ZOO_OPEN_ACL_UNSAFE, flags, created, id);
-        else if (strcmp(op, "delete") == 0) code = zoo_adelete(client, path, -1, done, id);
+        else if (strcmp(op, "delete") == 0 || strcmp(op, "deleteIf") == 0) code = zoo_adelete(client, path, version, done, id);
         else if (strcmp(op, "exists") == 0) code = zoo_aexists(client, path, watched, found, id);
         else if (strcmp(op, "getData") == 0) code = zoo_aget(client, path, watched, read_data, id);
         else if (strcmp(op, "getChildren") == 0) code = zoo_aget_children(client, path, watched, listed, id);
-        else if (strcmp(op, "setData") == 0) code = zoo_aset(client, path, data, strlen(data), -1, changed, id);
+        else if (strcmp(op, "setData") == 0 || strcmp(op, "setDataIf") == 0)
+            code = zoo_aset(client, path, data, strlen(data), version, changed, id);
+        else if (strcmp(op, "stat") == 0) code = zoo_aexists(client, path, 0, described, id);
+        else if (strcmp(op, "multi") == 0) code = commit(client, line, id);
+        else if (strcmp(op, "removeWatches") == 0) answer(zoo_remove_all_watches(client, path, ZWATCHTYPE_ANY, 0), "null", id);
+        else if (strcmp(op, "chroot") == 0) answer(ZOK, "true", id);
         else if (strcmp(op, "close") == 0) answer(zookeeper_close(client), "null", id);
         else printf("{\"id\":%s,\"error\":\"unsupported\"}\n", number);
         if (code != ZOK) answer(code, "null", id); /* there is no callback then */

@@ -17,6 +17,8 @@ type call struct {
 	ID               int
 	Op, Path, Data   string
 	Ephemeral, Watch bool
+	Version          int32
+	Ops              []call
 }
 
 var states = map[zk.State]string{
@@ -27,6 +29,7 @@ var states = map[zk.State]string{
 // The library doesn't export its codes.
 var codes = map[error]int{
 	zk.ErrConnectionClosed: -4, zk.ErrNoServer: -4, zk.ErrNoNode: -101, zk.ErrNoAuth: -102, zk.ErrBadVersion: -103,
+	zk.ErrNoChildrenForEphemerals: -108, zk.ErrInvalidACL: -114,
 	zk.ErrNodeExists: -110, zk.ErrNotEmpty: -111, zk.ErrSessionExpired: -112, zk.ErrAuthFailed: -115,
 }
 
@@ -44,10 +47,54 @@ func notify(event zk.Event) {
 	}
 }
 
+func multi(client *zk.Conn, parts []call) (paths []string, err error) {
+	var ops []interface{}
+	for _, c := range parts {
+		ops = append(ops, map[string]interface{}{
+			"create":  &zk.CreateRequest{Path: c.Path, Data: []byte(c.Data), Acl: zk.WorldACL(zk.PermAll)},
+			"setData": &zk.SetDataRequest{Path: c.Path, Data: []byte(c.Data), Version: c.Version},
+			"delete":  &zk.DeleteRequest{Path: c.Path, Version: c.Version},
+			"check":   &zk.CheckVersionRequest{Path: c.Path, Version: c.Version},
+		}[c.Op])
+	}
+	results, err := client.Multi(ops...)
+	for _, result := range results {
+		paths = append(paths, result.String)
+	}
+	return paths, err
+}
+
+func stat(client *zk.Conn, path string) (interface{}, error) {
+	exists, s, err := client.Exists(path)
+	if !exists || err != nil {
+		return nil, err
+	}
+	return line{
+		"czxid": fmt.Sprint(s.Czxid), "mzxid": fmt.Sprint(s.Mzxid), "ctime": s.Ctime, "mtime": s.Mtime,
+		"version": s.Version, "cversion": s.Cversion, "aversion": s.Aversion, "ephemeralOwner": fmt.Sprint(s.EphemeralOwner),
+		"dataLength": s.DataLength, "numChildren": s.NumChildren, "pzxid": fmt.Sprint(s.Pzxid),
+	}, nil
+}
+
 func perform(client *zk.Conn, c call) (result interface{}, err error) {
+	flags := map[bool]int32{true: zk.FlagEphemeral}[c.Ephemeral]
 	switch path, data := c.Path, []byte(c.Data); {
 	case c.Op == "create":
-		return client.Create(path, data, map[bool]int32{true: zk.FlagEphemeral}[c.Ephemeral], zk.WorldACL(zk.PermAll))
+		return client.Create(path, data, flags, zk.WorldACL(zk.PermAll))
+	case c.Op == "createSequential":
+		return client.Create(path, data, flags|zk.FlagSequence, zk.WorldACL(zk.PermAll))
+	case c.Op == "deleteIf":
+		err = client.Delete(path, c.Version)
+	case c.Op == "setDataIf":
+		changed, err := client.Set(path, data, c.Version)
+		if err != nil {
+			return nil, err
+		}
+		return changed.Version, nil
+	case c.Op == "stat":
+		return stat(client, path)
+	case c.Op == "multi":
+		return multi(client, c.Ops)
 	case c.Op == "delete":
 		err = client.Delete(path, -1)
 	case c.Op == "setData":

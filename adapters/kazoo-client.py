@@ -4,6 +4,7 @@ import os
 import sys
 import time
 from kazoo.client import KazooClient
+from kazoo.exceptions import RolledBackError
 from kazoo.protocol.states import EventType, KeeperState
 
 states = {
@@ -42,15 +43,44 @@ client = KazooClient(
 client.add_listener(lambda _: tell(state=states[client.client_state]))
 client.start(timeout=60)
 
+
+def multi(call):
+    transaction = client.transaction()
+    for part in call['ops']:
+        data = [part['data'].encode()] if 'data' in part else []
+        version = [part['version']] if 'version' in part else []
+        getattr(transaction, part['op'].replace('setData', 'set_data'))(part['path'], *data, *version)
+    return transaction.commit_async()
+
+
+def parts(results):
+    for result in results:
+        if isinstance(result, Exception) and not isinstance(result, RolledBackError):
+            raise result
+    return results
+
+
+def fields(stat):
+    return stat and {name: str(value) for name, value in stat._asdict().items()}
+
+
+def create(c):
+    return client.create_async(
+        c['path'], c['data'].encode(), ephemeral=c['ephemeral'], sequence=c['op'] == 'createSequential')
+
+
 # Each starts an operation; the second function makes its result readable as JSON.
 calls = {
-    'create': (lambda c: client.create_async(c['path'], c['data'].encode(), ephemeral=c['ephemeral']), str),
-    'delete': (lambda c: client.delete_async(c['path']), bool),
+    'create': (create, str),
+    'delete': (lambda c: client.delete_async(c['path'], c.get('version', -1)), bool),
     'exists': (lambda c: client.exists_async(c['path'], watcher(c)), bool),
-    'getData': (lambda c: client.get_async(c['path'], watcher(c)), lambda result: result[0].decode()),
+    'getData': (lambda c: client.get_async(c['path'], watcher(c)), lambda result: (result[0] or b'').decode()),
     'getChildren': (lambda c: client.get_children_async(c['path'], watcher(c)), list),
-    'setData': (lambda c: client.set_async(c['path'], c['data'].encode()), lambda stat: stat.version),
+    'setData': (lambda c: client.set_async(c['path'], c['data'].encode(), c.get('version', -1)), lambda stat: stat.version),
+    'stat': (lambda c: client.exists_async(c['path']), fields),
+    'multi': (multi, parts),
 }
+calls.update(createSequential=calls['create'], deleteIf=calls['delete'], setDataIf=calls['setData'])
 
 
 def answer(call, readable, result):
@@ -65,6 +95,8 @@ for line in sys.stdin:
     if call['op'] == 'close':
         client.stop()
         tell(id=call['id'], result=None)
+    elif call['op'] == 'chroot':
+        tell(id=call['id'], result=True)
     elif call['op'] in calls:
         start, readable = calls[call['op']]
         start(call).rawlink(lambda result, call=call, readable=readable: answer(call, readable, result))

@@ -22,21 +22,56 @@ client.connect()
 const watcher = ({ watch }) =>
   watch ? (event) => tell({ event: events[event.getType()], path: event.getPath() }) : null
 
-const calls = {
-  create: (call, done) =>
-    client.create(
-      call.path,
-      Buffer.from(call.data),
-      zookeeper.CreateMode[call.ephemeral ? 'EPHEMERAL' : 'PERSISTENT'],
-      done,
+const { CreateMode } = zookeeper
+const create = (suffix) => (call, done) =>
+  client.create(
+    call.path,
+    Buffer.from(call.data),
+    CreateMode[(call.ephemeral ? 'EPHEMERAL' : 'PERSISTENT') + suffix],
+    done,
+  )
+const remove = ({ path, version = -1 }, done) => client.remove(path, version, done)
+const setData = ({ path, data, version = -1 }, done) =>
+  client.setData(path, Buffer.from(data), version, (error, stat) => done(error, stat?.version))
+
+/** The library has numbers of 64 bits as buffers. */
+const fields = (stat) =>
+  Object.fromEntries(
+    stat.specification.map(({ name }) => [
+      name,
+      Buffer.isBuffer(stat[name]) ? String(stat[name].readBigInt64BE()) : stat[name],
+    ]),
+  )
+
+function multi({ ops }, done) {
+  const transaction = client.transaction()
+  for (const { op, path, data, version } of ops)
+    if (op === 'create') transaction.create(path, Buffer.from(data))
+    else if (op === 'setData') transaction.setData(path, Buffer.from(data), version)
+    else transaction[op === 'delete' ? 'remove' : op](path, version)
+  transaction.commit((error, results) =>
+    done(
+      error,
+      results?.map(({ path }) => path),
     ),
-  delete: (call, done) => client.remove(call.path, -1, done),
+  )
+}
+
+const calls = {
+  create: create(''),
+  createSequential: create('_SEQUENTIAL'),
+  delete: remove,
+  deleteIf: remove,
   exists: (call, done) =>
     client.exists(call.path, watcher(call), (error, stat) => done(error, Boolean(stat))),
   getData: (call, done) =>
-    client.getData(call.path, watcher(call), (error, data) => done(error, String(data))),
+    client.getData(call.path, watcher(call), (error, data) => done(error, String(data ?? ''))),
   getChildren: (call, done) => client.getChildren(call.path, watcher(call), done),
-  setData: (call, done) => client.setData(call.path, Buffer.from(call.data), -1, (error) => done(error)),
+  setData,
+  setDataIf: setData,
+  stat: ({ path }, done) => client.exists(path, (error, stat) => done(error, stat && fields(stat))),
+  multi,
+  chroot: (_, done) => done(null, true),
   close: (_, done) => {
     client.once('disconnected', () => done())
     client.close()

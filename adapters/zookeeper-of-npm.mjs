@@ -29,18 +29,46 @@ for (const [name, event] of Object.entries(events)) client.on(name, (_, path) =>
 client.init()
 client.add_auth('digest', 'ann:secret', () => {})
 
+const create =
+  (flags) =>
+  ({ path, data, ephemeral }, done) =>
+    client.a_create(path, data, flags | (ephemeral ? ZooKeeper.ZOO_EPHEMERAL : 0), done)
+const remove = ({ path, version = -1 }, done) => client.a_delete_(path, version, done)
+const setData = ({ path, data, version = -1 }, done) =>
+  client.a_set(path, data, version, (code, error, stat) => done(code, error, stat?.version))
+
+/** The library has times as dates, the owner in hexadecimal, and zxids as numbers. */
+const fields = ({ ctime, mtime, ephemeralOwner, czxid, mzxid, pzxid, ...others }) => ({
+  ...others,
+  ...{
+    ctime: Number(ctime),
+    mtime: Number(mtime),
+    czxid: `${BigInt(czxid)}`,
+    mzxid: `${BigInt(mzxid)}`,
+    pzxid: `${BigInt(pzxid)}`,
+  },
+  ephemeralOwner: `${BigInt.asIntN(64, BigInt(`0x${ephemeralOwner}`))}`,
+})
+
 const calls = {
-  create: ({ path, data, ephemeral }, done) =>
-    client.a_create(path, data, ephemeral ? ZooKeeper.ZOO_EPHEMERAL : 0, done),
-  delete: ({ path }, done) => client.a_delete_(path, -1, done),
+  create: create(0),
+  createSequential: create(ZooKeeper.ZOO_SEQUENCE),
+  delete: remove,
+  deleteIf: remove,
   exists: ({ path, watch }, done) =>
     client.a_exists(path, watch, (code, _, stat) =>
-      done(code === ZooKeeper.ZNONODE ? 0 : code, _, stat !== undefined),
+      done(code === ZooKeeper.ZNONODE ? 0 : code, _, Boolean(stat)),
     ),
   getData: ({ path, watch }, done) =>
-    client.a_get(path, watch, (code, error, _, data) => done(code, error, String(data))),
+    client.a_get(path, watch, (code, error, _, data) => done(code, error, String(data ?? ''))),
   getChildren: ({ path, watch }, done) => client.a_get_children(path, watch, done),
-  setData: ({ path, data }, done) => client.a_set(path, data, -1, (code, error) => done(code, error)),
+  setData,
+  setDataIf: setData,
+  stat: ({ path }, done) =>
+    client.a_exists(path, false, (code, error, stat) =>
+      done(code === ZooKeeper.ZNONODE ? 0 : code, error, stat && fields(stat)),
+    ),
+  chroot: (_, done) => void done(0, '', true),
   close: (_, done) => {
     client.close()
     done(0)

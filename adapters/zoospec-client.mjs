@@ -35,40 +35,93 @@ async function tellStates() {
 }
 void tellStates()
 
-/** The first value is the result. The event is the next change, or the next value if the client has missed the change. */
-async function watch(path, method, kinds, eventOf) {
+/** What ends the watches of each path. */
+const removals = new Map()
+const removalOf = (path) => removals.get(path) ?? removals.set(path, new AbortController()).get(path)
+
+/**
+ * The library has no one-time watches, so a loop stands in for each. Its first value is the result. The event is the next change, or the
+ * next value if the client has missed the change.
+ * @param eventsOf gives the events that reach the watch, by the first value; none if the read sets no watch
+ */
+async function watch(path, method, eventsOf) {
   const stop = new AbortController()
-  const values = client[method](path, { signal: stop.signal })
+  const signal = AbortSignal.any([stop.signal, removalOf(path).signal])
+  const values = client[method](path, { signal })
   const first = (await values.next()).value
+  const events = eventsOf(first)
   const report = (event) => {
-    if (event && !stop.signal.aborted) tell({ event, path })
+    if (event && !signal.aborted) tell({ event, path })
     stop.abort()
   }
   const hear = async () => {
-    for await (const { type } of client.watch(path, { signal: stop.signal }))
-      if (kinds.test(type)) report(type)
+    for await (const { type } of client.watch(path, { signal })) if (events.includes(type)) report(type)
   }
-  const read = values.next().then(({ done, value }) => report(!done && eventOf(first, value)))
-  void Promise.allSettled([hear(), read])
+  const read = async () => {
+    const { done, value } = await values.next()
+    report(!done && (value === null ? 'NodeDeleted' : events[0]))
+  }
+  if (events.length === 0) await values.return()
+  else void Promise.allSettled([hear(), read()])
   return first
 }
 
-const dataEvent = (before, now) =>
-  now === null ? 'NodeDeleted' : before === null ? 'NodeCreated' : 'NodeDataChanged'
-const childEvent = (_, now) => (now === null ? 'NodeDeleted' : 'NodeChildrenChanged')
-const watchData = (path) => watch(path, 'watchData', /Created|Deleted|Data/, dataEvent)
-const watchChildren = (path) => watch(path, 'watchChildren', /Deleted|Children/, childEvent)
+const ofZnode =
+  (change, ofNone = []) =>
+  (first) =>
+    first === null ? ofNone : [change, 'NodeDeleted']
 const found = (value) => value ?? Promise.reject({ code: 'NoNode' })
 
+async function addWatch({ path, recursive }) {
+  const hear = async () => {
+    for await (const event of client.watch(path, { recursive, signal: removalOf(path).signal }))
+      if (event.type !== 'missed') tell({ event: event.type, path: event.path })
+  }
+  hear().catch(() => {})
+  await client.sync() // Loops don't report the answers to their requests, but this one comes after them.
+}
+
+async function removeWatches({ path }) {
+  removalOf(path).abort()
+  removals.delete(path)
+  await client.sync()
+}
+
+const create =
+  (sequential) =>
+  async ({ path, data, ephemeral }) =>
+    (await client.create(path, data, { ephemeral, sequential })).path
+const remove = ({ path, version = -1 }) => client.delete(path, { version })
+const setData = async ({ path, data, version = -1 }) =>
+  (await client.setData(path, data, { version })).version
+const fields = (stat) =>
+  stat && Object.fromEntries(Object.entries(stat).map(([name, value]) => [name, `${value}`]))
+
 const calls = {
-  create: async ({ path, data, ephemeral }) => (await client.create(path, data, { ephemeral })).path,
-  delete: ({ path }) => client.delete(path),
-  exists: async ({ path, watch }) => (await (watch ? watchData(path) : client.exists(path))) !== null,
-  getData: async ({ path, watch }) =>
-    `${(await (watch ? watchData(path).then(found) : client.getData(path))).data}`,
-  getChildren: async ({ path, watch }) =>
-    watch ? watchChildren(path).then(found) : (await client.getChildren(path)).children,
-  setData: async ({ path, data }) => (await client.setData(path, data)).version,
+  create: create(false),
+  createSequential: create(true),
+  delete: remove,
+  deleteIf: remove,
+  exists: async ({ path, watch: isWatched }) =>
+    (await (isWatched
+      ? watch(path, 'watchData', ofZnode('NodeDataChanged', ['NodeCreated']))
+      : client.exists(path))) !== null,
+  getData: async ({ path, watch: isWatched }) =>
+    `${(await (isWatched ? watch(path, 'watchData', ofZnode('NodeDataChanged')).then(found) : client.getData(path))).data}`,
+  getChildren: async ({ path, watch: isWatched }) =>
+    isWatched
+      ? watch(path, 'watchChildren', ofZnode('NodeChildrenChanged')).then(found)
+      : (await client.getChildren(path)).children,
+  setData,
+  setDataIf: setData,
+  stat: async ({ path }) => fields(await client.exists(path)),
+  multi: async ({ ops }) =>
+    (await client.multi(ops.map(({ op, path, ...others }) => ({ [op]: path, ...others })))).map(
+      (result) => result?.path,
+    ),
+  addWatch,
+  removeWatches,
+  chroot: async () => true,
   close: () => client.close(),
 }
 

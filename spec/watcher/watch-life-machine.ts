@@ -36,7 +36,7 @@ export type WatchLifeEvent =
 type Change = Extract<WatchLifeEvent, { type: 'CHANGE' }>
 
 /** The changes that reach each kind of watch (WATCHER-30 to WATCHER-34). */
-const reaching: Readonly<Record<WatchKind, readonly Change['change'][]>> = {
+export const reaching: Readonly<Record<WatchKind, readonly Change['change'][]>> = {
   data: ['dataChanged', 'deleted'],
   exist: ['created'],
   child: ['childrenChanged', 'deleted'],

@@ -1,4 +1,4 @@
-/** Turns calls of the API into requests, and refuses what no server takes. */
+/** Turns calls of the API into requests (CLIENT-29), and refuses what no server takes. */
 import { CreateMode, openAcl, type MultiOp } from '../../spec/vocabulary/index.js'
 import { pathProblem } from '../core/tree/paths.js'
 import type { Acl, Creation, Data, Operation } from './client-types.js'
@@ -14,7 +14,7 @@ import {
 } from './check-options.js'
 import { ZooKeeperError } from './zookeeper-error.js'
 
-/** The path below the client's root. Throws a {@link ZooKeeperError} for what is no path. */
+/** CLIENT-47: the path below the client's root. Throws a {@link ZooKeeperError} for what is no path. */
 export function absolute(path: string, chroot: string, operation: string, isPrefix = false): string {
   const wrong = (why: string): never => {
     throw new ZooKeeperError('BadArguments', operation, { path: String(path), hint: why })
@@ -27,7 +27,7 @@ export function absolute(path: string, chroot: string, operation: string, isPref
   return path === '/' && chroot !== '' && !isPrefix ? chroot : chroot + path
 }
 
-/** The path as the application has it. What is above the client's root has its full path. */
+/** CLIENT-48: the path as the application has it. What is above the client's root has its full path. */
 export function relative(path: string, chroot: string): string {
   if (path === chroot) return '/'
   return path.startsWith(`${chroot}/`) ? path.slice(chroot.length) : path

@@ -1,4 +1,4 @@
-/** Requests as promises: of the result, or of the server's error. */
+/** Requests as promises: of the result, or of the server's error (CLIENT-44). */
 import { errorName, type Reply, type Request, type Result } from '../../spec/vocabulary/index.js'
 import { withJson } from './json.js'
 import { onAbort } from './or-aborted.js'

@@ -1,52 +1,14 @@
 /** The client at the end of `docs/writing-a-client.md` does what the page says, on zoospec and on Apache ZooKeeper. */
-import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { pathToFileURL } from 'node:url'
 import test, { type ExecutionContext } from 'ava'
 import { startServer } from '../../src/server/io/server.js'
+import { loadPageClient, type PageClient, type PageReply as Reply, type PageTold as Told } from '../conform/client/page-client.js'
 import { isApacheInstalled, startApache } from '../interop/apache.js'
 import { newFolder, removeFolder, temporaryFolder } from '../support/folders.js'
 import { skipMissing } from '../support/skips.js'
 import { waitFor } from '../support/until.js'
 
-interface Told {
-  readonly state?: string
-  readonly event?: { readonly type: number; readonly path: string }
-}
-interface Reply {
-  readonly err: number
-  readonly zxid: bigint
-  readonly body: Buffer
-}
-interface PageClient {
-  readonly state: string
-  readonly sessionId: bigint
-  readonly lastZxidSeen: bigint
-  request(type: number, record: Buffer, watch?: string): Promise<Reply>
-  exists(path: string, isWatching?: boolean): Promise<Reply>
-  getData(path: string, isWatching?: boolean): Promise<Reply>
-  addWatch(path: string, mode: number): Promise<Reply>
-  auth(scheme: string, credentials: string): void
-  close(): Promise<void>
-  drop(): void
-}
-interface Page {
-  readonly Client: new (
-    servers: readonly { host: string; port: number }[],
-    options?: { timeout?: number; told?: (told: Told) => void },
-  ) => PageClient
-  readonly op: Readonly<Record<'create' | 'setData', number>>
-  int(value: number): Buffer
-  buffer(value: string | null): Buffer
-}
-
-const folder = newFolder()
-const [, source] = /^```js file=client\.mjs\n([^]*?)^```$/m.exec(readFileSync('docs/writing-a-client.md', 'utf8'))!
-writeFileSync(join(folder, 'client.mjs'), source!)
-const { Client, op, int, buffer } = (await import(pathToFileURL(join(folder, 'client.mjs')).href)) as Page
-
-test.after.always(() => removeFolder(folder))
+const { Client, op, int, buffer } = await loadPageClient()
 
 /** A client of the page on a server, and what it was told. */
 function open(t: ExecutionContext, port: number, timeout = 6000): { client: PageClient; told: Told[] } {

@@ -19,7 +19,7 @@ export interface Tested {
 
 const introduction = `# Client libraries compared
 
-\`npm run clients-page\` writes this page: it runs [\`npx zoospec conform client\`](testing-a-client.md) on each library. A cell names the rule that a library violates; an empty cell is a passed case. A case is skipped if the library or its adapter lacks the feature.
+\`npm run clients-page\` writes this page: it runs [\`npx zoospec conform client\`](testing-a-client.md) on each library, without the random programs. A cell names the rule that a library violates; an empty cell is a passed case. A case is skipped if the library or its adapter lacks the feature.
 [Findings](findings.md#client-libraries) explains the failures, with links to known reports. \`npx zoospec explain RULE\` prints a rule.
 `
 

@@ -7,7 +7,9 @@ import type { Library } from './libraries.js'
 /** @param folder as for `Library.prepare` */
 export async function judgeLibrary(library: Library, folder: string): Promise<ClientReport> {
   let [report, remarks] = ['', '']
-  await conformClientWith(['--launch', library.command(folder), '--at-once', '8', '--json'], {
+  // Only the names of the random programs have no colon. Whether a program meets a library's mistake is a matter of timing.
+  const flags = ['--only', ':', '--at-once', '8', '--json']
+  await conformClientWith(['--launch', library.command(folder), ...flags], {
     write: (text) => void (report += text),
     aside: { write: (text: string) => void (remarks += text) },
     look: { width: 100, paint: noPaint },

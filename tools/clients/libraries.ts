@@ -55,7 +55,7 @@ export const libraries: readonly Library[] = [
     version: () => versionOf('libzookeeper-java'),
     command: (folder) =>
       `java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp ${jars}:${folder} JavaClient {servers}`,
-    broken: ['CLIENT-15'],
+    broken: ['CLIENT-15', 'CLIENT-48'],
   },
   {
     name: "Apache's for C",
@@ -99,7 +99,7 @@ export const libraries: readonly Library[] = [
       ),
     version: () => versionOf('golang-github-samuel-go-zookeeper-dev'),
     command: (folder) => `${folder}/go-client {servers}`,
-    broken: ['CLIENT-11', 'CLIENT-13', 'CLIENT-15', 'CLIENT-18', 'CLIENT-35'],
+    broken: ['CLIENT-11', 'CLIENT-13', 'CLIENT-15', 'CLIENT-18', 'CLIENT-35', 'CLIENT-41'],
   },
   ofNpm('node-zookeeper-client', 'node-zookeeper-client.mjs {servers}', [
     ...[
@@ -107,6 +107,7 @@ export const libraries: readonly Library[] = [
       'CLIENT-15',
       'CLIENT-18',
       'CLIENT-21',
+      'CLIENT-29',
       'CLIENT-34',
       'CLIENT-35',
       'CLIENT-41',
@@ -117,6 +118,7 @@ export const libraries: readonly Library[] = [
   ofNpm('zookeeper', 'zookeeper-of-npm.mjs {servers} 3>&1 >&2', [
     'CLIENT-10',
     'CLIENT-35',
+    'CLIENT-44',
     'WATCHER-60',
     'WIRE-15',
   ]),

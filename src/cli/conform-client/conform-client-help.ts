@@ -9,8 +9,11 @@ export const conformClientFlags = {
       "starts your client's adapter; {servers} is HOST:PORT[,HOST:PORT...], {adapters} the folder of the bundled adapters",
   },
   only: { value: 'TEXT', about: 'run only cases with this text in their name, for example CLIENT-33' },
-  minutes: { value: 'M', about: 'after the cases, run random programs with random faults for M minutes' },
-  seed: { value: 'N', about: 'the seed of the random programs' },
+  minutes: {
+    value: 'M',
+    about: 'after the cases, run more random programs with random faults for M minutes',
+  },
+  seed: { value: 'N', about: 'the seed of those programs' },
   patience: { value: 'S', about: 'seconds to wait for a reply or a connection (default 15)' },
   'at-once': { value: 'N', about: 'concurrent cases, each with its own client and servers (default 4)' },
   ...reportFlags,

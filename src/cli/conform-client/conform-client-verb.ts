@@ -56,16 +56,17 @@ export async function conformClientWith(args: readonly string[], output: Output)
     progress(output, count())
   }
   const options = { command, patience: 1000 * whole('patience', 15), atOnce: whole('at-once', 4), ended }
+  const warn = (text: string): void => void output.aside.write(`${text}\n`)
   const began = performance.now()
   try {
     const results = await withProgressLines(output, count, async () => {
-      const ofCases = await runClientSuite(cases, options)
+      const ofCases = await runClientSuite(cases, { ...options, warn })
       if (random.milliseconds === 0) return ofCases
       const played = (all: number): void => {
         programs = all
         progress(output, count())
       }
-      return [...ofCases, await runClientPrograms(options, { ...random, waivers, ended: played })]
+      return [...ofCases, await runClientPrograms(options, { ...random, waivers, ended: played }, ofCases)]
     })
     progress(output, '')
     const seconds = (performance.now() - began) / 1000

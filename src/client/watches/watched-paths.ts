@@ -44,7 +44,7 @@ export class WatchedPaths {
 
   constructor(private readonly send: Send) {}
 
-  /** CLIENT-41 */
+  /** CLIENT-41, CLIENT-49 */
   paths(): WatchedLists {
     const lists = { persistent: [] as string[], recursive: [] as string[] }
     // The request for a new path is sent again by itself, and can fail alone if it is too long (CLIENT-28).
@@ -80,6 +80,7 @@ export class WatchedPaths {
     return () => this.remove(path, listener)
   }
 
+  /** CLIENT-46 */
   notify(event: Notification['event']): void {
     const { path, type } = event
     this.tell(path, 'persistent', event)

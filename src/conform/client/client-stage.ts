@@ -1,4 +1,4 @@
-/** One case's servers, the doors before them, and the client under test with its application. */
+/** One case's servers, the proxies before them, and the client under test with its application. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
   type ConnectRequest,
@@ -15,9 +15,18 @@ import type { ProxiedMessage } from '../../compare/traffic/proxied-message.js'
 import { DeviationError } from '../suite/judge/deviation.js'
 import { SkippedCase } from '../suite/played-cases.js'
 import type { Choice } from '../suite/result.js'
-import { Adapter, type Answer, type Call, errorOf, type Settings } from './io/adapter.js'
-import { CaseServers } from './io/case-servers.js'
-import { type DoorConnection, type DoorLog, FrontDoor, type Seen } from './io/front-door.js'
+import { type Answer, type Call, create, errorOf, exists, isUnsupported } from './calls.js'
+import { Adapter, type Settings } from './io/adapter.js'
+import { CaseServers, readTransactions } from './io/case-servers.js'
+import { FaultProxy } from './io/fault-proxy.js'
+import type { ProxyConnection, ProxyLog, Seen } from './io/proxy-connection.js'
+import { changesOf } from './judge/changes.js'
+import { History } from './judge/history.js'
+import { findFatal } from './judge/judge.js'
+import { ServerValues, sessionTimeout } from './server-values.js'
+
+/** Milliseconds between two looks of the judge at a case that waits. */
+const judgeInterval = 1000
 
 export interface ClientStageOptions {
   /** The shell command that starts the adapter, with `{servers}` in place of the addresses. */
@@ -32,22 +41,25 @@ export class ClientStage {
   readonly servers = new CaseServers()
   /** For the adapter that is started next. */
   settings: Settings = {}
-  private readonly log: DoorLog = { connections: [], seen: [], lines: this.lines }
+  /** For the adapter that is started next; empty for none. */
+  chroot = ''
+  readonly values = new ServerValues()
+  private readonly log: ProxyLog = { connections: [], seen: [], lines: this.lines, values: this.values }
   private readonly standalones: EmbeddedServer[] = []
-  private readonly doors: FrontDoor[] = []
+  private readonly proxies: FaultProxy[] = []
   private readonly others: OtherClient[] = []
   private running: Adapter | undefined
 
   constructor(readonly options: ClientStageOptions) {}
 
-  /** Starts a server, and a door before it. @param isOpen whether the door accepts connections at once */
-  async door(isOpen = true, server?: FrontDoor['server']): Promise<FrontDoor> {
+  /** Starts a server, and a proxy before it. @param isOpen whether the proxy accepts connections at once */
+  async proxy(isOpen = true, server?: FaultProxy['server']): Promise<FaultProxy> {
     const behind = server ?? (await this.server())
-    const name = this.doors.length === 0 ? '' : `server ${this.doors.length + 1}`
-    const door = new FrontDoor(name, await freePort(), behind, this.log)
-    this.doors.push(door)
-    if (isOpen) await door.open()
-    return door
+    const name = this.proxies.length === 0 ? '' : `server ${this.proxies.length + 1}`
+    const proxy = new FaultProxy(name, await freePort(), behind, this.log)
+    this.proxies.push(proxy)
+    if (isOpen) await proxy.open()
+    return proxy
   }
 
   /** @param keys of zoo.cfg */
@@ -68,23 +80,22 @@ export class ClientStage {
   }
 
   /** Starts the client, and waits until it has created `/a`. */
-  async start(...doors: readonly FrontDoor[]): Promise<void> {
-    this.launch(...doors)
+  async start(...proxies: readonly FaultProxy[]): Promise<void> {
+    this.launch(...proxies)
     await this.createFirst()
   }
 
   async createFirst(): Promise<void> {
-    const create = { op: 'create', path: '/a', data: 'one', ephemeral: false } as const
     // It fails where the first server refuses connections, and the client lets waiting requests fail (CLIENT-81).
-    await this.eventually(create, 'CLIENT-66')
+    await this.eventually(create('/a', 'one'), 'CLIENT-66')
   }
 
   /** Starts the client without waiting for it. */
-  launch(...doors: readonly FrontDoor[]): void {
+  launch(...proxies: readonly FaultProxy[]): void {
     const note = (line: string): void => void this.lines.push(line)
     this.running = new Adapter(
       this.options.command,
-      doors.map(({ address }) => address),
+      `${proxies.map(({ address }) => address).join(',')}${this.chroot}`,
       this.settings,
       note,
     )
@@ -92,6 +103,10 @@ export class ClientStage {
 
   get adapter(): Adapter {
     return this.running!
+  }
+
+  get strayLine(): string | undefined {
+    return this.running?.strayLine
   }
 
   /** A healthy client of the first server. */
@@ -103,18 +118,24 @@ export class ClientStage {
 
   // What the client does
 
-  get connections(): readonly DoorConnection[] {
+  /** Those for four-letter words too, and those on which the client has sent nothing. */
+  get allConnections(): readonly ProxyConnection[] {
     return this.log.connections
   }
 
-  get latest(): DoorConnection {
-    return this.log.connections.at(-1)!
+  /** Those for a session. A client can open others at any time, to ask a server for its state. */
+  get connections(): readonly ProxyConnection[] {
+    return this.log.connections.filter(({ purpose }) => purpose === 'session')
+  }
+
+  get latest(): ProxyConnection {
+    return this.connections.at(-1)!
   }
 
   /** Messages of a type, over all connections, oldest first. */
   seen<T extends ProxiedMessage['type']>(
     type: T,
-    connection?: DoorConnection,
+    connection?: ProxyConnection,
   ): readonly (Seen & { readonly message: Extract<ProxiedMessage, { readonly type: T }> })[] {
     const is = (each: Seen): each is Seen & { readonly message: Extract<ProxiedMessage, { type: T }> } =>
       each.message.type === type && (connection === undefined || each.connection === connection)
@@ -143,6 +164,33 @@ export class ClientStage {
     return this.until(rule, 'the client connects again', look, within)
   }
 
+  /** Ends the connection, and delays the next welcome, so that the calls which `act` makes wait for it. */
+  async duringHandshake(proxy: FaultProxy, act: () => void): Promise<void> {
+    const before = this.connections.length
+    proxy.next('connected', () => 'hold')
+    proxy.cut()
+    const holding = () => this.connections.slice(before).find(({ isHolding }) => isHolding)
+    const held = await this.until('CLIENT-66', 'the client connects again', holding)
+    act()
+    await this.pause(300)
+    held.release()
+  }
+
+  /** Waits until the client works again. The call comes late, so that it doesn't race with the watches that the client sets again. */
+  async reconnected(rule = 'CLIENT-66'): Promise<void> {
+    const isBack = () =>
+      !this.latest.isCut &&
+      this.latest.endedAt === undefined &&
+      this.seen('connected', this.latest).length > 0
+    await this.soon(() => isBack() || undefined, sessionTimeout)
+    const parts = (): number =>
+      this.seen('request', this.latest).filter(({ message }) => message.request?.op.startsWith('setWatches'))
+        .length
+    for (let sent = 0; await this.soon(() => parts() > sent || undefined, sent === 0 ? 1000 : 300);)
+      sent = parts()
+    await this.eventually(exists('/'), rule)
+  }
+
   // What the application does
 
   /** Calls the client and waits for the answer. */
@@ -153,9 +201,20 @@ export class ClientStage {
 
   async answer(id: number, rule = 'CLIENT-66'): Promise<Answer> {
     const answer = await this.until(rule, `call ${id} is answered`, () => this.adapter.answerTo(id))
-    if (answer.type === 'error' && answer.error === 'unsupported')
-      throw new SkippedCase('the adapter has no such operation')
+    if (isUnsupported(answer))
+      throw new SkippedCase(`the adapter has no ${this.adapter.calls[id - 1]!.call.op}`)
     return answer
+  }
+
+  /** Makes calls one after another. The judge compares their outcomes with the replies; here they only must not be lost. */
+  async perform(rule: string, ...calls: readonly Call[]): Promise<void> {
+    for (const call of calls) {
+      const answer = await this.ask(call, rule)
+      if (answer.type === 'error' && answer.error === ErrorCode.ConnectionLoss)
+        this.deviates(rule, `${call.op} fails with ConnectionLoss on a healthy server`, [
+          "the server's answer",
+        ])
+    }
   }
 
   /** The result of a call that must succeed. */
@@ -194,21 +253,40 @@ export class ClientStage {
 
   // Judgement
 
-  /** Waits until `look` returns a value; the rule is violated if it doesn't. Throws `AdapterFault` if the adapter breaks its format. */
+  history(): History {
+    const { calls, told } = this.adapter
+    const readChanges = () => changesOf(readTransactions(this.first), (zxid) => this.values.showZxid(zxid))
+    return new History({ calls, told, frames: this.log.seen, chroot: this.chroot, readChanges })
+  }
+
+  /** The client is not to blame for an answer or an event that the suite couldn't read. */
+  skipIfGarbled(): void {
+    const { garbledLine } = this.adapter
+    if (garbledLine !== undefined) throw new SkippedCase(garbledLine)
+  }
+
+  /** Waits until `look` returns a value; the rule is violated if it doesn't. Ends early if the judge finds the cause. */
   async until<T>(
     rule: string,
     what: string,
     look: () => T | undefined | Promise<T | undefined>,
     within = this.options.patience,
   ): Promise<T> {
-    const isOver = (): boolean => this.adapter.fault !== undefined || this.adapter.ending !== undefined
+    let judgedAt = performance.now()
+    const isOver = (): boolean => {
+      if (this.adapter.ending !== undefined) return true
+      if (performance.now() - judgedAt < judgeInterval) return false
+      const isFatal = findFatal(this.history()) !== undefined
+      judgedAt = performance.now()
+      return isFatal || this.adapter.garbledLine !== undefined
+    }
     const found = await waitUntil(async () => {
       const value = await look()
       return value !== undefined ? { value } : isOver() ? 'over' : undefined
     }, within)
     if (typeof found === 'object') return found.value
-    const { fault, ending, output } = this.adapter
-    if (fault !== undefined) throw fault
+    this.skipIfGarbled()
+    const { ending, output } = this.adapter
     if (ending !== undefined)
       this.deviates('CLIENT-35', `the client's process ends with ${ending}${output && `: ${output}`}`, [what])
     return this.deviates(rule, `waited ${within / 1000} s in vain until ${what}`, [what])
@@ -230,16 +308,16 @@ export class ClientStage {
 
   /** Moves the client's session to a connection of the suite. The server closes the client's (SESSION-44). */
   takeSession(): ReturnType<typeof connectClient> {
-    const { sessionId, passwd } = this.welcomes.at(-1)!
+    const { sessionId, passwd } = this.values.realHandshake({ ...this.welcomes.at(-1)!, lastZxidSeen: 0n })
     return connectClient({ port: this.first.port, sessionId, passwd })
   }
 
   /** Ends the client's session at the server, as if it had expired. The client can't take it back meanwhile. */
   async expireSession(): Promise<void> {
-    const open = this.doors.filter(({ isOpen }) => isOpen)
-    for (const door of open) door.close()
+    const open = this.proxies.filter(({ isOpen }) => isOpen)
+    for (const proxy of open) proxy.close()
     await (await this.takeSession()).close()
-    for (const door of open) await door.open()
+    for (const proxy of open) await proxy.open()
     this.lines.push(`  the session ends`)
   }
 
@@ -249,7 +327,7 @@ export class ClientStage {
 
   async clear(): Promise<void> {
     this.running?.signal('SIGKILL')
-    for (const door of this.doors) door.close()
+    for (const proxy of this.proxies) proxy.close()
     await Promise.all(this.others.map((other) => other.close()))
     await this.servers.stop()
   }

@@ -1,67 +1,76 @@
 /** Runs client cases, several at once, each with a client and servers of its own. */
-import { monitorEventLoopDelay } from 'node:perf_hooks'
-import { resultOf, type RunOptions, runPlayedCases } from '../suite/played-cases.js'
-import type { Result } from '../suite/result.js'
-import { AdapterFault } from './io/adapter.js'
+import { runPlayedCases, type RunOptions } from '../suite/played-cases.js'
+import { type Result, skipped } from '../suite/result.js'
 import type { ClientCase } from './client-case.js'
-import { ClientStage, type ClientStageOptions } from './client-stage.js'
-import { clipped, shortened } from './transcript.js'
+import type { ClientStageOptions } from './client-stage.js'
+import { AdapterFault, expectedLines } from './io/adapter.js'
+import { type Played, playClientCase } from './play-client-case.js'
 
-export interface ClientSuiteOptions extends ClientStageOptions, RunOptions {}
+export interface ClientSuiteOptions extends ClientStageOptions, RunOptions {
+  /** Called once if the adapter prints lines that the suite ignores. */
+  readonly warn?: (text: string) => void
+}
 
-/** Results in the order of the cases. Throws {@link AdapterFault} if the adapter doesn't start, or breaks its format. */
+/** Results in the order of the cases. Throws {@link AdapterFault} if the adapter doesn't answer its first call. */
 export async function runClientSuite(
   cases: readonly ClientCase[],
   options: ClientSuiteOptions,
 ): Promise<readonly Result[]> {
   await rehearse(options)
-  return runPlayedCases(cases, options, (each) => playClientCase(each, options))
+  const played = new Map<ClientCase, Played>()
+  await runPlayedCases(cases, options, async (each) => {
+    played.set(each, await playClientCase(each, options))
+    return played.get(each)!.result
+  })
+  const all = cases.map((each) => played.get(each)!)
+  const stray = all.find(({ strayLine }) => strayLine !== undefined)?.strayLine
+  if (stray !== undefined) options.warn?.(`ignored: ${stray}\n${expectedLines}`)
+  const keepsWatches = all.some(({ judgement }) => judgement?.sendsSetWatches)
+  // The first round excuses every finding outside a case's own rules.
+  const reported = reportedRules(all.map((each) => withFindings(each, () => true, keepsWatches)))
+  return all.map((each) => withFindings(each, (rule) => reported.has(rule), keepsWatches))
 }
 
-/** Without a fault of the server, whatever goes wrong is the adapter's. */
+/** The rules that a case about them has found violated. */
+export const reportedRules = (results: readonly Result[]): ReadonlySet<string> =>
+  new Set(
+    results.flatMap(({ case: { rules }, deviation }) => rules.filter((rule) => rule === deviation?.rule)),
+  )
+
+/**
+ * The result of a case with the judge's findings. A mistake that shows on every connection would fail most cases and hide other mistakes
+ * there. So a finding outside the case's own rules counts only if no case about its rule reports it.
+ * @param keepsWatches whether the client has sent `setWatches` in any case
+ */
+export function withFindings(
+  { result, judgement }: Played,
+  isReported: (rule: string) => boolean = () => false,
+  keepsWatches = false,
+): Result {
+  if (judgement === undefined) return result
+  // Whether a program runs into a known mistake can be a matter of timing.
+  if (result.case.rules.length === 0 && result.deviation && isReported(result.deviation.rule))
+    return skipped(result.case, `a violation of ${result.deviation.rule} has ended it, which a case reports`)
+  const { findings, dropped } = judgement
+  const all = dropped && keepsWatches ? [...findings, dropped] : findings
+  const own = all.find(({ rule }) => result.case.rules.includes(rule))
+  const deviation = own ?? result.deviation ?? all.find(({ rule }) => !isReported(rule))
+  const chosen =
+    dropped && !keepsWatches ? [{ rule: 'CLIENT-82', text: 'watches end with the connection' }] : []
+  const choices = [...(result.choices ?? []), ...chosen]
+  return { ...result, choices, ...(deviation && { outcome: 'broken', deviation }) }
+}
+
+/** Without a fault of the server, whatever goes wrong is the adapter's, unless the judge finds a mistake of the client. */
 async function rehearse(options: ClientStageOptions): Promise<void> {
-  const stage = new ClientStage(options)
-  const rehearsal = { name: 'WIRE-50: the adapter answers a call', rules: [], file: '' }
-  const play = async (): Promise<void> => {
-    await stage.start(await stage.door())
-  }
-  try {
-    const { deviation, transcript } = await resultOf(rehearsal, play, { transcript: stage.lines })
-    if (deviation === undefined) return
-    const { output, ending } = stage.adapter
-    const printed = ending === undefined && output !== '' ? `; it printed: ${output}` : ''
-    const lines = transcript.map((line) => `\n  ${line}`).join('')
-    throw new AdapterFault(`the first call on a healthy server fails: ${deviation.why}${printed}${lines}`)
-  } finally {
-    await stage.clear()
-  }
-}
-
-/** Nanoseconds. A client takes a suite that stands still for longer for a silent server. */
-const longestStandstill = 1e9
-
-/** A case that fails while the suite stood still is played again, twice at most. */
-export async function playClientCase(each: ClientCase, options: ClientStageOptions): Promise<Result> {
-  for (let tries = 1; ; tries++) {
-    const delays = monitorEventLoopDelay({ resolution: 50 })
-    delays.enable()
-    const result = await playOnce(each, options).finally(() => delays.disable())
-    if (result.outcome !== 'broken' || delays.max < longestStandstill || tries === 3) return result
-  }
-}
-
-async function playOnce(each: ClientCase, options: ClientStageOptions): Promise<Result> {
-  const stage = new ClientStage(options)
-  try {
-    const result = await resultOf(each, () => each.play(stage), { transcript: [], choices: stage.choices })
-    if (result.outcome === 'skipped') return result
-    const printed =
-      result.outcome === 'broken' ? stage.adapter.output.split('\n').filter(Boolean).slice(-3) : []
-    return {
-      ...result,
-      transcript: [...shortened(stage.lines), ...printed.map((line) => `stderr: ${clipped(line)}`)],
-    }
-  } finally {
-    await stage.clear()
-  }
+  const play: ClientCase['play'] = async (stage) => stage.start(await stage.proxy())
+  const rehearsal = { name: 'the adapter answers a call', rules: [], file: '', play }
+  const { result, judgement, strayLine } = await playClientCase(rehearsal, options)
+  const isJudged = result.outcome === 'broken' && judgement === undefined
+  if (result.outcome === 'kept' || isJudged) return
+  if (strayLine !== undefined) throw new AdapterFault(`${strayLine}\n${expectedLines}`)
+  const lines = result.transcript.map((line) => `\n  ${line}`).join('')
+  throw new AdapterFault(
+    `the first call on a healthy server fails: ${result.deviation?.why ?? result.why}${lines}`,
+  )
 }

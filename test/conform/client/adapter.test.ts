@@ -11,7 +11,7 @@ onPosix(test)('an adapter that ends is reported with what it printed', async (t)
   t.regex(text, /app calls \{"id":1,"op":"create","path":"\/a","data":"one","ephemeral":false\}/)
 })
 
-onPosix(test)('a line that is no answer is shown, with its number', async (t) => {
+onPosix(test)('a line in place of the first answer is shown, with its number', async (t) => {
   const lines = [
     ['connecting', 'is no JSON: connecting'],
     ['{"id":7,"result":1}', 'answers call 7, which was not made: {"id":7,"result":1}'],
@@ -19,7 +19,7 @@ onPosix(test)('a line that is no answer is shown, with its number', async (t) =>
     ['{"result":1}', 'has no "id", "event" or "state": {"result":1}'],
   ] as const
   for (const [line, why] of lines) {
-    const command = `echo '{"state":"SyncConnected"}'; read call; echo '${line}'; cat; {servers}`
+    const command = `echo '{"state":"SyncConnected"}'; read call; echo '${line}'; exit; {servers}`
     const { code, text } = await conformClient(command)
     t.is(code, 2)
     t.true(text.startsWith(`line 2 of the adapter's output ${why}\n`), text)
@@ -37,9 +37,13 @@ test('a command without {servers}, or a text that no case has, is an error', asy
   await t.throwsAsync(conformClient('{servers}', '--only', 'NOSUCH-1'), { message: /no case has "NOSUCH-1"/ })
 })
 
-onPosix(test)('a client that forgets its session is found', async (t) => {
-  const command = `${launches('test/conform/client/mistaken-client.js')} 'forgets its session' {servers}`
-  const { code, text } = await conformClient(command, '--only', 'CLIENT-13, CLIENT-14')
-  t.is(code, 1, text)
-  t.regex(text, /found {4}the client asks for session 0x0$/m)
-})
+onPosix(test)(
+  'a client that forgets its session is found, though its adapter prints a stray line',
+  async (t) => {
+    const command = `echo connecting; ${launches('test/conform/client/mistaken-client.js')} 'forgets its session' {servers}`
+    const { code, text } = await conformClient(command, '--only', 'SESSION-44')
+    t.is(code, 1, text)
+    t.regex(text, /^ignored: line 1 of the adapter's output is no JSON: connecting$/m)
+    t.regex(text, /found {4}connection 2 asks for a new session$/m)
+  },
+)

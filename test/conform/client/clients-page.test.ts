@@ -43,6 +43,6 @@ test('a library that cannot be tested keeps its column', (t) => {
 test('docs/client-libraries.md has every case: `npm run clients-page` renews it', (t) => {
   const page = readFileSync('docs/client-libraries.md', 'utf8')
   const cases = [...page.matchAll(/^\| ([A-Z]+-\d+.*?: .*?) \|/gm)].map(([, name]) => name!)
-  const names = allClientCases.map(({ name }) => name)
+  const names = allClientCases.filter(({ rules }) => rules.length > 0).map(({ name }) => name)
   t.deepEqual(cases.slice(0, names.length), names)
 })

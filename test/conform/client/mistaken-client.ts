@@ -1,4 +1,7 @@
-/** `zoospec/client` with a mistake, for the cases that have to find it: `node mistaken-client.js MISTAKE HOST:PORT`. */
+/**
+ * A client with a mistake, for the cases that have to find it: `node mistaken-client.js MISTAKE HOST:PORT`. It is `zoospec/client`, or the
+ * client of `docs/writing-a-client.md`, which has one-time watches.
+ */
 import { ErrorCode, type Reply, type Request } from '../../../spec/vocabulary/index.js'
 import type { LengthLimit } from '../../../src/client/length-limit.js'
 import { KeepAlive } from '../../../src/client/session/keep-alive.js'
@@ -11,6 +14,8 @@ import { WatchedPaths } from '../../../src/client/watches/watched-paths.js'
 import { WritableSearch } from '../../../src/client/session/writable-search.js'
 import { SocketHost } from '../../../src/client/io/socket-host.js'
 import { FrameSplitter } from '../../../src/core/wire/index.js'
+import { drivePageClient } from './page-client.js'
+import { pageMistakes } from './page-mistakes.js'
 
 /** An object with its private members. */
 interface Inner {
@@ -49,18 +54,27 @@ const crash = (why: string): void =>
     throw new Error(why)
   })
 
-/** The application is not told when the connection is lost. */
-function hideDisconnection(): void {
-  const { log } = console
-  console.log = (line: string) => (line.includes('Disconnected') ? undefined : log(line))
-}
-
 /** Changes the options for TLS, from the second connection on. */
 const laterTls = (changed: (tls: object) => object | undefined) => () =>
   change(SocketHost, 'open', function (open) {
     open()
     this['tls'] &&= changed(this['tls'])
   })
+
+/** Changes each request, as JSON, before it is sent. */
+const inRequests = (right: RegExp, wrong: string) => () =>
+  change(RequestWriter, 'writeAsked', (writeAsked, xid, request, now) => {
+    const text = JSON.stringify(request).replace(right, wrong)
+    const revive = (_: string, value: { type?: string; data: number[] }) =>
+      value?.type === 'Buffer' ? Buffer.from(value.data) : value
+    return writeAsked(xid, JSON.parse(text, revive), now)
+  })
+
+/** Changes each line that the application prints. */
+const inOutput = (right: RegExp, wrong: string) => () => {
+  const { log } = console
+  console.log = (line: string) => log(line.replace(right, wrong))
+}
 
 const mistakes: Readonly<Record<string, () => void>> = {
   'always tries the same server': () =>
@@ -132,7 +146,7 @@ const mistakes: Readonly<Record<string, () => void>> = {
       this['xid'] = 0
     }),
   'loses its watches without a word': () => {
-    hideDisconnection()
+    inOutput(/Disconnected/, 'SyncConnected')()
     omit(WatchedPaths, 'missed')()
     change(WatchedPaths, 'paths', () => ({ persistent: [], recursive: [] }))
   },
@@ -225,6 +239,33 @@ const mistakes: Readonly<Record<string, () => void>> = {
       const success = { err: 0, result: { op: 'setData', stat: {} } }
       ask({ ...(asked as object), done: (reply: unknown) => done(reply instanceof Error ? success : reply) })
     }),
+  'ignores ephemeral': inRequests(/"flags":1/, '"flags":0'),
+  'ignores sequential': inRequests(/"flags":2/, '"flags":0'),
+  'ignores versions': inRequests(/"version":\d+/, '"version":-1'),
+  'sends empty data as null': inRequests(/\{"type":"Buffer","data":\[\]\}/, 'null'),
+  'cuts long data': inRequests(/("data":\[[\d,]{200000})[\d,]*/, '$010'),
+  'sets recursive watches as persistent ones': inRequests(/"mode":1/, '"mode":0'),
+  'ends the chroot with a slash': inRequests(/(?<="op":"getChildren2","path":"\/app)"/, '/"'),
+  'leaves the chroot out of a check': inRequests(/"op":"check","path":"\/app/, '"op":"check","path":"'),
+  'leaves the chroot in events': inOutput(/(?<="event":"\w+","path":")/, '/app'),
+  'sets its watches again without the chroot': () =>
+    change(WatchedPaths, 'paths', (paths) => ({
+      persistent: (paths() as { persistent: string[] }).persistent.map(
+        (path) => path.slice('/app'.length) || '/',
+      ),
+      recursive: [],
+    })),
+  'hides changes of children': inOutput(/NodeChildrenChanged/, 'None'),
+  'reports NoAuth as NoNode': inOutput(/-102/, '-101'),
+  'reports the wrong part of a multi': inOutput(/-103/, '-2'),
+  'swaps two fields of a Stat': inOutput(/"cversion"(.*)"aversion"/, '"aversion"$1"cversion"'),
+  'keeps removed watches for the next connection': () =>
+    change(WatchedPaths, 'paths', (paths) => {
+      const { persistent, recursive } = paths() as Record<string, string[]>
+      return { persistent: persistent!.length > 0 ? [...persistent!, '/a'] : [], recursive }
+    }),
+  'forgets recursive watches with the connection': () =>
+    change(WatchedPaths, 'paths', (paths) => ({ ...(paths() as object), recursive: [] })),
   'falls back to plain text': laterTls(() => undefined),
   'accepts any certificate': laterTls((tls) => ({ ...tls, rejectUnauthorized: false })),
   'accepts any name': laterTls((tls) => ({ ...tls, checkServerIdentity: () => undefined })),
@@ -240,6 +281,9 @@ const mistakes: Readonly<Record<string, () => void>> = {
   },
 }
 
-mistakes[process.argv[2]!]!()
-process.argv.splice(2, 1)
-await import(new URL('../../../../adapters/zoospec-client.mjs', import.meta.url).href)
+const [mistake] = process.argv.splice(2, 1) as [string]
+if (mistake in pageMistakes) await drivePageClient(pageMistakes[mistake])
+else {
+  mistakes[mistake]!()
+  await import(new URL('../../../../adapters/zoospec-client.mjs', import.meta.url).href)
+}

@@ -2,9 +2,11 @@
 import test from 'ava'
 import { playProgram } from '../../../src/conform/client/random/play-program.js'
 import { type Fault, faults, type Step } from '../../../src/conform/client/random/program.js'
-import { runClientPrograms } from '../../../src/conform/client/random/run-programs.js'
-import { playClientCase } from '../../../src/conform/client/run-client-suite.js'
+import { defaultPrograms, runClientPrograms } from '../../../src/conform/client/random/run-programs.js'
+import { playClientCase } from '../../../src/conform/client/play-client-case.js'
+import { withFindings } from '../../../src/conform/client/run-client-suite.js'
 import { launches } from '../peer/run-verb.js'
+import { rotate } from '../../support/skips.js'
 
 const correct = `'${process.execPath}' adapters/zoospec-client.mjs {servers}`
 const mistaken = (mistake: string) =>
@@ -21,7 +23,7 @@ const play = (command: string, steps: readonly Step[]) =>
   playClientCase(
     { name: 'a program', rules: [], file: '', play: (stage) => playProgram(stage, steps) },
     { command, patience: 10_000 },
-  )
+  ).then((played) => withFindings(played))
 
 test('zoospec/client passes a program with every fault', async (t) => {
   const other: Step = { type: 'other', op: 'create', path: '/a/c' }
@@ -30,10 +32,18 @@ test('zoospec/client passes a program with every fault', async (t) => {
   t.is(deviation, undefined, transcript.join('\n'))
 })
 
+for (const [declare, program] of rotate(test.serial, defaultPrograms, 6))
+  declare(`zoospec/client passes ${program.name}`, async (t) => {
+    const { outcome, deviation, transcript } = withFindings(
+      await playClientCase(program, { command: correct, patience: 10_000 }),
+    )
+    t.is(outcome, 'kept', [deviation?.why, ...transcript].join('\n'))
+  })
+
 const found: readonly (readonly [mistake: string, rule: string, steps: readonly Step[]])[] = [
   ['repeats writes', 'CLIENT-33', [fault('the next answer is lost, and the connection ends'), write, wait]],
-  ['sends every other request later', 'CLIENT-62', [write, write, write]],
-  ['answers reads from its memory', 'CLIENT-63', [read, wait, write, wait, read]],
+  ['sends every other request later', 'CLIENT-30', [write, write, write]],
+  ['answers reads from its memory', 'CLIENT-44', [read, wait, write, wait, read]],
   ['forgets what it has seen', 'CLIENT-13', [cut]],
   ['forgets its session', 'CLIENT-16', [cut]],
   ['hides the end of a session', 'CLIENT-17', [fault('the session expires')]],
@@ -45,8 +55,8 @@ const found: readonly (readonly [mistake: string, rule: string, steps: readonly 
   ],
 ]
 
-for (const [mistake, rule, steps] of found)
-  test.serial(`${rule}: a program finds a client that ${mistake}`, async (t) => {
+for (const [declare, [mistake, rule, steps]] of rotate(test.serial, found, 4))
+  declare(`${rule}: a program finds a client that ${mistake}`, async (t) => {
     const { deviation, transcript } = await play(mistaken(mistake), steps)
     t.is(deviation?.rule, rule, transcript.join('\n'))
   })

@@ -61,7 +61,7 @@ export const ofClients: readonly Reason[] = [
     because: 'it names the znode of a lock, and who reads it',
   },
   {
-    rules: ['CLIENT-40', 'CLIENT-43'],
+    rules: ['CLIENT-40', 'CLIENT-43', 'CLIENT-45', 'CLIENT-46'],
     forms: ['machine'],
     because: 'it concerns watches, and the machine has the connection and the requests',
   },
@@ -71,7 +71,7 @@ export const ofClients: readonly Reason[] = [
     because: 'it concerns durations, and the machine has no clock',
   },
   {
-    rules: ['CLIENT-27', 'CLIENT-28'],
+    rules: ['CLIENT-28', 'CLIENT-29', 'CLIENT-44'],
     forms: ['machine'],
     because: "the machine's requests have no paths and no lengths",
   },
@@ -90,6 +90,11 @@ export const ofClients: readonly Reason[] = [
     rules: ['CLIENT-80', 'CLIENT-81', 'CLIENT-82', 'CLIENT-83', 'CLIENT-84'],
     forms: ['machine', 'code'],
     because: 'it leaves a library a choice that zoospec/client does not make',
+  },
+  {
+    rules: ['CLIENT-45'],
+    forms: ['code'],
+    because: 'zoospec/client has only persistent watches (CLIENT-40)',
   },
   {
     rules: ['CLIENT-75', 'CLIENT-76'],

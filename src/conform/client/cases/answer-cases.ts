@@ -1,30 +1,25 @@
 /** Cases of answers that a client can't expect: unknown numbers, wrong bytes, halves, and very long ones. */
-import { JuteWriter, writeNotification, writeReply } from '../../../core/wire/index.js'
+import { writeNotification } from '../../../core/wire/index.js'
+import { getChildren, getData } from '../calls.js'
 import { clientCases } from '../client-case.js'
-import type { ClientStage } from '../client-stage.js'
-import { sessionTimeout } from '../io/front-door.js'
+import { encode } from '../io/proxy-connection.js'
+import { sessionTimeout } from '../server-values.js'
 
-const read = { op: 'getData', path: '/a', watch: false } as const
-
-/** After whatever has happened, the client works. */
-async function expectWork(stage: ClientStage): Promise<void> {
-  const data = await stage.eventually(read, 'CLIENT-35')
-  if (data !== 'one') stage.deviates('CLIENT-35', `getData returns ${JSON.stringify(data)}`, ['"one"'])
-}
+const read = getData('/a')
 
 export const answerCases = clientCases('answer-cases.ts', {
   'WIRE-15: an answer can arrive in small pieces': async (stage) => {
-    const door = await stage.door()
-    await stage.start(door)
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
     for (let isSlow = true; isSlow;) {
       const { latest } = stage
-      door.next('reply', () => 'hold')
+      proxy.nextOfCall('reply', () => 'hold')
       const call = stage.adapter.call(read)
       await stage.until('CLIENT-66', 'the client sends the request', () => latest.isHolding || undefined)
       const began = performance.now()
       await latest.drip()
       const answer = await stage.answer(call, 'WIRE-15')
-      if (answer.type === 'result' && answer.result === 'one' && latest.endedAt === undefined) return
+      if (answer.type === 'result' && latest.endedAt === undefined) return
       // On a busy machine it takes so long that the client may give up the connection.
       isSlow = performance.now() - began > sessionTimeout / 2
       await stage.eventually(read, 'WIRE-15')
@@ -33,65 +28,69 @@ export const answerCases = clientCases('answer-cases.ts', {
   },
 
   'CLIENT-35: an unknown error code is an error like others': async (stage) => {
-    const door = await stage.door()
-    await stage.start(door)
-    door.next('reply', ({ reply: { xid, zxid } }) => {
-      const writer = new JuteWriter()
-      writeReply(writer, { xid, zxid, err: -777 })
-      return writer.take()
-    })
-    const answer = await stage.ask(read, 'CLIENT-35')
-    if (answer.type === 'result') stage.deviates('CLIENT-35', 'the call succeeds', ['an error'])
-    await expectWork(stage)
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
+    proxy.nextOfCall(
+      'reply',
+      ({
+        message: {
+          reply: { xid, zxid },
+        },
+      }) => ({ xid, zxid, err: -777 }),
+    )
+    await stage.ask(read, 'CLIENT-35')
+    await stage.eventually(read, 'CLIENT-35')
   },
 
   'CLIENT-35: an event of an unknown type harms nothing': async (stage) => {
-    await stage.start(await stage.door())
-    await stage.expect({ ...read, watch: true }, 'CLIENT-66')
-    const writer = new JuteWriter()
-    writeNotification(writer, { zxid: -1n, event: { type: 77 as never, state: 3, path: '/a' } })
-    stage.latest.inject(writer.take(), 'an event of type 77 for /a')
-    await expectWork(stage)
+    await stage.start(await stage.proxy())
+    await stage.expect(getData('/a', true), 'CLIENT-66')
+    const event = { type: 77 as never, state: 3, path: '/a' }
+    stage.latest.inject(
+      encode((writer) => writeNotification(writer, { zxid: -1n, event })),
+      'an event of type 77 for /a',
+    )
+    await stage.eventually(read, 'CLIENT-35')
   },
 
   'CLIENT-35: a frame with an impossible length ends the connection': async (stage) => {
-    await stage.start(await stage.door())
+    await stage.start(await stage.proxy())
     const { latest } = stage
     latest.inject(Buffer.from('ffffffff', 'hex'), 'a frame of length -1')
     await stage.until('CLIENT-35', 'the client closes the connection', () => latest.endedAt)
-    await expectWork(stage)
+    await stage.eventually(read, 'CLIENT-35')
   },
 
   'CLIENT-35: an answer to another request ends the connection': async (stage) => {
-    const door = await stage.door()
-    await stage.start(door)
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
     const { latest } = stage
-    door.next('reply', ({ reply }, frame) => {
+    proxy.nextOfCall('reply', ({ message: { reply }, bytes }) => {
       latest.note(`the client gets xid ${reply.xid + 1000} instead:`)
-      const other = Buffer.from(frame)
+      const other = Buffer.from(bytes)
       other.writeInt32BE(reply.xid + 1000, 4)
       return other
     })
     const call = stage.adapter.call(read)
     await stage.until('CLIENT-35', 'the client closes the connection', () => latest.endedAt)
     await stage.answer(call)
-    await expectWork(stage)
+    await stage.eventually(read, 'CLIENT-35')
   },
 
   'CLIENT-35: half an answer is none': async (stage) => {
-    const door = await stage.door()
-    await stage.start(door)
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
     const { latest } = stage
-    door.next('reply', (_, frame) => frame.subarray(0, frame.length / 2))
+    proxy.nextOfCall('reply', ({ bytes }) => {
+      // The reply to a ping would be read as the other half.
+      proxy.decide = ({ connection }) => (connection === latest ? 'drop' : undefined)
+      return bytes.subarray(0, bytes.length / 2)
+    })
     const call = stage.adapter.call(read)
-    await stage.until(
-      'CLIENT-66',
-      'the client sends the request',
-      () => stage.seen('reply', latest).at(-1)?.isReplaced || undefined,
-    )
+    await stage.until('CLIENT-66', 'the client sends the request', () => latest.isGarbled || undefined)
     latest.cut()
     await stage.answer(call)
-    await expectWork(stage)
+    await stage.eventually(read, 'CLIENT-35')
     if (stage.connections.length > 2)
       stage.deviates('CLIENT-35', 'the client leaves the next connection, too', [
         'that one has whole answers',
@@ -99,14 +98,11 @@ export const answerCases = clientCases('answer-cases.ts', {
   },
 
   'CLIENT-66: a list of 100,000 children is read': async (stage) => {
-    await stage.start(await stage.door())
+    await stage.start(await stage.proxy())
     const other = await stage.other()
     const names = Array.from({ length: 100_000 }, (_, at) => String(at).padStart(5, '0'))
     for (let at = 0; at < names.length; at += 1000)
       await other.multi(names.slice(at, at + 1000).map((name) => ({ create: `/a/${name}` })))
-    const children = await stage.expect({ op: 'getChildren', path: '/a', watch: false }, 'CLIENT-66')
-    const found = Array.isArray(children) ? children.length : 0
-    if (found !== names.length)
-      stage.deviates('CLIENT-66', `the result has ${found} names`, [String(names.length)])
+    await stage.expect(getChildren('/a'), 'CLIENT-66')
   },
 })

@@ -2,40 +2,41 @@
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import { SkippedCase } from '../../suite/played-cases.js'
-import { errorOf } from '../io/adapter.js'
+import { create, errorOf, exists } from '../calls.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'
-import { type FrontDoor, sessionTimeout } from '../io/front-door.js'
+import type { FaultProxy } from '../io/fault-proxy.js'
+import { sessionTimeout } from '../server-values.js'
 
-const read = { op: 'exists', path: '/', watch: false } as const
-const write = { op: 'create', path: '/b', data: '', ephemeral: false } as const
+const read = exists('/')
+const write = create('/b')
 const passing = [ErrorCode.ConnectionLoss, ErrorCode.NotReadOnly]
 
-type Doors = [FrontDoor, FrontDoor, ...FrontDoor[]]
+type Proxies = [FaultProxy, FaultProxy, ...FaultProxy[]]
 
-/** Starts a client with several doors to one server. @returns the door that it has chosen, and then the others */
-async function launch(stage: ClientStage, server: FrontDoor['server'], count: 2 | 3): Promise<Doors> {
-  const doors: FrontDoor[] = []
-  while (doors.length < count) doors.push(await stage.door(true, server))
+/** Starts a client with several proxies to one server. @returns the proxy that it has chosen, and then the others */
+async function launch(stage: ClientStage, server: FaultProxy['server'], count: 2 | 3): Promise<Proxies> {
+  const proxies: FaultProxy[] = []
+  while (proxies.length < count) proxies.push(await stage.proxy(true, server))
   stage.settings = { ZOOSPEC_READ_ONLY: 'true' }
-  stage.launch(...doors)
+  stage.launch(...proxies)
   const { readOnly } = await stage.nextHandshake('CLIENT-66', 0)
   if (readOnly !== true) throw new SkippedCase('the adapter does not accept read-only servers')
-  const isChosen = (door: FrontDoor) => Number(door === stage.connections[0]?.door)
-  return doors.toSorted((one, other) => isChosen(other) - isChosen(one)) as Doors
+  const isChosen = (proxy: FaultProxy) => Number(proxy === stage.connections[0]?.proxy)
+  return proxies.toSorted((one, other) => isChosen(other) - isChosen(one)) as Proxies
 }
 
-async function startOnReadOnly(stage: ClientStage): Promise<Doors> {
-  const doors = await launch(stage, await stage.servers.readOnly(await stage.server()), 3)
+async function startOnReadOnly(stage: ClientStage): Promise<Proxies> {
+  const proxies = await launch(stage, await stage.servers.readOnly(await stage.server()), 3)
   await stage.eventually(read, 'CLIENT-72')
-  return doors
+  return proxies
 }
 
-const handshakeAt = (stage: ClientStage, door: FrontDoor, after = 0) =>
+const handshakeAt = (stage: ClientStage, proxy: FaultProxy, after = 0) =>
   stage
     .seen('connect')
     .slice(after)
-    .find(({ connection }) => connection.door === door)?.message.request
+    .find(({ connection }) => connection.proxy === proxy)?.message.request
 
 export const readOnlyCases = clientCases('read-only-cases.ts', {
   'CLIENT-72: on a read-only server reads are answered, and writes wait or fail': async (stage) => {
@@ -55,22 +56,20 @@ export const readOnlyCases = clientCases('read-only-cases.ts', {
   'CLIENT-73: a client moves from a read-only server to one with a quorum': async (stage) => {
     const [, second, third = second] = await startOnReadOnly(stage)
     // Not the server that it asks first: some clients ask no other.
-    await stage.soon(() => stage.connections.length > 1 || undefined, sessionTimeout)
-    const writable = stage.connections[1]?.door === second ? third : second
+    const asked = () => stage.allConnections.find(({ number }) => number > stage.latest.number)
+    await stage.soon(() => asked() && true, sessionTimeout)
+    const writable = asked()?.proxy === second ? third : second
     writable.server = stage.first
     await stage.until('CLIENT-73', 'the client moves to the other server', () => handshakeAt(stage, writable))
     await stage.eventually(write, 'CLIENT-73', passing)
   },
 
   'CLIENT-70: a server with a quorum is not asked for the session of a read-only one': async (stage) => {
-    const doors = await startOnReadOnly(stage)
-    const before = stage.handshakes.length
-    for (const door of doors) {
-      door.server = stage.first
-      door.cut()
+    const proxies = await startOnReadOnly(stage)
+    for (const proxy of proxies) {
+      proxy.server = stage.first
+      proxy.cut()
     }
-    if ((await stage.nextHandshake('CLIENT-66', before)).sessionId !== 0n)
-      stage.deviates('CLIENT-70', "the client asks for the read-only server's session", ['a new session'])
     await stage.eventually(write, 'CLIENT-70', passing)
   },
 

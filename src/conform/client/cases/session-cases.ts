@@ -1,59 +1,32 @@
 /** Cases of sessions: how a client continues one on another connection, and what it reports when one ends. */
 import { ErrorCode } from '../../../../spec/vocabulary/index.js'
-import { formatHex } from '../../../core/tree/zxid.js'
 import { SkippedCase } from '../../suite/played-cases.js'
+import { exists, getData } from '../calls.js'
 import { clientCases } from '../client-case.js'
-import type { ClientStage } from '../client-stage.js'
-import { sessionTimeout } from '../io/front-door.js'
+import { sessionTimeout } from '../server-values.js'
 
-const read = { op: 'getData', path: '/a', watch: false } as const
-
-/** The newest zxid in a reply that the client got. */
-const newestZxid = (stage: ClientStage): bigint =>
-  stage
-    .seen('reply')
-    .reduce((newest, { message: { reply } }) => (reply.zxid > newest ? reply.zxid : newest), 0n)
-
-/** The handshake after a number of others; the rule is violated if it goes back in time. */
-async function laterHandshake(stage: ClientStage, seen: bigint, after = 1) {
-  const request = await stage.nextHandshake('CLIENT-66', after)
-  if (request.lastZxidSeen < seen)
-    stage.deviates('CLIENT-13', `the handshake has lastZxidSeen ${formatHex(request.lastZxidSeen)}`, [
-      `${formatHex(seen)}, which the client has seen`,
-    ])
-  return request
-}
-
-/** The client works, and has had one session only. */
-async function expectSameSession(stage: ClientStage): Promise<void> {
-  await stage.eventually(read, 'CLIENT-66')
-  if (new Set(stage.welcomes.map(({ sessionId }) => sessionId)).size > 1)
-    stage.deviates('CLIENT-16', 'the client has opened another session', ['the session that still exists'])
-}
+const read = getData('/a')
 
 export const sessionCases = clientCases('session-cases.ts', {
   'CLIENT-13, CLIENT-14: a client continues its session on the next connection': async (stage) => {
-    const door = await stage.door()
-    await stage.start(door)
-    const { sessionId, passwd } = stage.welcomes[0]!
-    const seen = newestZxid(stage)
-    door.cut()
-    const request = await laterHandshake(stage, seen)
-    if (request.sessionId !== sessionId)
-      stage.deviates('CLIENT-13', `the client asks for session ${formatHex(request.sessionId)}`, [
-        `session ${formatHex(sessionId)}, which it has`,
-      ])
-    if (!Buffer.from(request.passwd ?? []).equals(passwd ?? Buffer.alloc(0)))
-      stage.deviates('CLIENT-13', 'the handshake has another password', ['the one of the welcome'])
-    await stage.eventually(read, 'CLIENT-66')
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
+    // The zxid of an error counts, and that of a read which shows the writes of others.
+    for (const call of [read, getData('/none'), exists('/a')]) {
+      await (await stage.other()).setData('/a', 'two')
+      await stage.perform('CLIENT-66', call)
+      const before = stage.handshakes.length
+      proxy.cut()
+      await stage.nextHandshake('CLIENT-66', before)
+      await stage.eventually(read, 'CLIENT-66')
+    }
   },
 
   'CLIENT-16, CLIENT-17: the end of a session is reported before anything of the next one': async (stage) => {
-    const door = await stage.door()
-    await stage.start(door)
-    const seen = newestZxid(stage)
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
     await stage.expireSession()
-    await laterHandshake(stage, seen)
+    await stage.nextHandshake('CLIENT-66', 1)
     const isTold = () => stage.toldStates('Expired') > 0 || undefined
     await stage.until('CLIENT-17', 'the application is told that the session has expired', isTold)
     const hasNext = () => stage.welcomes.length > 1 || undefined
@@ -71,24 +44,22 @@ export const sessionCases = clientCases('session-cases.ts', {
   },
 
   'CLIENT-13: the handshake for the next session does not go back': async (stage) => {
-    await stage.start(await stage.door())
-    const seen = newestZxid(stage)
+    await stage.start(await stage.proxy())
     await stage.expireSession()
     await stage.until('CLIENT-66', 'the client connects again', () => stage.seen('connected')[1])
     if (!(await stage.soon(() => stage.handshakes.length > 2 || undefined, sessionTimeout)))
       throw new SkippedCase('the client opens no further session (CLIENT-80)')
-    await laterHandshake(stage, seen, 2)
   },
 
   'CLIENT-13, SESSION-44: a client takes back a session that has moved': async (stage) => {
-    await stage.start(await stage.door())
+    await stage.start(await stage.proxy())
     const thief = await stage.takeSession()
     thief.destroy()
-    await expectSameSession(stage)
+    await stage.eventually(read, 'CLIENT-66')
   },
 
   'CLIENT-20: a client without work keeps its session by pings': async (stage) => {
-    await stage.start(await stage.door())
+    await stage.start(await stage.proxy())
     const began = performance.now()
     await stage.pause(1.5 * sessionTimeout)
     const sent = stage.seen('request').map(({ at }) => at)
@@ -104,10 +75,57 @@ export const sessionCases = clientCases('session-cases.ts', {
       stage.deviates('CLIENT-20', 'the client has connected again', ['one connection'])
   },
 
+  'CLIENT-14, SESSION-22: a client pings by the timeout of the welcome, if that is shorter': async (
+    stage,
+  ) => {
+    const timeout = (stage.values.timeout = 1500)
+    await stage.start(await stage.proxy())
+    const before = stage.seen('request').length
+    await stage.pause(2 * timeout)
+    const times = [
+      ...stage
+        .seen('request')
+        .slice(before - 1)
+        .map(({ at }) => at),
+      performance.now(),
+    ]
+    const pauses = times.slice(1).map((at, index) => at - times[index]!)
+    // A busy machine delays some pings, so most of the time must pass in pauses that are too long.
+    const late = pauses.filter((each) => each > 0.8 * timeout)
+    if (late.reduce((sum, each) => sum + each, 0) > 1.5 * timeout)
+      stage.deviates(
+        'CLIENT-14',
+        `the client sends nothing for ${(Math.min(...late) / 1000).toFixed(1)} s at a time`,
+        [`a ping after a third of the ${timeout / 1000} s of the welcome`],
+      )
+  },
+
+  'CLIENT-14, SESSION-22: a client waits by the timeout of the welcome, if that is longer': async (stage) => {
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
+    // The timeout is negotiated on each connection (SESSION-43).
+    const timeout = (stage.values.timeout = 10 * sessionTimeout)
+    proxy.cut()
+    await stage.eventually(read, 'CLIENT-66')
+    const { latest } = stage
+    proxy.next('reply', () => 'hold')
+    if (await stage.soon(() => latest.endedAt !== undefined || undefined, sessionTimeout))
+      stage.deviates(
+        'CLIENT-14',
+        `the client leaves a server that is silent for less than ${sessionTimeout / 1000} s`,
+        [`it waits for two thirds of the ${timeout / 1000} s of the welcome`],
+      )
+    proxy.decide = () => undefined
+    latest.release()
+    await stage.expect(read, 'CLIENT-66')
+  },
+
   'CLIENT-21: a client leaves a server that has fallen silent': async (stage) => {
-    const door = await stage.door()
-    await stage.start(door)
-    door.decide = ({ type }) => (type === 'reply' ? 'drop' : undefined)
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
+    // A new handshake would make the server close the silent connection for the client (SESSION-44).
+    proxy.decide = ({ message: { type } }) =>
+      type === 'reply' ? 'drop' : type === 'connect' ? 'cut' : undefined
     const silent = stage.latest
     await stage.until(
       'CLIENT-21',
@@ -115,7 +133,7 @@ export const sessionCases = clientCases('session-cases.ts', {
       () => silent.endedAt,
       2 * sessionTimeout,
     )
-    door.decide = () => undefined
+    proxy.decide = () => undefined
     const waited = silent.endedAt! - stage.seen('reply', silent).findLast(({ isLost }) => !isLost)!.at
     if (waited > sessionTimeout)
       stage.deviates('CLIENT-21', `the client waits for ${(waited / 1000).toFixed(1)} s`, [
@@ -125,14 +143,14 @@ export const sessionCases = clientCases('session-cases.ts', {
   },
 
   'CLIENT-26: a client whose process was paused continues its session': async (stage) => {
-    await stage.start(await stage.door())
+    await stage.start(await stage.proxy())
     const { latest } = stage
     stage.lines.push('  the process is paused')
     stage.adapter.signal('SIGSTOP')
     await stage.pause(0.8 * sessionTimeout)
     stage.adapter.signal('SIGCONT')
     await stage.pause(300)
-    await expectSameSession(stage)
+    await stage.eventually(read, 'CLIENT-66')
     if (latest.endedAt !== undefined) stage.chooses('CLIENT-84', 'a pause of the process ends the connection')
   },
 })

@@ -1,142 +1,173 @@
-/** Cases of watches over several connections, and of the identities that come before them. */
+/** Cases of watches, on one connection and over several. Each case ends with a change of every znode that is still watched. */
 import type { Client } from '../../../client/io/connect.js'
-import { defaultMaxBuffer } from '../../../core/wire/index.js'
-import type { Call } from '../io/adapter.js'
 import { SkippedCase } from '../../suite/played-cases.js'
+import { type Call, create, exists, getChildren, getData } from '../calls.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'
+import type { FaultProxy } from '../io/fault-proxy.js'
 
-/** What the application watches, what changes, and the events that report it. */
-interface Watched {
-  readonly call: Call
-  readonly change: (other: Client) => Promise<unknown>
-  readonly events: readonly string[]
-}
+const probe = exists('/')
 
-const dataWatch: Watched = {
-  call: { op: 'getData', path: '/a', watch: true },
-  change: (other) => other.setData('/a', 'two'),
-  events: ['NodeDataChanged'],
-}
-const deletion: Watched = { ...dataWatch, change: (other) => other.delete('/a'), events: ['NodeDeleted'] }
-const existWatch: Watched = {
-  call: { op: 'exists', path: '/b', watch: true },
-  change: (other) => other.create('/b'),
-  events: ['NodeCreated'],
-}
-const childWatch: Watched = {
-  call: { op: 'getChildren', path: '/a', watch: true },
-  change: (other) => other.create('/a/child'),
-  events: ['NodeChildrenChanged'],
-}
-
-/** Milliseconds after the client's next answer in which an event must have come. */
-const moment = 1000
-
-/** The application hears of the change, or knows that its watches are gone. */
-async function expectEvent(
-  stage: ClientStage,
-  { events }: Watched,
-  isOver: () => Promise<unknown>,
-): Promise<void> {
-  const isTold = () =>
-    stage.adapter.told.some((each) => each.type === 'event' && events.includes(each.event)) || undefined
-  await isOver()
-  if (await stage.soon(isTold, moment)) return
-  if (stage.toldStates('Disconnected') === 0)
-    stage.deviates('CLIENT-82', 'neither the event nor the lost connection is reported', [
-      events.join(' or '),
-    ])
-  stage.chooses('CLIENT-82', 'watches end with the connection')
-}
-
-/** The change happens when the client has connected again. @param rule the one that it violates if it doesn't connect */
-async function expectWatchToWork(stage: ClientStage, rule = 'CLIENT-66'): Promise<void> {
-  await stage.eventually({ op: 'exists', path: '/', watch: false }, rule)
-  await expectEvent(stage, dataWatch, async () => dataWatch.change(await stage.other()))
-}
-
-/** The change happens while the client has no connection. */
-const missed = (watched: Watched) => async (stage: ClientStage) => {
-  const door = await stage.door()
-  await stage.start(door)
-  const other = await stage.other()
-  await stage.expect(watched.call, 'CLIENT-66')
-  door.refuse()
-  door.cut()
-  await watched.change(other)
-  await door.open()
-  await expectEvent(stage, watched, () =>
-    stage.eventually({ op: 'exists', path: '/', watch: false }, 'CLIENT-66'),
+/** Sets a watch of each kind, and one by `exists` on a znode that exists. */
+export async function watchAll(stage: ClientStage): Promise<void> {
+  await stage.perform('CLIENT-66', create('/parent'), create('/there'))
+  await stage.perform(
+    'CLIENT-66',
+    getData('/a', true),
+    exists('/b', true),
+    getChildren('/parent', true),
+    exists('/there', true),
   )
 }
 
+/** The change happens while the client has no connection. */
+const missed = (watch: Call, change: (other: Client) => Promise<unknown>) => async (stage: ClientStage) => {
+  const proxy = await stage.proxy()
+  await stage.start(proxy)
+  const other = await stage.other()
+  await stage.expect(watch, 'CLIENT-66')
+  proxy.close()
+  await change(other)
+  await proxy.open()
+  await stage.reconnected()
+}
+
 export const watchCases = clientCases('watch-cases.ts', {
+  'CLIENT-45: each kind of watch reports the first change that reaches it, once': async (stage) => {
+    await stage.start(await stage.proxy())
+    const other = await stage.other()
+    const changes = [
+      () => other.create('/b'),
+      () => other.create('/b/c'),
+      () => other.setData('/b', 'two'),
+      () => other.setData('/b', 'three'),
+      () => other.delete('/b/c'),
+      () => other.delete('/b'),
+    ]
+    // Each round has the same changes, so a watch that stays after its event fires again in the next one.
+    for (const watch of [exists, getData, getChildren])
+      for (const change of changes) {
+        await stage.perform('CLIENT-66', watch('/b', true))
+        await change()
+        await stage.perform('CLIENT-66', probe)
+      }
+  },
+
+  'CLIENT-45: a change fires only the watches that it reaches': async (stage) => {
+    await stage.start(await stage.proxy())
+    const other = await stage.other()
+    const both = [getData('/a', true), getChildren('/a', true)]
+    await stage.perform(
+      'CLIENT-66',
+      ...both,
+      exists('/ab', true),
+      getData('/b', true),
+      getChildren('/b', true),
+    )
+    await other.setData('/a', 'two')
+    await stage.perform('CLIENT-66', probe, ...both)
+    await other.create('/a/c')
+    // The failed reads of /b have set no watch.
+    await stage.perform(
+      'CLIENT-66',
+      exists('/b', true),
+      create('/b'),
+      getChildren('/b', true),
+      create('/b/c'),
+    )
+  },
+
   'CLIENT-41, WATCHER-60: a watch still works on the next connection': async (stage) => {
-    const door = await stage.door()
-    await stage.start(door)
-    await stage.expect(dataWatch.call, 'CLIENT-66')
-    door.cut()
-    await expectWatchToWork(stage)
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
+    await watchAll(stage)
+    for (let times = 0; times < 2; times++) {
+      proxy.cut()
+      await stage.reconnected()
+    }
   },
 
   'CLIENT-41, WATCHER-60: a watch still works on another server': async (stage) => {
     const server = await stage.server()
-    await stage.start(await stage.door(true, server), await stage.door(true, server))
-    await stage.expect(dataWatch.call, 'CLIENT-66')
-    stage.latest.door.close()
-    await expectWatchToWork(stage, 'CLIENT-10')
+    await stage.start(await stage.proxy(true, server), await stage.proxy(true, server))
+    await watchAll(stage)
+    stage.latest.proxy.close()
+    await stage.reconnected('CLIENT-10')
   },
 
   'CLIENT-41, WATCHER-60: a watch still works after a restart of the server': async (stage) => {
-    await stage.start(await stage.door())
-    await stage.expect(dataWatch.call, 'CLIENT-66')
+    await stage.start(await stage.proxy())
+    await watchAll(stage)
     await stage.restart()
-    await expectWatchToWork(stage)
+    await stage.reconnected()
   },
 
-  'CLIENT-42, WATCHER-61: new data that the client has missed is reported': missed(dataWatch),
-  'CLIENT-42, WATCHER-61: a deletion that the client has missed is reported': missed(deletion),
-  'CLIENT-42, WATCHER-62: a creation that the client has missed is reported': missed(existWatch),
-  'CLIENT-42, WATCHER-63: a new child that the client has missed is reported': missed(childWatch),
+  'WATCHER-60: only the watches that have not fired are set again': async (stage) => {
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
+    await watchAll(stage)
+    await stage.perform(
+      'CLIENT-66',
+      getData('/none', true),
+      getChildren('/none', true),
+      getChildren('/there', true),
+    )
+    await stage.perform('CLIENT-66', create('/b'), { op: 'delete', path: '/there' })
+    // The last frame is a notification, whose zxid is none that the client has seen.
+    await (await stage.other()).create('/parent/c')
+    await stage.pause(200)
+    proxy.cut()
+    await stage.reconnected()
+  },
+
+  'CLIENT-41, CLIENT-82: a watch that is not set again never fires': async (stage) => {
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
+    await stage.expect(getData('/a', true), 'CLIENT-66')
+    proxy.cut()
+    await stage.reconnected()
+    await stage.expect(getData('/a', true), 'CLIENT-66')
+  },
+
+  'CLIENT-42, WATCHER-61: new data that the client has missed is reported': missed(
+    getData('/a', true),
+    (other) => other.setData('/a', 'two'),
+  ),
+  'CLIENT-42, WATCHER-61: a deletion that the client has missed is reported': missed(
+    getData('/a', true),
+    (other) => other.delete('/a'),
+  ),
+  'CLIENT-42, WATCHER-62: a creation that the client has missed is reported': missed(
+    exists('/b', true),
+    (other) => other.create('/b'),
+  ),
+  'CLIENT-42, WATCHER-63: a new child that the client has missed is reported': missed(
+    getChildren('/a', true),
+    (other) => other.create('/a/child'),
+  ),
 
   'CLIENT-41, WATCHER-60: watches with 1.2 MB of paths are set again': async (stage) => {
-    const door = await stage.door()
-    await stage.start(door)
-    const paths = Array.from({ length: 1200 }, (_, at) => `/${String(at).padStart(1000, 'n')}`)
-    const calls = paths.map((path) => stage.adapter.call({ op: 'exists', path, watch: true }))
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
+    const paths = Array.from({ length: 1200 }, (_, at) => `/${String(at).padEnd(1000, 'n')}`)
+    const calls = paths.map((path) => stage.adapter.call(exists(path, true)))
     for (const call of calls) await stage.answer(call)
-    let isTooLong = false
-    door.decide = (_, frame) => {
-      isTooLong ||= frame.length - 4 > defaultMaxBuffer
-      return undefined
-    }
-    const before = stage.welcomes.length
-    door.cut()
-    await stage.until('CLIENT-66', 'the client connects again', () => stage.welcomes[before])
-    // Two answers: some clients set their watches behind the requests that have waited.
-    for (let answers = 0; answers < 2 && !isTooLong; answers++) {
-      const id = stage.adapter.call({ op: 'exists', path: '/', watch: false })
-      await stage.until('CLIENT-66', 'the call is answered', () => isTooLong || stage.adapter.answerTo(id))
-    }
-    if (isTooLong)
-      stage.deviates('WATCHER-60', 'the client sends a request that is longer than jute.maxbuffer', [
-        'several shorter ones: a server closes the connection at this one',
-      ])
+    proxy.cut()
+    await stage.reconnected()
   },
 
   'CLIENT-43: events are reported in their order, and before a later answer': async (stage) => {
-    const door = await stage.door()
-    await stage.start(door)
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
     // So many that threads which race are seen to do so.
     const paths = Array.from({ length: 500 }, (_, at) => `/n${at}`)
-    const calls = paths.map((path) => stage.adapter.call({ op: 'exists', path, watch: true }))
+    const calls = paths.map((path) => stage.adapter.call(exists(path, true)))
     for (const call of calls) await stage.answer(call)
     const { latest } = stage
     const before = stage.seen('reply').length
-    door.next('notification', () => 'hold')
+    proxy.next('notification', () => 'hold')
     await (await stage.other()).multi(paths.map((create) => ({ create })))
-    const id = stage.adapter.call({ op: 'getData', path: '/a', watch: false })
+    const id = stage.adapter.call(getData('/a'))
     const isRead = () =>
       stage
         .seen('reply')
@@ -155,17 +186,28 @@ export const watchCases = clientCases('watch-cases.ts', {
   },
 
   'CLIENT-41: each connection begins with the client’s identities': async (stage) => {
-    const door = await stage.door()
-    await stage.start(door)
-    await stage.expect(dataWatch.call, 'CLIENT-66')
-    door.cut()
-    await stage.eventually({ op: 'exists', path: '/', watch: false }, 'CLIENT-66')
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
     if (stage.requests('auth').length === 0) throw new SkippedCase('the adapter gives the client no identity')
-    for (const connection of stage.connections) {
-      const [first] = stage.seen('request', connection)
-      if (first === undefined || first.message.request?.op === 'auth') continue
-      const name = first.message.request?.op ?? `operation ${first.message.opcode}`
-      stage.deviates('CLIENT-41', `connection ${connection.number} begins with ${name}`, ['auth'])
-    }
+    await reconnectWithCall(stage, proxy)
+  },
+
+  'CLIENT-41: watches are set again before the calls that have waited': async (stage) => {
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
+    await watchAll(stage)
+    await reconnectWithCall(stage, proxy)
   },
 })
+
+/** One call waits for the handshake, and one for the TCP connection: clients prepare a connection at either moment. */
+async function reconnectWithCall(stage: ClientStage, proxy: FaultProxy): Promise<void> {
+  await stage.duringHandshake(proxy, () => stage.adapter.call(getData('/a')))
+  await stage.reconnected()
+  proxy.close()
+  await stage.pause(200)
+  stage.adapter.call(getData('/a'))
+  await stage.pause(200)
+  await proxy.open()
+  await stage.reconnected()
+}

@@ -1,42 +1,15 @@
 /** The program that drives the client under test: calls and results are lines of JSON ([format](../../../../docs/testing-a-client.md)). */
 import { createInterface } from 'node:readline'
-import { formatError } from '../../../compare/traces/format-event.js'
 import { signalGroup, startGroup } from '../../../base/io/process-group.js'
+import type { Answer, Call, Told } from '../calls.js'
 import { clipped } from '../transcript.js'
-
-/** What the application asks of the client. */
-export type Call =
-  | { readonly op: 'create'; readonly path: string; readonly data: string; readonly ephemeral: boolean }
-  | { readonly op: 'delete'; readonly path: string }
-  | { readonly op: 'exists' | 'getData' | 'getChildren'; readonly path: string; readonly watch: boolean }
-  | { readonly op: 'setData'; readonly path: string; readonly data: string }
-  | { readonly op: 'close' }
-
-/** The error is ZooKeeper's code, or text where the client has no code for it. */
-export type Answer =
-  | { readonly type: 'result'; readonly result: unknown }
-  | { readonly type: 'error'; readonly error: unknown }
-
-/** The name of an error, for reports. */
-export const errorOf = ({ error }: Extract<Answer, { readonly type: 'error' }>): string =>
-  typeof error === 'number' ? formatError(error) : String(error)
-
-/** What the application is told, in order. */
-type Told = (
-  | { readonly type: 'answer'; readonly id: number; readonly answer: Answer }
-  | { readonly type: 'event'; readonly event: string; readonly path: string }
-  | { readonly type: 'state'; readonly state: string }
-) & {
-  /** By `performance.now()`. */
-  readonly at: number
-}
 
 /** Variables of the environment, by which a case asks for a client that is set up differently. */
 export type Settings = Readonly<
   Partial<Record<'ZOOSPEC_READ_ONLY' | 'ZOOSPEC_SASL' | 'ZOOSPEC_TLS_CA', string>>
 >
 
-/** The adapter breaks its format, or can't start: the client can't be judged. */
+/** The adapter doesn't answer its first call: the client can't be judged. */
 export class AdapterFault extends Error {
   override readonly name = 'AdapterFault'
 }
@@ -44,13 +17,23 @@ export class AdapterFault extends Error {
 /** Of its standard error output, in characters. */
 const keptOutput = 4000
 
+/** Calls have names and data outside ASCII, and Java reads its input in the locale's encoding. */
+function utf8Locale(): Readonly<Record<string, string>> {
+  const { LC_ALL, LC_CTYPE, LANG } = process.env
+  return /utf-?8/i.test(LC_ALL || LC_CTYPE || LANG || '') ? {} : { LC_ALL: 'C.UTF-8' }
+}
+
 export class Adapter {
   /** A call's id is its place here, from 1. `at` is by `performance.now()`. */
   readonly calls: { readonly call: Call; readonly at: number }[] = []
   readonly told: Told[] = []
   /** How the program ended; undefined while it runs. */
   ending: string | undefined
-  fault: AdapterFault | undefined
+  /** What is wrong with the first line that was ignored. */
+  strayLine: string | undefined
+  /** The same for the first one that resembles an answer or an event, which the case then misses. */
+  garbledLine: string | undefined
+  private readonly answers = new Map<number, Answer>()
   private readonly child: ReturnType<typeof startGroup>
   private printed = ''
   private lines = 0
@@ -61,11 +44,14 @@ export class Adapter {
    */
   constructor(
     command: string,
-    servers: readonly string[],
+    servers: string,
     variables: Settings,
     private readonly note: (line: string) => void,
   ) {
-    this.child = startGroup(command.replaceAll('{servers}', servers.join(',')), { hasInput: true, variables })
+    this.child = startGroup(command.replaceAll('{servers}', servers), {
+      hasInput: true,
+      variables: { ...utf8Locale(), ...variables },
+    })
     const { stdin, stdout, stderr } = this.child
     stdin!.on('error', () => {}) // it has ended
     stderr.on(
@@ -94,8 +80,7 @@ export class Adapter {
   }
 
   answerTo(id: number): Answer | undefined {
-    for (const told of this.told) if (told.type === 'answer' && told.id === id) return told.answer
-    return undefined
+    return this.answers.get(id)
   }
 
   signal(signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): void {
@@ -104,17 +89,25 @@ export class Adapter {
 
   private read(line: string): void {
     this.lines++
-    this.note(`app gets ${clipped(line)}`)
     const told = toldBy(line, this.calls.length)
-    if (typeof told !== 'string') return void this.told.push({ ...told, at: performance.now() })
-    this.fault ??= new AdapterFault(
-      `line ${this.lines} of the adapter's output ${told}: ${clipped(line)}\n` +
-        'Expected {"id":1,"result":…}, {"id":1,"error":-101}, {"event":"NodeCreated","path":"/a"} or {"state":"SyncConnected"}; everything else belongs on standard error',
-    )
+    if (typeof told === 'string') return this.ignore(line, told)
+    this.note(`app gets ${clipped(line)}`)
+    this.told.push({ ...told, at: performance.now(), date: Date.now() })
+    if (told.type === 'answer' && !this.answers.has(told.id)) this.answers.set(told.id, told.answer)
+  }
+
+  private ignore(line: string, why: string): void {
+    this.note(`ignored: ${clipped(line)}`)
+    const problem = `line ${this.lines} of the adapter's output ${why}: ${clipped(line)}`
+    this.strayLine ??= problem
+    if (/"(id|event|state)":/.test(line)) this.garbledLine ??= problem
   }
 }
 
-type Content<T> = T extends unknown ? Omit<T, 'at'> : never
+export const expectedLines =
+  'Expected {"id":1,"result":…}, {"id":1,"error":-101}, {"event":"NodeCreated","path":"/a"} or {"state":"SyncConnected"}; everything else belongs on standard error'
+
+type Content<T> = T extends unknown ? Omit<T, 'at' | 'date'> : never
 
 /** What is wrong with the line, as a string, if it can't be read. */
 function toldBy(line: string, calls: number): Content<Told> | string {

@@ -1,4 +1,4 @@
-/** The servers behind the doors of one case, and their files. */
+/** The servers behind the proxies of one case, and their files. */
 import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { silent } from '../../../base/platform/logger.js'
@@ -7,9 +7,13 @@ import { freeMembers, memberLine } from '../../../base/io/ensemble-processes.js'
 import { startMember } from '../../../server/io/member.js'
 import { ScratchFolder } from '../../../base/io/scratch-folder.js'
 import { readConfig } from '../../../server/config/read-config.js'
+import type { Transaction } from '../../../core/tree/txn.js'
+import { FileDisk } from '../../../server/io/disk/file-disk.js'
+import { readLog } from '../../../server/storage/log/log-reader.js'
+import { sorted, versionFolder } from '../../../server/storage/names.js'
 import { waitUntil } from '../../peer/wait-until.js'
 
-/** Sessions end when a case says so, however busy the machine is. The doors tell clients a shorter timeout. */
+/** Sessions end when a case says so, however busy the machine is. The proxies tell clients a shorter timeout. */
 const keys = { minSessionTimeout: 600_000, maxSessionTimeout: 600_000, maxClientCnxns: 0, preAllocSize: 64 }
 
 export class CaseServers {
@@ -60,4 +64,17 @@ export class CaseServers {
     await Promise.all(this.running.map((server) => server.stop()))
     this.folder.remove()
   }
+}
+
+/** All transactions of a server, in order. A server logs a write before it tells any client of it. */
+export function readTransactions({ dataDir }: EmbeddedServer): readonly Transaction[] {
+  const [disk, folder] = [new FileDisk(), join(dataDir, versionFolder)]
+  const transactions: Transaction[] = []
+  for (const { name } of sorted('log', disk.list(folder)))
+    readLog(disk, join(folder, name), (log) => {
+      if (!log.header()) return
+      for (let found = log.next(-1n); found.kind === 'record'; found = log.next(-1n))
+        transactions.push(found.transaction)
+    })
+  return transactions
 }

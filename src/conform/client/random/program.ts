@@ -1,8 +1,8 @@
 /** Random programs for a client: calls of its application, writes of another client, and faults. */
 import fc from 'fast-check'
 
-/** Parents before their children. */
-export const paths = ['/a', '/a/c', '/b'] as const
+/** The application creates `/b` as an ephemeral znode. */
+const paths = ['/a', '/a/c', '/b'] as const
 
 export const faults = [
   'the connection ends',
@@ -46,13 +46,13 @@ const read: fc.Arbitrary<Step> = fc.record({
 // A client may end with its session (CLIENT-80), which leaves nothing of the program. So that fault is rare.
 const fault = fc.constantFrom<Fault>(...faults, ...faults.slice(0, -1))
 
-export const programs: fc.Arbitrary<readonly Step[]> = fc.array(
-  fc.oneof(
-    { weight: 8, arbitrary: read },
-    { weight: 6, arbitrary: write('write') },
-    { weight: 3, arbitrary: write('other') },
-    { weight: 3, arbitrary: fault.map((fault): Step => ({ type: 'fault', fault })) },
-    { weight: 3, arbitrary: fc.constant<Step>({ type: 'wait' }) },
-  ),
-  { minLength: 1, maxLength: 30, size: 'max' },
+const step = fc.oneof(
+  { weight: 8, arbitrary: read },
+  { weight: 6, arbitrary: write('write') },
+  { weight: 3, arbitrary: write('other') },
+  { weight: 3, arbitrary: fault.map((fault): Step => ({ type: 'fault', fault })) },
+  { weight: 3, arbitrary: fc.constant<Step>({ type: 'wait' }) },
 )
+
+export const programs = (minLength = 1): fc.Arbitrary<readonly Step[]> =>
+  fc.array(step, { minLength, maxLength: 30, size: 'max' })

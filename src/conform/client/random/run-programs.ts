@@ -5,28 +5,47 @@ import type { RandomOptions } from '../../suite/random-programs.js'
 import { choicesOf, type Result } from '../../suite/result.js'
 import { waiverOf } from '../../suite/verdict.js'
 import type { ClientCase } from '../client-case.js'
-import { type ClientSuiteOptions, playClientCase } from '../run-client-suite.js'
+import { playClientCase } from '../play-client-case.js'
+import { type ClientSuiteOptions, reportedRules, withFindings } from '../run-client-suite.js'
 import { playProgram } from './play-program.js'
 import { programs, type Step } from './program.js'
+
+const file = 'src/conform/client/random/program.ts'
+
+/** The programs of every run. Their seed is fixed, so that runs can be compared. */
+export const defaultPrograms: readonly ClientCase[] = fc
+  .sample(programs(25), { seed: 1, numRuns: 6 })
+  .map((steps, at) => ({
+    name: `random program ${at + 1}`,
+    rules: [],
+    file,
+    play: (stage) => playProgram(stage, steps),
+  }))
 
 /** Milliseconds for shortening a program: a client that hangs takes all the patience each time. */
 const shortening = 120_000
 
-/** The result of the shortest program that fails, or of all together. Each of the concurrent runs has the next seed. */
+/**
+ * The result of the shortest program that fails, or of all together. Each of the concurrent runs has the next seed.
+ * @param ofCases the results of the cases: a mistake that they report doesn't end the run if the client still works after it
+ */
 export async function runClientPrograms(
   options: ClientSuiteOptions,
   { seed, milliseconds, waivers = new Map(), ended }: RandomOptions,
+  ofCases: readonly Result[] = [],
 ): Promise<Result> {
   const began = performance.now()
   const played: Result[] = []
+  const reported = reportedRules(ofCases)
   let end = began + milliseconds
   let failure: { readonly seed: number; readonly result: Result } | undefined
   const run = async (own: number): Promise<void> => {
-    const property = fc.asyncProperty(programs, async (steps) => {
+    const property = fc.asyncProperty(programs(), async (steps) => {
       const isOver = () => failure !== undefined && failure.seed !== own
       if (isOver() || performance.now() > end) throw new fc.PreconditionFailure(true)
-      const result = await playClientCase(caseOf(steps, own), options)
-      if (result.outcome === 'skipped') throw new Error(`${result.case.name} was not played: ${result.why}`)
+      const result = withFindings(await playClientCase(caseOf(steps, own), options), (rule) =>
+        reported.has(rule),
+      )
       ended?.(played.push({ ...result, transcript: [] }))
       if (result.deviation === undefined || waiverOf(result, waivers) || isOver()) return true
       // A shorter program that breaks another rule shows another mistake.
@@ -41,11 +60,13 @@ export async function runClientPrograms(
   await Promise.all(Array.from({ length: options.atOnce }, (_, at) => run(seed + at)))
   if (failure !== undefined) return failure.result
   const passed = played.filter(({ outcome }) => outcome === 'kept').length
-  const waived = passed === played.length ? '' : `, and ${played.length - passed} that break waived rules`
+  const broken = played.filter(({ outcome }) => outcome === 'broken').length
+  const waived = broken === 0 ? '' : `, and ${broken} that break waived rules`
   const name = `${numbered(passed, 'random program')} of seed ${seed}${waived}`
   const seconds = (performance.now() - began) / 1000
   const [{ case: each }] = played as [Result]
-  const outcome = passed > 0 ? { outcome: 'kept' as const } : { outcome: 'skipped' as const, why: name }
+  const outcome =
+    passed > 0 ? { outcome: 'kept' as const } : { outcome: 'skipped' as const, why: played[0]!.why ?? name }
   return {
     case: { ...each, name },
     ...outcome,
@@ -59,6 +80,6 @@ export async function runClientPrograms(
 const caseOf = (steps: readonly Step[], seed: number): ClientCase => ({
   name: `a random program of seed ${seed}, ${numbered(steps.length, 'step')}`,
   rules: [],
-  file: 'src/conform/client/random/program.ts',
+  file,
   play: (stage) => playProgram(stage, steps),
 })

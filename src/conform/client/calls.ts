@@ -1,0 +1,67 @@
+/** What the application asks of the client, and what it is told ([format](../../../docs/testing-a-client.md)). */
+import { formatError } from '../../compare/traces/format-event.js'
+
+interface OfPath {
+  readonly path: string
+}
+
+/** A part of `multi`. */
+export type Part = OfPath &
+  (
+    | { readonly op: 'create'; readonly data: string }
+    | { readonly op: 'setData'; readonly data: string; readonly version: number }
+    | { readonly op: 'delete' | 'check'; readonly version: number }
+  )
+
+/** The calls that need a request. Adapters ignore unknown fields, so each optional feature has an `op` of its own. */
+export type RequestCall =
+  | (OfPath &
+      (
+        | { readonly op: 'create' | 'createSequential'; readonly data: string; readonly ephemeral: boolean }
+        | { readonly op: 'delete' | 'stat' | 'removeWatches' }
+        | { readonly op: 'exists' | 'getData' | 'getChildren'; readonly watch: boolean }
+        | { readonly op: 'setData'; readonly data: string }
+        | { readonly op: 'setDataIf'; readonly data: string; readonly version: number }
+        | { readonly op: 'deleteIf'; readonly version: number }
+        | { readonly op: 'addWatch'; readonly recursive: boolean }
+      ))
+  | { readonly op: 'multi'; readonly ops: readonly Part[] }
+
+export type Call =
+  | RequestCall
+  | { readonly op: 'close' }
+  /** Asks whether the library accepts a chroot behind its servers. */
+  | { readonly op: 'chroot' }
+  /** No adapter has it. It shows whether an adapter can read long lines, without the library. */
+  | { readonly op: 'padding'; readonly padding: string }
+
+/** The error is ZooKeeper's code, or text where the client has no code for it. */
+export type Answer =
+  | { readonly type: 'result'; readonly result: unknown }
+  | { readonly type: 'error'; readonly error: unknown }
+
+/** What the application is told. `at` is by `performance.now()`; `date` is by the clock of transactions. */
+export type Told = (
+  | { readonly type: 'answer'; readonly id: number; readonly answer: Answer }
+  | { readonly type: 'event'; readonly event: string; readonly path: string }
+  | { readonly type: 'state'; readonly state: string }
+) & { readonly at: number; readonly date: number }
+
+/** The name of an error, for reports. */
+export const errorOf = ({ error }: Extract<Answer, { readonly type: 'error' }>): string =>
+  typeof error === 'number' ? formatError(error) : String(error)
+
+export const isUnsupported = (answer: Answer | undefined): boolean =>
+  answer?.type === 'error' && answer.error === 'unsupported'
+
+// The calls that many cases make.
+
+export const create = (path: string, data = '', ephemeral = false): Call => ({
+  op: 'create',
+  path,
+  data,
+  ephemeral,
+})
+export const getData = (path: string, watch = false): Call => ({ op: 'getData', path, watch })
+export const getChildren = (path: string, watch = false): Call => ({ op: 'getChildren', path, watch })
+export const exists = (path: string, watch = false): Call => ({ op: 'exists', path, watch })

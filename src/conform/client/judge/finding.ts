@@ -1,0 +1,14 @@
+/** What a check of the judge returns. */
+import type { Deviation } from '../../suite/judge/deviation.js'
+import { clipped } from '../transcript.js'
+import type { History } from './history.js'
+
+/** Returns the first violation only: later ones are often its consequences. */
+export type Check = (history: History) => Deviation | undefined
+
+export const finding = (rule: string, why: string, ...allowed: readonly string[]): Deviation => ({
+  rule,
+  why,
+  allowed: allowed.map(clipped),
+  line: undefined,
+})

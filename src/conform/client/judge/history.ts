@@ -1,0 +1,210 @@
+/**
+ * What the suite has seen of a case, and how its parts belong together: requests with their replies, and calls with their requests.
+ *
+ * The adapter's lines and the client's frames arrive by different routes, so their order proves nothing. The judge relies only on causes:
+ * the suite records a call or a reply before the client can react to it.
+ */
+import {
+  type ConnectRequest,
+  type ConnectResponse,
+  ErrorCode,
+  type Reply,
+  type Request,
+} from '../../../../spec/vocabulary/index.js'
+import type { ProxiedMessage } from '../../../compare/traffic/proxied-message.js'
+import { type Answer, type Call, isUnsupported, type RequestCall, type Told } from '../calls.js'
+import { canServe, keyOf, outcomeOf, requestFor } from './call-meaning.js'
+import type { Change } from './changes.js'
+
+/** All times are by `performance.now()`. */
+export interface Frame {
+  readonly message: ProxiedMessage
+  readonly connection: {
+    readonly number: number
+    readonly isGarbled: boolean
+    readonly endedAt?: number | undefined
+  }
+  readonly length: number
+  /** Whether the other side doesn't get it. */
+  readonly isLost: boolean
+  /** The request of a reply. */
+  readonly answered: Frame | undefined
+  readonly at: number
+}
+
+export interface Recording {
+  readonly calls: readonly { readonly call: Call; readonly at: number }[]
+  readonly told: readonly Told[]
+  readonly frames: readonly Frame[]
+  readonly chroot: string
+  /** Reads the changes of the tree, in order. */
+  readonly readChanges: () => readonly Change[]
+}
+
+/** A connection with a handshake. */
+export interface Conversation {
+  readonly connection: Frame['connection']
+  readonly handshake: ConnectRequest
+  readonly at: number
+  /** The answer to the handshake, unless it was lost. */
+  response?: ConnectResponse & { readonly at: number }
+  readonly frames: Frame[]
+  readonly exchanges: Exchange[]
+  /** The client has certainly read the frames up to this time, because the application got the result of one. */
+  readUntil: number
+}
+
+export interface Exchange {
+  readonly conversation: Conversation
+  readonly xid: number
+  readonly request: Request
+  readonly at: number
+  /** Undefined if there is none, or it was lost. */
+  reply?: Reply & { readonly at: number }
+}
+
+export type Replied = Exchange & Required<Pick<Exchange, 'reply'>>
+
+/** A call that needs a request. Equal calls can't be told apart on the wire, so a call has all exchanges that can be its own. */
+export interface Performed {
+  readonly id: number
+  readonly call: RequestCall
+  readonly at: number
+  readonly needed: Request
+  readonly told: { readonly answer: Answer; readonly at: number } | undefined
+  /** The fitting requests between the call and its answer. */
+  readonly sent: readonly Exchange[]
+  /** Those of them whose replies explain the answer. */
+  readonly replies: readonly Replied[]
+}
+
+export class History {
+  readonly conversations: Conversation[] = []
+  readonly exchanges: Exchange[] = []
+  readonly calls: readonly Performed[]
+  /** When the application called `close`, or a server refused the client's identity; Infinity if neither happened. */
+  readonly closedAt: number
+
+  constructor(readonly recording: Recording) {
+    this.readFrames()
+    const byKey = groupBy(this.exchanges, ({ request }) => keyOf(request))
+    const answers = new Map(
+      recording.told
+        .flatMap((each) => (each.type === 'answer' ? [[each.id, each] as const] : []))
+        .toReversed(),
+    )
+    const watchedSince = this.findWatchedPaths()
+    this.calls = recording.calls.flatMap(({ call, at }, index) => {
+      const told = answers.get(index + 1)
+      if (call.op === 'close' || call.op === 'chroot' || call.op === 'padding' || isUnsupported(told?.answer))
+        return []
+      const needed = requestFor(call, recording.chroot)
+      const sent = (byKey.get(keyOf(needed)) ?? []).filter(
+        (each) => each.at > at && each.at < (told?.at ?? Infinity) && fits(each, needed, watchedSince),
+      )
+      const explains = (each: Exchange): each is Replied =>
+        each.reply !== undefined &&
+        (told === undefined ||
+          (each.reply.at < told.at && outcomeOf(call, each.reply, recording.chroot).allows(told.answer)))
+      return [{ id: index + 1, call, at, needed, told, sent, replies: sent.filter(explains) }]
+    })
+    for (const { told, replies } of this.calls) {
+      const [first] = replies
+      if (told && first && first.conversation === replies.at(-1)!.conversation)
+        first.conversation.readUntil = Math.max(first.conversation.readUntil, first.reply.at)
+    }
+    this.closedAt = Math.min(
+      recording.calls.find(({ call }) => call.op === 'close')?.at ?? Infinity,
+      this.exchanges.find(({ reply }) => reply?.err === ErrorCode.AuthFailed)?.reply!.at ?? Infinity,
+    )
+  }
+
+  /** When the application was told of a state, each time. */
+  toldOf(state: string): readonly number[] {
+    return this.recording.told.flatMap((each) =>
+      each.type === 'state' && each.state === state ? [each.at] : [],
+    )
+  }
+
+  /** The least and the greatest zxid that the client can have seen last, before a connection. */
+  seenBefore(conversation: Conversation): { readonly least: bigint; readonly most: bigint } {
+    let [least, most] = [0n, 0n]
+    for (const { conversation: own, reply, xid } of this.exchanges) {
+      if (reply === undefined || own.at >= conversation.at) continue
+      if (reply.zxid > most) most = reply.zxid
+      // Libraries differ in whether they count pings, and the replies of a read-only server.
+      const isCertain = reply.at <= own.readUntil && xid > 0 && own.response?.readOnly !== true
+      if (isCertain && reply.zxid > least) least = reply.zxid
+    }
+    return { least, most }
+  }
+
+  private readFrames(): void {
+    const conversations = new Map<Frame['connection'], Conversation>()
+    const exchanges = new Map<Frame | undefined, Exchange>()
+    for (const frame of this.recording.frames) {
+      const { message, connection, at, isLost } = frame
+      if (message.type === 'connect')
+        conversations.set(connection, {
+          connection,
+          handshake: message.request,
+          at,
+          frames: [],
+          exchanges: [],
+          readUntil: 0,
+        })
+      const conversation = conversations.get(connection)
+      if (conversation === undefined) continue
+      conversation.frames.push(frame)
+      if (message.type === 'request' && message.request !== undefined) {
+        const exchange = { conversation, xid: message.xid, request: message.request, at }
+        exchanges.set(frame, exchange)
+        conversation.exchanges.push(exchange)
+        this.exchanges.push(exchange)
+      }
+      if (isLost) continue
+      if (message.type === 'connected') conversation.response = { ...message.response, at }
+      const answered = exchanges.get(frame.answered)
+      if (message.type === 'reply' && answered) answered.reply = { ...message.reply, at }
+    }
+    for (const conversation of conversations.values()) this.conversations.push(conversation)
+  }
+
+  /** When the client first asked for a watch on each path. */
+  private findWatchedPaths(): ReadonlyMap<string, number> {
+    const since = new Map<string, number>()
+    for (const { request, at } of this.exchanges.toReversed())
+      if (request.op === 'addWatch' || ('watch' in request && request.watch)) since.set(request.path, at)
+    return since
+  }
+}
+
+/** A read needs no watch flag if the client has asked for a watch on its path before (CLIENT-40). Its events show whether that one works. */
+function fits(
+  { request, at }: Exchange,
+  needed: Request,
+  watchedSince: ReadonlyMap<string, number>,
+): boolean {
+  if (!canServe(request, needed)) return false
+  if (!('watch' in needed && 'watch' in request) || needed.watch === request.watch) return true
+  return needed.watch && (watchedSince.get(needed.path) ?? Infinity) < at
+}
+
+export function groupBy<T>(
+  items: readonly T[],
+  keyOfItem: (item: T) => string,
+): ReadonlyMap<string, readonly T[]> {
+  const groups = new Map<string, T[]>()
+  for (const item of items) {
+    const key = keyOfItem(item)
+    if (groups.has(key)) groups.get(key)!.push(item)
+    else groups.set(key, [item])
+  }
+  return groups
+}
+
+/** Whether the server's answer shows that the session which was asked for has ended (CLIENT-15, CLIENT-16). */
+export const endsSession = ({ handshake: { sessionId }, response }: Conversation): boolean =>
+  response !== undefined && (response.timeOut <= 0 || (sessionId !== 0n && sessionId !== response.sessionId))
+
+export const isWelcomed = ({ response }: Conversation): boolean => (response?.timeOut ?? 0) > 0

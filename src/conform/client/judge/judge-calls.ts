@@ -1,0 +1,170 @@
+/** Judges each call: its request on the wire, its place among the others, and its outcome. */
+import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
+import { formatRequest } from '../../../compare/traces/format-request.js'
+import type { Deviation } from '../../suite/judge/deviation.js'
+import { type Answer, errorOf } from '../calls.js'
+import { clipped } from '../transcript.js'
+import { isForCall, isWrite, keyOf, outcomeOf } from './call-meaning.js'
+import { type Check, finding } from './finding.js'
+import { endsSession, type Exchange, groupBy, type History, isWelcomed, type Performed } from './history.js'
+
+/** Each write on the wire is that of one call. */
+export const judgeWrites: Check = (history) => {
+  const calls = history.calls.filter(({ needed }) => isWrite(needed))
+  const byKey = groupBy(calls, ({ needed }) => keyOf(needed))
+  const sent = new Set<Performed>()
+  for (const { request, at, conversation } of history.exchanges) {
+    // A server takes no request behind a handshake that it doesn't accept (WIRE-24).
+    if (!isWrite(request) || !isWelcomed(conversation)) continue
+    // CLIENT-27: a client can create its chroot.
+    if ('flags' in request && `${history.recording.chroot}/`.startsWith(`${request.path}/`)) continue
+    const equal = (byKey.get(keyOf(request)) ?? []).filter((each) => each.at < at)
+    const own = equal.find((each) => !sent.has(each))
+    if (own !== undefined) {
+      sent.add(own)
+      continue
+    }
+    const unsent = calls.filter((each) => each.at < at && !sent.has(each) && (each.told?.at ?? Infinity) > at)
+    const meant = unsent.find(({ needed }) => pathsOf(needed) === pathsOf(request))
+    if (equal.length > 0 && meant === undefined)
+      return finding('CLIENT-33', `the write of call ${equal.at(-1)!.id} is sent again`, 'it is sent once')
+    const nearest = meant ?? unsent[0]
+    if (nearest) return wrongRequest(history, nearest, request)
+    return finding(
+      'CLIENT-29',
+      `the client sends ${clipped(formatRequest(request))}, which no call asked for`,
+      'the writes of the calls',
+    )
+  }
+  return undefined
+}
+
+/** Each result is what a server has answered to the call's request, and so is each error of a server. */
+export const judgeResults: Check = (history) => {
+  const answered = new Set<number>()
+  for (const told of history.recording.told) {
+    if (told.type !== 'answer') continue
+    if (answered.has(told.id)) return finding('CLIENT-65', `call ${told.id} is answered twice`, 'one outcome')
+    answered.add(told.id)
+  }
+  for (const performed of history.calls) {
+    const { id, call, needed, told, sent, replies, at } = performed
+    if (told === undefined || replies.length > 0 || !isOfServers(told.answer)) continue
+    const gets = `call ${id} gets ${formatAnswer(told.answer)}`
+    const reply = sent.findLast((each) => each.reply && each.reply.at < told.at)?.reply
+    const { chroot } = history.recording
+    if (reply) {
+      const isPath = chroot !== '' && told.answer.type === 'result' && /^(create|multi)/.test(call.op)
+      return finding(isPath ? 'CLIENT-48' : 'CLIENT-44', gets, outcomeOf(call, reply, chroot).text)
+    }
+    const claimed = new Set(history.calls.flatMap((each) => each.replies as readonly Exchange[]))
+    const other = history.exchanges.find(
+      (each) => each.at > at && each.at < told.at && isForCall(each.request) && !claimed.has(each),
+    )
+    if (other && sent.length === 0) return wrongRequest(history, performed, other.request)
+    const rule = isWrite(needed) && sent.length > 0 ? 'CLIENT-33' : 'CLIENT-44'
+    return finding(
+      rule,
+      `${gets}, which no server has answered`,
+      'the answer to its request',
+      'ConnectionLoss',
+    )
+  }
+  return undefined
+}
+
+/** Each error that the client makes itself has a cause. */
+export const judgeOwnErrors: Check = (history) => {
+  const { calls, conversations, closedAt } = history
+  const garbled = conversations.find(({ connection }) => connection.isGarbled)
+  // After these a library can be closed, and has errors of its own.
+  const stoppedAt = Math.min(closedAt, garbled?.at ?? Infinity)
+  const expiredAt = conversations.find(endsSession)?.response!.at ?? Infinity
+  for (const { id, call, needed, told, sent, replies } of calls) {
+    if (
+      told?.answer.type !== 'error' ||
+      replies.length > 0 ||
+      isOfServers(told.answer) ||
+      told.at > stoppedAt
+    )
+      continue
+    const { error } = told.answer
+    const fails = `call ${id} fails with ${errorOf(told.answer)}`
+    // The client has read the reply if it has passed on a later one.
+    const read =
+      sent.length === 1
+        ? sent.find(
+            ({ reply, conversation }) =>
+              reply && reply.at < conversation.readUntil && conversation.connection.endedAt === undefined,
+          )
+        : undefined
+    if (read && !calls.some((each) => each.replies.some((reply) => reply === read)))
+      return finding('CLIENT-44', fails, outcomeOf(call, read.reply!, history.recording.chroot).text)
+    if (error === ErrorCode.ConnectionLoss || error === ErrorCode.OperationTimeout) continue
+    const reply = sent.findLast((each) => each.reply && each.reply.at < told.at)?.reply
+    if (reply && told.at < expiredAt)
+      return finding(
+        'CLIENT-44',
+        fails,
+        outcomeOf(call, reply, history.recording.chroot).text,
+        'ConnectionLoss',
+      )
+    if (isWrite(needed) && sent.some(({ conversation }) => isWelcomed(conversation)))
+      return finding('CLIENT-33', `${fails}, though it may have taken effect`, 'ConnectionLoss')
+    const isReadOnly =
+      error === ErrorCode.NotReadOnly && conversations.some(({ response }) => response?.readOnly)
+    if (told.at < expiredAt && !isReadOnly)
+      return finding(
+        error === ErrorCode.SessionExpired ? 'CLIENT-16' : 'CLIENT-44',
+        `${fails}, which no server has answered`,
+        'the answer to its request',
+        'ConnectionLoss',
+      )
+  }
+  return undefined
+}
+
+/** The answered requests can be picked so that their order is that of the calls. */
+export const judgeOrder: Check = ({ calls }) => {
+  let last = { id: 0, at: 0 }
+  for (const { id, needed, told, replies } of calls) {
+    // A read can wait for its persistent watch (CLIENT-40), and overtakes writes on a read-only server (CLIENT-72).
+    const isFree = ({ request, conversation }: Exchange): boolean =>
+      conversation.response?.readOnly === true ||
+      ('watch' in needed && 'watch' in request && needed.watch !== request.watch)
+    if (told === undefined || replies.length === 0 || replies.some(isFree)) continue
+    const own = replies.find(({ at }) => at >= last.at)
+    if (own === undefined)
+      return finding(
+        'CLIENT-30',
+        `the request of call ${id} overtakes that of call ${last.id}`,
+        'the order of the calls',
+      )
+    last = { id, at: own.at }
+  }
+  return undefined
+}
+
+function wrongRequest({ recording }: History, { id, needed }: Performed, sent: Request): Deviation {
+  const rule = recording.chroot !== '' && pathsOf(sent) !== pathsOf(needed) ? 'CLIENT-47' : 'CLIENT-29'
+  return finding(rule, `call ${id} is sent as ${clipped(formatRequest(sent))}`, formatRequest(needed))
+}
+
+const pathsOf = (request: Request): string =>
+  request.op === 'multi' ? request.ops.map(pathsOf).join(' ') : 'path' in request ? request.path : ''
+
+/** Errors about znodes and watches, which no client can know by itself. */
+const { NoNode, NoAuth, BadVersion, NoChildrenForEphemerals, NodeExists, NotEmpty } = ErrorCode
+const serverErrors = new Set<unknown>([
+  NoNode,
+  NoAuth,
+  BadVersion,
+  NoChildrenForEphemerals,
+  NodeExists,
+  NotEmpty,
+])
+
+const isOfServers = (answer: Answer): boolean => answer.type === 'result' || serverErrors.has(answer.error)
+
+const formatAnswer = (answer: Answer): string =>
+  clipped(answer.type === 'error' ? errorOf(answer) : JSON.stringify(answer.result))

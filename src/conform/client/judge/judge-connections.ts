@@ -1,0 +1,198 @@
+/** Judges what a client sends for its connections and its session: frames, handshakes, identities and xids. */
+import { formatHex } from '../../../core/tree/zxid.js'
+import { defaultMaxBuffer, requestNames } from '../../../core/wire/index.js'
+import { isForCall, keyOf } from './call-meaning.js'
+import { type Check, finding } from './finding.js'
+import { type Conversation, endsSession, type Exchange, isWelcomed } from './history.js'
+
+/** A server can read each frame. */
+export const judgeFrames: Check = ({ recording }) => {
+  for (const { message, connection, length } of recording.frames) {
+    const where = `connection ${connection.number}`
+    if (message.type === 'unreadable' && message.from === 'client')
+      return finding(
+        'WIRE-15',
+        `${where} has bytes that can't be read: ${message.why}`,
+        'a handshake, then requests',
+      )
+    if (message.type === 'connect' && message.request.protocolVersion !== 0)
+      return finding('WIRE-20', `${where} has protocolVersion ${message.request.protocolVersion}`, '0')
+    // A server grants its least timeout instead, so a client that sends seconds works until that is too short.
+    if (message.type === 'connect' && message.request.timeOut > 0 && message.request.timeOut < 100)
+      return finding(
+        'WIRE-20',
+        `${where} asks for a timeout of ${message.request.timeOut} ms`,
+        'the timeout in milliseconds',
+      )
+    if (message.type !== 'request') continue
+    const op = requestNames.get(message.opcode)
+    if (op === undefined)
+      return finding('WIRE-50', `${where} has a request of type ${message.opcode}`, 'a type of the table')
+    if (message.request === undefined)
+      return finding(
+        'WIRE-10',
+        `the record of ${op} with xid ${message.xid} can't be read`,
+        'each field in its order, with lengths in bytes',
+      )
+    if (length > defaultMaxBuffer && op.startsWith('setWatches'))
+      return finding(
+        'WATCHER-60',
+        `the client sends a ${op} that is longer than jute.maxbuffer`,
+        'several shorter ones: a server closes the connection at this one',
+      )
+  }
+  return undefined
+}
+
+/** Each handshake names the client's session with its password, and no zxid that it can't have seen. */
+export const judgeSessions: Check = (history) => {
+  // A client may have missed a welcome or a refusal, so several sessions can be its own.
+  const own = new Map<bigint, Uint8Array | undefined>([[0n, undefined]])
+  const readOnly = new Set<bigint>()
+  for (const conversation of history.conversations) {
+    const { handshake, response, connection } = conversation
+    const { sessionId, passwd, lastZxidSeen } = handshake
+    const where = `connection ${connection.number}`
+    const held = [...own.keys()].map((id) => (id === 0n ? 'a new session' : `session ${formatHex(id)}`))
+    // CLIENT-71 lets a client that accepts read-only servers ask for a second session.
+    if (sessionId === 0n && !own.has(0n) && handshake.readOnly !== true)
+      return finding('CLIENT-16', `${where} asks for a new session`, `${held.at(-1)}, which still exists`)
+    if (readOnly.has(sessionId) && isWritable(conversation))
+      return finding('CLIENT-70', `${where} asks for the read-only server's session`, ...held)
+    if (sessionId !== 0n && !own.has(sessionId) && !readOnly.has(sessionId))
+      return finding('CLIENT-13', `${where} asks for session ${formatHex(sessionId)}`, ...held)
+    const password = own.get(sessionId)
+    if (password !== undefined && !Buffer.from(password).equals(passwd))
+      return finding(
+        'CLIENT-13',
+        `${where} has the password ${hex(passwd)}`,
+        `${hex(password)}, as in the welcome`,
+      )
+    const { most } = history.seenBefore(conversation)
+    if (lastZxidSeen > most)
+      return finding(
+        'CLIENT-13',
+        `${where} has lastZxidSeen ${formatHex(lastZxidSeen)}, which no reply had`,
+        `${formatHex(most)} at most`,
+      )
+    if (response === undefined) continue
+    if (response.readOnly === true) readOnly.add(response.sessionId)
+    else {
+      if (conversation.readUntil > 0) own.clear()
+      own.set(response.sessionId, isWelcomed(conversation) ? response.passwd : undefined)
+    }
+  }
+  return undefined
+}
+
+/** A refusal has no sign of a read-only server, but such a server refuses no session of its own. */
+const isWritable = ({ response }: Conversation): boolean =>
+  response !== undefined && response.readOnly !== true
+
+const hex = (bytes: Uint8Array): string => `0x${Buffer.from(bytes).toString('hex')}`
+
+export const judgeLastZxid: Check = (history) => {
+  for (const conversation of history.conversations) {
+    const { handshake, connection } = conversation
+    const { least } = history.seenBefore(conversation)
+    if (handshake.lastZxidSeen < least)
+      return finding(
+        'CLIENT-13',
+        `connection ${connection.number} has lastZxidSeen ${formatHex(handshake.lastZxidSeen)}`,
+        `${formatHex(least)}, which the application has seen`,
+      )
+  }
+  return undefined
+}
+
+/** The application hears of the end of a session only if there was one, and before any result of the next one. */
+export const judgeExpiry: Check = (history) => {
+  const { conversations, calls, closedAt } = history
+  const reports = history.toldOf('Expired')
+  const ends = conversations.filter(endsSession)
+  const firstCause = Math.min(closedAt, ends[0]?.response!.at ?? Infinity)
+  if (reports.some((at) => at < firstCause) && !conversations.some(({ connection }) => connection.isGarbled))
+    return finding(
+      'CLIENT-16',
+      'the client reports Expired, but no server has ended its session',
+      'the session continues',
+    )
+  // The client may have missed an answer to its handshake. One that it has certainly read ends the earlier sessions.
+  let earlier: Conversation | undefined
+  for (const next of conversations.filter((each) => each.readUntil > 0 && each.response?.readOnly !== true)) {
+    const isNew = earlier !== undefined && earlier.response!.sessionId !== next.response!.sessionId
+    const first = isNew
+      ? calls.find(({ told, replies }) => told && replies[0]?.conversation === next)
+      : undefined
+    if (first && !reports.some((at) => at > earlier!.at && at < first.told!.at))
+      return finding(
+        endsSession(next) ? 'CLIENT-15' : 'CLIENT-17',
+        `call ${first.id} is answered in another session, and the end of the last one wasn't reported`,
+        'Expired first',
+      )
+    earlier = next
+  }
+  return undefined
+}
+
+/** The order after a welcome: SASL, identities, watches, and then the calls. */
+export const judgeOpening: Check = ({ conversations }) => {
+  const proved = new Set<string>()
+  for (const { exchanges, connection } of conversations) {
+    const where = `connection ${connection.number}`
+    const ops = exchanges.map(({ request }) => request.op)
+    const early = ops.findIndex((op) => op !== 'sasl')
+    if (
+      early !== -1 &&
+      (early < ops.lastIndexOf('sasl') || (early === 0 && proved.has('sasl') && ops[0] !== 'closeSession'))
+    )
+      return finding(
+        'CLIENT-19',
+        `${where} has ${ops[early]} before the client has authenticated`,
+        'only sasl',
+      )
+    const missing = new Set([...proved].filter((each) => each !== 'sasl'))
+    let firstCall: string | undefined
+    for (const { request } of exchanges) {
+      const isSetting = request.op.startsWith('setWatches')
+      if (request.op === 'sasl') proved.add('sasl')
+      if (request.op === 'auth') {
+        const identity = `${request.scheme} ${Buffer.from(request.auth ?? []).toString()}`
+        proved.add(identity)
+        missing.delete(identity)
+      }
+      if (missing.size > 0 && (isSetting || isForCall(request)))
+        return finding(
+          'CLIENT-41',
+          `${where} has ${request.op} before the identity is proved`,
+          `auth ${[...missing][0]} first`,
+        )
+      if (isSetting && firstCall !== undefined)
+        return finding('CLIENT-41', `${where} has ${firstCall} before ${request.op}`, 'the watches first')
+      if (isForCall(request)) firstCall ??= request.op
+    }
+  }
+  return undefined
+}
+
+/** No xid of a session's earlier connection returns with another request. */
+export const judgeXids: Check = ({ conversations }) => {
+  const used = new Map<string, Exchange>()
+  for (const { exchanges, response, connection } of conversations)
+    for (const exchange of exchanges.filter(({ request }) => response && isForCall(request))) {
+      const key = `${response!.sessionId} ${exchange.xid}`
+      const earlier = used.get(key)
+      if (earlier && earlier.conversation !== exchange.conversation && !isRepetition(earlier, exchange))
+        return finding(
+          'CLIENT-37',
+          `connection ${connection.number} has xid ${exchange.xid} again`,
+          "an xid that the session hasn't used",
+        )
+      used.set(key, exchange)
+    }
+  return undefined
+}
+
+/** A read without an answer can be sent again as it was (CLIENT-32). */
+const isRepetition = ({ request, reply, conversation }: Exchange, again: Exchange): boolean =>
+  (reply?.at ?? Infinity) > conversation.readUntil && keyOf(request) === keyOf(again.request)

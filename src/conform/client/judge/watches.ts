@@ -1,0 +1,155 @@
+/** The application's watches: which events each of them allows, and which it needs (CLIENT-45, CLIENT-46). */
+import { toServer } from '../../../../spec/client/chroot-model.js'
+import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
+import { reaching, type WatchKind } from '../../../../spec/watcher/watch-life-machine.js'
+import { isForCall } from './call-meaning.js'
+import { type Change, type ChangeKind, reportedBy } from './changes.js'
+import { type Conversation, endsSession, groupBy, type History, isWelcomed, type Replied } from './history.js'
+
+/** An event that the application got, with the server's path. */
+export interface Event {
+  readonly kind: ChangeKind
+  readonly path: string
+  /** As the application got it. */
+  readonly shownPath: string
+  readonly at: number
+  readonly date: number
+}
+
+export interface Watch {
+  /** Its call. */
+  readonly id: number
+  readonly kind: WatchKind
+  /** The server's path. */
+  readonly path: string
+  /** The exchanges that can have set it. */
+  readonly replies: readonly Replied[]
+  /** The changes at its path, or below it too, from the first of these until it was removed. */
+  readonly changes: readonly Change[]
+  /** Whether the client has connected again since. */
+  readonly isLeft: boolean
+  /** Whether it has not ended with its session or its client, or by `removeWatches`. */
+  readonly isAlive: boolean
+}
+
+export const isOneTime = (kind: WatchKind): boolean => kind !== 'persistent' && kind !== 'recursive'
+
+/** WATCHER-21 to WATCHER-25 */
+export function kindSetBy(request: Request, err: number): WatchKind | undefined {
+  if (request.op === 'addWatch' && err === ErrorCode.Ok)
+    return request.mode === 0 ? 'persistent' : 'recursive'
+  if (!('watch' in request) || !request.watch) return undefined
+  if (err === ErrorCode.Ok) return request.op.startsWith('getChildren') ? 'child' : 'data'
+  return request.op === 'exists' && err === ErrorCode.NoNode ? 'exist' : undefined
+}
+
+/** WATCHER-61 to WATCHER-63: after a reconnection the tree is compared, so a znode that was created again looks changed. */
+export function seenAs(watch: WatchKind, change: ChangeKind): ChangeKind | undefined {
+  if (reaching[watch].includes(change)) return change
+  if (change !== 'created') return undefined
+  return watch === 'data' ? 'dataChanged' : 'childrenChanged'
+}
+
+export class Watches {
+  readonly all: readonly Watch[]
+  readonly events: readonly Event[]
+  private readonly eventsByPath: ReadonlyMap<string, readonly Event[]>
+  private readonly last: Conversation | undefined
+
+  constructor(private readonly history: History) {
+    const { told, chroot } = history.recording
+    this.events = told.flatMap((each) => {
+      const kind = each.type === 'event' ? reportedBy.get(each.event) : undefined
+      if (each.type !== 'event' || kind === undefined) return []
+      return [{ kind, path: toServer(chroot, each.path), shownPath: each.path, at: each.at, date: each.date }]
+    })
+    this.eventsByPath = groupBy(this.events, ({ path }) => path)
+    this.last = history.conversations.findLast(isWelcomed)
+    this.all = this.findWatches()
+  }
+
+  /** Whether a one-time watch can cause an event. */
+  allows({ kind, changes, replies }: Watch, event: Event): boolean {
+    return replies.some(({ request, reply, conversation }) => {
+      if (reply.at > event.at) return false
+      const later = changes.filter(({ zxid, date }) => zxid > reply.zxid && date <= event.date)
+      const hasReconnected = this.history.conversations.some(
+        ({ at }) => at > conversation.at && at < event.at,
+      )
+      // The server's own watch reports the first change. A client that compares values can report any.
+      if (!hasReconnected && 'watch' in request && request.watch)
+        return later.find((change) => reaching[kind].includes(change.kind))?.kind === event.kind
+      return later.some((change) => seenAs(kind, change.kind) === event.kind)
+    })
+  }
+
+  /** One event can serve several watches: libraries notify a watcher once, however often it was set. */
+  hasFired(watch: Watch): boolean {
+    return isOneTime(watch.kind) && this.eventsAt(watch.path).some((event) => this.allows(watch, event))
+  }
+
+  /** The changes that a watch must report. */
+  due({ kind, replies, changes, isLeft }: Watch): readonly Change[] {
+    let since = replies.at(-1)!.reply.zxid
+    if (!isOneTime(kind) && isLeft) {
+      // WATCHER-64: the changes before the watch was set again are lost.
+      const first = this.last!.exchanges.find(({ request, reply }) => reply && isForCall(request))
+      if (first === undefined) return []
+      since = first.reply!.zxid
+    }
+    const later = changes.filter((change) => change.zxid > since)
+    // WATCHER-62: a znode that came and went leaves no trace.
+    if (
+      kind === 'exist' &&
+      later.findLast((change) => /^(created|deleted)$/.test(change.kind))?.kind === 'deleted'
+    )
+      return []
+    const reached = later.filter((change) => reaching[kind].includes(change.kind))
+    return isOneTime(kind) ? reached.slice(0, 1) : reached
+  }
+
+  /** The first change that a watch must report, and hasn't. */
+  unreported(watch: Watch): Change | undefined {
+    if (!watch.isAlive || this.hasFired(watch)) return undefined
+    const due = this.due(watch)
+    if (isOneTime(watch.kind)) return due[0]
+    const count = (all: readonly (Change | Event)[], like: Change): number =>
+      all.filter(({ kind, path, date }) => kind === like.kind && path === like.path && date >= like.date)
+        .length
+    return due.find((change) => count(this.eventsAt(change.path), change) < count(due, change))
+  }
+
+  eventsAt(path: string): readonly Event[] {
+    return this.eventsByPath.get(path) ?? []
+  }
+
+  private findWatches(): readonly Watch[] {
+    const { calls, conversations, closedAt, recording } = this.history
+    const set = calls.flatMap(({ id, needed, replies }) => {
+      const kind = replies[0] && kindSetBy(needed, replies[0].reply.err)
+      return kind && 'path' in needed ? [{ id, kind, path: needed.path, replies }] : []
+    })
+    if (set.length === 0) return []
+    const all = recording.readChanges()
+    const byPath = groupBy(all, ({ path }) => path)
+    const removals = calls.filter(({ call, replies }) => call.op === 'removeWatches' && replies.length > 0)
+    return set.map((watch) => {
+      const { id, kind, path, replies } = watch
+      const removal = removals.find(
+        (each) => each.id > id && 'path' in each.needed && each.needed.path === path,
+      )
+      const until = removal?.replies.at(-1)!.reply.zxid
+      const isBelow = (change: Change): boolean =>
+        `${change.path}/`.startsWith(path === '/' ? path : `${path}/`)
+      const changes = (kind === 'recursive' ? all.filter(isBelow) : (byPath.get(path) ?? [])).filter(
+        ({ zxid }) => zxid > replies[0]!.reply.zxid && zxid <= (until ?? zxid),
+      )
+      const hasExpired = conversations.some(
+        (each) => each.at > replies[0]!.conversation.at && endsSession(each),
+      )
+      const isAnswered = calls.find((each) => each.id === id)!.told !== undefined
+      const isAlive = isAnswered && closedAt === Infinity && !hasExpired && removal === undefined
+      return { ...watch, changes, isLeft: replies.at(-1)!.conversation !== this.last, isAlive }
+    })
+  }
+}

@@ -1,0 +1,88 @@
+/** Plays one case, and gives all that happened to the judge. */
+import { DeviationError } from '../suite/judge/deviation.js'
+import { resultOf } from '../suite/played-cases.js'
+import { type Result, skipped } from '../suite/result.js'
+import type { ClientCase } from './client-case.js'
+import { ClientStage, type ClientStageOptions } from './client-stage.js'
+import { fireWatches } from './fire-watches.js'
+import { findFatal, judge, type Judgement } from './judge/judge.js'
+import { sessionTimeout } from './server-values.js'
+import { clipped, shortened } from './transcript.js'
+
+export interface Played {
+  /** It lacks the findings of the judgement: which of them count depends on the other cases. */
+  readonly result: Result
+  /** Undefined if the case was skipped, or if the judge has ended it. */
+  readonly judgement?: Judgement
+  readonly strayLine: string | undefined
+}
+
+/** Milliseconds. A client takes a suite that stalls for longer for a silent server. */
+const longestStall = 1000
+/** After so long a client leaves the connection, which can look like the reaction that a case waits for. */
+const silence = (2 / 3) * sessionTimeout
+const tries = 3
+
+/** A case in which the suite has stalled is played again. If it stalls each time, a failure counts as not tested. */
+export async function playClientCase(each: ClientCase, options: ClientStageOptions): Promise<Played> {
+  for (let tried = 1; ; tried++) {
+    const stopMeasuring = measureStalls()
+    let stall = 0
+    const played = await playOnce(each, options).finally(() => (stall = stopMeasuring()))
+    const { result, judgement, strayLine } = played
+    // What the judge finds doesn't depend on the time.
+    if (result.outcome === 'broken' ? judgement === undefined : judgement?.findings.length) return played
+    if (stall < (result.outcome === 'kept' ? silence : longestStall)) return played
+    if (tried < tries) continue
+    if (result.outcome !== 'broken') return played
+    return {
+      result: skipped(result.case, 'the suite itself stalled; run it on a less busy machine'),
+      strayLine,
+    }
+  }
+}
+
+/** @returns a function that ends the measurement, and returns the longest time in which this process didn't run its timers */
+function measureStalls(): () => number {
+  let [last, longest] = [performance.now(), 0]
+  const tick = (): number => {
+    longest = Math.max(longest, performance.now() - last)
+    last = performance.now()
+    return longest
+  }
+  const timer = setInterval(tick, 50)
+  return () => {
+    clearInterval(timer)
+    return tick()
+  }
+}
+
+async function playOnce(each: ClientCase, options: ClientStageOptions): Promise<Played> {
+  const stage = new ClientStage(options)
+  let judgement: Judgement | undefined
+  const play = async (): Promise<void> => {
+    let deviation: DeviationError | undefined
+    try {
+      await each.play(stage)
+      await fireWatches(stage)
+    } catch (error) {
+      if (!(error instanceof DeviationError)) throw error
+      deviation = error
+    }
+    const history = stage.history()
+    const fatal = findFatal(history)
+    if (fatal !== undefined) throw new DeviationError(fatal.rule, fatal.why, fatal.allowed)
+    judgement = judge(history, deviation === undefined)
+    if (deviation ?? judgement.findings[0]) stage.skipIfGarbled()
+    if (deviation !== undefined) throw deviation
+  }
+  try {
+    const result = await resultOf(each, play, { transcript: [], choices: stage.choices })
+    if (result.outcome === 'skipped') return { result, strayLine: stage.strayLine }
+    const printed = stage.adapter.output.split('\n').filter(Boolean).slice(-3)
+    const transcript = [...shortened(stage.lines), ...printed.map((line) => `stderr: ${clipped(line)}`)]
+    return { result: { ...result, transcript }, ...(judgement && { judgement }), strayLine: stage.strayLine }
+  } finally {
+    await stage.clear()
+  }
+}
