@@ -27,8 +27,15 @@ const tries = 3
 export async function playClientCase(each: ClientCase, options: ClientStageOptions): Promise<Played> {
   for (let tried = 1; ; tried++) {
     const stopMeasuring = measureStalls()
+    const stage = new ClientStage(options)
     let stall = 0
-    const played = await playOnce(each, options).finally(() => (stall = stopMeasuring()))
+    // A server that waits for its disk is as silent as a process that doesn't run.
+    const played = await playOnce(each, stage).finally(() => {
+      stall = stage.allConnections.reduce(
+        (most, { longestDelay }) => Math.max(most, longestDelay),
+        stopMeasuring(),
+      )
+    })
     const { result, judgement, strayLine } = played
     // What the judge finds doesn't depend on the time.
     if (result.outcome === 'broken' ? judgement === undefined : judgement?.findings.length) return played
@@ -57,8 +64,7 @@ function measureStalls(): () => number {
   }
 }
 
-async function playOnce(each: ClientCase, options: ClientStageOptions): Promise<Played> {
-  const stage = new ClientStage(options)
+async function playOnce(each: ClientCase, stage: ClientStage): Promise<Played> {
   let judgement: Judgement | undefined
   const play = async (): Promise<void> => {
     let deviation: DeviationError | undefined

@@ -1,5 +1,7 @@
 /** The program that drives the client under test: calls and results are lines of JSON ([format](../../../../docs/testing-a-client.md)). */
+import { once } from 'node:events'
 import { createInterface } from 'node:readline'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { signalGroup, startGroup } from '../../../base/io/process-group.js'
 import type { Answer, Call, Told } from '../calls.js'
 import { clipped } from '../transcript.js'
@@ -58,10 +60,14 @@ export class Adapter {
       'data',
       (bytes: Buffer) => (this.printed = (this.printed + bytes.toString()).slice(-keptOutput)),
     )
-    createInterface({ input: stdout }).on('line', (line) => this.read(line))
+    const output = createInterface({ input: stdout }).on('line', (line) => this.read(line))
+    const isRead = once(output, 'close').catch(() => {})
     this.child.on('exit', (code, signal) => {
-      this.ending = signal === null ? `exit code ${code}` : signal
       signalGroup(this.child, 'SIGKILL')
+      // Its last lines can arrive after its exit.
+      void Promise.race([isRead, sleep(1000, undefined, { ref: false })]).then(
+        () => (this.ending = signal === null ? `exit code ${code}` : signal),
+      )
     })
   }
 

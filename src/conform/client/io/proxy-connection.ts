@@ -58,6 +58,8 @@ export class ProxyConnection {
   private readonly reader = new ConnectionReader((message) => void this.decoded.push(message))
   /** The requests without a reply, with the xids that their replies will have. */
   private readonly unanswered: { readonly xid: number; readonly frame: Seen }[] = []
+  private owedSince: number | undefined
+  private longestPastDelay = 0
   private closer: 'the client' | 'the server' | undefined
   /** Whether the suite has ended it. */
   isCut = false
@@ -84,6 +86,12 @@ export class ProxyConnection {
       this.endedAt = performance.now()
       this.note(`closed by ${this.closer ?? 'the client'}`)
     })
+  }
+
+  /** The longest time in which the server owed an answer and sent nothing, in milliseconds. */
+  get longestDelay(): number {
+    const open = (this.endedAt ?? performance.now()) - (this.owedSince ?? Infinity)
+    return Math.max(this.longestPastDelay, open)
   }
 
   /** Whether an answer waits. */
@@ -190,6 +198,10 @@ export class ProxyConnection {
     this.log.seen.push(frame)
     if (message.type === 'request' && !isLost)
       this.unanswered.push({ xid: request?.op === 'ping' ? Xid.ping : message.xid, frame })
+    if (from === 'server') {
+      this.longestPastDelay = this.longestDelay
+      this.owedSince = this.unanswered.length > 0 ? at : undefined
+    } else if (!isLost) this.owedSince ??= at
     const remark = isReplaced ? ' (replaced)' : typeof fate === 'string' ? remarks[fate] : ''
     this.note(`${clipped(formatMessage(message))}${remark}`)
     if (fate === 'cut') return this.cut()
