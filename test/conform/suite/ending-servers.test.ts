@@ -56,7 +56,7 @@ test('an interrupted run reports its results so far', async (t) => {
   const began = performance.now()
   const early = await runConformUntil(AbortSignal.timeout(300), String(server.port))
   t.is(early.code, 2)
-  t.regex(early.text, /\d+ cases skipped: the run was interrupted\n.*: incomplete\./)
+  t.regex(early.text, /\d+ cases skipped: the run was interrupted\n(not tested.*\n)*.*: incomplete\./)
   t.true(performance.now() - began < 8000)
 })
 

@@ -25,6 +25,7 @@ export const testedClauses: Readonly<Record<string, TestedClause>> = {
   // The suite waits so much longer than a tick that it only finds sessions that never expire.
   'SERVICE-56': { words: 'it MUST be expired' },
   'SERVICE-60': { words: 'the service SHOULD look for such nodes', found: /may be reaped, and still exists/ },
+  'SESSION-22': { words: 'Client and server MUST both use the negotiated timeout' },
   'SESSION-63': { words: 'MUST have no effect' },
   'WIRE-53': { words: 'a server SHOULD treat it as an unknown type' },
   // A check that stops the server violates WIRE-44.
