@@ -68,5 +68,6 @@ function rules(name: string, start: () => Promise<TemporaryServer>): void {
 }
 
 rules('zoospec', ours)
-if (isApacheInstalled) rules('Apache ZooKeeper', () => startApache(undefined, ['maxClientCnxns=0']))
+if (isApacheInstalled)
+  rules('Apache ZooKeeper', () => startApache(undefined, ['maxClientCnxns=0', 'extendedTypesEnabled=true']))
 else skipMissing('WIRE-16 on Apache ZooKeeper', 'zookeeper')

@@ -23,9 +23,10 @@ interface Tie {
 }
 
 /** A scenario whose members change begins with a leader, which must win the first election. */
-function tiesOfBeginning({ after }: WalkedStep): readonly Tie[] {
-  const leader = after.locals.findIndex(({ life }) => life === 'leading') + 1
-  if (after.world.established.at(-1)?.leader !== leader) return []
+function tiesOfBeginning({ action, after }: WalkedStep): readonly Tie[] {
+  const does = action.kind === 'world' ? (action.action as { do: string; leader: number }) : undefined
+  if (does?.do !== 'begin') return []
+  const { leader } = does
   const rivals = after.locals[leader - 1]!.peer.ensemble.participants.filter((name) => name !== leader)
   return rivals.map((rival) => ({ leader, rival }))
 }

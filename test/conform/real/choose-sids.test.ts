@@ -8,7 +8,6 @@ function elects(leader: number, quorum: readonly number[], last: readonly number
   return {
     action: { kind: 'world', action: { do: 'elect', leader, quorum } },
     before: { locals },
-    after: { locals, world: { established: [] } },
   } as unknown as WalkedStep
 }
 

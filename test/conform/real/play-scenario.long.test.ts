@@ -100,7 +100,7 @@ test('a scenario of another model is rejected, with the possible ones', async (t
   const found = playScenario(scenario, spec, { launch: own })
   await t.throwsAsync(found, {
     instanceOf: InputError,
-    message: /of the models ensemble, broadcast, composed; this one is of election/,
+    message: /of the models ensemble, broadcast, composed, reconfiguration; this one is of election/,
   })
 })
 
