@@ -1,5 +1,5 @@
 /** The snapshots and logs in the `dataDir` of a server that the suite has launched (FILES-11). */
-import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { FileDisk } from '../../server/io/disk/file-disk.js'
 import { type LogReader, readLog } from '../../server/storage/log/log-reader.js'
@@ -18,6 +18,13 @@ export class DataFolder {
   /** The names of the snapshots, then those of the logs, each the oldest first. */
   list(): readonly string[] {
     return [...this.namesOf('snapshot'), ...this.namesOf('log')]
+  }
+
+  /** Whether a crash came between the creation of the newest log and its header. */
+  endsWithEmptyLog(): boolean {
+    return this.namesOf('log')
+      .slice(-1)
+      .some((name) => statSync(join(this.path, name)).size === 0)
   }
 
   write(name: string, bytes: Uint8Array): void {

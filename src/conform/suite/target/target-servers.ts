@@ -77,8 +77,19 @@ export class TargetServers {
     if (changed !== this.down || !this.areServing) return
     await this.connectAll().catch((error: Error) => {
       if (error instanceof DeviationError) throw error
+      const ended = concerned.find((server) => this.control!.hasEnded?.(server) === true)
+      // A crash leaves such a file rarely, so this failure has a rule of its own, which a waiver can name.
+      if (ended !== undefined && this.control!.dataFolderOf?.(ended).endsWithEmptyLog() === true)
+        throw new DeviationError(
+          'BROADCAST-80',
+          'after a crash the server exits at its start: its newest log is empty',
+        )
       const rule = this.addresses.length > 1 ? 'BROADCAST-85' : 'SERVICE-70'
-      throw new DeviationError(rule, `after a crash ${error.message}`)
+      const found =
+        ended === undefined
+          ? error.message
+          : ['the server exits at its start', ...this.lastOutputOf(ended)].join(': ')
+      throw new DeviationError(rule, `after a crash ${found}`)
     })
     await this.suiteRoot.ensureRoot()
   }
