@@ -144,3 +144,19 @@ test('the output of a failed command is reported', async (t) => {
   })
   await t.throwsAsync(runConform('2181', '--launch', 'true'), { message: /omit HOST:PORT/ })
 })
+
+for (const [left, found] of [
+  [
+    'log.fffff',
+    /found +after a crash the server exits at its start: its newest log is empty\n +rule +BROADCAST-80/,
+  ],
+  ['other', /found +after a crash the server exits at its start: no way\n +rule +SERVICE-70/],
+] as const)
+  test(`a server that exits at its restart is reported with the reason: ${left}`, async (t) => {
+    const folder = '{dir}/data/version-2'
+    const refuse = `if ls ${folder}/log.* >/dev/null 2>&1; then touch ${folder}/${left}; echo no way; exit 1; fi`
+    const command = `${refuse}; ${serve.replace('warn', 'silent')}`
+    const { code, text } = await runConform('--launch', command, '--only', 'begins new logs')
+    t.is(code, 1, text)
+    t.regex(text, found)
+  })
