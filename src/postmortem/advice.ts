@@ -5,6 +5,7 @@
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { shellWord } from '../base/text/shell-word.js'
 import { formatHex } from '../core/tree/zxid.js'
+import type { Compared } from './compare-servers.js'
 import type { Scanned } from './files/scan-server.js'
 import type { History } from './history.js'
 import { knownBugs } from './known-bugs.js'
@@ -17,11 +18,14 @@ type Found = Pick<Report, 'causes' | 'differences' | 'lost' | 'orphans' | 'absen
 /** The servers with a fault in their data. */
 export function wrongServers({ causes, differences }: Pick<Found, 'causes' | 'differences'>): Set<string> {
   const ofOneServer = causes.filter(({ rule }) =>
-    ['BROADCAST-41', 'BROADCAST-43', 'BROADCAST-47', 'SERVICE-71'].includes(rule),
+    ['BROADCAST-41', 'BROADCAST-43', 'BROADCAST-47', 'BROADCAST-26', 'SERVICE-71'].includes(rule),
+  )
+  const withHoles = causes.filter(
+    ({ rule, warning, needsChoice }) => rule === 'PROOF-38' && warning === undefined && needsChoice !== true,
   )
   return new Set([
     ...differences.flatMap(({ wrong }) => wrong),
-    ...ofOneServer.flatMap(({ servers }) => servers),
+    ...[...ofOneServer, ...withHoles].flatMap(({ servers }) => servers),
   ])
 }
 
@@ -32,26 +36,37 @@ export const saving = step('Save what only some servers have: run this command a
 /** The servers that were read, those whose trees are known, and their history. */
 interface Folders {
   readonly servers: readonly Scanned[]
-  readonly compared: readonly Scanned[]
+  readonly compared: readonly Compared[]
   readonly history: History
 }
 
 const pathsOf = (servers: readonly Scanned[]): string[] =>
-  servers.flatMap(({ snapshots, logs }) => [...new Set([snapshots, logs])])
+  servers.flatMap(({ snapshots, logs, unusedLogs = [] }) => [...new Set([snapshots, logs, ...unusedLogs])])
 
 const hasFiles = ({ runs, snapshotFiles }: Scanned): boolean => runs.length + snapshotFiles.length > 0
 
 const choosing = step(
-  'Look at the znodes with --path, and decide whose data you keep. Only then repair by hand, as docs/postmortem.md describes.',
+  'Decide which of the trees above you keep; --path shows the story of a znode. Only then repair by hand, as docs/postmortem.md describes.',
 )
 
-export function adviceFor(found: Found, folders: Folders): Step[] {
+/** @returns also whether the steps leave a choice to a person */
+export function adviceFor(found: Found, folders: Folders) {
+  const steps = stepsFor(found, folders)
+  return { steps, needsChoice: steps.includes(choosing) }
+}
+
+function stepsFor(found: Found, folders: Folders): Step[] {
   const { causes, differences, lost, orphans, absent, sides } = found
   if (causes.length === 0) return []
   const has = (bug: unknown) => causes.some(({ bugs }) => bugs[0] === bug)
+  const warnings = new Set(causes.flatMap(({ warning }) => warning ?? []))
   const steps = [
     step(
-      'Save every dataDir and dataLogDir, earlier ones too, before you start or restart any server: a start can overwrite the only copy of a write. These were read:',
+      [
+        "Don't start or restart any server yet: a start can overwrite the only copy of a write.",
+        ...[...warnings].slice(0, 3),
+        'Save every dataDir and dataLogDir, earlier ones too. These were read:',
+      ].join(' '),
       `tar -cf "folders-$(date +%s).tar" -- ${pathsOf(folders.servers.filter(hasFiles)).map(shellWord).join(' ')}`,
     ),
   ]
@@ -62,7 +77,10 @@ export function adviceFor(found: Found, folders: Folders): Step[] {
       ),
     )
   const kept = lost.filter(({ paths }) => paths.length > 0)
-  if (differences.length + kept.length + sides.length > 0) steps.push(saving)
+  const choices = causes.filter(({ needsChoice }) => needsChoice === true)
+  const replacing = replaceData(found, folders)
+  if (differences.length + kept.length + sides.length + choices.length + warnings.size + replacing.length > 0)
+    steps.push(saving)
   if (sides.length > 0)
     steps.push(
       step(
@@ -71,9 +89,24 @@ export function adviceFor(found: Found, folders: Folders): Step[] {
       step('Give all servers one list of members.'),
       choosing,
     )
-  else if (differences.some(({ wrong }) => wrong.length === 0))
-    steps.push(step('Empty no server: no log tells which ones are right.'), choosing)
-  else steps.push(...replaceData(found, folders))
+  else if (
+    choices.some(({ doubt }) => doubt === undefined) ||
+    differences.some(({ wrong }) => wrong.length === 0)
+  )
+    steps.push(step('Empty no server: the files don’t tell which data you need.'), choosing)
+  else if (choices.length > 0 && replacing.length === 0)
+    steps.push(
+      step(
+        'Empty no server. If nobody has changed a folder, no client was told of the saved writes, and the servers may all run. Otherwise:',
+      ),
+      choosing,
+    )
+  else steps.push(...replacing)
+  const repairs = new Map(
+    causes.flatMap(({ repair }) => (repair === undefined ? [] : [[repair.text, repair] as const])),
+  )
+  for (const repair of repairs.values())
+    if (!steps.some(({ text }) => text === repair.text)) steps.push(repair)
   if (kept.length > 0 && sides.length === 0)
     steps.push(step('Check the saved writes, and send those again that are still wanted.'))
   for (const each of lost.filter(({ paths }) => paths.length === 0).slice(0, 3))
@@ -122,7 +155,11 @@ function protect(kept: readonly Scanned[], found: Found, { servers, compared, hi
         .filter(isLacking)
         .sort((a, b) => byZxid(b, a))
       if (newest !== undefined) return `server ${name} has writes up to ${formatHex(newest)}`
-      return compared.includes(server) ? [] : `server ${name} could not be compared`
+      const comparison = compared.find((each) => each.server === server)
+      if (comparison === undefined) return `server ${name} could not be compared`
+      return comparison.unconfirmed === undefined
+        ? []
+        : `server ${name} has a change of ${comparison.unconfirmed}`
     })
   if (own.length === 0) return []
   const names = kept.map(({ name }) => name)
@@ -152,9 +189,12 @@ function restoreEverywhere(found: Found, folders: Folders): Step[] {
 function replaceData(found: Found, folders: Folders): Step[] {
   const wrong = wrongServers(found)
   if (wrong.size === 0) return []
-  const right = folders.compared.filter(({ name }) => !wrong.has(name))
+  const right = folders.compared.map(({ server }) => server).filter(({ name }) => !wrong.has(name))
   if (right.length === 0)
-    return [step('No server has all data. Empty none, and send the saved transactions again by a client.')]
+    return [
+      step('No server has all data. Empty none, and send the saved transactions again by a client.'),
+      choosing,
+    ]
   const instead = protect(right, found, folders)
   if (instead.length > 0) return instead
   const names = right.map(({ name }) => name)
@@ -171,7 +211,7 @@ function replaceData(found: Found, folders: Folders): Step[] {
       `Start ${named(names)}, which ${right.length === 1 ? 'has' : 'have'} the right data. A server serves only once a quorum runs.`,
     ),
     step(
-      `Then start ${named(emptied)}${emptied.length > 1 ? ', one at a time' : ''}. The leader sends the whole tree.`,
+      `Then start ${named(emptied)}${emptied.length > 1 ? ', one at a time' : ''}. The leader sends the whole tree.${emptied.length > 1 ? ' Once a quorum runs, wait until it serves before you start the next.' : ''}`,
     ),
   ]
 }

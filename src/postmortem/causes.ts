@@ -1,6 +1,7 @@
 /** Tells from the traces in files how servers came to lack a transaction, or to have one too many. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { epochOf, formatHex } from '../core/tree/zxid.js'
+import { fileName } from '../server/storage/names.js'
 import type { Compared, ZnodeState } from './compare-servers.js'
 import type { Scanned } from './files/scan-server.js'
 import type { History } from './history.js'
@@ -96,6 +97,17 @@ export function ofHole(hole: Hole, { holes, events }: Pick<Traces, 'holes' | 'ev
       bugs: [],
       doubt: 'a power loss can do that, and the server will refuse to start',
     }
+  const deleted = server.log?.lines.find((line) => line.kind === 'new log' && contains(hole, line.zxid))
+  const byOperator = { ...about, trace: lack, rule: 'PROOF-38', bugs: [], isLikely: false }
+  const [unused] = server.unusedLogs ?? []
+  if (unused !== undefined)
+    return { ...byOperator, act: `dataLogDir was changed, and the logs stayed in ${unused}` }
+  if (
+    deleted?.kind === 'new log' &&
+    hole.isBetweenFiles &&
+    !events.some((event) => event.server === server.name && event.kind === 'sync' && event.by === 'TRUNC')
+  )
+    return { ...byOperator, act: `${fileName('log', deleted.zxid)} was deleted` }
   // Its leader was lost before NEWLEADER, and it claimed them in its next synchronization: so it had them in memory.
   const own = events.filter(
     ({ server: name, kind }) => name === server.name && (kind === 'sync' || kind === 'follows'),
@@ -127,11 +139,21 @@ export function ofHole(hole: Hole, { holes, events }: Pick<Traces, 'holes' | 'ev
       bugs: [bugs.committedLog],
     }
   const bySnap = alike.find(({ cause }) => cause === 'snapshot')
-  if (bySnap !== undefined)
+  const isLogged = alike.some(
+    (each) => each.cause === 'snapshot' && each.server.runs.some(({ last }) => last < zxid),
+  )
+  if (bySnap !== undefined && (isLogged || !hole.isBetweenFiles))
     return {
       ...about,
       trace: `${lack}, as does that of server ${bySnap.server.name}, which got them by SNAP`,
       ...{ rule: 'BROADCAST-34', bugs: [bugs.logWithoutSnap] },
+    }
+  if (hole.isBetweenFiles)
+    return {
+      ...byOperator,
+      act: 'log files were deleted, or are missing from this copy',
+      bugs: [bugs.lostLogThread, bugs.diskError, bugs.committedLog],
+      wanted: serverLogs,
     }
   if (servers.length > 1) return { ...about, trace: lack, rule: 'BROADCAST-16', bugs: [bugs.committedLog] }
   return {
@@ -140,7 +162,7 @@ export function ofHole(hole: Hole, { holes, events }: Pick<Traces, 'holes' | 'ev
       trace: lack,
       rule: 'BROADCAST-43',
       isLikely: false,
-      wanted: `whether this copy lacks a log file, and ${serverLogs}`,
+      wanted: serverLogs,
     },
     bugs: [bugs.keptAfterTrunc, bugs.committedLog, bugs.diskError, bugs.lostLogThread, bugs.keptAfterSnap],
   }

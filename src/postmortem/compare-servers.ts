@@ -4,6 +4,7 @@ import type { DataTree } from '../core/tree/data-tree.js'
 import { isDigested } from '../core/tree/digest/znode-digest.js'
 import { configPath } from '../core/tree/paths.js'
 import type { Znode } from '../core/tree/znode.js'
+import { compareBehind } from './behind.js'
 import type { Scanned } from './files/scan-server.js'
 import { replay, type Replayed, type ReplayPlan } from './replay.js'
 
@@ -26,6 +27,9 @@ export interface Compared {
   readonly server: Scanned
   readonly snapshot: Zxid
   readonly agreesWithLeader: boolean | undefined
+  readonly refuted: ReadonlySet<number>
+  /** Of a server that is behind by purged logs: a znode whose change the others may never have had. */
+  readonly unconfirmed: string | undefined
   /** Ephemeral znodes whose session has ended. */
   readonly orphans: readonly { readonly path: string; readonly session: SessionId }[]
 }
@@ -61,15 +65,19 @@ export function compareServers(
   let isCut = false
   for (const server of servers) {
     const state = replay(server, plan, apart.has(server.name))
-    if (typeof state === 'string') {
-      uncompared.push({ server: server.name, why: state })
+    if (typeof state === 'string' || (state.behind !== undefined && reference === undefined)) {
+      uncompared.push({ server: server.name, why: typeof state === 'string' ? state : state.behind! })
       continue
     }
-    const { tree, snapshot, agreesWithLeader } = state
-    compared.push({ server, snapshot, agreesWithLeader, orphans: orphansOf(state) })
-    for (const [path, states] of asked) states.set(server.name, stateOf(tree.get(path)))
+    const { tree, snapshot, agreesWithLeader, refuted } = state
     reference ??= tree
-    for (const at of differingPaths(reference, tree)) {
+    const behind = state.behind === undefined ? undefined : compareBehind(tree, reference)
+    const unconfirmed = behind?.unconfirmed
+    compared.push({ server, snapshot, agreesWithLeader, refuted, unconfirmed, orphans: orphansOf(state) })
+    // A leader would send a server that is behind its own tree.
+    const synchronized = behind === undefined || unconfirmed !== undefined ? tree : reference
+    for (const [path, states] of asked) states.set(server.name, stateOf(synchronized.get(path)))
+    for (const at of behind?.differing ?? differingPaths(reference, tree)) {
       if (!deviations.has(at) && deviations.size === mostDifferences) isCut = true
       else
         deviations.set(

@@ -1,11 +1,14 @@
-/** Transactions that servers logged and the history lacks. That is regular for a minority; what a quorum had was probably acknowledged. */
+/** Transactions that servers logged and the history lacks. That is regular for proposals, and a loss for what was committed. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { newConfiguration } from '../core/tree/txn.js'
 import { epochOf, makeZxid } from '../core/tree/zxid.js'
+import { provenWithout, signOfCommit, timeOf } from './commit-evidence.js'
 import { transactionAt } from './files/read-transactions.js'
 import type { Scanned } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'
 import type { History } from './history.js'
+import { differentLists, isMajority, votersIn } from './members.js'
+import { ranStandalone } from './operator-acts.js'
 import { byZxid, contains, later, merged, type Range } from './ranges.js'
 import { inOrder } from './server-names.js'
 import type { ServerEvent } from './server-logs/server-log.js'
@@ -16,16 +19,13 @@ export interface Discarded extends Range {
   /** The epoch that went on without them. */
   readonly epoch: number
   readonly isOnQuorum: boolean
+  /** What else shows that they were committed. */
+  readonly sign?: string
+  /** Whether the other servers' own logs prove that no quorum had them. */
+  readonly isDead?: boolean
 }
 
-/** The ids of the voters in a configuration's text; undefined if it has none, or weights decide. */
-export function votersIn(text: string | undefined): readonly string[] | undefined {
-  if (text === undefined || /^\s*group\./m.test(text)) return undefined
-  const lines = [...text.matchAll(/^\s*server\.(\d+)\s*[=:](.*)$/gm)]
-  return lines.length === 0
-    ? undefined
-    : lines.filter(([, , rest]) => !rest!.includes(':observer')).map(([, sid]) => sid!)
-}
+export const wasCommitted = ({ isOnQuorum, sign }: Discarded): boolean => isOnQuorum || sign !== undefined
 
 interface Evidence {
   readonly servers: readonly Scanned[]
@@ -43,34 +43,71 @@ export function discardedOf(evidence: Evidence): Discarded[] {
   )
   // Each server's part ends somewhere else.
   const ends = [...new Set(held.map(({ last }) => last))].sort(byZxid)
+  const lists = differentLists(evidence.servers)
   const found: Discarded[] = []
   for (const range of merged(held)) {
     let first = range.first
     for (const last of ends.filter((end) => contains(range, end))) {
       const servers = inOrder(held.filter((each) => contains(each, last)).map(({ name }) => name))
-      const isOnQuorum =
-        configurationsAt(last, servers, evidence)?.every((voters) => isMajority(servers, voters)) ?? false
-      found.push({ first, last, servers, epoch: history.excludedBy(last)!, isOnQuorum })
+      const configurations = configurationsAt(last, servers, evidence)
+      const isOnQuorum = configurations?.every((voters) => isMajority(servers, voters)) ?? false
+      const holders = evidence.servers.filter(({ name }) => servers.includes(name))
+      const part = { first, last }
+      const ownList = lists.find(
+        (list) => servers.every((name) => list.servers.includes(name)) && isMajority(servers, list.voters),
+      )
+      const sign = isOnQuorum
+        ? undefined
+        : ownList === undefined
+          ? signOfCommit(part, holders, (zxid) => history.excludes(zxid), evidence.reading)
+          : 'a quorum of their own list'
+      const proof =
+        sign === undefined
+          ? { isDead: !isOnQuorum && isDead(part, holders, configurations?.[0], evidence) }
+          : { sign }
+      found.push({ ...part, servers, epoch: history.excludedBy(last)!, isOnQuorum, ...proof })
       first = last + 1n
     }
   }
   return found
 }
 
-const isMajority = (servers: readonly string[], voters: readonly string[]): boolean =>
-  2 * voters.filter((sid) => servers.includes(sid)).length > voters.length
+/** PROOF-30: a write is dead if each quorum has a server that never acknowledged it. */
+function isDead(
+  range: Range,
+  holders: readonly Scanned[],
+  voters: readonly string[] | undefined,
+  { events, reading }: Evidence,
+): boolean {
+  const time = timeOf(range, holders, reading)
+  if (time === undefined || voters === undefined || holders.some(ranStandalone)) return false
+  const without = provenWithout(time, events).filter(
+    (name) => !holders.some((holder) => holder.name === name),
+  )
+  return !isMajority(
+    voters.filter((sid) => !without.includes(sid)),
+    voters,
+  )
+}
 
 /** What files have, and what leaders found on a learner before they had it cut its log. */
 function holdings({ servers, events }: Evidence): (Range & { readonly name: string })[] {
   const inFiles = servers.flatMap(({ name, runs, dropped }) =>
     [...runs, ...dropped].map(({ first, last }) => ({ name, first, last })),
   )
+  const inSnapshots = servers.flatMap(({ name, snapshotFiles, droppedSnapshots }) =>
+    [...snapshotFiles, ...droppedSnapshots].map(({ zxid }) => ({
+      name,
+      first: makeZxid(epochOf(zxid), 1),
+      last: zxid,
+    })),
+  )
   const reported = events.flatMap((event) =>
     event.kind === 'sync' && event.from !== undefined
       ? [{ name: event.server, first: makeZxid(epochOf(event.from), 1), last: event.from }]
       : [],
   )
-  return [...inFiles, ...reported]
+  return [...inFiles, ...inSnapshots, ...reported]
 }
 
 /** The voters that had to acknowledge a transaction (RECONFIGURATION-21); undefined if they aren't known. */

@@ -3,6 +3,7 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import { type Deviation, causeOf, type Traces } from './causes.js'
 import { keyOf, type States, type ZnodeState } from './compare-servers.js'
 import type { History } from './history.js'
+import { contains } from './ranges.js'
 import type { Cause, Difference } from './report.js'
 import { inOrder, named } from './server-names.js'
 import type { Change, Story } from './znode-stories.js'
@@ -24,7 +25,10 @@ export function groupsOf(states: States): Difference['states'] {
 export function explain(path: string, states: States, { changes }: Story, traces: Traces): Explained {
   const groups = groupsOf(states)
   const deviations = groups.flatMap(
-    ({ servers, znode }) => deviationOf(servers, znode, changes, traces.history) ?? [],
+    ({ servers, znode }) =>
+      deviationOf(servers, znode, changes, traces.history) ??
+      missedInHole(servers, znode, groups, traces) ??
+      [],
   )
   const [deviation] = traces.conflict === undefined ? deviations : []
   if (deviation === undefined) {
@@ -81,6 +85,28 @@ function deviationOf(
   )
     return { kind: 'extra', servers, znode, zxid: uncommitted.zxid, op: 'delete' }
   return missed && { kind: 'missed', servers, znode, zxid: missed.zxid, op: missed.op }
+}
+
+/** No log has the change, but these servers' logs have a hole, and another server's znode shows a change in it. */
+function missedInHole(
+  servers: readonly string[],
+  znode: ZnodeState | null,
+  groups: Difference['states'],
+  { holes }: Traces,
+): Deviation | undefined {
+  const holesOf = (name: string) =>
+    holes.filter(({ server, cause }) => server.name === name && cause !== 'snapshot')
+  const whole = groups.find((group) => group.servers.some((name) => holesOf(name).length === 0))
+  const own = servers.flatMap(holesOf)
+  if (whole === undefined || whole.servers === servers || own.length === 0) return undefined
+  const op = whole.znode === null ? 'delete' : znode?.czxid === whole.znode.czxid ? 'setData' : 'create'
+  const zxid =
+    op === 'create'
+      ? whole.znode!.czxid
+      : (whole.znode?.mzxid ?? own.find(({ last }) => last > znode!.czxid)?.last)
+  return zxid !== undefined && own.some((hole) => contains(hole, zxid))
+    ? { kind: 'missed', servers, znode, zxid, op }
+    : undefined
 }
 
 /** The last creation, unless the znode was deleted since. */

@@ -23,8 +23,15 @@ export class History {
   /** The latest epoch that was surely established. */
   private readonly epoch: number
 
-  /** @param trusted servers whose logs decide where logs differ; otherwise the majority does */
-  constructor(servers: readonly Scanned[], trusted: readonly Scanned[] = []) {
+  /**
+   * @param trusted servers whose logs decide where logs differ; otherwise the majority does
+   * @param isRefuted whether a server had another tree than the leader when an epoch began
+   */
+  constructor(
+    servers: readonly Scanned[],
+    trusted: readonly Scanned[] = [],
+    isRefuted: (server: Scanned, epoch: number) => boolean = () => false,
+  ) {
     const epochAt = (server: Scanned) => establishedEpoch(server, servers)
     this.newest = servers.toSorted((a, b) => epochAt(b) - epochAt(a) || byZxid(b.last, a.last))[0]!
     this.epoch = epochAt(this.newest)
@@ -32,8 +39,11 @@ export class History {
     const segments: Segment[] = []
     for (let last: Zxid | undefined = this.head; last !== undefined;) {
       const epoch: number = epochOf(last)
+      const isCredible = (server: Scanned) => !isRefuted(server, epoch)
       const shown =
-        endBefore(epoch, trusted, 'log') ??
+        endBefore(epoch, trusted.filter(isCredible), 'log') ??
+        endBefore(epoch, servers.filter(isCredible), 'log') ??
+        endBefore(epoch, servers.filter(isCredible), 'snapshot') ??
         endBefore(epoch, servers, 'log') ??
         endBefore(epoch, servers, 'snapshot')
       segments.unshift({ epoch, first: makeZxid(epoch, 1), last, isJoined: shown !== undefined })

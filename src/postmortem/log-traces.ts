@@ -9,6 +9,8 @@ export interface Hole extends Range {
   readonly server: Scanned
   /** `snapshot`: the server got them by SNAP, which is regular. */
   readonly cause: 'snapshot' | 'damage' | 'unknown'
+  /** Whether whole files can be missing there. */
+  readonly isBetweenFiles: boolean
 }
 
 /** Transactions that a server logged again, after later ones. */
@@ -22,12 +24,14 @@ export interface Repetition extends Range {
 export function holesOf(server: Scanned, history: History): Hole[] {
   const snapshots = server.snapshotFiles.map(({ zxid }) => zxid)
   const holes: Hole[] = []
+  let isBetweenFiles = true
   const add = (after: Zxid, upTo: Zxid, cause: Hole['cause']): void => {
     for (const range of history.between(history.upTo(after), upTo) ?? [])
-      holes.push({ ...range, server, cause })
+      holes.push({ ...range, server, cause, isBetweenFiles })
   }
   let logged: Zxid | undefined
-  for (const run of server.runs) {
+  for (const [at, run] of server.runs.entries()) {
+    isBetweenFiles = server.runs[at - 1]?.file !== run.file
     const snapshot = snapshots.findLast((zxid) => zxid < run.first)
     if (run.first > (logged ?? -1n) + 1n) {
       // Before the oldest snapshot, a purge may have removed the one that came by SNAP.

@@ -1,25 +1,28 @@
 /** Faults that files show without a difference of the trees. */
-import { logsAfter, sorted } from '../server/storage/names.js'
-import { inFolder } from '../server/storage/disk.js'
-import { bytes } from '../base/text/format-numbers.js'
 import { epochOf, formatHex, makeZxid } from '../core/tree/zxid.js'
 import { leaderThatCutItsOwn, type Traces } from './causes.js'
 import type { Discarded } from './discarded.js'
 import type { Scanned } from './files/scan-server.js'
 import { knownBugs as bugs } from './known-bugs.js'
 import type { Conflict } from './log-traces.js'
+import { evidentAct, rolledBack } from './operator-acts.js'
 import { formatRange } from './ranges.js'
 import type { Cause, Report } from './report.js'
-import { doing, inOrder, named } from './server-names.js'
+import { inOrder, named } from './server-names.js'
 
 const reconfigs = ({ notables }: Scanned) => notables.filter(({ kind }) => kind === 'reconfig')
 
 /** BROADCAST-70: an epoch has one leader. */
-export function ofConflict({ zxid, sides }: Conflict): Cause {
+export function ofConflict({ zxid, sides }: Conflict, servers: readonly Scanned[]): Cause {
   const groups = sides.map((runs) => runs.map(({ server }) => server))
   const names = groups.map((side) => named(side.map(({ name }) => name)))
   const changes = groups.map((side) => side.flatMap(reconfigs).filter((each) => each.zxid < zxid))
   const known = new Set(changes.map((some) => some.at(-1)?.zxid))
+  const [fewest, ...rest] = groups.toSorted((a, b) => a.length - b.length) as [Scanned[], ...Scanned[][]]
+  const act =
+    evidentAct(fewest, servers) ??
+    evidentAct(rest.flat(), servers) ??
+    rolledBack(rest.flat().map(({ name }) => name))
   return {
     trace: `epoch ${epochOf(zxid)} had two leaders: ${formatHex(zxid)} is one transaction on ${names.join(', and another on ')}`,
     ...{ rule: 'BROADCAST-70', servers: inOrder(groups.flat().map(({ name }) => name)), zxid },
@@ -27,7 +30,7 @@ export function ofConflict({ zxid, sides }: Conflict): Cause {
     bugs: changes.flat().length === 0 ? [] : [known.size > 1 ? bugs.pendingMembers : bugs.forgottenMembers],
     isLikely: true,
     ...(changes.flat().length === 0
-      ? { wanted: 'each zoo.cfg as it was then: lists of servers that differ have this effect' }
+      ? { act, wanted: 'each zoo.cfg as it was then: lists of servers that differ have this effect too' }
       : {}),
   }
 }
@@ -96,56 +99,6 @@ export function epochsWithoutHistory(
       },
     ]
   })
-}
-
-/** BROADCAST-80: a server that stopped can start. */
-export function failingStarts({ servers, events, history }: Traces): Cause[] {
-  const unreadable = servers.flatMap((server) => {
-    const logs = logsAfter(
-      sorted('log', server.disk.list(server.logs)),
-      server.snapshotFiles.at(-1)?.zxid ?? -1n,
-    )
-    const read = logs.map(({ name }) => inFolder(server.logs, name))
-    return server.notables
-      .filter(({ kind, file }) => kind !== 'reconfig' && read.includes(file))
-      .map((each) => ({ ...each, name: server.name }))
-  })
-  const records = [...new Map(unreadable.map((each) => [each.zxid, each])).values()]
-    .slice(0, 3)
-    .map(({ kind, zxid, size }): Cause => {
-      const names = unreadable.filter((each) => each.zxid === zxid).map(({ name }) => name)
-      const record =
-        kind === 'lone check'
-          ? 'a check outside of a multi'
-          : `the end of a session in ${bytes(size)}, more than the default jute.maxbuffer`
-      const trace = `${doing(names, 'has', 'have')} logged ${record} (${formatHex(zxid)}), which Apache can't read at its next start`
-      return {
-        trace,
-        rule: 'BROADCAST-80',
-        servers: inOrder(names),
-        zxid,
-        bugs: [kind === 'lone check' ? bugs.loneCheck : bugs.longClose],
-        isLikely: true,
-      }
-    })
-  const truncations = servers.flatMap(({ name }): Cause[] => {
-    const last = events.findLast(
-      ({ server, kind }) => server === name && ['failed truncation', 'follows', 'leads'].includes(kind),
-    )
-    if (last?.kind !== 'failed truncation') return []
-    const trace = `server ${name} ends at each start, because it can't cut its log back to ${formatHex(last.to)}`
-    return [
-      {
-        trace,
-        rule: 'BROADCAST-41',
-        servers: [name],
-        zxid: history.head,
-        bugs: [bugs.truncFails],
-        isLikely: true,
-      },
-    ]
-  })
-  return [...records, ...truncations]
 }
 
 /** SERVICE-59: an ephemeral znode ends with its session. */

@@ -2,19 +2,24 @@
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { adviceFor } from './advice.js'
 import { ofHole, type Traces } from './causes.js'
+import { ofLostCommit, ofOverwritten, ofUnproven, otherChanges } from './changed-folders.js'
 import { type Comparison, compareServers } from './compare-servers.js'
-import { discardedOf, votersIn } from './discarded.js'
+import { discardedOf, wasCommitted } from './discarded.js'
+import { distinctTrees } from './distinct-trees.js'
 import { explain, type Explained } from './explain-differences.js'
+import { failingStarts } from './failing-starts.js'
 import { type Scanned, scanServer } from './files/scan-server.js'
 import type { Reading, ServerFiles } from './files/server-files.js'
 import { History } from './history.js'
 import { knownBugs, possibleIn } from './known-bugs.js'
-import { firstConflict, holesOf, repetitionsOf } from './log-traces.js'
+import { holesOf, repetitionsOf } from './log-traces.js'
 import { pathsChangedBy, pathsIn } from './lost-writes.js'
-import { epochsWithoutHistory, failingStarts, ofConflict, ofLoss, ofOrphan } from './other-faults.js'
-import { byZxid, later } from './ranges.js'
+import { absentMembers, currentMembers, differentLists, votersIn } from './members.js'
+import { epochsWithoutHistory, ofConflict, ofLoss, ofOrphan } from './other-faults.js'
+import { formerState, type Overwritten, setAsideOverwritten } from './overwritten.js'
+import { byZxid, contains, later } from './ranges.js'
 import type { ReplayPlan } from './replay.js'
-import { type Report, reportFormat } from './report.js'
+import { type Cause, type Report, reportFormat } from './report.js'
 import { eventsOf } from './server-logs/merge-events.js'
 import { inOrder } from './server-names.js'
 import { tellStory } from './tell-story.js'
@@ -26,6 +31,9 @@ import { storiesOf } from './znode-stories.js'
 export interface Postmortem {
   readonly report: Report
   readonly servers: readonly Scanned[]
+  /** Servers with the files that they had before they lost writes. */
+  readonly former: readonly Scanned[]
+  readonly overwritten: readonly Overwritten[]
   readonly plan: ReplayPlan
 }
 
@@ -34,8 +42,7 @@ const mostSuspects = 10_000
 /** @param path a znode whose story is wanted */
 export function postmortem(files: readonly ServerFiles[], reading: Reading, path?: string): Postmortem {
   const servers = files.map((each) => scanServer(each, reading))
-  const allRuns = servers.flatMap(({ runs, dropped }) => [...runs, ...dropped])
-  const conflict = firstConflict(allRuns)
+  const { conflict, overwritten } = setAsideOverwritten(servers)
   const split = conflict?.sides.map((runs) => inOrder(runs.map(({ server }) => server.name)))
   const repetitions = servers.flatMap(repetitionsOf)
   // If every server has replayed a repetition, or got such a tree, they agree and are wrong.
@@ -47,72 +54,77 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
   const { compared, uncompared, differing, asked } = comparison
   const events = eventsOf(servers)
   const traces: Traces = {
-    ...{ servers, compared, history, events, conflict: conflict && ofConflict(conflict) },
+    ...{ servers, compared, history, events, conflict: conflict && ofConflict(conflict, servers) },
     holes: conflict === undefined ? servers.flatMap((server) => holesOf(server, history)) : [],
     repetitions,
   }
-  const members = [comparison.members, history.newest.configuration].find((text) =>
-    /^\s*server\./m.test(text ?? ''),
-  )
+  const members = currentMembers(history.newest, servers, comparison.members)
   const discarded = conflict === undefined ? discardedOf({ servers, history, events, members, reading }) : []
-  const lost = discarded
-    .filter(({ isOnQuorum }) => isOnQuorum)
+  const lacking = discarded
+    .filter(({ isDead }) => isDead !== true)
     .map((each) => ({ ...each, paths: pathsChangedBy(each, servers, reading) }))
+  const lost = lacking.filter(wasCommitted)
+  const open = lacking.filter((each) => !wasCommitted(each) && each.paths.length > 0)
+  const losses = new Map(lost.map((each) => [each, ofLostCommit(each, traces) ?? ofLoss(each, traces)]))
+  const replaced = new Map(overwritten.map((each) => [ofOverwritten(each, traces), each]))
 
-  const looked = new Map(
-    [...asked].filter(([at]) => suspects.has(at) && compared.length > 0).concat([...differing]),
-  )
-  const shown = [...looked.values()].flatMap((states) =>
-    [...states.values()].flatMap((znode) => (znode ? [znode.czxid, znode.mzxid] : [])),
-  )
-  const stories = storiesOf(looked.keys(), allRuns, { most: 20, wanted: new Set(shown) }, reading)
-  const explained = [...looked]
-    .map(([at, states]) => explain(at, states, stories.get(at)!, traces))
-    .filter(
-      (each) =>
-        differing.has(each.path) || (each.cause.isLikely && each.cause.bugs[0] === knownBugs.logThread),
-    )
-    .sort(mostTellingFirst)
+  const explained = explainAll(comparison, suspects, traces, reading).map((each) => {
+    // A server that has kept committed writes is not the wrong one.
+    const [, loss] = [...losses].find(([range]) => each.since !== null && contains(range, each.since)) ?? []
+    return loss?.act === undefined ? each : { ...each, wrong: [], cause: loss }
+  })
   const orphans = orphansOf(comparison)
   const replayedHoles = traces.holes.filter(
     ({ cause, server, first }) =>
       cause !== 'snapshot' && compared.some((each) => each.server === server && each.snapshot < first),
   )
+  const voters = votersIn(members)
   const found = [
+    ...replaced.keys(),
     ...explained.map(({ cause }) => cause),
-    ...(traces.conflict === undefined ? epochsWithoutHistory(traces, votersIn(members)) : [traces.conflict]),
-    ...lost.map((each) => ofLoss(each, traces)),
+    ...(traces.conflict === undefined ? epochsWithoutHistory(traces, voters) : [traces.conflict]),
+    ...losses.values(),
     ...replayedHoles.map((hole) => ofHole(hole, traces)),
     ...failingStarts(traces),
+    ...otherChanges(traces, voters ?? servers.map(({ name }) => name), reading),
+    ...open
+      .filter((range) => !explained.some(({ since }) => since !== null && contains(range, since)))
+      .map((each) => ofUnproven(each, traces)),
     ...orphans
       .filter((orphan) => !differing.has(orphan.path))
       .slice(0, 1)
       .map((orphan) => ofOrphan(orphan, plan.target)),
   ]
-  // The first sentence has the first cause.
-  found.sort((a, b) => Number(a.doubt !== undefined) - Number(b.doubt !== undefined))
-  const releases = servers.flatMap(({ log }) => [...(log?.releases ?? [])])
-  const causes = [
-    ...new Map(
-      found.map((cause) => [cause.trace, { ...cause, bugs: possibleIn(releases, cause.bugs) }]),
-    ).values(),
-  ]
+  const causes = rank(found, servers)
   const places = new Map(causes.map(({ trace }, at) => [trace, at]))
   const differences = explained.map((each) => ({ ...each, cause: places.get(each.cause.trace)! }))
-  const absent = absentOf(servers, members)
-  const forgotten = causes.find(({ bugs }) => bugs[0] === knownBugs.forgottenMembers)?.servers
-  const others = servers.map(({ name }) => name).filter((name) => forgotten?.includes(name) === false)
-  const sides = split ?? (forgotten === undefined ? [] : [others, forgotten])
-  const results = { causes, differences, lost, orphans, absent, sides }
+  const absent = absentMembers(servers, members)
+  const sides = split ?? sidesOf(causes, servers)
+  const former = [
+    ...overwritten.map((each) => each.former[0]!),
+    ...[...lost, ...open].flatMap(({ servers: names, last }) =>
+      servers.filter(({ name }) => names.includes(name)).map((server) => formerState(server, last)),
+    ),
+  ]
+  const written = ({ trace, zxid }: Cause): string | undefined => {
+    const [, older] = [...replaced].find(([cause]) => cause.trace === trace) ?? []
+    const range = older && { first: zxid, last: older.former[0]!.last }
+    return (
+      range ? pathsIn(range, older.former, reading, 1) : lost.find(({ first }) => first === zxid)?.paths
+    )?.[0]
+  }
+  const results = { causes, differences, lost, open, orphans, absent, sides }
+  const { steps, needsChoice } = adviceFor(results, { servers, history, compared })
   const report: Report = {
     format: reportFormat,
-    ...verdictOf(results, comparison),
+    ...verdictOf(results, comparison, written),
     unknowns: unknownsOf(servers, absent),
     servers: servers.map(({ name, snapshots, last, currentEpoch, log }) => ({
       ...{ name, folder: snapshots, last, currentEpoch, releases: [...(log?.releases ?? [])] },
       uncompared: uncompared.find(({ server }) => server === name)?.why ?? null,
     })),
     ...{ zxid: plan.target, znodes: comparison.znodes, isCut: comparison.isCut, ...results },
+    trees: needsChoice ? distinctTrees(servers, former, plan) : [],
     irregular: [
       ...traces.holes
         .filter(({ cause }) => cause !== 'snapshot')
@@ -120,11 +132,59 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
       ...traces.repetitions.map((each) => ({ ...each, kind: 'repetition' as const })),
     ].map(({ kind, first, last, server }) => ({ kind, first, last, server: server.name })),
     epochs: epochsOf(traces, discarded, causes),
-    advice: adviceFor(results, { servers, history, compared: compared.map(({ server }) => server) }),
+    advice: steps,
     ...(path === undefined ? {} : { story: tellStory(path, asked.get(path)!, split ?? [], traces, reading) }),
     problems: servers.flatMap(({ problems }) => problems),
   }
-  return { report, servers, plan }
+  return { report, servers, former, overwritten, plan }
+}
+
+/** The znodes that differ, and those that a repetition has damaged on all servers. */
+function explainAll(
+  { asked, differing, compared }: Comparison,
+  suspects: ReadonlySet<string>,
+  traces: Traces,
+  reading: Reading,
+): Explained[] {
+  const looked = new Map(
+    [...asked].filter(([at]) => suspects.has(at) && compared.length > 0).concat([...differing]),
+  )
+  const shown = [...looked.values()].flatMap((states) =>
+    [...states.values()].flatMap((znode) => (znode ? [znode.czxid, znode.mzxid] : [])),
+  )
+  const runs = traces.servers.flatMap(({ runs, dropped }) => [...runs, ...dropped])
+  const stories = storiesOf(looked.keys(), runs, { most: 20, wanted: new Set(shown) }, reading)
+  return [...looked]
+    .map(([at, states]) => explain(at, states, stories.get(at)!, traces))
+    .filter(
+      (each) =>
+        differing.has(each.path) || (each.cause.isLikely && each.cause.bugs[0] === knownBugs.logThread),
+    )
+    .sort(mostTellingFirst)
+}
+
+/** The first sentence has the first cause: certain ones come first, and of those an operator's acts. Each trace stands once. */
+function rank(found: readonly Cause[], servers: readonly Scanned[]): Cause[] {
+  const place = ({ doubt, act, warning, needsChoice }: Cause) =>
+    doubt === undefined ? Number(act === undefined) : warning !== undefined || needsChoice === true ? 2 : 3
+  const releases = servers.flatMap(({ log }) => [...(log?.releases ?? [])])
+  const ranked = found.toSorted((a, b) => place(a) - place(b))
+  return [
+    ...new Map(
+      ranked.map((cause) => [cause.trace, { ...cause, bugs: possibleIn(releases, cause.bugs) }]),
+    ).values(),
+  ]
+}
+
+/** Servers that have lost writes to another list of members may still serve as an ensemble of their own. */
+function sidesOf(causes: readonly Cause[], servers: readonly Scanned[]): Report['sides'] {
+  const hasLists = differentLists(servers).length > 0
+  const apart = causes.find(
+    ({ bugs, rule, doubt }) =>
+      bugs[0] === knownBugs.forgottenMembers || (hasLists && rule === 'PROOF-41' && doubt === undefined),
+  )?.servers
+  const others = servers.map(({ name }) => name).filter((name) => apart?.includes(name) === false)
+  return apart === undefined ? [] : [others, apart]
 }
 
 function compare(
@@ -153,8 +213,10 @@ function compare(
   const leaders = best.comparison.compared
     .filter(({ agreesWithLeader }) => agreesWithLeader === true)
     .map(({ server }) => server)
-  if (best.comparison.differing.size === 0 || leaders.length === 0) return best
-  const byLeader = new History(servers, leaders)
+  if (best.comparison.differing.size === 0) return best
+  const isRefuted = (server: Scanned, epoch: number) =>
+    best.comparison.compared.some((each) => each.server === server && each.refuted.has(epoch))
+  const byLeader = new History(servers, leaders, isRefuted)
   const ends = ({ segments }: History) => segments.map(({ last }) => last).join()
   return ends(byLeader) === ends(history) ? best : attempt(byLeader, best.plan.target)
 }
@@ -175,12 +237,4 @@ function orphansOf({ compared }: Comparison): Report['orphans'] {
         servers: inOrder([...(orphans.get(orphan.path)?.servers ?? []), server.name]),
       })
   return [...orphans.values()]
-}
-
-/** Members that have no folder here. Without ids, the folders can only be counted. */
-function absentOf(servers: readonly Scanned[], members = ''): string[] {
-  const sids = [...members.matchAll(/^\s*server\.(\d+)\s*[=:]/gm)].map(([, sid]) => sid!)
-  const absent = sids.filter((sid) => !servers.some(({ name }) => name === sid))
-  const unknown = servers.filter(({ name }) => !/^\d+$/.test(name)).length
-  return unknown >= absent.length ? [] : inOrder(absent)
 }

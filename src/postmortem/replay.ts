@@ -9,7 +9,7 @@ import type { NamedFile } from '../server/storage/names.js'
 import { readSnapshot, snapshotPieces } from '../server/storage/snapshot/read-snapshot.js'
 import { DataTree, type TreeOptions } from '../core/tree/data-tree.js'
 import { crc32Of } from '../core/tree/digest/crc32.js'
-import { formatHex } from '../core/tree/zxid.js'
+import { counterOf, epochOf, formatHex } from '../core/tree/zxid.js'
 import { type Piece, piecesOf, transactionsOf } from './files/read-transactions.js'
 import type { Run, Scanned } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'
@@ -23,6 +23,10 @@ export interface Replayed {
   readonly snapshot: Zxid
   /** Whether the digest in the last transaction that has one is that of this tree: so the leader had the same. */
   agreesWithLeader: boolean | undefined
+  /** The epochs whose first transaction has the digest of another tree. */
+  readonly refuted: Set<number>
+  /** Why it ends before the target. */
+  behind?: string
 }
 
 export interface ReplayPlan {
@@ -33,16 +37,12 @@ export interface ReplayPlan {
   readonly reading: Reading
 }
 
-/** @returns the reason if the server's files don't reach the target */
+/** @param alone only the server's own files count, as at its start @returns the reason if they have no tree */
 export function replay(server: Scanned, plan: ReplayPlan, alone = false): Replayed | string {
   const { history, target, runs, reading } = plan
   const begun = load(server, plan, alone)
   if (typeof begun === 'string') return begun
   const { state, isNewest } = begun
-  const [oldest] = server.runs
-  if (isNewest && oldest !== undefined && oldest.first > state.snapshot + 1n && !oldest.isAfterDamage)
-    if (history.between(history.upTo(state.snapshot), oldest.first - 1n)?.length !== 0)
-      return `its logs between its snapshot ${formatHex(state.snapshot)} and ${formatHex(oldest.first)} are missing`
   // A proposal stays in the log until its server joins the epoch that excludes it (BROADCAST-41).
   const end = alone
     ? server.last
@@ -53,7 +53,10 @@ export function replay(server: Scanned, plan: ReplayPlan, alone = false): Replay
   const missing = history.between(reached, target)
   const pieces = missing?.flatMap((range) => piecesOf(range, runs))
   if (missing === undefined || count(pieces!) < count(missing))
-    return `it ends at ${formatHex(reached)}, and no log has all transactions from there to ${formatHex(target)}`
+    return {
+      ...state,
+      behind: `it ends at ${formatHex(reached)}, and no log has all transactions from there to ${formatHex(target)}`,
+    }
   for (const piece of pieces!) apply(state, piece, reading)
   return state
 }
@@ -88,8 +91,9 @@ function apply(state: Replayed, piece: Piece, reading: Reading): void {
     if (txn.op === 'createSession') sessions.set(header.clientId, txn.timeOut)
     if (txn.op === 'closeSession') sessions.delete(header.clientId)
     const expected = transaction.digest
-    if (expected !== undefined)
-      state.agreesWithLeader = expected.low === digest.sum.low && expected.high === digest.sum.high
+    if (expected === undefined) continue
+    state.agreesWithLeader = expected.low === digest.sum.low && expected.high === digest.sum.high
+    if (!state.agreesWithLeader && counterOf(header.zxid) === 1n) state.refuted.add(epochOf(header.zxid))
   }
 }
 
@@ -117,15 +121,19 @@ function load(
   // Releases before 3.5 wrote no first snapshot.
   const isWhole =
     server.runs[0] !== undefined &&
-    history.segments[0]!.first === server.runs[0].first &&
-    history.segments[0]!.epoch <= 1
+    (alone || history.segments[0]!.first === server.runs[0].first) &&
+    counterOf(server.runs[0].first) === 1n &&
+    epochOf(server.runs[0].first) <= 1
   if (!isWhole)
     return server.snapshotFiles.length + server.runs.length === 0
       ? 'its folder has no data'
       : 'it has no whole snapshot'
   const tree = new DataTree(options)
   tree.lastProcessedZxid = server.runs[0]!.first - 1n
-  return { state: { tree, sessions: new Map(), snapshot: 0n, agreesWithLeader: undefined }, isNewest }
+  return {
+    state: { tree, sessions: new Map(), snapshot: 0n, agreesWithLeader: undefined, refuted: new Set() },
+    isNewest,
+  }
 }
 
 /** `reaches`: Apache writes its snapshots while the tree changes, so they have parts of later transactions. */
@@ -139,7 +147,13 @@ function read(server: Scanned, { name, zxid }: NamedFile, options: TreeOptions, 
   }
   try {
     const { tree, sessions, trailer } = readSnapshot(pieces(), options, zxid)
-    const state: Replayed = { tree, sessions: new Map(sessions), snapshot: zxid, agreesWithLeader: undefined }
+    const state: Replayed = {
+      tree,
+      sessions: new Map(sessions),
+      snapshot: zxid,
+      agreesWithLeader: undefined,
+      refuted: new Set(),
+    }
     return { state, reaches: later(zxid, trailer.digest?.zxid ?? newestIn(tree)) }
   } catch (error) {
     const problem = `${path}: no whole snapshot: ${reasonOf(error)}`

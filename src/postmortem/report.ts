@@ -2,6 +2,7 @@
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import type { ZnodeState } from './compare-servers.js'
 import type { Discarded } from './discarded.js'
+import type { TreeSummary } from './distinct-trees.js'
 import type { KnownBug } from './known-bugs.js'
 import type { Range } from './ranges.js'
 import type { Change } from './znode-stories.js'
@@ -24,6 +25,13 @@ export interface Cause {
   readonly doubt?: string
   /** The files that would tell more. */
   readonly wanted?: string
+  /** What an operator has likely done, if the protocol can't have left the trace. */
+  readonly act?: string
+  /** What must not happen before the repair. */
+  readonly warning?: string
+  /** Whether only a person can choose the data to keep. */
+  readonly needsChoice?: boolean
+  readonly repair?: Step
 }
 
 export interface Difference {
@@ -83,7 +91,7 @@ export interface Step {
 
 export interface Report {
   readonly format: typeof reportFormat
-  /** `unknown`: nothing is wrong in what could be compared, but a server could not, or is missing. */
+  /** `unknown`: the files show no fault for certain, and don't prove that there is none. */
   readonly verdict: 'clean' | 'fault' | 'unknown'
   readonly sentence: string
   readonly servers: readonly {
@@ -107,8 +115,12 @@ export interface Report {
   readonly differences: readonly Difference[]
   /** Whether more znodes differ than are listed. */
   readonly isCut: boolean
-  /** Transactions that a quorum had, and the history lacks, with the first znodes that they changed. */
+  /** Committed transactions that the history lacks, with the first znodes that they changed. */
   readonly lost: readonly (Discarded & { readonly paths: readonly string[] })[]
+  /** The same for writes of which the files don't show whether they were committed. */
+  readonly open?: Report['lost']
+  /** The trees to choose from, if a person must choose. */
+  readonly trees?: readonly TreeSummary[]
   readonly orphans: readonly {
     readonly path: string
     readonly session: SessionId

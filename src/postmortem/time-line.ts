@@ -3,7 +3,7 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import { numbered } from '../base/text/format-numbers.js'
 import { epochOf, formatHex } from '../core/tree/zxid.js'
 import type { Traces } from './causes.js'
-import type { Discarded } from './discarded.js'
+import { type Discarded, wasCommitted } from './discarded.js'
 import { formatRange, sizeOf } from './ranges.js'
 import type { Cause, Epoch, Moment } from './report.js'
 import type { ServerEvent } from './server-logs/server-log.js'
@@ -97,7 +97,7 @@ function notesOf({ holes }: Traces, discarded: readonly Discarded[], causes: rea
         ),
       ),
     ...discarded
-      .filter(({ isOnQuorum }) => !isOnQuorum)
+      .filter((each) => !wasCommitted(each))
       .map((each) =>
         note(
           each.first,
@@ -120,7 +120,7 @@ function momentOf(event: ServerEvent): Moment {
   })
   switch (event.kind) {
     case 'start':
-      return moment('start', 'starts')
+      return moment('start', event.isStandalone === true ? 'starts standalone' : 'starts')
     case 'stop':
       return moment('stop', 'is stopped')
     case 'looking':
@@ -138,6 +138,8 @@ function momentOf(event: ServerEvent): Moment {
         `synchronizes${leader} by ${event.by}${zxid('from', event.from)}${zxid('to', event.to)}`,
       )
     }
+    case 'fatal':
+      return moment('note', `reports: ${event.text}`)
     case 'failed truncation':
       return moment('stop', `can't cut its log back to ${formatHex(event.to)}, and ends`)
     default:

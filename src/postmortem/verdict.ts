@@ -2,17 +2,31 @@
 import { numbered } from '../base/text/format-numbers.js'
 import type { Comparison } from './compare-servers.js'
 import type { Scanned } from './files/scan-server.js'
-import type { Report } from './report.js'
+import type { Cause, Report } from './report.js'
 import { doing, named } from './server-names.js'
 
-type Found = Pick<Report, 'causes' | 'differences' | 'lost' | 'absent'>
+type Found = Pick<Report, 'causes' | 'differences' | 'absent'>
 
-export function verdictOf(found: Found, comparison: Comparison): Pick<Report, 'verdict' | 'sentence'> {
+/** A znode that the lost transactions of a cause have changed. */
+type Written = (cause: Cause) => string | undefined
+
+export function verdictOf(
+  found: Found,
+  comparison: Comparison,
+  written: Written,
+): Pick<Report, 'verdict' | 'sentence'> {
   const [first] = found.causes
   if (found.differences.length > 0 || found.causes.some(({ doubt }) => doubt === undefined))
-    return { verdict: 'fault', sentence: faultOf(found, comparison.isCut) }
-  if (first !== undefined)
-    return { verdict: 'unknown', sentence: `no difference, but ${first.trace}: ${first.doubt}` }
+    return { verdict: 'fault', sentence: faultOf(found, comparison.isCut, written) }
+  if (first !== undefined) {
+    const mayBeLoss = first.warning !== undefined || first.needsChoice === true
+    const begin = mayBeLoss
+      ? 'writes may be lost:'
+      : comparison.uncompared.length > 0
+        ? 'not known:'
+        : 'no difference, but'
+    return { verdict: 'unknown', sentence: `${begin} ${first.trace}: ${first.doubt}` }
+  }
   const compared = comparison.compared.map(({ server }) => server.name)
   const [uncompared] = comparison.uncompared
   const agree =
@@ -32,13 +46,17 @@ export function verdictOf(found: Found, comparison: Comparison): Pick<Report, 'v
   return { verdict: 'clean', sentence: compared.length === 1 ? agree : all }
 }
 
-function faultOf({ causes, differences, lost }: Found, isCut: boolean): string {
-  const [difference] = differences
-  const { trace, zxid, bugs, isLikely } = causes[difference?.cause ?? 0]!
-  const cause = isLikely && bugs[0] !== undefined ? `${trace} (${bugs[0].id})` : trace
+function faultOf({ causes, differences }: Found, isCut: boolean, written: Written): string {
+  // An operator's act explains more than any bug.
+  const byAct = causes[0]!.act !== undefined && causes[differences[0]?.cause ?? 0]!.act === undefined
+  const [difference] = byAct ? [] : differences
+  const found = causes[difference?.cause ?? 0]!
+  const { trace, bugs, isLikely, act } = found
+  const bug = isLikely && bugs[0] !== undefined ? ` (${bugs[0].id})` : ''
+  const cause = `${trace}${act === undefined ? bug : `; likely ${act}`}`
   if (difference === undefined) {
-    const [written] = lost.find(({ first }) => first === zxid)?.paths ?? []
-    return written === undefined ? cause : `a write to ${written} is lost: ${cause}`
+    const path = written(found)
+    return path === undefined ? cause : `a write to ${path} is lost: ${cause}`
   }
   const more = `${isCut ? 'over ' : ''}${numbered(differences.length - 1, 'other znode')}`
   const others =

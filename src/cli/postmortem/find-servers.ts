@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'n
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { InputError } from '../../check/model/input-error.js'
 import type { ServerFiles } from '../../postmortem/files/server-files.js'
+import { byZxid } from '../../postmortem/ranges.js'
 import { inOrder } from '../../postmortem/server-names.js'
 import { FileDisk } from '../../server/io/disk/file-disk.js'
 import { lastDropped, sorted, versionFolder } from '../../server/storage/names.js'
@@ -21,6 +22,13 @@ interface DataFolder {
   readonly path: string
   readonly hasSnapshots: boolean
   readonly hasLogs: boolean
+}
+
+interface Paired {
+  readonly snapshots: string
+  readonly logs: string
+  /** Other folders of logs beside them. */
+  readonly more: string[]
 }
 
 /** Throws {@link InputError}. */
@@ -51,17 +59,25 @@ export function findServers(folders: readonly string[]): FoundServer[] {
     const configurations = beside.filter((file) =>
       /^zoo.*\.cfg(\.dynamic(\.[\da-f]+)?)?$/.test(basename(file)),
     )
+    const texts = configurations.sort().reverse().map(textOf)
     return {
-      ...{ ...server, name: names[at]!, disk },
-      configuration: configurations
-        .sort()
-        .reverse()
-        .map(textOf)
-        .find((text) => /^\s*server\./m.test(text ?? '')),
+      ...{ ...server, ...logsInUse(server, texts.join('\n')), name: names[at]!, sid: ids[at], disk },
+      configuration: texts.find((text) => /^\s*server\./m.test(text ?? '')) ?? texts[0],
       logFiles: beside.filter((file) => /\.(log|out)([.-][\w.-]+)?$/.test(basename(file))),
     }
   })
   return inOrder(names).map((name) => all.find((server) => server.name === name)!)
+}
+
+/** A server whose `dataLogDir` was changed has two folders of logs. Its zoo.cfg names the one in use; otherwise it is the newest. */
+function logsInUse({ snapshots, logs, more }: Paired, configuration: string) {
+  const name = /^\s*dataLogDir\s*=.*?([^\s/\\=]+)[/\\]?\s*$/m.exec(configuration)?.[1]
+  const named = join(dirname(dirname(snapshots)), name ?? '', versionFolder)
+  const all = [...new Set([logs, ...more, ...(name !== undefined && isFolder(named) ? [named] : [])])]
+  const logsOf = (folder: string) => sorted('log', readdirSync(folder))
+  const newestFirst = all.sort((a, b) => byZxid(logsOf(b).at(-1)?.zxid ?? 0n, logsOf(a).at(-1)?.zxid ?? 0n))
+  const used = newestFirst.find((folder) => basename(dirname(folder)) === name) ?? newestFirst[0]!
+  return { logs: used, unusedLogs: all.filter((folder) => folder !== used && logsOf(folder).length > 0) }
 }
 
 const textOf = (file: string): string | undefined =>
@@ -101,10 +117,10 @@ function sharedParts(one: string, other: string): number {
 }
 
 /** A folder with logs alone is the `dataLogDir` of the nearest one with snapshots alone. */
-function paired(folders: readonly DataFolder[]): { snapshots: string; logs: string }[] {
+function paired(folders: readonly DataFolder[]): Paired[] {
   const servers = folders
     .filter(({ hasSnapshots }) => hasSnapshots)
-    .map(({ path, hasLogs }) => ({ snapshots: path, logs: path, hasLogs }))
+    .map(({ path, hasLogs }) => ({ snapshots: path, logs: path, hasLogs, more: [] as string[] }))
   for (const { path } of folders.filter(({ hasSnapshots }) => !hasSnapshots)) {
     // Of equally near ones, such as data/1 and data/2 for datalog/1, the one that ends alike.
     const tail = (folder: string) =>
@@ -113,6 +129,19 @@ function paired(folders: readonly DataFolder[]): { snapshots: string; logs: stri
         .findIndex((part, at) => part !== partsOf(path).at(-1 - at))
     const nearness = ({ snapshots }: { snapshots: string }) =>
       100 * sharedParts(snapshots, path) + tail(snapshots)
+    const [closest, second] = servers.toSorted(
+      (a, b) => sharedParts(b.snapshots, path) - sharedParts(a.snapshots, path),
+    )
+    const isSibling =
+      closest !== undefined && sharedParts(closest.snapshots, path) >= partsOf(path).length - 2
+    const isOnlyOne =
+      second === undefined
+        ? folders.filter(({ hasSnapshots }) => hasSnapshots).length === 1
+        : sharedParts(second.snapshots, path) < sharedParts(closest!.snapshots, path)
+    if (isSibling && isOnlyOne && closest.hasLogs && !existsSync(join(dirname(path), 'myid'))) {
+      closest.more.push(path)
+      continue
+    }
     const [nearest, next] = servers
       .filter(({ hasLogs }) => !hasLogs)
       .sort((a, b) => nearness(b) - nearness(a))
@@ -120,10 +149,10 @@ function paired(folders: readonly DataFolder[]): { snapshots: string; logs: stri
       throw new InputError(
         `${path}: these logs may belong to ${nearest!.snapshots} or to ${next.snapshots}; put each server’s dataDir and dataLogDir into one folder of its own`,
       )
-    if (nearest === undefined) servers.push({ snapshots: path, logs: path, hasLogs: true })
+    if (nearest === undefined) servers.push({ snapshots: path, logs: path, hasLogs: true, more: [] })
     else Object.assign(nearest, { logs: path, hasLogs: true })
   }
-  return servers.map(({ snapshots, logs }) => ({ snapshots, logs }))
+  return servers.map(({ snapshots, logs, more }) => ({ snapshots, logs, more }))
 }
 
 /** The highest folder that has this server alone: a given one, its `dataDir`, or one with its `zoo.cfg`. */

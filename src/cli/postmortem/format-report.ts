@@ -1,5 +1,6 @@
 /** A post-mortem for people: one sentence, then a screen for each question. */
 import type { ZnodeState } from '../../postmortem/compare-servers.js'
+import type { TreeSummary } from '../../postmortem/distinct-trees.js'
 import { contains, formatRange, sizeOf } from '../../postmortem/ranges.js'
 import type { Cause, Difference, Epoch, Report, StoryLine, ZnodeStory } from '../../postmortem/report.js'
 import { doing, named } from '../../postmortem/server-names.js'
@@ -27,6 +28,7 @@ export function formatReport(report: Report, showing: Showing): string {
           ['The servers', serverLines(report)],
           ['What differs now', some(report.differences, 8, showing, differenceLines)],
           ['What was lost', lostLines(report, showing)],
+          ['The trees', (report.trees ?? []).map(treeLine)],
           [
             'Irregular logs',
             some(report.irregular, 6, showing, (each) => [
@@ -98,17 +100,29 @@ function differenceLines({ path, symptom, since, isServed, states, wrong }: Diff
   return [`${path} ${symptom}${about}`, ...stateLines(states).map((line) => `  ${line}`)]
 }
 
-function lostLines({ lost, orphans, sides, verdict }: Report, showing: Showing): string[] {
+function treeLine({ servers, isFormer, zxid, znodes, paths, lastWrite }: TreeSummary): string {
+  const written = lastWrite === null ? 'no write' : `last write ${utcTime(lastWrite)}`
+  const upper = paths.length === 0 ? '' : ` (${paths.join(', ')})`
+  return `${isFormer ? 'older files of ' : ''}${named(servers)}: ${numbered(znodes, 'znode')}${upper} at ${formatHex(zxid)}, ${written}`
+}
+
+function lostLines({ lost, open = [], causes, orphans, sides, verdict }: Report, showing: Showing): string[] {
   const lines = [
     ...some(lost, 6, showing, (each) => [
-      `${formatRange(each)}: ${numbered(sizeOf(each), 'transaction')} that ${named(each.servers)} had, a quorum, so probably acknowledged`,
+      `${formatRange(each)}: ${numbered(sizeOf(each), 'transaction')} that ${named(each.servers)} had, ${each.isOnQuorum ? 'a quorum' : 'committed'}, so probably acknowledged`,
       each.paths.length > 0 ? `  they changed ${each.paths.join(', ')}` : '  no file tells what they changed',
+    ]),
+    ...some(open, 4, showing, (each) => [
+      `perhaps ${formatRange(each)}: ${numbered(sizeOf(each), 'transaction')} that ${named(each.servers)} had`,
+      `  they changed ${each.paths.join(', ')}`,
     ]),
     ...some(orphans, 4, showing, ({ path, session, servers }) => [
       `${doing(servers, 'has', 'have')} ${path}, whose session ${formatHex(session)} has ended`,
     ]),
   ]
-  return lost.length + sides.length === 0 && verdict === 'fault'
+  return lost.length + sides.length === 0 &&
+    verdict === 'fault' &&
+    causes.every(({ act }) => act === undefined)
     ? ['No transaction that a quorum had is missing from the history, as far as the files show.', ...lines]
     : lines
 }
@@ -137,10 +151,11 @@ function epochLines({ epoch, leader, moments }: Epoch, { isWhole }: Showing): st
   ]
 }
 
-function causeLines({ trace, rule, bugs, isLikely, doubt, wanted }: Cause): string[] {
+function causeLines({ trace, rule, bugs, isLikely, doubt, wanted, act }: Cause): string[] {
   return [
     '',
-    `certain:  ${trace}. That breaks ${rule} (zoospec explain ${rule})`,
+    `certain:  ${trace}. That ${doubt === undefined ? 'breaks' : 'may break'} ${rule} (zoospec explain ${rule})`,
+    ...(act === undefined ? [] : [`likely:   ${act}`]),
     ...bugs.map(({ id, what, fixedIn }, at) => {
       const fix = fixedIn.length === 0 ? 'no release fixes it' : `fixed in ${fixedIn.join(' and ')}`
       return `${isLikely && at === 0 ? 'likely:  ' : 'possible:'} ${id}: ${what}; ${fix}`

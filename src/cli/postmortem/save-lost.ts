@@ -1,14 +1,16 @@
-/** `--recover DIR`: the transactions that the history lacks as a list, and a right tree as a backup. */
+/** `--recover DIR`: the transactions that the history lacks as a list, and each distinct tree as a backup. */
 import { appendFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { InputError } from '../../check/model/input-error.js'
 import { wrongServers } from '../../postmortem/advice.js'
+import { distinctTrees, identityOf } from '../../postmortem/distinct-trees.js'
 import { type Piece, piecesOf, transactionsOf } from '../../postmortem/files/read-transactions.js'
 import type { Scanned } from '../../postmortem/files/scan-server.js'
 import { visitLostZnodes } from '../../postmortem/lost-writes.js'
+import type { Overwritten } from '../../postmortem/overwritten.js'
 import type { Postmortem } from '../../postmortem/postmortem.js'
 import { later, merged, type Range, sizeOf } from '../../postmortem/ranges.js'
-import { replay } from '../../postmortem/replay.js'
+import { replay, type Replayed } from '../../postmortem/replay.js'
 import { named } from '../../postmortem/server-names.js'
 import { fileName } from '../../server/storage/names.js'
 import { writeSnapshot } from '../../server/storage/snapshot/snapshot-format.js'
@@ -29,25 +31,82 @@ export function requireEmpty(folder: string): void {
 export function saveLost(found: Postmortem, folder: string): string[] {
   mkdirSync(folder, { recursive: true })
   const { sides, causes } = found.report
-  if (sides.length === 0)
-    return [...saveMissing(found, folder), ...saveZnodes(found, folder), ...saveBestTree(found, folder)]
-  const parted = causes.find(({ rule }) => rule === 'BROADCAST-70' || rule === 'BROADCAST-77')!.zxid
-  return sides.flatMap((side) =>
-    saveSide(found, side, parted, join(folder, `servers-${side.join('-').replace(/[^\w-]/g, '_')}`)),
-  )
+  const saved = new Set<string>()
+  const parted = causes.find(({ rule }) => ['BROADCAST-70', 'BROADCAST-77', 'PROOF-41'].includes(rule))?.zxid
+  const main =
+    sides.length === 0
+      ? [...saveMissing(found, folder), ...saveZnodes(found, folder), ...saveBestTree(found, folder, saved)]
+      : sides.flatMap((side) =>
+          saveSide(found, side, parted!, join(folder, folderName('servers', side)), saved),
+        )
+  return [
+    ...main,
+    ...found.overwritten.flatMap((each, at) =>
+      saveOverwritten(found, each, join(folder, `overwritten-${at + 1}`), saved),
+    ),
+    ...saveOtherTrees(found, folder, saved),
+  ]
+}
+
+/** The identities of the trees that are saved. */
+type Saved = Set<string>
+
+const folderName = (kind: string, names: readonly string[]): string =>
+  `${kind}-${names.join('-').replace(/[^\w-]/g, '_')}`
+
+const since = ({ runs }: Scanned, parted: bigint): Piece[] =>
+  runs
+    .filter(({ last }) => last >= parted)
+    .map((run) => ({ run, first: later(run.first, parted), last: run.last }))
+
+function saveOverwritten(
+  found: Postmortem,
+  { conflict, former }: Overwritten,
+  folder: string,
+  saved: Saved,
+): string[] {
+  const newest = former[0]!
+  mkdirSync(folder)
+  return [
+    ...saveTransactions(found, since(newest, conflict.zxid), folder),
+    ...saveTree(replay(newest, found.plan, true), folder, `older files of server ${newest.name}`, saved),
+  ]
+}
+
+/** A server that is only behind has nothing of its own, so a clean report has no other trees. */
+function saveOtherTrees(
+  { report, servers, former, plan }: Postmortem,
+  folder: string,
+  saved: Saved,
+): string[] {
+  const lines: string[] = []
+  if (report.verdict === 'clean') return lines
+  distinctTrees(servers, former, plan, (state, { name }, isFormer) => {
+    if (saved.has(identityOf(state.tree))) return
+    const own = join(folder, folderName(isFormer ? 'former' : 'server', [name]))
+    mkdirSync(own, { recursive: true })
+    lines.push(...saveTree(state, own, `${isFormer ? 'older files of ' : ''}server ${name}`, saved))
+  })
+  return lines
 }
 
 /** What one of several ensembles has written since they parted, and its tree. */
-function saveSide(found: Postmortem, side: readonly string[], parted: bigint, folder: string): string[] {
+function saveSide(
+  found: Postmortem,
+  side: readonly string[],
+  parted: bigint,
+  folder: string,
+  saved: Saved,
+): string[] {
   const [newest] = found.servers
     .filter(({ name }) => side.includes(name))
     .sort((a, b) => (a.last > b.last ? -1 : 1))
   if (newest === undefined) return []
   mkdirSync(folder)
-  const pieces = newest.runs
-    .filter(({ last }) => last >= parted)
-    .map((run) => ({ run, first: later(run.first, parted), last: run.last }))
-  return [...saveTransactions(found, pieces, folder), ...saveTree(found, newest, folder, named(side))]
+  return [
+    ...saveTransactions(found, since(newest, parted), folder),
+    ...saveTree(replay(newest, found.plan, true), folder, named(side), saved),
+  ]
 }
 
 function writeLines(file: string, lines: Iterable<string>): number {
@@ -75,7 +134,8 @@ function saveMissing(found: Postmortem, folder: string): string[] {
   const missed = report.differences.flatMap(({ since }) =>
     since === null ? [] : [{ first: since, last: since }],
   )
-  const wanted: Range[] = merged([...report.lost, ...missed])
+  const holes = report.irregular.filter(({ kind }) => kind === 'hole')
+  const wanted: Range[] = merged([...report.lost, ...(report.open ?? []), ...missed, ...holes])
   const pieces = wanted.flatMap((range) => piecesOf(range, runs))
   const gone = [...wanted.map(sizeOf), ...pieces.map((piece) => -sizeOf(piece))].reduce(
     (sum, each) => sum + each,
@@ -118,7 +178,7 @@ function saveZnodes({ report, servers, plan }: Postmortem, folder: string): stri
         if (node !== undefined) yield znodeJson(path, names, node)
       }
     }
-    for (const lost of report.lost) {
+    for (const lost of [...report.lost, ...(report.open ?? [])]) {
       const found: string[] = []
       visitLostZnodes(lost, servers, plan.reading, (path, node, { name }) =>
         found.push(znodeJson(path, [name], node)),
@@ -131,7 +191,7 @@ function saveZnodes({ report, servers, plan }: Postmortem, folder: string): stri
   return count === 0 ? [] : [`${file}: ${numbered(count, 'version')} of znodes that differ or are lost`]
 }
 
-function saveBestTree(found: Postmortem, folder: string): string[] {
+function saveBestTree(found: Postmortem, folder: string, saved: Saved): string[] {
   const { report, servers, plan } = found
   const wrong = wrongServers(report)
   const faults = (name: string) =>
@@ -146,16 +206,16 @@ function saveBestTree(found: Postmortem, folder: string): string[] {
   )
   if (best === undefined) return ['no backup: no server has a whole tree']
   return saveTree(
-    found,
-    best,
+    replay(best, plan),
     folder,
     `server ${best.name}${wrong.has(best.name) ? ', which has faults too' : ''}`,
+    saved,
   )
 }
 
-function saveTree({ report, plan }: Postmortem, server: Scanned, folder: string, whose: string): string[] {
-  const state = replay(server, plan, report.sides.length > 0)
+function saveTree(state: Replayed | string, folder: string, whose: string, saved: Saved): string[] {
   if (typeof state === 'string') return [`no backup of ${whose}: ${state}`]
+  saved.add(identityOf(state.tree))
   const file = join(folder, fileName('snapshot', state.tree.lastProcessedZxid))
   writeFileSync(file, '')
   for (const piece of writeSnapshot(state.tree, [...state.sessions])) appendFileSync(file, piece)

@@ -53,7 +53,10 @@ export function* transactionsOf({ run, first, last }: Piece, { progress }: Readi
 /** @returns whether the record at the reader's place was still whole: a running server may have cut its file since the scan */
 function skipRecord({ server, file }: Run, log: LogReader, zxid: Zxid): boolean {
   const problem = `${file}: byte ${log.offset}: a record that is no transaction`
-  if (!server.problems.includes(problem)) server.problems.push(problem)
+  if (!server.problems.includes(problem)) {
+    server.problems.push(problem)
+    server.defects.push({ kind: 'unreadable', file })
+  }
   return log.next(zxid).kind === 'earlier'
 }
 

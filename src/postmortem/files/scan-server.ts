@@ -4,11 +4,11 @@ import { inFolder } from '../../server/storage/disk.js'
 import { reasonOf } from '../../server/storage/errors.js'
 import { frameSize } from '../../server/storage/log/log-format.js'
 import { type LogReader, readLog } from '../../server/storage/log/log-reader.js'
-import { type NamedFile, sorted } from '../../server/storage/names.js'
+import { lastDropped, logsAfter, type NamedFile, sorted } from '../../server/storage/names.js'
 import { decodeLeniently } from '../../base/text/decode-text.js'
 import { withPlace } from '../../core/tree/records/column.js'
 import type { TxnHeader } from '../../core/tree/txn.js'
-import { epochOf } from '../../core/tree/zxid.js'
+import { epochOf, formatHex } from '../../core/tree/zxid.js'
 import { later, type Range } from '../ranges.js'
 import type { Reading, ServerFiles } from './server-files.js'
 
@@ -35,16 +35,27 @@ export interface Notable {
   readonly size: number
 }
 
+export interface Defect {
+  readonly kind: 'epoch file' | 'empty log' | 'unreadable'
+  readonly file: string
+}
+
 export interface Scanned extends ServerFiles {
   /** In the order of the files. */
-  readonly runs: Run[]
-  /** What zoospec's servers keep when a leader has them drop it. */
-  readonly dropped: Run[]
+  runs: Run[]
+  /** What zoospec's servers keep when a leader has them drop it, and the logs of unused folders. */
+  dropped: Run[]
+  /** Their names are paths from the folder of snapshots. */
+  droppedSnapshots: readonly NamedFile[]
   readonly notables: Notable[]
   /** Oldest first. */
-  readonly snapshotFiles: readonly NamedFile[]
+  snapshotFiles: readonly NamedFile[]
   /** About files that are damaged, as `log verify` reports it. */
   readonly problems: string[]
+  /** Those of them that no crash leaves, or that keep a server from starting. */
+  readonly defects: Defect[]
+  /** The numbers in its epoch files. */
+  readonly epochFiles: { readonly current?: number | undefined; readonly accepted?: number | undefined }
   /** The newest zxid in its logs or in the name of a snapshot. */
   last: Zxid
   currentEpoch: number
@@ -59,9 +70,27 @@ export function scanServer(files: ServerFiles, { progress }: Reading): Scanned {
   const names = disk.list(snapshots)
   const snapshotFiles = sorted('snapshot', names)
   const last = snapshotFiles.at(-1)?.zxid ?? 0n
+  const [problems, defects] = [[] as string[], [] as Defect[]]
+  const readEpoch = (name: string): number | undefined => {
+    if (!names.includes(name)) return undefined
+    const file = inFolder(snapshots, name)
+    const written = decodeLeniently(disk.read(file))
+    if (/^\s*\d+\s*$/.test(written)) return Number(written)
+    problems.push(`${file}: no number`)
+    defects.push({ kind: 'epoch file', file })
+    return undefined
+  }
+  const epochFiles = { current: readEpoch('currentEpoch'), accepted: readEpoch('acceptedEpoch') }
+  const kept = names.filter((each) => lastDropped(each) !== undefined)
+  const droppedSnapshots = kept.flatMap((folder) =>
+    sorted('snapshot', disk.list(inFolder(snapshots, folder))).map((file) => ({
+      ...file,
+      name: inFolder(folder, file.name),
+    })),
+  )
   const server: Scanned = {
-    ...{ ...files, snapshotFiles, last, currentEpoch: 0 },
-    ...{ runs: [], dropped: [], notables: [], problems: [] },
+    ...{ ...files, snapshotFiles, droppedSnapshots, last, currentEpoch: 0, epochFiles },
+    ...{ runs: [], dropped: [], notables: [], problems, defects },
   }
   const scanFolder = (folder: string, into: Run[]): void => {
     for (const log of sorted('log', disk.list(folder))) {
@@ -70,20 +99,34 @@ export function scanServer(files: ServerFiles, { progress }: Reading): Scanned {
       try {
         readLog(disk, file, (reader) => new LogScan(server, file, into, told).read(reader))
       } catch (error) {
-        server.problems.push(`${file}: can't be read: ${reasonOf(error)}`)
+        problems.push(`${file}: can't be read: ${reasonOf(error)}`)
+        defects.push({ kind: 'unreadable', file })
       }
     }
   }
   scanFolder(logs, server.runs)
-  for (const kept of names.filter((each) => /^dropped\.[\da-f]+-[\da-f]+$/.test(each)))
-    scanFolder(inFolder(snapshots, kept), server.dropped)
+  for (const folder of [...kept.map((each) => inFolder(snapshots, each)), ...(files.unusedLogs ?? [])])
+    scanFolder(folder, server.dropped)
+  leaveOutStrayLogs(server)
   for (const run of server.runs) server.last = later(server.last, run.last)
-  const written = names.includes('currentEpoch')
-    ? decodeLeniently(disk.read(inFolder(snapshots, 'currentEpoch')))
-    : '0'
-  if (!/^\s*\d+\s*$/.test(written)) server.problems.push(`${inFolder(snapshots, 'currentEpoch')}: no number`)
-  server.currentEpoch = Math.max(Number(written) || 0, epochOf(server.last))
+  server.currentEpoch = Math.max(epochFiles.current ?? 0, epochOf(server.last))
   return server
+}
+
+/** A log is named for its first transaction. One with another name is none of this server's, and harmless if no start reads it. */
+function leaveOutStrayLogs(server: Scanned): void {
+  const logs = sorted('log', server.disk.list(server.logs))
+  // A start may have to use the snapshot before the newest.
+  const read = logsAfter(logs, server.snapshotFiles.slice(-2)[0]?.zxid ?? -1n)
+  for (const { name, zxid } of logs.filter((log) => !read.includes(log))) {
+    const file = inFolder(server.logs, name)
+    const first = server.runs.find((run) => run.file === file)
+    if (first === undefined || first.first === zxid || first.isAfterDamage) continue
+    server.runs = server.runs.filter((run) => run.file !== file)
+    server.problems.push(
+      `${file}: begins with ${formatHex(first.first)}, against its name. No start reads it, so it is left out`,
+    )
+  }
 }
 
 class LogScan {
@@ -109,6 +152,7 @@ class LogScan {
         ? 'empty, without a header'
         : 'no transaction log: it does not begin as one does'
       this.server.problems.push(`${this.file}: ${problem}`)
+      this.server.defects.push({ kind: log.isZeroFrom(0) ? 'empty log' : 'unreadable', file: this.file })
       return
     }
     for (;;) {
@@ -133,6 +177,7 @@ class LogScan {
       `${this.file}: bytes ${at} to ${next ?? log.size} are damaged: ${problem ?? 'zeros'}${rest}`,
     )
     if (next === undefined) return false
+    this.server.defects.push({ kind: 'unreadable', file: this.file })
     this.endRun()
     this.isAfterDamage = true
     log.skipTo(next)

@@ -6,10 +6,14 @@ import type { ServerLog } from '../server-logs/server-log.js'
 export interface ServerFiles {
   /** Its id; without a file `myid`, the name of its folder. */
   readonly name: string
+  /** The content of its file `myid`. */
+  readonly sid?: string | undefined
   readonly disk: Disk
   /** The folders `version-2` of `dataDir` and `dataLogDir`. */
   readonly snapshots: string
   readonly logs: string
+  /** Other folders with transaction logs of this server, which its start doesn't read. */
+  readonly unusedLogs?: readonly string[] | undefined
   /** The text of its `zoo.cfg`, or of its file of members. */
   readonly configuration?: string | undefined
   readonly log?: ServerLog | undefined

@@ -15,7 +15,19 @@ const syncBy =
   })
 
 const patterns: readonly Pattern[] = [
-  [/Starting quorum peer|Starting server$|"(?:member|server) starts"/, () => ({ kind: 'start' })],
+  [/Starting quorum peer|"member starts"/, () => ({ kind: 'start' })],
+  [
+    /Starting server$|running +in standalone mode|"server starts"/,
+    () => ({ kind: 'start', isStandalone: true }),
+  ],
+  [
+    new RegExp(`New election.*proposed zxid=${hex}|"zxid":"${hex}".*"msg":"looking"`),
+    ([, apaches, own]) => ({ kind: 'looking', zxid: zxid(apaches ?? own) }),
+  ],
+  [
+    /Unable to load database on disk|Leaders epoch, \w+ is less than accepted epoch, \w+|Invalid config, exiting|exiting abnormally|Severe unrecoverable error|won't be able to participate in leader election|Exiting JVM with code [1-9]\d*/,
+    ([text]) => ({ kind: 'fatal', text: text! }),
+  ],
   [/"signal received"/, () => ({ kind: 'stop' })],
   [/ - LOOKING$|"msg":"looking"/, () => ({ kind: 'looking' })],
   [/Learner received UPTODATE|"(?:following|observing): up to date"/, () => ({ kind: 'follows' })],
@@ -72,7 +84,12 @@ export function readLine(log: ServerLog, whole: string): void {
   const when = timeOf(line)
   for (const [pattern, happening] of patterns) {
     const found = pattern.exec(line)
-    if (found !== null && when !== undefined) return void log.lines.push({ ...happening(found), ...when })
+    if (found === null) continue
+    const event = happening(found)
+    // The message of an exception is on a line of its own, without a time.
+    const { time, isLocal } = when ?? (event.kind === 'fatal' ? log.lines.at(-1) : undefined) ?? {}
+    if (time !== undefined) log.lines.push({ ...event, time, isLocal: isLocal! })
+    return
   }
 }
 

@@ -4,7 +4,12 @@ import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 export type SyncWay = 'DIFF' | 'TRUNC' | 'SNAP'
 
 export type Happening =
-  | { readonly kind: 'start' | 'stop' | 'looking' | 'follows' | 'digest mismatch' }
+  | { readonly kind: 'stop' | 'follows' | 'digest mismatch' }
+  | { readonly kind: 'start'; readonly isStandalone?: boolean }
+  /** `zxid`: that of its vote. */
+  | { readonly kind: 'looking'; readonly zxid?: Zxid }
+  /** The server ends, or can't join its leader. */
+  | { readonly kind: 'fatal'; readonly text: string }
   | { readonly kind: 'leads'; readonly epoch: number }
   /** `from`: the learner's last zxid before. */
   | {

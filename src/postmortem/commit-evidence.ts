@@ -1,0 +1,99 @@
+/** Whether transactions that too few disks have were committed: what shows that they were, and what shows that they can't have been. */
+import type { Zxid } from '../../spec/vocabulary/index.js'
+import type { Transaction } from '../core/tree/txn.js'
+import { epochOf, formatHex } from '../core/tree/zxid.js'
+import { piecesOf, transactionsOf } from './files/read-transactions.js'
+import type { Scanned } from './files/scan-server.js'
+import type { Reading } from './files/server-files.js'
+import { contains, type Range } from './ranges.js'
+import type { ServerEvent } from './server-logs/server-log.js'
+
+/** Milliseconds by which the clocks of two servers may differ. */
+const skew = 2000
+
+const allRuns = ({ runs, dropped }: Scanned) => [...runs, ...dropped]
+
+function* transactionsIn(
+  range: Range,
+  holders: readonly Scanned[],
+  reading: Reading,
+): Generator<Transaction> {
+  for (const piece of piecesOf(range, holders.flatMap(allRuns))) yield* transactionsOf(piece, reading)
+}
+
+/**
+ * The sign that the first transactions of a range were committed; undefined if there is none.
+ * @param isAlsoLacking whether a later transaction is missing from the others too
+ */
+export function signOfCommit(
+  range: Range,
+  holders: readonly Scanned[],
+  isAlsoLacking: (zxid: Zxid) => boolean,
+  reading: Reading,
+): string | undefined {
+  for (const server of holders) {
+    const snapshots = [...server.snapshotFiles, ...server.droppedSnapshots].map(({ zxid }) => zxid)
+    const ends = [...snapshots, ...allRuns(server).map(({ last }) => last)]
+    // BROADCAST-58. Apache also takes a snapshot when it is elected, but logs nothing more of that epoch.
+    const served = snapshots.find(
+      (zxid) => contains(range, zxid) && ends.some((end) => end > zxid && epochOf(end) === epochOf(zxid)),
+    )
+    if (served !== undefined)
+      return `server ${server.name} took the snapshot ${formatHex(served)} while it served`
+    // PROOF-35: an epoch's transactions follow a committed history.
+    const runs = allRuns(server)
+    const next = runs[runs.findLastIndex(({ last }) => last === range.last) + 1]
+    const isContinued = next !== undefined && next !== runs[0] && epochOf(next.first) > epochOf(range.last)
+    if (isContinued && isAlsoLacking(next.first))
+      return `server ${server.name} continued from them in epoch ${epochOf(next.first)}`
+  }
+  return usedSession(range, holders, reading)
+}
+
+/** A client gets its session when its creation is committed. Only a local session that becomes global doesn't wait (SESSION-96). */
+function usedSession(range: Range, holders: readonly Scanned[], reading: Reading): string | undefined {
+  const created = new Set<bigint>()
+  for (const { header, txn } of transactionsIn(range, holders, reading)) {
+    if (txn.op === 'createSession') created.add(header.clientId)
+    else if (created.delete(header.clientId) && !mayUpgrade(txn))
+      return `the session ${formatHex(header.clientId)} was created and then used`
+  }
+  return undefined
+}
+
+/** A failed request may have been an ephemeral's creation, and a session expires without its client. */
+const mayUpgrade = (txn: Transaction['txn']): boolean =>
+  txn.op === 'multi'
+    ? txn.txns.some(mayUpgrade)
+    : txn.op === 'error' || txn.op === 'closeSession' || ('ephemeral' in txn && txn.ephemeral)
+
+/**
+ * The servers whose own logs show that they never had a proposal: they ran from before it until they joined the next leader, and that
+ * leader removed nothing. Nobody can have changed their folders meanwhile.
+ * @param time when the proposal was made
+ */
+export function provenWithout(time: number, events: readonly ServerEvent[]): string[] {
+  const names = [...new Set(events.map(({ server }) => server))]
+  return names.filter((name) => {
+    const own = events.filter(({ server }) => server === name)
+    const joined = own.findIndex(
+      (event) => event.time > time + skew && ['follows', 'leads'].includes(event.kind),
+    )
+    const before = own.findLastIndex(
+      (event) => event.time < time && ['follows', 'leads'].includes(event.kind),
+    )
+    if (before === -1) return false
+    const between = own.slice(before + 1, joined === -1 ? undefined : joined)
+    const hasMovedOn = joined !== -1 || between.some(({ kind }) => kind === 'follows' || kind === 'leads')
+    return (
+      hasMovedOn &&
+      between.every((event) => event.kind !== 'start' && (event.kind !== 'sync' || event.by === 'DIFF'))
+    )
+  })
+}
+
+/** The time of the first transaction of a range; undefined if no log has it. */
+export function timeOf(range: Range, holders: readonly Scanned[], reading: Reading): number | undefined {
+  for (const { header } of transactionsIn(range, holders, reading)) return header.time
+  return undefined
+}

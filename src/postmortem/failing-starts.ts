@@ -1,0 +1,216 @@
+/** Servers that would not start (BROADCAST-80), or would not join their leader (BROADCAST-85), with the reason and the repair. */
+import { bytes } from '../base/text/format-numbers.js'
+import { shellWord } from '../base/text/shell-word.js'
+import { epochOf, formatHex } from '../core/tree/zxid.js'
+import { inFolder } from '../server/storage/disk.js'
+import { logsAfter, sorted } from '../server/storage/names.js'
+import type { Traces } from './causes.js'
+import type { Scanned } from './files/scan-server.js'
+import { knownBugs as bugs } from './known-bugs.js'
+import { sidsIn } from './members.js'
+import { sharingIds } from './operator-acts.js'
+import type { Cause } from './report.js'
+import { doing, inOrder, named } from './server-names.js'
+
+/** A reason that the files of one server show. */
+type Reason = Pick<Cause, 'trace' | 'doubt' | 'repair'> & { readonly rule?: string }
+
+const whileCopied = 'a copy of a running server can look the same, so stop it and copy again'
+
+export function failingStarts(traces: Traces): Cause[] {
+  const known = [...ofKnownBugs(traces), ...ofSharedIds(traces)]
+  const others = traces.servers.flatMap((server): Cause[] => {
+    if (known.some(({ servers }) => servers.includes(server.name))) return []
+    const fatal = lastFatalLine(server, traces)
+    const reasons = [...ofEpochs(server, traces), ...ofLogs(server), ...ofOwnLine(server)]
+    if (reasons.length === 0 && fatal !== undefined) reasons.push(ofFatalLine(server, fatal))
+    return reasons.map(({ doubt, ...reason }) => ({
+      ...{
+        rule: 'BROADCAST-80',
+        servers: [server.name],
+        zxid: server.last,
+        bugs: [],
+        isLikely: false,
+        ...reason,
+      },
+      // The server itself has confirmed the failure.
+      ...(doubt === undefined || fatal !== undefined ? {} : { doubt }),
+    }))
+  })
+  return [...known, ...others]
+}
+
+function logsOfStart({ disk, logs, snapshotFiles }: Scanned): string[] {
+  const read = logsAfter(sorted('log', disk.list(logs)), snapshotFiles.at(-1)?.zxid ?? -1n)
+  return read.map(({ name }) => inFolder(logs, name))
+}
+
+const nameOf = (file: string): string => file.split(/[\\/]/).at(-1)!
+
+/** The first fatal line after which the server has neither served nor logged a transaction. */
+function lastFatalLine({ name, runs }: Scanned, { events }: Traces): string | undefined {
+  const own = events.filter(({ server }) => server === name)
+  const served = own.findLastIndex(({ kind }) => kind === 'follows' || kind === 'leads')
+  const logged = runs.reduce((latest, { lastTime }) => Math.max(latest, lastTime), -Infinity)
+  const started = own.findLastIndex(({ kind }) => kind === 'start')
+  const found = own
+    .slice(Math.max(served, started) + 1)
+    .find(({ kind, time }) => kind === 'fatal' && time > logged)
+  return found?.kind === 'fatal' ? found.text : undefined
+}
+
+const ofFatalLine = ({ name }: Scanned, text: string): Reason => ({
+  trace: `server ${name} doesn't serve: its log ends with "${text}"`,
+  repair: {
+    text: `The lines around that one in the log of server ${name} name the reason. Remove it, and ask again.`,
+    commands: [],
+  },
+})
+
+/** PROOF-32: a server has accepted its currentEpoch and the epochs of its writes. */
+function ofEpochs(server: Scanned, { servers }: Traces): Reason[] {
+  const { name, snapshots, epochFiles, defects, last } = server
+  const { current, accepted } = epochFiles
+  const others = servers.filter((other) => other !== server)
+  const leaders = Math.max(...others.map(({ currentEpoch }) => currentEpoch))
+  // The lowest epoch that is true for its writes, and the latest that it can have promised.
+  const numbers = { currentEpoch: server.currentEpoch, acceptedEpoch: Math.max(server.currentEpoch, leaders) }
+  const writing = (file: keyof typeof numbers) => ({
+    text: `Stop server ${name}, write its ${file} again, and start it:`,
+    commands: [`echo ${numbers[file]} > ${shellWord(inFolder(snapshots, file))}`],
+  })
+  const damaged = defects
+    .filter(({ kind }) => kind === 'epoch file')
+    .map(({ file }) => nameOf(file) as keyof typeof numbers)
+  const cannotStart = `server ${name} can't start`
+  if (damaged.length > 0)
+    return damaged.map((file) => ({
+      trace: `${cannotStart}: its file ${file} has no number`,
+      repair: writing(file),
+    }))
+  if (current !== undefined && current < epochOf(last))
+    return [
+      {
+        trace: `Apache can't start on server ${name}: its currentEpoch ${current} is before its zxid ${formatHex(last)}`,
+        doubt: whileCopied,
+        repair: writing('currentEpoch'),
+      },
+    ]
+  if (current !== undefined && (accepted ?? epochOf(last)) < current)
+    return [
+      {
+        trace: `${cannotStart}: its acceptedEpoch is before its currentEpoch ${current}`,
+        doubt: whileCopied,
+        repair: writing('acceptedEpoch'),
+      },
+    ]
+  const promised = Math.max(...others.map((other) => other.epochFiles.accepted ?? other.currentEpoch))
+  if (accepted === undefined || others.length === 0 || accepted <= Math.max(promised, server.currentEpoch))
+    return []
+  const trace = `server ${name} can't join the leader of epoch ${leaders}: its acceptedEpoch is ${accepted}`
+  return [
+    { trace, rule: 'BROADCAST-26', doubt: 'an election may have been under way, so copy the folders again' },
+  ]
+}
+
+function ofLogs(server: Scanned): Reason[] {
+  const { name, defects, runs, snapshotFiles, log } = server
+  const read = logsOfStart(server)
+  const reasons = defects.flatMap(({ kind, file }): Reason[] => {
+    if (kind === 'epoch file' || (kind === 'empty log' && !read.includes(file))) return []
+    if (kind === 'unreadable') {
+      const doubt = read.includes(file)
+        ? `server ${name} may refuse to start, and its tree is not known`
+        : 'no start reads that file, but its transactions were not checked'
+      return [
+        { trace: `${nameOf(file)} of server ${name} has bytes that can't be read`, rule: 'FILES-32', doubt },
+      ]
+    }
+    const repair = {
+      text: `Stop server ${name}, remove that empty file, and start it:`,
+      commands: [`rm ${shellWord(file)}`],
+    }
+    return [
+      { trace: `Apache can't start on server ${name}: ${nameOf(file)} is empty`, doubt: whileCopied, repair },
+    ]
+  })
+  const isRecent = [...(log?.releases ?? [])].some((release) => !release.startsWith('3.4.'))
+  if (snapshotFiles.length > 0 || runs.length === 0 || !isRecent) return reasons
+  const trace = `Apache can't start on server ${name}: it has logs, and no snapshot`
+  return [...reasons, { trace, doubt: 'its dataDir may be missing from this copy' }]
+}
+
+function ofOwnLine({ name, sid, configuration }: Scanned): Reason[] {
+  const listed = sidsIn(configuration)
+  if (sid === undefined || listed.length === 0 || listed.includes(sid)) return []
+  return [
+    {
+      trace: `server ${name} can't start: its list of members lacks its myid ${sid}`,
+      doubt: 'that is right for a server that was removed',
+    },
+  ]
+}
+
+function ofSharedIds({ servers, history }: Traces): Cause[] {
+  return sharingIds(servers).map((twins) => {
+    const names = twins.map(({ name }) => name)
+    const unused = sidsIn(twins[0]!.configuration).filter(
+      (sid) => !servers.some((server) => server.sid === sid),
+    )
+    const free = unused.length === 0 ? '' : ` No folder has the id ${unused.join(' or ')}.`
+    return {
+      trace: `${doing(names, 'has', 'have')} the same myid ${twins[0]!.sid}, so only one of them can join`,
+      ...{ rule: 'ELECTION-10', servers: inOrder(names), zxid: history.head, bugs: [], isLikely: false },
+      ...(unused.length === 0 ? { doubt: 'they may be two copies of one server' } : {}),
+      repair: {
+        text: `Stop ${named(names)}. Write into each file myid the N of the line server.N with that server's own address, and start them.${free}`,
+        commands: [],
+      },
+    }
+  })
+}
+
+function ofKnownBugs({ servers, events, history }: Traces): Cause[] {
+  const unreadable = servers.flatMap((server) => {
+    const read = logsOfStart(server)
+    return server.notables
+      .filter(({ kind, file }) => kind !== 'reconfig' && read.includes(file))
+      .map((each) => ({ ...each, name: server.name }))
+  })
+  const records = [...new Map(unreadable.map((each) => [each.zxid, each])).values()]
+    .slice(0, 3)
+    .map(({ kind, zxid, size }): Cause => {
+      const names = unreadable.filter((each) => each.zxid === zxid).map(({ name }) => name)
+      const record =
+        kind === 'lone check'
+          ? 'a check outside of a multi'
+          : `the end of a session in ${bytes(size)}, more than the default jute.maxbuffer`
+      const trace = `${doing(names, 'has', 'have')} logged ${record} (${formatHex(zxid)}), which Apache can't read at its next start`
+      return {
+        trace,
+        rule: 'BROADCAST-80',
+        servers: inOrder(names),
+        zxid,
+        bugs: [kind === 'lone check' ? bugs.loneCheck : bugs.longClose],
+        isLikely: true,
+      }
+    })
+  const truncations = servers.flatMap(({ name }): Cause[] => {
+    const last = events.findLast(
+      ({ server, kind }) => server === name && ['failed truncation', 'follows', 'leads'].includes(kind),
+    )
+    if (last?.kind !== 'failed truncation') return []
+    const trace = `server ${name} ends at each start, because it can't cut its log back to ${formatHex(last.to)}`
+    return [
+      {
+        trace,
+        rule: 'BROADCAST-41',
+        servers: [name],
+        zxid: history.head,
+        bugs: [bugs.truncFails],
+        isLikely: true,
+      },
+    ]
+  })
+  return [...records, ...truncations]
+}

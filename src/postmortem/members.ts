@@ -1,0 +1,60 @@
+/** The members of the ensemble, from the servers' configurations. */
+import type { Scanned } from './files/scan-server.js'
+
+const lines = (text = '') => [...text.matchAll(/^\s*server\.(\d+)\s*[=:](.*)$/gm)]
+
+export const sidsIn = (text: string | undefined): string[] => lines(text).map(([, sid]) => sid!)
+
+/** The ids of the voters in a configuration's text; undefined if it has none, or weights decide. */
+export function votersIn(text: string | undefined): readonly string[] | undefined {
+  if (lines(text).length === 0 || /^\s*group\./m.test(text!)) return undefined
+  return lines(text)
+    .filter(([, , rest]) => !rest!.includes(':observer'))
+    .map(([, sid]) => sid!)
+}
+
+export const isMajority = (servers: readonly string[], voters: readonly string[]): boolean =>
+  2 * voters.filter((sid) => servers.includes(sid)).length > voters.length
+
+/** A list that an operator has written. One with a version was written by `reconfig`. */
+const staticList = ({ configuration }: Scanned): string | undefined =>
+  lines(configuration).length > 0 &&
+  !/^\s*(version=(?!0\s*$)|reconfigEnabled\s*=\s*true)/m.test(configuration!)
+    ? configuration
+    : undefined
+
+/**
+ * The text of the newest configuration. Without `reconfig`, zoo.cfg counts: `/zookeeper/config` in a snapshot may be older.
+ * @param stored the text of that znode
+ */
+export function currentMembers(
+  newest: Scanned,
+  servers: readonly Scanned[],
+  stored: string,
+): string | undefined {
+  const candidates = [
+    staticList(newest),
+    stored,
+    ...[newest, ...servers].map(({ configuration }) => configuration),
+  ]
+  return candidates.find((text) => lines(text).length > 0)
+}
+
+/** The servers by their lists of voters, if those differ (RECONFIGURATION-50). */
+export function differentLists(servers: readonly Scanned[]) {
+  const lists = new Map<string, { voters: readonly string[]; servers: string[] }>()
+  for (const server of servers) {
+    const voters = votersIn(staticList(server))?.toSorted()
+    if (voters === undefined) continue
+    const list = lists.get(voters.join()) ?? { voters, servers: [] }
+    lists.set(voters.join(), { voters, servers: [...list.servers, server.name] })
+  }
+  return lists.size > 1 ? [...lists.values()] : []
+}
+
+/** Members that have no folder here. Without ids, the folders can only be counted. */
+export function absentMembers(servers: readonly Scanned[], members: string | undefined): string[] {
+  const absent = sidsIn(members).filter((sid) => !servers.some(({ name }) => name === sid))
+  const unknown = servers.filter(({ name }) => !/^\d+$/.test(name)).length
+  return unknown >= absent.length ? [] : absent.sort((a, b) => Number(a) - Number(b))
+}

@@ -1,0 +1,101 @@
+/**
+ * Separates two histories that use the same zxids (PROOF-34). A server that got another history by SNAP still has its own in older files.
+ * Those files are set aside, so that the rest shows one history.
+ */
+import type { Zxid } from '../../spec/vocabulary/index.js'
+import { counterOf, epochOf, makeZxid } from '../core/tree/zxid.js'
+import type { Run, Scanned } from './files/scan-server.js'
+import { type Conflict, firstConflict } from './log-traces.js'
+import { byZxid } from './ranges.js'
+
+/** A history that only older files have. */
+export interface Overwritten {
+  readonly conflict: Conflict
+  /** Its servers with the files that they had then, the newest first. */
+  readonly former: readonly Scanned[]
+}
+
+/** Runs of one server that follow each other without a SNAP in between. */
+interface Chain {
+  readonly server: Scanned
+  readonly runs: readonly Run[]
+  readonly last: Zxid
+  /** Whether the server still has this history. */
+  readonly isCurrent: boolean
+}
+
+/** Changes the servers' lists of files. @returns also the first conflict between the histories that servers still have */
+export function setAsideOverwritten(servers: readonly Scanned[]) {
+  const overwritten: Overwritten[] = []
+  for (;;) {
+    const conflict = firstConflict(servers.flatMap(({ runs, dropped }) => [...runs, ...dropped]))
+    const [, ...others] = conflict?.sides.map((runs) => runs.map(chainOf)).sort(likeliestFirst) ?? []
+    const ended = others
+      .map((side) => side.filter(({ isCurrent }) => !isCurrent))
+      .filter((side) => side.length > 0)
+    if (ended.length === 0) return { overwritten, conflict }
+    for (const side of ended) {
+      const former = side.map((chain) => setAside(chain, conflict!.zxid))
+      overwritten.push({ conflict: conflict!, former: former.sort((a, b) => byZxid(b.last, a.last)) })
+    }
+  }
+}
+
+function likeliestFirst(one: readonly Chain[], other: readonly Chain[]): number {
+  const isCurrent = (side: readonly Chain[]) => Number(side.some((chain) => chain.isCurrent))
+  const reach = (side: readonly Chain[]) =>
+    side
+      .map(({ last }) => last)
+      .sort(byZxid)
+      .at(-1)!
+  return isCurrent(other) - isCurrent(one) || byZxid(reach(other), reach(one))
+}
+
+function chainOf(run: Run): Chain {
+  const { server } = run
+  const isDropped = !server.runs.includes(run)
+  const all = isDropped ? server.dropped : server.runs
+  // The first snapshot of the next epoch has the same tree as the end of this one.
+  const hasSnapBetween = (after: Zxid, before: Zxid) =>
+    server.snapshotFiles.some(
+      ({ zxid }) => zxid > after && zxid < before && zxid !== makeZxid(epochOf(after) + 1),
+    )
+  const continues = ({ last }: Run, { first }: Run) =>
+    first <= last + 1n || (counterOf(first) === 1n && !hasSnapBetween(last, first))
+  let end = all.indexOf(run) + 1
+  while (end < all.length && continues(all[end - 1]!, all[end]!)) end++
+  const { last } = all[end - 1]!
+  const isCurrent = !isDropped && end === all.length && !hasSnapBetween(last, server.last + 1n)
+  return { server, runs: all.slice(0, end), last, isCurrent }
+}
+
+/** Removes the chain's files from `parted` on. Returns the server as it was at the chain's end. */
+function setAside({ server, runs, last }: Chain, parted: Zxid): Scanned {
+  const earlier = server.runs.filter((run) => !runs.includes(run) && run.last < runs[0]!.first)
+  const snapshotFiles = snapshotsUpTo(server, last)
+  const isKept = (run: Run) => run.last < parted || !runs.includes(run)
+  const isOutside = ({ zxid }: { zxid: Zxid }) => zxid < parted || zxid > last
+  server.runs = server.runs.filter(isKept)
+  server.dropped = server.dropped.filter(isKept)
+  server.droppedSnapshots = server.droppedSnapshots.filter(isOutside)
+  // A snapshot after the server's next SNAP may have any zxid of the other history.
+  const newest = server.snapshotFiles.at(-1)
+  server.snapshotFiles = server.snapshotFiles.filter((file) => file === newest || isOutside(file))
+  return { ...server, runs: [...earlier, ...runs], snapshotFiles, dropped: [], last }
+}
+
+const snapshotsUpTo = ({ snapshotFiles, droppedSnapshots }: Scanned, last: Zxid) =>
+  [...snapshotFiles, ...droppedSnapshots]
+    .filter(({ zxid }) => zxid <= last)
+    .sort((a, b) => byZxid(a.zxid, b.zxid))
+
+/** A server with the files that it had when `last` was its newest transaction, also those that it has dropped since. */
+export function formerState(server: Scanned, last: Zxid): Scanned {
+  const runs = [...server.runs, ...server.dropped].filter(({ first }) => first <= last)
+  return {
+    ...server,
+    runs: runs.sort((a, b) => byZxid(a.first, b.first)),
+    snapshotFiles: snapshotsUpTo(server, last),
+    last,
+  }
+}
