@@ -58,7 +58,7 @@ export function ofUnproven(open: Discarded, traces: Traces): Cause {
   const others = othersOf(traces, open.servers)
   const act = evidentAct(holders, traces.servers)
   return {
-    trace: `epoch ${open.epoch} began without ${formatRange(open)}, which ${doing(open.servers, 'has', 'have')}`,
+    trace: `${traces.history.excludes(open.last) ? `epoch ${open.epoch}` : 'a later epoch'} began without ${formatRange(open)}, which ${doing(open.servers, 'has', 'have')}`,
     ...{ ...byOperator, rule: 'PROOF-41', servers: open.servers, zxid: open.first },
     doubt: `no client was told of that, unless ${act ?? (others.length > 0 ? rolledBack(others) : 'folders were changed')}`,
     wanted:
@@ -122,7 +122,7 @@ function ofMissingLogs({ servers }: Traces): Cause[] {
   })
   const about = { bugs: [], isLikely: false, rule: 'PROOF-38' }
   const warning =
-    'A server that still runs may have these writes in memory only. Save its tree first: npx zoospec backup HOST:PORT.'
+    'A server that still runs may have these writes in memory only. Save its tree first, from its admin server (docs/backup.md) or with a client.'
   const act = 'the files were deleted, or dataLogDir is not among these folders'
   const [first] = missing
   if (first === undefined) {

@@ -1,7 +1,7 @@
 /** Whether transactions that too few disks have were committed: what shows that they were, and what shows that they can't have been. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { Transaction } from '../core/tree/txn.js'
-import { epochOf, formatHex } from '../core/tree/zxid.js'
+import { counterOf, epochOf, formatHex } from '../core/tree/zxid.js'
 import { piecesOf, transactionsOf } from './files/read-transactions.js'
 import type { Scanned } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'
@@ -41,10 +41,12 @@ export function signOfCommit(
     if (served !== undefined)
       return `server ${server.name} took the snapshot ${formatHex(served)} while it served`
     // PROOF-35: an epoch's transactions follow a committed history.
-    const runs = allRuns(server)
-    const next = runs[runs.findLastIndex(({ last }) => last === range.last) + 1]
-    const isContinued = next !== undefined && next !== runs[0] && epochOf(next.first) > epochOf(range.last)
-    if (isContinued && isAlsoLacking(next.first))
+    const next = server.runs.find((_, at) => server.runs[at - 1]?.last === range.last)
+    const isContinued =
+      next !== undefined &&
+      counterOf(next.first) === 1n &&
+      !snapshots.some((zxid) => zxid > range.last && zxid < next.first)
+    if (isContinued && next.first > range.last && isAlsoLacking(next.first))
       return `server ${server.name} continued from them in epoch ${epochOf(next.first)}`
   }
   return usedSession(range, holders, reading)

@@ -38,8 +38,16 @@ interface Evidence {
 
 export function discardedOf(evidence: Evidence): Discarded[] {
   const { history } = evidence
-  const held = holdings(evidence).flatMap(({ name, first, last }) =>
-    history.excludes(last) ? [{ name, first: later(first, history.upTo(last) + 1n), last }] : [],
+  // A server that has a transaction has had all before it (PROOF-36).
+  const excluded = holdings(evidence)
+    .filter(({ last }) => history.excludes(last))
+    .map(({ name, last }) => ({
+      name,
+      first: later(makeZxid(epochOf(last), 1), history.upTo(last) + 1n),
+      last,
+    }))
+  const held = evidence.servers.flatMap(({ name }) =>
+    merged(excluded.filter((each) => each.name === name)).map((range) => ({ ...range, name })),
   )
   // Each server's part ends somewhere else.
   const ends = [...new Set(held.map(({ last }) => last))].sort(byZxid)
@@ -69,7 +77,21 @@ export function discardedOf(evidence: Evidence): Discarded[] {
       first = last + 1n
     }
   }
-  return found
+  return [...found, ...droppedBefore(evidence)]
+}
+
+/** What a leader has had a server drop, where the logs that show the end of that epoch are purged. */
+function droppedBefore(evidence: Evidence): Discarded[] {
+  const { servers, history, members } = evidence
+  return servers.flatMap((server) =>
+    server.dropped
+      .filter(({ file, last }) => file.includes(`-${last.toString(16)}/`) && !history.excludes(last))
+      .filter(({ last }) => !server.runs.some((run) => contains(run, last)))
+      .map(({ first, last }) => ({
+        ...{ first, last, servers: [server.name], epoch: epochOf(last) + 1, isOnQuorum: false },
+        isDead: isDead({ first, last }, [server], votersIn(members), evidence),
+      })),
+  )
 }
 
 /** PROOF-30: a write is dead if each quorum has a server that never acknowledged it. */
@@ -91,24 +113,19 @@ function isDead(
 }
 
 /** What files have, and what leaders found on a learner before they had it cut its log. */
-function holdings({ servers, events }: Evidence): (Range & { readonly name: string })[] {
-  const inFiles = servers.flatMap(({ name, runs, dropped }) =>
-    [...runs, ...dropped].map(({ first, last }) => ({ name, first, last })),
-  )
-  const inSnapshots = servers.flatMap(({ name, snapshotFiles, droppedSnapshots }) =>
-    [...snapshotFiles, ...droppedSnapshots].map(({ zxid }) => ({
-      name,
-      first: makeZxid(epochOf(zxid), 1),
-      last: zxid,
-    })),
-  )
+function holdings({ servers, events }: Evidence): { readonly name: string; readonly last: Zxid }[] {
+  const inFiles = servers.flatMap((server) => endsOf(server).map((last) => ({ name: server.name, last })))
   const reported = events.flatMap((event) =>
-    event.kind === 'sync' && event.from !== undefined
-      ? [{ name: event.server, first: makeZxid(epochOf(event.from), 1), last: event.from }]
-      : [],
+    event.kind === 'sync' && event.from !== undefined ? [{ name: event.server, last: event.from }] : [],
   )
-  return [...inFiles, ...inSnapshots, ...reported]
+  return [...inFiles, ...reported]
 }
+
+/** The last zxid of each of a server's runs and snapshots. */
+export const endsOf = ({ runs, dropped, snapshotFiles, droppedSnapshots }: Scanned): Zxid[] => [
+  ...[...runs, ...dropped].map(({ last }) => last),
+  ...[...snapshotFiles, ...droppedSnapshots].map(({ zxid }) => zxid),
+]
 
 /** The voters that had to acknowledge a transaction (RECONFIGURATION-21); undefined if they aren't known. */
 function configurationsAt(

@@ -14,6 +14,15 @@ interface Segment extends Range {
   readonly isJoined: boolean
 }
 
+/** What decides where the servers' logs differ. Without it the majority does. */
+export interface Witnesses {
+  readonly trusted?: readonly Scanned[]
+  /** Whether a server had another tree than the leader when an epoch began. */
+  readonly isRefuted?: (server: Scanned, epoch: number) => boolean
+  /** Whether nothing came between two transactions that a server logged in a row. */
+  readonly isUnbroken?: (server: Scanned, last: Zxid, next: Zxid) => boolean
+}
+
 export class History {
   /** Oldest first. */
   readonly segments: readonly Segment[]
@@ -23,15 +32,7 @@ export class History {
   /** The latest epoch that was surely established. */
   private readonly epoch: number
 
-  /**
-   * @param trusted servers whose logs decide where logs differ; otherwise the majority does
-   * @param isRefuted whether a server had another tree than the leader when an epoch began
-   */
-  constructor(
-    servers: readonly Scanned[],
-    trusted: readonly Scanned[] = [],
-    isRefuted: (server: Scanned, epoch: number) => boolean = () => false,
-  ) {
+  constructor(servers: readonly Scanned[], { trusted = [], isRefuted, isUnbroken }: Witnesses = {}) {
     const epochAt = (server: Scanned) => establishedEpoch(server, servers)
     this.newest = servers.toSorted((a, b) => epochAt(b) - epochAt(a) || byZxid(b.last, a.last))[0]!
     this.epoch = epochAt(this.newest)
@@ -39,10 +40,11 @@ export class History {
     const segments: Segment[] = []
     for (let last: Zxid | undefined = this.head; last !== undefined;) {
       const epoch: number = epochOf(last)
-      const isCredible = (server: Scanned) => !isRefuted(server, epoch)
+      const isCredible = (server: Scanned) => isRefuted?.(server, epoch) !== true
       const shown =
         endBefore(epoch, trusted.filter(isCredible), 'log') ??
         endBefore(epoch, servers.filter(isCredible), 'log') ??
+        endDespiteSnapshot(epoch, servers.filter(isCredible), isUnbroken) ??
         endBefore(epoch, servers.filter(isCredible), 'snapshot') ??
         endBefore(epoch, servers, 'log') ??
         endBefore(epoch, servers, 'snapshot')
@@ -82,6 +84,12 @@ export class History {
     }
     return ranges
   }
+
+  /** The same, as far as the ranges are known. An epoch's end is known if the next one is joined to it. */
+  knownBetween(after: Zxid, upTo: Zxid): Range[] {
+    const ended = this.segments.filter((_, at) => this.segments[at + 1]?.isJoined ?? true)
+    return ended.flatMap((segment) => overlap(segment, { first: after + 1n, last: upTo }) ?? [])
+  }
 }
 
 /**
@@ -101,6 +109,26 @@ function endBefore(epoch: number, servers: readonly Scanned[], kind: 'log' | 'sn
     if (found?.kind === kind) votes.set(found.zxid, (votes.get(found.zxid) ?? 0) + 1)
   }
   return [...votes].sort(([a, forA], [b, forB]) => forB - forA || byZxid(b, a))[0]?.[0]
+}
+
+/** Apache keeps a snapshot when TRUNC cuts its transactions, so it looks as if they had come by SNAP. */
+function endDespiteSnapshot(
+  epoch: number,
+  servers: readonly Scanned[],
+  isUnbroken: Witnesses['isUnbroken'],
+): Zxid | undefined {
+  const next = makeZxid(epoch, 1)
+  for (const server of servers) {
+    const last = server.runs.find((_, at) => server.runs[at + 1]?.first === next)?.last
+    if (
+      last !== undefined &&
+      last < next &&
+      before(server, next)?.kind === 'snapshot' &&
+      isUnbroken?.(server, last, next) === true
+    )
+      return last
+  }
+  return undefined
 }
 
 function before(

@@ -26,7 +26,7 @@ export function holesOf(server: Scanned, history: History): Hole[] {
   const holes: Hole[] = []
   let isBetweenFiles = true
   const add = (after: Zxid, upTo: Zxid, cause: Hole['cause']): void => {
-    for (const range of history.between(history.upTo(after), upTo) ?? [])
+    for (const range of history.knownBetween(history.upTo(after), upTo))
       holes.push({ ...range, server, cause, isBetweenFiles })
   }
   let logged: Zxid | undefined

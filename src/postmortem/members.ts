@@ -43,6 +43,8 @@ export function currentMembers(
 /** The servers by their lists of voters, if those differ (RECONFIGURATION-50). */
 export function differentLists(servers: readonly Scanned[]) {
   const lists = new Map<string, { voters: readonly string[]; servers: string[] }>()
+  // With `reconfig`, a server that is behind has an older list.
+  if (servers.some(({ notables }) => notables.some(({ kind }) => kind === 'reconfig'))) return []
   for (const server of servers) {
     const voters = votersIn(staticList(server))?.toSorted()
     if (voters === undefined) continue

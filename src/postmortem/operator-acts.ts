@@ -87,7 +87,8 @@ export function evidentAct(
   const [twins] = sharingIds(servers)
   if (twins !== undefined) return `${doing(namesOf(twins), 'has', 'have')} the same myid`
   const unrepaired = servers.flatMap(regressionsOf).filter(({ isUnrepaired }) => isUnrepaired)
-  return otherOrigin(holders, others, isOverwritten) ?? actOfRegressions(unrepaired)
+  const emptied = actOfRegressions(unrepaired.filter(({ has }) => has === 0n))
+  return emptied ?? otherOrigin(holders, others, isOverwritten) ?? actOfRegressions(unrepaired)
 }
 
 export const formatLists = (lists: ReturnType<typeof differentLists>): string =>

@@ -4,10 +4,11 @@ import { adviceFor } from './advice.js'
 import { ofHole, type Traces } from './causes.js'
 import { ofLostCommit, ofOverwritten, ofUnproven, otherChanges } from './changed-folders.js'
 import { type Comparison, compareServers } from './compare-servers.js'
-import { discardedOf, wasCommitted } from './discarded.js'
+import { discardedOf, endsOf, wasCommitted } from './discarded.js'
 import { distinctTrees } from './distinct-trees.js'
 import { explain, type Explained } from './explain-differences.js'
 import { failingStarts } from './failing-starts.js'
+import { transactionAt } from './files/read-transactions.js'
 import { type Scanned, scanServer } from './files/scan-server.js'
 import type { Reading, ServerFiles } from './files/server-files.js'
 import { History } from './history.js'
@@ -83,7 +84,10 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
     ...replaced.keys(),
     ...explained.map(({ cause }) => cause),
     ...(traces.conflict === undefined ? epochsWithoutHistory(traces, voters) : [traces.conflict]),
-    ...losses.values(),
+    // A loss whose znodes are known tells more.
+    ...[...losses]
+      .sort(([a], [b]) => Number(a.paths.length === 0) - Number(b.paths.length === 0))
+      .map(([, cause]) => cause),
     ...replayedHoles.map((hole) => ofHole(hole, traces)),
     ...failingStarts(traces),
     ...otherChanges(traces, voters ?? servers.map(({ name }) => name), reading),
@@ -103,7 +107,9 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
   const former = [
     ...overwritten.map((each) => each.former[0]!),
     ...[...lost, ...open].flatMap(({ servers: names, last }) =>
-      servers.filter(({ name }) => names.includes(name)).map((server) => formerState(server, last)),
+      servers
+        .filter((server) => names.includes(server.name) && endsOf(server).includes(last))
+        .map((server) => formerState(server, last)),
     ),
   ]
   const written = ({ trace, zxid }: Cause): string | undefined => {
@@ -198,7 +204,14 @@ function compare(
     const plan: ReplayPlan = { history, target, runs: ordered.flatMap(({ runs }) => runs), reading }
     return { plan, comparison: compareServers(ordered, plan, apart, wanted) }
   }
-  const history = new History(servers)
+  const isUnbroken = (server: Scanned, last: Zxid, next: Zxid): boolean => {
+    if (server.log?.lines.some((line) => line.kind === 'sync' && line.by === 'TRUNC' && line.to === last))
+      return true
+    // An epoch often begins with a session's transaction, which leaves the tree's digest as it is.
+    const [before, after] = [last, next].map((zxid) => transactionAt(zxid, server.runs, reading)?.digest)
+    return before !== undefined && before.low === after?.low && before.high === after.high
+  }
+  const history = new History(servers, { isUnbroken })
   let best = attempt(history, history.head)
   // A copy of a running server can have a snapshot that is later than all logs.
   const logged = best.plan.runs.reduce(
@@ -216,7 +229,7 @@ function compare(
   if (best.comparison.differing.size === 0) return best
   const isRefuted = (server: Scanned, epoch: number) =>
     best.comparison.compared.some((each) => each.server === server && each.refuted.has(epoch))
-  const byLeader = new History(servers, leaders, isRefuted)
+  const byLeader = new History(servers, { trusted: leaders, isRefuted, isUnbroken })
   const ends = ({ segments }: History) => segments.map(({ last }) => last).join()
   return ends(byLeader) === ends(history) ? best : attempt(byLeader, best.plan.target)
 }

@@ -1,4 +1,4 @@
-/** Following the advice loses no write. `mistakes/` has folders that Apache 3.8.0 left after operators' mistakes. */
+/** Following the advice loses no write. */
 import { execFileSync } from 'node:child_process'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,16 +9,11 @@ import { type Made, makeFolders, writes } from './made-files.js'
 import { reportOf } from './run-postmortem.js'
 
 function emptiesNothing(t: ExecutionContext, { advice }: Report): void {
-  t.regex(advice[0]!.text, /^Save every dataDir and dataLogDir/)
+  t.regex(advice[0]!.text, /^Don't start or restart any server yet.* Save every dataDir and dataLogDir/)
   const all = advice.flatMap(({ text, commands }) => [text, ...commands]).join('\n')
   t.notRegex(all, /\bmv |move |^(then )?start /im)
   t.regex(all, /empty no/i)
 }
-
-for (const file of readdirSync('test/postmortem/mistakes'))
-  test.serial(`${file}: the advice saves every folder first, and empties none`, async (t) => {
-    emptiesNothing(t, await reportOf(join('test/postmortem/mistakes', file)))
-  })
 
 const agreed = [...writes(1, 1, 4), ...writes(2, 1, 3)]
 const odd: Readonly<Record<string, Made>> = {

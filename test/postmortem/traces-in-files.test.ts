@@ -21,6 +21,7 @@ import { reportOf, run } from './run-postmortem.js'
 
 const all = [...writes(1, 1, 4), ...writes(2, 1, 3)]
 const whole: Made = { log: all }
+const purged: Made = { snapshot: all.slice(0, 5), log: all.slice(5) }
 const setData = (text: string, version: number) =>
   ({ op: 'setData', path: '/1-1', data: Buffer.from(text), version }) as const
 const changed = [...writes(1, 1, 1), at(1, 2, setData('old', 1)), at(1, 3, setData('new', 2))]
@@ -32,8 +33,37 @@ const cases: Readonly<
   'a server is behind': [[whole, whole, { log: writes(1, 1, 2) }], 'clean', /^no difference/],
   'a stopped leader has proposals that nobody got': [
     [whole, whole, { log: writes(1, 1, 6) }],
+    'unknown',
+    /^writes may be lost: epoch 2 began without 0x100000005 to 0x100000006, which server 3 has: .*rolled back/,
+  ],
+  'a stopped leader has only sessions that nobody got': [
+    [whole, whole, { log: [...writes(1, 1, 4), at(1, 5, { op: 'createSession', timeOut: 4000 })] }],
     'clean',
     /^no difference/,
+  ],
+  'PROOF-41: the next epoch lacks a session that its client has used': [
+    [
+      whole,
+      whole,
+      { log: [...writes(1, 1, 4), at(1, 5, { op: 'createSession', timeOut: 4000 }), ...writes(1, 6, 6)] },
+    ],
+    'fault',
+    /^a write to \/1-6 is lost: .*created and then used\); likely servers 1 and 2 were rolled back/,
+  ],
+  'PROOF-41: a quorum lacks a whole epoch, and has not elected a leader yet': [
+    [whole, { log: writes(1, 1, 2) }, { log: writes(1, 1, 2) }],
+    'unknown',
+    /^writes may be lost: servers 2 and 3 are a quorum without the committed writes after 0x100000002/,
+  ],
+  'a server is behind by purged logs, and has a znode that the others lack': [
+    [purged, purged, { log: [...writes(1, 1, 1), at(1, 2, create('/mine'))] }],
+    'unknown',
+    /^writes may be lost: server 3 is behind, and the others show no trace of its change of \/mine/,
+  ],
+  'BROADCAST-74: a server is behind by purged logs, and lacks an earlier znode': [
+    [purged, purged, { snapshot: [all[0]!, all[2]!], log: [] }],
+    'fault',
+    /^\/1-2 is not the same on servers 1 and 2 as on server 3/,
   ],
   'a server got the first epoch by SNAP': [
     [whole, whole, { snapshot: all.slice(0, 5), log: all.slice(5) }],
@@ -59,18 +89,14 @@ const cases: Readonly<
     /^no difference/,
   ],
   'the logs that a server needs are purged': [
-    [
-      { snapshot: all.slice(0, 5), log: all.slice(5) },
-      { snapshot: all.slice(0, 5), log: all.slice(5) },
-      { log: writes(1, 1, 2) },
-    ],
-    'unknown',
-    /^servers 1 and 2 agree; server 3 can't be compared: it ends at 0x100000002, and no log has/,
+    [purged, purged, { log: writes(1, 1, 2) }],
+    'clean',
+    /^no difference/,
   ],
   'the oldest log files are deleted': [
     [whole, { log: all.slice(4) }],
-    'unknown',
-    /server 2 can't be compared: its logs between its snapshot 0x0 and 0x200000001 are missing/,
+    'fault',
+    /^\/1-1 is missing on server 2.*lacks 0x100000001 to 0x100000004; likely log files were deleted/,
   ],
   'BROADCAST-63: all servers have replayed a repetition': [
     [{ log: [...changed, changed[1]!] }, { snapshot: [...changed, changed[1]!], log: [] }],
@@ -133,6 +159,27 @@ for (const [title, [servers, verdict, sentence]] of Object.entries(cases))
     t.regex(report.sentence, sentence)
     t.is(report.verdict, verdict)
   })
+
+test('PROOF-30: proposals never committed if the logs of a quorum show that it ran throughout', async (t) => {
+  const verdictWith = async (between: string) => {
+    const folder = makeFolders(temporaryFolder(t), whole, whole, { log: writes(1, 1, 6) })
+    const lines = [
+      ['12:00:59', 'Learner received UPTODATE message'],
+      ['12:01:30', between],
+      ['12:01:40', 'Getting a diff from the leader 0x100000004'],
+      ['12:01:41', 'Learner received UPTODATE message'],
+    ]
+    for (const sid of [1, 2])
+      writeFileSync(
+        join(folder, `zk${sid}/server.log`),
+        lines.map(([time, text]) => `2026-01-01 ${time},000 - INFO - ${text}\n`).join(''),
+      )
+    return (await reportOf(folder)).verdict
+  }
+  t.is(await verdictWith('LOOKING'), 'clean')
+  t.is(await verdictWith('Starting quorum peer'), 'unknown')
+  t.is(await verdictWith('Truncating log to get in sync with the leader 0x100000004'), 'unknown')
+})
 
 test('a minority’s proposals are not lost where the configuration has more voters than folders are given', async (t) => {
   const folder = makeFolders(temporaryFolder(t), whole, { log: writes(1, 1, 5) }, { log: writes(1, 1, 5) })

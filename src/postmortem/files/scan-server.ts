@@ -53,7 +53,7 @@ export interface Scanned extends ServerFiles {
   /** About files that are damaged, as `log verify` reports it. */
   readonly problems: string[]
   /** Those of them that no crash leaves, or that keep a server from starting. */
-  readonly defects: Defect[]
+  defects: Defect[]
   /** The numbers in its epoch files. */
   readonly epochFiles: { readonly current?: number | undefined; readonly accepted?: number | undefined }
   /** The newest zxid in its logs or in the name of a snapshot. */
@@ -123,6 +123,7 @@ function leaveOutStrayLogs(server: Scanned): void {
     const first = server.runs.find((run) => run.file === file)
     if (first === undefined || first.first === zxid || first.isAfterDamage) continue
     server.runs = server.runs.filter((run) => run.file !== file)
+    server.defects = server.defects.filter((defect) => defect.file !== file)
     server.problems.push(
       `${file}: begins with ${formatHex(first.first)}, against its name. No start reads it, so it is left out`,
     )
