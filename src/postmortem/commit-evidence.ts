@@ -84,7 +84,7 @@ export function provenWithout(time: number, events: readonly ServerEvent[]): str
     const before = own.findLastIndex(
       (event) => event.time < time && ['follows', 'leads'].includes(event.kind),
     )
-    if (before === -1) return false
+    if (before === -1 || own.some(({ isUndated }) => isUndated === true)) return false
     const between = own.slice(before + 1, joined === -1 ? undefined : joined)
     const hasMovedOn = joined !== -1 || between.some(({ kind }) => kind === 'follows' || kind === 'leads')
     return (

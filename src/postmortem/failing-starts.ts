@@ -195,11 +195,12 @@ function ofKnownBugs({ servers, events, history }: Traces): Cause[] {
         isLikely: true,
       }
     })
-  const truncations = servers.flatMap(({ name }): Cause[] => {
+  const truncations = servers.flatMap((own): Cause[] => {
+    const { name } = own
     const last = events.findLast(
       ({ server, kind }) => server === name && ['failed truncation', 'follows', 'leads'].includes(kind),
     )
-    if (last?.kind !== 'failed truncation') return []
+    if (last?.kind !== 'failed truncation' || wasRepaired(own, last, { servers, history })) return []
     const trace = `server ${name} ends at each start, because it can't cut its log back to ${formatHex(last.to)}`
     return [
       {
@@ -213,4 +214,17 @@ function ofKnownBugs({ servers, events, history }: Traces): Cause[] {
     ]
   })
   return [...records, ...truncations]
+}
+
+/** A log at level WARN, or of release 3.4, may lack the lines that a server joined again. Its files show it. */
+function wasRepaired(
+  server: Scanned,
+  { to, time }: { readonly to: bigint; readonly time: number },
+  { servers, history }: Pick<Traces, 'servers' | 'history'>,
+): boolean {
+  const others = servers.filter((other) => other !== server)
+  if (others.length === 0) return server.runs.some(({ lastTime }) => lastTime > time)
+  // A failed truncation comes before NEWLEADER, so its server has neither the leader's epoch nor its later transactions.
+  const isCurrent = others.every(({ currentEpoch }) => currentEpoch <= server.currentEpoch)
+  return history.upTo(server.last) > to || (isCurrent && server.last === history.head)
 }

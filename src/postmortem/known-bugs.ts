@@ -85,7 +85,12 @@ export const knownBugs = {
     '3.5.4',
     '3.6.0',
   ),
-  loneCheck: bug('ZOOKEEPER-2623', 'a check outside of a multi is logged, and can’t be read again', '3.9.3'),
+  loneCheck: bug(
+    'ZOOKEEPER-2623',
+    'a check outside of a multi is logged, and can’t be read again',
+    '3.8.5',
+    '3.9.3',
+  ),
   longClose: bug(
     'ZOOKEEPER-4306',
     'the end of a session with very many ephemeral znodes is logged, and can’t be read again',

@@ -34,11 +34,14 @@ export function epochsOf(traces: Traces, discarded: readonly Discarded[], causes
       return { epoch, own, begins, elected, ends, moments: [] as Moment[] }
     })
   const timed = epochs.filter(({ begins }) => begins !== Infinity)
+  const undated = new Set<Moment>()
   let at = 0
   for (const event of events) {
     while (at + 1 < timed.length && event.time >= Math.max(timed[at + 1]!.elected, timed[at]!.ends + 1)) at++
     const home = event.kind === 'leads' ? epochs.find(({ epoch }) => epoch === event.epoch) : timed[at]
-    home?.moments.push(momentOf(event))
+    const moment = momentOf(event)
+    if (event.isUndated === true) undated.add(moment)
+    home?.moments.push(moment)
   }
   return epochs.map(({ epoch, own, moments }) => {
     const segment = history.segments.find((each) => each.epoch === epoch && each.first <= each.last)
@@ -60,7 +63,12 @@ export function epochsOf(traces: Traces, discarded: readonly Discarded[], causes
         leader: leaders.get(epoch)?.server ?? null,
         transactions: segment === undefined ? 0 : sizeOf(segment),
       },
-      moments: [...withoutRepeats(moments.sort((a, b) => a.time! - b.time!)), ...untimed],
+      moments: [
+        ...withoutRepeats(moments.sort((a, b) => a.time! - b.time!)).map((each) =>
+          undated.has(each) ? { ...each, time: null } : each,
+        ),
+        ...untimed,
+      ],
     }
   })
 }

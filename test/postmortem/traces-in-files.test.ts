@@ -303,7 +303,7 @@ test('what is no ensemble’s data is refused with what to do', async (t) => {
   const refused = (message: RegExp, ...args: string[]) => t.throwsAsync(run(...args), { message })
   await refused(/needs the servers’ folders/)
   await refused(/nowhere: there is no such file or folder/, 'nowhere')
-  await refused(/no files snapshot\.ZXID or log\.ZXID in or below/, other)
+  await refused(/no files snapshot\.ZXID or log\.ZXID in or below/, temporaryFolder(t))
   await refused(/expected a folder, or an archive/, join(other, 'notes.txt'))
   await refused(/tar can't unpack it/, join(other, 'broken.tar.gz'))
   await refused(/no line about a start, a role or a session/, folder, '--log', join(other, 'notes.txt'))

@@ -1,12 +1,10 @@
 /** `zoospec postmortem`: of files, or of running servers. */
-import { existsSync, mkdirSync, statSync } from 'node:fs'
-import { basename, sep, join, resolve } from 'node:path'
-import { spawnSync } from 'node:child_process'
+import { existsSync } from 'node:fs'
 import { saving } from '../../postmortem/advice.js'
 import type { Reading } from '../../postmortem/files/server-files.js'
 import { postmortem } from '../../postmortem/postmortem.js'
+import { undatedLogs } from '../../postmortem/server-logs/merge-events.js'
 import { nodeCompression } from '../../server/io/disk/node-compression.js'
-import { ScratchFolder } from '../../base/io/scratch-folder.js'
 import { bytes } from '../../base/text/format-numbers.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import { addressOf } from '../arguments/address-argument.js'
@@ -17,11 +15,13 @@ import { type Output, progress, terminal } from '../terminal/output.js'
 import { type Flags, parseArguments, UsageError } from '../usage.js'
 import { InputError } from '../../check/model/input-error.js'
 import { askEnsemble } from './ask-ensemble.js'
+import { DataSearch } from './data-folders.js'
 import { findServers } from './find-servers.js'
 import { formatReport, printable } from './format-report.js'
 import { postmortemFlags, postmortemHelp as help } from './postmortem-help.js'
 import { withServerLogs } from './read-server-logs.js'
 import { requireEmpty, saveLost } from './save-lost.js'
+import { Unpacker } from './unpack-archives.js'
 
 export async function postmortemVerb(args: readonly string[], output: Output = terminal()): Promise<number> {
   const { positional, flags } = parseArguments(args, postmortemFlags, Infinity, help)
@@ -74,23 +74,27 @@ async function ofFiles(
   pathOf(path, help)
   checkWritableFolder(flags, 'recover', help)
   if (recover !== undefined) requireEmpty(recover)
-  const scratch: ScratchFolder[] = []
-  const newScratch = () => scratch[scratch.push(new ScratchFolder('postmortem')) - 1]!.path
-  // The files of a single archive are shown as they are named inside.
-  const inside = positional.length === 1 ? basename(positional[0]!) + sep : ''
-  const shown = (text: string) =>
-    scratch.reduce((all, folder) => all.replaceAll(folder.path + sep + inside, ''), text)
+  const [unpacker, search] = [new Unpacker(), new DataSearch()]
+  const shown = (text: string) => unpacker.shown(text)
   try {
     const reading = readingWith(output)
     const warn = (problem: string) => void output.aside.write(`${shown(problem)}\n`)
-    const servers = findServers(positional.map((each) => unpacked(each, newScratch)))
+    const servers = findServers(unpacker.folders(positional), search)
     const found = postmortem(await withServerLogs(servers, logs, reading, warn), reading, path)
     const saved = recover === undefined ? [] : saveLost(found, recover)
     progress(output, '')
     const advice = found.report.advice.filter((step) => recover === undefined || step !== saving)
-    if (scratch.length > 0 && advice.some(({ commands }) => commands.length > 0))
+    if (unpacker.hasUnpacked && advice.some(({ commands }) => commands.length > 0))
       advice.push({ text: 'The paths in these steps are those inside the archive.', commands: [] })
-    const report = { ...found.report, advice }
+    const unknowns = [
+      ...found.report.unknowns,
+      ...undatedLogs(found.servers),
+      ...search.setAside.map(
+        (folder) => `${folder} was left out, because no server reads it. To examine it, name it alone`,
+      ),
+      ...unpacker.skipped.map((file) => `${file} was not unpacked. If it has another server, name it too`),
+    ]
+    const report = { ...found.report, advice, unknowns }
     if (flags.has('json')) output.write(shown(asJson({ ...report, saved })))
     else {
       output.write(shown(formatReport(report, { paint: output.look.paint, isWhole: flags.has('all') })))
@@ -98,8 +102,10 @@ async function ofFiles(
         output.write(`\n${output.look.paint.strong('Saved')}\n${saved.map((line) => `  ${line}\n`).join('')}`)
     }
     return { clean: 0, fault: 1, unknown: 3 }[report.verdict]
+  } catch (error) {
+    throw error instanceof InputError ? new InputError(shown(error.message)) : error
   } finally {
-    for (const folder of scratch) folder.remove()
+    unpacker.remove()
   }
 }
 
@@ -118,34 +124,4 @@ function readingWith(output: Output): Reading {
       else output.aside.write(`${line}\n`)
     },
   }
-}
-
-const archive = /\.(tar(\.\w+)?|tgz|txz|tbz2?|zip)$/i
-
-/**
- * Unpacks an archive into a temporary folder, with the system's `tar` or `unzip`.
- * @returns the folder with its content; a folder itself. Throws {@link InputError}
- */
-function unpacked(path: string, scratch: () => string): string {
-  const found = statSync(path, { throwIfNoEntry: false })
-  if (found === undefined) throw new InputError(`${path}: there is no such file or folder`)
-  if (found.isDirectory()) return path
-  if (!archive.test(path))
-    throw new InputError(
-      `${path}: expected a folder, or an archive such as .tar.gz or .zip; a server’s own log needs --log`,
-    )
-  const folder = join(scratch(), basename(path))
-  mkdirSync(folder)
-  const [program, ...args] = /\.zip$/i.test(path)
-    ? ['unzip', '-q', resolve(path)]
-    : ['tar', '--no-same-owner', '-xf', resolve(path)]
-  const { status, stderr, error } = spawnSync(program!, args, {
-    cwd: folder,
-    encoding: 'utf8',
-    stdio: ['ignore', 'ignore', 'pipe'],
-  })
-  if (status === 0) return folder
-  throw new InputError(
-    `${path}: ${program} can't unpack it (${error?.message ?? stderr.trim().split('\n')[0]}); unpack it yourself, and name the folder`,
-  )
 }

@@ -4,6 +4,7 @@ import { pipeline } from 'node:stream'
 import { createGunzip } from 'node:zlib'
 import { InputError } from '../../check/model/input-error.js'
 import type { Reading, ServerFiles } from '../../postmortem/files/server-files.js'
+import { joinLogs } from '../../postmortem/server-logs/line-times.js'
 import { readLine } from '../../postmortem/server-logs/read-line.js'
 import { emptyLog, type ServerLog } from '../../postmortem/server-logs/server-log.js'
 import { reasonOf } from '../../server/storage/errors.js'
@@ -16,12 +17,17 @@ export async function withServerLogs(
   { progress }: Reading,
   warn: (problem: string) => void,
 ): Promise<ServerFiles[]> {
-  const logs = new Map(servers.map(({ name }) => [name, emptyLog()]))
+  const logs = new Map(servers.map(({ name }) => [name, [] as ServerLog[]]))
+  // Of several files without dates the first counts, so rotated ones come last.
+  const isRotated = (file: string) => Number(!/\.(log|out)$/.test(file))
   for (const { name, logFiles } of servers)
-    for (const file of logFiles)
-      await readInto(logs.get(name)!, file, progress).catch((error: unknown) =>
+    for (const file of logFiles.toSorted((a, b) => isRotated(a) - isRotated(b))) {
+      const log = emptyLog()
+      logs.get(name)!.push(log)
+      await readInto(log, file, progress).catch((error: unknown) =>
         warn(`${file}: can't be read: ${reasonOf(error)}`),
       )
+    }
   for (const value of given) {
     const [, id, file = value] =
       (statSync(value, { throwIfNoEntry: false }) === undefined && /^([^=]+)=(.+)$/.exec(value)) || []
@@ -41,11 +47,9 @@ export async function withServerLogs(
       throw new InputError(
         `--log ${file}: which server’s is it? Expected --log ID=${file}, with one of ${[...logs.keys()].join(', ')}`,
       )
-    for (const line of log.lines) own.lines.push(line)
-    for (const release of log.releases) own.releases.add(release)
-    for (const [session, address] of log.addresses) own.addresses.set(session, address)
+    own.unshift(log)
   }
-  return servers.map((server) => ({ ...server, log: logs.get(server.name) }))
+  return servers.map((server) => ({ ...server, log: joinLogs(logs.get(server.name)!) }))
 }
 
 async function readInto(log: ServerLog, file: string, progress: Reading['progress']): Promise<void> {

@@ -1,45 +1,95 @@
 /** Puts the logs of all servers on one clock, and joins what leader and learner say of one synchronization. */
+import type { Zxid } from '../../../spec/vocabulary/index.js'
+import { epochOf } from '../../core/tree/zxid.js'
 import type { Scanned } from '../files/scan-server.js'
-import type { ServerEvent } from './server-log.js'
+import { named } from '../server-names.js'
+import type { Line, ServerEvent } from './server-log.js'
 
 const quarterHour = 900_000
 /** Milliseconds by which the lines of leader and learner may be apart. */
 const together = 5000
 
 export function eventsOf(servers: readonly Scanned[]): ServerEvent[] {
-  const begins = new Map(
-    servers.flatMap(({ runs }) => runs.map(({ first, firstTime }) => [first, firstTime] as const)),
-  )
-  const events = servers.flatMap(({ name, log }) => {
-    const lines = log?.lines ?? []
+  const begins = beginsOf(servers)
+  const events = servers.flatMap((server) => {
+    const lines = server.log?.lines ?? []
     const offset = zoneOffset(lines, begins)
-    return lines.map(({ isLocal, ...line }): ServerEvent => ({
+    const estimates = offset === undefined ? estimatedTimes(server, begins) : []
+    return lines.map(({ isLocal, date: _, ...line }, at): ServerEvent => ({
       ...line,
-      time: line.time - (isLocal ? offset : 0),
-      server: name,
+      ...(offset === undefined
+        ? { time: estimates[at]!, isUndated: true }
+        : { time: line.time - (isLocal ? offset : 0) }),
+      server: server.name,
     }))
   })
   events.sort((a, b) => a.time - b.time)
   return events.flatMap((event, at) => {
     if (event.kind === 'new log' || event.kind === 'learner') return []
-    if (event.kind !== 'sync' || event.from !== undefined) return [event]
+    if (event.kind !== 'sync' || event.from !== undefined || event.isUndated === true) return [event]
     const said = leadersLine(events, at)
     return [said === undefined ? event : { ...event, ...said }]
   })
 }
 
-/** A log file begins when its first transaction is proposed, whose time is in UTC. */
-function zoneOffset(
-  lines: NonNullable<Scanned['log']>['lines'],
-  begins: ReadonlyMap<bigint, number>,
-): number {
+/** What a report must say about logs without usable dates. */
+export function undatedLogs(servers: readonly Scanned[]): string[] {
+  const begins = beginsOf(servers)
+  const names = servers
+    .filter(({ log }) => zoneOffset(log?.lines ?? [], begins) === undefined)
+    .map(({ name }) => name)
+  return names.length === 0
+    ? []
+    : [
+        `the log of ${named(names)} has no clear dates. Only the order of its lines counts, so writes that were cut off may not show`,
+      ]
+}
+
+/** The times of the first transactions of runs, in UTC. */
+type Begins = ReadonlyMap<Zxid, number>
+
+const beginsOf = (servers: readonly Scanned[]): Begins =>
+  new Map(servers.flatMap(({ runs }) => runs.map(({ first, firstTime }) => [first, firstTime] as const)))
+
+/**
+ * A log file begins when its first transaction is proposed, whose time is in UTC.
+ * @returns undefined without dates, or if no transaction confirms how short ones were read
+ */
+function zoneOffset(lines: readonly Line[], begins: Begins): number | undefined {
+  if (lines.some(({ date }) => date === 'none')) return undefined
   const offsets = lines.flatMap((line) => {
     const time = line.kind === 'new log' ? begins.get(line.zxid) : undefined
     return time === undefined || Math.abs(line.time - time) > 60 * quarterHour
       ? []
       : [Math.round((line.time - time) / quarterHour)]
   })
-  return quarterHour * (offsets.sort((a, b) => a - b)[offsets.length >> 1] ?? 0)
+  if (offsets.length === 0) return lines.some(({ date }) => date === 'short') ? undefined : 0
+  return quarterHour * offsets.sort((a, b) => a - b)[offsets.length >> 1]!
+}
+
+/** Places each line right before the next transaction or epoch that its log mentions. The times never decrease. */
+function estimatedTimes({ log, runs }: Scanned, begins: Begins): number[] {
+  const lines = log?.lines ?? []
+  const epochs = new Map<number, number>()
+  for (const [zxid, time] of begins)
+    epochs.set(epochOf(zxid), Math.min(time, epochs.get(epochOf(zxid)) ?? time))
+  const worked = lines.findLastIndex(
+    ({ kind }) => kind === 'new log' || kind === 'follows' || kind === 'leads',
+  )
+  const logged = runs.reduce((latest, { lastTime }) => Math.max(latest, lastTime), 0)
+  // A log at level WARN doesn't show whether its server has worked after its last lines.
+  const isComplete = lines.some(({ kind }) => kind === 'start' || kind === 'new log')
+  const times = lines.map(() => logged + Number(isComplete))
+  let next = logged
+  const precede = (time: number | undefined) => (next = Math.min(next, (time ?? Infinity) - 1))
+  for (let at = worked; at >= 0; at--) {
+    const line = lines[at]!
+    if (line.kind === 'new log') precede(begins.get(line.zxid))
+    if (line.kind === 'leads') precede(epochs.get(line.epoch))
+    times[at] = next
+    if (line.kind === 'looking' && line.zxid !== undefined) precede(epochs.get(epochOf(line.zxid)))
+  }
+  return times
 }
 
 function leadersLine(
@@ -50,7 +100,10 @@ function leadersLine(
   const [nearest] = events
     .slice(Math.max(0, at - 50), at + 50)
     .flatMap((each) =>
-      each.kind === 'learner' && each.learner === server && Math.abs(each.time - time) < together
+      each.kind === 'learner' &&
+      each.learner === server &&
+      each.isUndated !== true &&
+      Math.abs(each.time - time) < together
         ? [each]
         : [],
     )

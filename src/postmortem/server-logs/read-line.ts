@@ -1,5 +1,6 @@
 /** Reads the lines of Apache's logs from 3.4 on, of zoospec's, and of both audit logs. */
 import { epochOf } from '../../core/tree/zxid.js'
+import { noStamp, stampOf } from './line-times.js'
 import type { Happening, ServerLog, SyncWay } from './server-log.js'
 
 type Pattern = readonly [RegExp, (found: readonly string[]) => Happening]
@@ -29,10 +30,10 @@ const patterns: readonly Pattern[] = [
     ([text]) => ({ kind: 'fatal', text: text! }),
   ],
   [/"signal received"/, () => ({ kind: 'stop' })],
-  [/ - LOOKING$|"msg":"looking"/, () => ({ kind: 'looking' })],
+  [/(?:^| - |INFO\]? +|QuorumPeer\S* +)LOOKING$|"msg":"looking"/, () => ({ kind: 'looking' })],
   [/Learner received UPTODATE|"(?:following|observing): up to date"/, () => ({ kind: 'follows' })],
   [
-    new RegExp(`Have quorum of supporters.*zxid: ${hex}`),
+    new RegExp(`Have quorum of supporters.*zxid: (0x[\\da-f]+|\\d+)`),
     ([, at]) => ({ kind: 'leads', epoch: epochOf(zxid(at)) }),
   ],
   [
@@ -69,37 +70,43 @@ const patterns: readonly Pattern[] = [
   ],
 ]
 
+/** Release 3.4 has no line for the end of a synchronization. A follower warns of the first proposal after it. */
+const firstProposal = /Got zxid 0x[\da-f]+ expected 0x1$/
+
 /** One test for most lines, which match no pattern. */
-const any = new RegExp(patterns.map(([pattern]) => pattern.source).join('|'))
+const any = new RegExp(
+  [...patterns.map(([pattern]) => pattern), firstProposal].map(({ source }) => source).join('|'),
+)
 /** Longer lines are cut: they are users' data or stack traces. */
 const longest = 2000
+/** Kafka's pattern puts the logger's name after the message. */
+const logger = / \(org\.apache\.[\w.$]+\)$/
 
 export function readLine(log: ServerLog, whole: string): void {
-  const line = whole.slice(0, longest).trimEnd()
+  const line = whole.slice(0, longest).trimEnd().replace(logger, '')
   if (/ession/.test(line)) readAddress(log, line)
-  log.sid ??= /(?:myid[=:]|"sid":")(\d+)/.exec(line.includes('"learner"') ? '' : line)?.[1]
+  log.sid ??= /(?:myid[=:]|My id = +|"sid":")(\d+)/.exec(line.includes('"learner"') ? '' : line)?.[1]
   const release = /Server environment:zookeeper\.version=(\d+\.\d+\.\d+)/.exec(line)?.[1]
   if (release !== undefined) log.releases.add(release)
-  if (!any.test(line)) return
-  const when = timeOf(line)
-  for (const [pattern, happening] of patterns) {
-    const found = pattern.exec(line)
-    if (found === null) continue
-    const event = happening(found)
-    // The message of an exception is on a line of its own, without a time.
-    const { time, isLocal } = when ?? (event.kind === 'fatal' ? log.lines.at(-1) : undefined) ?? {}
-    if (time !== undefined) log.lines.push({ ...event, time, isLocal: isLocal! })
-    return
-  }
+  if (/\d:\d\d:\d\d|"time":\d/.test(line)) log.lastTimed = line
+  const event = any.test(line) ? happeningOf(line, log) : undefined
+  if (event === undefined) return
+  // The message of an exception is on a line of its own, without a time.
+  const stamp = stampOf(line) ?? (event.kind === 'fatal' ? stampOf(log.lastTimed ?? '') : undefined)
+  log.lines.push({ ...event, ...(stamp ?? noStamp) })
 }
 
-function timeOf(line: string): { time: number; isLocal: boolean } | undefined {
-  const own = /"time":(\d{10,15})/.exec(line)?.[1]
-  if (own !== undefined) return { time: Number(own), isLocal: false }
-  const [, day, time, part = '0', zone] =
-    /(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:[,.](\d+))?(Z|[+-]\d\d:?\d\d)?/.exec(line) ?? []
-  const parsed = Date.parse(`${day}T${time}.${part.padEnd(3, '0').slice(0, 3)}${zone ?? 'Z'}`)
-  return Number.isNaN(parsed) ? undefined : { time: parsed, isLocal: zone === undefined }
+function happeningOf(line: string, { releases, lines }: ServerLog): Happening | undefined {
+  // The release is logged at level INFO. Without that level, starts would be missing between these events.
+  if (firstProposal.test(line))
+    return [...releases].at(-1)?.startsWith('3.4.') === true ? { kind: 'follows' } : undefined
+  // That exit is a part of the failed truncation.
+  if (line.includes('Exiting JVM') && lines.at(-1)?.kind === 'failed truncation') return undefined
+  for (const [pattern, happening] of patterns) {
+    const found = pattern.exec(line)
+    if (found !== null) return happening(found)
+  }
+  return undefined
 }
 
 const session = /[sS]ession(?:id)?(?:=| = | |":")(0x[\da-f]{1,16})\b/

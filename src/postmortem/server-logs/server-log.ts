@@ -24,10 +24,22 @@ export type Happening =
   | { readonly kind: 'failed truncation'; readonly to: Zxid }
   | { readonly kind: 'new log'; readonly zxid: Zxid }
 
-/** `isLocal`: the time is that of the machine's zone, which Apache's lines don't name. */
-export type Line = Happening & { readonly time: number; readonly isLocal: boolean }
+export interface Stamp {
+  readonly time: number
+  /** The time is that of the machine's zone, which Apache's lines don't name. */
+  readonly isLocal: boolean
+  /** `short`: the date may be misread, such as 26/12/25. `none`: the time is 0, and only the order of the lines counts. */
+  readonly date?: 'short' | 'none'
+}
 
-export type ServerEvent = Happening & { readonly time: number; readonly server: string }
+export type Line = Happening & Stamp
+
+/** `isUndated`: the time is an estimate. It keeps the order of one server's events, and proves nothing. */
+export type ServerEvent = Happening & {
+  readonly time: number
+  readonly server: string
+  readonly isUndated?: boolean
+}
 
 export interface ServerLog {
   readonly lines: Line[]
@@ -37,6 +49,8 @@ export interface ServerLog {
   readonly addresses: Map<SessionId, string>
   /** The id that the log itself names. */
   sid: string | undefined
+  /** The last line that was read with a time of day. */
+  lastTimed?: string
 }
 
 export const emptyLog = (): ServerLog => ({

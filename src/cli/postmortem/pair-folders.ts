@@ -1,0 +1,90 @@
+/** Matches each `dataLogDir` with its `dataDir`, by the folders' places and names. */
+import { readdirSync } from 'node:fs'
+import { basename, dirname, join, resolve, sep } from 'node:path'
+import { InputError } from '../../check/model/input-error.js'
+import { byZxid } from '../../postmortem/ranges.js'
+import { sorted, versionFolder } from '../../server/storage/names.js'
+import { type DataFolder, isFolder } from './data-folders.js'
+
+export interface Paired {
+  readonly snapshots: string
+  readonly sid: string | undefined
+  /** Its folders of transaction logs. There are several if its `dataLogDir` was changed. */
+  readonly logFolders: string[]
+}
+
+export const partsOf = (path: string): string[] => resolve(path).split(sep)
+
+export function sharedParts(one: string, other: string): number {
+  const [these, those] = [partsOf(one), partsOf(other)]
+  const at = these.findIndex((part, i) => part !== those[i])
+  return at === -1 ? these.length : at
+}
+
+const contentWords =
+  /version-2|data|txn?|transactions?|logs?|snap(shot)?s?|dir|conf(ig)?|\.(out|zip|tgz|tar(\.\w+)?)\b|[\W_]/gi
+
+/** A name without the words for its content: `zoo1_data`, `zoo1_datalog` and `zoo1.log` have the same owner. */
+export const ownerIn = (name: string): string => name.replace(contentWords, ' ').trim().replace(/ +/g, ' ')
+
+const haveOneOwner = (one: string, other: string): boolean =>
+  ownerIn(resolve(one)) === ownerIn(resolve(other))
+
+/** The common parent counts most, then the owner, then a common end as in `a/1` and `b/1`. */
+function nearness(snapshots: string, logs: string): number {
+  const ends = partsOf(logs).reverse()
+  const commonEnd = partsOf(snapshots)
+    .reverse()
+    .findIndex((part, at) => part !== ends[at])
+  return 1000 * sharedParts(snapshots, logs) + 100 * Number(haveOneOwner(snapshots, logs)) + commonEnd
+}
+
+/** Throws {@link InputError} if a folder of logs fits several servers. */
+export function pairFolders(folders: readonly DataFolder[]): Paired[] {
+  const withSnapshots = folders
+    .filter(({ hasSnapshots }) => hasSnapshots)
+    .map(({ path, hasLogs, sid }): Paired => ({ snapshots: path, sid, logFolders: hasLogs ? [path] : [] }))
+  const best = ({ path }: DataFolder) =>
+    Math.max(0, ...withSnapshots.map(({ snapshots }) => nearness(snapshots, path)))
+  const withoutSnapshots: Paired[] = []
+  // The clearest matches come first, so that they narrow the choice for the others.
+  for (const { path, sid } of folders
+    .filter(({ hasSnapshots }) => !hasSnapshots)
+    .sort((a, b) => best(b) - best(a))) {
+    const server = serverOf(
+      path,
+      withSnapshots.filter((each) => sid === undefined || each.sid === sid),
+    )
+    if (server === undefined) withoutSnapshots.push({ snapshots: path, sid, logFolders: [path] })
+    else server.logFolders.push(path)
+  }
+  return [...withSnapshots, ...withoutSnapshots]
+}
+
+function serverOf(logs: string, servers: readonly Paired[]): Paired | undefined {
+  const near = ({ snapshots }: Paired) => nearness(snapshots, logs)
+  const ranked = servers.toSorted((a, b) => near(b) - near(a))
+  const [closest, second] = ranked
+  if (closest === undefined) return undefined
+  const isBeside = sharedParts(closest.snapshots, logs) >= partsOf(logs).length - 2
+  const isOwn = isBeside || haveOneOwner(closest.snapshots, logs)
+  if (isOwn && (second === undefined || near(second) < near(closest))) return closest
+  const [nearest, next] = ranked.filter(({ logFolders }) => logFolders.length === 0)
+  if (next !== undefined && near(next) === near(nearest!))
+    throw new InputError(
+      `${logs}: these logs may belong to ${nearest!.snapshots} or to ${next.snapshots}; put each server’s dataDir and dataLogDir into one folder of its own`,
+    )
+  return nearest
+}
+
+/** The folder of logs that a start reads: the one that zoo.cfg names, even if it is empty, or else the newest. */
+export function logsInUse({ snapshots, logFolders }: Paired, configuration: string) {
+  const name = /^\s*dataLogDir\s*=.*?([^\s/\\=]+)[/\\]?\s*$/m.exec(configuration)?.[1]
+  const beside =
+    name === undefined ? [] : [join(dirname(dirname(snapshots)), name, versionFolder)].filter(isFolder)
+  const newestIn = (folder: string) => sorted('log', readdirSync(folder)).at(-1)?.zxid ?? -1n
+  const newestFirst = logFolders.toSorted((a, b) => byZxid(newestIn(b), newestIn(a)))
+  const named = [...newestFirst, ...beside].find((folder) => basename(dirname(folder)) === name)
+  const logs = named ?? newestFirst[0] ?? snapshots
+  return { logs, unusedLogs: newestFirst.filter((folder) => folder !== logs && newestIn(folder) >= 0n) }
+}

@@ -1,0 +1,56 @@
+/** The times of lines in the servers' own logs, and the order of lines that have none. */
+import { emptyLog, type Line, type ServerLog, type Stamp } from './server-log.js'
+
+export const noStamp: Stamp = { time: 0, isLocal: false, date: 'none' }
+
+const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
+const clock = String.raw`[ T](?<time>\d\d:\d\d:\d\d)(?:[,.](?<part>\d+))?(?<zone>Z|[+-]\d\d:?\d\d)?`
+/** ISO 8601, log4j's DATE, and Hadoop's yy/MM/dd. */
+const formats = [
+  String.raw`(?<year>\d{4})[-/](?<month>\d\d)[-/](?<day>\d\d)`,
+  String.raw`(?<day>\d\d)[ -](?<month>${months.join('|')})[ -](?<year>\d{4})`,
+  String.raw`\b(?<year>\d\d)[-/](?<month>\d\d)[-/](?<day>\d\d)`,
+].map((date) => new RegExp(date + clock))
+
+export function stampOf(line: string): Stamp | undefined {
+  const own = /"time":(\d{10,15})/.exec(line)?.[1]
+  if (own !== undefined) return { time: Number(own), isLocal: false }
+  const found = formats.find((format) => format.test(line))?.exec(line)?.groups
+  if (found === undefined) return undefined
+  const { year = '', month = '', day, time, part = '0', zone } = found
+  const number = String(months.indexOf(month) + 1 || month).padStart(2, '0')
+  const parsed = Date.parse(
+    `${year.padStart(4, '20')}-${number}-${day}T${time}.${part.padEnd(3, '0').slice(0, 3)}${zone ?? 'Z'}`,
+  )
+  if (Number.isNaN(parsed)) return undefined
+  return { time: parsed, isLocal: zone === undefined, ...(year.length === 2 ? { date: 'short' } : {}) }
+}
+
+/** The end of summer time sets a clock back by less. */
+const twoHours = 7_200_000
+
+/** The lines of one file, all with a date or all without. */
+function alike(lines: readonly Line[]): Line[] {
+  const dated = lines.filter(({ date }) => date !== 'none')
+  const isMisread = dated.some(
+    ({ date, time }, at) => date === 'short' && time < (dated[at - 1]?.time ?? 0) - twoHours,
+  )
+  return 2 * dated.length >= lines.length && !isMisread
+    ? dated
+    : lines.map((line) => ({ ...line, ...noStamp }))
+}
+
+/**
+ * The files of one server as one log. Files without dates can't be ordered, and a wrong order would look like a rollback. So only the
+ * first of them counts, and only if no file has dates.
+ */
+export function joinLogs(files: readonly ServerLog[]): ServerLog {
+  const parts = files.map(({ lines }) => alike(lines)).filter((lines) => lines.length > 0)
+  const dated = parts.filter(([first]) => first!.date !== 'none').sort((a, b) => a[0]!.time - b[0]!.time)
+  return {
+    ...emptyLog(),
+    lines: dated.length > 0 ? dated.flat() : (parts[0] ?? []),
+    releases: new Set(files.flatMap(({ releases }) => [...releases])),
+    addresses: new Map(files.flatMap(({ addresses }) => [...addresses])),
+  }
+}
