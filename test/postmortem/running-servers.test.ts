@@ -1,9 +1,14 @@
 /** `postmortem` with addresses: servers that agree under load, and those that don't. */
-import test from 'ava'
+import { once } from 'node:events'
+import { type AddressInfo, connect as connectSocket, createServer } from 'node:net'
+import test, { type ExecutionContext } from 'ava'
+import { ErrorCode, OpCode } from '../../spec/vocabulary/index.js'
 import { connect } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
 import { freePort } from '../../src/base/io/free-ports.js'
+import type { Txn } from '../../src/core/tree/txn.js'
 import { OwnEnsemble } from '../support/own-ensemble.js'
+import { at, create } from './made-files.js'
 import { run } from './run-postmortem.js'
 
 test('an ensemble whose clients write meanwhile has no finding', async (t) => {
@@ -52,4 +57,84 @@ test('an ephemeral znode without its session is a finding', async (t) => {
   t.is((await run(String(port))).code, 0)
   ensemble.server(1).tree.get('/held')!.ephemeralOwner = 7n
   t.deepEqual(await run(String(port)), { code: 1, text: '/held outlives its session 0x7\n' })
+})
+
+interface Changes {
+  /** Answers to four-letter words. */
+  readonly words?: Readonly<Record<string, string>>
+  /** A path for which `exists` answers NoAuth. */
+  readonly hidden?: string
+}
+
+/** A proxy that lets a server answer as another release or configuration would. @returns its address */
+async function changed(
+  t: ExecutionContext,
+  target: { host: string; port: number },
+  { words = {}, hidden }: Changes,
+) {
+  const proxy = createServer((client) => {
+    const server = connectSocket(target).on('error', () => {})
+    server.pipe(client.on('error', () => {}).on('close', () => server.destroy()))
+    // The command sends one request at a time.
+    client.on('data', (frame: Buffer) => {
+      const answer = words[frame.toString()]
+      if (answer !== undefined) return void client.end(answer)
+      if (hidden === undefined || !frame.includes(hidden) || frame.readInt32BE(8) !== OpCode.exists)
+        return void server.write(frame)
+      const refusal = Buffer.alloc(20)
+      refusal.writeInt32BE(16)
+      frame.copy(refusal, 4, 4, 8)
+      refusal.writeInt32BE(ErrorCode.NoAuth, 16)
+      client.write(refusal)
+    })
+  }).listen(0, '127.0.0.1')
+  await once(proxy, 'listening')
+  t.teardown(() => void proxy.close())
+  return `127.0.0.1:${(proxy.address() as AddressInfo).port}`
+}
+
+test('only what servers really answer is compared, and the line names the rest', async (t) => {
+  const ensemble = await OwnEnsemble.start(3, {}, { fourLetterWords: ['*'] })
+  t.teardown(() => ensemble.remove())
+  const ask = async (changes: readonly Changes[], ...flags: string[]) => {
+    const addresses = await Promise.all(
+      ensemble.addresses.map((each, place) => changed(t, each, changes[place] ?? {})),
+    )
+    const { code, text } = await run(addresses.join(), ...flags)
+    return `${code} ${addresses.reduce((all, each, place) => all.replaceAll(new RegExp(`${each}\\b`, 'g'), `zk${place + 1}`), text)}`
+  }
+  const change = (sid: number, txn: Txn) => ensemble.server(sid).tree.apply(at(1, 1, txn), () => {})
+  const answering = (word: string, ...answers: string[]) =>
+    answers.map((answer) => ({ words: { [word]: answer } }))
+  await using client = await connect(ensemble.addresses.map(({ host, port }) => `${host}:${port}`).join())
+  for (const path of ['/private', '/private/deep']) await client.create(path)
+
+  t.regex(
+    await ask(answering('hash', '80: 0', '80: 0', '80: 0')),
+    /^0 .*counts equal at \w+; not compared: digests/,
+  )
+  t.regex(
+    await ask(answering('hash', '80: 0', '80: 7', '80: 7')),
+    /^0 .*digests equal at 0x80; not compared: the digest of zk1/,
+  )
+  t.regex(await ask(answering('hash', '80: 0', '80: 7', '80: 8')), /^1 the digests .* zk2: 7; zk3: 8\n$/)
+  t.regex(await ask([{ hidden: '/private' }]), /^0 .*not compared: the contents of 2 znodes/)
+
+  const conf = (...sids: number[]) =>
+    sids.map((sid) => `server.${sid}=zk${sid}:2888:3888:participant\n`).join('')
+  t.regex(
+    await ask(answering('conf', conf(1, 2, 3, 4))),
+    /^1 .*different members: zk1: 1, 2, 3, 4; zk2 and zk3: 1, 2, 3\n$/,
+  )
+  // A snapshot from before a rolling shrink has left these lists.
+  for (const sid of [1, 2, 3]) {
+    const data = Buffer.from(`${conf(1, 2, 3, ...(sid === 1 ? [4, 5] : []))}version=0`)
+    change(sid, { op: 'setData', path: '/zookeeper/config', data, version: 1 })
+  }
+  t.regex(await ask([]), /^0 (?!.*member)/)
+  t.regex(await ask(answering('conf', '', '', '')), /^0 .*not compared: lists of members/)
+
+  t.regex(await ask([], '--reads', '1'), /^0 .*not compared: the other znodes/)
+  change(1, create('/private/deep/only-here'))
+  t.regex(await ask([], '--reads', '1'), /^1 the counts of znodes differ at \w+: zk1: 8; zk2 and zk3: 7\n/)
 })

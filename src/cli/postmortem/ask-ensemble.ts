@@ -1,20 +1,25 @@
 /** Asks running servers who leads, which members they have, and whether their trees agree. It only reads. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Stat, Reply, Request } from '../../../spec/vocabulary/index.js'
 import { ask, statusOf } from '../../base/io/four-letter-words.js'
 import { numbered } from '../../base/text/format-numbers.js'
 import { configPath } from '../../core/tree/paths.js'
 import { epochOf, formatHex } from '../../core/tree/zxid.js'
-import type { Client } from '../../client/recording-client.js'
-import { inTime, withLimit } from '../../conform/suite/with-limit.js'
-import { openClient } from '../../client/io/client-socket.js'
-import type { AddressArgument } from '../arguments/address-argument.js'
+import { sidsIn, votersIn } from '../../postmortem/members.js'
+import { type Address, RunningTree, type Seen } from './running-tree.js'
 
 interface Asked {
   /** A line each. */
   readonly findings: readonly string[]
-  /** What was compared. */
+  /** What was compared, and what was not. */
   readonly summary: string
+}
+
+/** The result of one comparison. */
+interface Compared {
+  readonly findings?: readonly string[]
+  /** Parts of the summary. */
+  readonly done?: readonly string[]
+  readonly skipped?: readonly string[]
 }
 
 /** Findings of one kind that are looked for. */
@@ -25,40 +30,30 @@ export async function askEnsemble(addresses: readonly Address[], reads: number):
   // An election takes a moment, and is no fault.
   if (roles.findings.length > 0) roles = await sleep(1000).then(() => rolesOf(addresses))
   const { serving, leader } = roles
-  const findings = [...roles.findings]
-  const digests = await compareDigests(serving)
+  const results: Compared[] = [roles]
   const opened = await Promise.all(
     serving.map((address) => RunningTree.open(address).catch(() => address.name)),
   )
   const trees = opened.filter((each) => typeof each !== 'string')
   for (const name of opened)
-    if (typeof name === 'string') findings.push(`${name} serves, but opens no session`)
-  let [compared, members] = [0, 0]
+    if (typeof name === 'string') results.push({ findings: [`${name} serves, but opens no session`] })
   try {
-    findings.push(...(await compareMembers(trees)))
-    members = (await trees[0]?.text(configPath))?.match(/^server\./gm)?.length ?? 0
+    results.push(await compareMembers(trees, addresses))
     const walked = await compareTrees(trees, reads)
-    compared = walked.count
-    findings.push(
-      ...walked.findings,
-      ...digests.findings,
-      ...(leader === undefined ? [] : await orphansOf(leader, trees, walked.owned)),
-    )
+    results.push(walked, await compareCounts(trees))
+    if (leader !== undefined) results.push(await orphansOf(leader, trees, walked.owned))
   } catch (error) {
-    findings.push(`${(error as Error).message}; the comparison is incomplete`)
+    results.push({ findings: [`${(error as Error).message}; the comparison is incomplete`] })
   } finally {
     await Promise.all(trees.map((tree) => tree.close()))
   }
-  const digest =
-    digests.at === undefined
-      ? 'no digests (the four-letter word hash)'
-      : `digests equal at ${formatHex(digests.at)}`
-  const unasked =
-    members > addresses.length ? `; not asked: ${numbered(members - addresses.length, 'other member')}` : ''
+  results.push(await compareDigests(serving))
+  const all = (part: keyof Compared) => results.flatMap((each) => each[part] ?? [])
   const led = leader === undefined ? '' : `, ${leader.name} leads`
+  const skipped = all('skipped').length === 0 ? '' : `; not compared: ${all('skipped').join(', ')}`
   return {
-    findings,
-    summary: `${numbered(serving.length, 'server')} in agreement${led}; ${numbered(compared, 'znode')} compared, ${digest}${unasked}`,
+    findings: all('findings'),
+    summary: `${numbered(serving.length, 'server')} in agreement${led}; ${all('done').join(', ')}${skipped}`,
   }
 }
 
@@ -97,53 +92,97 @@ function disagreement(answers: readonly (readonly [name: string, answer: string]
     : [...groups].map(([answer, names]) => `${names.join(' and ')}: ${answer}`).join('; ')
 }
 
-/** Servers keep the digest of the whole tree after every 128th transaction. */
-async function compareDigests(servers: readonly Address[]): Promise<{ at?: bigint; findings: string[] }> {
-  const histories = await Promise.all(
-    servers.map(
-      async ({ port, host }) =>
-        new Map(
-          [...(await ask(port, 'hash', host)).matchAll(/^([\da-f]+): (-?\d+)$/gm)].map(([, zxid, digest]) => [
-            zxid!,
-            digest!,
-          ]),
-        ),
-    ),
+/** Servers keep the digest of the whole tree after every 128th transaction. It is 0 where digests are off. */
+async function compareDigests(servers: readonly Address[]): Promise<Compared> {
+  const all = await Promise.all(
+    servers.map(async ({ name, port, host }) => {
+      const lines = [...(await ask(port, 'hash', host)).matchAll(/^([\da-f]+): (-?[1-9]\d*)$/gm)]
+      return { name, digests: new Map(lines.map(([, zxid, digest]) => [zxid!, digest!])) }
+    }),
   )
-  const zxid = [...(histories[0]?.keys() ?? [])].findLast((each) =>
-    histories.every((history) => history.has(each)),
+  const having = all.filter(({ digests }) => digests.size > 0)
+  const zxid = [...(having[0]?.digests.keys() ?? [])].findLast((each) =>
+    having.every(({ digests }) => digests.has(each)),
   )
-  if (zxid === undefined) return { findings: [] }
-  const found = disagreement(servers.map(({ name }, at) => [name, histories[at]!.get(zxid)!]))
+  if (zxid === undefined || having.length < Math.min(2, all.length))
+    return { skipped: ['digests (the four-letter word hash has none in common)'] }
+  const found = disagreement(having.map(({ name, digests }) => [name, digests.get(zxid)!]))
   return {
-    at: BigInt(`0x${zxid}`),
     findings: found === undefined ? [] : [`the digests of the trees differ at 0x${zxid}: ${found}`],
+    done: [`digests equal at 0x${zxid}`],
+    skipped: all
+      .filter((each) => !having.includes(each))
+      .map(({ name }) => `the digest of ${name} (it has none)`),
   }
 }
 
-async function compareMembers(trees: readonly RunningTree[]): Promise<string[]> {
-  const membersOf = async (tree: RunningTree): Promise<[string, string]> => {
-    const lines = [...(await tree.text(configPath)).matchAll(/^server\.(\d+)=(.*)$/gm)]
-    // Without reconfig, each server may name the others' hosts in its own way.
-    return [
-      tree.name,
-      lines
-        .map(([, sid, rest]) => `${sid}${rest!.includes(':observer') ? ' (observer)' : ''}`)
-        .sort()
-        .join(', ') || 'none',
-    ]
-  }
-  const look = async () => {
+/** How often busy servers are asked for their counts. */
+const countAttempts = 20
+
+/** `srvr` may count a transaction that its zxid doesn't have yet, so a difference must show twice in a row. */
+async function compareCounts(trees: readonly RunningTree[]): Promise<Compared> {
+  let before: string | undefined
+  for (let attempt = 0; attempt < countAttempts && trees.length > 0; attempt++) {
     await Promise.all(trees.map((tree) => tree.sync()))
-    return disagreement(await Promise.all(trees.map(membersOf)))
+    const answers = await Promise.all(trees.map(({ address }) => ask(address.port, 'srvr', address.host)))
+    const zxids = answers.map((answer) => /^Zxid: (\w+)$/m.exec(answer)?.[1])
+    const counts = answers.map((answer) => /^Node count: (\d+)$/m.exec(answer)?.[1])
+    if (new Set(zxids).size > 1 || counts.includes(undefined)) continue
+    const found = disagreement(trees.map(({ name }, at) => [name, counts[at]!]))
+    if (found === undefined) return { done: [`counts equal at ${zxids[0]}`] }
+    if (found === before) return { findings: [`the counts of znodes differ at ${zxids[0]}: ${found}`] }
+    before = found
   }
-  const found = (await look()) && (await look())
-  return found === undefined ? [] : [`the servers have different members: ${found}`]
+  return { skipped: ['counts of znodes (the servers were never at one zxid)'] }
 }
 
-const stateOf = (stat: Stat | undefined): string =>
-  stat === undefined
-    ? 'missing'
+/**
+ * The members that a server works with; empty if it doesn't tell. Without `reconfig` they are those of its zoo.cfg, which `conf` prints.
+ * Its `/zookeeper/config` then has the version 0, and may have come with an old snapshot.
+ */
+async function membersOf(tree: RunningTree): Promise<string> {
+  await tree.sync()
+  const printed = await ask(tree.address.port, 'conf', tree.address.host)
+  if (sidsIn(printed).length > 0) return printed
+  const stored = await tree.text(configPath)
+  return /^version=0*[1-9a-f]/m.test(stored) ? stored : ''
+}
+
+async function compareMembers(trees: readonly RunningTree[], asked: readonly Address[]): Promise<Compared> {
+  const look = async () => {
+    const texts = await Promise.all(trees.map(membersOf))
+    // Without reconfig, each server may name the others' hosts in its own way.
+    const lists = texts.map((text) =>
+      sidsIn(text)
+        .map((sid) => (votersIn(text)?.includes(sid) === false ? `${sid} (observer)` : sid))
+        .sort(),
+    )
+    const answers = trees.map(({ name }, at) => [name, lists[at]!.join(', ')] as const)
+    return { lists, found: disagreement(answers.filter(([, list]) => list !== '')) }
+  }
+  const first = await look()
+  const { lists, found } = first.found === undefined ? first : await look()
+  // Stored lists may be from before a shrink, so the shortest counts.
+  const stored = await Promise.all(trees.map(async (tree) => sidsIn(await tree.text(configPath))))
+  const known = lists.some((list) => list.length > 0) ? lists : stored
+  const [fewest = 0] = known
+    .map(({ length }) => length)
+    .filter((length) => length > 0)
+    .sort((a, b) => a - b)
+  return {
+    findings: found === undefined ? [] : [`the servers have different members: ${found}`],
+    skipped: [
+      ...(fewest > asked.length ? [`${numbered(fewest - asked.length, 'other member')} (not asked)`] : []),
+      ...(trees.length > 1 && lists.some((list) => list.length === 0)
+        ? ['lists of members (allow the four-letter word conf)']
+        : []),
+    ],
+  }
+}
+
+const stateOf = (stat: Seen): string =>
+  typeof stat === 'string'
+    ? stat
     : `version ${stat.version} by ${formatHex(stat.mzxid)}, ACL version ${stat.aversion}`
 
 /** Reads the upper znodes. Writes go on meanwhile, so a difference counts only if it stays the same across two `sync`s. */
@@ -151,13 +190,18 @@ async function compareTrees(trees: readonly RunningTree[], reads: number) {
   const findings: string[] = []
   const owned = new Map<string, bigint>()
   const queue = trees.length === 0 ? [] : ['/']
-  const compare = (stats: readonly (Stat | undefined)[]) =>
-    disagreement(trees.map(({ name }, at) => [name, stateOf(stats[at])]))
+  // A hidden znode exists, and may be in any state.
+  const compare = (stats: readonly Seen[]) =>
+    disagreement(
+      trees.flatMap(({ name }, at) =>
+        stats[at] === 'hidden' && !stats.includes('missing') ? [] : [[name, stateOf(stats[at]!)] as const],
+      ),
+    )
   const confirmed = async (path: string) => {
     await Promise.all(trees.map((tree) => tree.sync()))
     return compare(await Promise.all(trees.map((tree) => tree.stat(path))))
   }
-  let count = 0
+  let [count, unlisted, isCut] = [0, 0, false]
   for (; count < Math.min(queue.length, reads) && findings.length < most; count++) {
     const path = queue[count]!
     const read = await Promise.all(trees.map((tree) => tree.read(path)))
@@ -165,17 +209,26 @@ async function compareTrees(trees: readonly RunningTree[], reads: number) {
       const found = await confirmed(path)
       if (found !== undefined && found === (await confirmed(path))) findings.push(`${path} differs: ${found}`)
     }
-    const owner = read[0]!.stat?.ephemeralOwner ?? 0n
-    if (owner !== 0n) owned.set(path, owner)
-    const lists = read.map(({ children }) => new Set(children))
-    for (const name of new Set(read.flatMap(({ children }) => children))) {
+    for (const { stat } of read)
+      if (typeof stat !== 'string' && stat.ephemeralOwner !== 0n) owned.set(path, stat.ephemeralOwner)
+    const lists = read.flatMap(({ children }) => (children === undefined ? [] : [new Set(children)]))
+    if (lists.length < read.length) unlisted++
+    for (const name of new Set(read.flatMap(({ children = [] }) => children))) {
       const child = `${path === '/' ? '' : path}/${name}`
       // A child that some server lacks is read next.
       if (!lists.every((list) => list.has(name))) queue.splice(count + 1, 0, child)
-      else if (child !== '/zookeeper' && queue.length < reads) queue.push(child)
+      else if (child === '/zookeeper') continue
+      else if (queue.length < reads) queue.push(child)
+      else isCut = true
     }
   }
-  return { findings, count, owned }
+  const skipped = [
+    ...(isCut || count < queue.length ? ['the other znodes (--reads)'] : []),
+    ...(unlisted > 0
+      ? [`the contents of ${numbered(unlisted, 'znode')} (an ACL, or too many children)`]
+      : []),
+  ]
+  return { findings, done: [`${numbered(count, 'znode')} compared`], skipped, owned }
 }
 
 /** Only the leader's `dump` lists all sessions. A znode that is still there after that list has lost its session before. */
@@ -183,88 +236,25 @@ async function orphansOf(
   leader: Address,
   trees: readonly RunningTree[],
   owned: ReadonlyMap<string, bigint>,
-): Promise<string[]> {
-  const [tree] = trees
-  if (tree === undefined || owned.size === 0) return []
-  const ended = async (): Promise<(session: bigint) => boolean> => {
+): Promise<Compared> {
+  if (owned.size === 0) return {}
+  const sessions = async () => {
     const [list, rest] = (await ask(leader.port, 'dump', leader.host)).split('ephemeral nodes dump:')
-    const alive = new Set(list!.match(/0x[\da-f]+/g))
-    return (session) => rest !== undefined && !alive.has(formatHex(session))
+    return rest === undefined ? undefined : new Set(list!.match(/0x[\da-f]+/g))
   }
-  const hasEnded = await ended()
-  const suspects = [...owned].filter(([, session]) => hasEnded(session)).slice(0, most)
-  if (suspects.length === 0) return []
+  const alive = await sessions()
+  if (alive === undefined) return { skipped: ['sessions of ephemerals (allow the four-letter word dump)'] }
+  const suspects = [...owned].filter(([, session]) => !alive.has(formatHex(session))).slice(0, most)
+  if (suspects.length === 0) return {}
   await sleep(1000)
-  await tree.sync()
-  const stillEnded = await ended()
+  const stillAlive = await sessions()
+  await Promise.all(trees.map((tree) => tree.sync()))
   const findings: string[] = []
-  for (const [path, session] of suspects)
-    if (stillEnded(session) && (await tree.stat(path))?.ephemeralOwner === session)
+  for (const [path, session] of suspects) {
+    const stats = await Promise.all(trees.map((tree) => tree.stat(path)))
+    const isThere = stats.some((stat) => typeof stat !== 'string' && stat.ephemeralOwner === session)
+    if (isThere && stillAlive?.has(formatHex(session)) === false)
       findings.push(`${path} outlives its session ${formatHex(session)}`)
-  return findings
-}
-
-interface Address extends AddressArgument {
-  /** As it was given. */
-  readonly name: string
-}
-
-/** Milliseconds for each answer. */
-const patience = 10_000
-/** Children above which a znode is not listed: that would keep its server busy. */
-const mostChildren = 20_000
-
-/** Reads the tree of one running server, in a session of its own, one request at a time. */
-class RunningTree {
-  private constructor(
-    readonly name: string,
-    private readonly client: Client,
-  ) {}
-
-  static async open(address: Address): Promise<RunningTree> {
-    const client = await openClient(address)
-    if ((await withLimit(client.greet(), patience)) !== undefined)
-      return new RunningTree(address.name, client)
-    client.destroy()
-    throw new Error(`${address.name} does not answer`)
   }
-
-  async sync(): Promise<void> {
-    await this.ask({ op: 'sync', path: '/' })
-  }
-
-  async stat(path: string): Promise<Stat | undefined> {
-    const { result } = await this.ask({ op: 'exists', path, watch: false })
-    return result?.op === 'exists' ? result.stat : undefined
-  }
-
-  /** No children where the ACL hides them. */
-  async read(
-    path: string,
-  ): Promise<{ readonly stat: Stat | undefined; readonly children: readonly string[] }> {
-    const stat = await this.stat(path)
-    if (stat === undefined || stat.numChildren === 0 || stat.numChildren > mostChildren)
-      return { stat, children: [] }
-    const { result } = await this.ask({ op: 'getChildren', path, watch: false })
-    return { stat, children: result?.op === 'getChildren' ? result.children : [] }
-  }
-
-  async text(path: string): Promise<string> {
-    const { result } = await this.ask({ op: 'getData', path, watch: false })
-    return result?.op === 'getData' ? Buffer.from(result.data ?? []).toString() : ''
-  }
-
-  async close(): Promise<void> {
-    await withLimit(this.client.close(), 1000).catch(() => {})
-    this.client.destroy()
-  }
-
-  private ask(request: Request): Promise<Reply> {
-    const silent = () => new Error(`${this.name} has stopped answering`)
-    return inTime(
-      this.client.request(request).catch(() => Promise.reject(silent())),
-      patience,
-      silent,
-    )
-  }
+  return { findings }
 }

@@ -1,0 +1,77 @@
+/** Reads the tree of one running server, in a session of its own, one request at a time. */
+import { ErrorCode, type Reply, type Request, type Stat } from '../../../spec/vocabulary/index.js'
+import { openClient } from '../../client/io/client-socket.js'
+import type { Client } from '../../client/recording-client.js'
+import { inTime, withLimit } from '../../conform/suite/with-limit.js'
+import type { AddressArgument } from '../arguments/address-argument.js'
+
+/** `hidden`: the server refuses to tell, as Apache does from 3.8.4 on where an ACL forbids reading (TREE-72). */
+export type Seen = Stat | 'missing' | 'hidden'
+
+export interface Address extends AddressArgument {
+  /** As it was given. */
+  readonly name: string
+}
+
+/** Milliseconds for each answer. */
+const patience = 10_000
+/** Children above which a znode is not listed: that would keep its server busy. */
+const mostChildren = 20_000
+
+export class RunningTree {
+  private constructor(
+    readonly address: Address,
+    private readonly client: Client,
+  ) {}
+
+  get name(): string {
+    return this.address.name
+  }
+
+  static async open(address: Address): Promise<RunningTree> {
+    const client = await openClient(address)
+    if ((await withLimit(client.greet(), patience)) !== undefined) return new RunningTree(address, client)
+    client.destroy()
+    throw new Error(`${address.name} does not answer`)
+  }
+
+  async sync(): Promise<void> {
+    await this.ask({ op: 'sync', path: '/' })
+  }
+
+  async stat(path: string): Promise<Seen> {
+    const { err, result } = await this.ask({ op: 'exists', path, watch: false })
+    if (result?.op === 'exists') return result.stat
+    return err === ErrorCode.NoNode ? 'missing' : 'hidden'
+  }
+
+  /** `children` is undefined if an ACL hides them, or if they are too many. */
+  async read(path: string): Promise<{ readonly stat: Seen; readonly children?: readonly string[] }> {
+    const stat = await this.stat(path)
+    if (stat === 'missing' || (stat !== 'hidden' && stat.numChildren === 0)) return { stat, children: [] }
+    if (stat === 'hidden' || stat.numChildren > mostChildren) return { stat }
+    const { err, result } = await this.ask({ op: 'getChildren', path, watch: false })
+    if (result?.op === 'getChildren') return { stat, children: result.children }
+    return err === ErrorCode.NoNode ? { stat, children: [] } : { stat }
+  }
+
+  /** Empty if the znode can't be read. */
+  async text(path: string): Promise<string> {
+    const { result } = await this.ask({ op: 'getData', path, watch: false })
+    return result?.op === 'getData' ? Buffer.from(result.data ?? []).toString() : ''
+  }
+
+  async close(): Promise<void> {
+    await withLimit(this.client.close(), 1000).catch(() => {})
+    this.client.destroy()
+  }
+
+  private ask(request: Request): Promise<Reply> {
+    const silent = () => new Error(`${this.name} has stopped answering`)
+    return inTime(
+      this.client.request(request).catch(() => Promise.reject(silent())),
+      patience,
+      silent,
+    )
+  }
+}
