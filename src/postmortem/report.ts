@@ -82,6 +82,8 @@ export interface ZnodeStory {
   readonly logsBegin: Zxid | null
   /** At the report's zxid, so with what servers that are behind would get. */
   readonly states: Difference['states']
+  /** How to save the tree from before its last deletion by a client. */
+  readonly undo?: Step
 }
 
 export interface Step {

@@ -1,12 +1,18 @@
 /** The story of one znode: its changes, who made them from where, and which servers have them. */
+import type { Zxid } from '../../spec/vocabulary/index.js'
+import { numbered } from '../base/text/format-numbers.js'
+import { shellWord } from '../base/text/shell-word.js'
+import { formatHex } from '../core/tree/zxid.js'
 import type { Traces } from './causes.js'
 import type { States } from './compare-servers.js'
 import { groupsOf } from './explain-differences.js'
+import { piecesOf, transactionsOf } from './files/read-transactions.js'
+import type { Scanned } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'
-import { byZxid, contains } from './ranges.js'
-import type { StoryLine, ZnodeStory } from './report.js'
+import { byZxid, contains, earlier, merged } from './ranges.js'
+import type { Step, StoryLine, ZnodeStory } from './report.js'
 import { inOrder } from './server-names.js'
-import { type Change, storiesOf } from './znode-stories.js'
+import { type Change, partsOf, storiesOf } from './znode-stories.js'
 
 const mostChanges = 10_000
 
@@ -55,5 +61,66 @@ export function tellStory(
     }
   }
   const logsBegin = runs.map(({ first }) => first).sort(byZxid)[0] ?? null
-  return { path, changes: lines.map(lineOf), omitted, logsBegin, states: groupsOf(states) }
+  const deletion = changes.findLast(
+    ({ op, by, zxid }) =>
+      op === 'delete' && by === undefined && (sides.length > 0 || !history.excludes(zxid)),
+  )
+  const undo = deletion && undoOf(path, deletion, servers, reading)
+  return {
+    path,
+    changes: lines.map(lineOf),
+    omitted,
+    logsBegin,
+    states: groupsOf(states),
+    ...(undo && { undo }),
+  }
+}
+
+function undoOf(
+  path: string,
+  deletion: Change,
+  servers: readonly Scanned[],
+  reading: Reading,
+): Step | undefined {
+  // The server whose snapshots reach back furthest.
+  const [server] = servers
+    .filter(
+      ({ runs, snapshotFiles }) =>
+        snapshotFiles.length > 0 && runs.some((run) => contains(run, deletion.zxid)),
+    )
+    .sort((a, b) => byZxid(a.snapshotFiles[0]!.zxid, b.snapshotFiles[0]!.zxid))
+  if (server === undefined) return undefined
+  const { first, below } = beginningOf(deletion, path, server, reading)
+  if (server.snapshotFiles[0]!.zxid >= first) return undefined
+  const folder = (version: string) => shellWord(version.replace(/(?<=.)[/\\]version-2$/, ''))
+  const logs = server.logs === server.snapshots ? '' : ` --log-dir ${folder(server.logs)}`
+  return {
+    text: `To save the tree as it was before ${path}${below === 0 ? ' was' : ` and ${numbered(below, 'znode')} below it were`} deleted:`,
+    commands: [`npx zoospec backup ${folder(server.snapshots)}${logs} --before ${formatHex(first)}`],
+  }
+}
+
+/** Milliseconds without a deletion after which the next one is no part of the same `deleteall`. */
+const longestPause = 60_000
+
+/** `deleteall` deletes a znode last. It began with the first of its session's deletions below that znode. */
+function beginningOf(deletion: Change, path: string, { runs }: Scanned, reading: Reading) {
+  let series: { first: Zxid; below: number; time: number } | undefined
+  for (const range of merged(runs))
+    for (const piece of piecesOf({ first: range.first, last: earlier(range.last, deletion.zxid) }, runs))
+      for (const { header, txn } of transactionsOf(piece, reading)) {
+        if (header.clientId !== deletion.session) continue
+        if (series !== undefined && header.time - series.time > longestPause) series = undefined
+        for (const part of partsOf(txn)) {
+          if (!('path' in part) || part.op === 'check' || !`${part.path}/`.startsWith(`${path}/`)) continue
+          if (part.op !== 'delete') series = undefined
+          else if (part.path !== path)
+            series = {
+              first: series?.first ?? header.zxid,
+              below: (series?.below ?? 0) + 1,
+              time: header.time,
+            }
+        }
+      }
+  return series ?? { first: deletion.zxid, below: 0 }
 }

@@ -73,7 +73,7 @@ function shorten(story: Story, most: number, wanted: ReadonlySet<Zxid>): void {
 }
 
 /** A multi with a part that failed changes nothing (TREE-81). */
-function partsOf(txn: Txn): readonly (Txn | MultiTxnPart)[] {
+export function partsOf(txn: Txn): readonly (Txn | MultiTxnPart)[] {
   if (txn.op !== 'multi') return [txn]
   return txn.txns.some(({ op }) => op === 'error') ? [] : txn.txns
 }

@@ -15,6 +15,11 @@ const shared = {
 
 export const backupFlags = {
   out: { value: 'FILE', about: 'the new file (default snapshot.ZXID in this folder); it must not exist' },
+  before: {
+    value: 'ZXID|TIME',
+    about:
+      'with DIR: save the tree as it was before a transaction, or before a time such as "2026-12-22 14:44:20" (UTC)',
+  },
   ...shared,
   'no-log-dir': { about: 'accept a folder with a snapshot and no log: the server has no dataLogDir' },
 } satisfies Record<string, Flag>

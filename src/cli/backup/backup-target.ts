@@ -33,7 +33,7 @@ export async function backupTarget(
     const dataLogDir = typeof logs === 'string' ? resolve(logs) : null
     return { kind: 'stopped', data: { dataDir, dataLogDir, logger } }
   }
-  const wrong = ['log-dir', 'no-log-dir', 'new', 'zxid'].find((name) => flags.has(name))
+  const wrong = ['log-dir', 'no-log-dir', 'new', 'zxid', 'before'].find((name) => flags.has(name))
   if (wrong !== undefined)
     throw new UsageError(
       `--${wrong} is for the folder of a stopped server, and ${target} is an address`,

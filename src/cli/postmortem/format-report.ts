@@ -166,7 +166,7 @@ function causeLines({ trace, rule, bugs, isLikely, doubt, wanted, act }: Cause):
 }
 
 function storyLines(
-  { changes, omitted, logsBegin, states, path }: ZnodeStory,
+  { changes, omitted, logsBegin, states, path, undo }: ZnodeStory,
   { lost, servers, zxid, sides }: Report,
   { isWhole }: Showing,
 ): string[] {
@@ -193,6 +193,7 @@ function storyLines(
     ...(behind.length === 0
       ? []
       : [`for ${named(behind)} that holds once synchronized with a leader at ${formatHex(zxid)}`]),
+    ...(undo === undefined ? [] : ['', undo.text, ...undo.commands.map((each) => `  ${each}`)]),
   ]
 }
 

@@ -94,7 +94,10 @@ async function ofFiles(
       ),
       ...unpacker.skipped.map((file) => `${file} was not unpacked. If it has another server, name it too`),
     ]
-    const report = { ...found.report, advice, unknowns }
+    const { story } = found.report
+    const undo = unpacker.hasUnpacked &&
+      story?.undo && { ...story.undo, text: `Unpack the archive. ${story.undo.text}` }
+    const report = { ...found.report, advice, unknowns, ...(undo && { story: { ...story, undo } }) }
     if (flags.has('json')) output.write(shown(asJson({ ...report, saved })))
     else {
       output.write(shown(formatReport(report, { paint: output.look.paint, isWhole: flags.has('all') })))

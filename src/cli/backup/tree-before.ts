@@ -1,0 +1,129 @@
+/** `zoospec backup DIR --before`: builds an earlier tree from an older snapshot and the logs. It only reads. */
+import type { Zxid } from '../../../spec/vocabulary/index.js'
+import { utcTime } from '../../base/text/utc-time.js'
+import { InputError } from '../../check/model/input-error.js'
+import type { DataTree } from '../../core/tree/data-tree.js'
+import type { Transaction } from '../../core/tree/txn.js'
+import { counterOf, epochOf, formatHex } from '../../core/tree/zxid.js'
+import { piecesOf, transactionsOf } from '../../postmortem/files/read-transactions.js'
+import { type Scanned, scanServer } from '../../postmortem/files/scan-server.js'
+import type { Reading } from '../../postmortem/files/server-files.js'
+import { History } from '../../postmortem/history.js'
+import { contains, later, merged } from '../../postmortem/ranges.js'
+import { replay, type Replayed } from '../../postmortem/replay.js'
+import { partsOf } from '../../postmortem/znode-stories.js'
+import { FileDisk } from '../../server/io/disk/file-disk.js'
+import { nodeCompression } from '../../server/io/disk/node-compression.js'
+import type { StoppedData } from '../../server/io/disk/stopped-data.js'
+import { foldersToBackUp } from '../../server/storage/stopped-folders.js'
+import { idOf } from '../arguments/stored-values.js'
+import { type Flags, UsageError } from '../usage.js'
+
+/** A zxid, or milliseconds since 1970. */
+export type Before = Zxid | number
+
+const reading: Reading = { compression: nodeCompression, progress() {} }
+
+export function parseBefore(flags: Flags, help: string): Before | undefined {
+  const text = flags.get('before')?.toString()
+  if (text === undefined || /^(0x[\da-f]+|\d+)$/i.test(text)) return idOf(flags, 'before', help)
+  const [, day, clock, zone = 'Z'] =
+    /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?)(Z|[+-]\d\d:\d\d)?$/.exec(text) ?? []
+  const time = day === undefined ? NaN : Date.parse(`${day}T${clock}${zone}`)
+  // The parser would take February 30 for a day in March.
+  if (!Number.isNaN(time) && utcTime(Date.parse(day!)).startsWith(day!)) return time
+  throw new UsageError(
+    `--before is "${text}"; expected a zxid such as 0x500000012, or a time such as "2026-12-22 14:44:20" (UTC)`,
+    help,
+  )
+}
+
+/** Throws an {@link InputError} or a StorageError if the files don't have that tree. */
+export function buildTreeBefore(data: StoppedData, isAll: boolean, before: Before): Replayed {
+  const disk = new FileDisk()
+  const server = scanServer({ name: data.dataDir, disk, ...foldersToBackUp(disk, data, isAll) }, reading)
+  const refusal = (why: string) =>
+    new InputError(
+      `${data.dataDir}: no tree before ${typeof before === 'number' ? `${utcTime(before)} UTC` : formatHex(before)}: ${why}`,
+    )
+  const elsewhere = 'Try the folder of another server, or an older copy'
+  const [oldest, newest] = [server.runs[0], server.runs.at(-1)]
+  if (oldest === undefined || newest === undefined) throw refusal(`it has no transaction logs. ${elsewhere}`)
+  const cut = typeof before === 'number' ? firstSince(before, server) : before
+  if (cut === undefined || !server.runs.some((run) => contains(run, cut)))
+    throw refusal(
+      `its logs don't have that moment. They run from ${formatHex(oldest.first)} (${utcTime(oldest.firstTime)}) to ${formatHex(newest.last)} (${utcTime(newest.lastTime)})`,
+    )
+  // Later records may repeat earlier transactions (ZOOKEEPER-4712).
+  const runs = server.runs.slice(0, server.runs.findIndex((run) => contains(run, cut)) + 1)
+  const plan = { history: new History([server]), target: cut - 1n, runs, reading }
+  let why: string | undefined
+  for (const file of server.snapshotFiles.filter(({ zxid }) => zxid < cut).toReversed()) {
+    const state = reaches(server, file.zxid, cut)
+      ? replay({ ...server, runs, snapshotFiles: [file], last: cut - 1n }, plan, true)
+      : undefined
+    if (state === undefined) why ??= `the logs from ${file.name} on are incomplete`
+    else if (typeof state === 'string') why ??= `${file.name} is damaged`
+    else if (hasLaterWrites(state.tree, cut, server))
+      why ??= `${file.name} has later writes, because its server was busy`
+    else if (state.agreesWithLeader === false)
+      why ??= `${file.name} and the logs give another digest than the leader had`
+    else return state
+  }
+  throw refusal(
+    `${why === undefined ? 'all of its snapshots are later' : `${why}, and no older snapshot helps`}. ${elsewhere}`,
+  )
+}
+
+function* transactionsFrom(first: Zxid, { runs }: Scanned): Generator<Transaction> {
+  for (const range of merged(runs))
+    for (const piece of piecesOf({ first: later(range.first, first), last: range.last }, runs))
+      yield* transactionsOf(piece, reading)
+}
+
+/** The first transaction at a time or later; undefined if there is none, or if the logs may lack it. */
+function firstSince(time: number, server: Scanned): Zxid | undefined {
+  const at = server.runs.findIndex(({ lastTime }) => lastTime >= time)
+  const [previous, run] = [server.runs[at - 1], server.runs[at]]
+  if (run === undefined) return undefined
+  if (run.firstTime >= time)
+    return previous !== undefined && reaches(server, previous.last, run.first) ? run.first : undefined
+  for (const { header } of transactionsFrom(run.first, server)) if (header.time >= time) return header.zxid
+  return undefined
+}
+
+/** Whether the logs have each transaction between two zxids, once. */
+function reaches({ runs, snapshotFiles }: Scanned, after: Zxid, cut: Zxid): boolean {
+  let reached = after
+  for (const [at, run] of runs.slice(runs.findIndex(({ last }) => last > after)).entries()) {
+    // A snapshot between two epochs may have come from a leader, in place of transactions.
+    const beginsEpoch =
+      counterOf(run.first) === 1n &&
+      epochOf(run.first) > epochOf(reached) &&
+      !run.isAfterDamage &&
+      !snapshotFiles.some(({ zxid }) => zxid > reached && zxid < run.first)
+    if (!beginsEpoch && (at === 0 ? run.first > reached + 1n : run.first !== reached + 1n)) return false
+    if (run.last >= cut) return true
+    reached = run.last
+  }
+  return false
+}
+
+/**
+ * Apache writes a snapshot while its tree changes, so it may have parts of transactions after its name. A deletion or a new ACL may leave
+ * no zxid in it, and shows only against the log.
+ */
+function hasLaterWrites(tree: DataTree, cut: Zxid, server: Scanned): boolean {
+  for (const [path, { czxid, mzxid, pzxid }] of tree.entries())
+    if (!path.startsWith('/zookeeper/') && later(czxid, later(mzxid, pzxid)) >= cut) return true
+  const created = new Set<string>()
+  for (const { txn } of transactionsFrom(cut, server))
+    for (const part of partsOf(txn)) {
+      if (!('path' in part) || created.has(part.path)) continue
+      const node = tree.get(part.path)
+      if (part.op.startsWith('create')) created.add(part.path)
+      if (part.op.startsWith('delete') && node === undefined) return true
+      if (part.op === 'setACL' && node !== undefined && node.aversion >= part.version) return true
+    }
+  return false
+}
