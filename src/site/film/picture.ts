@@ -27,6 +27,8 @@ export interface ServerPicture {
   readonly isServing: boolean
   /** It has no network, and its connections stay open. */
   readonly isSilent?: boolean
+  /** A post-mortem has found a fault in its files. */
+  readonly isDamaged?: boolean
   /** It hears nothing of its leader, or too few followers: from when until it gives up, in seconds from the start. */
   readonly patience?: { readonly since: number; readonly until: number }
   readonly log: readonly LogEntry[]
@@ -124,6 +126,8 @@ export interface Frame {
   readonly text: string
   readonly rules: readonly string[]
   readonly passage?: Passage
+  /** The sentence names a fault. */
+  readonly isFault?: boolean
   /** The server or client that takes the step. */
   readonly actor: Place | null
   readonly picture: Picture

@@ -1,5 +1,6 @@
 /** The output of `postmortem --json` plays as a film. */
 import test from 'ava'
+import type { Report } from '../../../src/postmortem/report.js'
 import { isPostmortem, postmortemStory } from '../../../src/site/film/opened/postmortem-story.js'
 import { Player } from '../../../src/site/film/player.js'
 import { archiveOf } from '../../postmortem/known-incidents.js'
@@ -18,4 +19,18 @@ test('the film of an incident shows who leads, the fault, and ends with the verd
   const player = new Player(story)
   for (let steps = 0; steps <= frames.length; steps++) player.step(1)
   t.regex(story.scenes[player.scene]!.text, /ZOOKEEPER-5094/)
+})
+
+test('the film opens with the finding, and marks the fault and the damaged servers', async (t) => {
+  const { text } = await run(archiveOf('trunc-kept-in-memory'), '--json')
+  // Earlier releases wrote no `trees` and no `open`.
+  const { trees: _, open: __, ...report } = JSON.parse(text) as Report
+  const player = new Player(postmortemStory(JSON.stringify(report)))
+  const damaged = () =>
+    player.frame.picture.servers.filter(({ isDamaged }) => isDamaged).map(({ name }) => name)
+  t.is(player.scenes[player.scene]!.text, report.sentence)
+  t.regex(player.caption.text, /^The log of server \d lacks/)
+  t.deepEqual([player.frame.isFault, damaged()], [true, [...report.causes[0]!.servers]])
+  player.toScene(1)
+  t.deepEqual([player.frame.isFault, damaged()], [false, []])
 })

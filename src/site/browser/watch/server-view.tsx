@@ -21,7 +21,13 @@ const most = 6
 
 export function ServerView({ server, at, radius, place, isActor, isSelected, select }: ServerProps) {
   const { name, role, log, epoch, promised = epoch, isServing, machine, patience } = server
-  const classes = ['server', role, isActor && 'is-actor', isSelected && 'is-selected']
+  const classes = [
+    'server',
+    role,
+    isActor && 'is-actor',
+    isSelected && 'is-selected',
+    server.isDamaged && 'is-damaged',
+  ]
     .filter(Boolean)
     .join(' ')
   const shown = log.slice(-most)

@@ -172,7 +172,7 @@ export function WatchPage({ player, keep, restart, following }: WatchProps) {
             />
           )}
         </div>
-        <p class="step" aria-live="polite">
+        <p class={frame.isFault === true ? 'step is-fault' : 'step'} aria-live="polite">
           {player.caption.text}
         </p>
         {layout.isNarrow && selected !== null && recipe === undefined && details}

@@ -43,14 +43,18 @@ function Watch({ first }: { readonly first: Watched }) {
       </nav>
       {'file' in source && (
         <p class="opened-file">
-          <a
-            href={
-              scenarioSource(source.file) ??
-              `${pageOf(source.file)}.html#file=${encodeURIComponent(source.file)}`
-            }
-          >
-            {source.file}: every value, step by step
-          </a>
+          {watched.player.story.isReport === true ? (
+            <a href={`opened/${encodeURIComponent(source.file)}`}>{source.file}: every value</a>
+          ) : (
+            <a
+              href={
+                scenarioSource(source.file) ??
+                `${pageOf(source.file)}.html#file=${encodeURIComponent(source.file)}`
+              }
+            >
+              {source.file}: every value, step by step
+            </a>
+          )}
         </p>
       )}
       <WatchPage

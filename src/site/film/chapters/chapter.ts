@@ -18,6 +18,8 @@ export interface Scene {
 export interface Story {
   readonly maker: FilmMaker
   readonly scenes: readonly Scene[]
+  /** No other page plays its file, so the file itself has every value. */
+  readonly isReport?: boolean
 }
 
 export interface Chapter {

@@ -1,4 +1,4 @@
-/** The time line of `zoospec postmortem --json` as a story: a scene for each epoch, and one for the verdict. */
+/** The time line of `zoospec postmortem --json` as a story: the finding, a scene for each epoch, and the verdict. */
 import type { Epoch, Moment, Report } from '../../../postmortem/report.js'
 import { utcTime } from '../../../base/text/utc-time.js'
 import type { Scene, Story } from '../chapters/chapter.js'
@@ -13,7 +13,8 @@ const mostEpochs = 6
 export const isPostmortem = (text: string): boolean => /^\s*\{\s*"format":\s*"zoospec-postmortem\//.test(text)
 
 export function postmortemStory(text: string): Story {
-  const { epochs, servers, sentence } = JSON.parse(text) as Pick<Report, 'epochs' | 'servers' | 'sentence'>
+  const report = JSON.parse(text) as Report
+  const { epochs, servers, sentence } = report
   const names = servers.map(({ name }) => name)
   let pictures = names.map((name): ServerPicture => ({
     ...{ name, role: 'looking', leader: null, vote: null, epoch: 0, isServing: false, log: [] },
@@ -21,12 +22,16 @@ export function postmortemStory(text: string): Story {
   }))
   const frames: Frame[] = []
   const scenes: Scene[] = []
+  const damaged = damagedServers(report)
   const committed: string[] = []
-  const show = (caption: string, server: string | null): void => {
+  const show = (caption: string, server: string | null, isFault = false): void => {
     const picture = { servers: pictures, clients: [], cut: [], committed: [...committed] }
     const actor =
       server === null || !names.includes(server) ? null : (`server ${names.indexOf(server)}` as const)
-    frames.push({ at: gap * frames.length, text: caption, rules: [], actor, picture })
+    frames.push({ at: gap * frames.length, text: caption, rules: [], actor, picture, isFault })
+  }
+  const mark = (some: readonly string[]): void => {
+    pictures = pictures.map((each) => (some.includes(each.name) ? { ...each, isDamaged: true } : each))
   }
   show('', null)
   const faulty = epochs.findIndex(({ moments }) => moments.some(({ kind }) => kind === 'fault'))
@@ -43,12 +48,46 @@ export function postmortemStory(text: string): Story {
     for (const moment of epoch.moments) {
       if (moment.kind === 'writes') committed.push(blockOf(epoch))
       pictures = pictures.map((picture) => after(picture, moment, epoch, names))
-      const said = moment.text.charAt(0).toUpperCase() + moment.text.slice(1)
-      show(`${moment.time === null ? '' : `${utcTime(moment.time)}: `}${said}.`, moment.server)
+      const isFault = moment.kind === 'fault'
+      if (isFault)
+        mark(
+          report.causes
+            .find(({ trace }) => trace === moment.text)
+            ?.servers.filter((name) => damaged.includes(name)) ?? [],
+        )
+      show(
+        `${moment.time === null ? '' : `${utcTime(moment.time)}: `}${asSentence(moment.text)}`,
+        moment.server,
+        isFault,
+      )
     }
   }
-  scenes.push({ from: frames.at(-1)!.at, title: 'What the files say', text: sentence })
-  return { maker: new RecordedFilm({ frames, flights: [] }), scenes }
+  const cause = report.causes.find(({ trace }) => sentence.includes(trace)) ?? report.causes[0]
+  const finding = { title: 'What the files say', text: sentence }
+  scenes.push({ from: frames.at(-1)!.at, ...finding })
+  mark(damaged)
+  show(cause === undefined ? '' : asSentence(cause.trace), null, cause !== undefined)
+  // The film opens with its last picture, which the first epoch replaces at once.
+  frames.splice(0, 1, { ...frames.at(-1)!, at: 0 }, { ...frames[0]!, at: 0.0005 })
+  return {
+    maker: new RecordedFilm({ frames, flights: [] }),
+    scenes: [{ from: 0, ...finding }, ...scenes],
+    isReport: true,
+  }
+}
+
+const asSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
+
+/** Causes of lost writes, and those that need a choice, name servers that may have the only good copy. */
+function damagedServers({ differences, causes, lost, sides }: Report): string[] {
+  const own = causes.filter(
+    ({ doubt, needsChoice, zxid }) =>
+      sides.length === 0 &&
+      doubt === undefined &&
+      needsChoice !== true &&
+      !lost.some(({ first }) => first === zxid),
+  )
+  return [...differences.flatMap(({ wrong }) => wrong), ...own.flatMap(({ servers }) => servers)]
 }
 
 const blockOf = ({ epoch }: Epoch): string => `e${epoch}`
