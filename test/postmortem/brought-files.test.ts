@@ -16,6 +16,7 @@ import test, { type ExecutionContext } from 'ava'
 import { findServers } from '../../src/cli/postmortem/find-servers.js'
 import { Unpacker } from '../../src/cli/postmortem/unpack-archives.js'
 import { temporaryFolder } from '../support/folders.js'
+import { skipMissing } from '../support/skips.js'
 import { makeFolders, versionOf, writes } from './made-files.js'
 import { reportOf } from './run-postmortem.js'
 
@@ -125,9 +126,7 @@ function zipOf(files: readonly (readonly [string, Buffer])[], system: number): B
   return Buffer.concat([entries, directory, ...end])
 }
 
-const withUnzip = spawnSync('unzip', ['-v']).status === 0 ? test : test.skip
-
-withUnzip('a zip may have backslashes in its paths', async (t) => {
+async function unpacksBackslashes(t: ExecutionContext): Promise<void> {
   const folder = healthy(t)
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => statSync(join(folder, name)).isFile())
@@ -136,4 +135,8 @@ withUnzip('a zip may have backslashes in its paths', async (t) => {
     writeFileSync(join(folder, 'all.zip'), zipOf(files, system))
     await isHealthy(t, join(folder, 'all.zip'))
   }
-})
+}
+
+const backslashes = 'a zip may have backslashes in its paths'
+if (spawnSync('unzip', ['-v']).status === 0) test(backslashes, unpacksBackslashes)
+else skipMissing(backslashes, 'unzip')

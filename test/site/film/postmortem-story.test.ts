@@ -24,8 +24,8 @@ test('the film of an incident shows who leads, the fault, and ends with the verd
 test('the film opens with the finding, and marks the fault and the damaged servers', async (t) => {
   const { text } = await run(archiveOf('trunc-kept-in-memory'), '--json')
   // Earlier releases wrote no `trees` and no `open`.
-  const { trees: _, open: __, ...report } = JSON.parse(text) as Report
-  const player = new Player(postmortemStory(JSON.stringify(report)))
+  const report = JSON.parse(text) as Report
+  const player = new Player(postmortemStory(JSON.stringify({ ...report, trees: undefined, open: undefined })))
   const damaged = () =>
     player.frame.picture.servers.filter(({ isDamaged }) => isDamaged).map(({ name }) => name)
   t.is(player.scenes[player.scene]!.text, report.sentence)
