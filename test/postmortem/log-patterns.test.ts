@@ -66,6 +66,15 @@ test('rotated logs without dates show no rollback', async (t) => {
   t.is(report.epochs[0]!.leader, null)
 })
 
+test('without dates, a vote shows what its server had before a synchronization', async (t) => {
+  const lines = [
+    'New election. My id = 1, proposed zxid=0x100000007',
+    'Truncating log to get in sync with the leader 0x100000005',
+  ]
+  const { epochs } = await reportWith(t, { 'zk.log': lines })
+  t.regex(JSON.stringify(epochs), /by TRUNC from 0x100000007 to 0x100000005/)
+})
+
 test('estimated times prove nothing', (t) => {
   const events = [0, 60_000].map((time) => ({ kind: 'follows', server: '1', time }) as const)
   t.deepEqual(provenWithout(1000, events), ['1'])

@@ -15,7 +15,7 @@ export function eventsOf(servers: readonly Scanned[]): ServerEvent[] {
     const lines = server.log?.lines ?? []
     const offset = zoneOffset(lines, begins)
     const estimates = offset === undefined ? estimatedTimes(server, begins) : []
-    return lines.map(({ isLocal, date: _, ...line }, at): ServerEvent => ({
+    return (offset === undefined ? withVotes(lines) : lines).map(({ isLocal, ...line }, at): ServerEvent => ({
       ...line,
       ...(offset === undefined
         ? { time: estimates[at]!, isUndated: true }
@@ -40,9 +40,7 @@ export function undatedLogs(servers: readonly Scanned[]): string[] {
     .map(({ name }) => name)
   return names.length === 0
     ? []
-    : [
-        `the log of ${named(names)} has no clear dates. Only the order of its lines counts, so writes that were cut off may not show`,
-      ]
+    : [`the log of ${named(names)} has no clear dates. Only the order of the lines of one file counts`]
 }
 
 /** The times of the first transactions of runs, in UTC. */
@@ -65,6 +63,15 @@ function zoneOffset(lines: readonly Line[], begins: Begins): number | undefined 
   })
   if (offsets.length === 0) return lines.some(({ date }) => date === 'short') ? undefined : 0
   return quarterHour * offsets.sort((a, b) => a - b)[offsets.length >> 1]!
+}
+
+/** Without times, no leader's line can be matched with a synchronization. The learner's last vote has its zxid too. */
+function withVotes(lines: readonly Line[]): Line[] {
+  let vote: Zxid | undefined
+  return lines.map((line) => {
+    if (line.kind === 'looking') vote = line.zxid
+    return line.kind === 'sync' && vote !== undefined && vote > 0n ? { from: vote, ...line } : line
+  })
 }
 
 /** Places each line right before the next transaction or epoch that its log mentions. The times never decrease. */
