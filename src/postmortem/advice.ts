@@ -6,12 +6,13 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import { shellWord } from '../base/text/shell-word.js'
 import { formatHex } from '../core/tree/zxid.js'
 import type { Compared } from './compare-servers.js'
-import type { Scanned } from './files/scan-server.js'
+import { hasFiles, type Scanned } from './files/scan-server.js'
 import type { History } from './history.js'
 import { knownBugs } from './known-bugs.js'
+import { isMajority } from './members.js'
 import { byZxid, formatRange, later } from './ranges.js'
 import type { Report, Step } from './report.js'
-import { named } from './server-names.js'
+import { named, namesOf } from './server-names.js'
 
 type Found = Pick<Report, 'causes' | 'differences' | 'lost' | 'orphans' | 'absent' | 'sides'>
 
@@ -33,17 +34,21 @@ const step = (text: string, ...commands: string[]): Step => ({ text, commands })
 
 export const saving = step('Save what only some servers have: run this command again with --recover DIR.')
 
+export const givingOneList = step('Stop all servers, and give them one list of members.')
+
 /** The servers that were read, those whose trees are known, and their history. */
 interface Folders {
   readonly servers: readonly Scanned[]
   readonly compared: readonly Compared[]
   readonly history: History
+  readonly voters: readonly string[] | undefined
 }
 
 const pathsOf = (servers: readonly Scanned[]): string[] =>
-  servers.flatMap(({ snapshots, logs, unusedLogs = [] }) => [...new Set([snapshots, logs, ...unusedLogs])])
-
-const hasFiles = ({ runs, snapshotFiles }: Scanned): boolean => runs.length + snapshotFiles.length > 0
+  servers.flatMap(({ snapshots, logs, unusedLogs = [], defects }) => {
+    const newLogs = defects.filter(({ kind }) => kind === 'logs in dataDir').map(({ file }) => file)
+    return [...new Set([snapshots, logs, ...unusedLogs, ...newLogs])]
+  })
 
 const choosing = step(
   'Decide which of the trees above you keep; --path shows the story of a znode. Only then repair by hand, as docs/postmortem.md describes.',
@@ -57,7 +62,7 @@ export function adviceFor(found: Found, folders: Folders) {
 
 function stepsFor(found: Found, folders: Folders): Step[] {
   const { causes, differences, lost, orphans, absent, sides } = found
-  if (causes.length === 0) return []
+  if (causes.length === 0) return isHeadOnQuorum(folders) ? [] : [startInOrder(folders)]
   const has = (bug: unknown) => causes.some(({ bugs }) => bugs[0] === bug)
   const warnings = new Set(causes.flatMap(({ warning }) => warning ?? []))
   const steps = [
@@ -77,36 +82,14 @@ function stepsFor(found: Found, folders: Folders): Step[] {
       ),
     )
   const kept = lost.filter(({ paths }) => paths.length > 0)
-  const choices = causes.filter(({ needsChoice }) => needsChoice === true)
-  const replacing = replaceData(found, folders)
-  if (differences.length + kept.length + sides.length + choices.length + warnings.size + replacing.length > 0)
-    steps.push(saving)
-  if (sides.length > 0)
-    steps.push(
-      step(
-        `Stop all servers, and empty none: ${sides.map(named).join(', and ')} each may have acknowledged writes that the others lack. Older files can have more.`,
-      ),
-      step('Give all servers one list of members.'),
-      choosing,
-    )
-  else if (
-    choices.some(({ doubt }) => doubt === undefined) ||
-    differences.some(({ wrong }) => wrong.length === 0)
-  )
-    steps.push(step('Empty no server: the files don’t tell which data you need.'), choosing)
-  else if (choices.length > 0 && replacing.length === 0)
-    steps.push(
-      step(
-        'Empty no server. If nobody has changed a folder, no client was told of the saved writes, and the servers may all run. Otherwise:',
-      ),
-      choosing,
-    )
-  else steps.push(...replacing)
-  const repairs = new Map(
-    causes.flatMap(({ repair }) => (repair === undefined ? [] : [[repair.text, repair] as const])),
-  )
-  for (const repair of repairs.values())
-    if (!steps.some(({ text }) => text === repair.text)) steps.push(repair)
+  const data = dataSteps(found, folders)
+  const repairs = [
+    ...causes.flatMap(({ repair }) => repair ?? []),
+    ...(sides.length > 0 ? [givingOneList] : []),
+  ]
+  // Settings and files are repaired before any server starts.
+  steps.push(saving, ...new Map(repairs.map((repair) => [repair.text, repair])).values())
+  steps.push(...(data.length > 0 ? data : has(knownBugs.loneCheck) ? [] : [startInOrder(folders)]))
   if (kept.length > 0 && sides.length === 0)
     steps.push(step('Check the saved writes, and send those again that are still wanted.'))
   for (const each of lost.filter(({ paths }) => paths.length === 0).slice(0, 3))
@@ -135,6 +118,40 @@ function stepsFor(found: Found, folders: Folders): Step[] {
   return steps
 }
 
+/** None if all servers can keep their data. */
+function dataSteps(found: Found, folders: Folders): Step[] {
+  const { causes, differences, sides } = found
+  const choices = causes.filter(({ needsChoice }) => needsChoice === true)
+  if (sides.length > 0)
+    return [
+      step(
+        `Stop all servers, and empty none: ${sides.map(named).join(', and ')} each may have acknowledged writes that the others lack. Older files can have more.`,
+      ),
+      choosing,
+    ]
+  if (choices.some(({ doubt }) => doubt === undefined) || differences.some(({ wrong }) => wrong.length === 0))
+    return [step('Empty no server: the files don’t tell which data you need.'), choosing]
+  const replacing = replaceData(found, folders)
+  if (choices.length === 0 || replacing.length > 0) return replacing
+  return [
+    step(
+      'Empty no server. If nobody has changed a folder, no client was told of the saved writes, and the servers may all run. Otherwise:',
+    ),
+    choosing,
+  ]
+}
+
+/** If not, the others may be only behind, or have lost acknowledged writes: the files look the same. */
+function isHeadOnQuorum({ servers, history }: Folders): boolean {
+  return 2 * servers.filter(({ last }) => history.upTo(last) < history.head).length <= servers.length
+}
+
+/** A quorum that has the newest server elects it. */
+const startInOrder = ({ history }: Folders): Step =>
+  step(
+    `If it is stopped, start server ${history.newest.name}, which has the newest writes. Then start the others that are stopped, one at a time. Once a quorum runs, wait until it serves before you start the next.`,
+  )
+
 /** The steps to take instead of emptying all servers but the kept ones; none if that would lose nothing. */
 function protect(kept: readonly Scanned[], found: Found, { servers, compared, history }: Folders): Step[] {
   const reached = kept.reduce((most, { last }) => later(most, history.upTo(last)), 0n)
@@ -156,8 +173,8 @@ function protect(kept: readonly Scanned[], found: Found, { servers, compared, hi
         .sort((a, b) => byZxid(b, a))
       if (newest !== undefined) return `server ${name} has writes up to ${formatHex(newest)}`
       const comparison = compared.find((each) => each.server === server)
-      if (comparison === undefined) return `server ${name} could not be compared`
-      return comparison.unconfirmed === undefined
+      if (comparison === undefined && snapshotFiles.length > 0) return `server ${name} could not be compared`
+      return comparison?.unconfirmed === undefined
         ? []
         : `server ${name} has a change of ${comparison.unconfirmed}`
     })
@@ -197,19 +214,25 @@ function replaceData(found: Found, folders: Folders): Step[] {
     ]
   const instead = protect(right, found, folders)
   if (instead.length > 0) return instead
-  const names = right.map(({ name }) => name)
+  const [first, ...more] = namesOf(
+    right.toSorted((a, b) => byZxid(folders.history.upTo(b.last), folders.history.upTo(a.last))),
+  )
   const others = folders.servers.filter((server) => !right.includes(server))
-  const emptied = others.map(({ name }) => name)
+  const emptied = namesOf(others)
+  const mayRun = folders.voters !== undefined && isMajority(namesOf(right), folders.voters)
+  const starts = [
+    `${mayRun ? 'If it is stopped, start' : 'Start'} server ${first}, which has the right data.`,
+    ...(more.length === 0 ? [] : [`Then start ${named(more)}${mayRun ? ', if stopped' : ''}.`]),
+    mayRun ? 'Wait until they serve.' : 'A server serves only once a quorum runs.',
+  ]
   return [
     step(
-      `Stop all servers. Move the data of ${named(emptied)} away. These paths are those of the folders that were read:`,
+      `Stop ${mayRun ? named(emptied) : 'all servers'}. Move the data of ${named(emptied)} away. These paths are those of the folders that were read:`,
       ...pathsOf(others.filter(hasFiles)).map(
         (path) => `mv ${shellWord(path)} ${shellWord(`${path}.wrong`)}`,
       ),
     ),
-    step(
-      `Start ${named(names)}, which ${right.length === 1 ? 'has' : 'have'} the right data. A server serves only once a quorum runs.`,
-    ),
+    step(starts.join(' ')),
     step(
       `Then start ${named(emptied)}${emptied.length > 1 ? ', one at a time' : ''}. The leader sends the whole tree.${emptied.length > 1 ? ' Once a quorum runs, wait until it serves before you start the next.' : ''}`,
     ),

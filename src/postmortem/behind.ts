@@ -1,12 +1,17 @@
 /**
- * Compares a tree with a newer one when the logs between them are purged. The newest change that both show is a point of both histories
+ * Compares a tree, or older logs, with a newer tree when the logs between them are purged. The newest change that both show is a point of both histories
  * (PROOF-36), so they must agree on all before it.
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { DataTree } from '../core/tree/data-tree.js'
 import { isDigested } from '../core/tree/digest/znode-digest.js'
 import type { Znode } from '../core/tree/znode.js'
+import type { Txn } from '../core/tree/txn.js'
+import { counterOf } from '../core/tree/zxid.js'
+import { type Piece, transactionsOf } from './files/read-transactions.js'
+import type { Run, Scanned } from './files/scan-server.js'
 import { later } from './ranges.js'
+import type { ReplayPlan } from './replay.js'
 
 export interface Behind {
   /** Znodes on which the trees contradict each other. */
@@ -62,4 +67,51 @@ function lastShared(older: DataTree, newer: DataTree): Zxid {
 function lastChildChange(tree: DataTree, path: string): Zxid {
   const parent = path.slice(0, path.lastIndexOf('/'))
   return tree.get(parent || '/')?.pzxid ?? lastChildChange(tree, parent)
+}
+
+/** The end of a server's older logs, from a change on that the newer tree doesn't show. */
+export interface Unshown {
+  readonly server: Scanned
+  readonly path: string
+  readonly pieces: readonly Piece[]
+}
+
+export function unshownOf(server: Scanned, newer: DataTree, { history, reading }: ReplayPlan): Unshown[] {
+  const runs = olderRuns(server).filter(
+    ({ last }) => !history.excludes(last) && history.knownBetween(last - 1n, last).length === 0,
+  )
+  const lacking = new Map<string, Zxid>()
+  for (const run of runs)
+    for (const { header, txn } of transactionsOf({ run, ...run }, reading))
+      for (const { op, path } of lastingChanges(txn)) {
+        const node = newer.get(path)
+        const changed = op === 'setData' ? node?.mzxid : node?.czxid
+        if (changed === header.zxid) lacking.clear()
+        else if (op.startsWith('delete') && changed === undefined) lacking.delete(path)
+        else if ((changed ?? 0n) < header.zxid) lacking.set(path, lacking.get(path) ?? header.zxid)
+      }
+  const [[path, zxid] = []] = lacking
+  if (path === undefined) return []
+  const pieces = runs
+    .filter(({ last }) => last >= zxid!)
+    .map((run) => ({ run, first: later(run.first, zxid!), last: run.last }))
+  return [{ server, path, pieces }]
+}
+
+/** Those of a former `dataLogDir`, and those that Apache has kept from before a SNAP. */
+function olderRuns({ runs, dropped, snapshotFiles, unusedLogs = [] }: Scanned): Run[] {
+  const beforeSnap = runs.findLastIndex(({ last }, at) => {
+    const next = runs[at + 1]?.first
+    return snapshotFiles.some(
+      ({ zxid }) => zxid > last && (next === undefined || zxid < next) && counterOf(zxid) !== 0n,
+    )
+  })
+  const unused = dropped.filter(({ file }) => unusedLogs.some((folder) => file.startsWith(folder)))
+  return [...unused, ...runs.slice(0, beforeSnap + 1)]
+}
+
+function lastingChanges(txn: Txn): { readonly op: string; readonly path: string }[] {
+  if (txn.op === 'multi') return txn.txns.flatMap(lastingChanges)
+  const isLasting = txn.op !== 'check' && txn.op !== 'setACL' && !('ephemeral' in txn && txn.ephemeral)
+  return isLasting && 'path' in txn && isDigested(txn.path) ? [txn] : []
 }

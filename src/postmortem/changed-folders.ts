@@ -1,10 +1,10 @@
 /** Traces that the protocol can't have left, so that somebody must have changed a folder. The rules are the lemmas of `spec/proof`. */
 import { counterOf, epochOf, formatHex, makeZxid } from '../core/tree/zxid.js'
 import { fileName } from '../server/storage/names.js'
+import { givingOneList } from './advice.js'
+import { hasFiles } from './files/scan-server.js'
 import type { Traces } from './causes.js'
 import { signOfCommit } from './commit-evidence.js'
-import type { Discarded } from './discarded.js'
-import type { Scanned } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'
 import { differentLists, isMajority } from './members.js'
 import {
@@ -15,69 +15,12 @@ import {
   regressionsOf,
   rolledBack,
 } from './operator-acts.js'
-import type { Overwritten } from './overwritten.js'
-import { byZxid, formatRange, later } from './ranges.js'
+import { ofUnconfirmed } from './lost-commits.js'
+import { byZxid, later } from './ranges.js'
 import type { Cause } from './report.js'
-import { doing, inOrder, named } from './server-names.js'
+import { doing, inOrder, named, namesOf } from './server-names.js'
 
-const namesOf = (servers: readonly Scanned[]): string[] => servers.map(({ name }) => name)
-const those = ({ servers }: Traces, names: readonly string[]) =>
-  servers.filter(({ name }) => names.includes(name))
-const othersOf = ({ servers }: Traces, names: readonly string[]) =>
-  namesOf(servers).filter((name) => !names.includes(name))
-const byOperator = { bugs: [], isLikely: false, needsChoice: true } as const
 const copyAgain = 'copies of running servers can look the same, so stop them and copy again'
-
-/** A server that rejoins is truncated, or gets a snapshot. */
-function warningFor(holders: readonly Scanned[], epoch: number): Pick<Cause, 'warning'> {
-  const waiting = namesOf(holders.filter(({ currentEpoch }) => currentEpoch < epoch))
-  return waiting.length === 0
-    ? {}
-    : { warning: `Keep ${named(waiting)} away from the others: joining them erases what they lack.` }
-}
-
-/** PROOF-41: a later epoch has each committed write. Undefined if a bug is likelier than an operator. */
-export function ofLostCommit(lost: Discarded, traces: Traces): Cause | undefined {
-  const holders = those(traces, lost.servers)
-  const others = othersOf(traces, lost.servers)
-  const act =
-    evidentAct(holders, traces.servers) ??
-    (lost.isOnQuorum ? undefined : rolledBack(others.length > 0 ? others : lost.servers))
-  if (act === undefined) return undefined
-  const sign = lost.sign === undefined ? '' : ` (${lost.sign})`
-  return {
-    trace: `epoch ${lost.epoch} began without ${formatRange(lost)}, which ${named(lost.servers)} had committed${sign}`,
-    ...{ ...byOperator, rule: 'PROOF-41', servers: lost.servers, zxid: lost.first, act },
-    ...warningFor(holders, lost.epoch),
-  }
-}
-
-/** Proposals that too few servers have look the same as committed writes that the other servers have lost. */
-export function ofUnproven(open: Discarded, traces: Traces): Cause {
-  const holders = those(traces, open.servers)
-  const others = othersOf(traces, open.servers)
-  const act = evidentAct(holders, traces.servers)
-  return {
-    trace: `${traces.history.excludes(open.last) ? `epoch ${open.epoch}` : 'a later epoch'} began without ${formatRange(open)}, which ${doing(open.servers, 'has', 'have')}`,
-    ...{ ...byOperator, rule: 'PROOF-41', servers: open.servers, zxid: open.first },
-    doubt: `no client was told of that, unless ${act ?? (others.length > 0 ? rolledBack(others) : 'folders were changed')}`,
-    wanted:
-      'whether a folder was changed; the other servers’ own logs at level INFO (--log) show if they ran throughout',
-    ...warningFor(holders, open.epoch),
-  }
-}
-
-/** PROOF-34: an epoch has one leader, and so a zxid one transaction. */
-export function ofOverwritten({ conflict, former }: Overwritten, { servers }: Traces): Cause {
-  const names = inOrder(namesOf(former))
-  const others = namesOf(servers).filter((name) => !names.includes(name))
-  return {
-    trace: `another history has replaced that of ${named(names)}, which only older files have, from ${formatHex(conflict.zxid)} to ${formatHex(former[0]!.last)}`,
-    ...{ ...byOperator, rule: 'PROOF-34', servers: names, zxid: conflict.zxid },
-    act: evidentAct(former, servers, true) ?? rolledBack(others.length > 0 ? others : names),
-    warning: 'Stop all purging: it deletes those older files.',
-  }
-}
 
 /** The traces that need no lost transaction in a file. */
 export function otherChanges(traces: Traces, voters: readonly string[], reading: Reading): Cause[] {
@@ -88,6 +31,8 @@ export function otherChanges(traces: Traces, voters: readonly string[], reading:
     ...ofMinority(traces, voters, reading),
     ...ofUnconfirmed(traces),
     ...ofLists(traces),
+    ...ofTwoLeaders(traces),
+    ...ofEmpty(traces),
   ]
 }
 
@@ -99,7 +44,8 @@ function ofRegressions({ servers }: Traces): Cause[] {
   return [
     {
       trace: `by its log, server ${server} had ${formatHex(had)}, started again with ${has === 0n ? 'nothing' : formatHex(has)}, and no leader gave it back`,
-      ...{ ...byOperator, rule: 'PROOF-38', servers: inOrder(found.map((each) => each.server)), zxid: had },
+      ...{ bugs: [], isLikely: false, needsChoice: true, rule: 'PROOF-38', zxid: had },
+      servers: inOrder(found.map((each) => each.server)),
       act: actOfRegressions(found)!,
     },
   ]
@@ -167,7 +113,7 @@ function ofStandalone({ servers, history }: Traces): Cause[] {
       trace: `the zoo.cfg of ${named(namesOf(alone))} lists no members, so it runs standalone and joins no leader`,
       ...{ rule: 'BROADCAST-85', servers: namesOf(alone), zxid: history.head, bugs: [], isLikely: false },
       repair: {
-        text: `Give ${named(namesOf(alone))} the lines server.N of the other servers.`,
+        text: `Stop ${named(namesOf(alone))}, and add the lines server.N of the other servers.`,
         commands: [],
       },
     },
@@ -201,27 +147,9 @@ function ofMinority(traces: Traces, voters: readonly string[], reading: Reading)
       ...{ bugs: [], isLikely: false, rule: 'PROOF-41', servers: names, zxid: tail[0]!.first },
       doubt: `${act}; ${copyAgain}`,
       warning: `Don't let ${named(names)} elect a leader without server ${history.newest.name}: epoch ${epochOf(history.head)} would be lost.`,
-      repair: {
-        text: `Stop all servers. Start server ${history.newest.name} first, and then the others, each when the one before it runs. Once a quorum runs, wait until it serves.`,
-        commands: [],
-      },
+      repair: { text: 'Stop all servers.', commands: [] },
     },
   ]
-}
-
-function ofUnconfirmed(traces: Traces): Cause[] {
-  return traces.compared.flatMap(({ server, unconfirmed }): Cause[] => {
-    if (unconfirmed === undefined) return []
-    const act = evidentAct([server], traces.servers)
-    return [
-      {
-        trace: `server ${server.name} is behind, and the others show no trace of its change of ${unconfirmed}`,
-        ...{ ...byOperator, rule: 'PROOF-41', servers: [server.name], zxid: server.last },
-        doubt: act ?? 'later writes may have undone it, and the logs that would tell are purged',
-        ...warningFor([server], Infinity),
-      },
-    ]
-  })
 }
 
 function ofLists({ servers, history }: Traces): Cause[] {
@@ -238,7 +166,43 @@ function ofLists({ servers, history }: Traces): Cause[] {
         isLikely: false,
       },
       doubt: 'that is safe only during a rolling change in which any two quorums share a server',
-      repair: { text: 'Give all servers one list of members.', commands: [] },
+      repair: givingOneList,
+    },
+  ]
+}
+
+/** PROOF-34: an epoch has one leader, and only once. */
+function ofTwoLeaders({ servers, events }: Traces): Cause[] {
+  const leads = events.flatMap((event) => (event.kind === 'leads' ? [event] : []))
+  const firsts = new Map(leads.toReversed().map((event) => [event.epoch, event]))
+  // A log may be given twice.
+  const second = leads.find(({ epoch, time }) => firsts.get(epoch)!.time !== time)
+  if (second === undefined) return []
+  const first = firsts.get(second.epoch)!
+  const names = inOrder([first.server, second.server])
+  const act = evidentAct(
+    servers.filter(({ name }) => name === first.server),
+    servers,
+    true,
+  )
+  return [
+    {
+      trace: `by the servers’ logs, epoch ${second.epoch} began twice, led by ${named(names)}`,
+      ...{ rule: 'PROOF-34', servers: names, zxid: makeZxid(second.epoch), bugs: [], isLikely: false },
+      doubt: `${act ?? 'a quorum was emptied or rolled back'}, so writes of the first time may be gone`,
+    },
+  ]
+}
+
+/** An empty server votes for any other, so it must not meet one that is behind. */
+function ofEmpty({ servers, history }: Traces): Cause[] {
+  const names = namesOf(servers.filter((server) => !hasFiles(server)))
+  if (names.length === 0 || history.head === 0n) return []
+  return [
+    {
+      trace: `${doing(names, 'has', 'have')} no data`,
+      ...{ rule: 'PROOF-41', servers: names, zxid: history.head, bugs: [], isLikely: false },
+      doubt: 'that is right for a new member; an emptied one has forgotten what it acknowledged',
     },
   ]
 }

@@ -70,28 +70,37 @@ const mayUpgrade = (txn: Transaction['txn']): boolean =>
     : txn.op === 'error' || txn.op === 'closeSession' || ('ephemeral' in txn && txn.ephemeral)
 
 /**
- * The servers whose own logs show that they never had a proposal: they ran from before it until they joined the next leader, and that
- * leader removed nothing. Nobody can have changed their folders meanwhile.
+ * The servers whose own logs show that they never had a proposal. Each role in which one can have got it must end without a restart,
+ * because a stopped server's folder can be changed.
  * @param time when the proposal was made
  */
-export function provenWithout(time: number, events: readonly ServerEvent[]): string[] {
+export function provenWithout(zxid: Zxid, time: number, events: readonly ServerEvent[]): string[] {
+  const epoch = epochOf(zxid)
+  const has = (last: Zxid) => last >= zxid && epochOf(last) === epoch
+  const replaced = events.find((event) => event.kind === 'leads' && event.epoch > epoch)?.time ?? Infinity
+  const isWithout = (own: readonly ServerEvent[]): boolean => {
+    if (!own.some((event) => event.time < time) || own.some(({ isUndated }) => isUndated === true))
+      return false
+    let [mayHave, hasMovedOn] = [true, false]
+    for (const event of own) {
+      const { kind } = event
+      const joins = kind === 'follows' || kind === 'leads'
+      if (event.time < time - skew) {
+        if (kind === 'start' || kind === 'looking') mayHave = false
+      } else if (kind === 'looking' && event.zxid !== undefined) {
+        if (has(event.zxid)) return false
+        mayHave = false
+      } else if (kind === 'sync' && event.by !== 'DIFF') {
+        if (event.from === undefined ? mayHave : has(event.from)) return false
+      } else if (kind === 'start' && mayHave) return false
+      else if (joins && event.time >= replaced && event.time > time) return true
+      hasMovedOn ||= joins && event.time > time
+      mayHave ||= joins || kind === 'sync'
+    }
+    return hasMovedOn
+  }
   const names = [...new Set(events.map(({ server }) => server))]
-  return names.filter((name) => {
-    const own = events.filter(({ server }) => server === name)
-    const joined = own.findIndex(
-      (event) => event.time > time + skew && ['follows', 'leads'].includes(event.kind),
-    )
-    const before = own.findLastIndex(
-      (event) => event.time < time && ['follows', 'leads'].includes(event.kind),
-    )
-    if (before === -1 || own.some(({ isUndated }) => isUndated === true)) return false
-    const between = own.slice(before + 1, joined === -1 ? undefined : joined)
-    const hasMovedOn = joined !== -1 || between.some(({ kind }) => kind === 'follows' || kind === 'leads')
-    return (
-      hasMovedOn &&
-      between.every((event) => event.kind !== 'start' && (event.kind !== 'sync' || event.by === 'DIFF'))
-    )
-  })
+  return names.filter((name) => isWithout(events.filter(({ server }) => server === name)))
 }
 
 /** The time of the first transaction of a range; undefined if no log has it. */

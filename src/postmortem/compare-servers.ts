@@ -4,7 +4,7 @@ import type { DataTree } from '../core/tree/data-tree.js'
 import { isDigested } from '../core/tree/digest/znode-digest.js'
 import { configPath } from '../core/tree/paths.js'
 import type { Znode } from '../core/tree/znode.js'
-import { compareBehind } from './behind.js'
+import { compareBehind, type Unshown, unshownOf } from './behind.js'
 import type { Scanned } from './files/scan-server.js'
 import { replay, type Replayed, type ReplayPlan } from './replay.js'
 
@@ -43,6 +43,7 @@ export interface Comparison {
   readonly isCut: boolean
   /** The znodes that were asked for, by path. */
   readonly asked: ReadonlyMap<string, States>
+  readonly unshown: readonly Unshown[]
   readonly znodes: number
   /** The text of `/zookeeper/config`. */
   readonly members: string
@@ -93,7 +94,18 @@ export function compareServers(
     for (const { server } of compared)
       if (!states.has(server.name)) states.set(server.name, stateOf(reference!.get(at)))
   const members = Buffer.from(reference?.get(configPath)?.data ?? []).toString()
-  return { compared, uncompared, differing: deviations, isCut, asked, znodes: reference?.size ?? 0, members }
+  const unshown =
+    reference === undefined ? [] : servers.flatMap((server) => unshownOf(server, reference, plan))
+  return {
+    compared,
+    uncompared,
+    unshown,
+    differing: deviations,
+    isCut,
+    asked,
+    znodes: reference?.size ?? 0,
+    members,
+  }
 }
 
 /** Counts of children are left out: they differ wherever a child does, and old releases replay them differently. */

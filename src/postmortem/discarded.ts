@@ -103,7 +103,7 @@ function isDead(
 ): boolean {
   const time = timeOf(range, holders, reading)
   if (time === undefined || voters === undefined || holders.some(ranStandalone)) return false
-  const without = provenWithout(time, events).filter(
+  const without = provenWithout(range.first, time, events).filter(
     (name) => !holders.some((holder) => holder.name === name),
   )
   return !isMajority(

@@ -1,14 +1,47 @@
 /** Finds, for each znode that differs, the servers that are wrong and the transaction at which they left the history. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { type Deviation, causeOf, type Traces } from './causes.js'
-import { keyOf, type States, type ZnodeState } from './compare-servers.js'
+import { type Comparison, keyOf, type States, type ZnodeState } from './compare-servers.js'
+import type { Reading } from './files/server-files.js'
+import { knownBugs } from './known-bugs.js'
 import type { History } from './history.js'
-import { contains } from './ranges.js'
+import { byZxid, contains } from './ranges.js'
 import type { Cause, Difference } from './report.js'
 import { inOrder, named } from './server-names.js'
-import type { Change, Story } from './znode-stories.js'
+import { type Change, storiesOf, type Story } from './znode-stories.js'
 
 export type Explained = Omit<Difference, 'cause'> & { readonly cause: Cause }
+
+/** The znodes that differ, and those that a repetition has damaged on all servers. */
+export function explainAll(
+  { asked, differing, compared }: Comparison,
+  suspects: ReadonlySet<string>,
+  traces: Traces,
+  reading: Reading,
+): Explained[] {
+  const looked = new Map(
+    [...asked].filter(([at]) => suspects.has(at) && compared.length > 0).concat([...differing]),
+  )
+  const shown = [...looked.values()].flatMap((states) =>
+    [...states.values()].flatMap((znode) => (znode ? [znode.czxid, znode.mzxid] : [])),
+  )
+  const runs = traces.servers.flatMap(({ runs, dropped }) => [...runs, ...dropped])
+  const stories = storiesOf(looked.keys(), runs, { most: 20, wanted: new Set(shown) }, reading)
+  return [...looked]
+    .map(([at, states]) => explain(at, states, stories.get(at)!, traces))
+    .filter(
+      (each) =>
+        differing.has(each.path) || (each.cause.isLikely && each.cause.bugs[0] === knownBugs.logThread),
+    )
+    .sort(mostTellingFirst)
+}
+
+/** Znodes with a likely cause, then those that exist on one side only, then the earliest. */
+function mostTellingFirst(one: Explained, other: Explained): number {
+  const rank = ({ cause, states }: Explained) =>
+    (cause.isLikely ? 0 : 2) + (states.some(({ znode }) => znode === null) ? 0 : 1)
+  return rank(one) - rank(other) || byZxid(one.since ?? 0n, other.since ?? 0n)
+}
 
 /** Servers with equal znodes, the largest group first. */
 export function groupsOf(states: States): Difference['states'] {
@@ -22,7 +55,7 @@ export function groupsOf(states: States): Difference['states'] {
   return [...groups.values()].sort((a, b) => b.servers.length - a.servers.length)
 }
 
-export function explain(path: string, states: States, { changes }: Story, traces: Traces): Explained {
+function explain(path: string, states: States, { changes }: Story, traces: Traces): Explained {
   const groups = groupsOf(states)
   const deviations = groups.flatMap(
     ({ servers, znode }) =>

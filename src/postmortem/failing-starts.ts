@@ -76,7 +76,7 @@ function ofEpochs(server: Scanned, { servers }: Traces): Reason[] {
   // The lowest epoch that is true for its writes, and the latest that it can have promised.
   const numbers = { currentEpoch: server.currentEpoch, acceptedEpoch: Math.max(server.currentEpoch, leaders) }
   const writing = (file: keyof typeof numbers) => ({
-    text: `Stop server ${name}, write its ${file} again, and start it:`,
+    text: `Stop server ${name}, and write its ${file} again:`,
     commands: [`echo ${numbers[file]} > ${shellWord(inFolder(snapshots, file))}`],
   })
   const damaged = defects
@@ -117,7 +117,19 @@ function ofLogs(server: Scanned): Reason[] {
   const { name, defects, runs, snapshotFiles, log } = server
   const read = logsOfStart(server)
   const reasons = defects.flatMap(({ kind, file }): Reason[] => {
-    if (kind === 'epoch file' || (kind === 'empty log' && !read.includes(file))) return []
+    if (kind === 'logs in dataDir') {
+      const text = `Stop server ${name}, and move its logs to its dataLogDir:`
+      const commands = [`mv ${shellWord(server.logs)}/log.* ${shellWord(file)}`]
+      const trace = `server ${name} can't start: it has a dataLogDir, and its logs are still in dataDir`
+      return [{ trace, repair: { text, commands } }]
+    }
+    if (kind === 'epoch file' || (kind !== 'unreadable' && !read.includes(file))) return []
+    if (kind === 'last record') {
+      const trace = `Apache can't start on server ${name}: the last record of ${nameOf(file)} has a wrong checksum`
+      return [
+        { trace, rule: 'SERVICE-71', doubt: 'a power loss can do that, and zoospec’s server cuts it off' },
+      ]
+    }
     if (kind === 'unreadable') {
       const doubt = read.includes(file)
         ? `server ${name} may refuse to start, and its tree is not known`
@@ -127,17 +139,25 @@ function ofLogs(server: Scanned): Reason[] {
       ]
     }
     const repair = {
-      text: `Stop server ${name}, remove that empty file, and start it:`,
+      text: `Stop server ${name}, and remove that empty file:`,
       commands: [`rm ${shellWord(file)}`],
     }
     return [
       { trace: `Apache can't start on server ${name}: ${nameOf(file)} is empty`, doubt: whileCopied, repair },
     ]
   })
-  const isRecent = [...(log?.releases ?? [])].some((release) => !release.startsWith('3.4.'))
-  if (snapshotFiles.length > 0 || runs.length === 0 || !isRecent) return reasons
-  const trace = `Apache can't start on server ${name}: it has logs, and no snapshot`
-  return [...reasons, { trace, doubt: 'its dataDir may be missing from this copy' }]
+  const releases = [...(log?.releases ?? [])]
+  const isOld = releases.length > 0 && releases.every((release) => release.startsWith('3.4.'))
+  if (snapshotFiles.length > 0 || runs.length === 0 || isOld) return reasons
+  const trace = `server ${name} can't start: it has logs, and no snapshot`
+  return [
+    ...reasons,
+    {
+      trace,
+      rule: 'SERVICE-71',
+      doubt: 'its dataDir may be missing from this copy, or it is of release 3.4',
+    },
+  ]
 }
 
 function ofOwnLine({ name, sid, configuration }: Scanned): Reason[] {
@@ -163,7 +183,7 @@ function ofSharedIds({ servers, history }: Traces): Cause[] {
       ...{ rule: 'ELECTION-10', servers: inOrder(names), zxid: history.head, bugs: [], isLikely: false },
       ...(unused.length === 0 ? { doubt: 'they may be two copies of one server' } : {}),
       repair: {
-        text: `Stop ${named(names)}. Write into each file myid the N of the line server.N with that server's own address, and start them.${free}`,
+        text: `Stop ${named(names)}, and write into each file myid the N of the line server.N with that server's own address.${free}`,
         commands: [],
       },
     }

@@ -44,6 +44,18 @@ export function holesOf(server: Scanned, history: History): Hole[] {
   return holes
 }
 
+/** A server's runs from the first on that may not follow a snapshot or the run before it. */
+export function unfoundedRuns({ runs, snapshotFiles }: Scanned): Run[] {
+  let reached = snapshotFiles[0]?.zxid ?? -1n
+  for (const [at, { first, last }] of runs.entries()) {
+    reached = later(reached, snapshotFiles.findLast(({ zxid }) => zxid < first)?.zxid ?? -1n)
+    // Whether a new epoch follows shows only within a file.
+    if (reached < 0n || (first > reached + 1n && runs[at - 1]?.file !== runs[at]!.file)) return runs.slice(at)
+    reached = later(reached, last)
+  }
+  return []
+}
+
 export function repetitionsOf(server: Scanned): Repetition[] {
   const found: Repetition[] = []
   let logged = -1n

@@ -3,7 +3,7 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import { counterOf, epochOf, makeZxid } from '../core/tree/zxid.js'
 import type { Scanned } from './files/scan-server.js'
 import { differentLists, sidsIn } from './members.js'
-import { doing, named } from './server-names.js'
+import { doing, named, namesOf } from './server-names.js'
 
 /** Milliseconds by which the clocks of two servers may differ. */
 const skew = 2000
@@ -16,8 +16,6 @@ export interface Regression {
   /** Whether it then led, or followed a leader that had less too. */
   readonly isUnrepaired: boolean
 }
-
-const namesOf = (servers: readonly Scanned[]): string[] => servers.map(({ name }) => name)
 
 /** PROOF-38: a server keeps on disk what it has logged. */
 export function regressionsOf({ name, log }: Scanned): Regression[] {

@@ -1,6 +1,7 @@
 /** Faults that files show without a difference of the trees. */
 import { epochOf, formatHex, makeZxid } from '../core/tree/zxid.js'
 import { leaderThatCutItsOwn, type Traces } from './causes.js'
+import type { Comparison } from './compare-servers.js'
 import type { Discarded } from './discarded.js'
 import type { Scanned } from './files/scan-server.js'
 import { knownBugs as bugs } from './known-bugs.js'
@@ -105,4 +106,16 @@ export function epochsWithoutHistory(
 export function ofOrphan({ path, session, servers }: Report['orphans'][number], zxid: bigint): Cause {
   const trace = `${path} outlives its session ${formatHex(session)} on ${named(servers)}`
   return { trace, rule: 'SERVICE-59', servers, zxid, bugs: [bugs.orphan], isLikely: false }
+}
+
+/** Each orphan once, with the servers that have it. */
+export function allOrphans({ compared }: Comparison): Report['orphans'] {
+  const orphans = new Map<string, Report['orphans'][number]>()
+  for (const { server, orphans: own } of compared)
+    for (const orphan of own)
+      orphans.set(orphan.path, {
+        ...orphan,
+        servers: inOrder([...(orphans.get(orphan.path)?.servers ?? []), server.name]),
+      })
+  return [...orphans.values()]
 }

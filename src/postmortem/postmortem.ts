@@ -1,32 +1,30 @@
 /** Tells from the files of an ensemble's servers whether they agree, what was lost, and how that came about. */
-import type { Zxid } from '../../spec/vocabulary/index.js'
 import { adviceFor } from './advice.js'
 import { ofHole, type Traces } from './causes.js'
-import { ofLostCommit, ofOverwritten, ofUnproven, otherChanges } from './changed-folders.js'
-import { type Comparison, compareServers } from './compare-servers.js'
+import { otherChanges } from './changed-folders.js'
+import { ofLostCommit, ofOverwritten, ofUnproven, ofUnshown } from './lost-commits.js'
+import { settleHistory } from './settle-history.js'
 import { discardedOf, endsOf, wasCommitted } from './discarded.js'
 import { distinctTrees } from './distinct-trees.js'
-import { explain, type Explained } from './explain-differences.js'
+import { explainAll } from './explain-differences.js'
 import { failingStarts } from './failing-starts.js'
-import { transactionAt } from './files/read-transactions.js'
+import type { Piece } from './files/read-transactions.js'
 import { type Scanned, scanServer } from './files/scan-server.js'
 import type { Reading, ServerFiles } from './files/server-files.js'
-import { History } from './history.js'
-import { knownBugs, possibleIn } from './known-bugs.js'
+import { knownBugs } from './known-bugs.js'
 import { holesOf, repetitionsOf } from './log-traces.js'
 import { pathsChangedBy, pathsIn } from './lost-writes.js'
 import { absentMembers, currentMembers, differentLists, votersIn } from './members.js'
-import { epochsWithoutHistory, ofConflict, ofLoss, ofOrphan } from './other-faults.js'
+import { allOrphans, epochsWithoutHistory, ofConflict, ofLoss, ofOrphan } from './other-faults.js'
 import { formerState, type Overwritten, setAsideOverwritten } from './overwritten.js'
-import { byZxid, contains, later } from './ranges.js'
+import { contains } from './ranges.js'
 import type { ReplayPlan } from './replay.js'
 import { type Cause, type Report, reportFormat } from './report.js'
 import { eventsOf } from './server-logs/merge-events.js'
 import { inOrder } from './server-names.js'
 import { tellStory } from './tell-story.js'
 import { epochsOf } from './time-line.js'
-import { unknownsOf, verdictOf } from './verdict.js'
-import { storiesOf } from './znode-stories.js'
+import { rank, unknownsOf, verdictOf } from './verdict.js'
 
 /** The report, and what is needed to read the files again. */
 export interface Postmortem {
@@ -35,6 +33,8 @@ export interface Postmortem {
   /** Servers with the files that they had before they lost writes. */
   readonly former: readonly Scanned[]
   readonly overwritten: readonly Overwritten[]
+  /** Parts of older logs of which the trees show no trace. */
+  readonly unshown: readonly Piece[]
   readonly plan: ReplayPlan
 }
 
@@ -50,9 +50,9 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
   const replayedLast = repetitions.filter(({ last, after }) => last < after)
   const suspects = new Set(replayedLast.flatMap((each) => pathsIn(each, servers, reading, mostSuspects)))
   const wanted = [...(path === undefined ? [] : [path]), ...[...suspects].slice(0, mostSuspects)]
-  const { plan, comparison } = compare(servers, new Set(split?.flat()), reading, wanted)
+  const { plan, comparison } = settleHistory(servers, new Set(split?.flat()), reading, wanted)
   const { history } = plan
-  const { compared, uncompared, differing, asked } = comparison
+  const { compared, uncompared, differing, asked, unshown } = comparison
   const events = eventsOf(servers)
   const traces: Traces = {
     ...{ servers, compared, history, events, conflict: conflict && ofConflict(conflict, servers) },
@@ -74,7 +74,7 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
     const [, loss] = [...losses].find(([range]) => each.since !== null && contains(range, each.since)) ?? []
     return loss?.act === undefined ? each : { ...each, wrong: [], cause: loss }
   })
-  const orphans = orphansOf(comparison)
+  const orphans = allOrphans(comparison)
   const replayedHoles = traces.holes.filter(
     ({ cause, server, first }) =>
       cause !== 'snapshot' && compared.some((each) => each.server === server && each.snapshot < first),
@@ -94,6 +94,7 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
     ...open
       .filter((range) => !explained.some(({ since }) => since !== null && contains(range, since)))
       .map((each) => ofUnproven(each, traces)),
+    ...ofUnshown(unshown, traces),
     ...orphans
       .filter((orphan) => !differing.has(orphan.path))
       .slice(0, 1)
@@ -106,6 +107,7 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
   const sides = split ?? sidesOf(causes, servers)
   const former = [
     ...overwritten.map((each) => each.former[0]!),
+    ...unshown.map(({ server, pieces }) => formerState(server, pieces.at(-1)!.last)),
     ...[...lost, ...open].flatMap(({ servers: names, last }) =>
       servers
         .filter((server) => names.includes(server.name) && endsOf(server).includes(last))
@@ -120,7 +122,7 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
     )?.[0]
   }
   const results = { causes, differences, lost, open, orphans, absent, sides }
-  const { steps, needsChoice } = adviceFor(results, { servers, history, compared })
+  const { steps, needsChoice } = adviceFor(results, { servers, history, compared, voters })
   const report: Report = {
     format: reportFormat,
     ...verdictOf(results, comparison, written),
@@ -142,44 +144,7 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
     ...(path === undefined ? {} : { story: tellStory(path, asked.get(path)!, split ?? [], traces, reading) }),
     problems: servers.flatMap(({ problems }) => problems),
   }
-  return { report, servers, former, overwritten, plan }
-}
-
-/** The znodes that differ, and those that a repetition has damaged on all servers. */
-function explainAll(
-  { asked, differing, compared }: Comparison,
-  suspects: ReadonlySet<string>,
-  traces: Traces,
-  reading: Reading,
-): Explained[] {
-  const looked = new Map(
-    [...asked].filter(([at]) => suspects.has(at) && compared.length > 0).concat([...differing]),
-  )
-  const shown = [...looked.values()].flatMap((states) =>
-    [...states.values()].flatMap((znode) => (znode ? [znode.czxid, znode.mzxid] : [])),
-  )
-  const runs = traces.servers.flatMap(({ runs, dropped }) => [...runs, ...dropped])
-  const stories = storiesOf(looked.keys(), runs, { most: 20, wanted: new Set(shown) }, reading)
-  return [...looked]
-    .map(([at, states]) => explain(at, states, stories.get(at)!, traces))
-    .filter(
-      (each) =>
-        differing.has(each.path) || (each.cause.isLikely && each.cause.bugs[0] === knownBugs.logThread),
-    )
-    .sort(mostTellingFirst)
-}
-
-/** The first sentence has the first cause: certain ones come first, and of those an operator's acts. Each trace stands once. */
-function rank(found: readonly Cause[], servers: readonly Scanned[]): Cause[] {
-  const place = ({ doubt, act, warning, needsChoice }: Cause) =>
-    doubt === undefined ? Number(act === undefined) : warning !== undefined || needsChoice === true ? 2 : 3
-  const releases = servers.flatMap(({ log }) => [...(log?.releases ?? [])])
-  const ranked = found.toSorted((a, b) => place(a) - place(b))
-  return [
-    ...new Map(
-      ranked.map((cause) => [cause.trace, { ...cause, bugs: possibleIn(releases, cause.bugs) }]),
-    ).values(),
-  ]
+  return { report, servers, former, overwritten, unshown: unshown.flatMap(({ pieces }) => pieces), plan }
 }
 
 /** Servers that have lost writes to another list of members may still serve as an ensemble of their own. */
@@ -191,63 +156,4 @@ function sidesOf(causes: readonly Cause[], servers: readonly Scanned[]): Report[
   )?.servers
   const others = servers.map(({ name }) => name).filter((name) => apart?.includes(name) === false)
   return apart === undefined ? [] : [others, apart]
-}
-
-function compare(
-  servers: readonly Scanned[],
-  apart: ReadonlySet<string>,
-  reading: Reading,
-  wanted: readonly string[],
-) {
-  const attempt = (history: History, target: Zxid) => {
-    const ordered = [history.newest, ...servers.filter((server) => server !== history.newest)]
-    const plan: ReplayPlan = { history, target, runs: ordered.flatMap(({ runs }) => runs), reading }
-    return { plan, comparison: compareServers(ordered, plan, apart, wanted) }
-  }
-  const isUnbroken = (server: Scanned, last: Zxid, next: Zxid): boolean => {
-    if (server.log?.lines.some((line) => line.kind === 'sync' && line.by === 'TRUNC' && line.to === last))
-      return true
-    // An epoch often begins with a session's transaction, which leaves the tree's digest as it is.
-    const [before, after] = [last, next].map((zxid) => transactionAt(zxid, server.runs, reading)?.digest)
-    return before !== undefined && before.low === after?.low && before.high === after.high
-  }
-  const history = new History(servers, { isUnbroken })
-  let best = attempt(history, history.head)
-  // A copy of a running server can have a snapshot that is later than all logs.
-  const logged = best.plan.runs.reduce(
-    (most, { last }) => (last <= history.head ? later(most, history.upTo(last)) : most),
-    0n,
-  )
-  if (best.comparison.uncompared.length > 0 && logged > 0n && logged < history.head) {
-    const other = attempt(history, logged)
-    if (other.comparison.compared.length > best.comparison.compared.length) best = other
-  }
-  // Where logs differ, the digests of later transactions show which of them the leader had.
-  const leaders = best.comparison.compared
-    .filter(({ agreesWithLeader }) => agreesWithLeader === true)
-    .map(({ server }) => server)
-  if (best.comparison.differing.size === 0) return best
-  const isRefuted = (server: Scanned, epoch: number) =>
-    best.comparison.compared.some((each) => each.server === server && each.refuted.has(epoch))
-  const byLeader = new History(servers, { trusted: leaders, isRefuted, isUnbroken })
-  const ends = ({ segments }: History) => segments.map(({ last }) => last).join()
-  return ends(byLeader) === ends(history) ? best : attempt(byLeader, best.plan.target)
-}
-
-/** Znodes with a likely cause, then those that exist on one side only, then the earliest. */
-function mostTellingFirst(one: Explained, other: Explained): number {
-  const rank = ({ cause, states }: Explained) =>
-    (cause.isLikely ? 0 : 2) + (states.some(({ znode }) => znode === null) ? 0 : 1)
-  return rank(one) - rank(other) || byZxid(one.since ?? 0n, other.since ?? 0n)
-}
-
-function orphansOf({ compared }: Comparison): Report['orphans'] {
-  const orphans = new Map<string, Report['orphans'][number]>()
-  for (const { server, orphans: own } of compared)
-    for (const orphan of own)
-      orphans.set(orphan.path, {
-        ...orphan,
-        servers: inOrder([...(orphans.get(orphan.path)?.servers ?? []), server.name]),
-      })
-  return [...orphans.values()]
 }

@@ -14,3 +14,6 @@ export function doing(names: Iterable<string>, one: string, several: string): st
   const all = inOrder(names)
   return `${named(all)} ${all.length === 1 ? one : several}`
 }
+
+export const namesOf = (servers: readonly { readonly name: string }[]): string[] =>
+  servers.map(({ name }) => name)

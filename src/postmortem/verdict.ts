@@ -2,6 +2,7 @@
 import { numbered } from '../base/text/format-numbers.js'
 import type { Comparison } from './compare-servers.js'
 import type { Scanned } from './files/scan-server.js'
+import { possibleIn } from './known-bugs.js'
 import type { Cause, Report } from './report.js'
 import { doing, named } from './server-names.js'
 
@@ -9,6 +10,19 @@ type Found = Pick<Report, 'causes' | 'differences' | 'absent'>
 
 /** A znode that the lost transactions of a cause have changed. */
 type Written = (cause: Cause) => string | undefined
+
+/** The first sentence has the first cause: certain ones come first, and of those an operator's acts. Each trace stands once. */
+export function rank(found: readonly Cause[], servers: readonly Scanned[]): Cause[] {
+  const place = ({ doubt, act, warning, needsChoice }: Cause) =>
+    doubt === undefined ? Number(act === undefined) : warning !== undefined || needsChoice === true ? 2 : 3
+  const releases = servers.flatMap(({ log }) => [...(log?.releases ?? [])])
+  const ranked = found.toSorted((a, b) => place(a) - place(b))
+  return [
+    ...new Map(
+      ranked.map((cause) => [cause.trace, { ...cause, bugs: possibleIn(releases, cause.bugs) }]),
+    ).values(),
+  ]
+}
 
 export function verdictOf(
   found: Found,

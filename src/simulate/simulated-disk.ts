@@ -38,6 +38,11 @@ export class SimulatedDisk implements Disk {
     return this.syncs.length
   }
 
+  /** Of all files. */
+  get paths(): Iterable<string> {
+    return this.names.keys()
+  }
+
   /** Ends the oldest sync: the content of its file at the time of the call is durable. */
   finishSync(): void {
     this.syncs.shift()?.()

@@ -24,9 +24,9 @@ const faults = [
   ['reconfigure', 'crash', 'split', 'isolate'],
 ] as const
 
-test('no copy of a simulated ensemble has a fault, and healed ensembles are clean', async (t) => {
+test('no copy of a simulated ensemble has a fault, and healed ensembles are clean but for unproven proposals', async (t) => {
   t.timeout(3_600_000)
-  const counts = { clean: 0, unknown: 0, fault: 0, torn: 0, discarding: 0, changing: 0 }
+  const counts = { clean: 0, unknown: 0, fault: 0, torn: 0, discarding: 0, changing: 0, unproven: 0 }
   const hasEachKind = () => counts.clean > 2 * seeds && counts.discarding > 0 && counts.changing > 0
   // A few seeds may lack a kind of history, so further ones are taken until each was judged.
   for (let seed = first; seed < first + (hasEachKind() ? seeds : 10 * seeds); seed++) {
@@ -39,7 +39,11 @@ test('no copy of a simulated ensemble has a fault, and healed ensembles are clea
       if (report.epochs.some(({ moments }) => moments.some(({ text }) => text.endsWith('was discarded'))))
         counts.discarding++
       if (servers.some(({ notables }) => notables.length > 0)) counts.changing++
-      if (report.verdict === 'fault' || (isHealed && report.verdict !== 'clean'))
+      const isUnproven =
+        report.causes.length > 0 &&
+        report.causes.every(({ zxid }) => report.open!.some((range) => range.first === zxid))
+      if (isHealed && isUnproven) counts.unproven++
+      if (report.verdict === 'fault' || (isHealed && report.verdict !== 'clean' && !isUnproven))
         t.fail(`CLEAN_SEED=${seed}: ${report.sentence}`)
     }
   }

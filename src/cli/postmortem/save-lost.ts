@@ -6,6 +6,7 @@ import { wrongServers } from '../../postmortem/advice.js'
 import { distinctTrees, identityOf } from '../../postmortem/distinct-trees.js'
 import { type Piece, piecesOf, transactionsOf } from '../../postmortem/files/read-transactions.js'
 import type { Scanned } from '../../postmortem/files/scan-server.js'
+import { unfoundedRuns } from '../../postmortem/log-traces.js'
 import { visitLostZnodes } from '../../postmortem/lost-writes.js'
 import type { Overwritten } from '../../postmortem/overwritten.js'
 import type { Postmortem } from '../../postmortem/postmortem.js'
@@ -45,6 +46,7 @@ export function saveLost(found: Postmortem, folder: string): string[] {
       saveOverwritten(found, each, join(folder, `overwritten-${at + 1}`), saved),
     ),
     ...saveOtherTrees(found, folder, saved),
+    ...saveLooseLogs(found, folder),
   ]
 }
 
@@ -88,6 +90,23 @@ function saveOtherTrees(
     lines.push(...saveTree(state, own, `${isFormer ? 'older files of ' : ''}server ${name}`, saved))
   })
   return lines
+}
+
+/** Transactions that no saved tree need show: those that a server has set aside, and those that it can't apply to a whole tree. */
+function saveLooseLogs(found: Postmortem, folder: string): string[] {
+  const { report, servers, unshown } = found
+  if (report.verdict === 'clean') return []
+  return servers.flatMap((server) => {
+    const whole = [...server.dropped, ...unfoundedRuns(server)]
+    const pieces = [
+      ...whole.map((run) => ({ ...run, run })),
+      ...unshown.filter(({ run }) => run.server === server && !whole.includes(run)),
+    ]
+    if (pieces.length === 0) return []
+    const own = join(folder, folderName('server', [server.name]))
+    mkdirSync(own, { recursive: true })
+    return saveTransactions(found, pieces, own)
+  })
 }
 
 /** What one of several ensembles has written since they parted, and its tree. */

@@ -2,7 +2,7 @@
 import { OpCode, type Zxid } from '../../../spec/vocabulary/index.js'
 import { inFolder } from '../../server/storage/disk.js'
 import { reasonOf } from '../../server/storage/errors.js'
-import { frameSize } from '../../server/storage/log/log-format.js'
+import { endMark, frameSize } from '../../server/storage/log/log-format.js'
 import { type LogReader, readLog } from '../../server/storage/log/log-reader.js'
 import { lastDropped, logsAfter, type NamedFile, sorted } from '../../server/storage/names.js'
 import { decodeLeniently } from '../../base/text/decode-text.js'
@@ -36,7 +36,7 @@ export interface Notable {
 }
 
 export interface Defect {
-  readonly kind: 'epoch file' | 'empty log' | 'unreadable'
+  readonly kind: 'epoch file' | 'empty log' | 'unreadable' | 'last record' | 'logs in dataDir'
   readonly file: string
 }
 
@@ -61,16 +61,21 @@ export interface Scanned extends ServerFiles {
   currentEpoch: number
 }
 
+export const hasFiles = ({ runs, dropped, snapshotFiles }: Scanned): boolean =>
+  runs.length + dropped.length + snapshotFiles.length > 0
+
 /** The longest record that Apache reads with the default `jute.maxbuffer`. */
 const longestRecord = 2 * 0xf_ffff
 const everything = (1n << 63n) - 1n
 
-export function scanServer(files: ServerFiles, { progress }: Reading): Scanned {
+export function scanServer(given: ServerFiles, { progress }: Reading): Scanned {
+  const files = withLogsInDataDir(given) ?? given
   const { disk, snapshots, logs, name } = files
   const names = disk.list(snapshots)
   const snapshotFiles = sorted('snapshot', names)
   const last = snapshotFiles.at(-1)?.zxid ?? 0n
   const [problems, defects] = [[] as string[], [] as Defect[]]
+  if (files !== given) defects.push({ kind: 'logs in dataDir', file: given.logs })
   const readEpoch = (name: string): number | undefined => {
     if (!names.includes(name)) return undefined
     const file = inFolder(snapshots, name)
@@ -111,6 +116,13 @@ export function scanServer(files: ServerFiles, { progress }: Reading): Scanned {
   for (const run of server.runs) server.last = later(server.last, run.last)
   server.currentEpoch = Math.max(epochFiles.current ?? 0, epochOf(server.last))
   return server
+}
+
+/** A server refuses to start if it gets a `dataLogDir` and its logs stay in `dataDir`. So they are still its history. */
+function withLogsInDataDir(files: ServerFiles): ServerFiles | undefined {
+  const { disk, snapshots, logs, unusedLogs = [] } = files
+  if (!unusedLogs.includes(snapshots) || sorted('log', disk.list(logs)).length > 0) return undefined
+  return { ...files, logs: snapshots, unusedLogs: unusedLogs.filter((folder) => folder !== snapshots) }
 }
 
 /** A log is named for its first transaction. One with another name is none of this server's, and harmless if no start reads it. */
@@ -172,8 +184,12 @@ class LogScan {
     if (problem === undefined && log.isZeroFrom(at)) return false
     const next = log.laterRecord()
     if (problem === undefined && next === undefined) return false
+    const isComplete = next === undefined && this.hasEndMark(at)
+    if (isComplete) this.server.defects.push({ kind: 'last record', file: this.file })
     const rest =
-      next === undefined ? '; nothing follows, as after a crash or in a copy of a running server' : ''
+      next === undefined && !isComplete
+        ? '; nothing follows, as after a crash or in a copy of a running server'
+        : ''
     this.server.problems.push(
       `${this.file}: bytes ${at} to ${next ?? log.size} are damaged: ${problem ?? 'zeros'}${rest}`,
     )
@@ -183,6 +199,18 @@ class LogScan {
     this.isAfterDamage = true
     log.skipTo(next)
     return true
+  }
+
+  /** Apache takes a record without its end mark for the end of the log, and refuses one that has it and a wrong checksum. */
+  private hasEndMark(at: number): boolean {
+    const file = this.server.disk.open(this.file)
+    try {
+      const bytes = Buffer.alloc(4)
+      const length = file.read(bytes, 0, 4, at + 8) === 4 ? bytes.readInt32BE() : 0
+      return length > 0 && file.read(bytes, 0, 1, at + length + frameSize - 1) === 1 && bytes[0] === endMark
+    } finally {
+      file.close()
+    }
   }
 
   private add(header: TxnHeader, at: number, size: number): void {
