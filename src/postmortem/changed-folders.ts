@@ -135,8 +135,15 @@ function ofMinority(traces: Traces, voters: readonly string[], reading: Reading)
     .filter(({ first, last }) => first <= last)
   if (tail.length === 0) return []
   const isEmpty = reached === 0n && history.head > makeZxid(1, 1)
+  // Only a SNAP, or the deletion of logs, leaves a snapshot that no log reaches.
+  const lacksLogs = lacking.some(
+    ({ runs, last }) => counterOf(last) !== 0n && runs.every((run) => run.last < last),
+  )
   const sign =
-    tail.length > 1 || isEmpty || signOfCommit(tail[0]!, holders, () => true, reading) !== undefined
+    tail.length > 1 ||
+    isEmpty ||
+    lacksLogs ||
+    signOfCommit(tail[0]!, holders, () => true, reading) !== undefined
   if (!sign) return []
   const names = namesOf(lacking)
   const act =

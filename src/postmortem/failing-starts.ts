@@ -18,12 +18,14 @@ type Reason = Pick<Cause, 'trace' | 'doubt' | 'repair'> & { readonly rule?: stri
 const whileCopied = 'a copy of a running server can look the same, so stop it and copy again'
 
 export function failingStarts(traces: Traces): Cause[] {
-  const known = [...ofKnownBugs(traces), ...ofSharedIds(traces)]
+  const known = ofKnownBugs(traces)
+  const twins = ofSharedIds(traces)
   const others = traces.servers.flatMap((server): Cause[] => {
     if (known.some(({ servers }) => servers.includes(server.name))) return []
     const fatal = lastFatalLine(server, traces)
     const reasons = [...ofEpochs(server, traces), ...ofLogs(server), ...ofOwnLine(server)]
-    if (reasons.length === 0 && fatal !== undefined) reasons.push(ofFatalLine(server, fatal))
+    const isTwin = twins.some(({ servers }) => servers.includes(server.name))
+    if (reasons.length === 0 && !isTwin && fatal !== undefined) reasons.push(ofFatalLine(server, fatal))
     return reasons.map(({ doubt, ...reason }) => ({
       ...{
         rule: 'BROADCAST-80',
@@ -37,7 +39,7 @@ export function failingStarts(traces: Traces): Cause[] {
       ...(doubt === undefined || fatal !== undefined ? {} : { doubt }),
     }))
   })
-  return [...known, ...others]
+  return [...known, ...twins, ...others]
 }
 
 function logsOfStart({ disk, logs, snapshotFiles }: Scanned): string[] {

@@ -1,11 +1,11 @@
 /** Following the advice loses no write. */
 import { execFileSync } from 'node:child_process'
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import type { Report } from '../../src/postmortem/report.js'
 import { temporaryFolder } from '../support/folders.js'
-import { type Made, makeFolders, writes } from './made-files.js'
+import { type Made, makeFolders, versionOf, writes } from './made-files.js'
 import { reportOf } from './run-postmortem.js'
 
 function emptiesNothing(t: ExecutionContext, { advice }: Report): void {
@@ -35,4 +35,40 @@ test.serial('the first command saves the files of every server', async (t) => {
   execFileSync('sh', ['-c', advice[0]!.commands[0]!], { cwd, stdio: 'ignore' })
   const saved = execFileSync('tar', ['-tf', readdirSync(cwd)[0]!], { cwd, encoding: 'utf8' })
   for (const sid of [1, 2, 3]) t.true(saved.includes(`zk${sid}/data/version-2/log.100000001`), saved)
+})
+
+const textOf = ({ advice }: Report): string => advice.map(({ text }) => text).join('\n')
+const threeIn = (t: ExecutionContext): string =>
+  makeFolders(temporaryFolder(t), { log: agreed }, { log: agreed }, { log: agreed })
+
+test.serial('emptied servers start after one with data, and a quorum of them gets a warning', async (t) => {
+  const folder = threeIn(t)
+  rmSync(versionOf(folder, 1), { recursive: true })
+  t.regex(textOf(await reportOf(folder)), /If it is stopped, start server 2, which has the newest writes/)
+  rmSync(versionOf(folder, 2), { recursive: true })
+  t.regex(textOf(await reportOf(folder)), /Don't let servers 1 and 2 elect a leader without server 3/)
+})
+
+test.serial('a whole last record with a wrong checksum is repaired while the quorum runs', async (t) => {
+  const folder = threeIn(t)
+  writeFileSync(
+    join(folder, 'zk1/zoo.cfg'),
+    [1, 2, 3].map((sid) => `server.${sid}=zk${sid}:2888:3888\n`).join(''),
+  )
+  const log = join(versionOf(folder, 3), 'log.100000001')
+  const bytes = readFileSync(log)
+  writeFileSync(log, bytes.fill('x', bytes.lastIndexOf('/2-3'), bytes.lastIndexOf('/2-3') + 1))
+  const report = await reportOf(folder)
+  t.regex(report.sentence, /can't start on server 3: the last record of log\.100000001 has a wrong checksum/)
+  t.regex(textOf(report), /^Stop server 3\. Move the data of server 3 away/m)
+})
+
+test.serial('PROOF-34: an epoch that began twice by the servers’ logs is not clean', async (t) => {
+  const folder = threeIn(t)
+  for (const sid of [1, 2])
+    writeFileSync(
+      join(folder, `zk${sid}/server.log`),
+      `2026-01-01 12:01:5${sid},000 - INFO - Have quorum of supporters; setting last processed zxid: 0x200000000\n`,
+    )
+  t.regex((await reportOf(folder)).sentence, /epoch 2 began twice, led by servers 1 and 2/)
 })

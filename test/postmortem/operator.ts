@@ -86,7 +86,7 @@ export const acts = {
     for (const machine of chosen) machine.stop().listed = listed
   },
   'gives a myid twice': ({ ensemble, chosen: [machine], random }) => {
-    machine!.stop().myid = random.pick(ensemble.machines.filter((other) => other !== machine)).number
+    machine!.stop().myid = random.pick(ensemble.machines.filter((other) => other !== machine)).image.myid
   },
 } satisfies Record<string, Act>
 

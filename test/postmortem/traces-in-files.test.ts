@@ -65,6 +65,16 @@ const cases: Readonly<
     'fault',
     /^\/1-2 is not the same on servers 1 and 2 as on server 3/,
   ],
+  'logs from before a SNAP end with writes that no tree has': [
+    [purged, purged, { ...purged, log: [...writes(1, 1, 6), ...purged.log] }],
+    'unknown',
+    /^writes may be lost: older logs of server 3 have a change of \/1-5 \(0x100000005\)/,
+  ],
+  'logs from before a SNAP end with writes that the trees have': [
+    [purged, purged, { ...purged, log: [...writes(1, 1, 3), ...purged.log] }],
+    'clean',
+    /^no difference/,
+  ],
   'a server got the first epoch by SNAP': [
     [whole, whole, { snapshot: all.slice(0, 5), log: all.slice(5) }],
     'clean',
@@ -161,11 +171,11 @@ for (const [title, [servers, verdict, sentence]] of Object.entries(cases))
   })
 
 test('PROOF-30: proposals never committed if the logs of a quorum show that it ran throughout', async (t) => {
-  const verdictWith = async (between: string) => {
+  const verdictWith = async (...between: string[]) => {
     const folder = makeFolders(temporaryFolder(t), whole, whole, { log: writes(1, 1, 6) })
     const lines = [
       ['12:00:59', 'Learner received UPTODATE message'],
-      ['12:01:30', between],
+      ...between.map((text, step) => [`12:01:3${step}`, text]),
       ['12:01:40', 'Getting a diff from the leader 0x100000004'],
       ['12:01:41', 'Learner received UPTODATE message'],
     ]
@@ -179,6 +189,10 @@ test('PROOF-30: proposals never committed if the logs of a quorum show that it r
   t.is(await verdictWith('LOOKING'), 'clean')
   t.is(await verdictWith('Starting quorum peer'), 'unknown')
   t.is(await verdictWith('Truncating log to get in sync with the leader 0x100000004'), 'unknown')
+  const looking = (zxid: string) => `New election. My id = 1, proposed zxid=${zxid}`
+  t.is(await verdictWith(looking('0x100000004'), 'Starting quorum peer'), 'clean')
+  t.is(await verdictWith(looking('0x100000006'), 'Starting quorum peer'), 'unknown')
+  t.is(await verdictWith('Learner received UPTODATE message', 'Starting quorum peer'), 'unknown')
 })
 
 test('a minority’s proposals are not lost where the configuration has more voters than folders are given', async (t) => {
