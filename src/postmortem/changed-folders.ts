@@ -135,9 +135,10 @@ function ofMinority(traces: Traces, voters: readonly string[], reading: Reading)
     .filter(({ first, last }) => first <= last)
   if (tail.length === 0) return []
   const isEmpty = reached === 0n && history.head > makeZxid(1, 1)
-  // Only a SNAP, or the deletion of logs, leaves a snapshot that no log reaches.
+  // A server's logs reach its own snapshots. After a SNAP, zoospec's server has only that one.
   const lacksLogs = lacking.some(
-    ({ runs, last }) => counterOf(last) !== 0n && runs.every((run) => run.last < last),
+    ({ runs, snapshotFiles, last }) =>
+      snapshotFiles.length > 1 && counterOf(last) !== 0n && runs.every((run) => run.last < last),
   )
   const sign =
     tail.length > 1 ||

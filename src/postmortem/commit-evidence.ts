@@ -81,7 +81,7 @@ export function provenWithout(zxid: Zxid, time: number, events: readonly ServerE
   const isWithout = (own: readonly ServerEvent[]): boolean => {
     if (!own.some((event) => event.time < time) || own.some(({ isUndated }) => isUndated === true))
       return false
-    let [mayHave, hasMovedOn] = [true, false]
+    let [mayHave, hasMovedOn] = [own[0]!.kind !== 'start', false]
     for (const event of own) {
       const { kind } = event
       const joins = kind === 'follows' || kind === 'leads'

@@ -15,7 +15,7 @@ import { lastDropped } from '../../src/server/storage/names.js'
 
 const folder = '/data/version-2'
 
-/** Copies during the faults, and a last one after all servers serve again. */
+/** Copies during the faults, and a last one of a single moment after all servers serve again. */
 export async function* copiesOf(
   schedule: Schedule,
 ): AsyncGenerator<{ files: ServerFiles[]; isHealed: boolean }> {
@@ -32,13 +32,14 @@ export async function* copiesOf(
   const ensemble: SimulatedEnsemble = new SimulatedEnsemble(schedule, { logger: loggerOf })
   const { queue } = ensemble
   const random = new Random(schedule.seed, 99)
-  const copyAll = async (): Promise<ServerFiles[]> => {
+  const pauseUpTo = (most: number) => ensemble.runUntil(queue.now + random.below(most))
+  const copyAll = async (pause: (most: number) => Promise<void>): Promise<ServerFiles[]> => {
     const files: ServerFiles[] = []
     for (const member of ensemble.members) {
-      const disk = await copyOf(member, () => ensemble.runUntil(queue.now + random.below(20)), random)
+      const disk = await copyOf(member, () => pause(20), random)
       const log = schedule.seed % 2 === 0 ? structuredClone(logs.get(member.sid)) : undefined
       files.push({ name: String(member.sid), disk, snapshots: folder, logs: folder, log })
-      await ensemble.runUntil(queue.now + random.below(300))
+      await pause(300)
     }
     return files
   }
@@ -52,11 +53,11 @@ export async function* copiesOf(
     if (leader !== undefined)
       applyFault(ensemble, { type: 'isolate', sid: Number(leader.sid), for: 1000 + random.below(5000) })
     await ensemble.runUntil(queue.now + 1000 + random.below(3000))
-    yield { files: await copyAll(), isHealed: false }
+    yield { files: await copyAll(pauseUpTo), isHealed: false }
   }
   healAll(ensemble)
   await recover(ensemble)
-  yield { files: await copyAll(), isHealed: true }
+  yield { files: await copyAll(() => Promise.resolve()), isHealed: true }
   if (ensemble.violation !== undefined) throw ensemble.violation
 }
 

@@ -112,6 +112,9 @@ export function scanServer(given: ServerFiles, { progress }: Reading): Scanned {
   scanFolder(logs, server.runs)
   for (const folder of [...kept.map((each) => inFolder(snapshots, each)), ...(files.unusedLogs ?? [])])
     scanFolder(folder, server.dropped)
+  // A server doesn't sync what it has dropped, so a power loss can damage that.
+  const isDropped = (file: string) => kept.some((folder) => file.startsWith(inFolder(snapshots, folder)))
+  server.defects = defects.filter(({ file }) => !isDropped(file))
   leaveOutStrayLogs(server)
   for (const run of server.runs) server.last = later(server.last, run.last)
   server.currentEpoch = Math.max(epochFiles.current ?? 0, epochOf(server.last))
