@@ -77,9 +77,10 @@ test('without dates, a vote shows what its server had before a synchronization',
 
 test('estimated times prove nothing', (t) => {
   const events = [0, 60_000].map((time) => ({ kind: 'follows', server: '1', time }) as const)
-  t.deepEqual(provenWithout(1000, events), ['1'])
+  t.deepEqual(provenWithout(0x1_0000_0001n, 1000, events), ['1'])
   t.deepEqual(
     provenWithout(
+      0x1_0000_0001n,
       1000,
       events.map((event) => ({ ...event, isUndated: true })),
     ),

@@ -50,7 +50,7 @@ export function findServers(folders: readonly string[], search = new DataSearch(
         sid: server.sid,
         disk,
       },
-      configuration: texts.find((text) => /^\s*server\./m.test(text ?? '')) ?? texts[0],
+      configuration: configurationOf(texts),
       logFiles: beside.filter(isServerLog),
     }
   })
@@ -119,4 +119,11 @@ function filesBelow(folder: string, depth: number): string[] {
       ? filesBelow(path, depth - 1)
       : []
   })
+}
+
+/** The newest list of members. If that is a dynamic file, the keys of zoo.cfg follow it. */
+function configurationOf(texts: readonly (string | undefined)[]): string | undefined {
+  const members = texts.find((text) => /^\s*server\./m.test(text ?? ''))
+  const keys = texts.find((text) => /^\s*dynamicConfigFile/m.test(text ?? ''))
+  return members === undefined || keys === undefined ? (members ?? texts[0]) : `${members}\n${keys}`
 }
