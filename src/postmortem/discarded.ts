@@ -87,11 +87,22 @@ function droppedBefore(evidence: Evidence): Discarded[] {
     server.dropped
       .filter(({ file, last }) => file.includes(`-${last.toString(16)}/`) && !history.excludes(last))
       .filter(({ last }) => !server.runs.some((run) => contains(run, last)))
+      .map((run) => afterHistory(run, evidence.events))
       .map(({ first, last }) => ({
         ...{ first, last, servers: [server.name], epoch: epochOf(last) + 1, isOnQuorum: false },
         isDead: isDead({ first, last }, [server], votersIn(members), evidence),
       })),
   )
+}
+
+/** After a SNAP, a dropped log has committed transactions too. The vote of the next leader shows where they end. */
+function afterHistory({ first, last }: Range, events: readonly ServerEvent[]): Range {
+  const leads = events.find((event) => event.kind === 'leads' && event.epoch > epochOf(last))
+  const vote = events.findLast(
+    ({ kind, server, time }) => kind === 'looking' && server === leads?.server && time <= leads.time,
+  )
+  const end = vote?.kind === 'looking' ? vote.zxid : undefined
+  return { first: end !== undefined && end >= first && end < last ? end + 1n : first, last }
 }
 
 /** PROOF-30: a write is dead if each quorum has a server that never acknowledged it. */

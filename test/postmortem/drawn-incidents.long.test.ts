@@ -6,7 +6,7 @@ import test from 'ava'
 import { firstSeed, isNight } from '../support/runs.js'
 import { judgeIncident } from './judge-incident.js'
 
-const seeds = Number(process.env['INCIDENTS'] ?? (isNight ? 1000 : 40))
+const seeds = Number(process.env['INCIDENTS'] ?? (isNight ? 1000 : 80))
 const first = Number(process.env['INCIDENT_SEED'] ?? firstSeed(seeds))
 
 test('an operator’s mistakes are reported, and their repair loses no acknowledged write', async (t) => {

@@ -172,7 +172,7 @@ export class Machine {
   }
 }
 
-export function diskOf(files: Image['files']): SimulatedDisk {
+function diskOf(files: Image['files']): SimulatedDisk {
   const disk = new SimulatedDisk()
   for (const [path, bytes] of files) {
     disk.makeFolder(path.slice(0, path.lastIndexOf('/')))

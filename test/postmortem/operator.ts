@@ -38,7 +38,7 @@ const deleting =
     }
   }
 
-export const acts = {
+const acts = {
   empties: onEach(({ files }) => files.clear()),
   'rolls back': onEach((image, { number }, { earlier }) => {
     const { files, lines, ...settings } = earlier[number - 1]!
@@ -90,9 +90,9 @@ export const acts = {
   },
 } satisfies Record<string, Act>
 
-export type ActName = keyof typeof acts
+type ActName = keyof typeof acts
 
-export interface Incident {
+interface Incident {
   /** As it is when its folders are copied. */
   readonly ensemble: OperatedEnsemble
   readonly done: readonly ActName[]
