@@ -135,7 +135,7 @@ export async function drawIncident(seed: number): Promise<Incident> {
     await ensemble.wait(random.below(1500))
     disturb()
     await ensemble.wait(random.below(2) * random.below(4000))
-    for (const _ of moments.filter((moment) => moment === round)) {
+    while (done.length < moments.filter((moment) => moment <= round).length) {
       const name = random.pick(Object.keys(acts) as ActName[])
       const chosen = some(
         random.pick([1, 1, (machines.length + 1) / 2, (machines.length + 1) / 2, machines.length]),
