@@ -185,7 +185,7 @@ function ofSharedIds({ servers, history }: Traces): Cause[] {
       ...{ rule: 'ELECTION-10', servers: inOrder(names), zxid: history.head, bugs: [], isLikely: false },
       ...(unused.length === 0 ? { doubt: 'they may be two copies of one server' } : {}),
       repair: {
-        text: `Stop ${named(names)}, and write into each file myid the N of the line server.N with that server's own address.${free}`,
+        text: `Stop ${named(names)}, and write into each file myid the N of the line server.N with that server's own address.${free} Check the myid of the other servers too.`,
         commands: [],
       },
     }

@@ -45,6 +45,9 @@ export class Repairer {
         machine.stop().listed = machines.map(({ number }) => number)
     if (sentence.includes('into each file myid'))
       for (const machine of after('Stop')) machine.stop().myid = machine.number
+    if (sentence.startsWith('Check the myid'))
+      for (const machine of machines.filter(({ image, number }) => image.myid !== number))
+        machine.stop().myid = machine.number
     await this.startEach(after('(?:Start|Then start|If .*, start)'))
     if (sentence.startsWith('Then start the others')) await this.startEach(machines)
     if (sentence.startsWith('Decide which of the trees') && !this.hasChosen) await this.repairByHand()
