@@ -14,7 +14,7 @@ import { byZxid, formatRange, later } from './ranges.js'
 import type { Report, Step } from './report.js'
 import { named, namesOf } from './server-names.js'
 
-type Found = Pick<Report, 'causes' | 'differences' | 'lost' | 'orphans' | 'absent' | 'sides'>
+type Found = Pick<Report, 'causes' | 'differences' | 'lost' | 'open' | 'orphans' | 'absent' | 'sides'>
 
 /** The servers with a fault in their data. */
 export function wrongServers({ causes, differences }: Pick<Found, 'causes' | 'differences'>): Set<string> {
@@ -219,6 +219,18 @@ function replaceData(found: Found, folders: Folders): Step[] {
   )
   const others = folders.servers.filter((server) => !right.includes(server))
   const emptied = namesOf(others)
+  const own = [...found.lost, ...(found.open ?? [])].filter(({ servers }) =>
+    servers.some((name) => emptied.includes(name)),
+  )
+  const [written] = own.flatMap(({ paths }) => paths)
+  const dropped =
+    written === undefined
+      ? []
+      : [
+          step(
+            `The folders that the next step moves have writes that the others lack, such as one to ${written}. --recover saves them in transactions.ndjson.`,
+          ),
+        ]
   const mayRun = folders.voters !== undefined && isMajority(namesOf(right), folders.voters)
   const starts = [
     `${mayRun ? 'If it is stopped, start' : 'Start'} server ${first}, which has the right data.`,
@@ -226,6 +238,7 @@ function replaceData(found: Found, folders: Folders): Step[] {
     mayRun ? 'Wait until they serve.' : 'A server serves only once a quorum runs.',
   ]
   return [
+    ...dropped,
     step(
       `Stop ${mayRun ? named(emptied) : 'all servers'}. Move the data of ${named(emptied)} away. These paths are those of the folders that were read:`,
       ...pathsOf(others.filter(hasFiles)).map(

@@ -64,7 +64,7 @@ function lastFatalLine({ name, runs }: Scanned, { events }: Traces): string | un
 const ofFatalLine = ({ name }: Scanned, text: string): Reason => ({
   trace: `server ${name} doesn't serve: its log ends with "${text}"`,
   repair: {
-    text: `The lines around that one in the log of server ${name} name the reason. Remove it, and ask again.`,
+    text: `The lines around that one in the log of server ${name} name the reason. Read them, and keep its files as they are.`,
     commands: [],
   },
 })

@@ -62,7 +62,11 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
   const members = currentMembers(history.newest, servers, comparison.members)
   const discarded = conflict === undefined ? discardedOf({ servers, history, events, members, reading }) : []
   const lacking = discarded
-    .filter(({ isDead }) => isDead !== true)
+    // The servers' own logs name the ends of an overwritten history too, which has a cause of its own.
+    .filter(
+      ({ isDead, last }) =>
+        isDead !== true && !overwritten.some(({ former }) => endsOf(former[0]!).includes(last)),
+    )
     .map((each) => ({ ...each, paths: pathsChangedBy(each, servers, reading) }))
   const lost = lacking.filter(wasCommitted)
   const open = lacking.filter((each) => !wasCommitted(each) && each.paths.length > 0)

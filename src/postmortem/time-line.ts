@@ -93,6 +93,9 @@ function notesOf({ holes }: Traces, discarded: readonly Discarded[], causes: rea
     epoch: epochOf(zxid),
     moment: { time: null, kind, server, text },
   })
+  // Doubts would distract from a fault that is certain.
+  const certain = causes.filter(({ doubt }) => doubt === undefined)
+  const marked = certain.length > 0 ? certain : causes
   return [
     ...holes
       .filter(({ cause }) => cause === 'snapshot')
@@ -114,7 +117,7 @@ function notesOf({ holes }: Traces, discarded: readonly Discarded[], causes: rea
           `${formatRange(each)} reached only ${named(each.servers)}, and was discarded`,
         ),
       ),
-    ...causes.map(({ zxid, servers, trace }) => note(zxid, 'fault', servers[0] ?? null, trace)),
+    ...marked.map(({ zxid, servers, trace }) => note(zxid, 'fault', servers[0] ?? null, trace)),
   ]
 }
 

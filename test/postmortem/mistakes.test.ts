@@ -74,3 +74,7 @@ test('every kept mistake is tested', (t) => {
   const tested = [...Object.keys(mistakes), 'shrunk-to-three'].map((name) => `${name}.tar.xz`)
   t.deepEqual(readdirSync('test/postmortem/mistakes').sort(), tested.sort())
 })
+
+test.serial('the ends of an overwritten history are not reported as writes that no file has', async (t) => {
+  t.deepEqual((await reportOf(archiveOf('foreign-folder-won'))).lost, [])
+})
