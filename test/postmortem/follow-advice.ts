@@ -9,6 +9,8 @@ import { shuffled } from './operator.js'
 const patience = 20_000
 const servers = String.raw`servers? ((?:zk)?\d(?:(?:, | and )(?:zk)?\d)*)`
 
+export const backupOf = ({ zxid }: { zxid: bigint }): string => `snapshot.${zxid.toString(16)}`
+
 export class Repairer {
   /** Whether a step has asked for `--recover`. */
   hasSaved = false
@@ -81,7 +83,7 @@ export class Repairer {
     for (const machine of ensemble.machines) if (machine !== kept) machine.stop().files.clear()
     if (tree?.isFormer === false) await this.startEach([kept])
     if (kept.process === undefined) {
-      const name = `snapshot.${tree?.zxid.toString(16)}`
+      const name = tree && backupOf(tree)
       const backup = [...this.saved].find(([path]) => basename(path) === name)?.[1]
       if (tree !== undefined && backup === undefined) throw new Error(`--recover has not saved ${name}`)
       kept.stop().files = new Map(backup && [[`${kept.folders.snapshots}/${name}`, backup]])

@@ -5,7 +5,7 @@ import { postmortem } from '../../src/postmortem/postmortem.js'
 import { noCompression } from '../../src/simulate/ensemble/simulated-member.js'
 import { newFolder, removeFolder } from '../support/folders.js'
 import { filesIn, writesInFile, writesInTree } from './find-writes.js'
-import { Repairer } from './follow-advice.js'
+import { backupOf, Repairer } from './follow-advice.js'
 import { type Image, OperatedEnsemble } from './operated-ensemble.js'
 import { drawIncident } from './operator.js'
 
@@ -68,9 +68,17 @@ export async function judgeIncident(seed: number) {
     lost.filter((write) => !saved.has(write)),
     '1: lost writes that are not saved',
   )
+  expectNone(
+    (report.trees ?? [])
+      .map(backupOf)
+      .filter((name) => ![...recovered.keys()].some((path) => path.endsWith(name))),
+    '1: trees of the report that have no backup',
+  )
 
   const repairer = new Repairer(ensemble, report, recovered, new Random(seed, 3))
-  await repairer.repair()
+  await repairer
+    .repair()
+    .catch((error: Error) => failures.push(`2: the advice can't be followed: ${error.message}`))
   const states = machines.map(
     ({ process, failure }) => failure ?? (process?.core === undefined ? 'waits' : 'serves'),
   )

@@ -50,8 +50,11 @@ export function saveLost(found: Postmortem, folder: string): string[] {
   ]
 }
 
-/** The identities of the trees that are saved. */
+/** The trees that are saved. */
 type Saved = Set<string>
+
+/** Equal trees can be at different zxids, and people look for the backup with the zxid that the report names. */
+const keyOf = ({ tree }: Replayed): string => `${identityOf(tree)} ${tree.lastProcessedZxid}`
 
 const folderName = (kind: string, names: readonly string[]): string =>
   `${kind}-${names.join('-').replace(/[^\w-]/g, '_')}`
@@ -84,7 +87,7 @@ function saveOtherTrees(
   const lines: string[] = []
   if (report.verdict === 'clean') return lines
   distinctTrees(servers, former, plan, (state, { name }, isFormer) => {
-    if (saved.has(identityOf(state.tree))) return
+    if (saved.has(keyOf(state))) return
     const own = join(folder, folderName(isFormer ? 'former' : 'server', [name]))
     mkdirSync(own, { recursive: true })
     lines.push(...saveTree(state, own, `${isFormer ? 'older files of ' : ''}server ${name}`, saved))
@@ -234,7 +237,7 @@ function saveBestTree(found: Postmortem, folder: string, saved: Saved): string[]
 
 function saveTree(state: Replayed | string, folder: string, whose: string, saved: Saved): string[] {
   if (typeof state === 'string') return [`no backup of ${whose}: ${state}`]
-  saved.add(identityOf(state.tree))
+  saved.add(keyOf(state))
   const file = join(folder, fileName('snapshot', state.tree.lastProcessedZxid))
   writeFileSync(file, '')
   for (const piece of writeSnapshot(state.tree, [...state.sessions])) appendFileSync(file, piece)
