@@ -84,6 +84,11 @@ export class DataDirectory {
       logger,
       ...(onApplied && { onApplied }),
     })
+    // FILES-30: Apache can't start beside such a file, and a log of a later epoch wouldn't replace it.
+    for (const file of recovered.headlessLogs) {
+      logger.warn({ file }, 'the log has no header and no transaction, as after a crash: removed')
+      disk.remove(file)
+    }
     const mayBeLost = recovered.isFresh && !config.dbAutocreate && !isDeclaredNew(disk, config)
     return { ...recovered, mayBeLost }
   }

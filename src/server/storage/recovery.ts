@@ -29,6 +29,8 @@ export interface Recovered {
   /** Whether the next start would not find the same without a new snapshot. */
   readonly needsSnapshot: boolean
   readonly transactions: number
+  /** The paths of the logs that a crash left without a header. */
+  readonly headlessLogs: readonly string[]
 }
 
 export interface RecoveryOptions {
@@ -86,6 +88,7 @@ export function recover(options: RecoveryOptions): Recovered {
     isFresh: zxid === undefined && replay.count === 0,
     needsSnapshot: zxid === undefined || removed > 0,
     transactions: replay.count,
+    headlessLogs: replay.headless,
   }
 }
 

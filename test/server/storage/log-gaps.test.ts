@@ -1,5 +1,5 @@
 /** ZOOKEEPER-2332: missing transactions in the middle of the logs are detected. */
-import { readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { logHeader } from '../../../src/server/storage/log/log-format.js'
@@ -37,6 +37,7 @@ for (const [damage, harm] of Object.entries(damages)) {
       message,
     )
     t.is(/no transactions in log\.4/.test(message), damage !== 'missing', message)
+    t.is(existsSync(logs[1]!), damage !== 'missing')
   })
 }
 
@@ -83,6 +84,16 @@ test('SERVICE-70: the end of the last log after a crash is no gap', async (t) =>
     const again = await start(dataDir)
     t.deepEqual(pathsOf(again), ['/a', '/b', '/c', '/d', '/g'], damage)
     await again.kill()
+  }
+})
+
+test('FILES-30: a start removes a log without a header, beside which Apache would not start', async (t) => {
+  for (const damage of ['empty', 'half a header', 'all zeros']) {
+    const { dataDir, logs } = await namedLogs(t)
+    damages[damage]!(logs[2]!)
+    writeFileSync(logs[2]!.replace('log.7', 'log.200000001'), logOf([0x2_0000_0001n]))
+    await (await start(dataDir)).stop()
+    t.deepEqual(logs.map(existsSync), [true, true, false], damage)
   }
 })
 

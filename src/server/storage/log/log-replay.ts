@@ -28,6 +28,8 @@ interface LogReplayOptions {
 export class LogReplay {
   /** Transactions that were applied. */
   count = 0
+  /** The logs that a crash left without a header. */
+  readonly headless: string[] = []
   /** The file of the last transaction. */
   private lastFile: string | undefined
   /** Logs since then in which there was none. */
@@ -93,12 +95,10 @@ export class LogReplay {
 
   /** A crash between creating a log and writing its header; nothing in it was ever acknowledged. */
   private checkHeadless(name: string, log: LogReader): void {
-    if (log.size < logHeaderSize || log.isZeroFrom(0)) return
-    throw new StorageError(
-      inFolder(this.options.folder, name),
-      'not a transaction log: the header is missing',
-      'Restore it from a backup',
-    )
+    const file = inFolder(this.options.folder, name)
+    if (log.size >= logHeaderSize && !log.isZeroFrom(0))
+      throw new StorageError(file, 'not a transaction log: the header is missing', 'Restore it from a backup')
+    this.headless.push(file)
   }
 
   /** Only zeros may follow the last record. A record after them shows that others are missing. */
