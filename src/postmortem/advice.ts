@@ -209,7 +209,9 @@ function replaceData(found: Found, folders: Folders): Step[] {
   const right = folders.compared.map(({ server }) => server).filter(({ name }) => !wrong.has(name))
   if (right.length === 0)
     return [
-      step('No server has all data. Empty none, and send the saved transactions again by a client.'),
+      step(
+        'No server has all data and can start. Empty none, and send the saved transactions again by a client.',
+      ),
       choosing,
     ]
   const instead = protect(right, found, folders)

@@ -2,9 +2,9 @@
 import { counterOf, epochOf, formatHex, makeZxid } from '../core/tree/zxid.js'
 import { fileName } from '../server/storage/names.js'
 import { givingOneList } from './advice.js'
-import { hasFiles } from './files/scan-server.js'
+import { hasFiles, type Scanned } from './files/scan-server.js'
 import type { Traces } from './causes.js'
-import { signOfCommit } from './commit-evidence.js'
+import { outlastsSyncLimit, signOfCommit } from './commit-evidence.js'
 import type { Reading } from './files/server-files.js'
 import { differentLists, isMajority } from './members.js'
 import {
@@ -27,6 +27,7 @@ export function otherChanges(traces: Traces, voters: readonly string[], reading:
   return [
     ...ofRegressions(traces),
     ...ofMissingLogs(traces),
+    ...traces.servers.flatMap(ofRecreatedLog),
     ...ofStandalone(traces),
     ...ofMinority(traces, voters, reading),
     ...ofUnconfirmed(traces),
@@ -43,7 +44,7 @@ function ofRegressions({ servers }: Traces): Cause[] {
   const { server, had, has } = first
   return [
     {
-      trace: `by its log, server ${server} had ${formatHex(had)}, started again with ${has === 0n ? 'nothing' : formatHex(has)}, and no leader gave it back`,
+      trace: `by its log, server ${server} had ${formatHex(had)}, started again with ${has === 0n ? 'nothing' : formatHex(has)}, and never got it back`,
       ...{ bugs: [], isLikely: false, needsChoice: true, rule: 'PROOF-38', zxid: had },
       servers: inOrder(found.map((each) => each.server)),
       act: actOfRegressions(found)!,
@@ -102,6 +103,28 @@ function ofMissingLogs({ servers }: Traces): Cause[] {
   ]
 }
 
+/** A standalone server has no leader that would send it the transactions of a lost log again. */
+function ofRecreatedLog({ name, log }: Scanned): Cause[] {
+  const lines =
+    log?.lines.filter(({ kind }) => kind === 'start' || kind === 'new log').sort((a, b) => a.time - b.time) ??
+    []
+  let [newest, isRestartedAlone] = [-1n, false]
+  for (const line of lines) {
+    if (line.kind === 'new log' && isRestartedAlone && line.zxid === newest)
+      return [
+        {
+          trace: `by its log, server ${name} created ${fileName('log', newest)} again after a restart`,
+          ...{ rule: 'PROOF-38', servers: [name], zxid: newest, bugs: [], isLikely: false },
+          doubt: 'the first file was deleted with its writes, unless a crash had left it empty',
+          warning: 'Look for that file in your backups.',
+        },
+      ]
+    if (line.kind === 'new log') newest = line.zxid
+    isRestartedAlone = line.kind === 'start' && line.isStandalone === true
+  }
+  return []
+}
+
 /** Members have no transactions of epoch 0, unless they began as one server. Then all have them. */
 function ofStandalone({ servers, history }: Traces): Cause[] {
   const alone = servers
@@ -144,6 +167,7 @@ function ofMinority(traces: Traces, voters: readonly string[], reading: Reading)
     tail.length > 1 ||
     isEmpty ||
     lacksLogs ||
+    outlastsSyncLimit(tail[0]!, history.newest, reading) ||
     signOfCommit(tail[0]!, holders, () => true, reading) !== undefined
   if (!sign) return []
   const names = namesOf(lacking)

@@ -5,11 +5,14 @@ import { counterOf, epochOf, formatHex } from '../core/tree/zxid.js'
 import { piecesOf, transactionsOf } from './files/read-transactions.js'
 import type { Scanned } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'
+import { settingIn } from './members.js'
 import { contains, type Range } from './ranges.js'
 import type { ServerEvent } from './server-logs/server-log.js'
 
 /** Milliseconds by which the clocks of two servers may differ. */
 const skew = 2000
+/** Milliseconds, as in Apache's sample of zoo.cfg. */
+const usualSyncLimit = 10_000
 
 const allRuns = ({ runs, dropped }: Scanned) => [...runs, ...dropped]
 
@@ -50,6 +53,14 @@ export function signOfCommit(
       return `server ${server.name} continued from them in epoch ${epochOf(next.first)}`
   }
   return usedSession(range, holders, reading)
+}
+
+/** A leader drops the followers that don't acknowledge a proposal within `syncLimit`, and so its quorum. */
+export function outlastsSyncLimit(range: Range, holder: Scanned, reading: Reading): boolean {
+  const setting = (key: string) => Number(settingIn(holder.configuration, key))
+  const limit = setting('syncLimit') * setting('tickTime') || usualSyncLimit
+  const first = timeOf(range, [holder], reading) ?? Infinity
+  return holder.runs.some((run) => contains(range, run.last) && run.lastTime > first + limit)
 }
 
 /** A client gets its session when its creation is committed. Only a local session that becomes global doesn't wait (SESSION-96). */

@@ -6,14 +6,13 @@ import { inFolder } from '../server/storage/disk.js'
 import { logsAfter, sorted } from '../server/storage/names.js'
 import type { Traces } from './causes.js'
 import type { Scanned } from './files/scan-server.js'
+import { unpackedName } from './files/server-files.js'
 import { knownBugs as bugs } from './known-bugs.js'
-import { sidsIn } from './members.js'
+import { sidsIn, votersIn } from './members.js'
 import { sharingIds } from './operator-acts.js'
 import type { Cause } from './report.js'
 import { doing, inOrder, named } from './server-names.js'
-
-/** A reason that the files of one server show. */
-type Reason = Pick<Cause, 'trace' | 'doubt' | 'repair'> & { readonly rule?: string }
+import { ofSetup, type Reason } from './wrong-setup.js'
 
 const whileCopied = 'a copy of a running server can look the same, so stop it and copy again'
 
@@ -23,7 +22,12 @@ export function failingStarts(traces: Traces): Cause[] {
   const others = traces.servers.flatMap((server): Cause[] => {
     if (known.some(({ servers }) => servers.includes(server.name))) return []
     const fatal = lastFatalLine(server, traces)
-    const reasons = [...ofEpochs(server, traces), ...ofLogs(server), ...ofOwnLine(server)]
+    const reasons = [
+      ...ofEpochs(server, traces),
+      ...ofLogs(server),
+      ...ofPackedLogs(server),
+      ...ofSetup(server, traces.servers),
+    ]
     const isTwin = twins.some(({ servers }) => servers.includes(server.name))
     if (reasons.length === 0 && !isTwin && fatal !== undefined) reasons.push(ofFatalLine(server, fatal))
     return reasons.map(({ doubt, ...reason }) => ({
@@ -70,7 +74,7 @@ const ofFatalLine = ({ name }: Scanned, text: string): Reason => ({
 })
 
 /** PROOF-32: a server has accepted its currentEpoch and the epochs of its writes. */
-function ofEpochs(server: Scanned, { servers }: Traces): Reason[] {
+function ofEpochs(server: Scanned, { servers, history }: Traces): Reason[] {
   const { name, snapshots, epochFiles, defects, last } = server
   const { current, accepted } = epochFiles
   const others = servers.filter((other) => other !== server)
@@ -107,6 +111,16 @@ function ofEpochs(server: Scanned, { servers }: Traces): Reason[] {
       },
     ]
   const promised = Math.max(...others.map((other) => other.epochFiles.accepted ?? other.currentEpoch))
+  const isObserver = votersIn(server.configuration)?.includes(name) === false
+  if (!isObserver && server.currentEpoch > promised && history.upTo(last) < history.head)
+    return [
+      {
+        trace: `server ${name} is behind, and would win an election with the epoch ${server.currentEpoch}, which no other server has accepted`,
+        rule: 'BROADCAST-47',
+        doubt: 'its epoch files were changed, unless it was copied after a later election',
+        warning: `Don't start server ${name}: the others would drop what it lacks.`,
+      },
+    ]
   if (accepted === undefined || others.length === 0 || accepted <= Math.max(promised, server.currentEpoch))
     return []
   const trace = `server ${name} can't join the leader of epoch ${leaders}: its acceptedEpoch is ${accepted}`
@@ -133,12 +147,22 @@ function ofLogs(server: Scanned): Reason[] {
       ]
     }
     if (kind === 'unreadable') {
-      const doubt = read.includes(file)
-        ? `server ${name} may refuse to start, and its tree is not known`
-        : 'no start reads that file, but its transactions were not checked'
-      return [
-        { trace: `${nameOf(file)} of server ${name} has bytes that can't be read`, rule: 'FILES-32', doubt },
-      ]
+      const trace = `${nameOf(file)} of server ${name} has bytes that can't be read`
+      return read.includes(file)
+        ? [
+            {
+              trace,
+              rule: 'SERVICE-71',
+              doubt: `server ${name} may refuse to start, and its tree is not known`,
+            },
+          ]
+        : [
+            {
+              trace,
+              rule: 'FILES-32',
+              doubt: 'no start reads that file, but its transactions were not checked',
+            },
+          ]
     }
     const repair = {
       text: `Stop server ${name}, and remove that empty file:`,
@@ -162,13 +186,19 @@ function ofLogs(server: Scanned): Reason[] {
   ]
 }
 
-function ofOwnLine({ name, sid, configuration }: Scanned): Reason[] {
-  const listed = sidsIn(configuration)
-  if (sid === undefined || listed.length === 0 || listed.includes(sid)) return []
+/** Log rotation may take transaction logs for text. */
+function ofPackedLogs({ name, disk, logs, snapshotFiles }: Scanned): Reason[] {
+  const names = disk.list(logs)
+  const all = sorted('log', names.map(unpackedName))
+  const packed = logsAfter(all, snapshotFiles.at(-1)?.zxid ?? -1n).find((log) => !names.includes(log.name))
+  if (packed === undefined) return []
   return [
     {
-      trace: `server ${name} can't start: its list of members lacks its myid ${sid}`,
-      doubt: 'that is right for a server that was removed',
+      trace: `server ${name} can't start with all its data: ${packed.name} is compressed`,
+      repair: {
+        text: `Stop server ${name}, unpack its logs, and run this command again:`,
+        commands: [`gunzip ${shellWord(logs)}/log.*.gz`],
+      },
     },
   ]
 }

@@ -47,10 +47,11 @@ export function holesOf(server: Scanned, history: History): Hole[] {
 /** A server's runs from the first on that may not follow a snapshot or the run before it. */
 export function unfoundedRuns({ runs, snapshotFiles }: Scanned): Run[] {
   let reached = snapshotFiles[0]?.zxid ?? -1n
-  for (const [at, { first, last }] of runs.entries()) {
+  for (const [at, { first, last, isAfterDamage }] of runs.entries()) {
     reached = later(reached, snapshotFiles.findLast(({ zxid }) => zxid < first)?.zxid ?? -1n)
     // Whether a new epoch follows shows only within a file.
-    if (reached < 0n || (first > reached + 1n && runs[at - 1]?.file !== runs[at]!.file)) return runs.slice(at)
+    const isCut = isAfterDamage || runs[at - 1]?.file !== runs[at]!.file
+    if (reached < 0n || (first > reached + 1n && isCut)) return runs.slice(at)
     reached = later(reached, last)
   }
   return []

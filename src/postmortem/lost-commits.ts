@@ -49,8 +49,9 @@ export function ofUnproven(open: Discarded, traces: Traces): Cause {
     trace: `${traces.history.excludes(open.last) ? `epoch ${open.epoch}` : 'a later epoch'} began without ${formatRange(open)}, which ${doing(open.servers, 'has', 'have')}`,
     ...{ ...byOperator, rule: 'PROOF-41', servers: open.servers, zxid: open.first },
     doubt: `no client was told of that, unless ${act ?? (others.length > 0 ? rolledBack(others) : 'folders were changed')}`,
-    wanted:
-      'whether a folder was changed; the other servers’ own logs at level INFO (--log) show if they ran throughout',
+    wanted: those(traces, others).every(({ log }) => log?.lines.some(({ kind }) => kind === 'start'))
+      ? 'whether a folder was changed while its server was stopped'
+      : 'whether a folder was changed; the other servers’ own logs at level INFO (--log) show if they ran throughout',
     ...warningFor(holders, open.epoch),
   }
 }

@@ -5,6 +5,13 @@ const lines = (text = '') => [...text.matchAll(/^\s*server\.(\d+)\s*[=:](.*)$/gm
 
 export const sidsIn = (text: string | undefined): string[] => lines(text).map(([, sid]) => sid!)
 
+/** The quorum and election ports of each member. */
+export const portsIn = (text: string | undefined): Map<string, string | undefined> =>
+  new Map(lines(text).map(([, sid, rest]) => [sid!, /(\d+:\d+)(?::[a-z]+)?\s*(?:[;|]|$)/.exec(rest!)?.[1]]))
+
+export const settingIn = (text: string | undefined, key: string): string | undefined =>
+  new RegExp(`^\\s*${key}[ \\t=:]+(\\S+)`, 'm').exec(text ?? '')?.[1]
+
 /** The ids of the voters in a configuration's text; undefined if it has none, or weights decide. */
 export function votersIn(text: string | undefined): readonly string[] | undefined {
   if (lines(text).length === 0 || /^\s*group\./m.test(text!)) return undefined

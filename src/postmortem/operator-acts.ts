@@ -21,11 +21,17 @@ export interface Regression {
 export function regressionsOf({ name, log }: Scanned): Regression[] {
   const lines = log?.lines.toSorted((a, b) => a.time - b.time) ?? []
   const found: Regression[] = []
-  let [had, isStarted] = [0n, false]
+  let [had, isStarted, isAlone] = [0n, false, false]
   for (const [at, line] of lines.entries()) {
-    if (line.kind === 'start') isStarted = true
-    // The first record of a new file may be lost in a crash.
-    if (line.kind === 'new log') had = line.zxid - 1n
+    if (line.kind === 'start') [isStarted, isAlone] = [true, line.isStandalone === true]
+    if (line.kind === 'new log') {
+      // A standalone server doesn't vote, so its first log shows what it started with.
+      if (isAlone && isStarted && line.zxid <= had)
+        found.push({ server: name, had, has: line.zxid - 1n, isUnrepaired: true })
+      // The first record of a new file may be lost in a crash.
+      had = line.zxid - 1n
+      isStarted &&= !isAlone
+    }
     if (line.kind === 'sync' && line.by !== 'DIFF') had = 0n
     if (line.kind !== 'looking' || line.zxid === undefined) continue
     const has = line.zxid > 0n ? line.zxid : 0n

@@ -6,7 +6,7 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import { counterOf, epochOf, makeZxid } from '../core/tree/zxid.js'
 import type { Run, Scanned } from './files/scan-server.js'
 import { type Conflict, firstConflict } from './log-traces.js'
-import { byZxid } from './ranges.js'
+import { byZxid, contains } from './ranges.js'
 
 /** A history that only older files have. */
 export interface Overwritten {
@@ -98,4 +98,19 @@ export function formerState(server: Scanned, last: Zxid): Scanned {
     snapshotFiles: snapshotsUpTo(server, last),
     last,
   }
+}
+
+/** A server at each point that its own logs don't continue from: before a SNAP, and at the end of what it has dropped. */
+export function statesBeforeSnaps(server: Scanned): Scanned[] {
+  const { runs, dropped, snapshotFiles, droppedSnapshots } = server
+  const ends = [...runs.map(({ last }) => last), ...snapshotFiles.map(({ zxid }) => zxid)].sort(byZxid)
+  const beforeSnaps = snapshotFiles
+    .slice(1)
+    .filter(({ zxid }) => !runs.some((run) => contains(run, zxid)))
+    .flatMap(({ zxid }) => ends.findLast((end) => end < zxid && end > 0n) ?? [])
+  const droppedEnds = [
+    ...dropped.map(({ last }) => last),
+    ...droppedSnapshots.map(({ zxid }) => zxid),
+  ].filter((end) => end > 0n && !dropped.some((run) => contains(run, end + 1n)))
+  return [...new Set([...beforeSnaps, ...droppedEnds])].map((end) => formerState(server, end))
 }

@@ -16,7 +16,7 @@ import { holesOf, repetitionsOf } from './log-traces.js'
 import { pathsChangedBy, pathsIn } from './lost-writes.js'
 import { absentMembers, currentMembers, differentLists, votersIn } from './members.js'
 import { allOrphans, epochsWithoutHistory, ofConflict, ofLoss, ofOrphan } from './other-faults.js'
-import { formerState, type Overwritten, setAsideOverwritten } from './overwritten.js'
+import { formerState, type Overwritten, setAsideOverwritten, statesBeforeSnaps } from './overwritten.js'
 import { contains } from './ranges.js'
 import type { ReplayPlan } from './replay.js'
 import { type Cause, type Report, reportFormat } from './report.js'
@@ -76,7 +76,9 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
   const explained = explainAll(comparison, suspects, traces, reading).map((each) => {
     // A server that has kept committed writes is not the wrong one.
     const [, loss] = [...losses].find(([range]) => each.since !== null && contains(range, each.since)) ?? []
-    return loss?.act === undefined ? each : { ...each, wrong: [], cause: loss }
+    const isExplained =
+      loss !== undefined && (loss.act !== undefined || each.cause.bugs[0] === knownBugs.earlySnapshot)
+    return isExplained ? { ...each, wrong: [], cause: loss } : each
   })
   const orphans = allOrphans(comparison)
   const replayedHoles = traces.holes.filter(
@@ -111,6 +113,8 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
   const sides = split ?? sidesOf(causes, servers)
   const former = [
     ...overwritten.map((each) => each.former[0]!),
+    // Only the first conflict is known, so no history tells what older files have of their own.
+    ...(conflict === undefined ? [] : servers.flatMap(statesBeforeSnaps)),
     ...unshown.map(({ server, pieces }) => formerState(server, pieces.at(-1)!.last)),
     ...[...lost, ...open].flatMap(({ servers: names, last }) =>
       servers
@@ -129,7 +133,7 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
   const { steps, needsChoice } = adviceFor(results, { servers, history, compared, voters })
   const report: Report = {
     format: reportFormat,
-    ...verdictOf(results, comparison, written),
+    ...verdictOf(results, comparison, written, steps.length > 0 ? history.newest.name : undefined),
     unknowns: unknownsOf(servers, absent),
     servers: servers.map(({ name, snapshots, last, currentEpoch, log }) => ({
       ...{ name, folder: snapshots, last, currentEpoch, releases: [...(log?.releases ?? [])] },

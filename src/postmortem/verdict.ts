@@ -24,10 +24,12 @@ export function rank(found: readonly Cause[], servers: readonly Scanned[]): Caus
   ]
 }
 
+/** @param firstToStart the server with the newest writes, if a quorum lacks them */
 export function verdictOf(
   found: Found,
   comparison: Comparison,
   written: Written,
+  firstToStart: string | undefined,
 ): Pick<Report, 'verdict' | 'sentence'> {
   const [first] = found.causes
   if (found.differences.length > 0 || found.causes.some(({ doubt }) => doubt === undefined))
@@ -57,7 +59,9 @@ export function verdictOf(
     }
   const all =
     'no difference; every committed transaction in these files is on every server, or will get there'
-  return { verdict: 'clean', sentence: compared.length === 1 ? agree : all }
+  const condition =
+    firstToStart === undefined ? '' : ` if server ${firstToStart} takes part in the next election`
+  return { verdict: 'clean', sentence: compared.length === 1 ? agree : all + condition }
 }
 
 function faultOf({ causes, differences }: Found, isCut: boolean, written: Written): string {

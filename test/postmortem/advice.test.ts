@@ -72,3 +72,26 @@ test.serial('PROOF-34: an epoch that began twice by the servers’ logs is not c
     )
   t.regex((await reportOf(folder)).sentence, /epoch 2 began twice, led by servers 1 and 2/)
 })
+
+/** Changes a byte of the second record of a server's log. */
+function rot(folder: string, sid: number): void {
+  const log = join(versionOf(folder, sid), 'log.100000001')
+  writeFileSync(log, readFileSync(log).fill(7, 150, 152))
+}
+
+test.serial(
+  'a server with damage that its start reads is not relied on, even if its snapshot is later',
+  async (t) => {
+    const newest = { snapshot: writes(1, 1, 4), log: writes(1, 1, 6) }
+    const folder = makeFolders(temporaryFolder(t), { log: writes(1, 1, 3) }, { log: writes(1, 1, 6) }, newest)
+    for (const sid of [2, 3]) rot(folder, sid)
+    emptiesNothing(t, await reportOf(folder))
+  },
+)
+
+test.serial('--recover saves the records that follow a damaged one', async (t) => {
+  const [folder, saved] = [makeFolders(temporaryFolder(t), { log: writes(1, 1, 6) }), temporaryFolder(t)]
+  rot(folder, 1)
+  emptiesNothing(t, await reportOf(folder, '--recover', saved))
+  t.regex(readFileSync(join(saved, 'server-1/transactions.ndjson'), 'utf8'), /"\/1-3"[^]*"\/1-6"/)
+})

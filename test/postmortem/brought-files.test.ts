@@ -140,3 +140,12 @@ async function unpacksBackslashes(t: ExecutionContext): Promise<void> {
 const backslashes = 'a zip may have backslashes in its paths'
 if (spawnSync('unzip', ['-v']).status === 0) test(backslashes, unpacksBackslashes)
 else skipMissing(backslashes, 'unzip')
+
+test('a server whose zoo.cfg names no dataLogDir reads the logs in dataDir, even if others are newer', (t) => {
+  const folder = makeFolders(temporaryFolder(t), { log: writes(1, 1, 5) })
+  const former = join(folder, 'zk1/datalog/version-2')
+  mkdirSync(former, { recursive: true })
+  writeFileSync(join(former, 'log.100000009'), '')
+  writeFileSync(join(folder, 'zk1/zoo.cfg'), 'dataDir=/var/data\n')
+  t.like(findServers([folder])[0], { logs: versionOf(folder, 1), unusedLogs: [former] })
+})

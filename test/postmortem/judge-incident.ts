@@ -23,10 +23,12 @@ function servedBy(ensemble: OperatedEnsemble): Set<string> {
   return new Set(first.filter((write) => others.every((tree) => tree.includes(write))))
 }
 
-/** What the servers settle on if all of them just start. */
-async function settledHistory(seed: number, images: readonly Image[]): Promise<Set<string>> {
+/** What the servers settle on if all of them just start. @param first the place of one that must not miss the election */
+async function settledHistory(seed: number, images: readonly Image[], first: number): Promise<Set<string>> {
   const ensemble = new OperatedEnsemble(seed, images)
   ensemble.queue.now = 3_600_000
+  ensemble.machines[first]?.start()
+  await ensemble.wait(100)
   for (const machine of ensemble.machines) machine.start()
   await ensemble.wait(8000, () => ensemble.isServing)
   return servedBy(ensemble)
@@ -61,7 +63,12 @@ export async function judgeIncident(seed: number) {
     if (writes.length > 0) failures.push(`${what}: ${writes.length}, such as ${writes[0]}`)
   }
 
-  const settled = await settledHistory(seed, images)
+  const voter = /if server (\S+) takes part/.exec(report.sentence)?.[1]
+  const settled = await settledHistory(
+    seed,
+    images,
+    report.servers.findIndex(({ name }) => name === voter),
+  )
   const lost = existing.filter((write) => !settled.has(write))
   expectNone(report.verdict === 'clean' ? lost : [], '1: clean despite lost writes')
   expectNone(

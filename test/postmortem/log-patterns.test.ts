@@ -129,3 +129,24 @@ test('ZOOKEEPER-2623 is fixed in 3.8.5 and 3.9.3', (t) => {
   )
   t.deepEqual(affected, ['3.8.4', '3.9.2'])
 })
+
+test.serial(
+  'PROOF-38: the own log of a standalone server shows that it started with less than it had',
+  async (t) => {
+    const sentenceAfter = async (...logs: string[]) => {
+      const folder = makeFolders(temporaryFolder(t), { log: writes(0, 1, 9) })
+      const lines = logs.flatMap((name) => ['Starting server', `Creating new log file: ${name}`])
+      writeFileSync(
+        join(folder, 'zk1/server.log'),
+        lines.map((text, step) => `2026-01-01 12:00:0${step},000 - INFO - ${text}\n`).join(''),
+      )
+      return (await reportOf(folder)).sentence
+    }
+    t.regex(await sentenceAfter('log.1', 'log.5'), /^no fault/)
+    t.regex(
+      await sentenceAfter('log.5', 'log.1'),
+      /had 0x4, started again with nothing.*server 1 was emptied$/,
+    )
+    t.regex(await sentenceAfter('log.5', 'log.5'), /^writes may be lost: .* created log\.5 again/)
+  },
+)

@@ -82,8 +82,8 @@ const cases: Readonly<
   ],
   'one server has a new epoch, and less than the others': [
     [{ log: writes(1, 1, 4) }, { log: writes(1, 1, 4) }, { log: writes(1, 1, 3), currentEpoch: 2 }],
-    'clean',
-    /^no difference/,
+    'unknown',
+    /^writes may be lost: server 3 is behind, and would win an election with the epoch 2/,
   ],
   'a repetition changes nothing': [
     [whole, whole, { log: [...all, ...writes(2, 2, 3)] }],
@@ -193,6 +193,22 @@ test('PROOF-30: proposals never committed if the logs of a quorum show that it r
   t.is(await verdictWith(looking('0x100000004'), 'Starting quorum peer'), 'clean')
   t.is(await verdictWith(looking('0x100000006'), 'Starting quorum peer'), 'unknown')
   t.is(await verdictWith('Learner received UPTODATE message', 'Starting quorum peer'), 'unknown')
+})
+
+test('PROOF-41: a quorum that lacks the newest writes may be behind, but not by more than syncLimit', async (t) => {
+  const upTo = (last: number) =>
+    reportOf(makeFolders(temporaryFolder(t), ...[3, 3, last].map((end) => ({ log: writes(1, 1, end) }))))
+  t.regex((await upTo(14)).sentence, /^no difference; .* if server 3 takes part in the next election$/)
+  t.regex(
+    (await upTo(15)).sentence,
+    /^writes may be lost: servers 1 and 2 are a quorum without the committed/,
+  )
+})
+
+test('a snapshot with writes that a quorum had is no early snapshot', async (t) => {
+  const holder = { snapshot: writes(1, 1, 6), log: [], currentEpoch: 2 }
+  const { sentence } = await reportOf(makeFolders(temporaryFolder(t), whole, holder, holder))
+  t.regex(sentence, /0x100000005 to 0x100000006 was on servers 2 and 3, and epoch 2 began without it$/)
 })
 
 test('a minority’s proposals are not lost where the configuration has more voters than folders are given', async (t) => {

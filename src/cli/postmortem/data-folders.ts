@@ -1,15 +1,18 @@
 /** Finds the folders with snapshots or transaction logs, and tells them from those that an operator has set aside. */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { decodeLeniently } from '../../base/text/decode-text.js'
+import { unpackedName } from '../../postmortem/files/server-files.js'
 import { lastDropped, sorted, versionFolder } from '../../server/storage/names.js'
 
 export interface DataFolder {
   readonly path: string
   readonly hasSnapshots: boolean
   readonly hasLogs: boolean
+  readonly hasEpochs: boolean
   /** The content of the file `myid` in it or beside it. */
   readonly sid: string | undefined
+  readonly myidFile: string | undefined
 }
 
 /** How deep below a given folder data is looked for. */
@@ -27,6 +30,11 @@ export const isFolder = (path: string): boolean =>
 const sidIn = (folder: string): string | undefined =>
   /^\s*(\d+)\s*$/.exec(textOf(join(folder, 'myid')) ?? '')?.[1]
 
+function myidOf(...folders: string[]): Pick<DataFolder, 'sid' | 'myidFile'> {
+  const folder = folders.find((each) => sidIn(each) !== undefined)
+  return { sid: folder && sidIn(folder), myidFile: folder && join(folder, 'myid') }
+}
+
 export const hasData = (folder: string): boolean => new DataSearch().below(folder).length > 0
 
 /** Finds each folder once, however many paths lead to it. */
@@ -40,9 +48,13 @@ export class DataSearch {
     if (this.seen.has(real)) return []
     this.seen.add(real)
     const names = readdirSync(path)
-    const [hasSnapshots, hasLogs] = [sorted('snapshot', names).length > 0, sorted('log', names).length > 0]
+    const hasSnapshots = sorted('snapshot', names).length > 0
+    // Elsewhere, `log.1.gz` is a rotated text.
+    const hasLogs =
+      sorted('log', basename(path) === versionFolder ? names.map(unpackedName) : names).length > 0
+    const hasEpochs = names.includes('currentEpoch')
     if (hasSnapshots || hasLogs)
-      return [{ path, hasSnapshots, hasLogs, sid: sidIn(path) ?? sidIn(dirname(path)) }]
+      return [{ path, hasSnapshots, hasLogs, hasEpochs, ...myidOf(path, dirname(path)) }]
     const inside = names.filter(
       (name) =>
         depth > 0 && lastDropped(name) === undefined && name !== 'lost+found' && isFolder(join(path, name)),
@@ -55,7 +67,7 @@ export class DataSearch {
     if (found.length > 0 || !names.includes('myid')) return found
     // A server whose data is gone still counts.
     const emptied = inside.includes(versionFolder) ? join(path, versionFolder) : path
-    return [{ path: emptied, hasSnapshots: true, hasLogs: true, sid: sidIn(path) }]
+    return [{ path: emptied, hasSnapshots: true, hasLogs: true, hasEpochs, ...myidOf(path) }]
   }
 }
 

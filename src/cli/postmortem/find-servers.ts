@@ -48,6 +48,8 @@ export function findServers(folders: readonly string[], search = new DataSearch(
         ...logsInUse(server, texts.join('\n')),
         name: names[at]!,
         sid: server.sid,
+        myidFile: server.myidFile,
+        isSwapped: server.isSwapped,
         disk,
       },
       configuration: configurationOf(texts),

@@ -8,7 +8,9 @@ import { type DataFolder, isFolder } from './data-folders.js'
 
 export interface Paired {
   readonly snapshots: string
-  readonly sid: string | undefined
+  sid: string | undefined
+  myidFile: string | undefined
+  isSwapped?: boolean
   /** Its folders of transaction logs. There are several if its `dataLogDir` was changed. */
   readonly logFolders: string[]
 }
@@ -41,25 +43,43 @@ function nearness(snapshots: string, logs: string): number {
 
 /** Throws {@link InputError} if a folder of logs fits several servers. */
 export function pairFolders(folders: readonly DataFolder[]): Paired[] {
-  const withSnapshots = folders
-    .filter(({ hasSnapshots }) => hasSnapshots)
-    .map(({ path, hasLogs, sid }): Paired => ({ snapshots: path, sid, logFolders: hasLogs ? [path] : [] }))
+  const isDataDir = (folder: DataFolder) => folder.hasSnapshots && !hasStraySnapshots(folder, folders)
+  const withSnapshots = folders.filter(isDataDir).map(({ path, hasLogs, sid, myidFile }): Paired => ({
+    snapshots: path,
+    sid,
+    myidFile,
+    logFolders: hasLogs ? [path] : [],
+  }))
   const best = ({ path }: DataFolder) =>
     Math.max(0, ...withSnapshots.map(({ snapshots }) => nearness(snapshots, path)))
   const withoutSnapshots: Paired[] = []
   // The clearest matches come first, so that they narrow the choice for the others.
-  for (const { path, sid } of folders
-    .filter(({ hasSnapshots }) => !hasSnapshots)
+  for (const { path, sid, myidFile } of folders
+    .filter((each) => !isDataDir(each))
     .sort((a, b) => best(b) - best(a))) {
+    const lacksBoth = (each: Paired) =>
+      each.sid === undefined && each.logFolders.length === 0 && haveOneOwner(each.snapshots, path)
     const server = serverOf(
       path,
-      withSnapshots.filter((each) => sid === undefined || each.sid === sid),
+      withSnapshots.filter((each) => sid === undefined || each.sid === sid || lacksBoth(each)),
     )
-    if (server === undefined) withoutSnapshots.push({ snapshots: path, sid, logFolders: [path] })
+    if (server === undefined) withoutSnapshots.push({ snapshots: path, sid, myidFile, logFolders: [path] })
     else server.logFolders.push(path)
+    if (server !== undefined && server.sid === undefined && sid !== undefined)
+      Object.assign(server, { sid, myidFile, isSwapped: true })
   }
   return [...withSnapshots, ...withoutSnapshots]
 }
+
+/** Whether it is the `dataLogDir` of a server whose `dataDir` is among the folders too. */
+const hasStraySnapshots = (
+  { path, hasLogs, hasEpochs, sid }: DataFolder,
+  folders: readonly DataFolder[],
+): boolean =>
+  hasLogs &&
+  !hasEpochs &&
+  sid === undefined &&
+  folders.some((other) => other.hasSnapshots && !other.hasLogs && haveOneOwner(other.path, path))
 
 function serverOf(logs: string, servers: readonly Paired[]): Paired | undefined {
   const near = ({ snapshots }: Paired) => nearness(snapshots, logs)
@@ -78,13 +98,16 @@ function serverOf(logs: string, servers: readonly Paired[]): Paired | undefined 
 }
 
 /** The folder of logs that a start reads: the one that zoo.cfg names, even if it is empty, or else the newest. */
-export function logsInUse({ snapshots, logFolders }: Paired, configuration: string) {
+export function logsInUse({ snapshots, logFolders, isSwapped }: Paired, configuration: string) {
+  if (isSwapped === true) return { logs: logFolders[0]!, unusedLogs: [] }
   const name = /^\s*dataLogDir\s*=.*?([^\s/\\=]+)[/\\]?\s*$/m.exec(configuration)?.[1]
   const beside =
     name === undefined ? [] : [join(dirname(dirname(snapshots)), name, versionFolder)].filter(isFolder)
   const newestIn = (folder: string) => sorted('log', readdirSync(folder)).at(-1)?.zxid ?? -1n
   const newestFirst = logFolders.toSorted((a, b) => byZxid(newestIn(b), newestIn(a)))
   const named = [...newestFirst, ...beside].find((folder) => basename(dirname(folder)) === name)
-  const logs = named ?? newestFirst[0] ?? snapshots
+  const isInDataDir =
+    name === undefined && /^\s*dataDir\s*=/m.test(configuration) && logFolders.includes(snapshots)
+  const logs = isInDataDir ? snapshots : (named ?? newestFirst[0] ?? snapshots)
   return { logs, unusedLogs: newestFirst.filter((folder) => folder !== logs && newestIn(folder) >= 0n) }
 }

@@ -221,18 +221,22 @@ function saveBestTree(found: Postmortem, folder: string, saved: Saved): string[]
   const compared = servers.filter(({ name }) =>
     report.servers.some((each) => each.name === name && each.uncompared === null),
   )
-  const [best] = compared.toSorted(
+  const ranked = compared.toSorted(
     (a, b) =>
       faults(a.name) - faults(b.name) ||
       Number(b === plan.history.newest) - Number(a === plan.history.newest),
   )
-  if (best === undefined) return ['no backup: no server has a whole tree']
-  return saveTree(
-    replay(best, plan),
-    folder,
-    `server ${best.name}${wrong.has(best.name) ? ', which has faults too' : ''}`,
-    saved,
-  )
+  for (const server of ranked) {
+    const state = replay(server, plan)
+    if (typeof state === 'object' && state.behind !== undefined) continue
+    return saveTree(
+      state,
+      folder,
+      `server ${server.name}${wrong.has(server.name) ? ', which has faults too' : ''}`,
+      saved,
+    )
+  }
+  return ['no backup: no server has a whole tree']
 }
 
 function saveTree(state: Replayed | string, folder: string, whose: string, saved: Saved): string[] {

@@ -8,6 +8,9 @@ export interface ServerFiles {
   readonly name: string
   /** The content of its file `myid`. */
   readonly sid?: string | undefined
+  readonly myidFile?: string | undefined
+  /** Whether `myid` lies beside its logs, and not beside its snapshots. */
+  readonly isSwapped?: boolean | undefined
   readonly disk: Disk
   /** The folders `version-2` of `dataDir` and `dataLogDir`. */
   readonly snapshots: string
@@ -18,6 +21,8 @@ export interface ServerFiles {
   readonly configuration?: string | undefined
   readonly log?: ServerLog | undefined
 }
+
+export const unpackedName = (name: string): string => name.replace(/\.gz$/, '')
 
 export interface Reading {
   readonly compression: Compression

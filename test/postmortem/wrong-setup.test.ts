@@ -1,0 +1,62 @@
+/** A server that can't start or join is named, and the commands of its repair work. */
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { temporaryFolder } from '../support/folders.js'
+import { onPosix } from '../support/skips.js'
+import { makeFolders, versionOf, writes } from './made-files.js'
+import { reportOf } from './run-postmortem.js'
+
+const sids = [1, 2, 3]
+const configuration = [
+  ...['dataDir=/var/data', 'dataLogDir=/var/datalog', 'initLimit=10', 'syncLimit=5'],
+  ...sids.map((sid) => `server.${sid}=zk${sid}:2888:3888;2181`),
+].join('\n')
+
+/** Three healthy servers with a `dataLogDir`, after a command in the folder of the second. */
+function after(t: ExecutionContext, command: string): string {
+  const folder = makeFolders(temporaryFolder(t), ...sids.map(() => ({ log: writes(1, 1, 5) })))
+  for (const sid of sids) {
+    const logs = join(folder, `zk${sid}/datalog/version-2`)
+    mkdirSync(logs, { recursive: true })
+    renameSync(join(versionOf(folder, sid), 'log.100000001'), join(logs, 'log.100000001'))
+    writeFileSync(join(folder, `zk${sid}/zoo.cfg`), configuration)
+  }
+  execFileSync('sh', ['-c', command], { cwd: join(folder, 'zk2') })
+  return folder
+}
+
+const editing = (script: string): string => `sed '${script}' zoo.cfg > new; mv new zoo.cfg`
+
+const repairable = {
+  'cp data/version-2/snapshot.0 datalog/version-2': /^server 2 can't start: its dataLogDir has a snapshot/,
+  'mv data/version-2 x; mv datalog/version-2 data; mv x datalog/version-2':
+    /^server 2 can't start: its logs are beside its myid/,
+  'gzip datalog/version-2/log.*': /^server 2 can't start with all its data: log\.100000001 is compressed/,
+  'echo "2 " > data/myid': /can't start on server 2: \S+myid has a blank/,
+  'echo " 1" > data/version-2/currentEpoch': /can't start on server 2: \S+currentEpoch has a blank/,
+}
+
+for (const [command, sentence] of Object.entries(repairable))
+  onPosix(test)(`${command}: named, and repaired by the advice`, async (t) => {
+    const folder = after(t, command)
+    const report = await reportOf(folder)
+    t.regex(report.sentence, sentence)
+    for (const repair of report.advice.slice(1).flatMap(({ commands }) => commands))
+      execFileSync('sh', ['-c', repair])
+    t.is((await reportOf(folder)).verdict, 'clean')
+  })
+
+const others = {
+  'rm data/myid': /server zk2 can't start: it has no file myid/,
+  [editing('/initLimit/d')]: /can't start on server 2: its zoo\.cfg lacks initLimit/,
+  [editing('s/zk3:2888/zk3:2889/')]:
+    /server 2 can't join: its line server\.3 has the ports 2889:3888, and the others have 2888:3888/,
+  [editing('s/zk2:2888:3888;2181/0.0.0.0:2888:3888:participant/')]: /^no difference; /,
+}
+
+for (const [command, sentence] of Object.entries(others))
+  onPosix(test)(`${command}: ${sentence.source}`, async (t) => {
+    t.regex((await reportOf(after(t, command))).sentence, sentence)
+  })
