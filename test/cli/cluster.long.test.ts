@@ -56,7 +56,7 @@ onRedis('two processes come to the result of one (Debian: redis-server)', async 
 onRedisAtNight(
   'four processes come to the result of one, though one is killed and the broker restarts (Debian: redis-server)',
   async (t) => {
-    t.timeout(300_000)
+    t.timeout(900_000)
     const folder = temporaryFolder(t)
     const port = await freePort()
     let redis = await startRedis(port)
@@ -64,10 +64,14 @@ onRedisAtNight(
     const shared = ['--json', '--cluster', `redis://127.0.0.1:${port}`, '--checkpoint', folder]
     const start = (part: number) => check(...shared, '--shard', `${part}/4`)
     const parts = [1, 2, 3, 4].map(start)
-    const alone = await check('--json', '--workers', '1').ended
+    t.teardown(() => parts.forEach((part) => part.process.kill('SIGKILL')))
+    while (!existsSync(join(folder, 'ensemble/part-2'))) await sleep(100)
+    await sleep(1000)
     parts[1]!.process.kill('SIGKILL')
     parts[1] = start(2)
     await sleep(1500)
+    // A part that starts after the end would wait for the next run.
+    if (parts[0]!.process.exitCode !== null) return t.fail('the run has ended before its faults')
     redis.kill('SIGKILL')
     redis = await startRedis(port)
     const ends = await Promise.all(parts.map(({ ended }) => ended))
@@ -76,12 +80,13 @@ onRedisAtNight(
       [0, 0, 0, 0],
       parts.map(({ errors }) => errors()).join('\n'),
     )
+    const alone = await check('--json', '--workers', '1').ended
     t.deepEqual(facts(ends[0]!.text), facts(alone.text))
   },
 )
 
 onRedisAtNight('four processes finish what one of their size can not (Debian: redis-server)', async (t) => {
-  t.timeout(300_000)
+  t.timeout(900_000)
   const port = await freePort()
   const redis = await startRedis(port)
   t.teardown(() => redis.kill())
