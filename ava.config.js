@@ -2,8 +2,11 @@ import { basename } from 'node:path'
 
 /** The files that take the most time, the longest first: so none of them runs alone at the end while a processor idles. */
 const longest = [
+  'corners.long',
   'communicating-long-',
   'careless-clients.long',
+  'drawn-incidents.long',
+  'no-false-alarm.long',
   'broken-peer.long',
   'silent-servers.long',
   'pages-in-projects.long',

@@ -1,5 +1,6 @@
 /** `zoospec check` with its default search, on the corpus's changes that fail only in larger worlds, and on safe changes. */
 import { readFileSync } from 'node:fs'
+import { getPriority, setPriority } from 'node:os'
 import { dirname, join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { engine } from '../../../src/check/io/engine.js'
@@ -7,12 +8,16 @@ import { checkWith } from '../../../src/cli/check/check-verb.js'
 import { exampleFile } from '../../support/example-variant.js'
 import { temporaryFile } from '../../support/folders.js'
 import { kept } from '../../support/output.js'
+import { isNight } from '../../support/runs.js'
 import { atNight, rotate } from '../../support/skips.js'
 import type { Case } from '../verdicts/corpus/case.js'
 import { largerWorlds } from '../verdicts/corpus/larger-worlds.js'
 import { safeFollowers } from '../verdicts/corpus/safe-followers.js'
 import { safeLeaders } from '../verdicts/corpus/safe-leaders.js'
 import { flagsBeyond } from '../../../src/check/larger-bounds/raise-bounds.js'
+
+// At night its threads compute for an hour, beside tests whose servers and clients have timeouts.
+if (isNight) setPriority(Math.min(getPriority() + 5, 19))
 
 /** A file with the variant of a case, which other threads can load. */
 function fileOf(t: ExecutionContext, { change }: Case): string {
@@ -31,7 +36,7 @@ export const variant = variantOf(all.find(({ change }) => change === ${JSON.stri
 
 /** Runs `check`, and logs its processor time. */
 async function run(t: ExecutionContext, file: string, ...more: string[]) {
-  t.timeout(900_000)
+  t.timeout(1_800_000)
   const output = kept()
   const before = process.cpuUsage()
   const args = ['--variant', file, '--workers', '2', ...more]
