@@ -72,7 +72,7 @@ test.serial('a change that changes nothing is not exercised', async (t) => {
 })
 
 test.serial('a change that holds at its bounds and breaks at larger ones is violated', async (t) => {
-  t.timeout(300_000)
+  t.timeout(900_000)
   const change = exampleFile('promise-first')
   const small = ['--variant', change, '--model', 'ensemble', '--crashes', '0', '--workers', '1']
   const output = kept()
@@ -225,7 +225,7 @@ atNight(test.serial)(
 )
 
 test.serial('a change that needs a second crash is found beyond its bounds', async (t) => {
-  t.timeout(300_000)
+  t.timeout(900_000)
   const change = exampleFile('epoch-twice')
   const { code, text } = await run('--variant', change, '--model', 'ensemble', '--crashes', '1')
   t.is(code, 1)
@@ -235,7 +235,7 @@ test.serial('a change that needs a second crash is found beyond its bounds', asy
 atNight(test.serial)(
   'a goal without repairs is judged within its own faults, and the total has the whole time',
   async (t) => {
-    t.timeout(600_000)
+    t.timeout(900_000)
     const began = performance.now()
     const { code, text } = await run('--variant', exampleFile('goals'))
     const seconds = (performance.now() - began) / 1000

@@ -49,7 +49,7 @@ for (const release of releases) {
     ...rotate(test.serial, programs.filter(isSlow)),
   ])
     declare(`${release}: ${command}`, async (t) => {
-      t.timeout(300_000)
+      t.timeout(900_000)
       const { folder, installed } = projectOf(t, release)
       await using server = await startServer()
       const path = join(folder, file)

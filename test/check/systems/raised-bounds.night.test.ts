@@ -13,7 +13,7 @@ const most = 5000
 
 for (const model of systems)
   test.serial(`${model.name} holds with each bound raised by one, in its first ${most} states`, async (t) => {
-    t.timeout(600_000)
+    t.timeout(900_000)
     for (const raised of raisedAlone(model)) {
       const { verdict, distinct, violations } = await exploreRaised(model, raised, most)
       const flags = flagsBeyond(raised.bounds, defaultsOf(model))

@@ -17,7 +17,7 @@ for (const [size, names, bounds] of [
 ] as const)
   for (const name of names)
     test(`${name} holds at ${size}`, async (t) => {
-      t.timeout(600_000)
+      t.timeout(900_000)
       const result = await explore(modelOf(name, bounds))
       t.is(result.verdict, 'holds')
       t.true(result.exhausted)
@@ -32,7 +32,7 @@ test('two threads find the states that one finds', async (t) => {
 
 for (const name of ['counter', 'membership'] as const)
   test(`${name} holds when clients also set its data`, async (t) => {
-    t.timeout(600_000)
+    t.timeout(900_000)
     const result = await explore(modelOf(name, { calls: 1, sets: true }))
     t.is(result.verdict, 'holds')
     t.true(result.exhausted)

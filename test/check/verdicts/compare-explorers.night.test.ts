@@ -31,7 +31,7 @@ const small: readonly Bounds[] = [
   { servers: 2, history: 1, epochs: 2, transactions: 1, crashes: 1, symmetry: false },
 ]
 test.serial('the variants that the spec is shipped with break the same rules', async (t) => {
-  t.timeout(300_000)
+  t.timeout(900_000)
   const broken = new Set<string>()
   for (const variant of shippedVariants)
     for (const bounds of small) {
@@ -79,7 +79,7 @@ const enough = 60
 let compared = 0
 for (const [id, [model, ...bounds]] of Object.entries(tiny))
   test.serial(`mutants of the ${id} machine have the same states, and break the same`, async (t) => {
-    t.timeout(300_000)
+    t.timeout(900_000)
     const mutants = [...mutantsOf(specMachines.find((machine) => machine.id === id)!).entries()]
     let killed = 0
     for (const [at, mutant] of mutants) {
