@@ -56,7 +56,7 @@ export const safeLeaders: readonly Case[] = [
     verdict: 'holds',
   },
   {
-    change: 'a leader takes one write at a time',
+    change: 'a leader takes one write of its own clients at a time',
     why: 'a client that is not heard asks again, and the write before it is committed by then',
     model: 'ensemble',
     bounds: { ...two, transactions: 2 },
@@ -64,7 +64,9 @@ export const safeLeaders: readonly Case[] = [
       leader: provide({
         actions: {
           propose: leads.does<'CLIENT' | 'REQUEST'>((context, event) =>
-            context.outstanding.length > 0 ? context : leader.propose(context, event),
+            event.type === 'CLIENT' && context.outstanding.length > 0
+              ? context
+              : leader.propose(context, event),
           ),
         },
       }),
