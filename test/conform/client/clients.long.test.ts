@@ -50,6 +50,10 @@ for (const [declare, library] of [[test.serial, own!] as const, ...rotate(test.s
       t.deepEqual([results.filter(({ outcome }) => outcome !== 'kept'), choices], [[], []])
     if (name.includes('Java'))
       t.deepEqual([...new Set(choices.map(({ rule }) => rule))].toSorted(), javaChooses)
-    t.deepEqual([...rules].toSorted(), broken, failed.map((each) => each.name).join('\n'))
+    t.deepEqual(
+      [...rules].toSorted(),
+      broken,
+      failed.map((each) => JSON.stringify(each).slice(0, 600)).join('\n'),
+    )
   })
 }

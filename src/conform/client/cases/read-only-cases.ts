@@ -66,10 +66,13 @@ export const readOnlyCases = clientCases('read-only-cases.ts', {
 
   'CLIENT-70: a server with a quorum is not asked for the session of a read-only one': async (stage) => {
     const proxies = await startOnReadOnly(stage)
+    const before = stage.handshakes.length
     for (const proxy of proxies) {
       proxy.server = stage.first
       proxy.cut()
     }
+    // An earlier write would race with the client's own search for a quorum.
+    await stage.nextHandshake('CLIENT-10', before)
     await stage.eventually(write, 'CLIENT-70', passing)
   },
 
