@@ -72,12 +72,18 @@ for (const [declare, each] of declared)
 
 const safe = [...safeLeaders, ...safeFollowers].filter(({ verdict }) => verdict === 'holds')
 
-for (const each of [...safe, ...largerWorlds.filter(({ verdict }) => verdict === 'holds')])
-  atNight(test.serial)(`no corner refutes that ${each.change}`, async (t) => {
-    const own = flagsBeyond(each.bounds, {}).split(' ').filter(Boolean)
-    const { code, text } = await run(t, fileOf(t, each), '--model', each.model, ...own)
-    t.is(code, 0, text)
-  })
+for (const each of [...safe, ...largerWorlds.filter(({ verdict }) => verdict === 'holds')]) {
+  const { change, model, bounds, ruleBeyond } = each
+  atNight(test.serial)(
+    `${ruleBeyond === undefined ? 'no' : 'a'} corner refutes that ${change}`,
+    async (t) => {
+      const own = flagsBeyond(bounds, {}).split(' ').filter(Boolean)
+      const { code, text } = await run(t, fileOf(t, each), '--model', model, ...own)
+      t.is(code, ruleBeyond === undefined ? 0 : 1, text)
+      t.is(/violates ([A-Z]+-\d+)/.exec(text)?.[1], ruleBeyond, text)
+    },
+  )
+}
 
 for (const name of ['flexible-quorums', 'witness'])
   atNight(test.serial)(`the quorums of ${name} are judged at their own number of servers`, async (t) => {

@@ -17,6 +17,8 @@ export interface Case {
   readonly verdict: Exclude<Verdict, 'found nothing' | 'unfinished'>
   /** The rule that it breaks. */
   readonly rule?: string
+  /** The rule that it breaks only beyond its bounds. */
+  readonly ruleBeyond?: string
   /** Thousands of states: not among the quick tests. */
   readonly isLong?: true
   /** What the checker says as long as it is wrong. Whoever mends it takes this away. */

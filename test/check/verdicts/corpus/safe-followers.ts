@@ -91,6 +91,7 @@ export const safeFollowers: readonly Case[] = [
       ),
     },
     verdict: 'holds',
+    ruleBeyond: 'BROADCAST-85',
   },
   {
     change: 'a follower logs all that waits and acknowledges each of it',
