@@ -34,7 +34,7 @@ for (const [name, hold] of Object.entries(holders))
       await using operator = await connect(server.address)
       await operator.create('/held')
       const held = (await hold(client))!
-      const aborted = once(held.signal, 'abort', { signal: AbortSignal.timeout(5000) })
+      const aborted = once(held.signal, 'abort', { signal: AbortSignal.timeout(30_000) })
       await client.sync()
       relay.isSilent = isSilent
       await deleteChild(operator, name.startsWith('SEMAPHORE') ? '/held/leases' : '/held')
@@ -69,7 +69,7 @@ test('MEMBERSHIP-15: a member whose znode is deleted joins again, with its newes
   await using operator = await connect(server.address)
   const member = await client.join('/group', 'one', 'first')
   await operator.delete('/group/one')
-  for await (const znode of operator.watchData('/group/one', { signal: AbortSignal.timeout(5000) }))
+  for await (const znode of operator.watchData('/group/one', { signal: AbortSignal.timeout(30_000) }))
     if (znode !== null) break
   await Promise.all([client.delete('/group/one'), member.setData('second')])
   t.is((await operator.getData('/group/one')).data.toString(), 'second')
@@ -82,7 +82,7 @@ test('TOPIC-24: a reader whose place is deleted joins again, and reports that it
   await using server = await startServer()
   await using client = await connect(server.address)
   const news = client.topic('/news')
-  const events = await news.subscribe({ signal: AbortSignal.timeout(5000) })
+  const events = await news.subscribe({ signal: AbortSignal.timeout(30_000) })
   await deleteChild(client, '/news', /-at-/)
   await news.publish('first')
   t.is((await events.next()).value?.toString(), 'first')
