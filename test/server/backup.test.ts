@@ -39,7 +39,10 @@ test('SERVICE-72: a snapshot taken under load is the tree after one transaction'
   await Promise.all(Array.from({ length: 3000 }, (_, at) => client.request(createWithData(`/n${at}`))))
   let isOver = false
   const loading = load(client, () => isOver)
-  const taken = [await server.backup.snapshot(), await server.backup.snapshot()]
+  const taken = [await server.backup.snapshot()]
+  // On a slow disk, none of the load's writes need commit between the two.
+  await client.request(createWithData('/between'))
+  taken.push(await server.backup.snapshot())
   isOver = true
   await loading
   await client.close()
