@@ -100,7 +100,9 @@ export class MemberChanges {
     })
   }
 
-  private isCommitted({ leader, zxid }: Proposed): boolean {
+  private isCommitted({ write, leader, zxid }: Proposed): boolean {
+    // A leader that removes itself may close its connections before it has sent the commit.
+    if (this.writers.stateOf(write) === 'acknowledged') return true
     const { names, quorum } = this.ensemble
     const commits: readonly number[] = [PacketType.COMMITANDACTIVATE, PacketType.COMMIT]
     return names.some((to) =>
