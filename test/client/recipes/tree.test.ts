@@ -99,7 +99,7 @@ test('MEMBERSHIP-14: a member changes its data in place, and keeps it in later s
   await (await connect(server.address, { session: { id, password } })).close()
   for await (const members of reader.members('/group')) {
     const znode = await reader.exists('/group/me')
-    if (members.get('me')?.toString() === 'newest' && znode?.ephemeralOwner !== id) break
+    if (members.get('me')?.toString() === 'newest' && znode !== null && znode.ephemeralOwner !== id) break
   }
   await t.throwsAsync(member.setData(7 as never), { message: /data is a string/ })
   // MEMBERSHIP-12: while the name is another's, the member waits, and doesn't write there.
