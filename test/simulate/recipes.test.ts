@@ -10,6 +10,7 @@ import { drawSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 import { LockWorkload } from '../../src/simulate/recipes/lock-workload.js'
 import type { Committed } from '../../src/simulate/recipes/recipe-workload.js'
+import { workloads } from '../../src/simulate/recipes/workloads.js'
 import { recipesKeepRules, size } from '../support/simulation/simulated-recipes.js'
 import { firstSeed } from '../support/runs.js'
 
@@ -44,6 +45,14 @@ test('CLIENT-50, CLIENT-65: processes that are told to end in an outage do so, a
     ],
   }
   const { violation, story } = await runSchedule(schedule)
+  t.is(violation?.message, undefined, story.join('\n'))
+})
+
+test('CLIENT-24: a follower answers a client that wakes while the end of its session is committed', async (t) => {
+  const { violation, story } = await runSchedule({
+    ...{ seed: 940_056, ...size, recipes: Object.keys(workloads) },
+    faults: [{ at: 3740, fault: { type: 'pauseClient', client: 2, for: 1507 } }],
+  })
   t.is(violation?.message, undefined, story.join('\n'))
 })
 

@@ -144,7 +144,7 @@ export class SimulatedEnsemble {
     if (schedule.recipes !== undefined)
       this.recipes = new RecipesInUse({
         ...{ names: schedule.recipes, known: recipes, clients: schedule.clients },
-        ...{ order: this.order, story: this.story, queue: this.queue },
+        ...{ order: this.order, story: this.story, queue: this.queue, tickTime },
         grace: schedule.faults.every(({ fault }) => 'client' in fault) ? 0 : tickTime * (syncLimit + 1),
         judge: (work) => this.judge(work),
       })

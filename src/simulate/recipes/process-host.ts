@@ -18,6 +18,8 @@ const longestAttempt = 60_000
 
 export class ProcessHost implements Runtime {
   connection!: SessionConnection
+  /** When an answer last began a lease after a gap, without a handshake. */
+  leaseResumedAt = -Infinity
   private link: Link | undefined
   /** The number of the newest connection. Older ones are nobody's. */
   private connections = 0
@@ -123,7 +125,9 @@ export class ProcessHost implements Runtime {
       received: (bytes) =>
         ifCurrent(() => {
           this.options.received(bytes)
+          const { lease, isConnected } = this.connection
           this.connection.received(bytes)
+          if (isConnected && this.connection.lease !== lease) this.leaseResumedAt = this.now()
         }),
       drained: () => {},
       ended: () => this.lost(number),

@@ -67,6 +67,11 @@ export class RecipeClient implements EnsembleClient {
     return this.client?.session.id === session && this.client.session.lease.isValid
   }
 
+  /** CLIENT-24: for how many milliseconds its lease may be wrong, if it began after a gap, and after this time. */
+  unconfirmedLease(since: number): number {
+    return this.host.leaseResumedAt > since ? (this.client!.session.timeout * 2) / 3 : 0
+  }
+
   start(): void {
     this.running = this.run().catch((error: unknown) =>
       this.options.judge(() => {

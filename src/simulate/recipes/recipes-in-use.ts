@@ -20,6 +20,7 @@ interface RecipesInUseOptions {
   readonly queue: EventQueue
   /** Milliseconds for which a client may rely on a session that has ended. */
   readonly grace: number
+  readonly tickTime: number
   judge(work: () => void): void
 }
 
@@ -57,13 +58,15 @@ export class RecipesInUse {
 
   /**
    * A session has ended. CLIENT-22, CLIENT-24: its client doesn't rely on it any more, or for as long as a server that lost
-   * its leader still answers.
+   * its leader still answers. A lease that began after a gap may be wrong too, unless the leader has had a tick to hear of it.
    */
   ended(session: SessionId): void {
     const reliesOn = (): RecipeClient | undefined =>
       this.clients.find((client) => !client.isGone && client.reliesOn(session))
-    if (reliesOn() === undefined) return
-    const { queue, judge, grace } = this.options
+    const relying = reliesOn()
+    if (relying === undefined) return
+    const { queue, judge, tickTime } = this.options
+    const grace = this.options.grace + relying.unconfirmedLease(queue.now - tickTime)
     queue.after(grace, () =>
       judge(() => {
         const client = reliesOn()
