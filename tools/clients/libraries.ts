@@ -69,7 +69,7 @@ export const libraries: readonly Library[] = [
       ),
     version: () => versionOf('libzookeeper-mt2'),
     command: (folder) => `${folder}/c-client {servers}`,
-    broken: ['CLIENT-10', 'WATCHER-60'],
+    broken: ['CLIENT-10', 'CLIENT-44', 'WATCHER-60'],
   },
   {
     name: 'kazoo',

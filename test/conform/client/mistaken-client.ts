@@ -6,7 +6,7 @@ import { ErrorCode, type Reply, type Request } from '../../../spec/vocabulary/in
 import type { LengthLimit } from '../../../src/client/length-limit.js'
 import { KeepAlive } from '../../../src/client/session/keep-alive.js'
 import { LateTimer, SessionConnection } from '../../../src/client/session/session-connection.js'
-import { RequestQueue } from '../../../src/client/session/request-queue.js'
+import { type Asked, RequestQueue } from '../../../src/client/session/request-queue.js'
 import { RequestWriter } from '../../../src/client/session/request-writer.js'
 import { ServerLogin } from '../../../src/client/session/server-login.js'
 import { SessionHandshake } from '../../../src/client/session/session-handshake.js'
@@ -218,6 +218,12 @@ const mistakes: Readonly<Record<string, () => void>> = {
       else ask(asked)
     }),
   'stays on a read-only server': omit(WritableSearch, 'start'),
+  'guesses the answers that it has lost': () =>
+    change(RequestQueue, 'lose', function (lose) {
+      for (const { xid, asked } of method(this, 'takeSent').call(this) as { xid: number; asked: Asked }[])
+        asked.done({ xid, zxid: 0n, err: ErrorCode.NoNode })
+      lose()
+    }),
   'keeps the session of a read-only server': () =>
     change(SessionConnection, 'takeReadOnly', function (takeReadOnly) {
       ;(this['handshake'] as SessionHandshake).take()

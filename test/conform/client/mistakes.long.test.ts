@@ -177,6 +177,11 @@ const found: readonly (readonly [mistake: string, only: string, finding: string]
     'CLIENT-44: call 2 gets "/b", which no server has answered',
   ],
   ['stays on a read-only server', 'CLIENT-73', 'CLIENT-73: waited 5 s in vain'],
+  [
+    'guesses the answers that it has lost',
+    'no invented one',
+    'CLIENT-44: call 2 gets false, which no server has answered',
+  ],
   ['keeps the session of a read-only server', 'is not asked for', 'CLIENT-70: connection'],
   ['keeps the session of a read-only server', 'CLIENT-71', 'CLIENT-70: connection'],
   [

@@ -64,6 +64,17 @@ export const readOnlyCases = clientCases('read-only-cases.ts', {
     await stage.eventually(write, 'CLIENT-73', passing)
   },
 
+  'CLIENT-73: a read that has no answer at the move gets no invented one': async (stage) => {
+    const proxies = await startOnReadOnly(stage)
+    const [held, before] = [stage.latest, stage.handshakes.length]
+    proxies[0].nextOfCall('reply', () => 'hold')
+    const call = stage.adapter.call(read)
+    await stage.until('CLIENT-66', 'the client sends the request', () => held.isHolding || undefined)
+    for (const proxy of proxies) proxy.server = stage.first
+    await stage.nextHandshake('CLIENT-73', before)
+    await stage.answer(call, 'CLIENT-32')
+  },
+
   'CLIENT-70: a server with a quorum is not asked for the session of a read-only one': async (stage) => {
     const proxies = await startOnReadOnly(stage)
     const before = stage.handshakes.length
@@ -71,7 +82,7 @@ export const readOnlyCases = clientCases('read-only-cases.ts', {
       proxy.server = stage.first
       proxy.cut()
     }
-    // An earlier write would race with the client's own search for a quorum.
+    // An earlier write would race with the client's own search for a quorum, which the case above tests.
     await stage.nextHandshake('CLIENT-10', before)
     await stage.eventually(write, 'CLIENT-70', passing)
   },

@@ -49,10 +49,16 @@ export interface ProxyLog {
   readonly values: ServerValues
 }
 
+/** A frame that waits. It counts as lost until it is let through, so no client may know what it says. */
+interface Held {
+  readonly bytes: Buffer
+  readonly letThrough: () => void
+}
+
 const longest = 0x3fff_ffff
 
 export class ProxyConnection {
-  private readonly waiting: Record<Side, Buffer[]> = { client: [], server: [] }
+  private readonly waiting: Record<Side, Held[]> = { client: [], server: [] }
   private readonly sockets: Record<Side, Socket>
   private readonly decoded: ProxiedMessage[] = []
   private readonly reader = new ConnectionReader((message) => void this.decoded.push(message))
@@ -108,13 +114,17 @@ export class ProxyConnection {
 
   /** Lets the answers pass that wait, all in one piece. */
   release(): void {
-    if (this.isHolding) this.send('server', Buffer.concat(this.waiting.server.splice(0)))
+    const frames = this.waiting.server.splice(0)
+    for (const { letThrough } of frames) letThrough()
+    if (frames.length > 0) this.send('server', Buffer.concat(frames.map(({ bytes }) => bytes)))
   }
 
   /** Lets the answers pass that wait, in pieces: the length byte by byte, and the rest in about thirty. Later ones wait behind them. */
   async drip(): Promise<void> {
     const { server: frames } = this.waiting
-    for (let frame = frames[0]; frame !== undefined; frame = frames[0]) {
+    for (let held = frames[0]; held !== undefined; held = frames[0]) {
+      const frame = held.bytes
+      held.letThrough()
       const size = Math.ceil(frame.length / 30)
       for (let at = 0; at < frame.length;) {
         const end = at < 4 ? at + 1 : at + size
@@ -206,8 +216,9 @@ export class ProxyConnection {
     this.note(`${clipped(formatMessage(message))}${remark}`)
     if (fate === 'cut') return this.cut()
     if (fate === 'drop') return
-    if (fate === 'hold' || this.waiting[from].length > 0) this.waiting[from].push(bytes)
-    else this.send(from, bytes)
+    if (fate !== 'hold' && this.waiting[from].length === 0) return this.send(from, bytes)
+    frame.isLost = true
+    this.waiting[from].push({ bytes, letThrough: () => void (frame.isLost = isLost) })
   }
 
   private takeRequest(xid: number): Seen | undefined {
