@@ -3,7 +3,7 @@ import { bytes } from '../base/text/format-numbers.js'
 import { shellWord } from '../base/text/shell-word.js'
 import { epochOf, formatHex } from '../core/tree/zxid.js'
 import { inFolder } from '../server/storage/disk.js'
-import { logsAfter, sorted } from '../server/storage/names.js'
+import { logsAfter, type NamedFile, sorted } from '../server/storage/names.js'
 import type { Traces } from './causes.js'
 import type { Scanned } from './files/scan-server.js'
 import { unpackedName } from './files/server-files.js'
@@ -190,17 +190,18 @@ function ofLogs(server: Scanned): Reason[] {
 function ofPackedLogs({ name, disk, logs, snapshotFiles }: Scanned): Reason[] {
   const names = disk.list(logs)
   const all = sorted('log', names.map(unpackedName))
-  const packed = logsAfter(all, snapshotFiles.at(-1)?.zxid ?? -1n).find((log) => !names.includes(log.name))
-  if (packed === undefined) return []
-  return [
-    {
-      trace: `server ${name} can't start with all its data: ${packed.name} is compressed`,
-      repair: {
-        text: `Stop server ${name}, unpack its logs, and run this command again:`,
-        commands: [`gunzip ${shellWord(logs)}/log.*.gz`],
-      },
-    },
-  ]
+  const isPacked = (log: NamedFile) => !names.includes(log.name)
+  const needed = logsAfter(all, snapshotFiles.at(-1)?.zxid ?? -1n).find(isPacked)
+  const older = all.find(isPacked)
+  const repair = {
+    text: `Stop server ${name}, unpack its logs, and run this command again:`,
+    commands: [`gunzip ${shellWord(logs)}/log.*.gz`],
+  }
+  if (needed !== undefined)
+    return [{ trace: `server ${name} can't start with all its data: ${needed.name} is compressed`, repair }]
+  if (older === undefined) return []
+  const trace = `${older.name} of server ${name} is compressed, and was not read`
+  return [{ trace, doubt: 'no start needs it, but it may have writes that the others lack', repair }]
 }
 
 function ofSharedIds({ servers, history }: Traces): Cause[] {

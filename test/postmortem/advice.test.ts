@@ -6,7 +6,7 @@ import test, { type ExecutionContext } from 'ava'
 import type { Report } from '../../src/postmortem/report.js'
 import { temporaryFolder } from '../support/folders.js'
 import { type Made, makeFolders, versionOf, writes } from './made-files.js'
-import { reportOf } from './run-postmortem.js'
+import { reportOf, run } from './run-postmortem.js'
 
 function emptiesNothing(t: ExecutionContext, { advice }: Report): void {
   t.regex(advice[0]!.text, /^Don't start or restart any server yet.* Save every dataDir and dataLogDir/)
@@ -95,3 +95,20 @@ test.serial('--recover saves the records that follow a damaged one', async (t) =
   emptiesNothing(t, await reportOf(folder, '--recover', saved))
   t.regex(readFileSync(join(saved, 'server-1/transactions.ndjson'), 'utf8'), /"\/1-3"[^]*"\/1-6"/)
 })
+
+test.serial(
+  '--recover makes its backup of a newest tree, even if a lagging one has fewer faults',
+  async (t) => {
+    const purged = { snapshot: agreed.slice(0, 5), log: agreed.slice(5) }
+    const folder = makeFolders(temporaryFolder(t), { log: writes(1, 1, 2) }, purged)
+    const log = join(versionOf(folder, 2), 'log.200000002')
+    const bytes = readFileSync(log)
+    writeFileSync(log, bytes.fill('x', bytes.lastIndexOf('/2-3'), bytes.lastIndexOf('/2-3') + 1))
+    const saved = temporaryFolder(t)
+    await run(folder, '--recover', saved)
+    t.deepEqual(
+      readdirSync(saved).filter((name) => name.startsWith('snapshot')),
+      ['snapshot.200000002'],
+    )
+  },
+)

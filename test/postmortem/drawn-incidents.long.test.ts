@@ -22,3 +22,9 @@ test('an operator’s mistakes are reported, and their repair loses no acknowled
   t.log(JSON.stringify(counts))
   t.not(counts.losing, 0)
 })
+
+test('beside a conflict of histories, the trees from before a SNAP are saved too', async (t) => {
+  const { failures, lost } = await judgeIncident(5_000_344)
+  t.deepEqual(failures, [])
+  t.not(lost, 0)
+})

@@ -1,7 +1,8 @@
 /** A server that can't start or join is named, and the commands of its repair work. */
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import test, { type ExecutionContext } from 'ava'
 import { temporaryFolder } from '../support/folders.js'
 import { onPosix } from '../support/skips.js'
@@ -47,6 +48,19 @@ for (const [command, sentence] of Object.entries(repairable))
       execFileSync('sh', ['-c', repair])
     t.is((await reportOf(folder)).verdict, 'clean')
   })
+
+onPosix(test)('an older log that is compressed is named, and the verdict waits for it', async (t) => {
+  const all = writes(1, 1, 6)
+  const older = makeFolders(temporaryFolder(t), { log: all.slice(0, 3) })
+  const folder = makeFolders(temporaryFolder(t), { snapshot: all.slice(0, 5), log: all.slice(3) })
+  const log = readFileSync(join(versionOf(older, 1), 'log.100000001'))
+  writeFileSync(join(versionOf(folder, 1), 'log.100000001.gz'), gzipSync(log))
+  const { verdict, sentence, advice } = await reportOf(folder)
+  t.is(verdict, 'unknown')
+  t.regex(sentence, /log\.100000001 of server 1 is compressed, and was not read/)
+  for (const repair of advice.slice(1).flatMap(({ commands }) => commands)) execFileSync('sh', ['-c', repair])
+  t.is((await reportOf(folder)).verdict, 'clean')
+})
 
 const others = {
   'rm data/myid': /server zk2 can't start: it has no file myid/,
