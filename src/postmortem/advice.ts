@@ -19,7 +19,9 @@ type Found = Pick<Report, 'causes' | 'differences' | 'lost' | 'open' | 'orphans'
 /** The servers with a fault in their data. */
 export function wrongServers({ causes, differences }: Pick<Found, 'causes' | 'differences'>): Set<string> {
   const ofOneServer = causes.filter(({ rule }) =>
-    ['BROADCAST-41', 'BROADCAST-43', 'BROADCAST-47', 'BROADCAST-26', 'SERVICE-71'].includes(rule),
+    ['BROADCAST-34', 'BROADCAST-41', 'BROADCAST-43', 'BROADCAST-47', 'BROADCAST-26', 'SERVICE-71'].includes(
+      rule,
+    ),
   )
   const withHoles = causes.filter(
     ({ rule, warning, needsChoice }) => rule === 'PROOF-38' && warning === undefined && needsChoice !== true,

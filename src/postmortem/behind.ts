@@ -10,7 +10,7 @@ import type { Txn } from '../core/tree/txn.js'
 import { counterOf } from '../core/tree/zxid.js'
 import { type Piece, transactionsOf } from './files/read-transactions.js'
 import type { Run, Scanned } from './files/scan-server.js'
-import { later } from './ranges.js'
+import { contains, later } from './ranges.js'
 import type { ReplayPlan } from './replay.js'
 
 export interface Behind {
@@ -77,12 +77,12 @@ export interface Unshown {
 }
 
 export function unshownOf(server: Scanned, newer: DataTree, { history, reading }: ReplayPlan): Unshown[] {
-  const runs = olderRuns(server).filter(
+  const runs = [...olderRuns(server).map((run) => ({ run, ...run })), ...droppedCommits(server)].filter(
     ({ last }) => !history.excludes(last) && history.knownBetween(last - 1n, last).length === 0,
   )
   const lacking = new Map<string, Zxid>()
-  for (const run of runs)
-    for (const { header, txn } of transactionsOf({ run, ...run }, reading))
+  for (const piece of runs)
+    for (const { header, txn } of transactionsOf(piece, reading))
       for (const { op, path } of lastingChanges(txn)) {
         const node = newer.get(path)
         const changed = op === 'setData' ? node?.mzxid : node?.czxid
@@ -94,7 +94,7 @@ export function unshownOf(server: Scanned, newer: DataTree, { history, reading }
   if (path === undefined) return []
   const pieces = runs
     .filter(({ last }) => last >= zxid!)
-    .map((run) => ({ run, first: later(run.first, zxid!), last: run.last }))
+    .map(({ run, first, last }) => ({ run, first: later(first, zxid!), last }))
   return [{ server, path, pieces }]
 }
 
@@ -108,6 +108,14 @@ function olderRuns({ runs, dropped, snapshotFiles, unusedLogs = [] }: Scanned): 
   })
   const unused = dropped.filter(({ file }) => unusedLogs.some((folder) => file.startsWith(folder)))
   return [...unused, ...runs.slice(0, beforeSnap + 1)]
+}
+
+/** At a SNAP, zoospec's server drops its last epoch. What a snapshot of that epoch has was committed. */
+function droppedCommits({ dropped, droppedSnapshots }: Scanned): Piece[] {
+  return dropped.flatMap((run) => {
+    const snapshot = droppedSnapshots.findLast(({ zxid }) => contains(run, zxid))
+    return snapshot === undefined ? [] : [{ run, first: run.first, last: snapshot.zxid }]
+  })
 }
 
 function lastingChanges(txn: Txn): { readonly op: string; readonly path: string }[] {

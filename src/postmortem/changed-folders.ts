@@ -16,7 +16,7 @@ import {
   rolledBack,
 } from './operator-acts.js'
 import { ofUnconfirmed } from './lost-commits.js'
-import { byZxid, later } from './ranges.js'
+import { byZxid, contains, later } from './ranges.js'
 import type { Cause } from './report.js'
 import { doing, inOrder, named, namesOf } from './server-names.js'
 
@@ -103,6 +103,21 @@ function ofMissingLogs({ servers }: Traces): Cause[] {
   ]
 }
 
+/** The trees can agree though all servers have lost the same logs. The digest in a log's first transaction shows its leader's tree. */
+export function ofUnfoundedLog({ compared }: Traces): Cause[] {
+  const zxid = compared.find(({ unfounded }) => unfounded !== undefined)?.unfounded
+  if (zxid === undefined) return []
+  const names = namesOf(compared.filter(({ unfounded }) => unfounded === zxid).map(({ server }) => server))
+  return [
+    {
+      trace: `by the digest in ${formatHex(zxid)}, the leader had another tree than the files of ${named(names)} give`,
+      ...{ rule: 'PROOF-38', servers: names, zxid, bugs: [], isLikely: false },
+      doubt: 'earlier files were deleted or replaced, or are missing from this copy',
+      warning: 'Look for those files in your backups.',
+    },
+  ]
+}
+
 /** A standalone server has no leader that would send it the transactions of a lost log again. */
 function ofRecreatedLog({ name, log }: Scanned): Cause[] {
   const lines =
@@ -131,10 +146,16 @@ function ofStandalone({ servers, history }: Traces): Cause[] {
     .filter(({ configuration }) => configuration !== undefined)
     .filter((server) => ranStandalone({ ...server, log: undefined, runs: [] }))
   if (alone.length === 0 || alone.length === servers.length) return []
+  // It writes with zxids that the ensemble uses too. A leader can't tell, so a member's log has to show the same transaction.
+  const runs = servers.filter((server) => !alone.includes(server)).flatMap((server) => server.runs)
+  const needsChoice = alone.some(
+    ({ last }) => counterOf(last) !== 0n && !runs.some((run) => contains(run, last)),
+  )
   return [
     {
       trace: `the zoo.cfg of ${named(namesOf(alone))} lists no members, so it runs standalone and joins no leader`,
       ...{ rule: 'BROADCAST-85', servers: namesOf(alone), zxid: history.head, bugs: [], isLikely: false },
+      ...(needsChoice ? { needsChoice } : {}),
       repair: {
         text: `Stop ${named(namesOf(alone))}, and add the lines server.N of the other servers.`,
         commands: [],

@@ -1,8 +1,9 @@
 /** What is irregular in the order of logs: holes, repetitions, and two transactions under one zxid. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
+import { epochOf, makeZxid } from '../core/tree/zxid.js'
 import type { Run, Scanned } from './files/scan-server.js'
 import type { History } from './history.js'
-import { later, overlap, type Range } from './ranges.js'
+import { contains, later, overlap, type Range } from './ranges.js'
 
 /** Transactions of the history that a log passes over. */
 export interface Hole extends Range {
@@ -26,8 +27,11 @@ export function holesOf(server: Scanned, history: History): Hole[] {
   const holes: Hole[] = []
   let isBetweenFiles = true
   const add = (after: Zxid, upTo: Zxid, cause: Hole['cause']): void => {
-    for (const range of history.knownBetween(history.upTo(after), upTo))
-      holes.push({ ...range, server, cause, isBetweenFiles })
+    const known = history.knownBetween(history.upTo(after), upTo)
+    // BROADCAST-43: an epoch has no gaps, also where the history lacks it or doesn't know its end.
+    const own = { first: later(after + 1n, makeZxid(epochOf(upTo), 1)), last: upTo }
+    const isOwn = known.length === 0 && cause !== 'snapshot' && own.first <= own.last
+    for (const range of isOwn ? [own] : known) holes.push({ ...range, server, cause, isBetweenFiles })
   }
   let logged: Zxid | undefined
   for (const [at, run] of server.runs.entries()) {
@@ -90,6 +94,10 @@ export function firstConflict(runs: readonly Run[]): Conflict | undefined {
   }
   return { zxid, sides: [...sides.values()] }
 }
+
+/** Whether other runs have the last transaction of one, and so all before it (PROOF-36). */
+export const endsWithin = (run: Run, others: readonly Run[]): boolean =>
+  others.some((other) => contains(other, run.last) && firstDifference(run, other) === undefined)
 
 function firstDifference(one: Run, other: Run): Zxid | undefined {
   const both = overlap(one, other)

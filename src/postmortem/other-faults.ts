@@ -82,9 +82,11 @@ export function epochsWithoutHistory(
 ): Cause[] {
   return servers.flatMap(({ name, last, currentEpoch }) => {
     if (currentEpoch <= epochOf(last) || last === 0n || voters?.includes(name) === false) return []
-    // Only an epoch with transactions shows what it began with.
-    if (!history.segments.some(({ epoch, first, last: end }) => epoch === currentEpoch && first <= end))
-      return []
+    // An epoch's transactions show what it began with, and so does the newest server if it has joined that epoch.
+    const isShown =
+      history.newest.currentEpoch === currentEpoch ||
+      history.segments.some(({ epoch, first, last: end }) => epoch === currentEpoch && first <= end)
+    if (!isShown) return []
     const [missing] = history.between(history.upTo(last), makeZxid(currentEpoch)) ?? []
     if (missing === undefined) return []
     const trace = `server ${name} votes with epoch ${currentEpoch} and lacks ${formatRange(missing)} from before it`

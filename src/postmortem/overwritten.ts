@@ -72,7 +72,7 @@ function chainOf(run: Run): Chain {
 /** Removes the chain's files from `parted` on. Returns the server as it was at the chain's end. */
 function setAside({ server, runs, last }: Chain, parted: Zxid): Scanned {
   const earlier = server.runs.filter((run) => !runs.includes(run) && run.last < runs[0]!.first)
-  const snapshotFiles = snapshotsUpTo(server, last)
+  const snapshotFiles = snapshotsUpTo(server, last, server.dropped.includes(runs[0]!))
   const isKept = (run: Run) => run.last < parted || !runs.includes(run)
   const isOutside = ({ zxid }: { zxid: Zxid }) => zxid < parted || zxid > last
   server.runs = server.runs.filter(isKept)
@@ -84,10 +84,21 @@ function setAside({ server, runs, last }: Chain, parted: Zxid): Scanned {
   return { ...server, runs: [...earlier, ...runs], snapshotFiles, dropped: [], last }
 }
 
-const snapshotsUpTo = ({ snapshotFiles, droppedSnapshots }: Scanned, last: Zxid) =>
-  [...snapshotFiles, ...droppedSnapshots]
-    .filter(({ zxid }) => zxid <= last)
-    .sort((a, b) => byZxid(a.zxid, b.zxid))
+/** A server drops its snapshots with the transactions that they show. So one that it still has in that range is of a later history. */
+function snapshotsUpTo(
+  { snapshotFiles, dropped, droppedSnapshots }: Scanned,
+  last: Zxid,
+  isDropped: boolean,
+) {
+  let kept = last
+  if (isDropped)
+    for (const run of dropped.toSorted((a, b) => byZxid(b.first, a.first)))
+      if (contains(run, kept)) kept = run.first - 1n
+  return [
+    ...snapshotFiles.filter(({ zxid }) => zxid <= kept),
+    ...droppedSnapshots.filter(({ zxid }) => zxid <= last),
+  ].sort((a, b) => byZxid(a.zxid, b.zxid))
+}
 
 /** A server with the files that it had when `last` was its newest transaction, also those that it has dropped since. */
 export function formerState(server: Scanned, last: Zxid): Scanned {
@@ -95,7 +106,7 @@ export function formerState(server: Scanned, last: Zxid): Scanned {
   return {
     ...server,
     runs: runs.sort((a, b) => byZxid(a.first, b.first)),
-    snapshotFiles: snapshotsUpTo(server, last),
+    snapshotFiles: snapshotsUpTo(server, last, !server.runs.some((run) => run.last === last)),
     last,
   }
 }

@@ -1,7 +1,7 @@
 /** Tells from the files of an ensemble's servers whether they agree, what was lost, and how that came about. */
 import { adviceFor } from './advice.js'
 import { ofHole, type Traces } from './causes.js'
-import { otherChanges } from './changed-folders.js'
+import { ofUnfoundedLog, otherChanges } from './changed-folders.js'
 import { ofLostCommit, ofOverwritten, ofUnproven, ofUnshown } from './lost-commits.js'
 import { settleHistory } from './settle-history.js'
 import { discardedOf, endsOf, wasCommitted } from './discarded.js'
@@ -101,6 +101,7 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
       .filter((range) => !explained.some(({ since }) => since !== null && contains(range, since)))
       .map((each) => ofUnproven(each, traces)),
     ...ofUnshown(unshown, traces),
+    ...(differing.size === 0 && replayedHoles.length === 0 ? ofUnfoundedLog(traces) : []),
     ...orphans
       .filter((orphan) => !differing.has(orphan.path))
       .slice(0, 1)
@@ -121,6 +122,8 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
         .filter((server) => names.includes(server.name) && endsOf(server).includes(last))
         .map((server) => formerState(server, last)),
     ),
+    // A leader has had its server drop them, so they may have what no later tree has.
+    ...servers.flatMap((server) => server.droppedSnapshots.map(({ zxid }) => formerState(server, zxid))),
   ]
   const written = ({ trace, zxid }: Cause): string | undefined => {
     const [, older] = [...replaced].find(([cause]) => cause.trace === trace) ?? []

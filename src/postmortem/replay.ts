@@ -25,6 +25,10 @@ export interface Replayed {
   agreesWithLeader: boolean | undefined
   /** The epochs whose first transaction has the digest of another tree. */
   readonly refuted: Set<number>
+  /** The first log or epoch that begins with another tree than the files before it give, though those had no wrong digest. */
+  unfounded?: Zxid
+  /** The last transaction of which that snapshot has a part: Apache writes its snapshots while the tree changes. */
+  readonly reaches: Zxid
   /** Why it ends before the target. */
   behind?: string
 }
@@ -92,8 +96,14 @@ function apply(state: Replayed, piece: Piece, reading: Reading): void {
     if (txn.op === 'closeSession') sessions.delete(header.clientId)
     const expected = transaction.digest
     if (expected === undefined) continue
+    const agreed = state.agreesWithLeader
     state.agreesWithLeader = expected.low === digest.sum.low && expected.high === digest.sum.high
-    if (!state.agreesWithLeader && counterOf(header.zxid) === 1n) state.refuted.add(epochOf(header.zxid))
+    if (state.agreesWithLeader) continue
+    const beginsEpoch = counterOf(header.zxid) === 1n
+    if (beginsEpoch) state.refuted.add(epochOf(header.zxid))
+    const isBreak = agreed ?? (beginsEpoch && epochOf(header.zxid) > 1)
+    if (isBreak && header.zxid === piece.run.first && header.zxid > state.reaches)
+      state.unfounded ??= header.zxid
   }
 }
 
@@ -114,7 +124,7 @@ function load(
   for (const file of server.snapshotFiles.toReversed()) {
     const found = fits(file.zxid) ? read(server, file, options, reading) : 'too late'
     if (found === undefined) continue
-    if (found !== 'too late' && fits(found.reaches)) return { state: found.state, isNewest }
+    if (found !== 'too late' && fits(found.reaches)) return { state: found, isNewest }
     isNewest = false
   }
   if (!isNewest) return `its snapshots have transactions that the others' logs lack`
@@ -131,13 +141,24 @@ function load(
   const tree = new DataTree(options)
   tree.lastProcessedZxid = server.runs[0]!.first - 1n
   return {
-    state: { tree, sessions: new Map(), snapshot: 0n, agreesWithLeader: undefined, refuted: new Set() },
+    state: {
+      tree,
+      sessions: new Map(),
+      snapshot: 0n,
+      reaches: 0n,
+      agreesWithLeader: undefined,
+      refuted: new Set(),
+    },
     isNewest,
   }
 }
 
-/** `reaches`: Apache writes its snapshots while the tree changes, so they have parts of later transactions. */
-function read(server: Scanned, { name, zxid }: NamedFile, options: TreeOptions, reading: Reading) {
+function read(
+  server: Scanned,
+  { name, zxid }: NamedFile,
+  options: TreeOptions,
+  reading: Reading,
+): Replayed | undefined {
   const path = inFolder(server.snapshots, name)
   function* pieces(): Generator<Buffer> {
     for (const piece of snapshotPieces(server.disk, path, reading.compression)) {
@@ -147,14 +168,14 @@ function read(server: Scanned, { name, zxid }: NamedFile, options: TreeOptions, 
   }
   try {
     const { tree, sessions, trailer } = readSnapshot(pieces(), options, zxid)
-    const state: Replayed = {
+    return {
       tree,
       sessions: new Map(sessions),
       snapshot: zxid,
+      reaches: later(zxid, trailer.digest?.zxid ?? newestIn(tree)),
       agreesWithLeader: undefined,
       refuted: new Set(),
     }
-    return { state, reaches: later(zxid, trailer.digest?.zxid ?? newestIn(tree)) }
   } catch (error) {
     const problem = `${path}: no whole snapshot: ${reasonOf(error)}`
     if (!server.problems.includes(problem)) server.problems.push(problem)

@@ -23,8 +23,26 @@ test('an operator’s mistakes are reported, and their repair loses no acknowled
   t.not(counts.losing, 0)
 })
 
-test('beside a conflict of histories, the trees from before a SNAP are saved too', async (t) => {
-  const { failures, lost } = await judgeIncident(5_000_344)
-  t.deepEqual(failures, [])
-  t.not(lost, 0)
-})
+/** Incidents that about one seed in a thousand draws. */
+const rare = {
+  'beside a conflict, only files from before a SNAP have some writes': 5_000_344,
+  'a SNAP of another history has a zxid among the dropped ones': 524_927_007,
+  'an overwritten history has parted again': 524_927_685,
+  'a server has a third history': 31_001_981,
+  'all servers have lost the log of a whole epoch': 31_002_289,
+  'a log continues the files of another ensemble': 73_000_331,
+  'a deleted log looks like a hole that came by SNAP': 524_930_554,
+  'a deleted log had only discarded proposals': 31_003_011,
+  'a log is deleted in an epoch whose end is purged': 524_930_028,
+  'no member’s log reaches back to a server that ran standalone': 524_931_349,
+  'a server has lost its logs in an epoch without transactions': 31_000_982,
+  'another ensemble’s leader has had a server drop its epoch': 73_000_237,
+  'only a dropped snapshot has some writes': 73_000_156,
+}
+
+for (const [what, seed] of Object.entries(rare))
+  test.serial(`no write is lost if ${what}`, async (t) => {
+    const { failures, report } = await judgeIncident(seed)
+    t.deepEqual(failures, [])
+    t.not(report.verdict, 'clean')
+  })

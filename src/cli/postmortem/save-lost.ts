@@ -6,7 +6,7 @@ import { wrongServers } from '../../postmortem/advice.js'
 import { distinctTrees, identityOf } from '../../postmortem/distinct-trees.js'
 import { type Piece, piecesOf, transactionsOf } from '../../postmortem/files/read-transactions.js'
 import type { Scanned } from '../../postmortem/files/scan-server.js'
-import { unfoundedRuns } from '../../postmortem/log-traces.js'
+import { endsWithin, unfoundedRuns } from '../../postmortem/log-traces.js'
 import { visitLostZnodes } from '../../postmortem/lost-writes.js'
 import type { Overwritten } from '../../postmortem/overwritten.js'
 import type { Postmortem } from '../../postmortem/postmortem.js'
@@ -75,6 +75,11 @@ function saveOverwritten(
   return [
     ...saveTransactions(found, since(newest, conflict.zxid), folder),
     ...saveTree(replay(newest, found.plan, true), folder, `older files of server ${newest.name}`, saved),
+    // The others may have parted from it again.
+    ...former.slice(1).flatMap((server) => {
+      const pieces = since(server, conflict.zxid).filter(({ run }) => !endsWithin(run, newest.runs))
+      return saveOwn(found, server, pieces, folder)
+    }),
   ]
 }
 
@@ -100,16 +105,26 @@ function saveLooseLogs(found: Postmortem, folder: string): string[] {
   const { report, servers, unshown } = found
   if (report.verdict === 'clean') return []
   return servers.flatMap((server) => {
-    const whole = [...server.dropped, ...unfoundedRuns(server)]
+    // Only the first conflict is known, so a server on neither side may have a third history.
+    const isApart = report.sides.length > 0 && !report.sides.flat().includes(server.name)
+    // A log that begins at a break may change znodes that no tree has.
+    const isBroken = report.causes.some(
+      ({ rule, zxid }) => rule === 'PROOF-38' && server.runs.some(({ first }) => first === zxid),
+    )
+    const whole = [...server.dropped, ...(isApart || isBroken ? server.runs : unfoundedRuns(server))]
     const pieces = [
       ...whole.map((run) => ({ ...run, run })),
       ...unshown.filter(({ run }) => run.server === server && !whole.includes(run)),
     ]
-    if (pieces.length === 0) return []
-    const own = join(folder, folderName('server', [server.name]))
-    mkdirSync(own, { recursive: true })
-    return saveTransactions(found, pieces, own)
+    return saveOwn(found, server, pieces, folder)
   })
+}
+
+function saveOwn(found: Postmortem, { name }: Scanned, pieces: readonly Piece[], folder: string): string[] {
+  if (pieces.length === 0) return []
+  const own = join(folder, folderName('server', [name]))
+  mkdirSync(own, { recursive: true })
+  return saveTransactions(found, pieces, own)
 }
 
 /** What one of several ensembles has written since they parted, and its tree. */
