@@ -30,6 +30,8 @@ import { rank, unknownsOf, verdictOf } from './verdict.js'
 export interface Postmortem {
   readonly report: Report
   readonly servers: readonly Scanned[]
+  /** Those whose tree lacks the digest of their last transaction. */
+  readonly astray: readonly Scanned[]
   /** Servers with the files that they had before they lost writes. */
   readonly former: readonly Scanned[]
   readonly overwritten: readonly Overwritten[]
@@ -155,7 +157,16 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
     ...(path === undefined ? {} : { story: tellStory(path, asked.get(path)!, split ?? [], traces, reading) }),
     problems: servers.flatMap(({ problems }) => problems),
   }
-  return { report, servers, former, overwritten, unshown: unshown.flatMap(({ pieces }) => pieces), plan }
+  const astray = compared.filter((each) => each.agreesWithLeader === false).map(({ server }) => server)
+  return {
+    report,
+    astray,
+    servers,
+    former,
+    overwritten,
+    unshown: unshown.flatMap(({ pieces }) => pieces),
+    plan,
+  }
 }
 
 /** Servers that have lost writes to another list of members may still serve as an ensemble of their own. */

@@ -38,6 +38,7 @@ const rare = {
   'a server has lost its logs in an epoch without transactions': 31_000_982,
   'another ensemble’s leader has had a server drop its epoch': 73_000_237,
   'only a dropped snapshot has some writes': 73_000_156,
+  'a server has logged writes to znodes that it lacks': 250_061_239,
 }
 
 for (const [what, seed] of Object.entries(rare))

@@ -102,15 +102,17 @@ function saveOtherTrees(
 
 /** Transactions that no saved tree need show: those that a server has set aside, and those that it can't apply to a whole tree. */
 function saveLooseLogs(found: Postmortem, folder: string): string[] {
-  const { report, servers, unshown } = found
+  const { report, servers, astray, unshown } = found
   if (report.verdict === 'clean') return []
   return servers.flatMap((server) => {
     // Only the first conflict is known, so a server on neither side may have a third history.
     const isApart = report.sides.length > 0 && !report.sides.flat().includes(server.name)
-    // A log that begins at a break may change znodes that no tree has.
-    const isBroken = report.causes.some(
-      ({ rule, zxid }) => rule === 'PROOF-38' && server.runs.some(({ first }) => first === zxid),
-    )
+    // After a break or a wrong digest, a log may change znodes that no tree has.
+    const isBroken =
+      astray.includes(server) ||
+      report.causes.some(
+        ({ rule, zxid }) => rule === 'PROOF-38' && server.runs.some(({ first }) => first === zxid),
+      )
     const whole = [...server.dropped, ...(isApart || isBroken ? server.runs : unfoundedRuns(server))]
     const pieces = [
       ...whole.map((run) => ({ ...run, run })),
