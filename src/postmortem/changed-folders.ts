@@ -103,17 +103,23 @@ function ofMissingLogs({ servers }: Traces): Cause[] {
   ]
 }
 
-/** The trees can agree though all servers have lost the same logs. The digest in a log's first transaction shows its leader's tree. */
-export function ofUnfoundedLog({ compared }: Traces): Cause[] {
-  const zxid = compared.find(({ unfounded }) => unfounded !== undefined)?.unfounded
+/** The trees can agree though all servers have lost the same writes. The digest in a transaction shows its leader's tree. */
+export function ofWrongDigest({ compared }: Traces): Cause[] {
+  const zxid = compared.find(({ wrongDigest }) => wrongDigest !== undefined)?.wrongDigest
   if (zxid === undefined) return []
-  const names = namesOf(compared.filter(({ unfounded }) => unfounded === zxid).map(({ server }) => server))
+  const alike = compared.filter(({ wrongDigest }) => wrongDigest === zxid).map(({ server }) => server)
+  const names = namesOf(alike)
+  const beginsLog = alike.some(({ runs }) => runs.some(({ first }) => first === zxid))
   return [
     {
       trace: `by the digest in ${formatHex(zxid)}, the leader had another tree than the files of ${named(names)} give`,
       ...{ rule: 'PROOF-38', servers: names, zxid, bugs: [], isLikely: false },
-      doubt: 'earlier files were deleted or replaced, or are missing from this copy',
-      warning: 'Look for those files in your backups.',
+      ...(beginsLog
+        ? {
+            doubt: 'earlier files were deleted or replaced, or are missing from this copy',
+            warning: 'Look for those files in your backups.',
+          }
+        : { doubt: 'a snapshot was replaced or lacks writes, or the leader’s own tree was wrong' }),
     },
   ]
 }

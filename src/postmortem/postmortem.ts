@@ -1,7 +1,7 @@
 /** Tells from the files of an ensemble's servers whether they agree, what was lost, and how that came about. */
 import { adviceFor } from './advice.js'
 import { ofHole, type Traces } from './causes.js'
-import { ofUnfoundedLog, otherChanges } from './changed-folders.js'
+import { ofWrongDigest, otherChanges } from './changed-folders.js'
 import { ofLostCommit, ofOverwritten, ofUnproven, ofUnshown } from './lost-commits.js'
 import { settleHistory } from './settle-history.js'
 import { discardedOf, endsOf, wasCommitted } from './discarded.js'
@@ -13,6 +13,7 @@ import { type Scanned, scanServer } from './files/scan-server.js'
 import type { Reading, ServerFiles } from './files/server-files.js'
 import { knownBugs } from './known-bugs.js'
 import { holesOf, repetitionsOf } from './log-traces.js'
+import { looseLogs } from './loose-logs.js'
 import { pathsChangedBy, pathsIn } from './lost-writes.js'
 import { absentMembers, currentMembers, differentLists, votersIn } from './members.js'
 import { allOrphans, epochsWithoutHistory, ofConflict, ofLoss, ofOrphan } from './other-faults.js'
@@ -30,13 +31,11 @@ import { rank, unknownsOf, verdictOf } from './verdict.js'
 export interface Postmortem {
   readonly report: Report
   readonly servers: readonly Scanned[]
-  /** Those whose tree lacks the digest of their last transaction. */
-  readonly astray: readonly Scanned[]
   /** Servers with the files that they had before they lost writes. */
   readonly former: readonly Scanned[]
   readonly overwritten: readonly Overwritten[]
-  /** Parts of older logs of which the trees show no trace. */
-  readonly unshown: readonly Piece[]
+  /** Parts of logs that the trees may not show. */
+  readonly loose: readonly Piece[]
   readonly plan: ReplayPlan
 }
 
@@ -103,7 +102,7 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
       .filter((range) => !explained.some(({ since }) => since !== null && contains(range, since)))
       .map((each) => ofUnproven(each, traces)),
     ...ofUnshown(unshown, traces),
-    ...(differing.size === 0 && replayedHoles.length === 0 ? ofUnfoundedLog(traces) : []),
+    ...(differing.size === 0 && replayedHoles.length === 0 ? ofWrongDigest(traces) : []),
     ...orphans
       .filter((orphan) => !differing.has(orphan.path))
       .slice(0, 1)
@@ -157,16 +156,8 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
     ...(path === undefined ? {} : { story: tellStory(path, asked.get(path)!, split ?? [], traces, reading) }),
     problems: servers.flatMap(({ problems }) => problems),
   }
-  const astray = compared.filter((each) => each.agreesWithLeader === false).map(({ server }) => server)
-  return {
-    report,
-    astray,
-    servers,
-    former,
-    overwritten,
-    unshown: unshown.flatMap(({ pieces }) => pieces),
-    plan,
-  }
+  const loose = servers.flatMap((server) => looseLogs(server, report, comparison))
+  return { report, servers, former, overwritten, loose, plan }
 }
 
 /** Servers that have lost writes to another list of members may still serve as an ensemble of their own. */

@@ -9,6 +9,7 @@ import type { NamedFile } from '../server/storage/names.js'
 import { readSnapshot, snapshotPieces } from '../server/storage/snapshot/read-snapshot.js'
 import { DataTree, type TreeOptions } from '../core/tree/data-tree.js'
 import { crc32Of } from '../core/tree/digest/crc32.js'
+import { digestVersion } from '../core/tree/digest/znode-digest.js'
 import { counterOf, epochOf, formatHex } from '../core/tree/zxid.js'
 import { type Piece, piecesOf, transactionsOf } from './files/read-transactions.js'
 import type { Run, Scanned } from './files/scan-server.js'
@@ -25,8 +26,8 @@ export interface Replayed {
   agreesWithLeader: boolean | undefined
   /** The epochs whose first transaction has the digest of another tree. */
   readonly refuted: Set<number>
-  /** The first log or epoch that begins with another tree than the files before it give, though those had no wrong digest. */
-  unfounded?: Zxid
+  /** The first transaction beyond the snapshot whose digest is that of another tree. */
+  wrongDigest?: Zxid
   /** The last transaction of which that snapshot has a part: Apache writes its snapshots while the tree changes. */
   readonly reaches: Zxid
   /** Why it ends before the target. */
@@ -95,15 +96,11 @@ function apply(state: Replayed, piece: Piece, reading: Reading): void {
     if (txn.op === 'createSession') sessions.set(header.clientId, txn.timeOut)
     if (txn.op === 'closeSession') sessions.delete(header.clientId)
     const expected = transaction.digest
-    if (expected === undefined) continue
-    const agreed = state.agreesWithLeader
+    if (expected?.version !== digestVersion) continue
     state.agreesWithLeader = expected.low === digest.sum.low && expected.high === digest.sum.high
     if (state.agreesWithLeader) continue
-    const beginsEpoch = counterOf(header.zxid) === 1n
-    if (beginsEpoch) state.refuted.add(epochOf(header.zxid))
-    const isBreak = agreed ?? (beginsEpoch && epochOf(header.zxid) > 1)
-    if (isBreak && header.zxid === piece.run.first && header.zxid > state.reaches)
-      state.unfounded ??= header.zxid
+    if (counterOf(header.zxid) === 1n) state.refuted.add(epochOf(header.zxid))
+    if (header.zxid > state.reaches) state.wrongDigest ??= header.zxid
   }
 }
 

@@ -23,27 +23,52 @@ test('an operator’s mistakes are reported, and their repair loses no acknowled
   t.not(counts.losing, 0)
 })
 
-/** Incidents that about one seed in a thousand draws. */
-const rare = {
-  'beside a conflict, only files from before a SNAP have some writes': 5_000_344,
-  'a SNAP of another history has a zxid among the dropped ones': 524_927_007,
-  'an overwritten history has parted again': 524_927_685,
-  'a server has a third history': 31_001_981,
-  'all servers have lost the log of a whole epoch': 31_002_289,
-  'a log continues the files of another ensemble': 73_000_331,
-  'a deleted log looks like a hole that came by SNAP': 524_930_554,
-  'a deleted log had only discarded proposals': 31_003_011,
-  'a log is deleted in an epoch whose end is purged': 524_930_028,
-  'no member’s log reaches back to a server that ran standalone': 524_931_349,
-  'a server has lost its logs in an epoch without transactions': 31_000_982,
-  'another ensemble’s leader has had a server drop its epoch': 73_000_237,
-  'only a dropped snapshot has some writes': 73_000_156,
-  'a server has logged writes to znodes that it lacks': 250_061_239,
+/** Incidents that about one seed in a thousand draws. A change to the simulation can make a seed draw another one, so each says what it expects. */
+const rare: Readonly<Record<string, readonly [seed: number, lostWrites: number, words: string]>> = {
+  'beside a conflict, only files from before a SNAP have some writes': [
+    5_000_344,
+    38,
+    'epoch 1 had two leaders: 0x100000001',
+  ],
+  'a SNAP of another history has a zxid among the dropped ones': [
+    524_927_007,
+    39,
+    'replaced that of server 3,',
+  ],
+  'an overwritten history has parted again': [524_927_685, 78, 'replaced that of servers 1, 2, 3 and 5'],
+  'a server has a third history': [31_001_981, 115, 'epoch 1 had two leaders: 0x100000007'],
+  'all servers have lost the log of a whole epoch': [31_002_289, 8, 'by the digest in 0x200000001'],
+  'a log continues the files of another ensemble': [73_000_331, 8, 'by the digest in 0x100000013'],
+  'a deleted log looks like a hole that came by SNAP': [524_930_554, 45, 'server 1 lacks 0x100000032'],
+  'a deleted log had only discarded proposals': [31_003_011, 0, 'server 2 lacks 0x100000054'],
+  'a log is deleted in an epoch whose end is purged': [524_930_028, 0, 'server 5 lacks 0x300000018'],
+  'no member’s log reaches back to a server that ran standalone': [
+    524_931_349,
+    36,
+    'server 2 lists no members',
+  ],
+  'a server has lost its logs in an epoch without transactions': [
+    31_000_982,
+    15,
+    'server 2 votes with epoch 4',
+  ],
+  'another ensemble’s leader has had a server drop its epoch': [
+    73_000_237,
+    55,
+    'of which no tree shows a trace',
+  ],
+  'only a dropped snapshot has some writes': [73_000_156, 57, 'epoch 2 began without 0x100000026'],
+  'a server has logged writes to znodes that it lacks': [
+    250_061_239,
+    28,
+    'a quorum without the committed writes',
+  ],
 }
 
-for (const [what, seed] of Object.entries(rare))
+for (const [what, [seed, lostWrites, words]] of Object.entries(rare))
   test.serial(`no write is lost if ${what}`, async (t) => {
-    const { failures, report } = await judgeIncident(seed)
+    const { failures, report, lost } = await judgeIncident(seed)
+    t.is(lost, lostWrites, 'the seed draws another incident: find one that draws this one')
     t.deepEqual(failures, [])
-    t.not(report.verdict, 'clean')
+    t.true(report.sentence.includes(words), report.sentence)
   })

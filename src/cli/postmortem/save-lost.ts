@@ -6,7 +6,7 @@ import { wrongServers } from '../../postmortem/advice.js'
 import { distinctTrees, identityOf } from '../../postmortem/distinct-trees.js'
 import { type Piece, piecesOf, transactionsOf } from '../../postmortem/files/read-transactions.js'
 import type { Scanned } from '../../postmortem/files/scan-server.js'
-import { endsWithin, unfoundedRuns } from '../../postmortem/log-traces.js'
+import { endsWithin } from '../../postmortem/log-traces.js'
 import { visitLostZnodes } from '../../postmortem/lost-writes.js'
 import type { Overwritten } from '../../postmortem/overwritten.js'
 import type { Postmortem } from '../../postmortem/postmortem.js'
@@ -100,24 +100,9 @@ function saveOtherTrees(
   return lines
 }
 
-/** Transactions that no saved tree need show: those that a server has set aside, and those that it can't apply to a whole tree. */
 function saveLooseLogs(found: Postmortem, folder: string): string[] {
-  const { report, servers, astray, unshown } = found
-  if (report.verdict === 'clean') return []
-  return servers.flatMap((server) => {
-    // Only the first conflict is known, so a server on neither side may have a third history.
-    const isApart = report.sides.length > 0 && !report.sides.flat().includes(server.name)
-    // After a break or a wrong digest, a log may change znodes that no tree has.
-    const isBroken =
-      astray.includes(server) ||
-      report.causes.some(
-        ({ rule, zxid }) => rule === 'PROOF-38' && server.runs.some(({ first }) => first === zxid),
-      )
-    const whole = [...server.dropped, ...(isApart || isBroken ? server.runs : unfoundedRuns(server))]
-    const pieces = [
-      ...whole.map((run) => ({ ...run, run })),
-      ...unshown.filter(({ run }) => run.server === server && !whole.includes(run)),
-    ]
+  return found.servers.flatMap((server) => {
+    const pieces = found.loose.filter(({ run }) => run.server.name === server.name)
     return saveOwn(found, server, pieces, folder)
   })
 }

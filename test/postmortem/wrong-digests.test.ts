@@ -1,0 +1,86 @@
+/** Servers can agree on a tree that their leader never had. The digests in their logs show it. */
+import { cpSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import test from 'ava'
+import { openAcl } from '../../spec/vocabulary/index.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
+import { DataTree } from '../../src/core/tree/data-tree.js'
+import { crc32Of } from '../../src/core/tree/digest/crc32.js'
+import { digestVersion } from '../../src/core/tree/digest/znode-digest.js'
+import type { Transaction } from '../../src/core/tree/txn.js'
+import { isApacheInstalled, startApache } from '../interop/apache.js'
+import { temporaryFolder } from '../support/folders.js'
+import { ifInstalled } from '../support/skips.js'
+import { filesIn } from './find-writes.js'
+import { at, create, type Made, makeFolders, writes } from './made-files.js'
+import { reportOf, run } from './run-postmortem.js'
+
+/** As their leader logs them. */
+function withDigests(transactions: readonly Transaction[], version = digestVersion): Transaction[] {
+  const tree = new DataTree({
+    extendedTypes: true,
+    digests: { crc32: crc32Of({}), mismatches: 0, mismatch: () => {} },
+  })
+  return transactions.map((each) => {
+    tree.apply(each, () => {})
+    const { low, high } = tree.digest!.sum
+    return { ...each, digest: { version, low, high } }
+  })
+}
+
+const history = [...writes(1, 1, 4), at(1, 5, create('/1-2/child'))]
+const logged = withDigests(history)
+const [whole, lacking] = [history.slice(0, 3), [history[0]!, history[2]!]]
+const onAll = (folder: string, made: Made) => makeFolders(folder, made, made, made)
+
+test('digests that are right, or of an unknown version, leave the verdict clean', async (t) => {
+  const verdictOf = async (made: Made) => (await reportOf(onAll(temporaryFolder(t), made))).verdict
+  t.is(await verdictOf({ snapshot: whole, log: logged }), 'clean')
+  t.is(await verdictOf({ snapshot: lacking, log: withDigests(history, digestVersion + 1) }), 'clean')
+})
+
+test('PROOF-38: a wrong digest at the beginning of a log points to earlier files', async (t) => {
+  const report = await reportOf(onAll(temporaryFolder(t), { snapshot: lacking, log: logged.slice(3) }))
+  t.is(report.verdict, 'unknown')
+  t.regex(report.sentence, /^writes may be lost: by the digest in 0x100000004, .* earlier files were deleted/)
+})
+
+test('PROOF-38: a wrong digest within a log is not clean, and the writes that no tree has are saved', async (t) => {
+  const folder = onAll(temporaryFolder(t), { snapshot: lacking, log: logged })
+  const saved = temporaryFolder(t)
+  const { code, text } = await run(folder, '--recover', saved)
+  t.is(code, 3)
+  t.regex(text, /by the digest in 0x100000004, the leader had another tree than the files of servers 1, 2/)
+  const lists = [...filesIn(saved)].filter(([path]) => path.endsWith('transactions.ndjson')).join()
+  t.true(lists.includes('"/1-2"') && lists.includes('"/1-2/child"'))
+})
+
+/** Leaves the snapshot 0x3 with one znode, and a log after it. */
+async function serveTwice(dataDir: string, first: string): Promise<void> {
+  for (const path of [first, '/later']) {
+    const apache = await startApache(dataDir, ['preAllocSize=64'])
+    try {
+      const client = await connectClient({ port: apache.port })
+      await client.request({ op: 'create', path, data: null, acl: openAcl, flags: 0 })
+      await client.close()
+    } finally {
+      await apache.stop()
+    }
+  }
+}
+
+ifInstalled(
+  isApacheInstalled,
+  'zookeeper',
+  test,
+)('PROOF-38: Apache’s digests show a snapshot of another server', async (t) => {
+  t.timeout(180_000)
+  const [own, other] = [temporaryFolder(t), temporaryFolder(t)]
+  await Promise.all([serveTwice(own, '/own'), serveTwice(other, '/other')])
+  t.true(readdirSync(join(own, 'version-2')).includes('snapshot.3'))
+  t.is((await reportOf(own)).verdict, 'clean')
+  cpSync(join(other, 'version-2/snapshot.3'), join(own, 'version-2/snapshot.3'))
+  const { verdict, causes } = await reportOf(own)
+  t.not(verdict, 'clean')
+  t.regex(causes.map(({ trace }) => trace).join('\n'), /by the digest in 0x4,/)
+})
