@@ -9,7 +9,7 @@ import type { Compared } from './compare-servers.js'
 import { hasFiles, type Scanned } from './files/scan-server.js'
 import type { History } from './history.js'
 import { knownBugs } from './known-bugs.js'
-import { isMajority } from './members.js'
+import { isMajority, newestVoter } from './members.js'
 import { byZxid, formatRange, later } from './ranges.js'
 import type { Report, Step } from './report.js'
 import { named, namesOf } from './server-names.js'
@@ -44,6 +44,7 @@ interface Folders {
   readonly compared: readonly Compared[]
   readonly history: History
   readonly voters: readonly string[] | undefined
+  readonly observers: readonly string[]
 }
 
 const pathsOf = (servers: readonly Scanned[]): string[] =>
@@ -64,7 +65,7 @@ export function adviceFor(found: Found, folders: Folders) {
 
 function stepsFor(found: Found, folders: Folders): Step[] {
   const { causes, differences, lost, orphans, absent, sides } = found
-  if (causes.length === 0) return isHeadOnQuorum(folders) ? [] : [startInOrder(folders)]
+  if (causes.length === 0) return isHeadOnQuorum(folders) ? [] : startInOrder(folders)
   const has = (bug: unknown) => causes.some(({ bugs }) => bugs[0] === bug)
   const warnings = new Set(causes.flatMap(({ warning }) => warning ?? []))
   const steps = [
@@ -91,7 +92,7 @@ function stepsFor(found: Found, folders: Folders): Step[] {
   ]
   // Settings and files are repaired before any server starts.
   steps.push(saving, ...new Map(repairs.map((repair) => [repair.text, repair])).values())
-  steps.push(...(data.length > 0 ? data : has(knownBugs.loneCheck) ? [] : [startInOrder(folders)]))
+  steps.push(...(data.length > 0 ? data : has(knownBugs.loneCheck) ? [] : startInOrder(folders)))
   if (kept.length > 0 && sides.length === 0)
     steps.push(step('Check the saved writes, and send those again that are still wanted.'))
   for (const each of lost.filter(({ paths }) => paths.length === 0).slice(0, 3))
@@ -144,15 +145,28 @@ function dataSteps(found: Found, folders: Folders): Step[] {
 }
 
 /** If not, the others may be only behind, or have lost acknowledged writes: the files look the same. */
-function isHeadOnQuorum({ servers, history }: Folders): boolean {
-  return 2 * servers.filter(({ last }) => history.upTo(last) < history.head).length <= servers.length
+function isHeadOnQuorum({ servers, history, observers }: Folders): boolean {
+  const voting = servers.filter(({ name }) => !observers.includes(name))
+  return 2 * voting.filter(({ last }) => history.upTo(last) < history.head).length <= voting.length
 }
 
-/** A quorum that has the newest server elects it. */
-const startInOrder = ({ history }: Folders): Step =>
+/** A quorum that has the newest voter elects it. */
+function startInOrder({ servers, history, observers }: Folders): Step[] {
+  const first = newestVoter(servers, history, observers)
+  if (first === undefined) return keepObserver(history.newest.name)
+  return [
+    step(
+      `If it is stopped, start server ${first.name}, which has the newest writes. Then start the others that are stopped, one at a time. Once a quorum runs, wait until it serves before you start the next.`,
+    ),
+  ]
+}
+
+const keepObserver = (name: string): Step[] => [
   step(
-    `If it is stopped, start server ${history.newest.name}, which has the newest writes. Then start the others that are stopped, one at a time. Once a quorum runs, wait until it serves before you start the next.`,
-  )
+    `Empty no server, and start none that is stopped. No voter has the data of server ${name}. It is an observer: nobody elects it, and a leader would replace its tree.`,
+  ),
+  choosing,
+]
 
 /** The steps to take instead of emptying all servers but the kept ones; none if that would lose nothing. */
 function protect(kept: readonly Scanned[], found: Found, { servers, compared, history }: Folders): Step[] {
@@ -216,11 +230,14 @@ function replaceData(found: Found, folders: Folders): Step[] {
       ),
       choosing,
     ]
-  const instead = protect(right, found, folders)
-  if (instead.length > 0) return instead
-  const [first, ...more] = namesOf(
-    right.toSorted((a, b) => byZxid(folders.history.upTo(b.last), folders.history.upTo(a.last))),
+  const newestFirst = right.toSorted((a, b) =>
+    byZxid(folders.history.upTo(b.last), folders.history.upTo(a.last)),
   )
+  const electable = newestFirst.filter(({ name }) => !folders.observers.includes(name))
+  if (electable.length === 0) return keepObserver(newestFirst[0]!.name)
+  const instead = protect(electable, found, folders)
+  if (instead.length > 0) return instead
+  const [first, ...more] = namesOf([...new Set([...electable, ...newestFirst])])
   const others = folders.servers.filter((server) => !right.includes(server))
   const emptied = namesOf(others)
   const own = [...found.lost, ...(found.open ?? [])].filter(({ servers }) =>

@@ -17,6 +17,8 @@ export interface Traces {
   readonly servers: readonly Scanned[]
   readonly compared: readonly Compared[]
   readonly history: History
+  /** The ids of the members that don't vote. */
+  readonly observers: readonly string[]
   readonly holes: readonly Hole[]
   readonly repetitions: readonly Repetition[]
   readonly events: readonly ServerEvent[]

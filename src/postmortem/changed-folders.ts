@@ -5,8 +5,9 @@ import { givingOneList } from './advice.js'
 import { hasFiles, type Scanned } from './files/scan-server.js'
 import type { Traces } from './causes.js'
 import { outlastsSyncLimit, signOfCommit } from './commit-evidence.js'
+import { ofCutCommits } from './cut-commits.js'
 import type { Reading } from './files/server-files.js'
-import { differentLists, isMajority } from './members.js'
+import { differentLists, isMajority, newestVoter } from './members.js'
 import {
   actOfRegressions,
   evidentAct,
@@ -25,6 +26,7 @@ const copyAgain = 'copies of running servers can look the same, so stop them and
 /** The traces that need no lost transaction in a file. */
 export function otherChanges(traces: Traces, voters: readonly string[], reading: Reading): Cause[] {
   return [
+    ...ofCutCommits(traces),
     ...ofRegressions(traces),
     ...ofMissingLogs(traces),
     ...traces.servers.flatMap(ofRecreatedLog),
@@ -38,16 +40,19 @@ export function otherChanges(traces: Traces, voters: readonly string[], reading:
 }
 
 function ofRegressions({ servers }: Traces): Cause[] {
-  const found = servers.flatMap(regressionsOf).filter(({ isUnrepaired }) => isUnrepaired)
+  const all = servers.flatMap(regressionsOf)
+  const found = all.filter(({ isUnrepaired }) => isUnrepaired)
   const [first] = found
   if (first === undefined) return []
   const { server, had, has } = first
+  // The others may have lost as much, though the leader had more than they.
+  const alike = all.filter((each) => each.has !== 0n && epochOf(each.had) === epochOf(had))
   return [
     {
       trace: `by its log, server ${server} had ${formatHex(had)}, started again with ${has === 0n ? 'nothing' : formatHex(has)}, and never got it back`,
       ...{ bugs: [], isLikely: false, needsChoice: true, rule: 'PROOF-38', zxid: had },
       servers: inOrder(found.map((each) => each.server)),
-      act: actOfRegressions(found)!,
+      act: actOfRegressions([...found, ...alike])!,
     },
   ]
 }
@@ -94,11 +99,23 @@ function ofMissingLogs({ servers }: Traces): Cause[] {
   const isCertain = alike.every(
     ({ runs, configuration }) => runs.length === 0 && !/^\s*dataLogDir/m.test(configuration ?? ''),
   )
+  const all = missing.map(({ server }) => server)
+  const others = namesOf(all.filter((server) => !alike.includes(server)))
+  const more = others.length === 0 ? '' : `, and so is the newest log of ${named(others)}`
+  // A server has its epoch on disk before it logs a transaction of it.
+  const wentBack = missing.every(({ server, zxid }) => server.currentEpoch < epochOf(zxid))
+  const likely = !all.some(hasFiles)
+    ? `${doing(namesOf(all), 'was', 'were')} emptied, or dataDir is not among these folders`
+    : wentBack
+      ? `${doing(namesOf(all), 'was', 'were')} rolled back, or restored from a backup`
+      : act
   return [
     {
-      trace: `${fileName('log', first.zxid)} is missing, which ${named(namesOf(alike))} created`,
-      ...{ ...about, servers: namesOf(alike), zxid: first.zxid, warning },
-      ...(isCertain ? { act } : { doubt: `${act}; or the folder was copied before the server’s own log` }),
+      trace: `${fileName('log', first.zxid)} is missing, which ${named(namesOf(alike))} created${more}`,
+      ...{ ...about, servers: namesOf(all), zxid: first.zxid, warning },
+      ...(isCertain
+        ? { act: likely }
+        : { doubt: `${likely}; or the folder was copied before the server’s own log` }),
     },
   ]
 }
@@ -172,7 +189,7 @@ function ofStandalone({ servers, history }: Traces): Cause[] {
 
 /** PROOF-41: a quorum has each committed write. */
 function ofMinority(traces: Traces, voters: readonly string[], reading: Reading): Cause[] {
-  const { servers, history, conflict } = traces
+  const { servers, history, conflict, observers } = traces
   const behindFirst = servers
     .filter(({ name }) => voters.includes(name))
     .sort((a, b) => byZxid(history.upTo(a.last), history.upTo(b.last)))
@@ -190,14 +207,17 @@ function ofMinority(traces: Traces, voters: readonly string[], reading: Reading)
     ({ runs, snapshotFiles, last }) =>
       snapshotFiles.length > 1 && counterOf(last) !== 0n && runs.every((run) => run.last < last),
   )
+  const voter = newestVoter(servers, history, observers)
   const sign =
     tail.length > 1 ||
+    // An observer is told of committed writes only.
+    voter === undefined ||
     isEmpty ||
     lacksLogs ||
     outlastsSyncLimit(tail[0]!, history.newest, reading) ||
     signOfCommit(tail[0]!, holders, () => true, reading) !== undefined
   if (!sign) return []
-  const names = namesOf(lacking)
+  const names = namesOf(behindFirst.filter(({ last }) => history.upTo(last) <= reached))
   const act =
     evidentAct(holders, servers) ?? (isEmpty ? `${doing(names, 'was', 'were')} emptied` : rolledBack(names))
   return [
@@ -205,7 +225,7 @@ function ofMinority(traces: Traces, voters: readonly string[], reading: Reading)
       trace: `${doing(names, 'is', 'are')} a quorum without the committed writes after ${formatHex(reached)}, which ${doing(namesOf(holders), 'has', 'have')}`,
       ...{ bugs: [], isLikely: false, rule: 'PROOF-41', servers: names, zxid: tail[0]!.first },
       doubt: `${act}; ${copyAgain}`,
-      warning: `Don't let ${named(names)} elect a leader without server ${history.newest.name}: epoch ${epochOf(history.head)} would be lost.`,
+      warning: `Don't let ${named(names)} elect a leader${voter === undefined ? '' : ` without server ${voter.name}`}: epoch ${epochOf(history.head)} would be lost.`,
       repair: { text: 'Stop all servers.', commands: [] },
     },
   ]

@@ -4,12 +4,12 @@ import { newConfiguration } from '../core/tree/txn.js'
 import { epochOf, makeZxid } from '../core/tree/zxid.js'
 import { provenWithout, signOfCommit, timeOf } from './commit-evidence.js'
 import { transactionAt } from './files/read-transactions.js'
-import type { Scanned } from './files/scan-server.js'
+import type { Run, Scanned } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'
 import type { History } from './history.js'
 import { differentLists, isMajority, votersIn } from './members.js'
 import { ranStandalone } from './operator-acts.js'
-import { byZxid, contains, later, merged, type Range } from './ranges.js'
+import { byZxid, contains, earlier, later, merged, type Range } from './ranges.js'
 import { inOrder } from './server-names.js'
 import type { ServerEvent } from './server-logs/server-log.js'
 
@@ -87,12 +87,22 @@ function droppedBefore(evidence: Evidence): Discarded[] {
     server.dropped
       .filter(({ file, last }) => file.includes(`-${last.toString(16)}/`) && !history.excludes(last))
       .filter(({ last }) => !server.runs.some((run) => contains(run, last)))
-      .map((run) => afterHistory(run, evidence.events))
+      .map((run) => afterHistory(wholeFolder(run), evidence.events))
       .map(({ first, last }) => ({
         ...{ first, last, servers: [server.name], epoch: epochOf(last) + 1, isOnQuorum: false },
         isDead: isDead({ first, last }, [server], votersIn(members), evidence),
       })),
   )
+}
+
+/** The name of a folder tells where its transactions begin. A snapshot may have the earlier ones in place of a log. */
+function wholeFolder({ file, first, last }: Run): Range {
+  const begin = /dropped\.([\da-f]+)-/.exec(file)?.[1]
+  return {
+    first:
+      begin === undefined ? first : earlier(first, later(BigInt(`0x${begin}`), makeZxid(epochOf(last), 1))),
+    last,
+  }
 }
 
 /** After a SNAP, a dropped log has committed transactions too. The vote of the next leader shows where they end. */

@@ -43,7 +43,7 @@ export function visitLostZnodes(
 ): void {
   const [found] = servers
     .flatMap((server) =>
-      server.snapshotFiles
+      [...server.snapshotFiles, ...server.droppedSnapshots]
         .filter(({ zxid }) => zxid >= lost.first && zxid >> 32n === lost.first >> 32n)
         .map((file) => ({ server, ...file })),
     )

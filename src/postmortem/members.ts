@@ -1,5 +1,6 @@
 /** The members of the ensemble, from the servers' configurations. */
 import type { Scanned } from './files/scan-server.js'
+import type { History } from './history.js'
 
 const lines = (text = '') => [...text.matchAll(/^\s*server\.(\d+)\s*[=:](.*)$/gm)]
 
@@ -15,13 +16,30 @@ export const settingIn = (text: string | undefined, key: string): string | undef
 /** The ids of the voters in a configuration's text; undefined if it has none, or weights decide. */
 export function votersIn(text: string | undefined): readonly string[] | undefined {
   if (lines(text).length === 0 || /^\s*group\./m.test(text!)) return undefined
-  return lines(text)
-    .filter(([, , rest]) => !rest!.includes(':observer'))
-    .map(([, sid]) => sid!)
+  const observers = observersIn(text)
+  return sidsIn(text).filter((sid) => !observers.includes(sid))
 }
+
+export const observersIn = (text: string | undefined): string[] =>
+  lines(text)
+    .filter(([, , rest]) => rest!.includes(':observer'))
+    .map(([, sid]) => sid!)
 
 export const isMajority = (servers: readonly string[], voters: readonly string[]): boolean =>
   2 * voters.filter((sid) => servers.includes(sid)).length > voters.length
+
+/** The voter with the newest writes; undefined if only observers have them, whom nobody elects. */
+export function newestVoter(
+  servers: readonly Scanned[],
+  history: History,
+  observers: readonly string[],
+): Scanned | undefined {
+  return [history.newest, ...servers.toSorted((a, b) => b.currentEpoch - a.currentEpoch)].find(
+    (server) =>
+      !observers.includes(server.name) &&
+      (server === history.newest || history.upTo(server.last) >= history.head),
+  )
+}
 
 /** A list that an operator has written. One with a version was written by `reconfig`. */
 const staticList = ({ configuration }: Scanned): string | undefined =>

@@ -15,14 +15,21 @@ import { knownBugs } from './known-bugs.js'
 import { holesOf, repetitionsOf } from './log-traces.js'
 import { looseLogs } from './loose-logs.js'
 import { pathsChangedBy, pathsIn } from './lost-writes.js'
-import { absentMembers, currentMembers, differentLists, votersIn } from './members.js'
+import {
+  absentMembers,
+  currentMembers,
+  differentLists,
+  newestVoter,
+  observersIn,
+  votersIn,
+} from './members.js'
 import { allOrphans, epochsWithoutHistory, ofConflict, ofLoss, ofOrphan } from './other-faults.js'
 import { formerState, type Overwritten, setAsideOverwritten, statesBeforeSnaps } from './overwritten.js'
 import { contains } from './ranges.js'
 import type { ReplayPlan } from './replay.js'
 import { type Cause, type Report, reportFormat } from './report.js'
 import { eventsOf } from './server-logs/merge-events.js'
-import { inOrder } from './server-names.js'
+import { inOrder, namesOf } from './server-names.js'
 import { tellStory } from './tell-story.js'
 import { epochsOf } from './time-line.js'
 import { rank, unknownsOf, verdictOf } from './verdict.js'
@@ -55,12 +62,13 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
   const { history } = plan
   const { compared, uncompared, differing, asked, unshown } = comparison
   const events = eventsOf(servers)
+  const members = currentMembers(history.newest, servers, comparison.members)
+  const observers = observersIn(members)
   const traces: Traces = {
-    ...{ servers, compared, history, events, conflict: conflict && ofConflict(conflict, servers) },
+    ...{ servers, compared, history, observers, events, conflict: conflict && ofConflict(conflict, servers) },
     holes: conflict === undefined ? servers.flatMap((server) => holesOf(server, history)) : [],
     repetitions,
   }
-  const members = currentMembers(history.newest, servers, comparison.members)
   const discarded = conflict === undefined ? discardedOf({ servers, history, events, members, reading }) : []
   const lacking = discarded
     // The servers' own logs name the ends of an overwritten history too, which has a cause of its own.
@@ -97,7 +105,7 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
       .map(([, cause]) => cause),
     ...replayedHoles.map((hole) => ofHole(hole, traces)),
     ...failingStarts(traces),
-    ...otherChanges(traces, voters ?? servers.map(({ name }) => name), reading),
+    ...otherChanges(traces, voters ?? namesOf(servers).filter((name) => !observers.includes(name)), reading),
     ...open
       .filter((range) => !explained.some(({ since }) => since !== null && contains(range, since)))
       .map((each) => ofUnproven(each, traces)),
@@ -134,10 +142,11 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
     )?.[0]
   }
   const results = { causes, differences, lost, open, orphans, absent, sides }
-  const { steps, needsChoice } = adviceFor(results, { servers, history, compared, voters })
+  const { steps, needsChoice } = adviceFor(results, { servers, history, compared, voters, observers })
+  const firstToStart = steps.length > 0 ? newestVoter(servers, history, observers)?.name : undefined
   const report: Report = {
     format: reportFormat,
-    ...verdictOf(results, comparison, written, steps.length > 0 ? history.newest.name : undefined),
+    ...verdictOf(results, comparison, written, firstToStart),
     unknowns: unknownsOf(servers, absent),
     servers: servers.map(({ name, snapshots, last, currentEpoch, log }) => ({
       ...{ name, folder: snapshots, last, currentEpoch, releases: [...(log?.releases ?? [])] },

@@ -55,9 +55,10 @@ const rare: Readonly<Record<string, readonly [seed: number, lostWrites: number, 
   'another ensemble’s leader has had a server drop its epoch': [
     73_000_237,
     55,
-    'of which no tree shows a trace',
+    'without 0x100000001 to 0x10000003d',
   ],
   'only a dropped snapshot has some writes': [73_000_156, 57, 'epoch 2 began without 0x100000026'],
+  'a dropped log has no write, but the snapshot before it has': [810_001_652, 44, 'without 0x100000027 to'],
   'a server has logged writes to znodes that it lacks': [
     250_061_239,
     28,

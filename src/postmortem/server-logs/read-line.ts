@@ -21,6 +21,8 @@ const patterns: readonly Pattern[] = [
     /Starting server$|running +in standalone mode|"server starts"/,
     () => ({ kind: 'start', isStandalone: true }),
   ],
+  // An observer proposes the least long, whatever it has.
+  [/New election.*proposed zxid=0x8000000000000000/, () => ({ kind: 'looking', isObserver: true })],
   [
     new RegExp(`New election.*proposed zxid=${hex}|"zxid":"${hex}".*"msg":"looking"`),
     ([, apaches, own]) => ({ kind: 'looking', zxid: zxid(apaches ?? own) }),

@@ -6,8 +6,8 @@ export type SyncWay = 'DIFF' | 'TRUNC' | 'SNAP'
 export type Happening =
   | { readonly kind: 'stop' | 'follows' | 'digest mismatch' }
   | { readonly kind: 'start'; readonly isStandalone?: boolean }
-  /** `zxid`: that of its vote. */
-  | { readonly kind: 'looking'; readonly zxid?: Zxid }
+  /** `zxid`: that of its vote. Apache's observers name none. */
+  | { readonly kind: 'looking'; readonly zxid?: Zxid; readonly isObserver?: boolean }
   /** The server ends, or can't join its leader. */
   | { readonly kind: 'fatal'; readonly text: string }
   | { readonly kind: 'leads'; readonly epoch: number }

@@ -1,0 +1,72 @@
+/** Losses that only the servers' own logs still show. */
+import { rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import { temporaryFolder } from '../support/folders.js'
+import { makeFolders, versionOf, writes } from './made-files.js'
+import { reportOf } from './run-postmortem.js'
+
+const log = [...writes(1, 1, 4), ...writes(2, 1, 3)]
+
+/** Three equal servers, with the lines that servers 1, 2, ... have logged. */
+function having(t: ExecutionContext, ...logs: readonly (readonly string[])[]): string {
+  const folder = makeFolders(temporaryFolder(t), { log }, { log }, { log })
+  for (const [at, lines] of logs.entries())
+    writeFileSync(
+      join(folder, `zk${at + 1}/server.log`),
+      lines.map((text, step) => `2026-01-01 12:01:1${step},000 - INFO - ${text}\n`).join(''),
+    )
+  return folder
+}
+
+const start = 'Starting quorum peer'
+const vote = (zxid: string) => `New election. My id = 1, proposed zxid=0x${zxid}`
+const observing = vote('8000000000000000')
+const newLog = (zxid: string) => `Creating new log file: log.${zxid}`
+const cut = 'Truncating log to get in sync with the leader 0x100000004'
+
+test('BROADCAST-77: TRUNC may cut a voter’s proposals, but not what a standalone server wrote', async (t) => {
+  const after = (first: string) =>
+    reportOf(having(t, [first, newLog('100000005'), start, vote('100000007'), cut]))
+  t.is((await after(start)).verdict, 'clean')
+  const { verdict, sentence } = await after('Starting server')
+  t.is(verdict, 'fault')
+  t.regex(sentence, /server 1 had committed writes after 0x100000004 .* likely server 1 ran standalone/)
+})
+
+test('BROADCAST-77: TRUNC that cuts an observer’s writes points to the voters', async (t) => {
+  const { sentence } = await reportOf(having(t, [start, newLog('100000005'), start, observing, cut]))
+  t.regex(
+    sentence,
+    /^writes may be lost: .* observer 1 had writes after 0x100000004.* voters were rolled back/,
+  )
+})
+
+test('an observer’s vote says nothing about its data', async (t) => {
+  const diff = 'Getting a diff from the leader 0x100000001'
+  t.is((await reportOf(having(t, [start, newLog('100000003'), start, observing, diff]))).verdict, 'clean')
+})
+
+test('PROOF-38: a missing log was deleted, unless the epoch went back or the folder is empty', async (t) => {
+  const sentenceOf = async (folder: string) => (await reportOf(folder)).sentence
+  t.regex(await sentenceOf(having(t, [newLog('200000004')])), /the files were deleted/)
+  t.regex(
+    await sentenceOf(having(t, [newLog('300000001')], [newLog('300000009')])),
+    /and so is the newest log of server 2: servers 1 and 2 were rolled back, or restored/,
+  )
+  const emptied = having(t, [newLog('200000001')])
+  rmSync(versionOf(emptied, 1), { recursive: true })
+  t.regex(await sentenceOf(emptied), /likely server 1 was emptied/)
+})
+
+test('PROOF-38: all servers that started with less are named, not only the leader', async (t) => {
+  const lost = (has: string, then: string) => [newLog('100000009'), start, vote(has), then]
+  const { sentence } = await reportOf(
+    having(
+      t,
+      lost('100000004', 'Have quorum of supporters; last processed zxid: 0x200000000'),
+      lost('100000002', 'Getting a snapshot from leader 0x100000009'),
+    ),
+  )
+  t.regex(sentence, /likely servers 1 and 2 were rolled back/)
+})

@@ -1,0 +1,47 @@
+/** An observer has only committed writes, and nobody elects it. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import test, { type ExecutionContext } from 'ava'
+import type { Report } from '../../src/postmortem/report.js'
+import { temporaryFolder } from '../support/folders.js'
+import { type Made, makeFolders, writes } from './made-files.js'
+import { reportOf } from './run-postmortem.js'
+
+/** Three voters and an observer. */
+function reportOn(t: ExecutionContext, observer: number, ...servers: readonly Made[]): Promise<Report> {
+  const folder = makeFolders(temporaryFolder(t), ...servers)
+  const sids = [1, 2, 3, 4]
+  const list = sids.map((sid) => `server.${sid}=zk${sid}:2888:3888${sid === observer ? ':observer' : ''}\n`)
+  for (const sid of sids) writeFileSync(join(folder, `zk${sid}/zoo.cfg`), list.join(''))
+  return reportOf(folder)
+}
+
+const textOf = ({ advice }: Report): string =>
+  advice.flatMap(({ text, commands }) => [text, ...commands]).join('\n')
+const [behind, ahead] = [{ log: writes(1, 1, 3) }, { log: writes(1, 1, 4) }]
+const withHole = { log: ahead.log.toSpliced(1, 1) }
+
+test('PROOF-41: one write that only an observer has is not clean, and no server is started', async (t) => {
+  const report = await reportOn(t, 4, behind, behind, behind, ahead)
+  t.regex(report.sentence, /^writes may be lost: servers 1, 2 and 3 are a quorum without .* server 4 has/)
+  t.regex(textOf(report), /No voter has the data of server 4\. It is an observer/)
+  t.notRegex(textOf(report), /start server/i)
+  t.is(report.trees?.length, 2)
+})
+
+test('an observer is no part of a quorum, so the voter that is as new must start first', async (t) => {
+  const report = await reportOn(t, 1, ahead, behind, behind, ahead)
+  t.regex(report.sentence, /^no difference; .* if server 4 takes part in the next election$/)
+  t.regex(textOf(report), /start server 4, which has the newest writes/)
+})
+
+test('no voter is emptied if only an observer has the right data', async (t) => {
+  const text = textOf(await reportOn(t, 4, withHole, withHole, withHole, ahead))
+  t.regex(text, /No voter has the data of server 4/)
+  t.notRegex(text, /\bmv /)
+})
+
+test('emptied servers meet a voter with the right data', async (t) => {
+  const text = textOf(await reportOn(t, 1, ahead, withHole, withHole, ahead))
+  t.regex(text, /start server 4, which has the right data\. Then start server 1/i)
+})
