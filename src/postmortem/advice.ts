@@ -6,10 +6,11 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import { shellWord } from '../base/text/shell-word.js'
 import { formatHex } from '../core/tree/zxid.js'
 import type { Compared } from './compare-servers.js'
+import { type Electorate, newestCandidate } from './electorate.js'
 import { hasFiles, type Scanned } from './files/scan-server.js'
 import type { History } from './history.js'
 import { knownBugs } from './known-bugs.js'
-import { isMajority, newestVoter } from './members.js'
+import { isMajority } from './members.js'
 import { byZxid, formatRange, later } from './ranges.js'
 import type { Report, Step } from './report.js'
 import { named, namesOf } from './server-names.js'
@@ -44,7 +45,7 @@ interface Folders {
   readonly compared: readonly Compared[]
   readonly history: History
   readonly voters: readonly string[] | undefined
-  readonly observers: readonly string[]
+  readonly electorate: Electorate
 }
 
 const pathsOf = (servers: readonly Scanned[]): string[] =>
@@ -145,15 +146,14 @@ function dataSteps(found: Found, folders: Folders): Step[] {
 }
 
 /** If not, the others may be only behind, or have lost acknowledged writes: the files look the same. */
-function isHeadOnQuorum({ servers, history, observers }: Folders): boolean {
-  const voting = servers.filter(({ name }) => !observers.includes(name))
-  return 2 * voting.filter(({ last }) => history.upTo(last) < history.head).length <= voting.length
+function isHeadOnQuorum({ servers, history, electorate }: Folders): boolean {
+  return !electorate.isQuorum(namesOf(servers.filter(({ last }) => history.upTo(last) < history.head)))
 }
 
 /** A quorum that has the newest voter elects it. */
-function startInOrder({ servers, history, observers }: Folders): Step[] {
-  const first = newestVoter(servers, history, observers)
-  if (first === undefined) return keepObserver(history.newest.name)
+function startInOrder({ servers, history, electorate }: Folders): Step[] {
+  const first = newestCandidate(servers, history, electorate)
+  if (first === undefined) return keepUnelectable(history.newest.name)
   return [
     step(
       `If it is stopped, start server ${first.name}, which has the newest writes. Then start the others that are stopped, one at a time. Once a quorum runs, wait until it serves before you start the next.`,
@@ -161,9 +161,9 @@ function startInOrder({ servers, history, observers }: Folders): Step[] {
   ]
 }
 
-const keepObserver = (name: string): Step[] => [
+const keepUnelectable = (name: string): Step[] => [
   step(
-    `Empty no server, and start none that is stopped. No voter has the data of server ${name}. It is an observer: nobody elects it, and a leader would replace its tree.`,
+    `Empty no server, and start none that is stopped. Server ${name} has no vote, so nobody elects it. No server with a vote has its data, and a leader would replace that.`,
   ),
   choosing,
 ]
@@ -233,8 +233,8 @@ function replaceData(found: Found, folders: Folders): Step[] {
   const newestFirst = right.toSorted((a, b) =>
     byZxid(folders.history.upTo(b.last), folders.history.upTo(a.last)),
   )
-  const electable = newestFirst.filter(({ name }) => !folders.observers.includes(name))
-  if (electable.length === 0) return keepObserver(newestFirst[0]!.name)
+  const electable = newestFirst.filter(({ name }) => folders.electorate.mayLead(name))
+  if (electable.length === 0) return keepUnelectable(newestFirst[0]!.name)
   const instead = protect(electable, found, folders)
   if (instead.length > 0) return instead
   const [first, ...more] = namesOf([...new Set([...electable, ...newestFirst])])

@@ -3,6 +3,7 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import { epochOf, formatHex } from '../core/tree/zxid.js'
 import { fileName } from '../server/storage/names.js'
 import type { Compared, ZnodeState } from './compare-servers.js'
+import type { Electorate } from './electorate.js'
 import type { Scanned } from './files/scan-server.js'
 import type { History } from './history.js'
 import { knownBugs as bugs } from './known-bugs.js'
@@ -17,8 +18,7 @@ export interface Traces {
   readonly servers: readonly Scanned[]
   readonly compared: readonly Compared[]
   readonly history: History
-  /** The ids of the members that don't vote. */
-  readonly observers: readonly string[]
+  readonly electorate: Electorate
   readonly holes: readonly Hole[]
   readonly repetitions: readonly Repetition[]
   readonly events: readonly ServerEvent[]

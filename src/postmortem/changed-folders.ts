@@ -6,8 +6,9 @@ import { hasFiles, type Scanned } from './files/scan-server.js'
 import type { Traces } from './causes.js'
 import { outlastsSyncLimit, signOfCommit } from './commit-evidence.js'
 import { ofCutCommits } from './cut-commits.js'
+import { newestCandidate } from './electorate.js'
 import type { Reading } from './files/server-files.js'
-import { differentLists, isMajority, newestVoter } from './members.js'
+import { differentLists } from './members.js'
 import {
   actOfRegressions,
   evidentAct,
@@ -24,14 +25,14 @@ import { doing, inOrder, named, namesOf } from './server-names.js'
 const copyAgain = 'copies of running servers can look the same, so stop them and copy again'
 
 /** The traces that need no lost transaction in a file. */
-export function otherChanges(traces: Traces, voters: readonly string[], reading: Reading): Cause[] {
+export function otherChanges(traces: Traces, reading: Reading): Cause[] {
   return [
     ...ofCutCommits(traces),
     ...ofRegressions(traces),
     ...ofMissingLogs(traces),
     ...traces.servers.flatMap(ofRecreatedLog),
     ...ofStandalone(traces),
-    ...ofMinority(traces, voters, reading),
+    ...ofMinority(traces, reading),
     ...ofUnconfirmed(traces),
     ...ofLists(traces),
     ...ofTwoLeaders(traces),
@@ -188,13 +189,15 @@ function ofStandalone({ servers, history }: Traces): Cause[] {
 }
 
 /** PROOF-41: a quorum has each committed write. */
-function ofMinority(traces: Traces, voters: readonly string[], reading: Reading): Cause[] {
-  const { servers, history, conflict, observers } = traces
+function ofMinority(traces: Traces, reading: Reading): Cause[] {
+  const { servers, history, conflict, electorate } = traces
   const behindFirst = servers
-    .filter(({ name }) => voters.includes(name))
+    .filter(({ name }) => electorate.mayLead(name))
     .sort((a, b) => byZxid(history.upTo(a.last), history.upTo(b.last)))
-  const lacking = behindFirst.slice(0, Math.floor(voters.length / 2) + 1)
-  if (conflict !== undefined || !isMajority(namesOf(lacking), voters)) return []
+  const lacking = behindFirst
+    .map((_, at) => behindFirst.slice(0, at + 1))
+    .find((some) => electorate.isQuorum(namesOf(some)))
+  if (conflict !== undefined || lacking === undefined) return []
   const reached = history.upTo(lacking.at(-1)!.last)
   const holders = servers.filter(({ last }) => history.upTo(last) > reached)
   const tail = history.segments
@@ -207,10 +210,10 @@ function ofMinority(traces: Traces, voters: readonly string[], reading: Reading)
     ({ runs, snapshotFiles, last }) =>
       snapshotFiles.length > 1 && counterOf(last) !== 0n && runs.every((run) => run.last < last),
   )
-  const voter = newestVoter(servers, history, observers)
+  const voter = newestCandidate(servers, history, electorate)
   const sign =
     tail.length > 1 ||
-    // An observer is told of committed writes only.
+    // No election brings them back, and an observer is told of committed writes only.
     voter === undefined ||
     isEmpty ||
     lacksLogs ||
@@ -218,8 +221,10 @@ function ofMinority(traces: Traces, voters: readonly string[], reading: Reading)
     signOfCommit(tail[0]!, holders, () => true, reading) !== undefined
   if (!sign) return []
   const names = namesOf(behindFirst.filter(({ last }) => history.upTo(last) <= reached))
+  const emptied = isEmpty ? names : namesOf(lacking.filter((server) => !hasFiles(server)))
   const act =
-    evidentAct(holders, servers) ?? (isEmpty ? `${doing(names, 'was', 'were')} emptied` : rolledBack(names))
+    evidentAct(holders, servers) ??
+    (emptied.length > 0 ? `${doing(emptied, 'was', 'were')} emptied` : rolledBack(names))
   return [
     {
       trace: `${doing(names, 'is', 'are')} a quorum without the committed writes after ${formatHex(reached)}, which ${doing(namesOf(holders), 'has', 'have')}`,

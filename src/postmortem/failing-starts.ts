@@ -9,7 +9,7 @@ import type { Scanned } from './files/scan-server.js'
 import { unpackedName } from './files/server-files.js'
 import { knownBugs as bugs } from './known-bugs.js'
 import { sidsIn, votersIn } from './members.js'
-import { sharingIds } from './operator-acts.js'
+import { areOfOneServer, sharingIds } from './operator-acts.js'
 import type { Cause } from './report.js'
 import { doing, inOrder, named } from './server-names.js'
 import { ofSetup, type Reason } from './wrong-setup.js'
@@ -205,8 +205,15 @@ function ofPackedLogs({ name, disk, logs, snapshotFiles }: Scanned): Reason[] {
 }
 
 function ofSharedIds({ servers, history }: Traces): Cause[] {
-  return sharingIds(servers).map((twins) => {
+  return sharingIds(servers).map((twins): Cause => {
     const names = twins.map(({ name }) => name)
+    if (areOfOneServer(twins, servers))
+      return {
+        trace: `server ${twins[0]!.sid} has several data directories (${names.join(', ')})`,
+        ...{ rule: 'ELECTION-10', servers: inOrder(names), zxid: history.head, bugs: [], isLikely: false },
+        doubt: 'its dataDir was changed, or one is a copy',
+        needsChoice: true,
+      }
     const unused = sidsIn(twins[0]!.configuration).filter(
       (sid) => !servers.some((server) => server.sid === sid),
     )

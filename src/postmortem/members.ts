@@ -1,6 +1,5 @@
 /** The members of the ensemble, from the servers' configurations. */
 import type { Scanned } from './files/scan-server.js'
-import type { History } from './history.js'
 
 const lines = (text = '') => [...text.matchAll(/^\s*server\.(\d+)\s*[=:](.*)$/gm)]
 
@@ -27,19 +26,6 @@ export const observersIn = (text: string | undefined): string[] =>
 
 export const isMajority = (servers: readonly string[], voters: readonly string[]): boolean =>
   2 * voters.filter((sid) => servers.includes(sid)).length > voters.length
-
-/** The voter with the newest writes; undefined if only observers have them, whom nobody elects. */
-export function newestVoter(
-  servers: readonly Scanned[],
-  history: History,
-  observers: readonly string[],
-): Scanned | undefined {
-  return [history.newest, ...servers.toSorted((a, b) => b.currentEpoch - a.currentEpoch)].find(
-    (server) =>
-      !observers.includes(server.name) &&
-      (server === history.newest || history.upTo(server.last) >= history.head),
-  )
-}
 
 /** A list that an operator has written. One with a version was written by `reconfig`. */
 const staticList = ({ configuration }: Scanned): string | undefined =>

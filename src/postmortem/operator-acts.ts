@@ -70,6 +70,18 @@ export function sharingIds(servers: readonly Scanned[]): Scanned[][] {
     .filter((group) => group.length > 1)
 }
 
+/** Whether folders with one `myid` lie side by side in a folder that has no other server. */
+export function areOfOneServer(twins: readonly Scanned[], servers: readonly Scanned[]): boolean {
+  const homeOf = ({ snapshots }: Scanned) => snapshots.replace(/[^/\\]+[/\\][^/\\]+$/, '')
+  const home = homeOf(twins[0]!)
+  return (
+    twins.length < servers.length &&
+    servers.every((server) =>
+      twins.includes(server) ? homeOf(server) === home : !homeOf(server).startsWith(home),
+    )
+  )
+}
+
 /**
  * The act that the files show, where some servers have transactions that the others lack; undefined if they show none.
  * @param holders those that have them, or had them
@@ -89,6 +101,8 @@ export function evidentAct(
   const lists = differentLists(servers)
   if (lists.length > 0) return formatLists(lists)
   const [twins] = sharingIds(servers)
+  if (twins !== undefined && areOfOneServer(twins, servers))
+    return `dataDir was changed, so that server ${twins[0]!.sid} has several`
   if (twins !== undefined) return `${doing(namesOf(twins), 'has', 'have')} the same myid`
   const unrepaired = servers.flatMap(regressionsOf).filter(({ isUnrepaired }) => isUnrepaired)
   const emptied = actOfRegressions(unrepaired.filter(({ has }) => has === 0n))

@@ -7,6 +7,7 @@ import type { Scanned } from './files/scan-server.js'
 import { knownBugs as bugs } from './known-bugs.js'
 import type { Conflict } from './log-traces.js'
 import { evidentAct, rolledBack } from './operator-acts.js'
+import type { Overwritten } from './overwritten.js'
 import { formatRange } from './ranges.js'
 import type { Cause, Report } from './report.js'
 import { inOrder, named } from './server-names.js'
@@ -14,12 +15,20 @@ import { inOrder, named } from './server-names.js'
 const reconfigs = ({ notables }: Scanned) => notables.filter(({ kind }) => kind === 'reconfig')
 
 /** BROADCAST-70: an epoch has one leader. */
-export function ofConflict({ zxid, sides }: Conflict, servers: readonly Scanned[]): Cause {
+export function ofConflict(
+  { zxid, sides }: Conflict,
+  servers: readonly Scanned[],
+  overwritten: readonly Overwritten[],
+): Cause {
   const groups = sides.map((runs) => runs.map(({ server }) => server))
   const names = groups.map((side) => named(side.map(({ name }) => name)))
   const changes = groups.map((side) => side.flatMap(reconfigs).filter((each) => each.zxid < zxid))
   const known = new Set(changes.map((some) => some.at(-1)?.zxid))
-  const [fewest, ...rest] = groups.toSorted((a, b) => a.length - b.length) as [Scanned[], ...Scanned[][]]
+  // A server whose history was overwritten counts for the side that it had.
+  const earlier = overwritten.find(({ conflict }) => conflict.zxid === zxid)?.conflict.sides ?? sides
+  const [fewest, ...rest] = earlier
+    .map((runs) => runs.map(({ server }) => server))
+    .sort((a, b) => a.length - b.length) as [Scanned[], ...Scanned[][]]
   const act =
     evidentAct(fewest, servers) ??
     evidentAct(rest.flat(), servers) ??

@@ -6,6 +6,7 @@ import { ofLostCommit, ofOverwritten, ofUnproven, ofUnshown } from './lost-commi
 import { settleHistory } from './settle-history.js'
 import { discardedOf, endsOf, wasCommitted } from './discarded.js'
 import { distinctTrees } from './distinct-trees.js'
+import { electorateOf, newestCandidate } from './electorate.js'
 import { explainAll } from './explain-differences.js'
 import { failingStarts } from './failing-starts.js'
 import type { Piece } from './files/read-transactions.js'
@@ -15,21 +16,14 @@ import { knownBugs } from './known-bugs.js'
 import { holesOf, repetitionsOf } from './log-traces.js'
 import { looseLogs } from './loose-logs.js'
 import { pathsChangedBy, pathsIn } from './lost-writes.js'
-import {
-  absentMembers,
-  currentMembers,
-  differentLists,
-  newestVoter,
-  observersIn,
-  votersIn,
-} from './members.js'
+import { absentMembers, currentMembers, differentLists, votersIn } from './members.js'
 import { allOrphans, epochsWithoutHistory, ofConflict, ofLoss, ofOrphan } from './other-faults.js'
 import { formerState, type Overwritten, setAsideOverwritten, statesBeforeSnaps } from './overwritten.js'
 import { contains } from './ranges.js'
 import type { ReplayPlan } from './replay.js'
 import { type Cause, type Report, reportFormat } from './report.js'
 import { eventsOf } from './server-logs/merge-events.js'
-import { inOrder, namesOf } from './server-names.js'
+import { inOrder } from './server-names.js'
 import { tellStory } from './tell-story.js'
 import { epochsOf } from './time-line.js'
 import { rank, unknownsOf, verdictOf } from './verdict.js'
@@ -63,9 +57,16 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
   const { compared, uncompared, differing, asked, unshown } = comparison
   const events = eventsOf(servers)
   const members = currentMembers(history.newest, servers, comparison.members)
-  const observers = observersIn(members)
+  const electorate = electorateOf(members, servers)
   const traces: Traces = {
-    ...{ servers, compared, history, observers, events, conflict: conflict && ofConflict(conflict, servers) },
+    ...{
+      servers,
+      compared,
+      history,
+      electorate,
+      events,
+      conflict: conflict && ofConflict(conflict, servers, overwritten),
+    },
     holes: conflict === undefined ? servers.flatMap((server) => holesOf(server, history)) : [],
     repetitions,
   }
@@ -105,7 +106,7 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
       .map(([, cause]) => cause),
     ...replayedHoles.map((hole) => ofHole(hole, traces)),
     ...failingStarts(traces),
-    ...otherChanges(traces, voters ?? namesOf(servers).filter((name) => !observers.includes(name)), reading),
+    ...otherChanges(traces, reading),
     ...open
       .filter((range) => !explained.some(({ since }) => since !== null && contains(range, since)))
       .map((each) => ofUnproven(each, traces)),
@@ -142,8 +143,8 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
     )?.[0]
   }
   const results = { causes, differences, lost, open, orphans, absent, sides }
-  const { steps, needsChoice } = adviceFor(results, { servers, history, compared, voters, observers })
-  const firstToStart = steps.length > 0 ? newestVoter(servers, history, observers)?.name : undefined
+  const { steps, needsChoice } = adviceFor(results, { servers, history, compared, voters, electorate })
+  const firstToStart = steps.length > 0 ? newestCandidate(servers, history, electorate)?.name : undefined
   const report: Report = {
     format: reportFormat,
     ...verdictOf(results, comparison, written, firstToStart),

@@ -49,6 +49,15 @@ test.serial('emptied servers start after one with data, and a quorum of them get
   t.regex(textOf(await reportOf(folder)), /Don't let servers 1 and 2 elect a leader without server 3/)
 })
 
+test.serial(
+  'of a quorum that lacks writes, the emptied server is named, not the one that is behind',
+  async (t) => {
+    const folder = makeFolders(temporaryFolder(t), { log: agreed }, { log: writes(1, 1, 2) }, { log: agreed })
+    rmSync(versionOf(folder, 1), { recursive: true })
+    t.regex((await reportOf(folder)).sentence, /which server 3 has: server 1 was emptied/)
+  },
+)
+
 test.serial('a whole last record with a wrong checksum is repaired while the quorum runs', async (t) => {
   const folder = threeIn(t)
   writeFileSync(
@@ -112,3 +121,15 @@ test.serial(
     )
   },
 )
+
+test.serial('a server whose history was overwritten bears witness for the side that it had', async (t) => {
+  const own = writes(1, 1, 4)
+  const foreign = [...writes(1, 1, 3), ...writes(2, 1, 3)].map(({ header, txn }) => ({
+    header: { ...header, time: header.time + 3_600_000 },
+    txn,
+  }))
+  const overwritten = { snapshot: foreign.slice(0, 5), log: [...own, ...foreign.slice(5)] }
+  const folder = makeFolders(temporaryFolder(t), overwritten, { log: own }, { log: foreign })
+  const { causes } = await reportOf(folder)
+  t.is(causes.find(({ rule }) => rule === 'BROADCAST-70')?.act, 'server 3 got the folder of another ensemble')
+})

@@ -74,3 +74,11 @@ for (const [command, sentence] of Object.entries(others))
   onPosix(test)(`${command}: ${sentence.source}`, async (t) => {
     t.regex((await reportOf(after(t, command))).sentence, sentence)
   })
+
+onPosix(test)('two data directories in one server’s folder are no duplicate myid', async (t) => {
+  const folder = makeFolders(temporaryFolder(t), ...sids.map(() => ({ log: writes(1, 1, 5) })))
+  execFileSync('cp', ['-r', 'data', 'disk2'], { cwd: join(folder, 'zk2') })
+  const { sentence, advice } = await reportOf(folder)
+  t.regex(sentence, /server 2 has several data directories .*: its dataDir was changed/)
+  t.notRegex(advice.map(({ text }) => text).join(), /myid/)
+})

@@ -1,4 +1,4 @@
-/** An observer has only committed writes, and nobody elects it. */
+/** The advice counts on the servers that can be elected, and on the quorums that can elect them. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
@@ -24,7 +24,7 @@ const withHole = { log: ahead.log.toSpliced(1, 1) }
 test('PROOF-41: one write that only an observer has is not clean, and no server is started', async (t) => {
   const report = await reportOn(t, 4, behind, behind, behind, ahead)
   t.regex(report.sentence, /^writes may be lost: servers 1, 2 and 3 are a quorum without .* server 4 has/)
-  t.regex(textOf(report), /No voter has the data of server 4\. It is an observer/)
+  t.regex(textOf(report), /Server 4 has no vote/)
   t.notRegex(textOf(report), /start server/i)
   t.is(report.trees?.length, 2)
 })
@@ -37,11 +37,39 @@ test('an observer is no part of a quorum, so the voter that is as new must start
 
 test('no voter is emptied if only an observer has the right data', async (t) => {
   const text = textOf(await reportOn(t, 4, withHole, withHole, withHole, ahead))
-  t.regex(text, /No voter has the data of server 4/)
+  t.regex(text, /Server 4 has no vote/)
   t.notRegex(text, /\bmv /)
 })
 
 test('emptied servers meet a voter with the right data', async (t) => {
   const text = textOf(await reportOn(t, 1, ahead, withHole, withHole, ahead))
   t.regex(text, /start server 4, which has the right data\. Then start server 1/i)
+})
+
+function reportWith(
+  t: ExecutionContext,
+  weights: readonly number[],
+  ...servers: readonly Made[]
+): Promise<Report> {
+  const folder = makeFolders(temporaryFolder(t), ...servers)
+  const lines = weights.map((weight, at) => `server.${at + 1}=zk:2888:3888\nweight.${at + 1}=${weight}\n`)
+  for (const sid of [1, 2, 3])
+    writeFileSync(join(folder, `zk${sid}/zoo.cfg`), `group.1=1:2:3\n${lines.join('')}`)
+  return reportOf(folder)
+}
+
+test('QUORUM-21: most servers may be far behind if they are no quorum', async (t) => {
+  const farAhead = { log: writes(1, 1, 30) }
+  const { verdict, advice } = await reportWith(t, [3, 1, 1], farAhead, behind, behind)
+  t.deepEqual([verdict, advice], ['clean', []])
+  t.regex(
+    (await reportWith(t, [3, 1, 1], behind, farAhead, farAhead)).sentence,
+    /server 1 is a quorum without/,
+  )
+})
+
+test('no server is started if only one of weight 0 has the newest writes', async (t) => {
+  const text = textOf(await reportWith(t, [1, 1, 0], behind, behind, ahead))
+  t.regex(text, /Server 3 has no vote/)
+  t.notRegex(text, /start server/i)
 })

@@ -1,0 +1,52 @@
+/** Which servers can elect a leader, and whom. */
+import { QuorumVerifier } from '../core/quorum/quorum-verifier.js'
+import type { Scanned } from './files/scan-server.js'
+import type { History } from './history.js'
+import { isMajority, observersIn, sidsIn } from './members.js'
+import { namesOf } from './server-names.js'
+
+export interface Electorate {
+  isQuorum(names: readonly string[]): boolean
+  /** Not an observer, nor a server of weight 0. */
+  mayLead(name: string): boolean
+}
+
+const isSid = (name: string): boolean => /^\d+$/.test(name)
+
+/** @param members the text of the newest configuration. Without it, or without ids, each folder has a vote */
+export function electorateOf(members: string | undefined, servers: readonly Scanned[]): Electorate {
+  const observers = observersIn(members)
+  const names = namesOf(servers)
+  if (members === undefined || !names.every(isSid)) {
+    const voters = names.filter((name) => !observers.includes(name))
+    return { isQuorum: (some) => isMajority(some, voters), mayLead: (name) => voters.includes(name) }
+  }
+  const keys = (kind: string) =>
+    [...members.matchAll(new RegExp(`^\\s*${kind}\\.(\\d+)[ \\t=:]+(\\d+(?::\\d+)*)`, 'gm'))].map(
+      ([, key, value]) => [BigInt(key!), value!.split(':').map(BigInt)] as const,
+    )
+  const verifier = new QuorumVerifier({
+    voters: sidsIn(members)
+      .filter((sid) => !observers.includes(sid))
+      .map(BigInt),
+    groups: new Map(keys('group')),
+    weights: new Map(keys('weight').map(([sid, [weight]]) => [sid, weight!])),
+  })
+  const isWeightless = (sid: bigint) => verifier.isVoter(sid) && verifier.weightOf(sid) === 0n
+  return {
+    isQuorum: (some) => verifier.isQuorum(new Set(some.map(BigInt))),
+    mayLead: (name) => !observers.includes(name) && !isWeightless(BigInt(name)),
+  }
+}
+
+/** The server with the newest writes that can be elected; undefined if only others have them. */
+export function newestCandidate(
+  servers: readonly Scanned[],
+  history: History,
+  { mayLead }: Electorate,
+): Scanned | undefined {
+  return [history.newest, ...servers.toSorted((a, b) => b.currentEpoch - a.currentEpoch)].find(
+    (server) =>
+      mayLead(server.name) && (server === history.newest || history.upTo(server.last) >= history.head),
+  )
+}
