@@ -36,11 +36,8 @@ export function watchThreads(
         continue
       }
       if (now - thread.at < thread.wait) continue
-      const before = process.cpuUsage()
-      const found = neverReturning(explored(), place, patience)
-      const { user, system } = process.cpuUsage(before)
-      const hasRun = (user + system) / 1000 > leastShare * (performance.now() - now)
-      if (found !== null && (hasRun || thread.wait >= longestWait * patience)) return onStuck(found)
+      const found = neverReturning(explored(), place, patience, thread.wait >= longestWait * patience)
+      if (found !== null) return onStuck(found)
       // It was only slow.
       thread.wait *= 4
     }
@@ -49,11 +46,15 @@ export function watchThreads(
   return () => clearInterval(timer)
 }
 
-/** The function that never returns for the state at a place; null if all do. */
+/**
+ * The function that never returns for the state at a place; null if all do, or may.
+ * @param mayBlock whether one counts that has used no processor meanwhile
+ */
 function neverReturning(
   { space, visited, narrow, request }: Explored,
   place: number,
   patience: number,
+  mayBlock: boolean,
 ): Counterexample | null {
   const { plain } = space
   const { start, end, codes } = pathTo(space, visited, place, narrow)
@@ -76,7 +77,12 @@ function neverReturning(
   const calls = [patience / 2, patience].map((milliseconds) => {
     const before = latest.calls
     invariants = 0
-    return endsWithin(milliseconds, ask) ? null : latest.calls - before + invariants
+    // Only this time counts: finding the state takes a processor too.
+    const [usage, began] = [process.cpuUsage(), performance.now()]
+    if (endsWithin(milliseconds, ask)) return null
+    const { user, system } = process.cpuUsage(usage)
+    const hasRun = (user + system) / 1000 > leastShare * (performance.now() - began)
+    return hasRun || mayBlock ? latest.calls - before + invariants : null
   })
   if (calls[1] === null || calls[0] !== calls[1]) return null
   const { machine, event, value, name } = latest

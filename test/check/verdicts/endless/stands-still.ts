@@ -1,4 +1,5 @@
 /** The unchanged follower on a machine that gives the checker no processor for a while. */
+import { isMainThread } from 'node:worker_threads'
 import {
   isNextCommit,
   type FollowerContext,
@@ -21,6 +22,9 @@ export const variant = defineVariant({
     follower: provide({
       guards: {
         isNextCommit: when<'COMMIT'>((follower, event) => {
+          // The watching thread has worked before it stands still.
+          if (isMainThread && end === undefined)
+            for (const until = performance.now() + 600; performance.now() < until;);
           end ??= performance.now() + standstill
           Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, Math.max(0, end - performance.now()))
           return isNextCommit(follower, event)
