@@ -32,16 +32,23 @@ test('WIRE-81: a client that never reads costs bounded memory, and gets everythi
   })
 })
 
+/** The kernel delays or resets the connections for which its queue has no room. */
+const listening = { clientPortListenBacklog: 1024 }
+
 test('WIRE-18: of a thousand connections at once from one address sixty are accepted, and the rest closed', async (t) => {
-  await withAnotherClient(t, async (scene) => {
-    const clients = await many(scene.port, 1000)
-    const standing = clients.filter((client) => client !== undefined)
-    // The other client has one of the sixty.
-    t.is(standing.length, 59)
-    t.true(scene.complaints().length > 0 && scene.complaints().length < 100, 'lines about it are limited')
-    t.regex(scene.complaints()[0]!.message, /connection refused: this address has 60 connections already/)
-    await Promise.all(standing.map((client) => client.close()))
-  })
+  await withAnotherClient(
+    t,
+    async (scene) => {
+      const clients = await many(scene.port, 1000)
+      const standing = clients.filter((client) => client !== undefined)
+      // The other client has one of the sixty.
+      t.is(standing.length, 59)
+      t.true(scene.complaints().length > 0 && scene.complaints().length < 100, 'lines about it are limited')
+      t.regex(scene.complaints()[0]!.message, /connection refused: this address has 60 connections already/)
+      await Promise.all(standing.map((client) => client.close()))
+    },
+    { config: listening },
+  )
 })
 
 test('WIRE-18: a thousand connections at once are all served when that is allowed', async (t) => {
@@ -55,7 +62,7 @@ test('WIRE-18: a thousand connections at once are all served when that is allowe
       t.deepEqual(scene.complaints(), [])
     },
     // A busy machine may take its time.
-    { config: { maxClientCnxns: 0, sessionlessCnxnTimeout: 100_000 } },
+    { config: { ...listening, maxClientCnxns: 0, sessionlessCnxnTimeout: 100_000 } },
   )
 })
 
