@@ -59,6 +59,11 @@ const rare: Readonly<Record<string, readonly [seed: number, lostWrites: number, 
   ],
   'only a dropped snapshot has some writes': [73_000_156, 57, 'epoch 2 began without 0x100000026'],
   'a dropped log has no write, but the snapshot before it has': [810_001_652, 44, 'without 0x100000027 to'],
+  'an overwritten log has no snapshot, and begins before all others': [
+    605_320_267,
+    28,
+    'from 0x200000016 to',
+  ],
   'a server has logged writes to znodes that it lacks': [
     250_061_239,
     28,

@@ -6,7 +6,7 @@ import { wrongServers } from '../../postmortem/advice.js'
 import { distinctTrees, identityOf } from '../../postmortem/distinct-trees.js'
 import { type Piece, piecesOf, transactionsOf } from '../../postmortem/files/read-transactions.js'
 import type { Scanned } from '../../postmortem/files/scan-server.js'
-import { endsWithin } from '../../postmortem/log-traces.js'
+import { endsWithin, unfoundedRuns } from '../../postmortem/log-traces.js'
 import { visitLostZnodes } from '../../postmortem/lost-writes.js'
 import type { Overwritten } from '../../postmortem/overwritten.js'
 import type { Postmortem } from '../../postmortem/postmortem.js'
@@ -64,6 +64,15 @@ const since = ({ runs }: Scanned, parted: bigint): Piece[] =>
     .filter(({ last }) => last >= parted)
     .map((run) => ({ run, first: later(run.first, parted), last: run.last }))
 
+/** The histories may have parted before their first known conflict, and no tree shows a log without its snapshot. */
+function overwrittenOf(server: Scanned, conflict: bigint): Piece[] {
+  const whole = unfoundedRuns(server)
+  return [
+    ...since(server, conflict).filter(({ run }) => !whole.includes(run)),
+    ...whole.map((run) => ({ run, first: run.first, last: run.last })),
+  ]
+}
+
 function saveOverwritten(
   found: Postmortem,
   { conflict, former }: Overwritten,
@@ -73,11 +82,11 @@ function saveOverwritten(
   const newest = former[0]!
   mkdirSync(folder)
   return [
-    ...saveTransactions(found, since(newest, conflict.zxid), folder),
+    ...saveTransactions(found, overwrittenOf(newest, conflict.zxid), folder),
     ...saveTree(replay(newest, found.plan, true), folder, `older files of server ${newest.name}`, saved),
     // The others may have parted from it again.
     ...former.slice(1).flatMap((server) => {
-      const pieces = since(server, conflict.zxid).filter(({ run }) => !endsWithin(run, newest.runs))
+      const pieces = overwrittenOf(server, conflict.zxid).filter(({ run }) => !endsWithin(run, newest.runs))
       return saveOwn(found, server, pieces, folder)
     }),
   ]
