@@ -107,8 +107,10 @@ export class SchedulePlay {
     if (divergences.some(({ reaction }) => reaction !== undefined && reaction.sends.length > 0))
       await holdsWithin(() => this.hasUnread, longMoment)
     const patience = (initLimit * this.stage.tickTime) / 2
-    for (const [sid, { lastSent, unread, isEnded }] of this.links) {
-      if (performance.now() - lastSent > patience) this.excuse = 'the machine was too slow for a verdict'
+    // A delay that shows on one connection can have ended another.
+    if ([...this.links.values()].some(({ lastSent }) => performance.now() - lastSent > patience))
+      this.excuse = 'the machine was too slow for a verdict'
+    for (const [sid, { unread, isEnded }] of this.links) {
       if (unread !== undefined) {
         const name = nameOfMessage(unread)
         const known = ruleOfSent(divergences, sid, name)
