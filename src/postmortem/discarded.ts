@@ -1,5 +1,6 @@
 /** Transactions that servers logged and the history lacks. That is regular for proposals, and a loss for what was committed. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
+import { firstDropped } from '../server/storage/names.js'
 import { newConfiguration } from '../core/tree/txn.js'
 import { epochOf, makeZxid } from '../core/tree/zxid.js'
 import { provenWithout, signOfCommit, timeOf } from './commit-evidence.js'
@@ -97,10 +98,9 @@ function droppedBefore(evidence: Evidence): Discarded[] {
 
 /** The name of a folder tells where its transactions begin. A snapshot may have the earlier ones in place of a log. */
 function wholeFolder({ file, first, last }: Run): Range {
-  const begin = /dropped\.([\da-f]+)-/.exec(file)?.[1]
+  const begin = firstDropped(file)
   return {
-    first:
-      begin === undefined ? first : earlier(first, later(BigInt(`0x${begin}`), makeZxid(epochOf(last), 1))),
+    first: begin === undefined ? first : earlier(first, later(begin, makeZxid(epochOf(last), 1))),
     last,
   }
 }

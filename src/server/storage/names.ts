@@ -53,6 +53,12 @@ export function droppedFolder(first: Zxid, last: Zxid): string {
   return `dropped.${first.toString(16)}-${last.toString(16)}`
 }
 
+/** The zxid at which the folder of dropped transactions in a path begins; undefined without such a folder. */
+export function firstDropped(path: string): Zxid | undefined {
+  const match = /dropped\.([0-9a-f]{1,16})-/.exec(path)
+  return match === null ? undefined : BigInt(`0x${match[1]!}`)
+}
+
 /** The folder that keeps the files which a restored snapshot has replaced. */
 export function replacedFolder(by: Zxid): string {
   return `replaced.${by.toString(16)}`
