@@ -10,7 +10,6 @@ import { type Electorate, newestCandidate } from './electorate.js'
 import { hasFiles, type Scanned } from './files/scan-server.js'
 import type { History } from './history.js'
 import { knownBugs } from './known-bugs.js'
-import { isMajority } from './members.js'
 import { byZxid, formatRange, later } from './ranges.js'
 import type { Report, Step } from './report.js'
 import { named, namesOf } from './server-names.js'
@@ -44,7 +43,6 @@ interface Folders {
   readonly servers: readonly Scanned[]
   readonly compared: readonly Compared[]
   readonly history: History
-  readonly voters: readonly string[] | undefined
   readonly electorate: Electorate
 }
 
@@ -240,6 +238,14 @@ function replaceData(found: Found, folders: Folders): Step[] {
   const [first, ...more] = namesOf([...new Set([...electable, ...newestFirst])])
   const others = folders.servers.filter((server) => !right.includes(server))
   const emptied = namesOf(others)
+  const decisive = emptied.find((name) => folders.electorate.isQuorum([name]))
+  if (decisive !== undefined)
+    return [
+      step(
+        `Empty no server: server ${decisive} is a quorum by its weight, so it can elect itself while it is empty.`,
+      ),
+      choosing,
+    ]
   const own = [...found.lost, ...(found.open ?? [])].filter(({ servers }) =>
     servers.some((name) => emptied.includes(name)),
   )
@@ -252,7 +258,7 @@ function replaceData(found: Found, folders: Folders): Step[] {
             `The folders that the next step moves have writes that the others lack, such as one to ${written}. --recover saves them in transactions.ndjson.`,
           ),
         ]
-  const mayRun = folders.voters !== undefined && isMajority(namesOf(right), folders.voters)
+  const mayRun = folders.electorate.isListed && folders.electorate.isQuorum(namesOf(right))
   const starts = [
     `${mayRun ? 'If it is stopped, start' : 'Start'} server ${first}, which has the right data.`,
     ...(more.length === 0 ? [] : [`Then start ${named(more)}${mayRun ? ', if stopped' : ''}.`]),

@@ -1,6 +1,6 @@
 /**
  * Compares a tree, or older logs, with a newer tree when the logs between them are purged. The newest change that both show is a point of both histories
- * (PROOF-36), so they must agree on all before it.
+ * (PROOF-36), so they must agree on all before it. After that point, the older tree must have the newer one's changes up to its own last zxid.
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { DataTree } from '../core/tree/data-tree.js'
@@ -45,12 +45,20 @@ export function compareBehind(older: DataTree, newer: DataTree): Behind {
     )
       differing.push(path || '/')
   }
-  for (const [path, { czxid }] of newer.entries()) {
-    if (!isDigested(path) || czxid > shared || older.get(path) !== undefined) continue
-    if (lastChildChange(older, path) > shared) unconfirmed ??= path
-    else differing.push(path)
+  for (const [path, node] of newer.entries()) {
+    if (!isDigested(path)) continue
+    if (node.czxid <= shared && older.get(path) === undefined) {
+      if (lastChildChange(older, path) > shared) unconfirmed ??= path
+      else differing.push(path)
+    } else if ([node.czxid, node.mzxid].some((zxid) => zxid > shared && hasSkipped(older, path, zxid)))
+      differing.push(path || '/')
   }
   return { differing, unconfirmed }
+}
+
+/** Whether a tree has passed a zxid, and has not changed a znode since before it. */
+function hasSkipped(tree: DataTree, path: string, zxid: Zxid): boolean {
+  return zxid <= tree.lastProcessedZxid && (tree.get(path)?.mzxid ?? lastChildChange(tree, path)) < zxid
 }
 
 function lastShared(older: DataTree, newer: DataTree): Zxid {

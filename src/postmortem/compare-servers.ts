@@ -29,6 +29,8 @@ export interface Compared {
   readonly agreesWithLeader: boolean | undefined
   readonly refuted: ReadonlySet<number>
   readonly wrongDigest: Zxid | undefined
+  /** The version of digests that could not be compared. */
+  readonly unknownDigests: number | undefined
   /** Of a server that is behind by purged logs: a znode whose change the others may never have had. */
   readonly unconfirmed: string | undefined
   /** Ephemeral znodes whose session has ended. */
@@ -71,12 +73,21 @@ export function compareServers(
       uncompared.push({ server: server.name, why: typeof state === 'string' ? state : state.behind! })
       continue
     }
-    const { tree, snapshot, agreesWithLeader, refuted, wrongDigest } = state
+    const { tree, snapshot, agreesWithLeader, refuted, wrongDigest, unknownDigests } = state
     reference ??= tree
     const behind = state.behind === undefined ? undefined : compareBehind(tree, reference)
     const unconfirmed = behind?.unconfirmed
     const orphans = orphansOf(state)
-    compared.push({ server, snapshot, agreesWithLeader, refuted, wrongDigest, unconfirmed, orphans })
+    compared.push({
+      server,
+      snapshot,
+      agreesWithLeader,
+      refuted,
+      wrongDigest,
+      unknownDigests,
+      unconfirmed,
+      orphans,
+    })
     // A leader would send a server that is behind its own tree.
     const synchronized = behind === undefined || unconfirmed !== undefined ? tree : reference
     for (const [path, states] of asked) states.set(server.name, stateOf(synchronized.get(path)))

@@ -6,6 +6,8 @@ import { isMajority, observersIn, sidsIn } from './members.js'
 import { namesOf } from './server-names.js'
 
 export interface Electorate {
+  /** Whether a configuration lists the voters. If not, the folders stand for them. */
+  readonly isListed: boolean
   isQuorum(names: readonly string[]): boolean
   /** Not an observer, nor a server of weight 0. */
   mayLead(name: string): boolean
@@ -19,7 +21,11 @@ export function electorateOf(members: string | undefined, servers: readonly Scan
   const names = namesOf(servers)
   if (members === undefined || !names.every(isSid)) {
     const voters = names.filter((name) => !observers.includes(name))
-    return { isQuorum: (some) => isMajority(some, voters), mayLead: (name) => voters.includes(name) }
+    return {
+      isListed: false,
+      isQuorum: (some) => isMajority(some, voters),
+      mayLead: (name) => voters.includes(name),
+    }
   }
   const keys = (kind: string) =>
     [...members.matchAll(new RegExp(`^\\s*${kind}\\.(\\d+)[ \\t=:]+(\\d+(?::\\d+)*)`, 'gm'))].map(
@@ -34,6 +40,7 @@ export function electorateOf(members: string | undefined, servers: readonly Scan
   })
   const isWeightless = (sid: bigint) => verifier.isVoter(sid) && verifier.weightOf(sid) === 0n
   return {
+    isListed: true,
     isQuorum: (some) => verifier.isQuorum(new Set(some.map(BigInt))),
     mayLead: (name) => !observers.includes(name) && !isWeightless(BigInt(name)),
   }

@@ -95,11 +95,10 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
     ({ cause, server, first }) =>
       cause !== 'snapshot' && compared.some((each) => each.server === server && each.snapshot < first),
   )
-  const voters = votersIn(members)
   const found = [
     ...replaced.keys(),
     ...explained.map(({ cause }) => cause),
-    ...(traces.conflict === undefined ? epochsWithoutHistory(traces, voters) : [traces.conflict]),
+    ...(traces.conflict === undefined ? epochsWithoutHistory(traces, votersIn(members)) : [traces.conflict]),
     // A loss whose znodes are known tells more.
     ...[...losses]
       .sort(([a], [b]) => Number(a.paths.length === 0) - Number(b.paths.length === 0))
@@ -143,12 +142,12 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
     )?.[0]
   }
   const results = { causes, differences, lost, open, orphans, absent, sides }
-  const { steps, needsChoice } = adviceFor(results, { servers, history, compared, voters, electorate })
+  const { steps, needsChoice } = adviceFor(results, { servers, history, compared, electorate })
   const firstToStart = steps.length > 0 ? newestCandidate(servers, history, electorate)?.name : undefined
   const report: Report = {
     format: reportFormat,
     ...verdictOf(results, comparison, written, firstToStart),
-    unknowns: unknownsOf(servers, absent),
+    unknowns: unknownsOf(servers, compared, absent),
     servers: servers.map(({ name, snapshots, last, currentEpoch, log }) => ({
       ...{ name, folder: snapshots, last, currentEpoch, releases: [...(log?.releases ?? [])] },
       uncompared: uncompared.find(({ server }) => server === name)?.why ?? null,

@@ -28,6 +28,8 @@ export interface Replayed {
   readonly refuted: Set<number>
   /** The first transaction beyond the snapshot whose digest is that of another tree. */
   wrongDigest?: Zxid
+  /** The version of digests that could not be compared. */
+  unknownDigests?: number
   /** The last transaction of which that snapshot has a part: Apache writes its snapshots while the tree changes. */
   readonly reaches: Zxid
   /** Why it ends before the target. */
@@ -96,7 +98,11 @@ function apply(state: Replayed, piece: Piece, reading: Reading): void {
     if (txn.op === 'createSession') sessions.set(header.clientId, txn.timeOut)
     if (txn.op === 'closeSession') sessions.delete(header.clientId)
     const expected = transaction.digest
-    if (expected?.version !== digestVersion) continue
+    if (expected === undefined) continue
+    if (expected.version !== digestVersion) {
+      state.unknownDigests = expected.version
+      continue
+    }
     state.agreesWithLeader = expected.low === digest.sum.low && expected.high === digest.sum.high
     if (state.agreesWithLeader) continue
     if (counterOf(header.zxid) === 1n) state.refuted.add(epochOf(header.zxid))

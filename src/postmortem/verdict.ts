@@ -1,6 +1,6 @@
 /** The first sentence of a post-mortem, and what its files can't show. */
 import { numbered } from '../base/text/format-numbers.js'
-import type { Comparison } from './compare-servers.js'
+import type { Compared, Comparison } from './compare-servers.js'
 import type { Scanned } from './files/scan-server.js'
 import { possibleIn } from './known-bugs.js'
 import type { Cause, Report } from './report.js'
@@ -79,14 +79,22 @@ function faultOf({ causes, differences }: Found, isCut: boolean, written: Writte
   const more = `${isCut ? 'over ' : ''}${numbered(differences.length - 1, 'other znode')}`
   const others =
     differences.length === 1 ? '' : `, and ${more} ${differences.length === 2 ? 'differs' : 'differ'}`
-  return `${difference.path} ${difference.symptom}${others}: ${cause}`
+  // A difference that no server's files explain must not hide what is known of one.
+  const hint = found.servers.length === 0 ? causes.find(({ servers }) => servers.length > 0) : undefined
+  return `${difference.path} ${difference.symptom}${others}: ${cause}${hint === undefined ? '' : `, but ${hint.trace}`}`
 }
 
-export function unknownsOf(servers: readonly Scanned[], absent: readonly string[]): string[] {
+export function unknownsOf(
+  servers: readonly Scanned[],
+  compared: readonly Compared[],
+  absent: readonly string[],
+): string[] {
   const those = (is: (server: Scanned) => boolean) => servers.filter(is).map(({ name }) => name)
   const silent =
     servers.length + absent.length === 1 ? [] : those(({ log }) => (log?.lines.length ?? 0) === 0)
   const bare = those(({ snapshotFiles, runs }) => snapshotFiles.length === 0 && runs.length > 0)
+  const unchecked = compared.filter(({ unknownDigests }) => unknownDigests !== undefined)
+  const undigested = unchecked.map(({ server }) => server.name)
   const lines: readonly (readonly [names: readonly string[], line: () => string])[] = [
     [absent, () => `${doing(absent, 'is a member', 'are members')} too, and not among these folders`],
     [
@@ -95,6 +103,11 @@ export function unknownsOf(servers: readonly Scanned[], absent: readonly string[
         `there is no log of ${named(silent)} (--log). Writes that Apache's servers have cut off show only there`,
     ],
     [bare, () => `${doing(bare, 'has', 'have')} no snapshot, so only what the transaction logs say is known`],
+    [
+      undigested,
+      () =>
+        `${doing(undigested, 'has', 'have')} digests of the unknown version ${unchecked[0]!.unknownDigests}. They would tell whether the leader had the same tree`,
+    ],
   ]
   return lines.filter(([names]) => names.length > 0).map(([, line]) => line())
 }

@@ -64,6 +64,11 @@ const rare: Readonly<Record<string, readonly [seed: number, lostWrites: number, 
     28,
     'from 0x200000016 to',
   ],
+  'a standalone run has only ended sessions, with zxids that the others have purged': [
+    842_942_481,
+    0,
+    'is not the same on servers 1 and 3 as on server 2',
+  ],
   'a server has logged writes to znodes that it lacks': [
     250_061_239,
     28,

@@ -73,3 +73,13 @@ test('no server is started if only one of weight 0 has the newest writes', async
   t.regex(text, /Server 3 has no vote/)
   t.notRegex(text, /start server/i)
 })
+
+test('QUORUM-21: a server that can elect itself is not emptied', async (t) => {
+  const text = textOf(await reportWith(t, [3, 1, 1], withHole, ahead, ahead))
+  t.regex(text, /server 1 is a quorum by its weight/)
+  t.notRegex(text, /\bmv /)
+})
+
+test('QUORUM-21: a quorum by weight runs on while another server is emptied', async (t) => {
+  t.regex(textOf(await reportWith(t, [3, 1, 1], ahead, withHole, withHole)), /^Stop servers 2 and 3\. Move/m)
+})

@@ -42,6 +42,18 @@ test('BROADCAST-77: TRUNC that cuts an observer’s writes points to the voters'
   )
 })
 
+test('BROADCAST-77: the leader’s log shows what an observer had before TRUNC', async (t) => {
+  const verdictAfter = async (has: string) => {
+    const leader = [
+      `Synchronizing with Learner sid: 1 maxCommittedLog=0x100000004 minCommittedLog=0x100000001 lastProcessedZxid=0x200000000 peerLastZxid=0x${has}`,
+      'Sending TRUNC zxidToSend=0x100000004 for peer sid:1',
+    ]
+    return (await reportOf(having(t, [observing, cut], leader))).sentence
+  }
+  t.regex(await verdictAfter('100000007'), /observer 1 had writes after 0x100000004/)
+  t.regex(await verdictAfter('100000004'), /^no difference;/)
+})
+
 test('an observer’s vote says nothing about its data', async (t) => {
   const diff = 'Getting a diff from the leader 0x100000001'
   t.is((await reportOf(having(t, [start, newLog('100000003'), start, observing, diff]))).verdict, 'clean')

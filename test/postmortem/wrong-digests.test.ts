@@ -33,10 +33,17 @@ const logged = withDigests(history)
 const [whole, lacking] = [history.slice(0, 3), [history[0]!, history[2]!]]
 const onAll = (folder: string, made: Made) => makeFolders(folder, made, made, made)
 
-test('digests that are right, or of an unknown version, leave the verdict clean', async (t) => {
-  const verdictOf = async (made: Made) => (await reportOf(onAll(temporaryFolder(t), made))).verdict
-  t.is(await verdictOf({ snapshot: whole, log: logged }), 'clean')
-  t.is(await verdictOf({ snapshot: lacking, log: withDigests(history, digestVersion + 1) }), 'clean')
+test('right digests leave the verdict clean', async (t) => {
+  const { verdict, unknowns } = await reportOf(onAll(temporaryFolder(t), { snapshot: whole, log: logged }))
+  t.is(verdict, 'clean')
+  t.notRegex(unknowns.join(), /digests/)
+})
+
+test('digests of an unknown version are named as not checked', async (t) => {
+  const log = withDigests(history, digestVersion + 1)
+  const { verdict, unknowns } = await reportOf(onAll(temporaryFolder(t), { snapshot: lacking, log }))
+  t.is(verdict, 'clean')
+  t.regex(unknowns.join(), /servers 1, 2 and 3 have digests of the unknown version 3/)
 })
 
 test('PROOF-38: a wrong digest at the beginning of a log points to earlier files', async (t) => {
