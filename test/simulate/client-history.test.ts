@@ -10,16 +10,17 @@ const session = 7n
 const set: Request = { op: 'setData', path: '/a', data: null, version: -1 }
 
 /** A client on its first connection, with the session that it has. */
-function client() {
+function client(request = set, localSessions = false) {
   const none = () => {}
   const order: SpecOrder = new SpecOrder({
     settings: {
       ...{ skipAcl: false, extendedTypes: false, enforceQuota: false, superDigest: null, tickTime: 500 },
-      ...{ minSessionTimeout: 1000, maxSessionTimeout: 10_000 },
+      ...{ minSessionTimeout: 1000, maxSessionTimeout: 10_000, localSessions },
     },
-    requestOf: () => set,
+    requestOf: () => request,
     ...{ ordered: none, served: none, ended: none },
   })
+  if (localSessions) order.openLocal(session, 4000)
   const header = { clientId: session, cxid: 0, zxid: 1n, time: 1, type: -10 }
   order.take({ header, txn: { op: 'createSession', timeOut: 4000 } })
   const shared: Shared = { order, acknowledged: 0n, unjudged: 0, judged: 0, answered: 0, expired: 0 }
@@ -50,6 +51,26 @@ test('SESSION-50, SESSION-51: a session that has moved accepts requests through 
   t.notThrows(() => history.ordered(1, ErrorCode.SessionMoved))
   breaks(t, 'SESSION-51', () => history.ordered(1, 0))
   breaks(t, 'SESSION-50', () => history.ordered(2, ErrorCode.SessionMoved))
+})
+
+test('SESSION-95: a write that outlives its session has the identities of its client', (t) => {
+  const acl = [{ perms: 31, id: { scheme: 'auth', id: '' } }]
+  const header = (zxid: bigint, type: number) => ({ clientId: session, cxid: 1, zxid, time: 9000, type })
+  const createAfterExpiry = (isAuthenticated: boolean) => {
+    const { order } = client({ op: 'create', path: '/a', data: null, acl, flags: 0 }, true)
+    if (isAuthenticated)
+      order.authenticate(session, {
+        op: 'auth',
+        authType: 0,
+        scheme: 'digest',
+        auth: Buffer.from('user:secret'),
+      })
+    order.take({ header: header(2n, -11), txn: { op: 'closeSession', paths: [] } })
+    const txn = { op: 'create', path: '/a', data: null, acl, ephemeral: false, parentCVersion: 1 } as const
+    order.take({ header: header(3n, 1), txn })
+  }
+  t.notThrows(() => createAfterExpiry(true))
+  breaks(t, 'SERVICE-22', () => createAfterExpiry(false))
 })
 
 test('SERVICE-47, SERVICE-40: a client gets exactly the events of its watches, and in time', (t) => {

@@ -42,6 +42,8 @@ const spectator: Connection = {
 }
 const watchingAll = addWatch(noWatches, spectator.id, '/', AddWatchMode.persistentRecursive).watches
 
+type AuthRequest = Extract<Request, { readonly op: 'auth' }>
+
 interface SpecOrderOptions {
   readonly settings: Settings
   /** The request of a session by its xid. */
@@ -61,6 +63,8 @@ export class SpecOrder {
   private readonly connections = new Map<SessionId, number>()
   /** Ids of all sessions that a write has begun. */
   private readonly begun = new Set<SessionId>()
+  /** A write that outlives its session still has these identities (SESSION-95). */
+  private readonly credentials = new Map<SessionId, AuthRequest>()
   private next = 1
 
   constructor(private readonly options: SpecOrderOptions) {
@@ -140,7 +144,8 @@ export class SpecOrder {
   }
 
   /** A client authenticates before any other request. */
-  authenticate(session: SessionId, request: Extract<Request, { readonly op: 'auth' }>): void {
+  authenticate(session: SessionId, request: AuthRequest): void {
+    this.credentials.set(session, request)
     const connection = this.connections.get(session)
     if (connection === undefined) return
     const { now } = this.state
@@ -208,7 +213,7 @@ export class SpecOrder {
     if (txn.op === 'closeSession' && !this.state.sessions.has(clientId)) return this.pass(zxid)
     // SESSION-95: to a leader, a global session that has just ended may be another server's local one.
     const hasEnded = this.options.settings.localSessions && !this.connections.has(clientId)
-    if (hasEnded && request !== undefined) this.open(clientId, 0, time)
+    if (hasEnded && request !== undefined) this.revive(clientId, time)
     const connection = this.connections.get(clientId)
     if (request === undefined || connection === undefined)
       throw new Violation(
@@ -220,6 +225,13 @@ export class SpecOrder {
     this.state = state
     for (const reply of replies) this.options.served(clientId, reply)
     if (hasEnded) this.forget(clientId)
+  }
+
+  /** Adds a session that has ended, for one write. */
+  private revive(session: SessionId, now: number): void {
+    this.open(session, 0, now)
+    const credentials = this.credentials.get(session)
+    if (credentials !== undefined) this.authenticate(session, credentials)
   }
 
   /** Removes a session that was only added for one write. */
