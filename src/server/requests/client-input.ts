@@ -77,9 +77,9 @@ export class ClientInput {
       splitter.push(bytes)
       while (!connection.isEnding && !connection.isLeaving && !this.isStopped && splitter.next()) {
         const { bytes: chunk, start, end } = splitter
-        // A request keeps its session alive; after the session's end requests are ignored.
+        // A request keeps its session alive. After the session's end it is skipped, so that later bytes still begin at a frame.
         if (!isTouched && touches(chunk, start, end)) {
-          if (!this.touch(connection)) return
+          if (!this.touch(connection)) continue
           isTouched = true
         }
         if (connection.backlog.length > 0 || !connection.canTake || this.stalls(connection)) {
