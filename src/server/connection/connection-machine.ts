@@ -35,6 +35,9 @@ export interface ConnectionHost<Connection> {
   hasUnanswered(connection: Connection): boolean
   /** Closes the connection after its last reply. */
   end(connection: Connection): void
+  /** Leaves its session to other connections. */
+  leaveSession(connection: Connection): void
+  /** The same, and ends its watches. */
   detach(connection: Connection): void
 }
 
@@ -160,7 +163,7 @@ export const connectionMachine = setup({
           {
             guard: 'hasUnanswered',
             target: 'finishing',
-            actions: ['detach'],
+            actions: ['leaveSession'],
             meta: { rule: ['SERVICE-34', 'SERVICE-37', 'WIRE-58'] },
           },
           {
@@ -173,7 +176,7 @@ export const connectionMachine = setup({
           {
             guard: 'hasUnanswered',
             target: 'finishing',
-            actions: ['reportBadInput', 'detach'],
+            actions: ['reportBadInput', 'leaveSession'],
             meta: { rule: ['WIRE-16', 'WIRE-40'] },
           },
           {
@@ -186,12 +189,16 @@ export const connectionMachine = setup({
         LOST: { target: 'closed', actions: ['detach'], meta: { rule: ['SESSION-46', 'WATCHER-70'] } },
       },
     },
-    // Further requests are ignored, earlier ones still answered.
+    // Further requests are ignored, earlier ones still answered. Watches stay, because no reply may overtake an event (SERVICE-40).
     finishing: {
       on: {
-        ANSWERED: { target: 'closing', actions: ['end'], meta: { rule: 'SERVICE-12' } },
-        END: { target: 'closing', actions: ['end'] },
-        LOST: { target: 'closed' },
+        ANSWERED: {
+          target: 'closing',
+          actions: ['detach', 'end'],
+          meta: { rule: ['SERVICE-12', 'WATCHER-70'] },
+        },
+        END: { target: 'closing', actions: ['detach', 'end'], meta: { rule: 'WATCHER-70' } },
+        LOST: { target: 'closed', actions: ['detach'], meta: { rule: 'WATCHER-70' } },
       },
     },
     // The last replies are still sent.

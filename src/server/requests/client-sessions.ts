@@ -226,9 +226,13 @@ export class ClientSessions implements ConnectionHost<Client> {
     this.context.end(connection)
   }
 
-  /** The connection no longer serves its session, which lives on (SERVICE-55). */
   detach(connection: Client): void {
     this.parts.state.watches.forget(connection.id) // SERVICE-44, SESSION-45, WATCHER-70
+    this.leaveSession(connection)
+  }
+
+  /** The connection no longer serves its session, which lives on (SERVICE-55). */
+  leaveSession(connection: Client): void {
     const attachment = this.attachments.get(connection.sessionId)
     if (attachment?.connection !== connection) return
     attachment.connection = undefined
