@@ -46,7 +46,7 @@ export async function* copiesOf(
   ensemble.start()
   if (ensemble.administrator !== undefined) copyFilesRegularly(ensemble)
   for (const { at, fault } of schedule.faults) queue.after(at, () => applyFault(ensemble, fault))
-  while (queue.now < schedule.duration) {
+  while (queue.now < schedule.duration && ensemble.violation === undefined) {
     await ensemble.runUntil(queue.now + 1000)
     // Most schedules are calm, and it is deposed leaders that have what others lack.
     const leader = ensemble.members.find(({ server }) => server?.mode === 'leading')

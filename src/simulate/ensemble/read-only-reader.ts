@@ -7,7 +7,7 @@ import {
   type Zxid,
 } from '../../../spec/vocabulary/index.js'
 import { Client } from '../../client/recording-client.js'
-import { formatHex } from '../../core/tree/zxid.js'
+import { counterOf, formatHex } from '../../core/tree/zxid.js'
 import { type ClientMachine, connectToAny } from './ensemble-client.js'
 import type { SpecOrder } from './judge/spec-order.js'
 import { Violation } from './judge/violation.js'
@@ -91,7 +91,9 @@ export class ReadOnlyReader {
   private async ask(client: Client, request: Request): Promise<Reply> {
     const reply = await client.request(request)
     this.options.judge(() => {
-      if (reply.zxid < this.seen)
+      // SERVICE-62: the zxid with which an epoch begins stands for the last write before it.
+      const before = counterOf(this.seen) === 0n ? this.options.order.at(this.seen)?.zxid : undefined
+      if (reply.zxid < (before ?? this.seen))
         throw new Violation(
           'SERVICE-54',
           `a reader sees ${formatHex(reply.zxid)} after it saw ${formatHex(this.seen)}`,
