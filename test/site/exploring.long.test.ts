@@ -61,13 +61,24 @@ readerTest('steps that are clicked are in the address, which restores them', asy
   for (let step = 0; step < 4; step++) await page.locator('.allowed button').first().click()
   const path = await page.locator('.path').innerText()
   await page.goBack()
+  await page.locator('.path li[value]').nth(3).waitFor({ state: 'detached' })
   t.is(await page.locator('.path li[value]').count(), 3)
   await page.goForward()
-  t.is(await page.locator('.path li[value]').count(), 4)
+  await page.locator('.path li[value]').nth(3).waitFor()
   await reader.reopen()
   await page.locator('.path li[value]').last().waitFor()
   t.is(await page.locator('.path').innerText(), path)
   t.is(await page.locator('.path li[value]').count(), 4)
+})
+
+readerTest('the address has a step as soon as the page shows it', async (t, { go, page }) => {
+  await go('explorer.html#model=ensemble&path=0.0')
+  const address = await page.evaluate<string>(`new Promise((resolve) => {
+    const whenShown = new MutationObserver(() => resolve(location.hash))
+    whenShown.observe(document.querySelector('.path'), { childList: true, subtree: true })
+    document.querySelector('.allowed button').click()
+  })`)
+  t.regex(address, /path=0\.0\.0$/)
 })
 
 readerTest('who skips to the content with a key keeps the path', async (t, { go, page }) => {

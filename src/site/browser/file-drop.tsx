@@ -1,5 +1,5 @@
 /** A field for a file, which can also be dropped anywhere on the page. */
-import { useEffect } from 'preact/hooks'
+import { useLayoutEffect } from 'preact/hooks'
 import { decodeText } from '../../base/text/decode-text.js'
 
 interface FileDropProps {
@@ -21,7 +21,7 @@ export function FileDrop({ label, accept, open }: FileDropProps) {
       alert((error as Error).message)
     }
   }
-  useEffect(() => {
+  useLayoutEffect(() => {
     const drop = (event: DragEvent) => {
       event.preventDefault()
       if (event.type === 'drop') void read(event.dataTransfer?.files)

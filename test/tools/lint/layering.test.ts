@@ -104,6 +104,11 @@ const forbidden: readonly (readonly [file: string, text: string, why: RegExp])[]
     /switch-exhaustiveness-check/,
   ],
   ['src/server/io/server.ts', 'export const it = (of: Socket) => of.resetAndDestroy()\n', /use resetSocket/],
+  [
+    'src/site/browser/new.ts',
+    `import { useEffect } from 'preact/hooks'\nexport const it = useEffect\n`,
+    /use useLayoutEffect/,
+  ],
   ['src/core/tree/tree.ts', 'export const it = (value: any) => value\n', /no-explicit-any/],
   [
     'src/core/tree/tree.ts',

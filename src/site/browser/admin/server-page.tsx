@@ -1,6 +1,6 @@
 /** The page of a running server: its ensemble, its load and its slowest requests, drawn live. */
 import type { ComponentChildren } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
+import { useLayoutEffect, useState } from 'preact/hooks'
 import type { Figures, Overview, Sample } from '../../../server/admin/overview.js'
 import { Chart } from './chart.js'
 import { bytes, clock, duration, isServing, lag, milliseconds, roleOf, verdictOf, whole } from './words.js'
@@ -178,7 +178,7 @@ interface Watched {
 /** Asks the server every second, and keeps the last minutes. */
 function useOverview(): Watched {
   const [watched, setWatched] = useState<Watched>({ overview: null, samples: [], silentSince: null })
-  useEffect(() => {
+  useLayoutEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
     let since = 0
     const next = async () => {

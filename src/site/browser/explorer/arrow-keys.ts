@@ -1,11 +1,11 @@
 /** The arrow keys move along a path, except in fields. */
-import { useEffect, useRef } from 'preact/hooks'
+import { useLayoutEffect, useRef } from 'preact/hooks'
 
 export function useArrowKeys(by: (steps: number) => void): void {
   // The listener stays, while the page may show another path or film.
   const move = useRef(by)
   move.current = by
-  useEffect(() => {
+  useLayoutEffect(() => {
     const follow = ({ key, target, altKey, ctrlKey, metaKey }: KeyboardEvent) => {
       if (altKey || ctrlKey || metaKey) return
       if (target instanceof HTMLInputElement || target instanceof HTMLSelectElement) return

@@ -1,5 +1,5 @@
 /** The machine of each server or client, with its current state marked. */
-import { useEffect, useRef } from 'preact/hooks'
+import { useLayoutEffect, useRef } from 'preact/hooks'
 import { enlarge } from '../enlarge-drawing.js'
 import type { RecipePicture } from '../../../check/model/recipe-picture.js'
 import { isValue, type ShownState } from '../../../check/model/shown.js'
@@ -51,7 +51,7 @@ interface DrawingProps {
 /** A machine with its current state marked. */
 export function MachineDrawing({ name, machine, state }: DrawingProps) {
   const box = useRef<HTMLDivElement>(null)
-  useEffect(() => {
+  useLayoutEffect(() => {
     let isOver = false
     void drawingOf(machine, state).then((drawing) => {
       if (!isOver && drawing !== null) box.current?.replaceChildren(drawing)

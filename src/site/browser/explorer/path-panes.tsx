@@ -1,6 +1,6 @@
 /** The parts that all pages of a path share: the position on it, the state, the possible steps, and the steps so far. */
 import type { ComponentChildren } from 'preact'
-import { useEffect, useMemo, useState } from 'preact/hooks'
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import type { Opening, Violation } from '../../../check/model/counterexample.js'
 import { keepAddress, onWayBack } from '../kept-addresses.js'
 import { AllowedList } from './allowed-list.js'
@@ -26,8 +26,8 @@ export function usePosition<Shown extends Position>(
   const [shown, setShown] = useState(first)
   const { walked, at } = shown
   const { model, states } = walked
-  useEffect(() => keepAddress(write(shown)), [shown])
-  useEffect(() => onWayBack(() => setShown(read(location.hash))), [])
+  useLayoutEffect(() => keepAddress(write(shown)), [shown])
+  useLayoutEffect(() => onWayBack(() => setShown(read(location.hash))), [])
   useArrowKeys((by) => setShown((now) => ({ ...now, at: within(now.walked, now.at + by) })))
   const go = (step: number) => setShown((now) => ({ ...now, at: within(now.walked, step) }))
   const state = useMemo(() => model.show(states[at]), [model, states[at]])

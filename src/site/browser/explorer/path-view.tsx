@@ -1,5 +1,5 @@
 /** The list of steps. A click shows a step. The usual beginning is folded into one row. */
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Opening } from '../../../check/model/counterexample.js'
 import { revealCurrent } from './reveal-current.js'
 import { RuleLinks } from './rule-links.js'
@@ -17,7 +17,7 @@ export function PathView({ walked, at, opening, go }: PathProps) {
   const isWithin = opening !== null && at > 0 && at < opening.steps
   const hidden = isOpen || isWithin || opening === null ? 0 : opening.steps
   const list = useRef<HTMLOListElement>(null)
-  useEffect(() => revealCurrent(list.current), [at, walked, isOpen])
+  useLayoutEffect(() => revealCurrent(list.current), [at, walked, isOpen])
   const step = (number: number) => ({
     'aria-current': at === number ? ('step' as const) : undefined,
     onClick: () => go(number),

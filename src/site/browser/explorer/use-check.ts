@@ -1,5 +1,5 @@
 /** Runs the model checker in a thread of the browser, for one setup. */
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Counterexample } from '../../../check/model/counterexample.js'
 import type { CheckAnswer, CheckRequest } from './check-request.js'
 import type { Setup } from './setup.js'
@@ -24,7 +24,7 @@ export function useCheck(setup: Setup, show: (found: Counterexample) => void): R
     worker.current = null
   }
   // The verdict belongs to one setup.
-  useEffect(() => {
+  useLayoutEffect(() => {
     setAnswer(null)
     return end
   }, [JSON.stringify(setup)])

@@ -1,5 +1,5 @@
 /** The clients of a recipe side by side, their messages, and the service's znodes below. */
-import { useEffect, useRef } from 'preact/hooks'
+import { useLayoutEffect, useRef } from 'preact/hooks'
 import type {
   PicturedClient,
   RecipePicture,
@@ -24,7 +24,7 @@ export function RecipeView({ picture, before = picture, actor, step }: RecipePro
   const { clients, znodes, exchange } = picture
   // On a narrow screen, scrolls to the client that took the step.
   const box = useRef<HTMLDivElement>(null)
-  useEffect(() => {
+  useLayoutEffect(() => {
     const [outer, inner] = [box.current!, box.current!.querySelector('.is-actor')].map((each) =>
       each?.getBoundingClientRect(),
     )

@@ -1,5 +1,5 @@
 /** A server's trace, event by event, with the rules of each, and the first event that breaks one. */
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { useArrowKeys } from '../explorer/arrow-keys.js'
 import { revealCurrent } from '../explorer/reveal-current.js'
 import { RuleLinks } from '../explorer/rule-links.js'
@@ -65,7 +65,7 @@ function Played({ trace: { events, rejection, unread } }: { trace: PlayedTrace }
   const chosen = rows[Math.min(row, rows.length - 1)]
   const from = Math.max(0, Math.min(row - window / 2, rows.length - window))
   const list = useRef<HTMLDivElement>(null)
-  useEffect(() => revealCurrent(list.current), [row, rows])
+  useLayoutEffect(() => revealCurrent(list.current), [row, rows])
   const begin = events[0]?.event.time ?? 0
   return (
     <>

@@ -1,5 +1,5 @@
 /** Advances a player's time with each screen refresh, and renders the page after a step. */
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Player } from '../../film/player.js'
 
 /** How long a lost message stays visible, in seconds. */
@@ -14,7 +14,7 @@ export function usePlayer(player: Player, move: () => void): () => void {
   const redraw = (): void => setDrawn((count) => count + 1)
   const moving = useRef(move)
   moving.current = move
-  useEffect(() => {
+  useLayoutEffect(() => {
     let last: number | undefined
     let shown = ''
     let request = 0

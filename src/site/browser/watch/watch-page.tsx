@@ -1,5 +1,5 @@
 /** The page of films: ZooKeeper at work in chapters, in which users can intervene. */
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { layoutOf } from '../../film/layout.js'
 import type { Place, Frame } from '../../film/picture.js'
 import type { Player } from '../../film/player.js'
@@ -82,7 +82,7 @@ export function WatchPage({ player, keep, restart, following }: WatchProps) {
     if (layout.isNarrow && isShared && player.time > 0) film.scrollIntoView()
   }, [player, layout.isNarrow])
   // Whoever copies the address while the film plays shares this sentence.
-  useEffect(keep, [player.isPlaying, player.caption])
+  useLayoutEffect(keep, [player.isPlaying, player.caption])
   // On a phone, the buttons of the server are on the screen, and the server too.
   useLayoutEffect(() => {
     const film = box.current!.closest('.film')!
@@ -255,7 +255,7 @@ function usePlayKeys(player: Player, changed: () => void): void {
     player.step(by)
     changed()
   })
-  useEffect(() => {
+  useLayoutEffect(() => {
     const press = (event: KeyboardEvent): void => {
       if (event.key !== ' ' || (event.target as Element).closest('button, a, input, select, [role=button]'))
         return

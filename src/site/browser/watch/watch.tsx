@@ -1,6 +1,6 @@
 /** Starts the page of films. */
 import { render } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
+import { useLayoutEffect, useState } from 'preact/hooks'
 import { chapters } from '../../film/chapters/index.js'
 import { Player } from '../../film/player.js'
 import { keepAddress, onOtherAddress, onWayBack } from '../kept-addresses.js'
@@ -10,7 +10,7 @@ import { scenarioSource } from '../../scenario-links.js'
 
 function Watch({ first }: { readonly first: Watched }) {
   const [watched, setWatched] = useState(first)
-  useEffect(() => {
+  useLayoutEffect(() => {
     const show = (): void => void readWatched(location.hash).then(setWatched)
     onOtherAddress(show)
     return onWayBack(show)
