@@ -6,7 +6,7 @@ import { inFolder } from '../server/storage/disk.js'
 import { logsAfter, type NamedFile, sorted } from '../server/storage/names.js'
 import type { Traces } from './causes.js'
 import type { Scanned } from './files/scan-server.js'
-import { unpackedName } from './files/server-files.js'
+import { logsAmong, unpackedName } from './files/server-files.js'
 import { knownBugs as bugs } from './known-bugs.js'
 import { sidsIn, votersIn } from './members.js'
 import { areOfOneServer, sharingIds } from './operator-acts.js'
@@ -47,7 +47,7 @@ export function failingStarts(traces: Traces): Cause[] {
 }
 
 function logsOfStart({ disk, logs, snapshotFiles }: Scanned): string[] {
-  const read = logsAfter(sorted('log', disk.list(logs)), snapshotFiles.at(-1)?.zxid ?? -1n)
+  const read = logsAfter(logsAmong(disk.list(logs)), snapshotFiles.at(-1)?.zxid ?? -1n)
   return read.map(({ name }) => inFolder(logs, name))
 }
 

@@ -62,6 +62,20 @@ onPosix(test)('an older log that is compressed is named, and the verdict waits f
   t.is((await reportOf(folder)).verdict, 'clean')
 })
 
+test('a log that was renamed to .orig is read, as Apache does, but not a copy beside its log', async (t) => {
+  const folder = makeFolders(temporaryFolder(t), ...sids.map(() => ({ log: writes(1, 1, 5) })))
+  const logOf = (sid: number) => join(versionOf(folder, sid), 'log.100000001')
+  renameSync(logOf(2), `${logOf(2)}.orig`)
+  writeFileSync(`${logOf(3)}.bak`, readFileSync(logOf(3)))
+  const { verdict, servers, irregular } = await reportOf(folder)
+  t.is(verdict, 'clean')
+  t.deepEqual(
+    servers,
+    servers.map((server) => ({ ...server, last: servers[0]!.last })),
+  )
+  t.deepEqual(irregular, [])
+})
+
 const others = {
   'rm data/myid': /server zk2 can't start: it has no file myid/,
   [editing('/initLimit/d')]: /can't start on server 2: its zoo\.cfg lacks initLimit/,

@@ -10,7 +10,7 @@ import { withPlace } from '../../core/tree/records/column.js'
 import type { TxnHeader } from '../../core/tree/txn.js'
 import { epochOf, formatHex } from '../../core/tree/zxid.js'
 import { later, type Range } from '../ranges.js'
-import type { Reading, ServerFiles } from './server-files.js'
+import { logsAmong, type Reading, type ServerFiles } from './server-files.js'
 
 /** Transactions that follow each other in one file. */
 export interface Run extends Range {
@@ -98,7 +98,7 @@ export function scanServer(given: ServerFiles, { progress }: Reading): Scanned {
     ...{ runs: [], dropped: [], notables: [], problems, defects },
   }
   const scanFolder = (folder: string, into: Run[]): void => {
-    for (const log of sorted('log', disk.list(folder))) {
+    for (const log of logsAmong(disk.list(folder))) {
       const file = inFolder(folder, log.name)
       const told = (bytes: number) => progress(`server ${name}: ${log.name}`, bytes)
       try {
@@ -124,13 +124,13 @@ export function scanServer(given: ServerFiles, { progress }: Reading): Scanned {
 /** A server refuses to start if it gets a `dataLogDir` and its logs stay in `dataDir`. So they are still its history. */
 function withLogsInDataDir(files: ServerFiles): ServerFiles | undefined {
   const { disk, snapshots, logs, unusedLogs = [] } = files
-  if (!unusedLogs.includes(snapshots) || sorted('log', disk.list(logs)).length > 0) return undefined
+  if (!unusedLogs.includes(snapshots) || logsAmong(disk.list(logs)).length > 0) return undefined
   return { ...files, logs: snapshots, unusedLogs: unusedLogs.filter((folder) => folder !== snapshots) }
 }
 
 /** A log is named for its first transaction. One with another name is none of this server's, and harmless if no start reads it. */
 function leaveOutStrayLogs(server: Scanned): void {
-  const logs = sorted('log', server.disk.list(server.logs))
+  const logs = logsAmong(server.disk.list(server.logs))
   // A start may have to use the snapshot before the newest.
   const read = logsAfter(logs, server.snapshotFiles.slice(-2)[0]?.zxid ?? -1n)
   for (const { name, zxid } of logs.filter((log) => !read.includes(log))) {

@@ -1,6 +1,8 @@
 /** The files that one server has left, and how they are read. Nothing here writes. */
 import type { Compression } from '../../base/platform/compression.js'
 import type { Disk } from '../../server/storage/disk.js'
+import { type NamedFile, sorted, zxidOf } from '../../server/storage/names.js'
+import { byZxid } from '../ranges.js'
 import type { ServerLog } from '../server-logs/server-log.js'
 
 export interface ServerFiles {
@@ -23,6 +25,16 @@ export interface ServerFiles {
 }
 
 export const unpackedName = (name: string): string => name.replace(/\.gz$/, '')
+
+/** Oldest first. Apache ignores an extension such as `.orig`, so a log that was renamed so still counts. */
+export function logsAmong(names: readonly string[]): NamedFile[] {
+  const found = sorted('log', names)
+  for (const name of names) {
+    const zxid = zxidOf('log', name.replace(/\.(?!gz$)\w+$/, ''))
+    if (zxid !== undefined && !found.some((log) => log.zxid === zxid)) found.push({ name, zxid })
+  }
+  return found.sort((a, b) => byZxid(a.zxid, b.zxid))
+}
 
 export interface Reading {
   readonly compression: Compression
