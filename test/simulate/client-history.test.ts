@@ -89,6 +89,22 @@ test('SERVICE-47, SERVICE-40: a client gets exactly the events of its watches, a
   t.notThrows(() => history.replied({ xid: 9, zxid: 2n, err: 0 }))
 })
 
+test('SERVICE-45: only the events of a session’s end may come in any order', (t) => {
+  const deleted = (path: string) => ({ type: EventType.NodeDeleted, state: KeeperState.SyncConnected, path })
+  const tell = (endsSession: boolean, ...paths: string[]) => {
+    const { order, history } = client()
+    history.ask(1, { op: 'addWatch', path: '/', mode: 1 }, 1)
+    history.replied({ xid: 1, zxid: 1n, err: 0, result: { op: 'addWatch' } })
+    order.commits.add(2n, [deleted('/a'), deleted('/b')], endsSession)
+    order.commits.add(3n, [deleted('/c')], endsSession)
+    for (const path of paths) history.notified({ zxid: -1n, event: deleted(path) })
+  }
+  t.notThrows(() => tell(true, '/b', '/a', '/c'))
+  breaks(t, 'SERVICE-42', () => tell(true, '/b', '/b'))
+  breaks(t, 'SERVICE-42', () => tell(true, '/b', '/c'))
+  breaks(t, 'SERVICE-42', () => tell(false, '/b', '/a'))
+})
+
 test('SESSION-20, SESSION-41, SESSION-42: which clients get a session, and with which timeout', (t) => {
   const { order } = client()
   const asked = { timeOut: 4000, session, hasPassword: true, wasAlive: true }

@@ -22,6 +22,7 @@ const watchRequests = new Set<Request['op']>(['addWatch', 'removeWatches'])
 interface Due {
   readonly event: WatcherEvent
   readonly zxid: Zxid
+  readonly isUnordered: boolean
 }
 
 export class ClientWatches {
@@ -97,7 +98,9 @@ export class ClientWatches {
   notified(event: WatcherEvent): void {
     if (this.missed !== undefined) return void this.missed.push(event)
     while (this.due.length === 0 && this.step());
-    const first = this.due.shift()
+    const isThisOne = (due: Due) =>
+      due.isUnordered && due.zxid === this.due[0]!.zxid && textOf(due.event) === textOf(event)
+    const [first] = this.due.splice(Math.max(0, this.due.findIndex(isThisOne)), 1)
     if (first === undefined)
       throw new Violation('SERVICE-47', `${this.name} gets the event ${textOf(event)} without a watch for it`)
     if (textOf(first.event) !== textOf(event))
@@ -143,7 +146,8 @@ export class ClientWatches {
     for (const change of commit.changes) {
       const { watches, notifications } = fire(this.watches, change)
       this.watches = watches
-      for (const { event } of notifications) this.due.push({ event, zxid: commit.zxid })
+      for (const { event } of notifications)
+        this.due.push({ event, zxid: commit.zxid, isUnordered: commit.endsSession })
     }
     return true
   }

@@ -6,6 +6,8 @@ import type { Change } from '../../../../spec/tree/tree-types.js'
 interface Commit {
   readonly zxid: Zxid
   readonly changes: readonly Change[]
+  /** SERVICE-45: the end of a session deletes its znodes in any order. */
+  readonly endsSession: boolean
 }
 
 /** The number of commits kept. No connected client lags further. */
@@ -17,8 +19,8 @@ export class Commits {
   private first = 0
 
   /** @param events the events of a client that watches the whole tree */
-  add(zxid: Zxid, events: readonly WatcherEvent[]): void {
-    this.list.push({ zxid, changes: events.flatMap(changesOf) })
+  add(zxid: Zxid, events: readonly WatcherEvent[], endsSession = false): void {
+    this.list.push({ zxid, changes: events.flatMap(changesOf), endsSession })
     if (this.list.length < 2 * kept) return
     this.list = this.list.slice(kept)
     this.first += kept

@@ -102,7 +102,7 @@ export class SpecOrder {
         'SERVICE-22',
         `${txn.op} ${formatHex(header.zxid)} has error ${err}, not ${history.err}`,
       )
-    this.commits.add(header.zxid, eventsOf(this.state.outputs))
+    this.commits.add(header.zxid, eventsOf(this.state.outputs), txn.op === 'closeSession')
     this.state = { ...this.state, history: null, outputs: [] }
     this.forgetIfEnded(header.clientId, header.zxid)
     this.states.push(this.state)
