@@ -8,6 +8,7 @@ import { ScratchFolder } from '../../base/io/scratch-folder.js'
 import { ServerProcess } from '../../base/io/server-process.js'
 import { SocketPeerNetwork } from '../../server/io/peers/socket-peer-network.js'
 import type { Notification } from '../../core/wire/peer/notification.js'
+import { DataFolder } from '../io/data-folder.js'
 import { DeviationError } from '../suite/judge/deviation.js'
 import { SkippedCase } from '../suite/played-cases.js'
 import { UnusableTarget } from '../suite/suite-root.js'
@@ -223,6 +224,11 @@ export class Stage {
   /** Whether its process runs. */
   get isRunning(): boolean {
     return this.server.isRunning
+  }
+
+  /** The names of its snapshots and logs; none if it stores its data in another way (FILES-11). */
+  get files(): readonly string[] {
+    return new DataFolder(this.server.dataFolder).list()
   }
 
   /** A client with a session, as soon as the server serves; undefined if it doesn't within `within` ms. */

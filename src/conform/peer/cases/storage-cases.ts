@@ -3,6 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { OpCode } from '../../../../spec/vocabulary/index.js'
 import { makeZxid } from '../../../core/tree/zxid.js'
 import type { MultiTxnPart, Transaction } from '../../../core/tree/txn.js'
+import { type FileKind, sorted } from '../../../server/storage/names.js'
 import { DeviationError } from '../../suite/judge/deviation.js'
 import { expectHistory } from '../../suite/storage/expect-history.js'
 import { usualSeed } from '../../suite/storage/file-cases.js'
@@ -22,6 +23,7 @@ import {
   sendCommitted,
 } from '../synchronizing.js'
 import { nameOfWrite, write, writes } from '../transactions.js'
+import { holdsWithin } from '../wait-until.js'
 
 const file = 'storage-cases.ts'
 
@@ -52,6 +54,24 @@ async function logSteadily(learner: LearnerConnection, from: number, to: number)
     await nextTurn()
   }
   await learner.expectAck('BROADCAST-52', makeZxid(1, to))
+}
+
+/** The counters in the names of the server's files. The cases only aim by them: no verdict depends on a file. */
+const countersOf = (stage: Stage, kind: FileKind): readonly number[] =>
+  sorted(kind, stage.files).map(({ zxid }) => Number(zxid - makeZxid(1, 0)))
+
+const hasLogsAfter = (stage: Stage, counter: number): boolean =>
+  countersOf(stage, 'log').filter((first) => first > counter).length > 1
+
+/**
+ * Logs 40 proposals, and up to 200 until the files are ready: on a slow disk, no log begins while a snapshot is being written.
+ * @returns the last counter
+ */
+async function logUntil(learner: LearnerConnection, after: number, isReady: () => boolean): Promise<number> {
+  for (let last = after + 40; ; last += 40) {
+    await logSteadily(learner, last - 39, last)
+    if (last === after + 200 || (await holdsWithin(isReady, 500))) return last
+  }
 }
 
 /** A multi with the zxid of `first`. Between its two creations it sets data so often that a whole snapshot can be written meanwhile. */
@@ -129,11 +149,13 @@ const withManyLogs = peerCases(
       const learner = await followLeader(stage, 1, writes(1, 1, 2))
       await logSteadily(learner, 3, 30)
       // Later snapshots have this zxid, which is in the middle of an earlier log.
-      learner.commit(...writes(1, 3, 17))
-      await logSteadily(learner, 31, 70)
+      const committed = countersOf(stage, 'log').includes(18) ? 18 : 17
+      learner.commit(...writes(1, 3, committed))
+      const isReady = () => countersOf(stage, 'snapshot').includes(committed) && hasLogsAfter(stage, 19)
+      const last = await logUntil(learner, 30, isReady)
       await restart(stage, 'BROADCAST-13')
-      await expectVote(stage, 'BROADCAST-13', 1, makeZxid(1, 70))
-      await expectServed(stage, await followLeader(stage, 2), 'BROADCAST-13', 2, writes(1, 1, 70))
+      await expectVote(stage, 'BROADCAST-13', 1, makeZxid(1, last))
+      await expectServed(stage, await followLeader(stage, 2), 'BROADCAST-13', 2, writes(1, 1, last))
     },
 
     // ZOOKEEPER-3127
@@ -147,13 +169,14 @@ const withManyLogs = peerCases(
         // So many proposals begin a snapshot.
         await logProposals(learner, writes(1, 4, 13))
         await stage.pause(300)
+        await holdsWithin(() => countersOf(stage, 'snapshot').some((counter) => counter > 0), 2000)
         await restart(stage, 'SERVICE-21')
         await expectServed(stage, await followLeader(stage, 2), 'SERVICE-21', 2, [...writes(1, 1, 13), last])
       },
 
     'BROADCAST-41: TRUNC removes proposals from several logs': async (stage) => {
       const learner = await followLeader(stage, 1, writes(1, 1, 2))
-      await logSteadily(learner, 3, 44)
+      await logUntil(learner, 2, () => hasLogsAfter(stage, 20))
       await stage.pause(200) // for the last snapshot
       dropLeader(stage, learner)
       await expectTruncated(stage, writes(1, 1, 19))
