@@ -81,6 +81,29 @@ test.serial(
   },
 )
 
+test.serial('PROOF-52: the repair of a log that a crash has torn is no truncation', async (t) => {
+  const ensemble = new SimulatedEnsemble({ ...three([]), clients: 6 }, { followsProof })
+  const { queue } = ensemble
+  const member = ensemble.member(1)
+  const repair = member.repair.bind(member)
+  let repairs = 0
+  member.repair = () => (repairs++, repair())
+  ensemble.start()
+  // Each start gets a DIFF, and the machine crashes while it logs that.
+  for (let round = 0; repairs < 8 && round < 200; round++) {
+    member.crash('kill')
+    await ensemble.runUntil(queue.now + 1000)
+    member.startIfDown()
+    await queue.runUntil(queue.now + 3000, () => member.server?.isStarted !== false)
+    member.crashAtDisk(4 + (round % 8), () => {})
+    await queue.runUntil(queue.now + 1000, () => !member.isUp)
+    member.startIfDown()
+    await ensemble.runUntil(queue.now + 300)
+  }
+  t.deepEqual([repairs, ensemble.violation], [8, undefined])
+  t.like(ensemble.proof!.result, { truncations: 0, departure: undefined })
+})
+
 /** A leader logs writes alone and dies. It returns before the next leader commits a write, and so gets TRUNC. */
 async function truncated(Ensemble: typeof SimulatedEnsemble, servers: number) {
   let truncs = 0

@@ -161,7 +161,9 @@ export class SimulatedMember {
       failed(sid, error as Error)
     }
     const started = () => {
-      if (this.server === server) this.cutOff = undefined
+      if (this.server !== server || this.cutOff === undefined) return
+      this.cutOff = undefined
+      this.options.synced?.()
     }
     server.start().then(started, ended)
     server.stopped.catch(ended)
@@ -227,7 +229,8 @@ export class SimulatedMember {
       network.queue.after((0.2 + random.part() * this.syncTime) * this.diskFactor, finish)
     }
     disk.synced = () => {
-      if (this.disk === disk) this.options.synced?.()
+      // Until a start has accepted the logs, a repair may still remove what a crash left of unsynced writes.
+      if (this.disk === disk && this.cutOff === undefined) this.options.synced?.()
     }
     disk.fault = (operation, path) => {
       const { crashIn } = this
