@@ -8,10 +8,12 @@ import type { Scanned } from './files/scan-server.js'
 import type { History } from './history.js'
 import { knownBugs as bugs } from './known-bugs.js'
 import type { Hole, Repetition } from './log-traces.js'
+import { settingIn } from './members.js'
+import { startFromDamage } from './operator-acts.js'
 import { contains, formatRange } from './ranges.js'
 import type { Cause } from './report.js'
 import type { ServerEvent } from './server-logs/server-log.js'
-import { doing, named } from './server-names.js'
+import { doing, named, namesOf } from './server-names.js'
 import type { Change } from './znode-stories.js'
 
 export interface Traces {
@@ -19,6 +21,8 @@ export interface Traces {
   readonly compared: readonly Compared[]
   readonly history: History
   readonly electorate: Electorate
+  /** The text of `/zookeeper/config`. */
+  readonly storedMembers: string
   readonly holes: readonly Hole[]
   readonly repetitions: readonly Repetition[]
   readonly events: readonly ServerEvent[]
@@ -58,10 +62,17 @@ export function causeOf(deviation: Deviation, traces: Traces): Cause {
       },
       ...{ isLikely: false, wanted: serverLogs },
     }
+  const trusting = traces.servers.filter(
+    ({ name, configuration }) =>
+      servers.includes(name) && settingIn(configuration, 'snapshot.trust.empty') === 'true',
+  )
   return {
     trace: `a snapshot of ${named(servers)} lacks ${formatHex(zxid)}`,
     ...{ rule: 'BROADCAST-74', servers, zxid, bugs: [], isLikely: false },
     wanted: `the transaction logs of ${named(servers)} around ${formatHex(zxid)}, and ${serverLogs}`,
+    ...(trusting.length === 0
+      ? {}
+      : { act: `${named(namesOf(trusting))} started without a snapshot, as snapshot.trust.empty allows` }),
   }
 }
 
@@ -101,6 +112,8 @@ export function ofHole(hole: Hole, { holes, events }: Pick<Traces, 'holes' | 'ev
     }
   const deleted = server.log?.lines.find((line) => line.kind === 'new log' && contains(hole, line.zxid))
   const byOperator = { ...about, trace: lack, rule: 'PROOF-38', bugs: [], isLikely: false }
+  const act = startFromDamage(zxid, holes)
+  if (act !== undefined) return { ...byOperator, act }
   const [unused] = server.unusedLogs ?? []
   if (unused !== undefined)
     return { ...byOperator, act: `dataLogDir was changed, and the logs stayed in ${unused}` }

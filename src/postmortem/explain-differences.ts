@@ -1,5 +1,7 @@
 /** Finds, for each znode that differs, the servers that are wrong and the transaction at which they left the history. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
+import { numbered } from '../base/text/format-numbers.js'
+import { formatHex } from '../core/tree/zxid.js'
 import { type Deviation, causeOf, type Traces } from './causes.js'
 import { type Comparison, keyOf, type States, type ZnodeState } from './compare-servers.js'
 import type { Reading } from './files/server-files.js'
@@ -11,6 +13,9 @@ import { inOrder, named } from './server-names.js'
 import { type Change, storiesOf, type Story } from './znode-stories.js'
 
 export type Explained = Omit<Difference, 'cause'> & { readonly cause: Cause }
+
+/** The most transactions that get a cause each. */
+const mostAlike = 3
 
 /** The znodes that differ, and those that a repetition has damaged on all servers. */
 export function explainAll(
@@ -27,13 +32,31 @@ export function explainAll(
   )
   const runs = traces.servers.flatMap(({ runs, dropped }) => [...runs, ...dropped])
   const stories = storiesOf(looked.keys(), runs, { most: 20, wanted: new Set(shown) }, reading)
-  return [...looked]
+  const explained = [...looked]
     .map(([at, states]) => explain(at, states, stories.get(at)!, traces))
     .filter(
       (each) =>
         differing.has(each.path) || (each.cause.isLikely && each.cause.bugs[0] === knownBugs.logThread),
     )
     .sort(mostTellingFirst)
+  return withJoinedCauses(explained)
+}
+
+/** Servers that lack many transactions in the same way have one fault, and not one for each. */
+function withJoinedCauses(explained: readonly Explained[]): Explained[] {
+  const kindOf = ({ trace, zxid }: Cause) => trace.replace(formatHex(zxid), '')
+  const kinds = new Map<string, Map<Zxid, Cause>>()
+  for (const { cause } of explained)
+    kinds.set(kindOf(cause), (kinds.get(kindOf(cause)) ?? new Map<Zxid, Cause>()).set(cause.zxid, cause))
+  const joined = new Map<string, Cause>()
+  for (const [kind, causes] of kinds) {
+    if (causes.size <= mostAlike) continue
+    const zxids = [...causes.keys()].sort(byZxid)
+    const first = causes.get(zxids[0]!)!
+    const more = `${numbered(zxids.length - 1, 'later transaction')} up to ${formatHex(zxids.at(-1)!)}`
+    joined.set(kind, { ...first, trace: `${first.trace}, and likewise ${more}` })
+  }
+  return explained.map((each) => ({ ...each, cause: joined.get(kindOf(each.cause)) ?? each.cause }))
 }
 
 /** Znodes with a likely cause, then those that exist on one side only, then the earliest. */

@@ -4,7 +4,7 @@ import type { Unshown } from './behind.js'
 import type { Traces } from './causes.js'
 import type { Discarded } from './discarded.js'
 import type { Scanned } from './files/scan-server.js'
-import { evidentAct, rolledBack } from './operator-acts.js'
+import { evidentAct, possibleActs, rolledBack, startFromDamage } from './operator-acts.js'
 import type { Overwritten } from './overwritten.js'
 import { formatRange } from './ranges.js'
 import type { Cause } from './report.js'
@@ -27,10 +27,11 @@ function warningFor(holders: readonly Scanned[], epoch: number): Pick<Cause, 'wa
 /** PROOF-41: a later epoch has each committed write. Undefined if a bug is likelier than an operator. */
 export function ofLostCommit(lost: Discarded, traces: Traces): Cause | undefined {
   const holders = those(traces, lost.servers)
-  const others = othersOf(traces, lost.servers)
+  const others = those(traces, othersOf(traces, lost.servers))
   const act =
     evidentAct(holders, traces.servers) ??
-    (lost.isOnQuorum ? undefined : rolledBack(others.length > 0 ? others : lost.servers))
+    startFromDamage(lost.first, traces.holes) ??
+    (lost.isOnQuorum ? undefined : possibleActs(holders, others, lost.first, traces.storedMembers))
   if (act === undefined) return undefined
   const sign = lost.sign === undefined ? '' : ` (${lost.sign})`
   return {
@@ -45,10 +46,14 @@ export function ofUnproven(open: Discarded, traces: Traces): Cause {
   const holders = those(traces, open.servers)
   const others = othersOf(traces, open.servers)
   const act = evidentAct(holders, traces.servers)
+  const guess =
+    others.length > 0
+      ? possibleActs(holders, those(traces, others), open.first, traces.storedMembers)
+      : 'folders were changed'
   return {
     trace: `${traces.history.excludes(open.last) ? `epoch ${open.epoch}` : 'a later epoch'} began without ${formatRange(open)}, which ${doing(open.servers, 'has', 'have')}`,
     ...{ ...byOperator, rule: 'PROOF-41', servers: open.servers, zxid: open.first },
-    doubt: `no client was told of that, unless ${act ?? (others.length > 0 ? rolledBack(others) : 'folders were changed')}`,
+    doubt: `no client was told of that, unless ${act ?? guess}`,
     wanted: those(traces, others).every(({ log }) => log?.lines.some(({ kind }) => kind === 'start'))
       ? 'whether a folder was changed while its server was stopped'
       : 'whether a folder was changed; the other servers’ own logs at level INFO (--log) show if they ran throughout',

@@ -2,7 +2,9 @@
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { counterOf, epochOf, makeZxid } from '../core/tree/zxid.js'
 import type { Scanned } from './files/scan-server.js'
-import { differentLists, sidsIn } from './members.js'
+import type { Hole } from './log-traces.js'
+import { differentLists, isMajority, sidsIn, votersIn } from './members.js'
+import { contains } from './ranges.js'
 import { doing, named, namesOf } from './server-names.js'
 
 /** Milliseconds by which the clocks of two servers may differ. */
@@ -53,6 +55,39 @@ export function actOfRegressions(regressions: readonly Regression[]): string | u
 
 export const rolledBack = (names: readonly string[]): string =>
   `${doing(names, 'was', 'were')} rolled back, restored from a backup, or lost log files`
+
+/**
+ * The acts after which some servers lack what others have, if the files show no act for certain.
+ * @param from the first transaction that only the holders have
+ * @param stored the members in `/zookeeper/config`, which keeps an earlier list when zoo.cfg changes
+ */
+export function possibleActs(
+  holders: readonly Scanned[],
+  others: readonly Scanned[],
+  from: Zxid,
+  stored: string,
+): string {
+  const names = namesOf(others.length > 0 ? others : holders)
+  const [before, now] = [stored, others[0]?.configuration].map((text) => votersIn(text)?.toSorted())
+  if (before !== undefined && now !== undefined && !isMajority(names, before) && isMajority(names, now))
+    return `the members were changed from ${before.join(', ')} to ${now.join(', ')} too early, or ${rolledBack(names)}`
+  // A standalone server continues its epoch in a new log. The others would rarely be rolled back to just that place.
+  const [holder] = holders
+  const firstRuns = holder!.runs.filter(({ file }, at, runs) => file !== runs[at - 1]?.file)
+  const beginsLog = counterOf(from) > 1n && firstRuns.some(({ first }) => first === from)
+  const showsStarts = holder!.log?.lines.some(({ kind }) => kind === 'start') === true
+  return holders.length === 1 && others.length > 0 && beginsLog && !showsStarts
+    ? `server ${holder!.name} ran standalone, or ${rolledBack(names)}`
+    : rolledBack(names)
+}
+
+/** Apache takes zeros for the end of a log. A server that has joined a later epoch may have done so without the rest. */
+export function startFromDamage(zxid: Zxid, holes: readonly Hole[]): string | undefined {
+  const damaged = holes
+    .filter((hole) => hole.cause === 'damage' && contains(hole, zxid))
+    .flatMap(({ server }) => (server.currentEpoch > epochOf(zxid) ? server.name : []))
+  return damaged.length === 0 ? undefined : `${named(damaged)} started from a log that is damaged there`
+}
 
 /** Whether a server has run without the others, by its zoo.cfg, its own log or its zxids. */
 export const ranStandalone = ({ configuration, log, runs }: Scanned): boolean =>

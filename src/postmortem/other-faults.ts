@@ -6,7 +6,7 @@ import type { Discarded } from './discarded.js'
 import type { Scanned } from './files/scan-server.js'
 import { knownBugs as bugs } from './known-bugs.js'
 import type { Conflict } from './log-traces.js'
-import { evidentAct, rolledBack } from './operator-acts.js'
+import { evidentAct, possibleActs } from './operator-acts.js'
 import type { Overwritten } from './overwritten.js'
 import { formatRange } from './ranges.js'
 import type { Cause, Report } from './report.js'
@@ -19,6 +19,7 @@ export function ofConflict(
   { zxid, sides }: Conflict,
   servers: readonly Scanned[],
   overwritten: readonly Overwritten[],
+  storedMembers: string,
 ): Cause {
   const groups = sides.map((runs) => runs.map(({ server }) => server))
   const names = groups.map((side) => named(side.map(({ name }) => name)))
@@ -32,7 +33,7 @@ export function ofConflict(
   const act =
     evidentAct(fewest, servers) ??
     evidentAct(rest.flat(), servers) ??
-    rolledBack(rest.flat().map(({ name }) => name))
+    possibleActs(fewest, rest.flat(), zxid, storedMembers)
   return {
     trace: `epoch ${epochOf(zxid)} had two leaders: ${formatHex(zxid)} is one transaction on ${names.join(', and another on ')}`,
     ...{ rule: 'BROADCAST-70', servers: inOrder(groups.flat().map(({ name }) => name)), zxid },

@@ -5,6 +5,8 @@ import { OpCode, openAcl } from '../../spec/vocabulary/index.js'
 import { FileDisk } from '../../src/server/io/disk/file-disk.js'
 import { leaveFiles } from '../../src/server/storage/left-files.js'
 import { DataTree } from '../../src/core/tree/data-tree.js'
+import { crc32Of } from '../../src/core/tree/digest/crc32.js'
+import { digestVersion } from '../../src/core/tree/digest/znode-digest.js'
 import type { Transaction, Txn } from '../../src/core/tree/txn.js'
 import { epochOf, makeZxid } from '../../src/core/tree/zxid.js'
 
@@ -33,22 +35,39 @@ export const writes = (epoch: number, first: number, last: number): Transaction[
     at(epoch, first + step, create(`/${epoch}-${first + step}`)),
   )
 
+/** As their leader logs them. */
+export function withDigests(transactions: readonly Transaction[], version = digestVersion): Transaction[] {
+  const tree = new DataTree({
+    extendedTypes: true,
+    digests: { crc32: crc32Of({}), mismatches: 0, mismatch: () => {} },
+  })
+  return transactions.map((each) => {
+    tree.apply(each, () => {})
+    const { low, high } = tree.digest!.sum
+    return { ...each, digest: { version, low, high } }
+  })
+}
+
 export interface Made {
   readonly log: readonly Transaction[]
   /** The transactions of its only snapshot. */
   readonly snapshot?: readonly Transaction[]
   readonly currentEpoch?: number
+  /** The text of `/zookeeper/config` in that snapshot. */
+  readonly members?: string
 }
 
 export const versionOf = (folder: string, sid: number): string => join(folder, `zk${sid}/data/version-2`)
 
 /** Servers 1, 2, ... */
 export function makeFolders(folder: string, ...servers: readonly Made[]): string {
-  servers.forEach(({ log, snapshot = [], currentEpoch = epochOf(log.at(-1)?.header.zxid ?? 0n) }, place) => {
+  servers.forEach((made, place) => {
+    const { log, snapshot = [], currentEpoch = epochOf(log.at(-1)?.header.zxid ?? 0n), members } = made
     const version = versionOf(folder, place + 1)
     mkdirSync(version, { recursive: true })
     writeFileSync(join(version, '../myid'), `\uFEFF${place + 1}\r\n`)
     const tree = new DataTree()
+    if (members !== undefined) tree.setConfig(Buffer.from(members), 0n, 0)
     for (const each of snapshot) tree.apply(each, () => {})
     leaveFiles(new FileDisk(), version, {
       acceptedEpoch: currentEpoch,

@@ -4,29 +4,13 @@ import { join } from 'node:path'
 import test from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
-import { DataTree } from '../../src/core/tree/data-tree.js'
-import { crc32Of } from '../../src/core/tree/digest/crc32.js'
 import { digestVersion } from '../../src/core/tree/digest/znode-digest.js'
-import type { Transaction } from '../../src/core/tree/txn.js'
 import { isApacheInstalled, startApache } from '../interop/apache.js'
 import { temporaryFolder } from '../support/folders.js'
 import { ifInstalled } from '../support/skips.js'
 import { filesIn } from './find-writes.js'
-import { at, create, type Made, makeFolders, writes } from './made-files.js'
+import { at, create, type Made, makeFolders, withDigests, writes } from './made-files.js'
 import { reportOf, run } from './run-postmortem.js'
-
-/** As their leader logs them. */
-function withDigests(transactions: readonly Transaction[], version = digestVersion): Transaction[] {
-  const tree = new DataTree({
-    extendedTypes: true,
-    digests: { crc32: crc32Of({}), mismatches: 0, mismatch: () => {} },
-  })
-  return transactions.map((each) => {
-    tree.apply(each, () => {})
-    const { low, high } = tree.digest!.sum
-    return { ...each, digest: { version, low, high } }
-  })
-}
 
 const history = [...writes(1, 1, 4), at(1, 5, create('/1-2/child'))]
 const logged = withDigests(history)
