@@ -23,6 +23,16 @@ test.serial('zoospec passes the cases of a leader', async (t) => {
   t.regex(text, /: conformant\. \d+ cases passed, 0 failed, 0 skipped/)
 })
 
+test.serial('a case of several logs is skipped if the server writes only one', async (t) => {
+  t.timeout(300_000)
+  const only = ['--only', 'proposals from several logs']
+  t.regex((await conformPeer(zoospec, ...only)).text, /1 case passed, 0 failed, 0 skipped/)
+  const withOneLog = `echo snapCount=100000 >> {config}; ${zoospec}`
+  const { code, text } = await conformPeer(withOneLog, ...only)
+  t.is(code, 2, text)
+  t.regex(text, /with snapCount=10, the server wrote no further logs in time/)
+})
+
 test.serial('zoospec passes generated schedules', async (t) => {
   t.timeout(300_000)
   // With short ticks, a busy machine can be too slow for a verdict, and the schedule is skipped.

@@ -5,6 +5,7 @@ import { makeZxid } from '../../../core/tree/zxid.js'
 import type { MultiTxnPart, Transaction } from '../../../core/tree/txn.js'
 import { type FileKind, sorted } from '../../../server/storage/names.js'
 import { DeviationError } from '../../suite/judge/deviation.js'
+import { SkippedCase } from '../../suite/played-cases.js'
 import { expectHistory } from '../../suite/storage/expect-history.js'
 import { usualSeed } from '../../suite/storage/file-cases.js'
 import { generateHistory, type HistoryOptions } from '../../suite/storage/history.js'
@@ -56,22 +57,26 @@ async function logSteadily(learner: LearnerConnection, from: number, to: number)
   await learner.expectAck('BROADCAST-52', makeZxid(1, to))
 }
 
-/** The counters in the names of the server's files. The cases only aim by them: no verdict depends on a file. */
+/** The counters in the names of the server's files. The cases only aim by them: no failure depends on a file. */
 const countersOf = (stage: Stage, kind: FileKind): readonly number[] =>
   sorted(kind, stage.files).map(({ zxid }) => Number(zxid - makeZxid(1, 0)))
 
 const hasLogsAfter = (stage: Stage, counter: number): boolean =>
   countersOf(stage, 'log').filter((first) => first > counter).length > 1
 
-/**
- * Logs 40 proposals, and up to 200 until the files are ready: on a slow disk, no log begins while a snapshot is being written.
- * @returns the last counter
- */
-async function logUntil(learner: LearnerConnection, after: number, isReady: () => boolean): Promise<number> {
+/** Logs 40 proposals, and up to 200 until the files are ready: on a slow disk, no log begins while a snapshot is being written. */
+async function logUntil(learner: LearnerConnection, after: number, areReady: () => boolean) {
   for (let last = after + 40; ; last += 40) {
     await logSteadily(learner, last - 39, last)
-    if (last === after + 200 || (await holdsWithin(isReady, 500))) return last
+    const isReady = await holdsWithin(areReady, 500)
+    if (isReady || last === after + 200) return { last, isReady }
   }
+}
+
+/** A case has not passed if the files show that its situation never arose. Files of another format show nothing. */
+function skipUnless(isReady: boolean, stage: Stage, missing: string): void {
+  if (!isReady && stage.files.length > 0)
+    throw new SkippedCase(`with ${rolling[0]}, the server wrote ${missing} in time`)
 }
 
 /** A multi with the zxid of `first`. Between its two creations it sets data so often that a whole snapshot can be written meanwhile. */
@@ -151,11 +156,12 @@ const withManyLogs = peerCases(
       // Later snapshots have this zxid, which is in the middle of an earlier log.
       const committed = countersOf(stage, 'log').includes(18) ? 18 : 17
       learner.commit(...writes(1, 3, committed))
-      const isReady = () => countersOf(stage, 'snapshot').includes(committed) && hasLogsAfter(stage, 19)
-      const last = await logUntil(learner, 30, isReady)
+      const areReady = () => countersOf(stage, 'snapshot').includes(committed) && hasLogsAfter(stage, 19)
+      const { last, isReady } = await logUntil(learner, 30, areReady)
       await restart(stage, 'BROADCAST-13')
       await expectVote(stage, 'BROADCAST-13', 1, makeZxid(1, last))
       await expectServed(stage, await followLeader(stage, 2), 'BROADCAST-13', 2, writes(1, 1, last))
+      skipUnless(isReady, stage, 'no snapshot with several logs after it')
     },
 
     // ZOOKEEPER-3127
@@ -169,17 +175,20 @@ const withManyLogs = peerCases(
         // So many proposals begin a snapshot.
         await logProposals(learner, writes(1, 4, 13))
         await stage.pause(300)
-        await holdsWithin(() => countersOf(stage, 'snapshot').some((counter) => counter > 0), 2000)
+        const hasSnapshot = () => countersOf(stage, 'snapshot').some((counter) => counter > 0)
+        const isReady = await holdsWithin(hasSnapshot, stage.files.length > 0 ? stage.patience : 2000)
         await restart(stage, 'SERVICE-21')
         await expectServed(stage, await followLeader(stage, 2), 'SERVICE-21', 2, [...writes(1, 1, 13), last])
+        skipUnless(isReady, stage, 'no snapshot')
       },
 
     'BROADCAST-41: TRUNC removes proposals from several logs': async (stage) => {
       const learner = await followLeader(stage, 1, writes(1, 1, 2))
-      await logUntil(learner, 2, () => hasLogsAfter(stage, 20))
+      const { isReady } = await logUntil(learner, 2, () => hasLogsAfter(stage, 20))
       await stage.pause(200) // for the last snapshot
       dropLeader(stage, learner)
       await expectTruncated(stage, writes(1, 1, 19))
+      skipUnless(isReady, stage, 'no further logs')
     },
   },
   3,
