@@ -14,16 +14,27 @@ const trials = outsideMutants.flatMap((mutant) =>
   Object.entries(mutant.foundBy).map(([suite, [only, rule]]) => ({ mutant, suite, only, rule })),
 )
 
-for (const [declare, { mutant, suite, only, rule }] of rotate(test.serial, trials, 10)) {
-  declare(`${rule}: conform ${suite === 'peer' ? 'peer' : '--launch'} finds ${mutant.id}`, async (t) => {
-    t.timeout(120_000)
-    const command = await mutatedServer(t, mutant)
-    const flags = ['--only', only, '--json']
-    const { code, text } = await (suite === 'peer'
-      ? conformPeer(command, ...flags)
-      : runConform('--launch', command, ...flags))
-    t.is(code, 1, text)
-    const broken = (JSON.parse(text) as Report).results.filter(({ outcome }) => outcome === 'broken')
-    t.deepEqual([...new Set(broken.map((each) => each.rule))], [rule], text)
-  })
+// These cases need the server's own snapshots, and must wait for them.
+const onSlowDisk = trials.filter(({ only }) => /new logs|whichever log|long multi|several logs/.test(only))
+const all = [
+  ...trials.map((each) => ({ ...each, snapshotTime: 0 })),
+  ...onSlowDisk.map((each) => ({ ...each, snapshotTime: 600 })),
+]
+
+for (const [declare, { mutant, suite, only, rule, snapshotTime }] of rotate(test.serial, all, 10)) {
+  const disk = snapshotTime > 0 ? ', with slow snapshots' : ''
+  declare(
+    `${rule}: conform ${suite === 'peer' ? 'peer' : '--launch'} finds ${mutant.id}${disk}`,
+    async (t) => {
+      t.timeout(120_000)
+      const command = await mutatedServer(t, mutant, snapshotTime)
+      const flags = ['--only', only, '--json']
+      const { code, text } = await (suite === 'peer'
+        ? conformPeer(command, ...flags)
+        : runConform('--launch', command, ...flags))
+      t.is(code, 1, text)
+      const broken = (JSON.parse(text) as Report).results.filter(({ outcome }) => outcome === 'broken')
+      t.deepEqual([...new Set(broken.map((each) => each.rule))], [rule], text)
+    },
+  )
 }

@@ -1,12 +1,17 @@
 /** The cases about logs and snapshots accuse no correct server: zoospec's, or one whose files have another format. */
-import { join } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import test from 'ava'
+import { DataFolder } from '../../src/conform/io/data-folder.js'
 import { LaunchedTarget } from '../../src/conform/io/launched-target.js'
 import type { Case } from '../../src/conform/suite/case.js'
 import { crashCases } from '../../src/conform/suite/crashes/crash-cases.js'
 import { runSuite } from '../../src/conform/suite/run-suite.js'
 import { fileCases } from '../../src/conform/suite/storage/file-cases.js'
 import { connectWhenReady } from '../../src/conform/suite/suite-sessions.js'
+import { makeFolders, versionOf, writes } from '../postmortem/made-files.js'
+import { temporaryFolder } from '../support/folders.js'
 import { seed } from '../support/runs.js'
 
 const serve = `"${process.execPath}" "${join(import.meta.dirname, 'serve.js')}"`
@@ -41,4 +46,21 @@ test('a server whose dataDir has other files is skipped with the reason', async 
   t.deepEqual(await played(`${foreign}; ${elsewhere}`, fileCases().slice(0, 1)), [
     'the server does not keep the files of spec/files in its dataDir',
   ])
+})
+
+test('crashes between many logs are skipped if the server takes no snapshot', async (t) => {
+  t.timeout(120_000)
+  const cases = crashCases().filter(({ crashes }) => crashes!.needsSnapshot === true)
+  const unrolled = `grep -v snapCount {config} >{dir}/own.cfg; ${serve} {dir}/own.cfg`
+  t.deepEqual(await played(unrolled, cases), ['with snapCount=10, the server wrote no snapshot in time'])
+})
+
+test('a snapshot counts as complete only with its seal, unless its format is unknown', (t) => {
+  const version = versionOf(makeFolders(temporaryFolder(t), { log: writes(1, 1, 2) }), 1)
+  const whole = readFileSync(join(version, 'snapshot.0'))
+  const folder = new DataFolder(dirname(version))
+  folder.write('snapshot.1', whole.subarray(0, 40))
+  folder.write('snapshot.2', Buffer.alloc(0))
+  folder.write('snapshot.3.gz', gzipSync(whole))
+  t.deepEqual(folder.listComplete(), ['snapshot.0', 'snapshot.3.gz', 'log.100000001'])
 })

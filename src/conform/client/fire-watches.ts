@@ -1,7 +1,7 @@
 /** The end of every case: changes each znode that the application still watches, so that the judge sees whether its watches work. */
 import type { WatchKind } from '../../../spec/watcher/watch-life-machine.js'
 import { type Client, ZooKeeperError } from '../../client/io/connect.js'
-import { waitUntil } from '../peer/wait-until.js'
+import { waitUntil } from '../suite/wait-until.js'
 import { exists } from './calls.js'
 import type { ClientStage } from './client-stage.js'
 import { EventJudge } from './judge/judge-events.js'

@@ -4,7 +4,12 @@ import { join } from 'node:path'
 import { FileDisk } from '../../server/io/disk/file-disk.js'
 import { type LogReader, readLog } from '../../server/storage/log/log-reader.js'
 import { sorted, versionFolder } from '../../server/storage/names.js'
-import { isSnapshotHeader } from '../../server/storage/snapshot/snapshot-format.js'
+import {
+  headerSize,
+  isSnapshotHeader,
+  sealOf,
+  sealSize,
+} from '../../server/storage/snapshot/snapshot-format.js'
 
 const disk = new FileDisk()
 
@@ -18,6 +23,11 @@ export class DataFolder {
   /** The names of the snapshots, then those of the logs, each the oldest first. */
   list(): readonly string[] {
     return [...this.namesOf('snapshot'), ...this.namesOf('log')]
+  }
+
+  /** The same without the snapshots that are still being written, which have their final names on Apache's servers. */
+  listComplete(): readonly string[] {
+    return [...this.namesOf('snapshot').filter((name) => this.isComplete(name)), ...this.namesOf('log')]
   }
 
   /** Whether a crash came between the creation of the newest log and its header. */
@@ -41,6 +51,19 @@ export class DataFolder {
       /\.(gz|snappy)$/.test(name) || isSnapshotHeader(disk.read(join(this.path, name)))
     const hasCreation = (name: string) => readLog(disk, join(this.path, name), (log) => creates(log, znode))
     return this.namesOf('snapshot').some(isSnapshot) && this.namesOf('log').toReversed().some(hasCreation)
+  }
+
+  /** Of a compressed snapshot, or one of another format, only the name is known. */
+  private isComplete(snapshot: string): boolean {
+    try {
+      const bytes = disk.read(join(this.path, snapshot))
+      if (!isSnapshotHeader(bytes)) return bytes.length >= headerSize
+      return sealOf(bytes.subarray(-sealSize)) !== undefined
+    } catch (error) {
+      // A purge has just removed it.
+      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false
+      throw error
+    }
   }
 
   private namesOf(kind: 'log' | 'snapshot'): readonly string[] {

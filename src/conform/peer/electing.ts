@@ -4,7 +4,7 @@ import type { LearnerConnection } from './learner-connection.js'
 import type { ScriptedMember } from './scripted-member.js'
 import type { Vote } from './scripted-voter.js'
 import type { Stage } from './stage.js'
-import { waitUntil } from './wait-until.js'
+import { waitUntil } from '../suite/wait-until.js'
 
 /** Milliseconds between votes that ask for the leader: a shorter time than an election's wait would never let it end (ELECTION-44). */
 const askInterval = 500

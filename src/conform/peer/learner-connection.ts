@@ -9,7 +9,7 @@ import { readLearnerMessage } from '../../core/wire/peer/learner-message-bytes.j
 import type { LeaderMessage, LearnerMessage } from '../../core/wire/peer/quorum-message.js'
 import { DeviationError } from '../suite/judge/deviation.js'
 import { nameOfMessage } from '../../simulate/on-servers/spec-packets.js'
-import { holdsWithin } from './wait-until.js'
+import { holdsWithin } from '../suite/wait-until.js'
 import { sessionOf, withZxid, write } from './transactions.js'
 import { PacketConnection } from './packet-connection.js'
 

@@ -6,7 +6,7 @@ import { DeviationError } from '../suite/judge/deviation.js'
 import { nameOfMessage } from '../../simulate/on-servers/spec-packets.js'
 import { garbledBytes, StallWatch } from './garbled-bytes.js'
 import type { Transcript } from './transcript.js'
-import { holdsWithin, waitUntil } from './wait-until.js'
+import { holdsWithin, waitUntil } from '../suite/wait-until.js'
 
 /** Bytes that a packet may have. */
 export const longestData = 1 << 24

@@ -2,7 +2,7 @@
 import { portsPerMember } from '../../base/io/ensemble-processes.js'
 import { isFree } from '../../base/io/free-ports.js'
 import { UnusableTarget } from '../suite/suite-root.js'
-import { waitUntil } from './wait-until.js'
+import { waitUntil } from '../suite/wait-until.js'
 
 /** The largest ensembles of cases and schedules have five members. */
 export const portsPerCase = 5 * portsPerMember

@@ -6,7 +6,7 @@ import { succeeds } from '../suite/with-limit.js'
 import { LeaderConnection } from './leader-connection.js'
 import { LearnerConnection } from './learner-connection.js'
 import { type MemberOptions, ScriptedVoter } from './scripted-voter.js'
-import { waitUntil } from './wait-until.js'
+import { waitUntil } from '../suite/wait-until.js'
 
 /** A learner's default FOLLOWERINFO. */
 export type LearnerOptions = Partial<LearnerInfo> & { readonly isObserver?: boolean }

@@ -21,7 +21,7 @@ import { DeviationError } from '../suite/judge/deviation.js'
 import { garbledBytes, StallWatch } from './garbled-bytes.js'
 import type { ConnectionOptions } from './packet-connection.js'
 import { describeVote } from './transcript.js'
-import { holdsWithin, waitUntil } from './wait-until.js'
+import { holdsWithin, waitUntil } from '../suite/wait-until.js'
 
 /** A notification without the fields that never change. */
 export type Vote = Pick<Notification, 'state' | 'leader' | 'zxid' | 'round' | 'peerEpoch'>

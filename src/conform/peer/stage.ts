@@ -18,7 +18,7 @@ import { longestSession } from './leader-connection.js'
 import { ScriptedMember } from './scripted-member.js'
 import type { Ports } from './scripted-voter.js'
 import { describeVote, Transcript } from './transcript.js'
-import { holdsWithin, waitUntil } from './wait-until.js'
+import { holdsWithin, waitUntil } from '../suite/wait-until.js'
 import { checkFirstVote } from './wrong-vote.js'
 
 export interface StageOptions {
@@ -226,9 +226,9 @@ export class Stage {
     return this.server.isRunning
   }
 
-  /** The names of its snapshots and logs; none if it stores its data in another way (FILES-11). */
+  /** The names of its complete snapshots, and of its logs; none if it stores its data in another way (FILES-11). */
   get files(): readonly string[] {
-    return new DataFolder(this.server.dataFolder).list()
+    return new DataFolder(this.server.dataFolder).listComplete()
   }
 
   /** A client with a session, as soon as the server serves; undefined if it doesn't within `within` ms. */

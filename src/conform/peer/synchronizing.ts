@@ -6,7 +6,7 @@ import { DeviationError } from '../suite/judge/deviation.js'
 import { joinLeader } from './electing.js'
 import type { LearnerConnection } from './learner-connection.js'
 import type { Stage } from './stage.js'
-import { holdsWithin } from './wait-until.js'
+import { holdsWithin } from '../suite/wait-until.js'
 
 type Answer<Type> = Extract<LearnerMessage, { readonly type: Type }>
 

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
-import { waitUntil } from '../peer/wait-until.js'
+import { waitUntil } from '../suite/wait-until.js'
 import { type HeldPackets, pairsOf } from './held-packets.js'
 
 /** Milliseconds. Servers without an answer repeat their notifications after growing pauses. */

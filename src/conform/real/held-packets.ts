@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
 import { PacketType, type QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
 import { newConfiguration } from '../../core/tree/txn.js'
-import { holdsWithin } from '../peer/wait-until.js'
+import { holdsWithin } from '../suite/wait-until.js'
 import { messageOf, type SharedHistory, describeMessage, type Write } from './shared-zxids.js'
 import type { Writers } from './writers.js'
 

@@ -8,7 +8,7 @@ import { type Match, none, other, same } from '../../simulate/on-servers/follow-
 import type { BrokenRule } from '../../simulate/on-servers/follow-path.js'
 import type { WalkedStep } from '../../simulate/on-servers/walked-path.js'
 import type { NamedMembers, ProxiedEnsemble } from '../io/proxied-ensemble.js'
-import { waitUntil } from '../peer/wait-until.js'
+import { waitUntil } from '../suite/wait-until.js'
 import { UnusableTarget } from '../suite/suite-root.js'
 import { withLimit } from '../suite/with-limit.js'
 import { checkFinalState } from './final-state.js'

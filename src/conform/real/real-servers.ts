@@ -20,7 +20,7 @@ import { isLate, type WalkedStep, type WorldDoes } from '../../simulate/on-serve
 import type { Leaving } from '../io/peer-proxies.js'
 import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
 import { PacketType, type QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
-import { holdsWithin } from '../peer/wait-until.js'
+import { holdsWithin } from '../suite/wait-until.js'
 import { checkFinalState } from './final-state.js'
 import { Elections } from './elections.js'
 import { HeldPackets } from './held-packets.js'

@@ -177,6 +177,7 @@ export class CasesOnTarget {
       servers: addresses.length,
       control: (action, which) => servers.apply(action, which?.map(numberOf) ?? servers.all),
       configure: (lines) => servers.configure(lines),
+      filesOf: (server) => this.options.control?.dataFolderOf?.(numberOf(server)).listComplete() ?? [],
       areServing: () => servers.areServing,
       statOf: (path) => suiteRoot.statOf(path),
       survey: (path, server) =>

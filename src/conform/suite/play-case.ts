@@ -40,6 +40,8 @@ export interface PlayOptions extends CaseClientsOptions, ReapingOptions {
   readonly control: (action: ServerAction, servers?: readonly number[]) => Promise<void>
   /** Adds lines to zoo.cfg for the next starts, instead of those of the previous call. */
   readonly configure: (lines: readonly string[]) => void
+  /** The names of a server's complete snapshots, and of its logs; none if the suite can't see them. */
+  readonly filesOf: (server: number) => readonly string[]
   /** Whether a quorum of the servers runs. */
   readonly areServing: () => boolean
   /** Reads a znode and all below it through another connection, on the given server or on any. */

@@ -11,7 +11,7 @@ import type { Transaction } from '../../../core/tree/txn.js'
 import { FileDisk } from '../../../server/io/disk/file-disk.js'
 import { readLog } from '../../../server/storage/log/log-reader.js'
 import { sorted, versionFolder } from '../../../server/storage/names.js'
-import { waitUntil } from '../../peer/wait-until.js'
+import { waitUntil } from '../../suite/wait-until.js'
 
 /** Sessions end when a case says so, however busy the machine is. The proxies tell clients a shorter timeout. */
 const keys = { minSessionTimeout: 600_000, maxSessionTimeout: 600_000, maxClientCnxns: 0, preAllocSize: 64 }

@@ -6,7 +6,7 @@ import type { ScriptedVoter } from '../scripted-voter.js'
 import type { Stage } from '../stage.js'
 import { initLimit, syncLimit } from '../stage.js'
 import { makeZxid } from '../../../core/tree/zxid.js'
-import { waitUntil } from '../wait-until.js'
+import { waitUntil } from '../../suite/wait-until.js'
 
 /** A better vote than that of a new server, of a member in the server's round, as bytes. */
 async function betterVote(stage: Stage, voter: ScriptedVoter): Promise<Buffer> {

@@ -6,7 +6,7 @@ import { expectServed, expectVisible, expectVote } from '../served.js'
 import { syncLimit } from '../stage.js'
 import { followLeader, logProposals } from '../synchronizing.js'
 import { write, writes } from '../transactions.js'
-import { holdsWithin } from '../wait-until.js'
+import { holdsWithin } from '../../suite/wait-until.js'
 
 export const followerCases = peerCases('follower-cases.ts', {
   'BROADCAST-52: a proposal is on disk when it is acknowledged': async (stage) => {

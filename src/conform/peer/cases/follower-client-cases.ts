@@ -7,7 +7,7 @@ import { peerCases } from '../peer-case.js'
 import { expectServed } from '../served.js'
 import type { Stage } from '../stage.js'
 import { followLeader } from '../synchronizing.js'
-import { holdsWithin, waitUntil } from '../wait-until.js'
+import { holdsWithin, waitUntil } from '../../suite/wait-until.js'
 
 /** Milliseconds in which a server that doesn't wait for its leader would have answered. */
 const moment = 300

@@ -11,7 +11,7 @@ import type { LearnerConnection } from '../learner-connection.js'
 import { peerCases } from '../peer-case.js'
 import type { Stage } from '../stage.js'
 import { followLeader } from '../synchronizing.js'
-import { holdsWithin, waitUntil } from '../wait-until.js'
+import { holdsWithin, waitUntil } from '../../suite/wait-until.js'
 
 const file = 'local-session-cases.ts'
 const enabled = 'localSessionsEnabled=true'

@@ -24,7 +24,7 @@ import {
   sendCommitted,
 } from '../synchronizing.js'
 import { nameOfWrite, write, writes } from '../transactions.js'
-import { holdsWithin } from '../wait-until.js'
+import { holdsWithin } from '../../suite/wait-until.js'
 
 const file = 'storage-cases.ts'
 

@@ -16,7 +16,7 @@ import {
   sendCommitted,
 } from '../synchronizing.js'
 import { write, writes } from '../transactions.js'
-import { waitUntil } from '../wait-until.js'
+import { waitUntil } from '../../suite/wait-until.js'
 
 /** The server has logged writes of epoch 1, of which `committed` are committed, and is looking for a leader. */
 async function hasLogged(stage: Stage, committed: number, count: number): Promise<void> {

@@ -6,7 +6,7 @@ import { nameOfMessage, nameOfPacket } from '../../../simulate/on-servers/spec-p
 import { DeviationError } from '../../suite/judge/deviation.js'
 import type { LeaderConnection } from '../leader-connection.js'
 import type { LearnerConnection } from '../learner-connection.js'
-import { holdsWithin } from '../wait-until.js'
+import { holdsWithin } from '../../suite/wait-until.js'
 import { isSameHistory } from './same-history.js'
 
 /** Time for a packet that a leader may hold back, in milliseconds. */

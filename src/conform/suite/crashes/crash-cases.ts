@@ -54,6 +54,7 @@ const cases: readonly CrashCase[] = [
     title: 'a crash loses no answered write while the server begins new logs, takes snapshots and purges',
     after: [40, 60, 90],
     settings: [...rolling, ...purging],
+    needsSnapshot: true,
     writes: (client, nth) => {
       const [path, data] = [`/${client}/${nth}`, `${client}${nth}`]
       return [`create ${path} data=${data}`, `multi create ${path}/one; create ${path}/two`]

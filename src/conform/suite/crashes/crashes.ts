@@ -12,4 +12,6 @@ export interface Crashes {
   readonly leavesOne?: boolean
   /** Additional lines of zoo.cfg during the writes. */
   readonly settings?: readonly string[]
+  /** Whether a crash waits for a snapshot of the writes before it, so that the next start has to use one. */
+  readonly needsSnapshot?: boolean
 }

@@ -3,6 +3,8 @@
  * applies the surviving writes in the order of their zxids, and the trees must be equal. In an ensemble, each server is killed in turn.
  */
 import { parseRequest } from '../../../compare/scenario/scenario-command.js'
+import { sorted } from '../../../server/storage/names.js'
+import { holdsWithin } from '../wait-until.js'
 import { type CaseClients, newSession } from '../case-clients.js'
 import { placedRequest } from '../case-paths.js'
 import { DeviationError, deviationOf } from '../judge/deviation.js'
@@ -17,12 +19,15 @@ import { Writers } from './writers.js'
 const names = ['a', 'b', 'c']
 /** The sessions' timeout in milliseconds: longer than a start, if the target allows it. */
 const timeOut = 30_000
+/** How long a crash waits for a snapshot, in milliseconds. */
+const snapshotTime = 5000
 
 export class CrashPlay {
   private readonly comparison: OutputComparison
   private readonly transcript: string[] = []
   private readonly writers: Writers
   private isLate = false
+  private crashesWithoutSnapshot = 0
 
   constructor(
     private readonly crashes: Crashes,
@@ -47,7 +52,10 @@ export class CrashPlay {
       this.transcript.push('> the clients close their sessions')
       for (const client of names) await this.ask(client, 'closeSession')
       await this.compare('SERVICE-59')
-      return { deviation: undefined, transcript: this.transcript }
+      const played = { deviation: undefined, transcript: this.transcript }
+      return this.crashesWithoutSnapshot === this.crashes.after.length
+        ? { ...played, skipped: `with ${this.crashes.settings![0]!}, the server wrote no snapshot in time` }
+        : played
     } catch (error) {
       if (!(error instanceof DeviationError)) throw error
       const deviation = deviationOf(error, undefined)
@@ -90,7 +98,11 @@ export class CrashPlay {
     )
     this.spec.begin()
     const writing = names.map((name) => this.clients.latest(name)!)
-    const writes = await this.writers.write(writing, after, () => control('kill', killed))
+    const hasSnapshot = this.watchSnapshots(server)
+    const writes = await this.writers.write(writing, after, async () => {
+      if (hasSnapshot && !(await holdsWithin(hasSnapshot, snapshotTime))) this.crashesWithoutSnapshot++
+      await control('kill', killed)
+    })
     if (areServing()) {
       await this.reconnectAll(writes, (home) => (home === server ? 1 + (server % servers) : home))
       await control('start', killed)
@@ -104,6 +116,16 @@ export class CrashPlay {
       await control('start', killed)
       await this.reconnectAll(writes)
     }
+  }
+
+  /** Tells whether a server has completed a snapshot of later writes. Undefined if none is needed, or its files have other names. */
+  private watchSnapshots(server: number): (() => boolean) | undefined {
+    const { filesOf } = this.options
+    const earlier = this.crashes.needsSnapshot === true ? filesOf(server) : []
+    if (earlier.length === 0) return undefined
+    const before = this.spec.zxid
+    return () =>
+      sorted('snapshot', filesOf(server)).some(({ name, zxid }) => zxid > before && !earlier.includes(name))
   }
 
   private async crashOfAll(): Promise<void> {

@@ -1,11 +1,11 @@
 /** Plays a case of files: kills the server, replaces its snapshots and logs, starts it, and compares its tree with the spec's. */
-import { setTimeout as sleep } from 'node:timers/promises'
 import { zxidOf } from '../../../server/storage/names.js'
 import type { DataFolder } from '../../io/data-folder.js'
 import type { Case } from '../case.js'
 import { DeviationError, deviationOf } from '../judge/deviation.js'
 import type { Played } from '../play-case.js'
 import type { TargetServers } from '../target/target-servers.js'
+import { holdsWithin } from '../wait-until.js'
 import { expectHistory } from './expect-history.js'
 import type { Files } from './files.js'
 import { purging } from './settings.js'
@@ -71,11 +71,5 @@ export async function playFiles({ rules }: Case, given: Files, options: FilesOpt
   }
 }
 
-async function isPurged(folder: DataFolder, oldest: string): Promise<boolean> {
-  const until = performance.now() + purgeTime
-  while (folder.list().includes(oldest)) {
-    if (performance.now() > until) return false
-    await sleep(20)
-  }
-  return true
-}
+const isPurged = (folder: DataFolder, oldest: string): Promise<boolean> =>
+  holdsWithin(() => !folder.list().includes(oldest), purgeTime)
