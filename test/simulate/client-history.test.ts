@@ -33,13 +33,13 @@ const breaks = (t: ExecutionContext, rule: string, work: () => void) =>
 test('SERVICE-23, SERVICE-55: writes take effect in the order in which they were sent, without gaps', (t) => {
   const { history } = client()
   for (const xid of [1, 2, 3]) history.ask(xid, set, 1)
-  history.ordered(1, 0)
-  breaks(t, 'SERVICE-55', () => history.ordered(3, 0))
+  history.ordered(1, 0, 1n)
+  breaks(t, 'SERVICE-55', () => history.ordered(3, 0, 1n))
   history.claims()
   history.moved(2)
   history.ask(4, set, 2)
-  history.ordered(4, 0)
-  breaks(t, 'SERVICE-23', () => history.ordered(2, 0))
+  history.ordered(4, 0, 1n)
+  breaks(t, 'SERVICE-23', () => history.ordered(2, 0, 1n))
 })
 
 test('SESSION-50, SESSION-51: a session that has moved accepts requests through its new connection only', (t) => {
@@ -48,9 +48,21 @@ test('SESSION-50, SESSION-51: a session that has moved accepts requests through 
   history.moved(2)
   history.ask(1, set, 1)
   history.ask(2, set, 2)
-  t.notThrows(() => history.ordered(1, ErrorCode.SessionMoved))
-  breaks(t, 'SESSION-51', () => history.ordered(1, 0))
-  breaks(t, 'SESSION-50', () => history.ordered(2, ErrorCode.SessionMoved))
+  t.notThrows(() => history.ordered(1, ErrorCode.SessionMoved, 1n))
+  breaks(t, 'SESSION-51', () => history.ordered(1, 0, 1n))
+  breaks(t, 'SESSION-50', () => history.ordered(2, ErrorCode.SessionMoved, 1n))
+})
+
+test('SESSION-51, SESSION-54: a move to a deposed leader does not bind the next one', (t) => {
+  const lateWrite = (movedIn: number) => () => {
+    const { history } = client()
+    history.claims()
+    history.moved(2, movedIn)
+    history.ask(1, set, 1)
+    history.ordered(1, 0, 0x3_0000_0001n)
+  }
+  t.notThrows(lateWrite(2))
+  breaks(t, 'SESSION-51', lateWrite(3))
 })
 
 test('SESSION-95: a write that outlives its session has the identities of its client', (t) => {

@@ -38,6 +38,8 @@ export interface ClientMachine {
 }
 
 export interface EnsembleClientOptions extends ClientMachine {
+  /** The last epoch in which the server of a host has served. */
+  readonly epochAt: (host: string) => number
   readonly name: string
   /** The session timeout that it requests, in milliseconds. */
   readonly timeOut: number
@@ -54,7 +56,8 @@ export interface EnsembleClientOptions extends ClientMachine {
 export function connectToAny(
   { network, hosts, random }: ClientMachine,
   timeout: number,
-  listener: (link: Link) => LinkListener,
+  listener: (link: Link, host: string) => LinkListener,
 ): Promise<Link> {
-  return network.connect({ host: random.pick(hosts), port: clientPort }, timeout, listener)
+  const host = random.pick(hosts)
+  return network.connect({ host, port: clientPort }, timeout, (link) => listener(link, host))
 }

@@ -25,6 +25,8 @@ export class SimulatedClient implements EnsembleClient {
   private connection: Client | undefined
   /** The number of the current connection, to distinguish requests. */
   private connections = 0
+  /** The epoch of that connection's server when it began. */
+  private serverEpoch = 0
   isReady = false
   private nextXid = 1
   private inFlight = new Map<number, Request>()
@@ -172,17 +174,18 @@ export class SimulatedClient implements EnsembleClient {
 
   private async connect(): Promise<void> {
     try {
-      await connectToAny(this.options, this.patience / 3, (link) => this.use(link))
+      await connectToAny(this.options, this.patience / 3, (link, host) => this.use(link, host))
     } catch {
       this.connectLater()
     }
   }
 
-  private use(link: Link) {
+  private use(link: Link, host: string) {
     const { queue } = this.options
     const client = new Client(link)
     this.connection = client
     this.connections++
+    this.serverEpoch = this.options.epochAt(host)
     this.heardAt = queue.now
     const asked = this.greet(client)
     queue.after(this.patience / 3, () => {
@@ -264,7 +267,7 @@ export class SimulatedClient implements EnsembleClient {
       this.ask(connection, this.workload.identity)
       return
     }
-    this.watchesToSet = this.history!.moved(this.connections)
+    this.watchesToSet = this.history!.moved(this.connections, this.serverEpoch)
     this.ask(connection, this.workload.identity)
     if (this.watchesToSet !== undefined) void connection.request(this.watchesToSet).catch(() => {})
   }

@@ -89,6 +89,7 @@ export class SimulatedEnsemble {
     this.durable,
   )
   private readonly histories = new Map<bigint, ClientHistory>()
+  private readonly servedEpochs = new Map<string, number>()
   private readonly hosts: readonly string[]
   private readonly settings: Settings
   private clientsBegun = 0
@@ -128,7 +129,7 @@ export class SimulatedEnsemble {
       settings: { ...this.settings, localSessions, localSessionsUpgrading: true },
       requestOf: (session, xid) => this.histories.get(session)?.requestOf(xid),
       served: (session, reply) => this.histories.get(session)?.served(reply),
-      ordered: (session, xid, refusal) => this.histories.get(session)?.ordered(xid, refusal),
+      ordered: (session, ...write) => this.histories.get(session)?.ordered(...write),
       ended: (session, zxid) => {
         const history = this.histories.get(session)
         history?.ended(zxid)
@@ -255,6 +256,7 @@ export class SimulatedEnsemble {
 
       timeOut: random.pick(timeOuts),
       ...(requests === undefined ? {} : { requests }),
+      epochAt: (host) => this.servedEpochs.get(host) ?? 0,
       isAlive: (session) => this.order.isAlive(session),
       sessionOpened: (asked, response) => {
         if (localSessions === true && asked.session === 0n)
@@ -292,6 +294,7 @@ export class SimulatedEnsemble {
   }
 
   private established(sid: bigint, epoch: number, isLeader: boolean, data: EstablishedWith): void {
+    this.servedEpochs.set(this.hosts[Number(sid) - 1]!, epoch)
     this.judge(() => {
       this.proof?.established(this.member(Number(sid)), data)
       if (!isLeader) {

@@ -12,7 +12,7 @@ import {
   type Zxid,
 } from '../../../../spec/vocabulary/index.js'
 import { isSameOutput } from '../../../compare/traces/compare-outputs.js'
-import { formatHex } from '../../../core/tree/zxid.js'
+import { epochOf, formatHex } from '../../../core/tree/zxid.js'
 import { inspect } from 'node:util'
 import { ClientWatches, type SetWatches } from './client-watches.js'
 import type { SpecOrder } from './spec-order.js'
@@ -24,7 +24,8 @@ interface Asked {
   readonly acknowledged: Zxid
   /** The number of the connection that it was sent on. */
   readonly connection: number
-  readonly isLate: boolean
+  /** If the session had left that connection, the epoch of the server that it had moved to. */
+  readonly leftIn: number | undefined
   /** The previous write on the same connection, until this one is ordered. */
   previous: Asked | undefined
   hasPlace: boolean
@@ -54,6 +55,8 @@ export class ClientHistory {
   private readonly watches: ClientWatches
   /** The number of the connection that has the session. */
   private current: number
+  /** The epoch of the server that it has moved to. */
+  private movedIn = 0
   /** Handshakes without an answer, which may still move the session to another server. */
   private unanswered = 0
   private lastWrite: Asked | undefined
@@ -85,8 +88,8 @@ export class ClientHistory {
     const { acknowledged, order } = this.shared
     const isWrite = writes.has(request.op)
     const previous = isWrite && this.lastWrite?.connection === connection ? this.lastWrite : undefined
-    const isLate = connection < this.current
-    const asked: Asked = { request, acknowledged, connection, isLate, previous, hasPlace: false }
+    const leftIn = connection < this.current ? this.movedIn : undefined
+    const asked: Asked = { request, acknowledged, connection, leftIn, previous, hasPlace: false }
     this.asked.set(xid, asked)
     if (isWrite) this.lastWrite = asked
     if (request.op === 'auth') order.authenticate(this.session, request)
@@ -102,8 +105,9 @@ export class ClientHistory {
     this.unanswered--
   }
 
-  /** The session is on a connection now. */
-  moved(connection: number): SetWatches | undefined {
+  /** The session is on a connection now. @param epoch that of its server, if it is known */
+  moved(connection: number, epoch = Infinity): SetWatches | undefined {
+    this.movedIn = epoch
     this.current = connection
     this.unanswered--
     this.due.clear()
@@ -111,7 +115,7 @@ export class ClientHistory {
   }
 
   /** A write has its place in the order. `refusal`: the error of its session, so that it changes nothing. */
-  ordered(xid: number, refusal: number): void {
+  ordered(xid: number, refusal: number, zxid: Zxid): void {
     const asked = this.asked.get(xid)
     if (asked === undefined) return
     const { previous, connection } = asked
@@ -123,7 +127,8 @@ export class ClientHistory {
         `${this.name}: ${this.text(xid)} gets SessionMoved from the server that the session moved to`,
       )
     if (refusal !== 0) return
-    if (asked.isLate)
+    // SESSION-54: a deposed leader still renews sessions, and its successor never hears of that.
+    if (asked.leftIn !== undefined && asked.leftIn >= epochOf(zxid))
       throw new Violation(
         'SESSION-51',
         `${this.name}: ${this.text(xid)} takes effect through a connection that the session has left`,

@@ -49,7 +49,7 @@ interface SpecOrderOptions {
   /** The request of a session by its xid. */
   readonly requestOf: (session: SessionId, xid: number) => Request | undefined
   /** A write takes effect, or is rejected because of its session. */
-  readonly ordered: (session: SessionId, xid: number, refusal: number) => void
+  readonly ordered: (session: SessionId, xid: number, refusal: number, zxid: Zxid) => void
   /** The result of a write. */
   readonly served: (session: SessionId, reply: Reply) => void
   readonly ended: (session: SessionId, zxid: Zxid) => void
@@ -89,7 +89,7 @@ export class SpecOrder {
     else if (txn.op === 'createSession') this.open(header.clientId, txn.timeOut, header.time)
     else if (header.clientId === 0n && txn.op === 'error') this.pass(header.zxid) // nothing was left to reap
     else if (isRefused(txn)) {
-      this.options.ordered(header.clientId, header.cxid, refusalOf(txn))
+      this.options.ordered(header.clientId, header.cxid, refusalOf(txn), header.zxid)
       this.pass(header.zxid)
     } else if (txn.op === 'deleteContainer') this.reap(txn.path, header.time)
     else this.write(transaction)
@@ -220,7 +220,7 @@ export class SpecOrder {
         'SERVICE-12',
         `${txn.op} ${formatHex(zxid)}: session ${formatHex(clientId)} has not requested it`,
       )
-    this.options.ordered(clientId, cxid, 0)
+    this.options.ordered(clientId, cxid, 0, zxid)
     const { state, replies } = this.serve(this.state, connection, cxid, request, time, decidedBy(txn))
     this.state = state
     for (const reply of replies) this.options.served(clientId, reply)
