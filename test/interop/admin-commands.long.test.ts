@@ -1,16 +1,13 @@
 /** The admin server's JSON has the fields and the kinds of values of Apache's, for a standalone server and for members. */
-import { existsSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { freePorts } from '../../src/base/io/free-ports.js'
 import { ask } from '../support/admin.js'
 import { create } from '../support/requests.js'
-import { isApacheInstalled, servletJar } from './apache.js'
+import { isApacheInstalled } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
 import { skipMissing } from '../support/skips.js'
-
-const canServe = isApacheInstalled && existsSync(servletJar)
 
 const commands =
   'configuration connections dirs dump get_trace_mask is_read_only last_snapshot leader observers ruok server_stats stats voting_view watch_summary watches watches_by_path zabstate'.split(
@@ -70,7 +67,7 @@ async function answers(kind: Kind): Promise<Readonly<Record<string, unknown>>> {
 }
 
 const name = 'the commands of a leader and of an observer answer in the shape of Apache ZooKeeper'
-if (!canServe) skipMissing(name, 'zookeeper')
+if (!isApacheInstalled) skipMissing(name, 'zookeeper')
 else
   test(name, async (t) => {
     t.timeout(240_000)

@@ -1,4 +1,4 @@
-/** Runs Apache's server, as Debian packages it, as a process, and fills and reads the whole tree of any server. */
+/** Runs a release of Apache's server as a process, and fills and reads the whole tree of any server. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -8,21 +8,32 @@ import { connectClient } from '../../src/client/io/client-socket.js'
 import { statusOf } from '../../src/base/io/four-letter-words.js'
 import { freePort } from '../../src/base/io/free-ports.js'
 import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
+import {
+  apacheJars,
+  type ApacheRelease,
+  apacheReleases,
+  currentRelease,
+  isReleaseInstalled,
+} from '../../tools/install/apache-releases.js'
 import { newFolder, removeFolder } from '../support/folders.js'
 import { create } from '../support/requests.js'
 import type { TemporaryServer } from '../support/server.js'
 
-export const apacheJar = '/usr/share/java/zookeeper.jar'
-/** Its admin server needs it. */
-export const servletJar = '/usr/share/java/servlet-api.jar'
-/** The parts of Netty that TLS needs, and that Debian's package leaves out. */
-const nettyJars = ['codec', 'resolver'].map((part) => `/usr/share/java/netty-${part}.jar`)
-export const apacheClassPath = [apacheJar, ...nettyJars, servletJar].join(':')
+/** The release that tests run unless they name one: `APACHE=3.8.7 npm test` takes another. */
+export const apacheRelease = chosenRelease(process.env.APACHE ?? currentRelease)
+
+function chosenRelease(name: string): ApacheRelease {
+  const release = apacheReleases.find((each) => each === name)
+  if (release === undefined) throw new Error(`APACHE=${name}: choose one of ${apacheReleases.join(', ')}`)
+  return release
+}
+
+export const apacheClassPath = apacheJars(apacheRelease).join(':')
 export const java = '/usr/bin/java'
 /** Written by `archive-classes.ts`. Java ignores one of other jars. */
 export const classArchive = join(import.meta.dirname, '../../../node_modules/.cache/zoospec-apache.jsa')
 
-export const isApacheInstalled = existsSync(apacheJar) && existsSync(java)
+export const isApacheInstalled = isReleaseInstalled(apacheRelease) && existsSync(java)
 
 /** Options with which a server writes `zookeeper.log` into its folder. Debian's package has no logger in its class path. */
 export const logsToFile = ['-Dzookeeper.log.dir={dir}', '-Dzookeeper.root.logger=INFO,ROLLINGFILE']

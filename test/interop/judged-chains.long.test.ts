@@ -5,7 +5,7 @@ import { temporaryFolder } from '../support/folders.js'
 import { judgedChains } from '../support/judged-chains.js'
 import { judgedDetails } from '../support/judged-details.js'
 import { namedHosts } from '../support/named-hosts.js'
-import { apacheJar, isApacheInstalled } from './apache.js'
+import { apacheClassPath, isApacheInstalled } from './apache.js'
 import { run } from './stock.js'
 import { ifInstalled, skipMissing } from '../support/skips.js'
 
@@ -35,7 +35,7 @@ withApache('TLS-27: Apache’s verifier accepts the hosts that the table says', 
   const asked = namedHosts(folder)
   const { output } = await run(
     java,
-    ['-cp', apacheJar, 'test/interop/NamedByApache.java'],
+    ['-cp', apacheClassPath, 'test/interop/NamedByApache.java'],
     asked.map(({ host, file }) => `${host} ${file}`),
   )
   const verdicts = output.split('\n').filter((line) => /^(accepted|refused)/.test(line))

@@ -13,7 +13,7 @@ import { later, leaveFuzzySnapshot, ofAnn, readable, readByAnn, unlisted } from 
 import { logOf, recordStarts } from '../support/log-files.js'
 import { create, filesOf, fill, refused, start, threeLogs } from '../support/data-directory.js'
 import { temporaryFolder } from '../support/folders.js'
-import { ApacheRefuses, apacheJar, isApacheInstalled, startApache, wholeTree } from './apache.js'
+import { ApacheRefuses, apacheClassPath, isApacheInstalled, startApache, wholeTree } from './apache.js'
 import { skipMissing } from '../support/skips.js'
 
 /** The same directory for each of the two: an open one changes. */
@@ -214,7 +214,7 @@ if (!isApacheInstalled) {
     for (const file of filesOf('snapshot', dataDir).slice(-3)) truncateSync(file, 0)
     const [ours, apaches] = copies(t, dataDir)
     const main = 'org.apache.zookeeper.server.PurgeTxnLog'
-    spawnSync('java', ['-cp', apacheJar, main, apaches, apaches, '-n', '3'])
+    spawnSync('java', ['-cp', apacheClassPath, main, apaches, apaches, '-n', '3'])
     const left = (kind: FileKind, folder: string) => filesOf(kind, folder).map((file) => basename(file))
     t.true(left('snapshot', apaches).length < left('snapshot', dataDir).length)
     let purged: () => void

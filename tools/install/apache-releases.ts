@@ -1,0 +1,28 @@
+/** The releases of Apache ZooKeeper that tests and benchmarks run, and where their jars are. */
+import { existsSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { root } from '../checkout.js'
+
+export const apacheReleases = ['3.8.0', '3.8.7', '3.9.6'] as const
+export type ApacheRelease = (typeof apacheReleases)[number]
+
+/** The peer of the gate and of the benchmarks. */
+export const currentRelease: ApacheRelease = '3.9.6'
+
+const fromMaven = join(root, '.installed/java')
+const libraries = join(fromMaven, 'libraries')
+
+/** Debian's jar names its libraries in its manifest, except those that TLS and the admin server need. */
+const fromDebian = ['zookeeper', 'netty-codec', 'netty-resolver', 'servlet-api'].map(
+  (name) => `/usr/share/java/${name}.jar`,
+)
+
+/** The jars of a release, the server's own first. 3.8.0 is Debian's package, and `pom.xml` brings the others. */
+export function apacheJars(release: ApacheRelease): readonly string[] {
+  if (release === '3.8.0') return fromDebian
+  const own = ['zookeeper', 'zookeeper-jute'].map((name) => join(fromMaven, `${name}-${release}.jar`))
+  const shared = existsSync(libraries) ? readdirSync(libraries).sort() : []
+  return [...own, ...shared.map((name) => join(libraries, name))]
+}
+
+export const isReleaseInstalled = (release: ApacheRelease): boolean => apacheJars(release).every(existsSync)
