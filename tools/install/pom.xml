@@ -22,7 +22,7 @@
   </dependencies>
 
   <build>
-    <defaultGoal>dependency:copy-dependencies@libraries dependency:copy@releases</defaultGoal>
+    <defaultGoal>dependency:copy-dependencies@libraries dependency:copy@releases dependency:copy@logger</defaultGoal>
     <directory>${installed}</directory>
     <plugins>
       <plugin>
@@ -46,6 +46,16 @@
                 <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.9.6</version></artifactItem>
                 <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.8.7</version></artifactItem>
                 <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.8.7</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <id>logger</id>
+            <configuration>
+              <outputDirectory>${installed}/logger</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>1.3.15</version></artifactItem>
+                <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.3.15</version></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

@@ -4,8 +4,8 @@ export const titleWithReason = (title: string, reason: string): string => `${tit
 
 const missing = 'not installed: '
 
-/** @param packages Debian's names */
-export const notInstalled = (packages: string): string => missing + packages
+/** @param packages their names in Debian, or in `tools/install` */
+export const notInstalled = (packages: string): string => `${missing}${packages}; run .ci/install`
 
 const noReason = 'no reason is given; use test/support/skips.ts'
 

@@ -84,7 +84,7 @@ for (const [declare, name] of rotate(test, ['a', 'b', 'c'], 3))
   t.true(
     text.endsWith(`2 skipped: not in this seed's sample
 1 skipped: runs only in npm run test:night
-1 skipped: not installed: zookeeper
+1 skipped: not installed: zookeeper; run .ci/install
 SEED=4 repeats this run.
 1 passed, 0 failed, 4 skipped
 `),
