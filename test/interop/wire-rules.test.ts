@@ -18,8 +18,8 @@ function rules(name: string, start: () => Promise<TemporaryServer>): void {
   test.after.always(async () => (await running).stop())
 
   for (const exchange of exchangesBelow('')) {
-    const { rule, title, isOursAlone, zxids, destructive } = exchange
-    if ((isOursAlone === true || destructive !== undefined) && name !== 'zoospec') continue
+    const { rule, title, isOursAlone, zxids, isDestructive } = exchange
+    if ((isOursAlone === true || isDestructive === true) && name !== 'zoospec') continue
     // The tests count zxids, so the serial ones run first, one by one.
     const run = zxids === undefined ? test : test.serial
     run(`${rule}: ${title}, on ${name}`, async (t) => {

@@ -25,7 +25,7 @@
  * - `keep exists /x | getData /x` opens a session for each request, and sends only that request for longer than the session's timeout. The
  *   sessions must survive. Znodes that these requests write are undefined afterwards.
  * - `kinds: create2 | multi create` below the heading repeats the case for each kind, which replaces `KIND` in the heading and the commands.
- * - `destructive: why` below the heading marks a case that may stop a target or damage its data.
+ * - `destructive` or `destructive: why` below the heading marks a case that may stop a target or damage its data.
  */
 import { CommandError, parseCommand, parseRequest } from '../../compare/scenario/scenario-command.js'
 import type { Case, CaseCommand, Step } from './case.js'
@@ -81,7 +81,7 @@ export function parseCases(text: string, file: string, before?: string): readonl
     const draft = drafts.at(-1) ?? fail('a command before the first heading')
     if (line.startsWith('kinds: ')) fail('"kinds:" must directly follow a heading that contains KIND')
     if (line.startsWith('source: ')) draft.source = line.slice('source: '.length)
-    else if (line.startsWith('destructive: ')) draft.destructive = line.slice('destructive: '.length)
+    else if (/^destructive(: |$)/.test(line)) draft.destructive = line.slice('destructive: '.length)
     else if (/^\s/.test(line)) {
       const step = draft.steps.at(-1)
       const last = step?.commands.at(-1)

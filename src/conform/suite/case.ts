@@ -48,7 +48,7 @@ export interface Case {
   readonly rules: readonly string[]
   /** Link to the bug report that the case comes from, if there is one. */
   readonly source: string | undefined
-  /** Why it is played only on a target that may be lost; undefined when it harms none. */
+  /** Defined if it is played only on a target that may be lost: the reason, which may be empty. */
   readonly destructive: string | undefined
   /** The file, from the project's root. */
   readonly file: string

@@ -19,10 +19,11 @@ export function exchangesBelow(root: string): readonly Exchange[] {
 
 export function byteCases(): readonly Case[] {
   return Object.entries(files).flatMap(([name, exchanges]) =>
-    exchanges((path) => path).map(({ rule, title, source, destructive }, at): Case => ({
+    exchanges((path) => path).map(({ rule, title, source, isDestructive }, at): Case => ({
       name: `${rule}: ${title}`,
       rules: rule.split(', '),
-      ...{ source, destructive },
+      source,
+      destructive: isDestructive === true ? '' : undefined,
       file: `src/conform/suite/bytes/${name}-exchanges.ts`,
       steps: [],
       exchange: (root) => exchanges((path) => placed(path, root))[at]!,

@@ -30,8 +30,8 @@ export interface Exchange {
   /** The tested operation, if a target may lack it. */
   readonly type?: number
   readonly source?: string
-  /** Why it is played only on a target that may be lost. */
-  readonly destructive?: string
+  /** It is played only on a target that may be lost. */
+  readonly isDestructive?: boolean
   /** Apache's server deviates here, as the rule says. */
   readonly isOursAlone?: boolean
 }

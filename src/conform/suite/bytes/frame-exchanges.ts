@@ -141,7 +141,7 @@ export const frameExchanges: Exchanges = (at) => [
   {
     rule: 'WIRE-56, SERVICE-36',
     title: 'a truncated reconfig takes no zxid',
-    destructive: 'a follower of Apache 3.8.0 gives no sessions any more',
+    isDestructive: true,
     sent: [ask(5, 13, buffer(at('/nothing')), int(0)), ask(6, 16), ask(7, 16, buffer(null), buffer(null))],
     replies: [
       { xid: 5, err: -101, body: '' },
@@ -153,7 +153,7 @@ export const frameExchanges: Exchanges = (at) => [
   {
     rule: 'WIRE-45',
     title: 'a multi with a null path takes no zxid',
-    destructive: 'a follower of Apache 3.8.0 gives no sessions any more',
+    isDestructive: true,
     sent: [ask(5, 13, buffer(at('/nothing')), int(0)), ask(6, 14, part(2, -1), buffer(null), int(-1), end)],
     replies: [
       { xid: 5, err: -101, body: '' },

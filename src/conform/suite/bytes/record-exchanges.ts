@@ -44,9 +44,7 @@ const nullPaths = nullPathCases.map(([title, type, err, ...record]): Exchange =>
   rule: 'WIRE-45',
   title: `a null path of ${title} is ${err === 0 ? 'accepted' : `answered ${err}`}`,
   type,
-  ...(type === 106 && err === 0
-    ? { destructive: 'Apache 3.8.0 refuses every later request about a watch on a null path' }
-    : {}),
+  isDestructive: type === 106 && err === 0,
   sent: [ask(5, type, ...record)],
   replies: [{ xid: 5, err }],
 }))
