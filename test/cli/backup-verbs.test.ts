@@ -1,4 +1,5 @@
 /** `zoospec backup` and `zoospec restore`, on a running server and on the folder of a stopped one. */
+import { createServer } from 'node:http'
 import { join } from 'node:path'
 import test from 'ava'
 import { ErrorCode } from '../../spec/vocabulary/index.js'
@@ -10,6 +11,7 @@ import { connectClient } from '../../src/client/io/client-socket.js'
 import { start } from '../support/data-directory.js'
 import { temporaryFolder } from '../support/folders.js'
 import { create } from '../support/requests.js'
+import { listen } from '../support/sockets.js'
 
 test.serial('a backup goes from a running server to a new folder, and back to the server', async (t) => {
   const [dataDir, folder] = [temporaryFolder(t), temporaryFolder(t)]
@@ -48,4 +50,36 @@ test.serial('a backup goes from a running server to a new folder, and back to th
     'zookeeper',
   ])
   await restored.stop()
+})
+
+test.serial('a backup is sent only to a server that reports a version of zoospec', async (t) => {
+  const [dataDir, file] = [temporaryFolder(t), join(temporaryFolder(t), 'a.bak')]
+  const output = { write() {} }
+  await (await start(dataDir)).stop()
+  await backup([dataDir, '--no-log-dir', '--out', file], output)
+  let answers: Readonly<Record<string, object>> = {}
+  const posted: unknown[] = []
+  const server = createServer((request, response) => {
+    if (request.method !== 'GET') posted.push(request.url)
+    const answer = answers[request.url!.replace('/commands/', '')] ?? { error: 'not serving' }
+    request.resume().on('end', () => response.end(JSON.stringify(answer)))
+  })
+  t.teardown(() => void server.close())
+  const address = `127.0.0.1:${await listen(server)}`
+  for (const [known, message] of [
+    [
+      { server_stats: { version: '3.9.6-1a2b, built on' } },
+      /is Apache ZooKeeper 3\.9\.6\.\n[^]*client ports/,
+    ],
+    [{ environment: { 'zookeeper.version': '3.8.7-1a2b, built on' } }, /is Apache ZooKeeper 3\.8\.7/],
+    [{}, /^nothing is restored: .* reports no version .*not serving/],
+  ] as const) {
+    answers = { ...known, restore: {} }
+    await t.throwsAsync(restore([file, address], output), { message })
+  }
+  t.deepEqual(posted, [])
+  // The version of the first server that had the command restore.
+  answers = { server_stats: { version: '3.8.0-zoospec, built on 2026-11-24 00:00 UTC' }, restore: {} }
+  t.is(await restore([file, address], output), 0)
+  t.deepEqual(posted, ['/commands/restore'])
 })

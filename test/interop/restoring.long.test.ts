@@ -1,6 +1,9 @@
 /** Backups in ensembles with Apache's servers: refused while they run, and restored in all folders while they are stopped. */
 import { createReadStream } from 'node:fs'
+import { join } from 'node:path'
 import test from 'ava'
+import { backup } from '../../src/cli/backup/backup-verb.js'
+import { restore } from '../../src/cli/backup/restore-verb.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { connectWhenReady } from '../../src/conform/suite/suite-sessions.js'
 import { silent } from '../../src/base/platform/logger.js'
@@ -8,9 +11,9 @@ import { freePort } from '../../src/base/io/free-ports.js'
 import { backUpStopped, restoreStopped } from '../../src/server/io/disk/stopped-data.js'
 import { temporaryFolder } from '../support/folders.js'
 import { create } from '../support/requests.js'
-import { isApacheInstalled, wholeTree } from './apache.js'
+import { apacheRelease, isApacheInstalled, startApache, wholeTree } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
-import { ifInstalled } from '../support/skips.js'
+import { ifInstalled, skipUnless } from '../support/skips.js'
 
 const testWithApache = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)
 
@@ -46,9 +49,9 @@ testWithApache('RESTORATION-12: a leader of Apache’s servers restores nothing'
     t.is(await ensemble.untilServing(1, 2, 3), 3)
     const command = (name: string, init = {}) =>
       fetch(`http://127.0.0.1:${port}/commands/${name}`, { ...init, headers: { authorization: 'ip' } })
-    const backup = await (await command('snapshot')).arrayBuffer()
+    const saved = await (await command('snapshot')).arrayBuffer()
     await write(ensemble, '/later')
-    const refused = await command('restore', { method: 'POST', body: backup })
+    const refused = await command('restore', { method: 'POST', body: saved })
     t.is(refused.status, 503)
     t.regex(await refused.text(), /server [12] and [12] would keep the earlier log/)
     t.deepEqual(await names(ensemble), Array(3).fill('/ /later'))
@@ -67,12 +70,12 @@ testWithApache('RESTORATION-40, RESTORATION-41: Apache’s servers start with a 
     await ensemble.untilServing(1, 2, 3)
     await write(ensemble, '/kept')
     await stopAll()
-    const backup = await backUpStopped(dataOf(1), temporaryFolder(t))
+    const saved = await backUpStopped(dataOf(1), temporaryFolder(t))
     ensemble.startAll()
     await ensemble.untilServing(1, 2, 3)
     await write(ensemble, '/later')
     await stopAll()
-    for (const sid of ensemble.sids) await restoreStopped(dataOf(sid), createReadStream(backup))
+    for (const sid of ensemble.sids) await restoreStopped(dataOf(sid), createReadStream(saved))
     ensemble.startAll()
     await ensemble.untilServing(1, 2, 3)
     await write(ensemble, '/after')
@@ -80,4 +83,24 @@ testWithApache('RESTORATION-40, RESTORATION-41: Apache’s servers start with a 
   } finally {
     await ensemble.stop()
   }
+})
+
+skipUnless(
+  !apacheRelease.startsWith('3.8'),
+  'Apache 3.8 has no command snapshot',
+  testWithApache,
+)('a running Apache server is backed up, and not restored', async (t) => {
+  t.timeout(120_000)
+  const port = await freePort()
+  const admin = ['admin.enableServer=true', 'admin.serverAddress=127.0.0.1', `admin.serverPort=${port}`]
+  const server = await startApache(undefined, admin)
+  t.teardown(() => server.stop())
+  const client = await connectWhenReady({ host: '127.0.0.1', port: server.port })
+  const [address, file] = [`127.0.0.1:${port}`, join(temporaryFolder(t), 'a.bak')]
+  const output = { write() {} }
+  t.is(await backup([address, '--out', file], output), 0)
+  await client.request(create('/later'))
+  await t.throwsAsync(restore([file, address], output), { message: /is Apache ZooKeeper 3\.9/ })
+  await client.close()
+  t.true('/later' in (await wholeTree(server.port)))
 })

@@ -42,6 +42,7 @@ export const restoreHelp = formatHelp(
   'restore FILE [SERVER|DIR]',
   `Replaces all data of a server with a backup. Every session ends. SERVER is the address of its admin server, such as
 http://127.0.0.1:8080 (default); in an ensemble, the leader's. If the server is stopped, name its dataDir instead.
+A running server of Apache ZooKeeper is refused, with its own procedure.
 The earlier files stay in a folder replaced.ZXID beside the new ones.
 Exit codes: 0: restored; 2: not restored, or unknown because the leader has changed.`,
   restoreFlags,

@@ -14,6 +14,7 @@ import { type Output, terminal } from '../terminal/output.js'
 import { parseArguments, UsageError } from '../usage.js'
 import { restoreFlags, restoreHelp } from './backup-help.js'
 import { backupTarget } from './backup-target.js'
+import { refuseApache } from './refuse-apache.js'
 import { shownTransfer } from './shown-transfer.js'
 
 export async function restore(
@@ -35,6 +36,7 @@ export async function restore(
       output.write(`restored ${numbered(restored.znodes, 'znode')}; the server starts at zxid ${zxid}\n`)
       return 0
     }
+    await refuseApache(target.address)
     await shownTransfer({ aside: process.stderr, ...output }, 'sent', (onProgress) =>
       uploadSnapshot(target.address, createReadStream(file), { onProgress }),
     )

@@ -34,6 +34,35 @@ export async function downloadSnapshot(
   }
 }
 
+/** The commands that report the version, with its field. A server that doesn't serve answers only the second. */
+const versionFields = [
+  ['server_stats', 'version'],
+  ['environment', 'zookeeper.version'],
+] as const
+
+/** The server's version without its build, such as `3.9.6-1a2b3c`. Each version of zoospec has `zoospec` in it. */
+export async function readVersion(address: AdminAddress): Promise<string> {
+  let refusal = ''
+  for (const [command, field] of versionFields) {
+    const exchange = await Exchange.begin(address, 'GET', command, {})
+    const { origin } = exchange
+    try {
+      const answer = await exchange.answer()
+      const text = await readText(answer)
+      const version = fieldIn(text, field)
+      if (version !== undefined) return version.split(',')[0]!
+      refusal = `${origin} reports no version to the command ${command} ${reasonIn(answer, text)}`
+    } catch (error) {
+      throw (
+        (await exchange.unhandled(error)) ?? new AdminError(`${origin} does not answer: ${reasonOf(error)}`)
+      )
+    } finally {
+      exchange.end()
+    }
+  }
+  throw new AdminError(refusal)
+}
+
 /** Resolves when the server reports that the snapshot is restored. */
 export async function uploadSnapshot(
   address: AdminAddress,
@@ -77,10 +106,12 @@ function reasonIn({ statusCode }: IncomingMessage, text: string): string {
 }
 
 /** The field `error` of Apache's JSON: its server refuses some requests with status 200. */
-function errorIn(text: string): string | undefined {
+const errorIn = (text: string): string | undefined => fieldIn(text, 'error')
+
+function fieldIn(json: string, name: string): string | undefined {
   try {
-    const { error } = JSON.parse(text) as { readonly error?: unknown }
-    return typeof error === 'string' ? error : undefined
+    const value = (JSON.parse(json) as Readonly<Record<string, unknown>>)[name]
+    return typeof value === 'string' ? value : undefined
   } catch {
     return undefined
   }
