@@ -62,7 +62,7 @@ test('SESSION-30: a leader expires no sessions then, neither its own nor its fol
   t.teardown(() => members.stopAll())
   await members.startAll()
   members.elect(3n, 1n, 2n)
-  await until('all serve', () => [...members.servers.values()].every(({ core }) => core !== undefined))
+  await members.untilServing(1n, 2n, 3n)
   const connect = (sid: bigint) => connectClient({ port: members.servers.get(sid)!.port, timeOut: 10_000 })
   const clients = [await connect(3n), await connect(1n)]
   clock.ahead = 3_600_000

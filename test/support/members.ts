@@ -108,6 +108,14 @@ export class Members {
     }
   }
 
+  /** Elects the one of these looking servers that has the newest history, as an election does: any other may lack a committed write. */
+  electAmong(...sids: readonly bigint[]): bigint {
+    const zxidOf = (sid: bigint) => this.looking.get(sid)!.zxid
+    const leader = sids.reduce((best, sid) => (zxidOf(sid) >= zxidOf(best) ? sid : best))
+    this.elect(leader, ...sids.filter((sid) => sid !== leader))
+    return leader
+  }
+
   /** Like an election: a server that reached its leader too late, and looks again, gets the same leader again. */
   electAgain(...sids: readonly bigint[]): void {
     for (const sid of sids) {

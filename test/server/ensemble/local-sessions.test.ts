@@ -27,7 +27,7 @@ test('SESSION-93: a local session ends with the role of its server, and one that
   await members.crash(3n)
   await Promise.all([...local, ...global].map(([, client]) => client.closed))
   await until('both look', () => members.looking.has(1n) && members.looking.has(2n))
-  members.elect(2n, 1n)
+  members.electAmong(1n, 2n)
   await members.untilServing(1n, 2n)
   const again = async ([sid, { sessionId, passwd }]: [bigint, Client]) =>
     (await connectClient({ port: port(sid), sessionId, passwd, timeOut })).response!.timeOut

@@ -39,8 +39,9 @@ async function started(t: ExecutionContext): Promise<{ members: Members; lines: 
 
 test('leader and learner log how a learner is synchronized, and closed connections', async (t) => {
   const { members, lines } = await started(t)
-  members.elect(3n, 1n, 2n)
-  await members.untilServing(1n, 2n, 3n)
+  // Without server 2 the leader waits for server 1. A latecomer would get a snapshot.
+  members.elect(3n, 1n)
+  await members.untilServing(1n, 3n)
   await lines.until(/^info: synchronizing follower 1 by DIFF from 0x0 to 0x0$/)
   await lines.until(/^info: synchronizing with leader 3 by DIFF from 0x0 to 0x0$/)
   connect(members.quorumPort(3n), '127.0.0.1').end('GET / HTTP/1.1\r\n\r\n')

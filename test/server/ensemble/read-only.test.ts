@@ -67,10 +67,10 @@ test('SERVICE-80, SERVICE-84, SESSION-49: a member without a leader serves reads
   await t.throwsAsync(connect(1n, { sessionId, passwd }), undefined, 'only a quorum renews it')
   await t.throwsAsync(connect(1n, { readOnly: false }), undefined, 'it wants to write')
 
-  members.elect(2n, 1n)
+  const leader = members.electAmong(1n, 2n)
   await reader.closed
   await until('both serve', () => {
-    members.electAgain(1n)
+    members.electAgain(leader === 1n ? 2n : 1n)
     return [1n, 2n].every((sid) => members.servers.get(sid)!.core !== undefined)
   })
   t.is(server.readOnly, undefined)
