@@ -45,6 +45,8 @@ public class JavaClient {
     }
 
     static void configure(Map<String, String> asked) {
+        // In FIPS mode, which is the default, current releases refuse DIGEST-MD5.
+        if (asked.containsKey("ZOOSPEC_SASL")) System.setProperty("zookeeper.fips-mode", "false");
         if (asked.containsKey("ZOOSPEC_SASL")) Configuration.setConfiguration(new Configuration() {
             public AppConfigurationEntry[] getAppConfigurationEntry(String name) {
                 return new AppConfigurationEntry[] {new AppConfigurationEntry("org.apache.zookeeper.server.auth.DigestLoginModule",
@@ -68,8 +70,7 @@ public class JavaClient {
             boolean watch = "true".equals(field(line, "watch"));
             int version = version(line);
             switch (field(line, "op")) {
-                case "create", "createSequential" -> client.create(path, data.getBytes(), Ids.OPEN_ACL_UNSAFE,
-                    CreateMode.fromFlag(("true".equals(field(line, "ephemeral")) ? 1 : 0) + (field(line, "op").equals("create") ? 0 : 2)),
+                case "create", "createSequential" -> client.create(path, data.getBytes(), Ids.OPEN_ACL_UNSAFE, mode(line),
                     (code, asked, context, name) -> answer(id, code, text(String.valueOf(name))), null);
                 case "delete", "deleteIf" -> client.delete(path, version, (code, asked, context) -> answer(id, code, null), null);
                 case "exists" -> client.exists(path, watch,
@@ -97,6 +98,10 @@ public class JavaClient {
                 default -> tell("\"id\":" + id + ",\"error\":\"unsupported\"");
             }
         }
+    }
+
+    static CreateMode mode(String call) throws Exception {
+        return CreateMode.fromFlag(("true".equals(field(call, "ephemeral")) ? 1 : 0) + (field(call, "op").equals("create") ? 0 : 2));
     }
 
     static int version(String call) {

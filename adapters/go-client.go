@@ -1,4 +1,4 @@
-// Drives go-zookeeper for `zoospec conform client`: go-client HOST:PORT[,HOST:PORT...]
+// Drives go-zookeeper/zk for `zoospec conform client`: go-client HOST:PORT[,HOST:PORT...]
 package main
 
 import (
@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/samuel/go-zookeeper/zk"
+	"github.com/go-zookeeper/zk"
 )
 
 type line map[string]interface{}

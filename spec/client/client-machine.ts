@@ -38,6 +38,8 @@ export type ClientEvents =
   | { readonly type: 'ANSWER'; readonly zxid: number }
   /** The connection has ended, or was given up. */
   | { readonly type: 'LOST' }
+  /** The client has received nothing for the whole timeout, and chooses to wait no longer. */
+  | { readonly type: 'TIMED_OUT' }
   /** The process runs again: it was busy for long, or the machine slept. */
   | { readonly type: 'RESUMED' }
   /** Everyone who relied on the session knows that it has ended. */
@@ -80,6 +82,7 @@ const identityRefused = {
 export const clientMachine = setup({
   types: { context: {} as ClientContext, events: {} as ClientEvents },
   guards: {
+    hasSession: when(({ session }) => session !== 0),
     isOnlyForReads: when<'WELCOME'>((_, { isReadOnly }) => isReadOnly),
     isOwn: when<'WELCOME'>(({ session }, event) => session === 0 || session === event.session),
   },
@@ -146,6 +149,13 @@ export const clientMachine = setup({
           actions: 'greet',
           description: 'it connects to the next server',
           meta: { rule: ['CLIENT-10', 'CLIENT-13'], way: 'normal' },
+        },
+        TIMED_OUT: {
+          guard: 'hasSession',
+          target: 'expired',
+          actions: 'reportEnd',
+          description: 'it may give up the session after a whole timeout of silence',
+          meta: { rule: ['CLIENT-85', 'CLIENT-34'], way: 'error' },
         },
         CLOSE: {
           target: 'closed',
@@ -243,7 +253,7 @@ export const clientMachine = setup({
       },
     },
     expired: {
-      description: 'the session is over, and its ephemeral znodes are gone',
+      description: 'the session is over, and its ephemeral znodes go with it',
       on: {
         REPORTED: {
           target: 'waiting',

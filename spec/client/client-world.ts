@@ -56,6 +56,7 @@ export type ClientStep =
         | 'answer'
         | 'lose'
         | 'resume'
+        | 'time out'
         | 'expire'
         | 'report'
         | 'refuse identity'
@@ -84,6 +85,8 @@ export function stepsOf(world: ClientWorld): readonly ClientStep[] {
   for (const { number } of context.waiting) steps.push({ kind: 'cancel', number })
   if (value !== 'closing') steps.push({ kind: 'close' })
   if (value === 'waiting') steps.push({ kind: 'attempt' })
+  // CLIENT-85: the timeout is taken to be longer than a write is under way. The session itself may still exist.
+  if (value === 'waiting' && context.session !== 0 && late.length === 0) steps.push({ kind: 'time out' })
   if (value === 'expired') steps.push({ kind: 'report' })
   if (value === 'connected' || value === 'readOnly') steps.push({ kind: 'resume' })
   if (living !== 0) steps.push({ kind: 'expire' })
@@ -200,6 +203,8 @@ export function serve(
         event: { type: 'LOST' },
       }
     }
+    case 'time out':
+      return { world, event: { type: 'TIMED_OUT' } }
     case 'resume':
       return { world, event: { type: 'RESUMED' } }
     case 'refuse identity':

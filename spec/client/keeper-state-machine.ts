@@ -9,6 +9,8 @@ export type KeeperStateEvent =
   | { readonly type: 'WELCOME'; readonly isReadOnly: boolean }
   /** The answer to the handshake shows that the session has ended: a refusal, or a welcome with another session. */
   | { readonly type: 'SESSION_ENDED' }
+  /** The client gives up the session by its own clock. */
+  | { readonly type: 'TIMED_OUT' }
   /** The client, or its application, asks for a new session. */
   | { readonly type: 'NEW_SESSION' }
   /** A connection or an attempt has ended, or was given up. */
@@ -59,8 +61,13 @@ export const keeperStateMachine = setup({
           description: 'it reaches a server, which reports that the session has expired',
           meta: { rule: ['CLIENT-15', 'CLIENT-16'], way: 'error' },
         },
+        TIMED_OUT: {
+          target: 'Expired',
+          description: 'some libraries give up after a whole timeout of silence',
+          meta: { rule: 'CLIENT-85', way: 'error' },
+        },
         LOST: {
-          description: 'while no server answers it stays Disconnected, even after its session has expired',
+          description: 'while no server answers it can stay Disconnected, even after its session has expired',
           meta: { rule: 'CLIENT-16' },
         },
       },

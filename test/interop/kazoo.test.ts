@@ -5,7 +5,7 @@ import { assertAllowed, python, run, serverFor } from './stock.js'
 import { skipMissing } from '../support/skips.js'
 
 if (python === undefined) {
-  skipMissing('kazoo', 'python3-kazoo')
+  skipMissing('kazoo', 'kazoo')
 } else {
   const scripts: Readonly<Record<string, string>> = {
     kazoo_basics: 'create, read, write, watch, list, sequence, ephemeral, chroot',

@@ -1,6 +1,5 @@
 """Runs classes of kazoo's own test suite on servers that already run: kazoo_suite.py HOSTS CLASS..."""
 import sys
-import unittest.mock
 
 import pytest
 
@@ -17,8 +16,6 @@ class Server(object):
 hosts, classes = sys.argv[1], sys.argv[2:]
 servers = [Server(address) for address in hosts.split(',')]
 harness.get_global_cluster = lambda: servers
-# Debian's package of the same name is only needed by Python 2.
-sys.modules['mock'] = unittest.mock
 
 import kazoo.tests.test_client as tests  # noqa: E402
 

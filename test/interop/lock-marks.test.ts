@@ -29,25 +29,22 @@ async function written() {
   }
 }
 
-const withCurator = ifInstalled(curatorCommand !== undefined, 'libcurator-recipes-java', test)
-withCurator(
-  'LOCK-23: Curator lists the holder and who waits, and no mark (Debian: libcurator-recipes-java)',
-  async (t) => {
-    await using set = await written()
-    const [program, ...args] = curatorCommand!
-    const source = resolve('test/interop/CuratorParticipants.java')
-    const { output } = await run(program!, [...args, source, set.address, '/jobs/nightly', '/jobs/leader'])
-    const lines = output.split('\n').filter((line) => /^(lock|group) /.test(line))
-    t.deepEqual(
-      lines.map((line) => line.replace(/_c_.*-lock-\d+$/, 'znode')),
-      ['lock /jobs/nightly/znode', 'lock /jobs/nightly/znode', 'group ann true', 'group bob false'],
-      output,
-    )
-  },
-)
+const withCurator = ifInstalled(curatorCommand !== undefined, 'Curator', test)
+withCurator('LOCK-23: Curator lists the holder and who waits, and no mark', async (t) => {
+  await using set = await written()
+  const [program, ...args] = curatorCommand!
+  const source = resolve('test/interop/CuratorParticipants.java')
+  const { output } = await run(program!, [...args, source, set.address, '/jobs/nightly', '/jobs/leader'])
+  const lines = output.split('\n').filter((line) => /^(lock|group) /.test(line))
+  t.deepEqual(
+    lines.map((line) => line.replace(/_c_.*-lock-\d+$/, 'znode')),
+    ['lock /jobs/nightly/znode', 'lock /jobs/nightly/znode', 'group ann true', 'group bob false'],
+    output,
+  )
+})
 
-const withKazoo = ifInstalled(python !== undefined, 'python3-kazoo', test)
-withKazoo('LOCK-23: kazoo lists the holder and who waits, and no mark (Debian: python3-kazoo)', async (t) => {
+const withKazoo = ifInstalled(python !== undefined, 'kazoo', test)
+withKazoo('LOCK-23: kazoo lists the holder and who waits, and no mark', async (t) => {
   await using set = await written()
   const program = resolve('test/interop/kazoo_contenders.py')
   const { output } = await run(python!, [program, set.address, '/jobs/nightly'])

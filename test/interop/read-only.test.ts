@@ -7,7 +7,7 @@ import { python } from './stock.js'
 import { skipMissing } from '../support/skips.js'
 
 if (python === undefined) {
-  skipMissing('kazoo', 'python3-kazoo')
+  skipMissing('kazoo', 'kazoo')
 } else {
   test('SERVICE-80: kazoo reads while there is no quorum, and writes when there is one', async (t) => {
     const ensemble = await MixedEnsemble.of(['zoospec', 'zoospec', 'zoospec'], ['readonlymode.enabled=true'])

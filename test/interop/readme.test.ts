@@ -85,7 +85,7 @@ shell('the zkCli session creates, reads, and sees its watch fire', async (t) => 
   await assertAllowed(t, server)
 })
 
-const script = ifInstalled(python !== undefined, 'python3-kazoo', test)
+const script = ifInstalled(python !== undefined, 'kazoo', test)
 script('the kazoo script reads what it wrote, and sees the ephemeral vanish', async (t) => {
   const folder = temporaryFolder(t)
   const server = await serverFor(t)

@@ -1,5 +1,4 @@
 /** SASL between stock clients and this server, and between this client and Apache's server, by passwords and by Kerberos. */
-import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { statusOf } from '../../src/base/io/four-letter-words.js'
@@ -74,8 +73,7 @@ const ann = { username: 'ann', password: 'annsecret' }
 
 const withKdc = ifInstalled(isKdcInstalled, 'krb5-kdc, krb5-user', test)
 
-if (zkCli === undefined || python === undefined || !existsSync('/usr/lib/python3/dist-packages/puresasl'))
-  skipMissing('SASL', 'zookeeper, python3-kazoo, python3-pure-sasl')
+if (zkCli === undefined || python === undefined) skipMissing('SASL', 'zookeeper, kazoo')
 else {
   test('AUTHENTICATION-30: zkCli and kazoo authenticate by DIGEST-MD5', async (t) => {
     const file = jaasFile(t, { ...users, Client: `${digestModule} username="ann" password="annsecret"` })

@@ -19,15 +19,14 @@ const curator: Program | undefined =
     ? undefined
     : (...args) => [...curatorCommand!, resolve('test/interop/CuratorSharedLock.java'), ...args]
 const others: Readonly<Record<string, readonly (Program | undefined)[]>> = {
-  'kazoo (Debian: python3-kazoo)': [kazoo, kazoo],
-  'Curator (Debian: default-jdk-headless, libcurator-recipes-java)': [curator, curator],
+  kazoo: [kazoo, kazoo],
+  Curator: [curator, curator],
   // As docs/recipes.md tells users of kazoo.
   'both Curator and kazoo': [curator, kazoo && ((...args) => kazoo(...args, '-lock-'))],
 }
 
 for (const [name, programs] of Object.entries(others))
-  if (programs.includes(undefined))
-    skipMissing(`a lock shared with ${name}`, 'libcurator-recipes-java, python3-kazoo')
+  if (programs.includes(undefined)) skipMissing(`a lock shared with ${name}`, 'Curator, kazoo')
   else
     test(`LOCK-12: no addition under a lock shared with ${name} gets lost`, async (t) => {
       await using server = await startServer()
@@ -54,19 +53,16 @@ for (const [name, programs] of Object.entries(others))
       t.is((await client.getData('/sum')).data.toString(), String(2 * turns + added))
     })
 
-const withKazoo = ifInstalled(python !== undefined, 'python3-kazoo', test)
-withKazoo(
-  'a Lock of kazoo can be used again if its folder is no container (Debian: python3-kazoo)',
-  async (t) => {
-    await using server = await startServer({ config: { 'znode.container.checkIntervalMs': 50 } })
-    await using client = await connect(server.address)
-    await client.create('/container', '', { container: true })
-    await client.create('/folder')
-    const program = resolve('test/interop/kazoo_lock_again.py')
-    const { output } = await run(python!, [program, server.address, '/container', '/folder'])
-    t.is(output, '/container NoNodeError\n/folder True\n')
-    // The client's own recipes make the folder again.
-    await (await client.lock('/container')).release()
-    t.not(await client.exists('/container'), null)
-  },
-)
+const withKazoo = ifInstalled(python !== undefined, 'kazoo', test)
+withKazoo('a Lock of kazoo can be used again if its folder is no container', async (t) => {
+  await using server = await startServer({ config: { 'znode.container.checkIntervalMs': 50 } })
+  await using client = await connect(server.address)
+  await client.create('/container', '', { container: true })
+  await client.create('/folder')
+  const program = resolve('test/interop/kazoo_lock_again.py')
+  const { output } = await run(python!, [program, server.address, '/container', '/folder'])
+  t.is(output, '/container NoNodeError\n/folder True\n')
+  // The client's own recipes make the folder again.
+  await (await client.lock('/container')).release()
+  t.not(await client.exists('/container'), null)
+})

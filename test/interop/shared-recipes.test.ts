@@ -8,7 +8,7 @@ import { startServer } from '../../src/server/io/embedded-server.js'
 import { curatorCommand } from './stock.js'
 import { ifInstalled } from '../support/skips.js'
 
-const withCurator = ifInstalled(curatorCommand !== undefined, 'libcurator-recipes-java', test)
+const withCurator = ifInstalled(curatorCommand !== undefined, 'Curator', test)
 
 withCurator(
   'LOCK-15, SEMAPHORE-11, COUNTER-10: Curator respects what zoospec’s client holds, and adds to its counter',

@@ -23,11 +23,7 @@ async function threeServers(kind: Kind): Promise<MixedEnsemble> {
 }
 
 for (const kind of ['apache', 'zoospec'] as const) {
-  const ifPython = ifInstalled(
-    isApacheInstalled && python !== undefined,
-    'zookeeper, python3-kazoo',
-    test.serial,
-  )
+  const ifPython = ifInstalled(isApacheInstalled && python !== undefined, 'zookeeper, kazoo', test.serial)
   ifPython(`kazoo’s tests of reconfig pass on servers of ${kind}`, async (t) => {
     t.timeout(120_000)
     const ensemble = await threeServers(kind)
@@ -79,7 +75,7 @@ for (const kind of ['apache', 'zoospec'] as const) {
     )
   })
 
-  const ifCurator = ifInstalled(curatorCommand !== undefined, 'libcurator-recipes-java', test.serial)
+  const ifCurator = ifInstalled(curatorCommand !== undefined, 'Curator', test.serial)
   ifCurator(`Curator follows the members of servers of ${kind}`, async (t) => {
     t.timeout(120_000)
     const ensemble = await ChangingEnsemble.of([kind, kind, kind, kind])

@@ -1,5 +1,5 @@
 /** Runs stock clients against a server of ours: a program, its input, what it printed. */
-import { spawn, spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import type { ExecutionContext } from 'ava'
 import { service } from '../../spec/service/standard-service.js'
@@ -8,6 +8,11 @@ import type { RunningServer } from '../../src/server/server.js'
 import { validateTrace } from '../../src/compare/traces/validate-trace.js'
 import { lineTracer } from '../../src/server/trace/trace-codec.js'
 import { explain } from '../../src/compare/traces/format-rejection.js'
+import {
+  curatorJars,
+  isCuratorInstalled,
+  python as pinnedPython,
+} from '../../tools/install/client-libraries.js'
 import { temporaryFolder } from '../support/folders.js'
 
 /** Options that halve the time of a Java program that runs briefly. */
@@ -69,15 +74,13 @@ export async function assertAllowed(t: ExecutionContext, server: TracedServer): 
   t.is(rejection, undefined, rejection === undefined ? '' : explain(rejection))
 }
 
-/** The path of a Python with kazoo, if there is one. */
-export const python = ['/usr/bin/python3'].find(
-  (path) => existsSync(path) && spawnSync(path, ['-c', 'import kazoo']).status === 0,
-)
+/** The path of the Python with kazoo, if it is installed. */
+export const python = [pinnedPython].find((path) => existsSync(path))
 
 /** The command that runs a Java source file with Curator, if that is installed. */
 export const curatorCommand =
-  existsSync('/usr/share/java/curator-recipes.jar') && existsSync('/usr/bin/javac')
-    ? (['/usr/bin/java', ...briefJava, '-cp', '/usr/share/java/*'] as const)
+  isCuratorInstalled && existsSync('/usr/bin/javac')
+    ? (['/usr/bin/java', ...briefJava, '-cp', curatorJars.join(':')] as const)
     : undefined
 
 /** Apache's Java command line, if it is installed. */

@@ -60,7 +60,7 @@ else {
   })
 }
 
-if (python === undefined) skipMissing('kazoo by TLS', 'python3-kazoo')
+if (python === undefined) skipMissing('kazoo by TLS', 'kazoo')
 else {
   test('TLS-15: kazoo sees the replies that come with events of its own watches, and many at once', async (t) => {
     const server = await secureServer(t)

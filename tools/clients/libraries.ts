@@ -1,7 +1,9 @@
 /** The client libraries that `zoospec conform client` has adapters for: how to build and start them, and which rules they break. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { join } from 'node:path'
-import { folderOf, missing, type NpmClient, python, versions } from '../bench/clients/installed-clients.js'
+import { folderOf, missing, type NpmClient, versions } from '../bench/clients/installed-clients.js'
+import { apacheJars, currentRelease } from '../install/apache-releases.js'
+import { curatorJars, goModules, pinned, pins, python, rustBuild } from '../install/client-libraries.js'
 
 export interface Library {
   readonly name: string
@@ -12,11 +14,6 @@ export interface Library {
   /** The rules that it breaks, as docs/findings.md has them. */
   readonly broken: readonly string[]
 }
-
-// TLS needs two parts of Netty that Debian's jar doesn't name.
-const jars = ['zookeeper', 'zookeeper-jute', 'slf4j-api', 'netty-codec', 'netty-resolver']
-  .map((name) => `/usr/share/java/${name}.jar`)
-  .join(':')
 
 /** Runs a program. @returns the reason if it fails */
 function failure(reason: string, program: string, ...args: readonly string[]): string | undefined {
@@ -35,6 +32,32 @@ const ofNpm = (name: NpmClient, adapter: string, broken: readonly string[]): Lib
   broken,
 })
 
+const ofMaven = (
+  name: string,
+  main: string,
+  jars: readonly string[],
+): Pick<Library, 'name' | 'prepare' | 'command'> => ({
+  name,
+  prepare: (folder) =>
+    Promise.resolve(
+      failure(
+        'it needs a JDK and `.ci/install java`',
+        ...(['javac', '-proc:none', '-cp', jars.join(':'), '-d', folder] as const),
+        ...['-sourcepath', 'adapters', `adapters/${main}.java`],
+      ),
+    ),
+  command: (folder) =>
+    `java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '${[...jars, folder].join(':')}' ${main} {servers}`,
+})
+
+const ofPython = (name: 'kazoo' | 'aiozk', broken: readonly string[]): Library => ({
+  name,
+  prepare: () => Promise.resolve(failure('it needs `.ci/install python`', python, '-c', `import ${name}`)),
+  version: () => pinned(name),
+  command: () => `${python} {adapters}/${name}-client.py {servers}`,
+  broken,
+})
+
 export const libraries: readonly Library[] = [
   {
     name: 'zoospec/client',
@@ -44,18 +67,14 @@ export const libraries: readonly Library[] = [
     broken: [],
   },
   {
-    name: "Apache's for Java",
-    prepare: (folder) =>
-      Promise.resolve(
-        failure(
-          'it needs a JDK and libzookeeper-java',
-          ...(['javac', '-cp', jars, '-d', folder, 'adapters/JavaClient.java'] as const),
-        ),
-      ),
-    version: () => versionOf('libzookeeper-java'),
-    command: (folder) =>
-      `java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp ${jars}:${folder} JavaClient {servers}`,
+    ...ofMaven("Apache's for Java", 'JavaClient', apacheJars(currentRelease)),
+    version: () => currentRelease,
     broken: ['CLIENT-15', 'CLIENT-48'],
+  },
+  {
+    ...ofMaven('Curator', 'CuratorClient', curatorJars),
+    version: () => pinned('curator'),
+    broken: ['CLIENT-13', 'CLIENT-15', 'CLIENT-34', 'CLIENT-35', 'CLIENT-48', 'WATCHER-60'],
   },
   {
     name: "Apache's for C",
@@ -71,35 +90,53 @@ export const libraries: readonly Library[] = [
     command: (folder) => `${folder}/c-client {servers}`,
     broken: ['CLIENT-10', 'CLIENT-44', 'WATCHER-60'],
   },
+  ofPython('kazoo', [
+    'CLIENT-13',
+    'CLIENT-15',
+    'CLIENT-35',
+    'CLIENT-37',
+    'CLIENT-43',
+    'CLIENT-70',
+    'CLIENT-73',
+    'CLIENT-76',
+  ]),
+  ofPython('aiozk', [
+    'CLIENT-10',
+    'CLIENT-13',
+    'CLIENT-15',
+    'CLIENT-16',
+    'CLIENT-30',
+    'CLIENT-70',
+    'CLIENT-73',
+    'WATCHER-60',
+  ]),
   {
-    name: 'kazoo',
-    prepare: () => missing('kazoo', () => {}),
-    version: () => versionOf('python3-kazoo'),
-    command: () => `${python} {adapters}/kazoo-client.py {servers}`,
-    broken: [
-      'CLIENT-13',
-      'CLIENT-15',
-      'CLIENT-35',
-      'CLIENT-37',
-      'CLIENT-43',
-      'CLIENT-70',
-      'CLIENT-73',
-      'CLIENT-76',
-    ],
-  },
-  {
-    name: 'go-zookeeper',
+    name: 'go-zookeeper/zk',
     prepare: (folder) =>
       Promise.resolve(
         failure(
-          'it needs golang-go and golang-github-samuel-go-zookeeper-dev',
-          ...(['env', 'GO111MODULE=off', 'GOPATH=/usr/share/gocode', 'go', 'build'] as const),
-          ...['-o', join(folder, 'go-client'), 'adapters/go-client.go'],
+          'it needs Go and `.ci/install go`',
+          ...(['env', '-C', pins, `GOMODCACHE=${goModules}`, 'GOFLAGS=-modcacherw', 'go', 'build'] as const),
+          ...['-o', join(folder, 'go-client'), '../../adapters/go-client.go'],
         ),
       ),
-    version: () => versionOf('golang-github-samuel-go-zookeeper-dev'),
+    version: () => pinned('go'),
     command: (folder) => `${folder}/go-client {servers}`,
     broken: ['CLIENT-11', 'CLIENT-13', 'CLIENT-15', 'CLIENT-18', 'CLIENT-35', 'CLIENT-41'],
+  },
+  {
+    name: 'zookeeper-client for Rust',
+    prepare: () =>
+      Promise.resolve(
+        failure(
+          'it needs a current Rust and a C compiler',
+          ...(['cargo', 'build', '--locked', '--manifest-path', join(pins, 'Cargo.toml')] as const),
+          ...['--target-dir', rustBuild],
+        ),
+      ),
+    version: () => pinned('rust'),
+    command: () => `${rustBuild}/debug/rust-client {servers}`,
+    broken: ['CLIENT-15', 'CLIENT-19', 'CLIENT-46', 'WATCHER-60'],
   },
   ofNpm('node-zookeeper-client', 'node-zookeeper-client.mjs {servers}', [
     ...[

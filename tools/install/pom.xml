@@ -22,7 +22,7 @@
   </dependencies>
 
   <build>
-    <defaultGoal>dependency:copy-dependencies@libraries dependency:copy@releases dependency:copy@logger</defaultGoal>
+    <defaultGoal>dependency:copy-dependencies@libraries dependency:copy@releases dependency:copy@logger dependency:copy@curator</defaultGoal>
     <directory>${installed}</directory>
     <plugins>
       <plugin>
@@ -56,6 +56,19 @@
               <artifactItems>
                 <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>1.3.15</version></artifactItem>
                 <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.3.15</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <id>curator</id>
+            <configuration>
+              <outputDirectory>${installed}/curator</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.curator</groupId><artifactId>curator-client</artifactId><version>5.9.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.curator</groupId><artifactId>curator-framework</artifactId><version>5.9.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId><version>5.9.0</version></artifactItem>
+                <artifactItem><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>32.0.0-jre</version></artifactItem>
+                <artifactItem><groupId>com.google.guava</groupId><artifactId>failureaccess</artifactId><version>1.0.1</version></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

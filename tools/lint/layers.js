@@ -87,6 +87,7 @@ export const layers = [
   'src/earlier',
   'src/cli',
   // developers' tools
+  'tools/install',
   'tools/test-runner',
   'tools/bench',
   'tools/clients',

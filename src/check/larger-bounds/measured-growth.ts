@@ -13,7 +13,7 @@ export const measuredStates: Readonly<Record<string, number>> = {
   watcher: 2172,
   tree: 1025,
   acl: 550,
-  client: 24918,
+  client: 30412,
   wire: 20,
   lock: 17767,
   'shared-lock': 13095,

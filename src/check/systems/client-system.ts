@@ -107,6 +107,8 @@ function textOf(world: ClientWorld, step: ClientStep): string {
         : 'the answer to closeSession arrives'
     case 'lose':
       return 'the connection is lost'
+    case 'time out':
+      return 'the client has heard nothing for the whole timeout, and gives up its session'
     case 'resume':
       return 'the client runs again after a pause'
     case 'expire':

@@ -1,6 +1,6 @@
 /** Plays one case, and gives all that happened to the judge. */
 import { DeviationError } from '../suite/judge/deviation.js'
-import { resultOf } from '../suite/played-cases.js'
+import { resultOf, SkippedCase } from '../suite/played-cases.js'
 import { type Result, skipped } from '../suite/result.js'
 import type { ClientCase } from './client-case.js'
 import { ClientStage, type ClientStageOptions } from './client-stage.js'
@@ -80,6 +80,9 @@ async function playOnce(each: ClientCase, stage: ClientStage): Promise<Played> {
     if (fatal !== undefined) throw new DeviationError(fatal.rule, fatal.why, fatal.allowed)
     judgement = judge(history, deviation === undefined)
     if (deviation ?? judgement.findings[0]) stage.skipIfGarbled()
+    // The case has waited for a client that was free to stop.
+    if (deviation?.rule === 'CLIENT-66' && history.timedOutAt < Infinity && judgement.findings.length === 0)
+      throw new SkippedCase('the client has ended its session by its own clock (CLIENT-85)')
     if (deviation !== undefined) throw deviation
   }
   try {

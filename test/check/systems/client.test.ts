@@ -14,7 +14,7 @@ test('CLIENT-60 to CLIENT-66: hold, whatever connections are lost and sessions e
   const result = await explore(client())
   t.is(result.verdict, 'holds')
   t.true(result.exhausted)
-  t.is(result.distinct, 24918)
+  t.is(result.distinct, 30412)
 })
 
 const noOutcomes = (requests: ClientContext['sent']) =>

@@ -4,35 +4,41 @@ import test from 'ava'
 import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
 import { judgeLibrary } from '../../../tools/clients/judge-library.js'
 import { libraries } from '../../../tools/clients/libraries.js'
+import { apacheJars, currentRelease } from '../../../tools/install/apache-releases.js'
+import { curatorFolder, goModules, python } from '../../../tools/install/client-libraries.js'
 import { atNight, ifInstalled, rotate } from '../../support/skips.js'
 
 const folder = new ScratchFolder('adapters')
 test.after.always(() => folder.remove())
 
-const javaChooses = ['CLIENT-80', 'CLIENT-81', 'CLIENT-83', 'CLIENT-84']
+/** It chooses CLIENT-84 too, unless the pause of that case ends its session. */
+const javaChooses = ['CLIENT-80', 'CLIENT-81', 'CLIENT-83', 'CLIENT-85']
 
-/** The Debian packages of a library, and a file of each. npm's libraries are installed by their tests. */
+/** What `.ci/install` brings for a library, and a file of each part. The other libraries are installed by their tests. */
 const packages: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "Apache's for Java": {
     'default-jdk-headless': '/usr/bin/javac',
-    'libzookeeper-java': '/usr/share/java/zookeeper.jar',
+    zookeeper: apacheJars(currentRelease)[0]!,
   },
+  Curator: { 'default-jdk-headless': '/usr/bin/javac', Curator: curatorFolder },
   "Apache's for C": { gcc: '/usr/bin/cc', 'libzookeeper-mt-dev': '/usr/include/zookeeper/zookeeper.h' },
-  kazoo: { 'python3-kazoo': '/usr/lib/python3/dist-packages/kazoo' },
-  'go-zookeeper': {
-    'golang-go': '/usr/bin/go',
-    'golang-github-samuel-go-zookeeper-dev': '/usr/share/gocode/src/github.com/samuel/go-zookeeper',
-  },
+  kazoo: { kazoo: python },
+  aiozk: { aiozk: python },
+  'go-zookeeper/zk': { 'golang-go': '/usr/bin/go', 'go-zookeeper/zk': goModules },
 }
 
 const [own, ...others] = libraries
-const ofDebian = others.filter(({ name }) => name in packages)
-// One of these compiles a C client when it is installed.
-const ofNpm = others
+const installed = others.filter(({ name }) => name in packages)
+// Rust's client takes minutes to compile, and so does one of npm's.
+const compiled = others
   .filter(({ name }) => !(name in packages))
   .map((each) => [atNight(test.serial), each] as const)
 
-for (const [declare, library] of [[test.serial, own!] as const, ...rotate(test.serial, ofDebian), ...ofNpm]) {
+for (const [declare, library] of [
+  [test.serial, own!] as const,
+  ...rotate(test.serial, installed, 6),
+  ...compiled,
+]) {
   const { name, broken } = library
   const needed = packages[name] ?? {}
   const isInstalled = Object.values(needed).every((file) => existsSync(file))
@@ -41,7 +47,7 @@ for (const [declare, library] of [[test.serial, own!] as const, ...rotate(test.s
     Object.keys(needed).join(', '),
     declare,
   )(`${name} breaks ${broken.join(', ') || 'no rule'}`, async (t) => {
-    t.timeout(300_000)
+    t.timeout(900_000)
     t.is(await library.prepare(folder.path), undefined)
     const { results, choices } = await judgeLibrary(library, folder.path)
     const failed = results.filter(({ outcome }) => outcome === 'broken')
@@ -49,7 +55,10 @@ for (const [declare, library] of [[test.serial, own!] as const, ...rotate(test.s
     if (name === 'zoospec/client')
       t.deepEqual([results.filter(({ outcome }) => outcome !== 'kept'), choices], [[], []])
     if (name.includes('Java'))
-      t.deepEqual([...new Set(choices.map(({ rule }) => rule))].toSorted(), javaChooses)
+      t.deepEqual(
+        [...new Set(choices.map(({ rule }) => rule))].filter((rule) => rule !== 'CLIENT-84').toSorted(),
+        javaChooses,
+      )
     t.deepEqual(
       [...rules].toSorted(),
       broken,

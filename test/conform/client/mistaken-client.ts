@@ -76,6 +76,20 @@ const inOutput = (right: RegExp, wrong: string) => () => {
   console.log = (line: string) => log(line.replace(right, wrong))
 }
 
+/** Reports the end of the session some milliseconds after it has lost its connection. */
+const givesUp =
+  (after: number, isForgotten = true) =>
+  () => {
+    let timer: NodeJS.Timeout | undefined
+    change(SessionConnection, 'lost', function (lost, why) {
+      lost(why)
+      timer ??= setTimeout(() => {
+        console.log(JSON.stringify({ state: 'Expired' }))
+        if (isForgotten) (this['handshake'] as SessionHandshake).forget()
+      }, after)
+    })
+  }
+
 const mistakes: Readonly<Record<string, () => void>> = {
   'always tries the same server': () =>
     change(SocketHost, 'open', function (open) {
@@ -198,6 +212,9 @@ const mistakes: Readonly<Record<string, () => void>> = {
       ;(this['handshake'] as SessionHandshake).forget()
       lost(why)
     }),
+  'gives up its session after three quarters of the timeout': givesUp(3000),
+  'gives up its session after the timeout': givesUp(4200),
+  'reports an expiry, and keeps the session': givesUp(4200, false),
   'gives up its session after a pause': () =>
     change(SessionConnection, 'checkConnection', function (check, standstill, isAgain) {
       if (!((standstill as number) > 1000)) return check(standstill, isAgain)

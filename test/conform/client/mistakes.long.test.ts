@@ -21,6 +21,8 @@ const found: readonly (readonly [mistake: string, only: string, finding: string]
   ['forgets what it has seen', 'continues its session on', 'CLIENT-13: connection 2 has lastZxidSeen 0x0'],
   ['forgets its session', 'continues its session on', 'CLIENT-16: connection 2 asks for a new session'],
   ['hides the end of a session', 'CLIENT-17', 'CLIENT-17: waited 5 s in vain'],
+  ['gives up its session after three quarters of the timeout', 'CLIENT-85', 'CLIENT-16: '],
+  ['reports an expiry, and keeps the session', 'CLIENT-85', 'CLIENT-85: the client asks for the session'],
   ['sends no pings', 'CLIENT-20', 'CLIENT-20: the client sends nothing for'],
   ['keeps its own timeout', 'if that is shorter', 'CLIENT-14: the client sends nothing for'],
   ['keeps its own timeout', 'if that is longer', 'CLIENT-14: the client leaves a server'],
@@ -230,6 +232,7 @@ const runs: readonly (readonly [
 ])[] = [
   ['starts its xids again', ['SESSION-44'], ['CLIENT-37']],
   ['starts its xids again', ['SESSION-44', 'CLIENT-37'], [undefined, 'CLIENT-37']],
+  ['gives up its session after the timeout', ['CLIENT-85'], [undefined]],
   ['drops its watches', ['a creation', 'a new child'], [undefined, undefined]],
   ['sets no exist watches again', ['a creation', 'a new child'], ['CLIENT-41', undefined]],
 ]

@@ -14,6 +14,7 @@ const events: ClientEvents[] = [
     ['ATTEMPT', 'REFUSED', 'LOST', 'RESUMED', 'REPORTED', 'CLOSE', 'IDENTITY_REFUSED', 'ENDED'] as const
   ).map((type) => ({ type })),
   { type: 'ASK', request: { number: 1, isWrite: true } },
+  { type: 'TIMED_OUT' },
   { type: 'CANCEL', number: 1 },
   { type: 'ANSWER', zxid: 1 },
 ]
@@ -36,6 +37,7 @@ function translate(event: ClientEvents, endsSession: boolean): readonly KeeperSt
       return [{ type: 'SESSION_ENDED' }]
     case 'REPORTED':
       return [{ type: 'NEW_SESSION' }]
+    case 'TIMED_OUT':
     case 'LOST':
     case 'IDENTITY_REFUSED':
     case 'CLOSE':

@@ -1,6 +1,6 @@
 /**
  * The other clients. They are no dependencies of zoospec: npm installs them into a folder for temporary files, where later runs find them
- * again. kazoo is Debian's.
+ * again. `.ci/install` brings kazoo.
  */
 import { execFile, spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
@@ -8,12 +8,11 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import { python } from '../../install/client-libraries.js'
 import type { ClientName } from './client-loads.js'
 
 export const versions = { 'node-zookeeper-client': '1.1.3', zookeeper: '7.3.0' }
 export type NpmClient = keyof typeof versions
-
-export const python = '/usr/bin/python3'
 
 export const folderOf = (name: NpmClient): string =>
   join(tmpdir(), 'zoospec-bench-clients', `${name}-${versions[name]}`)
@@ -29,7 +28,7 @@ export async function missing(name: ClientName, say: (line: string) => void): Pr
   if (name === 'kazoo')
     return spawnSync(python, ['-c', 'import kazoo']).status === 0
       ? undefined
-      : `${python} has no kazoo (Debian: python3-kazoo)`
+      : 'it needs `.ci/install python`'
   if (await isLoadable(name)) return undefined
   const folder = folderOf(name)
   const wanted = `${name}@${versions[name]}`

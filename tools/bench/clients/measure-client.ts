@@ -7,7 +7,7 @@ import type { Client } from '../../../src/client/recording-client.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { root } from '../../checkout.js'
 import { type ClientOrder, type ClientReport, folder, mostZnodes, target, znodeAt } from './client-loads.js'
-import { python } from './installed-clients.js'
+import { python } from '../../install/client-libraries.js'
 
 /** A client that takes longer has stopped, in milliseconds. */
 const patience = 120_000

@@ -92,6 +92,11 @@ export const ofClients: readonly Reason[] = [
     because: 'it leaves a library a choice that zoospec/client does not make',
   },
   {
+    rules: ['CLIENT-85'],
+    forms: ['code'],
+    because: 'zoospec/client waits until a server reports the end of the session (CLIENT-16)',
+  },
+  {
     rules: ['CLIENT-45'],
     forms: ['code'],
     because: 'zoospec/client has only persistent watches (CLIENT-40)',

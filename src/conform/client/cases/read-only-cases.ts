@@ -88,6 +88,8 @@ export const readOnlyCases = clientCases('read-only-cases.ts', {
   },
 
   'CLIENT-70, CLIENT-71: a session continues after a time with only a read-only server': async (stage) => {
+    // The client must not reach its timeout meanwhile (CLIENT-85).
+    stage.values.timeout = 5 * sessionTimeout
     const [writable, readOnly] = await launch(stage, await stage.server(), 2)
     await stage.createFirst()
     const own = stage.welcomes.at(-1)?.sessionId

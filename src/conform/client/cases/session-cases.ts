@@ -43,6 +43,36 @@ export const sessionCases = clientCases('session-cases.ts', {
     stage.chooses('CLIENT-80', 'the application opens the next session')
   },
 
+  'CLIENT-16, CLIENT-85: a client without a server keeps its session for the whole timeout': async (
+    stage,
+  ) => {
+    const proxy = await stage.proxy()
+    await stage.start(proxy)
+    await stage.expect(read, 'CLIENT-66')
+    const { sessionId } = stage.welcomes.at(-1)!
+    proxy.close()
+    // The judge checks the time of the report.
+    const hasGivenUp = await stage.soon(
+      () => stage.toldStates('Expired') > 0 || undefined,
+      2 * sessionTimeout,
+    )
+    const before = stage.handshakes.length
+    await proxy.open()
+    if (!hasGivenUp) {
+      const answer = await stage.lastingAnswer(read, 'CLIENT-66')
+      if (answer.type === 'result' && stage.welcomes.at(-1)!.sessionId === sessionId) return
+      const isTold = () => stage.toldStates('Expired') > 0 || undefined
+      await stage.until('CLIENT-17', 'the application is told that the session has expired', isTold, 2000)
+    }
+    const isAsked = () =>
+      stage.handshakes.slice(before).some((each) => each.sessionId === sessionId) || undefined
+    if (hasGivenUp && (await stage.soon(isAsked, sessionTimeout / 2)))
+      stage.deviates('CLIENT-85', 'the client asks for the session that it has reported as expired', [
+        'a new session, or none',
+      ])
+    stage.chooses('CLIENT-85', 'a session ends by the client’s own clock')
+  },
+
   'CLIENT-13: the handshake for the next session does not go back': async (stage) => {
     await stage.start(await stage.proxy())
     await stage.expireSession()

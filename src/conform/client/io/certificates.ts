@@ -44,12 +44,16 @@ async function makeCertificates(): Promise<Certificates> {
     certificate.sign(by, md.sha256.create())
     return pki.certificateToPem(certificate)
   }
-  const ofServer = (name: string, altName: object, by: typeof serverKey): SecureContext =>
+  const ofServer = (name: string, altNames: object[], by: typeof serverKey): SecureContext =>
     createSecureContext({
       key: pki.privateKeyToPem(serverKey),
-      cert: sign(name, serverKey, by, [{ name: 'subjectAltName', altNames: [altName] }]),
+      cert: sign(name, serverKey, by, [{ name: 'subjectAltName', altNames }]),
     })
-  const loopback = { type: 7, ip: '127.0.0.1' }
+  // Java's client verifies the name that the address resolves to.
+  const loopback = [
+    { type: 7, ip: '127.0.0.1' },
+    { type: 2, value: 'localhost' },
+  ]
   return {
     authority: sign(issuer, authorityKey, authorityKey, [
       { name: 'basicConstraints', cA: true, critical: true },
@@ -57,6 +61,6 @@ async function makeCertificates(): Promise<Certificates> {
     ]),
     valid: ofServer('server', loopback, authorityKey),
     forged: ofServer('server', loopback, serverKey),
-    misnamed: ofServer('other.example', { type: 2, value: 'other.example' }, authorityKey),
+    misnamed: ofServer('other.example', [{ type: 2, value: 'other.example' }], authorityKey),
   }
 }

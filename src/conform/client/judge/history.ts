@@ -126,6 +126,28 @@ export class History {
     )
   }
 
+  /** Whether the client may end its session by its own clock at a time (CLIENT-85). Only frames that it has certainly read count. */
+  isTimedOut(now: number): boolean {
+    const welcomed = this.conversations.filter((each) => isWelcomed(each) && each.response!.at < now)
+    const last = welcomed.findLast(({ readUntil }) => readUntil > 0) ?? welcomed[0]
+    if (last === undefined) return false
+    const timeout = Math.min(
+      ...welcomed.slice(welcomed.indexOf(last)).map(({ response }) => response!.timeOut),
+    )
+    const replies = last.exchanges.flatMap(({ reply }) => (reply && reply.at < now ? [reply.at] : []))
+    const answer = replies.findLast((at) => at <= last.readUntil)
+    // A client that still pings hasn't given up. It has read the replies that came well before its last ping.
+    const pingedAt = last.exchanges.findLast(({ request, at }) => request.op === 'ping' && at < now)?.at ?? 0
+    const beforePing = replies.findLast((at) => at < pingedAt - timeout / 10)
+    return now >= Math.max(last.response!.at, answer ?? 0, beforePing ?? 0) + timeout
+  }
+
+  /** When the client first reported an end of its session that its own clock allows; Infinity if it never did. */
+  get timedOutAt(): number {
+    const endedAt = this.conversations.find(endsSession)?.response!.at ?? Infinity
+    return this.toldOf('Expired').find((at) => at < endedAt && this.isTimedOut(at)) ?? Infinity
+  }
+
   /** The least and the greatest zxid that the client can have seen last, before a connection. */
   seenBefore(conversation: Conversation): { readonly least: bigint; readonly most: bigint } {
     let [least, most] = [0n, 0n]

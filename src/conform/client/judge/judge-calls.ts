@@ -79,7 +79,11 @@ export const judgeOwnErrors: Check = (history) => {
   const garbled = conversations.find(({ connection }) => connection.isGarbled)
   // After these a library can be closed, and has errors of its own.
   const stoppedAt = Math.min(closedAt, garbled?.at ?? Infinity)
-  const expiredAt = conversations.find(endsSession)?.response!.at ?? Infinity
+  const endedAt = conversations.find(endsSession)?.response!.at ?? Infinity
+  const { timedOutAt } = history
+  // A call can fail before the end is reported.
+  const isExpired = (at: number): boolean =>
+    at >= Math.min(endedAt, timedOutAt) || (timedOutAt < Infinity && history.isTimedOut(at))
   for (const { id, call, needed, told, sent, replies } of calls) {
     if (
       told?.answer.type !== 'error' ||
@@ -102,7 +106,7 @@ export const judgeOwnErrors: Check = (history) => {
       return finding('CLIENT-44', fails, outcomeOf(call, read.reply!, history.recording.chroot).text)
     if (error === ErrorCode.ConnectionLoss || error === ErrorCode.OperationTimeout) continue
     const reply = sent.findLast((each) => each.reply && each.reply.at < told.at)?.reply
-    if (reply && told.at < expiredAt)
+    if (reply && !isExpired(told.at))
       return finding(
         'CLIENT-44',
         fails,
@@ -113,7 +117,7 @@ export const judgeOwnErrors: Check = (history) => {
       return finding('CLIENT-33', `${fails}, though it may have taken effect`, 'ConnectionLoss')
     const isReadOnly =
       error === ErrorCode.NotReadOnly && conversations.some(({ response }) => response?.readOnly)
-    if (told.at < expiredAt && !isReadOnly)
+    if (!isExpired(told.at) && !isReadOnly)
       return finding(
         error === ErrorCode.SessionExpired ? 'CLIENT-16' : 'CLIENT-44',
         `${fails}, which no server has answered`,

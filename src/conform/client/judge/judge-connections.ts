@@ -55,7 +55,12 @@ export const judgeSessions: Check = (history) => {
     const where = `connection ${connection.number}`
     const held = [...own.keys()].map((id) => (id === 0n ? 'a new session' : `session ${formatHex(id)}`))
     // CLIENT-71 lets a client that accepts read-only servers ask for a second session.
-    if (sessionId === 0n && !own.has(0n) && handshake.readOnly !== true)
+    if (
+      sessionId === 0n &&
+      !own.has(0n) &&
+      handshake.readOnly !== true &&
+      !history.isTimedOut(conversation.at)
+    )
       return finding('CLIENT-16', `${where} asks for a new session`, `${held.at(-1)}, which still exists`)
     if (readOnly.has(sessionId) && isWritable(conversation))
       return finding('CLIENT-70', `${where} asks for the read-only server's session`, ...held)
@@ -111,11 +116,13 @@ export const judgeExpiry: Check = (history) => {
   const reports = history.toldOf('Expired')
   const ends = conversations.filter(endsSession)
   const firstCause = Math.min(closedAt, ends[0]?.response!.at ?? Infinity)
-  if (reports.some((at) => at < firstCause) && !conversations.some(({ connection }) => connection.isGarbled))
+  const isEarly = (at: number): boolean => at < Math.min(firstCause, history.timedOutAt)
+  if (reports.some(isEarly) && !conversations.some(({ connection }) => connection.isGarbled))
     return finding(
       'CLIENT-16',
       'the client reports Expired, but no server has ended its session',
       'the session continues',
+      'Expired after a whole timeout of silence (CLIENT-85)',
     )
   // The client may have missed an answer to its handshake. One that it has certainly read ends the earlier sessions.
   let earlier: Conversation | undefined
