@@ -1,4 +1,5 @@
 # Runs all tests with all their runs and seeds, once a night: before a change lands, some of them run in part.
+# It also runs Apache's earlier releases, and the upgrades from them.
 name: Night
 on:
   schedule:
@@ -9,7 +10,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    container: node:20-bookworm # .ci/run installs Debian's packages
+    container: node:20-bookworm # .ci/install needs Debian; Apache ZooKeeper 3.8.0 is its package
     timeout-minutes: 350
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1

@@ -8,12 +8,14 @@ import { connectClient } from '../../src/client/io/client-socket.js'
 import { statusOf } from '../../src/base/io/four-letter-words.js'
 import { freePort } from '../../src/base/io/free-ports.js'
 import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
+import { root } from '../../tools/checkout.js'
 import {
   apacheJars,
   type ApacheRelease,
   apacheReleases,
   currentRelease,
   isReleaseInstalled,
+  loggerClassPath,
 } from '../../tools/install/apache-releases.js'
 import { newFolder, removeFolder } from '../support/folders.js'
 import { create } from '../support/requests.js'
@@ -28,35 +30,49 @@ function chosenRelease(name: string): ApacheRelease {
   return release
 }
 
+/** Whether the release under test is this one, or a later one. */
+export const isAtLeast = (release: ApacheRelease): boolean =>
+  apacheReleases.indexOf(apacheRelease) >= apacheReleases.indexOf(release)
+
 export const apacheClassPath = apacheJars(apacheRelease).join(':')
 export const java = '/usr/bin/java'
+
 /** Written by `archive-classes.ts`. Java ignores one of other jars. */
-export const classArchive = join(import.meta.dirname, '../../../node_modules/.cache/zoospec-apache.jsa')
+export const classArchive = (release: ApacheRelease): string =>
+  join(root, `node_modules/.cache/zoospec-apache-${release}.jsa`)
 
-export const isApacheInstalled = isReleaseInstalled(apacheRelease) && existsSync(java)
+export const canRun = (...releases: readonly ApacheRelease[]): boolean =>
+  releases.every(isReleaseInstalled) && existsSync(java)
 
-/** Options with which a server writes `zookeeper.log` into its folder. Debian's package has no logger in its class path. */
+export const isApacheInstalled = canRun(apacheRelease)
+
+/** The server and the client of 3.9.6 refuse DIGEST-MD5 without this option. */
+export const allowsDigestMd5 = '-Dzookeeper.fips-mode=false'
+
+/** Options with which a server writes `zookeeper.log` into its folder. Without them it has no logger. */
 export const logsToFile = ['-Dzookeeper.log.dir={dir}', '-Dzookeeper.root.logger=INFO,ROLLINGFILE']
-const logger = ':/etc/zookeeper/conf:/usr/share/java/slf4j-log4j12.jar:/usr/share/java/log4j-1.2.jar'
 
 /**
  * The command for {@link ServerProcess} and `--launch`.
  * @param options Java's, such as `-Dname=value`
  */
-export const apacheCommand = (...options: readonly string[]): string =>
-  execCommand(
+export function releaseCommand(release: ApacheRelease, ...options: readonly string[]): string {
+  const archive = classArchive(release)
+  const logger = options.includes(logsToFile[0]!) ? loggerClassPath(release) : []
+  return execCommand(
     ...[java, '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData'],
     // Most servers live for seconds, and compiling takes more than it saves.
     '-XX:CompileThresholdScaling=8',
-    ...(existsSync(classArchive) ? [`-XX:SharedArchiveFile=${classArchive}`] : []),
+    ...(existsSync(archive) ? [`-XX:SharedArchiveFile=${archive}`] : []),
     ...options,
-    ...[
-      '-cp',
-      apacheClassPath + (options.includes(logsToFile[0]!) ? logger : ''),
-      'org.apache.zookeeper.server.quorum.QuorumPeerMain',
-      '{config}',
-    ],
+    ...['-cp', [...apacheJars(release), ...logger].join(':')],
+    ...['org.apache.zookeeper.server.quorum.QuorumPeerMain', '{config}'],
   )
+}
+
+/** {@link releaseCommand} for the release under test. */
+export const apacheCommand = (...options: readonly string[]): string =>
+  releaseCommand(apacheRelease, ...options)
 
 /** Apache's server ended instead of serving. */
 export class ApacheRefuses extends Error {}
@@ -69,11 +85,12 @@ export async function startApache(
   dataDir?: string,
   settings: readonly string[] = [],
   options: readonly string[] = [],
+  release = apacheRelease,
 ): Promise<TemporaryServer> {
   const port = await freePort()
   const folder = newFolder()
   const server = new ServerProcess({
-    command: apacheCommand(...options),
+    command: releaseCommand(release, ...options),
     folder,
     ...(dataDir === undefined ? {} : { dataFolder: dataDir }),
     settings: ['tickTime=2000', 'clientPortAddress=127.0.0.1', 'admin.enableServer=false', ...settings],
@@ -88,8 +105,9 @@ export async function startApache(
     if (!server.isRunning) break
     if ((await statusOf(port))?.mode !== undefined) return { port, stop }
   }
+  const Failure = server.isRunning ? Error : ApacheRefuses
   await stop()
-  throw new ApacheRefuses(`Apache ZooKeeper does not serve: ${server.output}`)
+  throw new Failure(`Apache ZooKeeper does not serve: ${server.output}`)
 }
 
 /** Creates znodes of every kind below a path. */
@@ -136,7 +154,7 @@ export async function populate(port: number, name: string): Promise<void> {
   await client.request({ op: 'setData', path: '/', data: Buffer.from(name), version: -1 })
   await client.request({ op: 'setACL', path: '/', acl: openAcl, version: -1 })
   await client.request({ op: 'create', path: `${top}/ephemeral`, data: large, acl: openAcl, flags: 1 })
-  // WIRE-54: Apache itself answers a check that succeeds with nothing, and can't open its own log then.
+  // Releases of Apache differ in WIRE-54.
   if (name.startsWith('zoospec')) await client.request({ op: 'check', path: top, version: 1 })
   await client.close()
 }

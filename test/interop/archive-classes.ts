@@ -1,8 +1,8 @@
-/** Archives the classes that Apache's server loads, which saves a third of each later start. `.ci/run` calls it. */
+/** Archives the classes that the release under test loads, which saves a third of each later start. `.ci/run` calls it. */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, renameSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { apacheClassPath, classArchive, isApacheInstalled, java, wholeTree } from './apache.js'
+import { apacheClassPath, apacheRelease, classArchive, isApacheInstalled, java, wholeTree } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
 
 if (isApacheInstalled) {
@@ -17,11 +17,12 @@ if (isApacheInstalled) {
     const leader = await ensemble.untilServing(1, 2)
     await wholeTree(ensemble.clientPort(leader))
     const list = join(ensemble.folder, String(leader), 'classes')
-    const unfinished = `${classArchive}.tmp`
-    mkdirSync(dirname(classArchive), { recursive: true })
+    const archive = classArchive(apacheRelease)
+    const unfinished = `${archive}.tmp`
+    mkdirSync(dirname(archive), { recursive: true })
     const files = [`-XX:SharedClassListFile=${list}`, `-XX:SharedArchiveFile=${unfinished}`]
     execFileSync(java, ['-Xshare:dump', ...files, '-cp', apacheClassPath])
-    renameSync(unfinished, classArchive)
+    renameSync(unfinished, archive)
   } finally {
     await ensemble.stop()
   }

@@ -1,26 +1,26 @@
-/** A data directory goes from Apache 3.8 to this server and back, with every znode, Stat and ACL as it was. */
+/** A data directory goes from Apache ZooKeeper to this server and back, with every znode, Stat and ACL as it was. */
 import test from 'ava'
 import { logVerify as verifyLogs } from '../../src/cli/log/verify-verb.js'
 import { snapshotVerify as verifySnapshots } from '../../src/cli/snapshot/verify-verb.js'
 import { ask } from '../../src/base/io/four-letter-words.js'
 import { startServer } from '../../src/server/io/server.js'
 import { temporaryFolder } from '../support/folders.js'
-import { isApacheInstalled, populate, startApache, wholeTree } from './apache.js'
-import { skipMissing } from '../support/skips.js'
+import { apacheRelease, canRun, populate, startApache, wholeTree } from './apache.js'
+import { ifInstalled } from '../support/skips.js'
 
 const settings = ['extendedTypesEnabled=true']
 
-if (!isApacheInstalled) {
-  skipMissing('data directory', 'zookeeper')
-} else {
-  test('a data directory goes Apache, zoospec, Apache, zoospec, with every node, Stat and ACL intact', async (t) => {
+// Our server's data must open in the oldest release too.
+for (const release of new Set([apacheRelease, '3.8.0'] as const)) {
+  const run = ifInstalled(canRun(release), 'zookeeper', test.serial)
+  run(`a data directory goes Apache ${release}, zoospec, Apache, zoospec, with every node, Stat and ACL intact`, async (t) => {
     const dataDir = temporaryFolder(t)
     const config = { extendedTypes: true, fourLetterWords: ['*'], snapCount: 20, preAllocSizeInKb: 64 }
     let before: Record<string, unknown> | undefined
     for (const turn of ['apache', 'zoospec', 'apache', 'zoospec'] as const) {
       const server =
         turn === 'apache'
-          ? await startApache(dataDir, [...settings, 'snapCount=20', '4lw.commands.whitelist=*'])
+          ? await startApache(dataDir, [...settings, 'snapCount=20', '4lw.commands.whitelist=*'], [], release)
           : await startServer({ dataDir, port: 0, config })
       try {
         const found = await wholeTree(server.port)

@@ -5,7 +5,7 @@ import { type Played, playScenario } from '../../src/conform/real/io/play-scenar
 import { readCounterexampleFile } from '../../src/check/io/counterexample-files.js'
 import { spaceOf } from '../../src/check/io/requested-space.js'
 import { cliPath } from '../support/cli.js'
-import { apacheCommand, isApacheInstalled } from './apache.js'
+import { apacheCommand, canRun, isApacheInstalled, isAtLeast, releaseCommand } from './apache.js'
 import { atNight, ifInstalled } from '../support/skips.js'
 
 const apache = apacheCommand()
@@ -25,8 +25,10 @@ const findings = [
   },
   {
     name: 'committed-write-cut',
-    title: "BROADCAST-16: Apache's servers cut a write that was acknowledged",
+    title: "BROADCAST-16: Apache's servers of 3.8 cut a write that was acknowledged",
     broken: { rule: 'SERVICE-20', found: /write 2 was acknowledged, and is lost/ },
+    // ZOOKEEPER-4925 has fixed it in 3.9.4.
+    launch: isAtLeast('3.9.6') ? releaseCommand('3.8.0') : apache,
   },
 ]
 
@@ -37,18 +39,30 @@ async function play(name: string, launch: string): Promise<Played> {
 }
 
 // These depend on timing, need a quiet machine, and may take minutes.
-const onApache = atNight(ifInstalled(isApacheInstalled, 'zookeeper', test.serial))
-for (const { name, title, broken } of findings)
+const onApache = atNight(ifInstalled(isApacheInstalled && canRun('3.8.0'), 'zookeeper', test.serial))
+for (const { name, title, broken, launch = apache } of findings)
   onApache(title, async (t) => {
     t.timeout(patience)
-    let played = await play(name, apache)
+    let played = await play(name, launch)
     // The bug is a race within Apache's servers: on a busy machine, most plays miss it.
     for (let again = 0; again < 30 && played.broken?.rule !== broken.rule; again++)
-      played = await play(name, apache)
+      played = await play(name, launch)
     t.log(`${played.matched} of ${played.steps.length} steps`)
     t.is(played.broken?.rule, broken.rule)
     t.regex(played.broken?.found ?? '', broken.found)
   })
+
+atNight(ifInstalled(canRun('3.9.6'), 'zookeeper', test.serial))(
+  "BROADCAST-16: Apache's servers of 3.9.6 keep the write in that scenario",
+  async (t) => {
+    t.timeout(patience)
+    // 3.8.0 loses the write in 7 of 10 plays.
+    for (let plays = 0; plays < 5; plays++) {
+      const { broken, matched, steps } = await play('committed-write-cut', releaseCommand('3.9.6'))
+      t.is(broken, null, `after ${matched} of ${steps.length} steps`)
+    }
+  },
+)
 
 test('docs/testing-a-server.md shows what is found on Apache', (t) => {
   const page = readFileSync('docs/testing-a-server.md', 'utf8')

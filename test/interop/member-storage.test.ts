@@ -1,4 +1,4 @@
-/** What a member of an ensemble keeps: Apache 3.8 opens our epochs and a log that we cut, and we read its log from a zxid on. */
+/** What a member of an ensemble keeps: Apache opens our epochs and a log that we cut, and we read its log from a zxid on. */
 import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'

@@ -3,18 +3,20 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { freeMembers, type Member, memberLine } from '../../src/base/io/ensemble-processes.js'
 import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
+import type { ApacheRelease } from '../../tools/install/apache-releases.js'
 import { cliPath } from '../support/cli.js'
-import { apacheCommand } from './apache.js'
+import { apacheRelease, releaseCommand } from './apache.js'
 import { ProcessEnsemble } from './process-ensemble.js'
 
-export type Kind = 'apache' | 'zoospec'
+/** `apache` is the release under test. */
+export type Kind = 'apache' | 'zoospec' | ApacheRelease
 
 /** Lines of `zoo.cfg`: the same for all, or each server's own. */
 export type Settings = readonly string[] | ((sid: number) => readonly string[])
 
 export class MixedEnsemble extends ProcessEnsemble {
   private constructor(
-    private readonly kinds: readonly Kind[],
+    private readonly kinds: Kind[],
     members: Member[],
     private settings: Settings,
     private readonly javaOptions: readonly string[],
@@ -34,7 +36,7 @@ export class MixedEnsemble extends ProcessEnsemble {
     const members = await freeMembers(kinds.length)
     const isObserver = ({ sid }: Member) => observers.includes(sid)
     return new MixedEnsemble(
-      kinds,
+      [...kinds],
       members.map((each) => ({ ...each, isObserver: isObserver(each) })),
       settings,
       javaOptions,
@@ -45,6 +47,11 @@ export class MixedEnsemble extends ProcessEnsemble {
   /** Other lines of `zoo.cfg`, for servers that start from now on. */
   configure(settings: Settings): void {
     this.settings = settings
+  }
+
+  /** Another program for a server, from its next start on. It keeps its data. */
+  replace(sid: number, kind: Kind): void {
+    this.kinds[sid - 1] = kind
   }
 
   /** The end of what a server has printed. */
@@ -93,7 +100,8 @@ export class MixedEnsemble extends ProcessEnsemble {
   }
 
   private command(sid: number): string {
-    if (this.kinds[sid - 1] === 'apache') return apacheCommand(...this.javaOptions)
+    const kind = this.kinds[sid - 1]!
+    if (kind !== 'zoospec') return releaseCommand(kind === 'apache' ? apacheRelease : kind, ...this.javaOptions)
     if (this.tracing === 'traced') return this.tracedCommand(sid)
     return execCommand(process.execPath, cliPath, 'serve', '{config}')
   }

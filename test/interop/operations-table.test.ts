@@ -5,7 +5,7 @@ import { ErrorCode, OpCode, openAcl, type ErrorName, type Request } from '../../
 import { readSpecPage } from '../../src/base/rules/spec-page.js'
 import { Bench } from '../support/bench.js'
 import { startTemporary, type TemporaryServer } from '../support/server.js'
-import { isApacheInstalled, startApache } from './apache.js'
+import { isApacheInstalled, isAtLeast, startApache } from './apache.js'
 import { ask, buffer, headerOf, hello, int, long, no, ping, talk } from './bytes.js'
 import { skipMissing } from '../support/skips.js'
 
@@ -15,6 +15,7 @@ interface Row {
   readonly touches: boolean
   readonly unreadable: string
   readonly nullPath: string
+  readonly isRefused?: boolean
 }
 
 const rows = readSpecPage(readFileSync('spec/wire/README.md', 'utf8'))
@@ -82,11 +83,31 @@ async function outcome(port: number, op: string, record: readonly Buffer[]) {
   return { err: reply!.err, zxids: after.zxid - before!.zxid, closed: false }
 }
 
-function plays(name: string, start: () => Promise<TemporaryServer>): void {
+/** The row that the release under test follows. */
+function onApache(row: Row): Row {
+  if (!isAtLeast('3.8.7')) return row
+  // Both refuse these operations from clients; `check` since ZOOKEEPER-2623.
+  if (row.op === 'check' || row.op === 'deleteContainer')
+    return { ...row, isRefused: true }
+  if (!isAtLeast('3.9.6')) return row
+  if (row.op === 'checkWatches') return { ...row, nullPath: 'NoWatcher' }
+  if (row.op === 'multi') return { ...row, nullPath: 'MarshallingError' }
+  // docs/waivers has SERVICE-39 for this release.
+  return row.takesZxid ? { ...row, unreadable: '-' } : row
+}
+
+/** The connection ends, after the reply Unimplemented to a `check`. No ping follows, whose reply would race with the end. */
+async function demandRefusal(t: ExecutionContext, port: number, op: Request['op'], record: readonly Buffer[]) {
+  const { frames, closed } = await talk(port, [hello(), ask(5, OpCode[op], ...record)], 3)
+  const errors = frames.slice(1).map((reply) => headerOf(reply).err)
+  t.deepEqual({ errors, closed }, { errors: op === 'check' ? [ErrorCode.Unimplemented] : [], closed: true })
+}
+
+function plays(name: string, start: () => Promise<TemporaryServer>, followed: readonly Row[]): void {
   const running = start()
   test.after.always(async () => (await running).stop())
 
-  for (const { op, takesZxid, unreadable, nullPath } of rows) {
+  for (const { op, takesZxid, unreadable, nullPath, isRefused = false } of followed) {
     const record = records[op]
     if (record === undefined) continue
     const came = async (t: ExecutionContext, says: string, bytes: readonly Buffer[]): Promise<void> => {
@@ -101,6 +122,11 @@ function plays(name: string, start: () => Promise<TemporaryServer>): void {
       t.is(zxids, takesZxid && !says.endsWith('no zxid') ? 1n : 0n, says)
     }
     test.serial(`Operations at a glance: ${op}, on ${name}`, async (t) => {
+      if (isRefused) {
+        for (const bytes of [record(buffer('/none/such')), [], record(nothing)])
+          await demandRefusal(t, (await running).port, op, bytes)
+        return
+      }
       const { zxids } = await outcome((await running).port, op, record(buffer('/none/such')))
       t.is(zxids, takesZxid ? 1n : 0n)
       await came(t, unreadable, [])
@@ -173,7 +199,7 @@ for (const { op, touches } of rows) {
   })
 }
 
-plays('zoospec', () => startTemporary({ config: { maxClientCnxns: 0 } }))
+plays('zoospec', () => startTemporary({ config: { maxClientCnxns: 0 } }), rows)
 if (isApacheInstalled)
-  plays('Apache ZooKeeper', () => startApache(undefined, ['maxClientCnxns=0', 'extendedTypesEnabled=true']))
+  plays('Apache ZooKeeper', () => startApache(undefined, ['maxClientCnxns=0', 'extendedTypesEnabled=true']), rows.map(onApache))
 else skipMissing('Operations at a glance on Apache ZooKeeper', 'zookeeper')

@@ -5,7 +5,7 @@ import { connectClient } from '../../src/client/io/client-socket.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
 import { create, get } from '../support/requests.js'
 import { digestModule, jaasFile, login } from '../support/sasl-login.js'
-import { isApacheInstalled, startApache } from './apache.js'
+import { allowsDigestMd5, isApacheInstalled, startApache } from './apache.js'
 import { ifInstalled } from '../support/skips.js'
 
 const createFor = (path: string, scheme: string, id: string) =>
@@ -117,6 +117,7 @@ for (const [line, expected] of Object.entries(exchanges)) {
   apache(`AUTHENTICATION-20 to AUTHENTICATION-42: the answers of Apache ZooKeeper ${title}`, async (t) => {
     const server = await startApache(undefined, lines, [
       `-Djava.security.auth.login.config=${jaasFile(t, users)}`,
+      allowsDigestMd5,
     ])
     t.teardown(() => server.stop())
     await compare(t, server.port, expected)

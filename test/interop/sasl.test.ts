@@ -8,7 +8,7 @@ import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
 import { cliPath } from '../support/cli.js'
 import { isKdcInstalled, startKdc } from '../support/kdc.js'
 import { digestModule, jaasFile } from '../support/sasl-login.js'
-import { isApacheInstalled, startApache } from './apache.js'
+import { allowsDigestMd5, isApacheInstalled, startApache } from './apache.js'
 import { python, run, zkCli } from './stock.js'
 import { ifInstalled, skipMissing } from '../support/skips.js'
 
@@ -135,6 +135,7 @@ else {
   test('CLIENT-19: this client authenticates with Apache’s server by DIGEST-MD5', async (t) => {
     const apache = await startApache(undefined, demanding, [
       `-Djava.security.auth.login.config=${jaasFile(t, users)}`,
+      allowsDigestMd5,
     ])
     t.teardown(() => apache.stop())
     const [node, ...args] = own(apache.port, ann)

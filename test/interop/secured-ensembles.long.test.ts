@@ -9,7 +9,7 @@ import { isKdcInstalled, startKdc } from '../support/kdc.js'
 import { createWithData } from '../support/requests.js'
 import { jaasFile } from '../support/sasl-login.js'
 import { Secrets } from '../support/secured-members.js'
-import { isApacheInstalled } from './apache.js'
+import { allowsDigestMd5, isApacheInstalled } from './apache.js'
 import { MixedEnsemble, type Settings } from './mixed-ensemble.js'
 import { ifInstalled, rotate, skipMissing } from '../support/skips.js'
 
@@ -77,7 +77,7 @@ for (const [declare, [title, settingsOf]] of rotate(tested, secured))
     const secrets = secretsFor(t)
     const option = `${jaas}=${secrets.jaas()}`
     const settings = [option, ...settingsOf(secrets)]
-    const ensemble = await MixedEnsemble.of(['zoospec', 'zoospec', 'apache'], settings, [], [`-D${option}`])
+    const ensemble = await MixedEnsemble.of(['zoospec', 'zoospec', 'apache'], settings, [], [`-D${option}`, allowsDigestMd5])
     t.teardown(() => ensemble.stop())
     await t.notThrowsAsync(letEachLead(ensemble))
   })
@@ -175,7 +175,7 @@ tested(
     const secrets = secretsFor(t)
     const tls = secrets.tls()
     const option = `${jaas}=${secrets.jaas()}`
-    const ensemble = await MixedEnsemble.of(['zoospec', 'zoospec', 'apache'], [], [], [`-D${option}`])
+    const ensemble = await MixedEnsemble.of(['zoospec', 'zoospec', 'apache'], [], [], [`-D${option}`, allowsDigestMd5])
     t.teardown(() => ensemble.stop())
     const both = [option, ...tls, 'portUnification=true']
     await change(t, ensemble, [

@@ -1,4 +1,4 @@
-/** What the field damages in data directories: Apache 3.8 and this server open the same, to the same tree. */
+/** What the field damages in data directories: Apache ZooKeeper and this server open the same, to the same tree. */
 import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'

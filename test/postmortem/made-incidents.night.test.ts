@@ -8,13 +8,8 @@ import { playScenario } from '../../src/conform/real/io/play-scenario.js'
 import { readCounterexampleFile } from '../../src/check/io/counterexample-files.js'
 import { spaceOf } from '../../src/check/io/requested-space.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
-import {
-  ApacheRefuses,
-  apacheCommand,
-  isApacheInstalled,
-  logsToFile,
-  startApache,
-} from '../interop/apache.js'
+import type { ApacheRelease } from '../../tools/install/apache-releases.js'
+import { apacheRelease, canRun, logsToFile, releaseCommand } from '../interop/apache.js'
 import type { ChangingEnsemble } from '../interop/changing-ensemble.js'
 import { MixedEnsemble } from '../interop/mixed-ensemble.js'
 import { create, splitByForgotten, splitByPending } from '../interop/split-ensembles.js'
@@ -28,11 +23,11 @@ import { ifInstalled } from '../support/skips.js'
 type Maker = (t: ExecutionContext, to: string) => Promise<void>
 
 const played =
-  (file: string, rule: string): Maker =>
+  (file: string, rule: string, release: ApacheRelease = apacheRelease): Maker =>
   async (t, keep) => {
     const scenario = readCounterexampleFile(`docs/${file}.txt`)
     const { plain } = await spaceOf(scenario.request)
-    const launch = apacheCommand('-Dzookeeper.preAllocSize=64', ...logsToFile)
+    const launch = releaseCommand(release, '-Dzookeeper.preAllocSize=64', ...logsToFile)
     // The bug is a race within Apache's servers: on a busy machine, most plays miss it.
     for (let tries = 1; tries <= 30; tries++) {
       const { broken } = await playScenario(scenario, plain, { launch, keep })
@@ -50,11 +45,11 @@ const split =
     cpSync(ensemble.folder, to, { recursive: true })
   }
 
-async function createMany(port: number, prefix: string, count: number, flags = 0): Promise<void> {
+async function createMany(port: number, prefix: string, count: number): Promise<void> {
   const client = await connectClient({ port })
   const paths = Array.from({ length: count }, (_, at) => `${prefix}${at}`)
   await Promise.all(
-    paths.map((path) => client.request({ op: 'create', path, data: null, acl: openAcl, flags })),
+    paths.map((path) => client.request({ op: 'create', path, data: null, acl: openAcl, flags: 0 })),
   )
   await client.close()
 }
@@ -93,43 +88,21 @@ const logWithoutSnap: Maker = async (t, to) => {
   cpSync(ensemble.folder, to, { recursive: true })
 }
 
-/** After it, Apache's server doesn't start again. */
-const fatal =
-  (harm: (port: number) => Promise<void>): Maker =>
-  async (t, to) => {
-    const dataDir = join(to, 'server-1')
-    const apache = await startApache(dataDir, ['preAllocSize=64'])
-    await harm(apache.port)
-    await apache.stop()
-    const copy = temporaryFolder(t)
-    cpSync(dataDir, copy, { recursive: true })
-    await t.throwsAsync(
-      startApache(copy).then((again) => again.stop()),
-      { instanceOf: ApacheRefuses },
-    )
-  }
-
 const makers: Partial<Record<keyof typeof incidents, Maker>> = {
   'two-trees': played('findings/two-trees', 'BROADCAST-74'),
-  'committed-write-cut': played('findings/committed-write-cut', 'SERVICE-20'),
+  // Fixed in 3.9.4.
+  'committed-write-cut': played('findings/committed-write-cut', 'SERVICE-20', '3.8.0'),
   'trunc-kept-in-memory': played('bugs/trunc-kept-in-memory', 'BROADCAST-74'),
   'acknowledged-write-lost': played('findings/acknowledged-write-lost', 'SERVICE-20'),
   'trunc-behind-the-log': played('findings/trunc-behind-the-log', 'BROADCAST-80'),
   'log-without-snap': logWithoutSnap,
   'pending-members': split((t) => splitByPending(t, { vote: [4], leave: [1] })),
   'forgotten-members': split(splitByForgotten),
-  'lone-check': fatal(async (port) => {
-    await createMany(port, '/kept-', 2)
-    const client = await connectClient({ port })
-    await Promise.race([client.request({ op: 'check', path: '/', version: -1 }).catch(() => {}), sleep(2000)])
-    client.destroy()
-  }),
-  'long-close': fatal((port) => createMany(port, `/${'x'.repeat(900)}-`, 2500, 1)),
 }
 
 for (const [name, make] of Object.entries(makers))
   ifInstalled(
-    isApacheInstalled,
+    canRun(apacheRelease, '3.8.0'),
     'zookeeper',
     test.serial,
   )(`${name} on Apache’s servers is recognized`, async (t) => {

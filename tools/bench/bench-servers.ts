@@ -3,6 +3,7 @@
  * targets. Without Apache it measures zoospec alone.
  */
 import { parseArgs } from 'node:util'
+import { currentRelease } from '../install/apache-releases.js'
 import { benchClients } from './clients/bench-clients.js'
 import { clientTable } from './clients/client-table.js'
 import { hasApache } from './contenders.js'
@@ -67,7 +68,7 @@ async function main(): Promise<void> {
   const isAlone = values['zoospec-only'] || !hasApache
   const [what, ...more] = positionals
   if (!hasApache && what !== 'clients')
-    say('Apache ZooKeeper is not installed (Debian: zookeeper): zoospec is measured alone')
+    say(`Apache ZooKeeper ${currentRelease} is not installed (.ci/install java): zoospec is measured alone`)
   const { only, quick } = values
   const isAsked = (name: string) => only === undefined || name.includes(only)
   const plan: BenchOptions = {

@@ -1,20 +1,18 @@
 /** The compared servers: each is a process with its own data directory on the same disk, and the same `zoo.cfg`. */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
-import { existsSync, mkdirSync, openSync, closeSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, openSync, closeSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import type { Client } from '../../src/client/recording-client.js'
 import { connectClient, openClient } from '../../src/client/io/client-socket.js'
 import { freePort } from '../../src/base/io/free-ports.js'
+import { apacheJars, currentRelease, isReleaseInstalled, loggerClassPath } from '../install/apache-releases.js'
 
-const jar = '/usr/share/java/zookeeper.jar'
-const log4j = '/etc/zookeeper/conf'
 const cli = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
 const echo = fileURLToPath(new URL('./echo.js', import.meta.url))
 
-/** Whether Debian's package of Apache ZooKeeper is installed. */
-export const hasApache = existsSync(jar)
+export const hasApache = isReleaseInstalled(currentRelease)
 
 export type ContenderName = 'apache' | 'zoospec'
 
@@ -72,17 +70,16 @@ export async function startContender(
   }
 }
 
-/** As Debian's `zkServer.sh start` starts it: the JVM's own defaults, JMX for this machine, log4j to a file. */
+/** As `zkServer.sh start` starts it, with JMX for this machine and a log file, but with the JVM's own limit of the heap. */
 export function apache(folder: string, config: string): [string, string[]] {
   return [
     'java',
     [
       `-Dzookeeper.log.dir=${folder}`,
-      '-Dzookeeper.root.logger=INFO,ROLLINGFILE',
       '-XX:+HeapDumpOnOutOfMemoryError',
       '-XX:OnOutOfMemoryError=kill -9 %p',
       '-cp',
-      `${log4j}:${jar}`,
+      [...apacheJars(currentRelease), ...loggerClassPath(currentRelease)].join(':'),
       '-Dcom.sun.management.jmxremote',
       '-Dcom.sun.management.jmxremote.local.only=true',
       'org.apache.zookeeper.server.quorum.QuorumPeerMain',

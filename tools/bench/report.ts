@@ -1,4 +1,5 @@
 /** The bench's table and its JSON: medians side by side, the ratio, the target, and whether it is met. */
+import { currentRelease } from '../install/apache-releases.js'
 import { alignColumns } from '../../src/base/text/wrap-lines.js'
 import { median } from './histogram.js'
 import { idle, type Load, startup } from './loads.js'
@@ -93,7 +94,7 @@ export function table(lines: readonly Row[], results: Pick<Results, 'ceiling'>):
     target === 0 ? '' : target === 1 ? 'no worse' : `${target.toFixed(1)}x`,
     isMet === null ? '' : isMet ? 'met' : 'MISSED',
   ])
-  const all = [['load', 'Apache', 'zoospec', 'ratio', 'target', ''], ...cells]
+  const all = [['load', `Apache ${currentRelease}`, 'zoospec', 'ratio', 'target', ''], ...cells]
   const text = alignColumns(all, (column) => column > 0).map((line) => line.trimEnd())
   const ceilings = [...results.ceiling].map(
     ([shape, { throughput }]) => `the generator reaches ${perSecond(throughput)} on an echo with ${shape}`,

@@ -10,7 +10,12 @@ export type ApacheRelease = (typeof apacheReleases)[number]
 export const currentRelease: ApacheRelease = '3.9.6'
 
 const fromMaven = join(root, '.installed/java')
-const libraries = join(fromMaven, 'libraries')
+
+function jarsIn(name: string): readonly string[] {
+  const folder = join(fromMaven, name)
+  const names = existsSync(folder) ? readdirSync(folder).sort() : []
+  return names.map((each) => join(folder, each))
+}
 
 /** Debian's jar names its libraries in its manifest, except those that TLS and the admin server need. */
 const fromDebian = ['zookeeper', 'netty-codec', 'netty-resolver', 'servlet-api'].map(
@@ -21,8 +26,13 @@ const fromDebian = ['zookeeper', 'netty-codec', 'netty-resolver', 'servlet-api']
 export function apacheJars(release: ApacheRelease): readonly string[] {
   if (release === '3.8.0') return fromDebian
   const own = ['zookeeper', 'zookeeper-jute'].map((name) => join(fromMaven, `${name}-${release}.jar`))
-  const shared = existsSync(libraries) ? readdirSync(libraries).sort() : []
-  return [...own, ...shared.map((name) => join(libraries, name))]
+  return [...own, ...jarsIn('libraries')]
 }
+
+/** The logger of a release and the folder of its configuration, which writes `zookeeper.log` into `zookeeper.log.dir`. */
+export const loggerClassPath = (release: ApacheRelease): readonly string[] =>
+  release === '3.8.0'
+    ? ['/etc/zookeeper/conf', '/usr/share/java/slf4j-log4j12.jar', '/usr/share/java/log4j-1.2.jar']
+    : [join(root, 'tools/install/logger'), ...jarsIn('logger')]
 
 export const isReleaseInstalled = (release: ApacheRelease): boolean => apacheJars(release).every(existsSync)

@@ -1,0 +1,52 @@
+/** The table of releases in docs/findings.md says what runs show. The gate runs a sample of the column of the release under test. */
+import { readFileSync } from 'node:fs'
+import test from 'ava'
+import { allPeerCases } from '../../../src/conform/peer/cases/index.js'
+import { readCases } from '../../../src/conform/suite/conform.js'
+import { atNight, ifInstalled, rotate } from '../../support/skips.js'
+import { apacheRelease, isApacheInstalled } from '../apache.js'
+import { type Finding, findings } from './known-findings.js'
+import { judgeCases } from './probes.js'
+import { absent, findingsPage, observeCell, present, readCell, withTable } from './release-table.js'
+
+const page = readFileSync(findingsPage, 'utf8')
+
+test('the table of releases has each finding, with a verdict in each cell', (t) => {
+  const renewed = withTable(page, (finding, release) => {
+    const cell = readCell(page, finding, release) ?? 'not run'
+    t.true([present, absent(finding)].includes(cell), `${finding.rule} on ${release}: ${cell}`)
+    return cell
+  })
+  t.is(page, renewed, 'run npm run findings')
+})
+
+test('each --only of the table of releases selects one case', (t) => {
+  const names = [...readCases(), ...allPeerCases].map(({ name }) => name)
+  for (const { only } of findings.map(({ probe }) => probe))
+    if (only !== undefined) t.is(names.filter((name) => name.includes(only)).length, 1, only)
+})
+
+test('a case that was skipped, or that violates another rule, gives no verdict on a finding', (t) => {
+  const judge = (outcome: 'kept' | 'broken' | 'skipped', rule = 'ACL-25') =>
+    judgeCases([{ name: 'a case', outcome, rule }], 'ACL-25')
+  t.deepEqual([judge('broken'), judge('kept')], [true, false])
+  for (const run of [() => judge('skipped'), () => judge('broken', 'ACL-61'), () => judgeCases([], 'ACL-25')])
+    t.throws(run, { message: /^no verdict on ACL-25/ })
+})
+
+/** A busy machine misses most races, so one that the page has seen gets more runs. */
+const patientTries = 30
+
+function compare(declare: typeof test.serial, finding: Finding): void {
+  declare(`${finding.rule}: docs/findings.md is right about ${apacheRelease}: ${finding.title}`, async (t) => {
+    t.timeout(900_000)
+    const cell = readCell(page, finding, apacheRelease)
+    const limit = finding.tries !== undefined && cell === present ? patientTries : undefined
+    t.is<string | undefined, string | undefined>(await observeCell(finding, apacheRelease, limit), cell)
+  })
+}
+
+const withApache = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)
+const isBrief = ({ probe, tries }: Finding): boolean => probe.only !== undefined && tries === undefined
+for (const [declare, finding] of rotate(withApache, findings.filter(isBrief), 10)) compare(declare, finding)
+for (const finding of findings) if (!isBrief(finding)) compare(atNight(withApache), finding)

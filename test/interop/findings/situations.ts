@@ -1,0 +1,40 @@
+/** Findings that no conformance case shows in each run. Each function returns whether the release has its finding. */
+import { truncateSync } from 'node:fs'
+import { ErrorCode } from '../../../spec/vocabulary/index.js'
+import type { ApacheRelease } from '../../../tools/install/apache-releases.js'
+import { filesOf, fill } from '../../support/data-directory.js'
+import { newFolder, removeFolder } from '../../support/folders.js'
+import { until } from '../../support/until.js'
+import { ApacheRefuses, startApache } from '../apache.js'
+import { headerOf, hello, talk } from '../bytes.js'
+import { MixedEnsemble } from '../mixed-ensemble.js'
+
+/** BROADCAST-80 */
+export async function refusesEmptyLog(release: ApacheRelease): Promise<boolean> {
+  const dataDir = newFolder()
+  try {
+    await fill(dataDir, [['a'], ['b']])
+    truncateSync(filesOf('log', dataDir).at(-1)!, 0)
+    await (await startApache(dataDir, [], [], release)).stop()
+    return false
+  } catch (error) {
+    if (error instanceof ApacheRefuses) return true
+    throw error
+  } finally {
+    removeFolder(dataDir)
+  }
+}
+
+/** SERVICE-83 */
+export async function refusesReader(release: ApacheRelease): Promise<boolean> {
+  const ensemble = await MixedEnsemble.of([release, release, release], [], [], ['-Dreadonlymode.enabled=true'])
+  try {
+    ensemble.start(1)
+    await until('the server is read-only', async () => (await ensemble.mode(1)) === 'read-only')
+    const readOnlyHello = Buffer.concat([hello().subarray(0, -1), Buffer.from([1])])
+    const { frames } = await talk(ensemble.clientPort(1), [readOnlyHello], 1)
+    return headerOf(frames[0]!).err === ErrorCode.NotReadOnly
+  } finally {
+    await ensemble.stop()
+  }
+}
