@@ -76,7 +76,13 @@ export function isUnproved(service: Service, { connection }: On<'serve'>): boole
   if (enforcedSchemes === undefined || next(service, connection) === undefined) return false
   return !identities.some(({ scheme }) => enforcedSchemes.includes(scheme))
 }
-export const isForbidden = asks((request) => request.op === 'malformed' && !known.has(request.opcode))
+const isUnknown = asks((request) => request.op === 'malformed' && !known.has(request.opcode))
+const isCheck = asks(
+  (request) => (request.op === 'malformed' ? names.get(request.opcode) : request.op) === 'check',
+)
+/** SERVICE-34, WIRE-54 */
+export const isForbidden: Is = (service, event) =>
+  isUnknown(service, event) || (service.settings.refusesCheck === true && isCheck(service, event))
 /** The session has ended or was given up: its requests have no effect (SERVICE-58, SESSION-35). */
 export function isLapsed(service: Service, event: On<'serve'>): boolean {
   const connection = service.connections.get(event.connection)

@@ -60,6 +60,8 @@ export interface Settings {
   readonly multiKeepsTypes?: boolean
   /** From 3.9.4 on: an `ip` entry can have an IPv6 address (ACL-43). */
   readonly takesIpv6?: boolean
+  /** From 3.8.5 and 3.9.3 on: a `check` outside a multi is an unknown operation (WIRE-54). */
+  readonly refusesCheck?: boolean
   /** `reconfigEnabled` (SERVICE-36). */
   readonly reconfigEnabled?: boolean
   /** `localSessionsEnabled`, of a member of an ensemble (SESSION-90). */

@@ -25,7 +25,7 @@ function rules(name: string, start: () => Promise<TemporaryServer>): void {
     run(`${rule}: ${title}, on ${name}`, async (t) => {
       const { port } = await running
       const address = { host: '127.0.0.1', port }
-      const { wrong, transcript } = await playExchange(address, exchange, 60_000, zxids !== undefined)
+      const { wrong, transcript } = await playExchange(address, exchange, 60_000)
       t.is(wrong, undefined, transcript.join('\n'))
     })
   }

@@ -1,7 +1,7 @@
 /** The members of an ensemble as processes on this machine: their ports, `server.N` lines and folders. */
 import { join } from 'node:path'
 import { freePorts } from './free-ports.js'
-import { ServerProcess } from './server-process.js'
+import { ServerProcess, type ServerProcessOptions } from './server-process.js'
 
 export interface Member {
   readonly sid: number
@@ -39,23 +39,31 @@ export const memberLine = ({
 }: Omit<Member, 'client'>): string =>
   `server.${sid}=${host}:${quorum}:${election}${isObserver ? ':observer' : ''}`
 
+/** The ports that a member listens on. */
+export const portsOfMember = ({ client, quorum, election }: Member): readonly number[] => [
+  client,
+  quorum,
+  election,
+]
+
 /**
- * Creates one process for each member, with its folder in `folder`, without starting it.
+ * The options of one process for each member, with its folder in `folder`.
  * @param command as in {@link ServerProcess} @param settings additional lines of zoo.cfg
  */
-export const ensembleProcesses = (
+export const ensembleOptions = (
   members: readonly Member[],
   command: string,
   folder: string,
   settings: readonly string[],
-): readonly ServerProcess[] =>
-  members.map(
-    ({ sid, client }) =>
-      new ServerProcess({
-        command,
-        folder: join(folder, String(sid)),
-        settings: ['clientPortAddress=127.0.0.1', ...settings, ...members.map(memberLine)],
-        clientPort: client,
-        sid,
-      }),
-  )
+): readonly ServerProcessOptions[] =>
+  members.map(({ sid, client }) => ({
+    command,
+    folder: join(folder, String(sid)),
+    settings: ['clientPortAddress=127.0.0.1', ...settings, ...members.map(memberLine)],
+    clientPort: client,
+    sid,
+  }))
+
+/** Creates the processes of {@link ensembleOptions}, without starting them. */
+export const ensembleProcesses = (...given: Parameters<typeof ensembleOptions>): readonly ServerProcess[] =>
+  ensembleOptions(...given).map((options) => new ServerProcess(options))

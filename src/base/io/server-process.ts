@@ -7,7 +7,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { signalGroup, startGroup } from './process-group.js'
 
-interface ServerProcessOptions {
+export interface ServerProcessOptions {
   /**
    * Must stay in the foreground. `{config}` is the server's `zoo.cfg`, `{dir}` its folder, `{port}` its client port, `{sid}` its id. Only a
    * command that begins with `exec` can be stopped by SIGTERM ({@link execCommand}).
@@ -36,6 +36,8 @@ export class ServerProcess {
   private child: ChildProcess | undefined
   private ended: Promise<void> = Promise.resolve()
   private printed = ''
+  /** The end of the output since the latest start. */
+  protected latestOutput = ''
   private readonly command: string
 
   /** Writes the folder and its files; {@link start} runs the server. */
@@ -84,11 +86,12 @@ export class ServerProcess {
   start(): void {
     if (this.child !== undefined) return
     const child = startGroup(this.command, { folder: this.options.folder })
+    this.latestOutput = ''
     for (const stream of [child.stdout, child.stderr])
-      stream.on(
-        'data',
-        (bytes: Buffer) => (this.printed = (this.printed + bytes.toString()).slice(-keptOutput)),
-      )
+      stream.on('data', (bytes: Buffer) => {
+        this.printed = (this.printed + bytes.toString()).slice(-keptOutput)
+        this.latestOutput = (this.latestOutput + bytes.toString()).slice(-keptOutput)
+      })
     this.ended = new Promise((resolve) => {
       const end = () => {
         signalGroup(child, 'SIGKILL')

@@ -4,6 +4,7 @@ import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Counterexample } from '../../check/model/counterexample.js'
 import { followedJson, formatFollowed } from '../../simulate/on-servers/format-followed.js'
+import { onOtherPorts } from '../../conform/io/retried-process.js'
 import { type Played, playScenario } from '../../conform/real/io/play-scenario.js'
 import { scenarioResult } from '../../conform/real/io/scenario-result.js'
 import { findNotTested } from '../../conform/suite/report/not-tested.js'
@@ -99,9 +100,10 @@ export async function playUntilBroken(
 ): Promise<{ readonly played: Played; readonly result: Result }> {
   const began = performance.now()
   const { plain } = await spaceOf(scenario.request)
-  let played = await playScenario(scenario, plain, options)
+  const play = () => onOtherPorts(() => playScenario(scenario, plain, options))
+  let played = await play()
   for (let left = tries - 1; left > 0 && played.broken === null; left--) {
-    const again = await playScenario(scenario, plain, options)
+    const again = await play()
     if (again.broken !== null || again.matched > played.matched) played = again
   }
   return { played, result: scenarioResult(file, played, (performance.now() - began) / 1000) }

@@ -5,6 +5,7 @@ import { runPeerSuite } from '../../conform/peer/run-peer-suite.js'
 import { usualPatience } from '../../conform/suite/ask-within.js'
 import { type Case, serverActionsOf, serversOf } from '../../conform/suite/case.js'
 import { readCases } from '../../conform/suite/io/read-cases.js'
+import type { Behaviours } from '../../conform/suite/report/behaviours.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
 import { UnusableTarget } from '../../conform/suite/suite-root.js'
 import { Interrupted } from '../../conform/suite/visit-target.js'
@@ -24,7 +25,12 @@ interface Planned {
   readonly suite: Suite
   readonly size: number
   /** Rejects with `Interrupted` if the signal ends it early. */
-  readonly play: (ended: (result: Result) => void) => Promise<readonly Result[]>
+  readonly play: (ended: (result: Result) => void) => Promise<Played>
+}
+
+interface Played {
+  readonly results: readonly Result[]
+  readonly behaviours?: Behaviours
 }
 
 export async function conformAll(parsed: ConformArguments, command: string, output: Output): Promise<number> {
@@ -37,6 +43,8 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
   const found = new Map<Suite, readonly Result[]>(suites.map((suite) => [suite, []]))
   const count = () =>
     planned.map(({ suite, size }) => `${suite} ${found.get(suite)!.length}/${size}`).join(', ')
+  const behaviours: Partial<Record<Suite, Behaviours>> = {}
+  let isPartial = false
 
   const playInTurn = async (lane: readonly Planned[]): Promise<void> => {
     for (const { suite, play } of lane) {
@@ -48,10 +56,15 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
         progress(output, count())
       }
       try {
-        found.set(suite, await play(ended))
+        const played = await play(ended)
+        found.set(suite, played.results)
+        if (played.behaviours !== undefined) behaviours[suite] = played.behaviours
       } catch (error) {
         if (signal.aborted) return
-        unusable.abort()
+        isPartial = true
+        // A command that has served elsewhere can play the other suites.
+        const hasServed = [...found.values()].some((own) => own.length > 0)
+        if (!hasServed || !(error instanceof UnusableTarget)) unusable.abort()
         if (!(error instanceof UnusableTarget)) throw error
         progress(output, '')
         output.aside.write(`${suite}: ${error.message}\n`)
@@ -66,10 +79,11 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
   progress(output, '')
   const results = [...found].flatMap(([suite, own]) => own.map((each) => ({ ...each, suite })))
   if (results.length === 0 && unusable.signal.aborted) return 2
-  if (signal.aborted) output.aside.write('the run ended early: the report covers the cases played so far\n')
+  isPartial ||= signal.aborted
+  if (isPartial) output.aside.write('the run ended early: the report covers the cases played so far\n')
   const seconds = (performance.now() - began) / 1000
   const run = { subject: command, target: { command, suites }, results, waivers, baseline, seconds }
-  return printReport({ ...run, isPartial: signal.aborted }, flags, output)
+  return printReport({ ...run, behaviours, isPartial }, flags, output)
 }
 
 /** The suites that `--only` and `--except` leave a case. */
@@ -90,15 +104,14 @@ function planSuites(parsed: ConformArguments, command: string, signal: AbortSign
     suite,
     size: own.length,
     play: (ended) =>
-      withLaunched({ ...parsed, servers, cases: own }, command, undefined, async (launched) => {
-        const { results } = await playTarget(launched, { ended })
-        return results
-      }),
+      withLaunched({ ...parsed, servers, cases: own }, command, undefined, (launched) =>
+        playTarget(launched, { ended }),
+      ),
   })
   const peerCases = allPeerCases.filter(isChosen)
   const patience = parsed.options.patience ?? usualPatience
-  const playPeer: Planned['play'] = (ended) =>
-    runPeerSuite(peerCases, {
+  const playPeer: Planned['play'] = async (ended) => ({
+    results: await runPeerSuite(peerCases, {
       ...{
         command,
         tickTime: usualTickTime,
@@ -109,7 +122,8 @@ function planSuites(parsed: ConformArguments, command: string, signal: AbortSign
         stopIfAborted()
         ended(result)
       },
-    })
+    }),
+  })
   const playReal: Planned['play'] = async (ended) => {
     const results: Result[] = []
     for (const each of scenarios.filter(isChosen)) {
@@ -118,7 +132,7 @@ function planSuites(parsed: ConformArguments, command: string, signal: AbortSign
       results.push(result)
       ended(result)
     }
-    return results
+    return { results }
   }
 
   const ofServer = cases.filter((each) => isChosen(each) && serversOf(each) === 1)

@@ -62,15 +62,19 @@ async function report(
 ): Promise<number> {
   const { addresses, waivers, flags } = parsed
   const began = performance.now()
-  const { target, results, isPartial } = await withProgress(parsed, baseline, output, (listeners) =>
-    playTarget(parsed, listeners),
+  const { target, behaviours, results, isPartial } = await withProgress(
+    parsed,
+    baseline,
+    output,
+    (listeners) => playTarget(parsed, listeners),
   )
   progress(output, '')
   if (isPartial) output.aside.write('interrupted: the report covers the cases played so far\n')
   const seconds = (performance.now() - began) / 1000
   const common = { subject: nameOf(addresses), target: { ...addresses[0], addresses, ...target }, isPartial }
+  const suite = suiteOf(parsed)
   return printReport(
-    { ...common, suite: suiteOf(parsed), results, waivers, baseline, seconds },
+    { ...common, suite, behaviours: { [suite]: behaviours }, results, waivers, baseline, seconds },
     flags,
     output,
   )

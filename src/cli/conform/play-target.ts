@@ -1,8 +1,10 @@
 /** Starts a server or an ensemble, and plays cases and random programs on it. */
 import { LaunchedTarget } from '../../conform/io/launched-target.js'
+import { onOtherPorts } from '../../conform/io/retried-process.js'
 import { usualPatience } from '../../conform/suite/ask-within.js'
 import { levelOf } from '../../conform/suite/judge/clauses.js'
 import { runRandomPrograms } from '../../conform/suite/random-programs.js'
+import { type Behaviours, behavioursOf } from '../../conform/suite/report/behaviours.js'
 import type { Result } from '../../conform/suite/result.js'
 import { runSuite } from '../../conform/suite/run-suite.js'
 import { UnusableTarget } from '../../conform/suite/suite-root.js'
@@ -25,6 +27,23 @@ export async function withLaunched<T>(
   output: Output | undefined,
   work: (launched: ConformArguments) => Promise<T>,
 ): Promise<T> {
+  const target = await onOtherPorts(() => launchUntilServing(parsed, command, output))
+  try {
+    return await work({
+      ...parsed,
+      addresses: target.addresses,
+      options: { ...parsed.options, control: target },
+    })
+  } finally {
+    await target.remove()
+  }
+}
+
+async function launchUntilServing(
+  parsed: ConformArguments,
+  command: string,
+  output: Output | undefined,
+): Promise<LaunchedTarget> {
   const target = await LaunchedTarget.launch(command, parsed.servers, parsed.lines).catch((error: Error) => {
     throw new UnusableTarget(error.message)
   })
@@ -37,14 +56,16 @@ export async function withLaunched<T>(
       const starting = () => `waiting until server ${at + 1} of ${addresses.length} creates sessions`
       const met = output === undefined ? meeting() : withProgressLines(output, starting, meeting)
       const client = await met.catch((error: Error) => {
+        target.demandPorts()
         const why = hasEnded() ? 'the command ended' : `${error.message}\nIt printed`
         throw new UnusableTarget(`${why}: ${target.outputOf(at + 1) || 'nothing'}`)
       })
       await client.close()
     }
-    return await work({ ...parsed, addresses, options: { ...parsed.options, control: target } })
-  } finally {
+    return target
+  } catch (error) {
     await target.remove()
+    throw error
   }
 }
 
@@ -54,20 +75,23 @@ export interface Listeners {
   readonly programEnded?: (programs: number) => void
 }
 
-type Outcome = Pick<Run, 'target' | 'results'> & { readonly isPartial: boolean }
+type Outcome = Pick<Run, 'target' | 'results'> & {
+  readonly behaviours: Behaviours
+  readonly isPartial: boolean
+}
 
 export async function playTarget(parsed: ConformArguments, listeners: Listeners): Promise<Outcome> {
   const { addresses, cases, waivers, random, options } = parsed
   const { ended, programEnded = () => {} } = listeners
-  let known: Omit<Outcome, 'isPartial'> = { target: {}, results: [] }
+  let known: Omit<Outcome, 'isPartial'> = { target: {}, behaviours: {}, results: [] }
   try {
     const { target, faults, results } = await runSuite(addresses, cases, { ...options, ended })
     const { minSessionTimeout, maxSessionTimeout } = target.settings
     const found = { minSessionTimeout, maxSessionTimeout, missing: [...target.missing] }
-    known = { target: found, results: [...faults, ...results] }
+    known = { target: found, behaviours: behavioursOf(target), results: [...faults, ...results] }
     if (random.milliseconds === 0) return { ...known, isPartial: false }
     const programs = await visitTarget(addresses, options, (visit) =>
-      runRandomPrograms(visit, { ...random, waivers, ended: programEnded }),
+      runRandomPrograms(visit, { ...random, destructive: options.destructive, waivers, ended: programEnded }),
     )
     return { ...known, results: [...known.results, programs], isPartial: false }
   } catch (error) {

@@ -38,7 +38,7 @@ export const tryReportFiles = (flags: Flags, help: string): void =>
 /** A run before it is judged. */
 export interface Run extends Pick<
   Report,
-  'subject' | 'target' | 'results' | 'waivers' | 'seconds' | 'isPartial'
+  'subject' | 'target' | 'behaviours' | 'results' | 'waivers' | 'seconds' | 'isPartial'
 > {
   /** That of all results; undefined if each names its own. */
   readonly suite?: Suite
@@ -53,15 +53,16 @@ export function compared(run: Pick<Run, 'results' | 'waivers' | 'suite' | 'basel
 }
 
 export function judgeRun(run: Run): Report {
-  const { subject, target, waivers, seconds, baseline, isPartial = false } = run
-  const results = compared(run)
+  const { subject, target, behaviours, waivers, seconds, baseline, isPartial = false } = run
+  const cases = compared(run)
+  const results = [...cases, ...(baseline?.compareBehaviours(behaviours ?? {}, waivers) ?? [])]
   let verdict: Report['verdict'] = verdictOf(results, waivers)
   if (verdict !== 'not conformant' && results.some(isWorse)) verdict = 'worse than the baseline'
   // The cases that were not played might have failed.
   else if (verdict !== 'not conformant' && isPartial) verdict = 'incomplete'
   return {
-    ...{ subject, target, results, waivers, seconds, verdict, isPartial },
-    notTested: findNotTested(results),
+    ...{ subject, target, behaviours, results, waivers, seconds, verdict, isPartial },
+    notTested: findNotTested(cases),
     ...(baseline === undefined ? {} : { absent: baseline.countAbsent(results) }),
   }
 }

@@ -2,10 +2,10 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { ensembleProcesses, freeMembers, type Member } from '../../base/io/ensemble-processes.js'
+import { ensembleOptions, freeMembers, type Member, portsOfMember } from '../../base/io/ensemble-processes.js'
 import { ScratchFolder } from '../../base/io/scratch-folder.js'
-import { ServerProcess } from '../../base/io/server-process.js'
 import { DataFolder } from './data-folder.js'
+import { RetriedProcess } from './retried-process.js'
 
 /** Short ticks, so that sessions expire soon, and the settings that cases need. */
 const usual = ['tickTime=1000', 'maxClientCnxns=0', 'extendedTypesEnabled=true', 'admin.enableServer=false']
@@ -15,7 +15,7 @@ export class LaunchedTarget {
   private readonly folder = new ScratchFolder('target')
   private runs = 0
   private isRemoved = false
-  private servers: readonly ServerProcess[]
+  private servers: readonly RetriedProcess[]
   /** The lines that {@link configure} has added to each zoo.cfg. */
   private added: readonly string[] = []
 
@@ -28,7 +28,7 @@ export class LaunchedTarget {
   }
 
   /**
-   * @param command as {@link ServerProcess} takes it
+   * @param command as `ServerProcess` takes it
    * @param configured further lines of zoo.cfg
    */
   static async launch(
@@ -83,6 +83,11 @@ export class LaunchedTarget {
 
   hasEnded = (server: number): boolean => !this.servers[server - 1]!.isRunning
 
+  /** Throws `BusyPort` if that is why a server doesn't run. */
+  demandPorts(): void {
+    for (const server of this.servers) server.demandPorts()
+  }
+
   pause = async (server: number): Promise<void> => this.servers[server - 1]!.pause()
   resume = async (server: number): Promise<void> => this.servers[server - 1]!.resume()
 
@@ -114,13 +119,16 @@ export class LaunchedTarget {
   }
 
   /** Each call uses another folder. */
-  private withoutData(): readonly ServerProcess[] {
+  private withoutData(): readonly RetriedProcess[] {
     const { command, members } = this
     const settings = [...usual, ...this.configured]
     const folder = join(this.folder.path, String(++this.runs))
     if (members.length > 1)
-      return ensembleProcesses(members, command, folder, [...settings, 'initLimit=10', 'syncLimit=5'])
+      return ensembleOptions(members, command, folder, [...settings, 'initLimit=10', 'syncLimit=5']).map(
+        (options, at) => new RetriedProcess(options, portsOfMember(members[at]!)),
+      )
     settings.unshift('clientPortAddress=127.0.0.1')
-    return [new ServerProcess({ command, folder, settings, clientPort: members[0]!.client })]
+    const clientPort = members[0]!.client
+    return [new RetriedProcess({ command, folder, settings, clientPort }, [clientPort])]
   }
 }

@@ -2,16 +2,16 @@
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { QuorumPacket } from '../../core/wire/peer/quorum-packet.js'
-import { freeMembers, type Member, memberLine } from '../../base/io/ensemble-processes.js'
+import { freeMembers, type Member, memberLine, portsOfMember } from '../../base/io/ensemble-processes.js'
 import { type ServerStatus, statusOf } from '../../base/io/four-letter-words.js'
 import { type Cut, cutNotifications, cutPackets, type ElectionPiece } from './peer-pieces.js'
 import { PeerProxies } from './peer-proxies.js'
-import { ServerProcess } from '../../base/io/server-process.js'
+import { RetriedProcess } from './retried-process.js'
 
 const host = '127.0.0.1'
 
 interface ProxiedEnsembleOptions {
-  /** As in {@link ServerProcess}. */
+  /** As in `ServerProcess`. */
   readonly command: string
   /** Each server has a folder in it. */
   readonly folder: string
@@ -45,7 +45,7 @@ export class ProxiedEnsemble {
     // As a server's own queue does for one that is slow (ELECTION-75).
     keepsNewest: true,
   })
-  private servers: readonly ServerProcess[] = []
+  private servers: readonly RetriedProcess[] = []
 
   readonly sids: readonly number[]
 
@@ -65,16 +65,11 @@ export class ProxiedEnsemble {
     await made.election.open(members.map((each) => each.election))
     const voters = sids.length - observers
     const all = { participants: made.names.slice(0, voters), observers: made.names.slice(voters) }
-    made.servers = members.map(
-      ({ sid, client }, at) =>
-        new ServerProcess({
-          command,
-          folder: join(folder, String(sid)),
-          settings: made.settingsOf(at + 1, all),
-          clientPort: client,
-          sid,
-        }),
-    )
+    made.servers = members.map((member, at) => {
+      const { sid, client: clientPort } = member
+      const own = { folder: join(folder, String(sid)), settings: made.settingsOf(at + 1, all) }
+      return new RetriedProcess({ command, ...own, clientPort, sid }, portsOfMember(member))
+    })
     return made
   }
 
@@ -130,7 +125,7 @@ export class ProxiedEnsemble {
     return this.sids.map((_, at) => at + 1)
   }
 
-  readonly server = (name: number): ServerProcess => this.servers[name - 1]!
+  readonly server = (name: number): RetriedProcess => this.servers[name - 1]!
 
   status(name: number): Promise<ServerStatus | undefined> {
     return statusOf(this.server(name).clientPort)
@@ -141,6 +136,7 @@ export class ProxiedEnsemble {
     const server = this.server(name)
     server.start()
     for (const end = performance.now() + patience; performance.now() < end; await sleep(50)) {
+      server.demandPorts()
       if (!server.isRunning) return false
       if ((await this.status(name)) !== undefined) return true
     }

@@ -1,4 +1,5 @@
 /** Runs peer cases, several at once, each on a server of its own. */
+import { onOtherPorts } from '../io/retried-process.js'
 import { resultOf, type RunOptions, runPlayedCases } from '../suite/played-cases.js'
 import type { Result } from '../suite/result.js'
 import type { PeerCase } from './peer-case.js'
@@ -11,7 +12,7 @@ export function runPeerSuite(
   cases: readonly PeerCase[],
   options: PeerSuiteOptions,
 ): Promise<readonly Result[]> {
-  return runPlayedCases(cases, options, (each) => playPeerCase(each, options))
+  return runPlayedCases(cases, options, (each) => onOtherPorts(() => playPeerCase(each, options)))
 }
 
 async function playPeerCase(each: PeerCase, options: StageOptions): Promise<Result> {

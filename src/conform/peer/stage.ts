@@ -2,13 +2,19 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client, Hello } from '../../client/recording-client.js'
 import { openClient } from '../../client/io/client-socket.js'
-import { type Member, memberLine, membersOn, portsPerMember } from '../../base/io/ensemble-processes.js'
+import {
+  type Member,
+  memberLine,
+  membersOn,
+  portsOfMember,
+  portsPerMember,
+} from '../../base/io/ensemble-processes.js'
 import { freePorts } from '../../base/io/free-ports.js'
 import { ScratchFolder } from '../../base/io/scratch-folder.js'
-import { ServerProcess } from '../../base/io/server-process.js'
 import { SocketPeerNetwork } from '../../server/io/peers/socket-peer-network.js'
 import type { Notification } from '../../core/wire/peer/notification.js'
 import { DataFolder } from '../io/data-folder.js'
+import { RetriedProcess } from '../io/retried-process.js'
 import { DeviationError } from '../suite/judge/deviation.js'
 import { SkippedCase } from '../suite/played-cases.js'
 import { UnusableTarget } from '../suite/suite-root.js'
@@ -36,8 +42,8 @@ export interface StageOptions {
 export interface Setup {
   /** How many servers there are, the one under test among them. */
   readonly servers: number
-  /** Whether the case waits for {@link initLimit} or {@link syncLimit}, so that they must be short. */
-  readonly isTimed?: boolean
+  /** The limits that the case waits for, which must be short. */
+  readonly awaited?: readonly Limit[]
   /** The sids in the server's list of members; by default all. */
   readonly listed?: readonly number[]
   /** Whether the server under test is an observer. */
@@ -51,8 +57,17 @@ const host = '127.0.0.1'
 export const initLimit = 20
 /** The server's `syncLimit` in ticks, for cases that wait for it. */
 export const syncLimit = 10
-/** Both are this many times longer for other cases, because the machine may be slow. */
-const untimedFactor = 10
+const shortLimits = { initLimit, syncLimit }
+export type Limit = keyof typeof shortLimits
+
+/**
+ * A limit in ticks. One that the case doesn't wait for outlasts several of its waits, whatever the patience is. Otherwise the server's
+ * timeout could close a connection that the server should have refused.
+ */
+function ticksOf(limit: Limit, { awaited = [] }: Setup, { tickTime, patience }: StageOptions): number {
+  if (awaited.includes(limit)) return shortLimits[limit]
+  return Math.ceil((4 * patience) / tickTime) + 10 * shortLimits[limit]
+}
 
 /** Time limit for a start, in milliseconds. */
 const longestStart = 30_000
@@ -77,12 +92,15 @@ export class Stage {
     /** All servers, listed or not. */
     readonly members: readonly Member[],
     private readonly folder: ScratchFolder,
-    private readonly server: ServerProcess,
+    private readonly server: RetriedProcess,
     own: Ports,
     others: readonly Ports[],
     private readonly releasePorts: () => void,
   ) {
-    const { tickTime, patience } = options
+    const { tickTime } = options
+    // The time for an answer begins when the awaited limit is over.
+    const patience =
+      options.patience + tickTime * Math.max(0, ...(setup.awaited ?? []).map((each) => shortLimits[each]))
     this.tickTime = tickTime
     this.patience = patience
     this.sid = own.sid
@@ -97,7 +115,7 @@ export class Stage {
 
   /** Creates the ensemble: the scripted members listen, and the server does not run yet. */
   static async set(setup: Setup, options: StageOptions): Promise<Stage> {
-    const { servers, isTimed = false, isObserver = false, listed } = setup
+    const { servers, isObserver = false, listed } = setup
     const { ports: range } = options
     const ports = await (range?.take(portsPerMember * servers) ?? freePorts(portsPerMember * servers))
     const sid = Math.ceil(servers / 2)
@@ -109,28 +127,33 @@ export class Stage {
     })
     const own = members[sid - 1]!
     const { command, tickTime } = options
-    const factor = isTimed ? 1 : untimedFactor
     const folder = new ScratchFolder('peer')
-    const server = new ServerProcess({
-      command,
-      folder: folder.path,
-      settings: [
-        `tickTime=${tickTime}`,
-        `initLimit=${initLimit * factor}`,
-        `syncLimit=${syncLimit * factor}`,
-        `maxSessionTimeout=${longestSession}`,
-        'admin.enableServer=false',
-        ...addedSettings(setup),
-        ...members.filter((each) => listed?.includes(each.sid) ?? true).map(memberLine),
-      ],
-      clientPort: own.client,
-      sid,
-    })
+    const server = new RetriedProcess(
+      {
+        command,
+        folder: folder.path,
+        settings: [
+          `tickTime=${tickTime}`,
+          `initLimit=${ticksOf('initLimit', setup, options)}`,
+          `syncLimit=${ticksOf('syncLimit', setup, options)}`,
+          `maxSessionTimeout=${longestSession}`,
+          'admin.enableServer=false',
+          ...addedSettings(setup),
+          ...members.filter((each) => listed?.includes(each.sid) ?? true).map(memberLine),
+        ],
+        clientPort: own.client,
+        sid,
+      },
+      portsOfMember(own),
+    )
     const others = members.filter((each) => each !== own).map(portsOf)
     const release = () => range?.release(ports)
     const stage = new Stage(options, setup, members, folder, server, portsOf(own), others, release)
-    await Promise.all(stage.others.map((other) => other.listen()))
-    return stage
+    const listening = await Promise.allSettled(stage.others.map((other) => other.listen()))
+    const refused = listening.find((each) => each.status === 'rejected')
+    if (refused === undefined) return stage
+    await stage.clear()
+    throw refused.reason
   }
 
   other(sid: number): ScriptedMember {
@@ -184,15 +207,20 @@ export class Stage {
       await play()
       if (this.garbled !== undefined) throw this.garbled
     } catch (error) {
+      this.server.demandPorts()
       // The suite has closed the connection of such bytes, and other deviations follow from that.
       throw this.garbled ?? error
     } finally {
-      for (const client of this.clients) client.destroy()
-      await this.server.kill()
-      await Promise.all(this.others.map((other) => other.close()))
-      this.folder.remove()
-      this.releasePorts()
+      await this.clear()
     }
+  }
+
+  private async clear(): Promise<void> {
+    for (const client of this.clients) client.destroy()
+    await this.server.kill()
+    await Promise.all(this.others.map((other) => other.close()))
+    this.folder.remove()
+    this.releasePorts()
   }
 
   /** Ends it as a crash would. */

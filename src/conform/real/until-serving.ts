@@ -31,6 +31,7 @@ export async function untilServing(
     for (const name of names) {
       const server = ensemble.server(name)
       if (server.isRunning) continue
+      server.demandPorts()
       const failed = (failures.get(name) ?? 0) + 1
       failures.set(name, failed)
       if (failed > failuresAtMost) {

@@ -200,7 +200,9 @@ export class CaseClient {
 
   /** Expects the server to close the connection because of one of these rules. */
   end(rules: readonly string[]): Promise<void> {
-    return inTime(this.client.closed, this.patience, () => stillOpen(rules))
+    // WIRE-19: a server closes any connection that is silent for its session's timeout, and an ignored client doesn't ping.
+    const untilIdle = this.isIgnored ? (this.client.response?.timeOut ?? Infinity) - this.silence : Infinity
+    return inTime(this.client.closed, Math.min(this.patience, untilIdle), () => stillOpen(rules))
   }
 
   /** The target's new messages, without the replies to {@link receiveAll}. */

@@ -37,14 +37,13 @@ interface SuiteParts {
   readonly sessionIds: SessionIds
 }
 
-/** The result of a case, and whether the suite could clean up after it. */
+/** The result of a case, and whether the suite could clean up and write after it. */
 interface Done {
   readonly result: Result
   readonly isClean: boolean
 }
 
 export class CasesOnTarget {
-  private count = 0
   private readonly playing = new Set<CaseClients>()
   private isStopped = false
 
@@ -54,14 +53,14 @@ export class CasesOnTarget {
     private readonly options: VisitOptions,
   ) {}
 
-  async play(each: Case): Promise<Result> {
+  async play(each: Case, isAlone = false): Promise<Result> {
     const { outages } = this.side
     const reason = this.whyNotPlayed(each)
     if (reason !== undefined) return skipped(each, reason)
     const isFine = ({ result, isClean }: Done) => result.outcome !== 'broken' && isClean
     const work = () => this.playOnAll(each)
     try {
-      const { value, failure, isShared } = await (needsTargetAlone(each, this.options.control)
+      const { value, failure, isShared } = await (isAlone || needsTargetAlone(each, this.options.control)
         ? outages.runAlone(work, isFine)
         : outages.run(work, isFine))
       if (failure === undefined || value?.result.outcome === 'skipped') return value!.result
@@ -80,7 +79,7 @@ export class CasesOnTarget {
     }
   }
 
-  /** A case that names servers is played with each of the ensemble's as its first; any other on one of them, in turn. */
+  /** A case is played with each server as its first, because a leader and its followers run different code. */
   private async playOnAll(each: Case): Promise<Done> {
     const { address, addresses } = this.target
     const why = this.whyNotPlayed(each)
@@ -95,15 +94,16 @@ export class CasesOnTarget {
         ),
         isClean: true,
       }
-    if (each.crashes !== undefined) return this.playFrom(each, 0) // it stops each server in turn
-    if (serversOf(each) === 1) return this.playFrom(each, this.count++ % addresses.length)
-    let done = await this.playFrom(each, 0)
-    for (let first = 1; first < addresses.length && done.result.outcome === 'kept'; first++) {
-      const { seconds } = done.result
-      const { result, isClean } = await this.playFrom(each, first)
-      done = { result: { ...result, seconds: seconds + result.seconds }, isClean: done.isClean && isClean }
+    // Crashes stop each server in turn, and a case that names no second server stops all.
+    const stopsAll = each.crashes !== undefined || (serversOf(each) === 1 && serverActionsOf(each).length > 0)
+    const rounds = stopsAll ? 1 : addresses.length
+    let seconds = 0
+    for (let first = 0; ; first++) {
+      const isLast = first === rounds - 1
+      const { result, isClean } = await this.playFrom(each, first, isLast)
+      seconds += result.seconds
+      if (isLast || !isClean || result.outcome !== 'kept') return { result: { ...result, seconds }, isClean }
     }
-    return done
   }
 
   /** Aborts the running cases by closing their connections. */
@@ -149,7 +149,7 @@ export class CasesOnTarget {
   }
 
   /** @param first which of the target's servers is the case's first, from 0 */
-  private async playFrom(each: Case, first: number, tries = 5): Promise<Done> {
+  private async playFrom(each: Case, first: number, isLast: boolean, tries = 5): Promise<Done> {
     const { target } = this
     const { suiteRoot, servers, probe, sessionIds } = this.side
     const { patience = usualPatience, coverage } = this.options
@@ -179,6 +179,7 @@ export class CasesOnTarget {
       configure: (lines) => servers.configure(lines),
       filesOf: (server) => this.options.control?.dataFolderOf?.(numberOf(server)).listComplete() ?? [],
       areServing: () => servers.areServing,
+      catchUp: () => servers.areCommitting(),
       statOf: (path) => suiteRoot.statOf(path),
       survey: (path, server) =>
         suiteRoot.readSubtree(path, server === undefined ? undefined : servers.clientOn(numberOf(server))),
@@ -199,17 +200,18 @@ export class CasesOnTarget {
     coverage?.add(steps)
     const paths: string[] = !needsZnode(each) ? [] : needsQuotas ? [root, quotas + root] : [root]
     if (each.files !== undefined) paths.push(historyRoot)
-    const { ended, isClean } = await this.cleanUp(each, paths, deviation !== undefined)
+    const { ended, isClean } = await this.cleanUp(each, paths, { isBroken: deviation !== undefined, isLast })
     // If the target no longer answers, a repetition would only lose the result.
     if ((isUnclear === true || isLate === true) && isClean && tries > 1)
-      return this.playFrom(each, first, tries - 1)
+      return this.playFrom(each, first, isLast, tries - 1)
     const seconds = (performance.now() - began) / 1000
     const own = (text: string) => unplaced(text, root)
     const common = { case: each, transcript: transcript.map(own), decided: [...steps.rules.keys()], seconds }
     if (played.skipped !== undefined) return { result: skipped(each, played.skipped), isClean }
     // Surplus bytes come last, so that they hide no other mistake.
     const found = deviation ?? ended ?? clients.wrongBytes
-    if (found === undefined) return { result: { ...common, outcome: 'kept' }, isClean }
+    if (found === undefined)
+      return { result: { ...common, outcome: 'kept', countsZxids: spec.hasFailedWrite }, isClean }
     if (isLate === true) {
       const why = 'the server starts too slowly: sessions expire before their clients can return'
       return { result: { ...common, outcome: 'skipped', why }, isClean }
@@ -229,8 +231,7 @@ export class CasesOnTarget {
     const { control, configured } = this.options
     const { root, patience } = options
     if (each.exchange !== undefined) {
-      const known = { isAlone: needsTargetAlone(each, control), maxBuffer: configured?.maxBuffer }
-      return playBytes(each, address, each.exchange(root), { patience, ...known })
+      return playBytes(each, address, each.exchange(root), { patience, maxBuffer: configured?.maxBuffer })
     }
     if (each.files !== undefined) {
       const folder = control!.dataFolderOf!(1)
@@ -244,28 +245,31 @@ export class CasesOnTarget {
   }
 
   /**
-   * Deletes a case's znodes. Returns what is wrong if the target has ended.
-   * @param isBroken the target has lost data in a crash and may lose more, so the next case gets new data
+   * Deletes a case's znodes, and writes on each server. Returns what is wrong if the target has ended.
+   * A target that has lost data in a crash may lose more, and a destructive case may have spoilt it, so the next case gets new data.
    */
   private async cleanUp(
     each: Case,
     paths: readonly string[],
-    isBroken: boolean,
+    { isBroken, isLast }: { readonly isBroken: boolean; readonly isLast: boolean },
   ): Promise<{ readonly ended?: Deviation; readonly isClean: boolean }> {
     const { control } = this.options
     const { servers, suiteRoot, outages } = this.side
-    const isAlone = needsTargetAlone(each, control)
-    const canRenew = isAlone && control?.renew !== undefined
+    const isStopping = serverActionsOf(each).length > 0
+    const isDestructive = each.destructive !== undefined
+    const canRenew = (isStopping || isDestructive) && control?.renew !== undefined
     try {
-      if (isAlone) servers.configure([])
-      if (canRenew && (isBroken || each.destructive !== undefined)) await servers.renew()
+      if (isStopping) servers.configure([])
+      if (canRenew && isBroken) await servers.renew()
       else {
-        if (isAlone) await servers.restore()
-        for (const path of paths) await suiteRoot.deleteSubtree(path)
+        if (isStopping) await servers.restore()
+        if (!(await servers.areCommitting())) return { isClean: false }
+        if (canRenew && isDestructive && isLast) await servers.renew()
+        else for (const path of paths) await suiteRoot.deleteSubtree(path)
       }
       return { isClean: true }
     } catch (error) {
-      if (!isAlone && each.destructive === undefined) return { isClean: false }
+      if (!isStopping && !isDestructive) return { isClean: false }
       const isBack = canRenew && (await succeeds(servers.renew()))
       const why = `the server no longer serves: ${(error as Error).message}`
       if (!isBack) outages.lost = why
@@ -301,5 +305,6 @@ function needsZnode({ exchange }: Case): boolean {
 
 /** Whether a case must run alone. */
 export function needsTargetAlone(each: Case, control: ServerControl | undefined): boolean {
+  if (each.exchange?.('').zxids !== undefined) return true
   return serverActionsOf(each).length > 0 || (each.destructive !== undefined && control?.renew !== undefined)
 }

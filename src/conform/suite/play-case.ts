@@ -12,6 +12,7 @@ import { placed, placedRequest, unplaced } from './case-paths.js'
 import { DeviationError, type Deviation, deviationOf } from './judge/deviation.js'
 import { earlyExpiry, lateExpiry } from './judge/ended-sessions.js'
 import { OutputComparison } from './judge/output-comparison.js'
+import { isOverdue } from './judge/overdue.js'
 import { type ReapingOptions, refill, untilReaped } from './judge/reaping.js'
 import type { ServerAction } from './target/target.js'
 import type { ParallelSpec } from './judge/parallel-spec.js'
@@ -210,7 +211,7 @@ export class CasePlay {
         ? from.leastSilence > latest
         : (await this.options.statOf(ephemeral)) === undefined
     while (!(await isOver())) {
-      if (from.leastSilence > latest + this.options.patience)
+      if (await isOverdue(from.leastSilence - latest, isOver, this.options))
         throw await lateExpiry(from, ephemeral && unplaced(ephemeral, this.options.root), this.options)
       for (const other of others) await other.receiveAll()
       if (asking !== undefined) void from.requestAside(asking)

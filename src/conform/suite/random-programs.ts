@@ -17,11 +17,18 @@ const client = fc.constantFrom('a', 'b', 'c')
 const seesOthers = /^checkWatches/
 /** Apache may return MarshallingError instead while any client of the server has a recursive watch. */
 const unpredictable = /^(check|remove)Watches [^/]/
+/** Requests of the cases that are marked as destructive. */
+const mayHarm = /^deleteContainer/
 
 /** Programs without requests that the target lacks. */
-function programsFor({ missing }: Target): fc.Arbitrary<readonly (readonly string[])[]> {
+function programsFor(
+  { missing }: Target,
+  destructive: boolean,
+): fc.Arbitrary<readonly (readonly string[])[]> {
   const isOffered = (text: string) => !featuresOfRequest(parseRequest(text)).some((each) => missing.has(each))
-  const offered = request.filter((text) => !unpredictable.test(text) && isOffered(text))
+  const offered = request.filter(
+    (text) => !unpredictable.test(text) && isOffered(text) && (destructive || !mayHarm.test(text)),
+  )
   const line = ([who, what]: readonly [string, string]) => `${who}: ${what}`
   const asked = fc.tuple(client, offered).map(line)
   const together = fc
@@ -55,6 +62,8 @@ function programsFor({ missing }: Target): fc.Arbitrary<readonly (readonly strin
 export interface RandomOptions {
   readonly seed: number
   readonly milliseconds: number
+  /** Whether programs may have requests that may stop the target or spoil its data. */
+  readonly destructive?: boolean | undefined
   /** Known deviations of the target don't end the run. */
   readonly waivers?: Waivers
   /** Called with the number of programs so far. */
@@ -64,12 +73,12 @@ export interface RandomOptions {
 /** Plays programs until the time is up or one breaks a rule: the result of the shortest that does, or of all together. */
 export async function runRandomPrograms(
   { target, play }: Visit,
-  { seed, milliseconds, waivers = new Map(), ended }: RandomOptions,
+  { seed, milliseconds, destructive = false, waivers = new Map(), ended }: RandomOptions,
 ): Promise<Result> {
   const began = performance.now()
   let programs = 0
   let broken: Result | undefined
-  const property = fc.asyncProperty(programsFor(target), async (steps) => {
+  const property = fc.asyncProperty(programsFor(target, destructive), async (steps) => {
     const result = await play(caseOf(steps, seed))
     if (result.outcome === 'skipped') throw new Error(`${result.case.name} was not played: ${result.why!}`)
     programs++
@@ -144,10 +153,7 @@ const paths = fc
   .uniqueArray(fc.constantFrom('/a', '/b', '/a/x', '/c'), { maxLength: 3 })
   .map((list) => list.join(','))
 
-/**
- * Generates random requests as commands of scenario files.
- * A request that may be sent to a server that others use.
- */
+/** Generates random requests as commands of scenario files. */
 export const request = fc.oneof(
   { weight: 12, arbitrary: create },
   { weight: 6, arbitrary: deletion },

@@ -17,6 +17,8 @@ export interface Result {
   readonly steps?: readonly string[]
   /** What the target chose where a rule with MAY leaves the choice. */
   readonly choices?: readonly Choice[]
+  /** It has passed with a write that failed. The zxid of another case's write would have passed for that write's own. */
+  readonly countsZxids?: boolean
   readonly seconds: number
   /** The suite that has played the case. */
   readonly suite?: Suite

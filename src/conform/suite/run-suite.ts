@@ -34,16 +34,20 @@ export async function runSuite(
     return await visitTarget(addresses, { ...options, cases }, async ({ target, faults, play }) => {
       known = faults
       for (const each of faults) ended?.(each)
-      const playOne = async ([at, each]: [number, Case]): Promise<void> => {
-        const result = await play(each)
+      const all = [...cases.entries()]
+      const alone = all.filter(([, each]) => needsTargetAlone(each, options.control))
+      const together = all.filter((each) => !alone.includes(each))
+      const width = Math.min(atOnce, fitting(target), together.length)
+      const again: typeof all = []
+      const playOne = async (entry: [number, Case], isAlone: boolean): Promise<void> => {
+        const result = await play(entry[1], isAlone)
         if (options.signal?.aborted === true) return
-        results[at] = result
+        if (result.countsZxids === true && !isAlone) return void again.push(entry)
+        results[entry[0]] = result
         ended?.(result)
       }
-      const alone = [...cases.entries()].filter(([, each]) => needsTargetAlone(each, options.control))
-      const together = [...cases.entries()].filter(([, each]) => !needsTargetAlone(each, options.control))
-      await severalAtOnce(together, Math.min(atOnce, fitting(target)), playOne)
-      await severalAtOnce(alone, 1, playOne)
+      await severalAtOnce(together, width, (entry) => playOne(entry, width === 1))
+      await severalAtOnce([...again, ...alone], 1, (entry) => playOne(entry, true))
       return { target, faults, results }
     })
   } catch (error) {

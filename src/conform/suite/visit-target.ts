@@ -3,6 +3,7 @@ import type { Client } from '../../client/recording-client.js'
 import { noAnswerOf, usualPatience } from './ask-within.js'
 import type { Case } from './case.js'
 import { CasesOnTarget } from './cases-on-target.js'
+import { Commits } from './target/commits.js'
 import { featuresOf } from './target/features-of.js'
 import { SuiteRoot } from './suite-root.js'
 import { Heartbeat, probeRequest } from './target/heartbeat.js'
@@ -21,7 +22,8 @@ export interface Visit {
   readonly target: Target
   /** Missing or faulty operations; cases that need them are skipped. */
   readonly faults: readonly Result[]
-  play(each: Case): Promise<Result>
+  /** @param isAlone whether it waits for all other cases, and they for it */
+  play(each: Case, isAlone?: boolean): Promise<Result>
 }
 
 /** Throws `UnusableTarget` if there is no server. */
@@ -82,12 +84,14 @@ class SuiteOnTarget {
     const sessionIds = new SessionIds()
     const suiteRoot = new SuiteRoot(clients, root, patience)
     this.suiteRoot = suiteRoot
+    const commits = new Commits(root, patience)
     const servers = new TargetServers(
       addresses,
       options.control,
       clients,
       suiteRoot,
       heartbeat,
+      commits,
       patience,
       sessionIds,
     )
@@ -109,6 +113,7 @@ class SuiteOnTarget {
     suiteRoot.offers = offers
     heartbeat.start(probeRequest(offers))
     await this.unlessStopped(suiteRoot.deleteLeftovers().catch(noAnswerOf))
+    if (offers('create') && offers('delete')) await this.unlessStopped(commits.start(clients))
     const known = { addresses, root, tried, connections, patience: brief }
     const target = await this.unlessStopped(probe(known, options))
     const isNeeded = (feature: Feature) => feature === 'create' || (needed?.has(feature) ?? true)
@@ -123,7 +128,7 @@ class SuiteOnTarget {
       faults: [...tried.faults].flatMap(([feature, fault]) =>
         isNeeded(feature) || outages.lost !== undefined ? [fault] : [],
       ),
-      play: (each) => cases.play(each),
+      play: (each, isAlone) => cases.play(each, isAlone),
     }
   }
 

@@ -39,8 +39,8 @@ test('the limits of a MAY are binding', (t) => {
 test('SERVICE-60: only a late deletion is a deviation from its SHOULD', async (t) => {
   const never = untilReaped('/x', {
     statOf: () => Promise.resolve({} as Stat),
-    checkInterval: 0,
-    patience: 0,
+    checkInterval: -5000, // overdue at once
+    catchUp: () => Promise.resolve(),
   })
   const { rule, message } = await t.throwsAsync(never, { instanceOf: DeviationError })
   t.is(levelOf(fails('TREE-86: a case', message, { rule })), 'should')

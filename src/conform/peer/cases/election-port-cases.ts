@@ -1,10 +1,10 @@
 /** Cases of the election port: connections and bytes. */
 import { notificationBytes } from '../../../core/wire/peer/notification.js'
 import { firstVote, joinLeader } from '../electing.js'
-import { peerCases } from '../peer-case.js'
+import { awaiting, peerCases } from '../peer-case.js'
 import type { ScriptedVoter } from '../scripted-voter.js'
 import type { Stage } from '../stage.js'
-import { initLimit, syncLimit } from '../stage.js'
+import { syncLimit } from '../stage.js'
 import { makeZxid } from '../../../core/tree/zxid.js'
 import { waitUntil } from '../../suite/wait-until.js'
 
@@ -65,9 +65,7 @@ export const electionPortCases = peerCases(
       await voter.listen()
       const before = voter.initials.length
       await voter.connect()
-      // Later the server would leave this leader, which is silent, and connect to all in order to vote.
-      const limit = Math.min(stage.patience, 5 * initLimit * stage.tickTime)
-      const found = await waitUntil(() => (voter.initials.length > before ? true : undefined), limit)
+      const found = await waitUntil(() => (voter.initials.length > before ? true : undefined), stage.patience)
       if (found === undefined)
         stage.deviates('ELECTION-70', 'it does not connect back', [`a connection to ${voter.sid}`])
     },
@@ -121,7 +119,7 @@ export const electionPortCases = peerCases(
       if (found === undefined) stage.deviates('ELECTION-72', 'the connection stays open', ['it is closed'])
     },
 
-    'ELECTION-79: a connection without an initial message is closed': async (stage) => {
+    'ELECTION-79: a connection without an initial message is closed': awaiting('syncLimit', async (stage) => {
       await firstVote(stage)
       const limit = syncLimit * stage.tickTime
       const isEnded = await stage.first.voter.connectSilently(2 * limit + 1000)
@@ -129,7 +127,7 @@ export const electionPortCases = peerCases(
         stage.deviates('ELECTION-79', `the connection is open after ${2 * limit + 1000} ms`, [
           `it is closed after ${limit} ms`,
         ])
-    },
+    }),
   },
   3,
 )

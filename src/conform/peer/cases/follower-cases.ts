@@ -1,7 +1,7 @@
 /** Cases of a follower in broadcast: what it logs, acknowledges, applies and forwards. */
 import { formatHex, makeZxid } from '../../../core/tree/zxid.js'
 import { dropLeader } from '../electing.js'
-import { peerCases } from '../peer-case.js'
+import { awaiting, peerCases } from '../peer-case.js'
 import { expectServed, expectVisible, expectVote } from '../served.js'
 import { syncLimit } from '../stage.js'
 import { followLeader, logProposals } from '../synchronizing.js'
@@ -91,7 +91,7 @@ export const followerCases = peerCases('follower-cases.ts', {
       stage.deviates('BROADCAST-59', `${learner.answeredPings} PINGs are answered`, ['a PING for each PING'])
   },
 
-  'BROADCAST-60: a follower leaves a leader that is silent': async (stage) => {
+  'BROADCAST-60: a follower leaves a leader that is silent': awaiting('syncLimit', async (stage) => {
     const learner = await followLeader(stage, 1)
     await stage.pause((syncLimit * stage.tickTime) / 2)
     if (learner.isEnded)
@@ -99,7 +99,7 @@ export const followerCases = peerCases('follower-cases.ts', {
     stage.mark()
     learner.stopPings()
     await learner.expectClosed('BROADCAST-60', 'its leader has said nothing for longer than syncLimit')
-  },
+  }),
 
   'BROADCAST-12, BROADCAST-13: after a crash clients see all that was committed': async (stage) => {
     const first = await followLeader(stage, 1, writes(1, 1, 3))

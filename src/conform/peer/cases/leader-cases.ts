@@ -2,7 +2,7 @@
 import { makeZxid } from '../../../core/tree/zxid.js'
 import type { LeaderConnection } from '../leader-connection.js'
 import { connectLearners, establishLeader, electWithHistory, startServing } from '../leading.js'
-import { peerCases } from '../peer-case.js'
+import { awaiting, peerCases } from '../peer-case.js'
 import { expectVote } from '../served.js'
 import { syncLimit } from '../stage.js'
 
@@ -121,20 +121,23 @@ const ofThree = peerCases('leader-cases.ts', {
     )
   },
 
-  'BROADCAST-62: a leader that has lost its quorum looks for a leader again': async (stage) => {
-    const { learners } = await startServing(stage, [1])
-    stage.mark()
-    learners[0]!.close()
-    const { voter } = stage.last
-    await voter.expectVote('BROADCAST-62', 'LOOKING', ({ state }) => state === 'LOOKING')
-  },
+  'BROADCAST-62: a leader that has lost its quorum looks for a leader again': awaiting(
+    'syncLimit',
+    async (stage) => {
+      const { learners } = await startServing(stage, [1])
+      stage.mark()
+      learners[0]!.close()
+      const { voter } = stage.last
+      await voter.expectVote('BROADCAST-62', 'LOOKING', ({ state }) => state === 'LOOKING')
+    },
+  ),
 
-  'BROADCAST-62: the connection of a silent learner is closed': async (stage) => {
+  'BROADCAST-62: the connection of a silent learner is closed': awaiting('syncLimit', async (stage) => {
     const { learners } = await startServing(stage, [1, 3])
     learners[1]!.isAnswering = false
     await learners[1]!.expectClosed('BROADCAST-62', `its learner is silent for more than ${syncLimit} ticks`)
     await learners[0]!.expectNothing('BROADCAST-62', 100, 'the connection of the other one stays')
-  },
+  }),
 
   'BROADCAST-59: a sync is answered when all earlier writes are committed': async (stage) => {
     const { epoch, learners } = await startServing(stage, [1])

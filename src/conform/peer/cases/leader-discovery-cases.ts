@@ -2,7 +2,7 @@
 import { makeZxid } from '../../../core/tree/zxid.js'
 import { dropLeader, electServer, expectLeading, joinLeader } from '../electing.js'
 import { connectLearners, establishLeader, electWithHistory } from '../leading.js'
-import { peerCases } from '../peer-case.js'
+import { awaiting, peerCases } from '../peer-case.js'
 import { initLimit } from '../stage.js'
 import { followLeader } from '../synchronizing.js'
 import { writes } from '../transactions.js'
@@ -98,7 +98,7 @@ const ofThree = peerCases('leader-discovery-cases.ts', {
     )
   },
 
-  'BROADCAST-62: a leader without a quorum looks for a leader again': async (stage) => {
+  'BROADCAST-62: a leader without a quorum looks for a leader again': awaiting('initLimit', async (stage) => {
     const vote = await electServer(stage)
     await stage.first.follow('ELECTION-47')
     await expectLeading(stage, vote)
@@ -108,7 +108,7 @@ const ofThree = peerCases('leader-discovery-cases.ts', {
       `LOOKING, after ${initLimit} ticks`,
       ({ state }) => state === 'LOOKING',
     )
-  },
+  }),
 
   'BROADCAST-68: a learner with the leader’s own sid is refused': async (stage) => {
     await electWithHistory(stage)

@@ -1,4 +1,5 @@
 /** Plays generated schedules on the server under test, and shortens those that find a deviation. */
+import { onOtherPorts } from '../../io/retried-process.js'
 import { DeviationError } from '../../suite/judge/deviation.js'
 import { headingOf, type RunOptions, severalAtOnce } from '../../suite/played-cases.js'
 import type { Result } from '../../suite/result.js'
@@ -52,9 +53,15 @@ export async function runSchedules(options: ScheduleOptions): Promise<readonly R
 }
 
 /** Choices that the spec no longer allows are left out. */
-async function play(schedule: Schedule, options: StageOptions): Promise<Played> {
+const play = (schedule: Schedule, options: StageOptions): Promise<Played> =>
+  onOtherPorts(() => playOnStage(schedule, options))
+
+async function playOnStage(schedule: Schedule, options: StageOptions): Promise<Played> {
   const ensemble = replaySchedule(schedule)
-  const stage = await Stage.set({ servers: schedule.initial.servers, isTimed: true }, options)
+  const stage = await Stage.set(
+    { servers: schedule.initial.servers, awaited: ['initLimit', 'syncLimit'] },
+    options,
+  )
   const played = new SchedulePlay(stage)
   let outcome: Pick<Result, 'outcome' | 'why' | 'deviation'> = { outcome: 'kept' }
   try {

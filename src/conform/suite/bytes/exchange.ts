@@ -23,10 +23,12 @@ export interface Exchange {
   readonly text?: RegExp
   /** Whether the server closes the connection after its last reply. */
   readonly closes?: boolean
-  /** The difference between the zxids of consecutive replies, from the second on, if there are no other writers. */
+  /** The difference between the zxids of consecutive replies, from the second on. Such an exchange is played alone. */
   readonly zxids?: readonly bigint[]
   /** This exchange needs the default `jute.maxbuffer`. With another known `limit`, it is replaced by this one. */
   readonly forLimit?: (limit: number) => Pick<Exchange, 'sent' | 'replies'>
+  /** A server may refuse the only request as an unknown type instead (WIRE-41). */
+  readonly mayBeRefused?: boolean
   /** The tested operation, if a target may lack it. */
   readonly type?: number
   readonly source?: string

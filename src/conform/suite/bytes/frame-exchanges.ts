@@ -2,6 +2,26 @@
 import { ask, buffer, end, frame, int, long, no, part } from './by-hand.js'
 import type { Exchange, Exchanges } from './exchange.js'
 
+/** Requests that fail with MarshallingError, between two writes whose zxids must follow each other. */
+function takingNoZxid(
+  at: (path: string) => string,
+  ...requests: readonly Buffer[]
+): Pick<Exchange, 'sent' | 'replies' | 'zxids'> {
+  const write = (xid: number) => ask(xid, 2, buffer(at('/nothing')), int(-1))
+  const written = (xid: number) => ({ xid, err: -101, body: '' })
+  // WIRE-45: a record may follow the header of a multi's reply.
+  const failed = (request: Buffer) => ({
+    xid: request.readInt32BE(4),
+    err: -5,
+    body: request.readInt32BE(8) === 14 ? '.*' : '',
+  })
+  return {
+    sent: [write(5), ...requests, write(9)],
+    replies: [written(5), ...requests.map(failed), written(9)],
+    zxids: [...requests.map(() => 0n), 1n],
+  }
+}
+
 export const frameExchanges: Exchanges = (at) => [
   { rule: 'WIRE-16', title: 'a negative length closes the connection', sent: [int(-1)], closes: true },
   {
@@ -63,6 +83,7 @@ export const frameExchanges: Exchanges = (at) => [
   {
     rule: 'WIRE-42',
     title: 'a truncated write fails, and the connection continues',
+    isDestructive: true,
     sent: [ask(5, 1, buffer(at('/x')))],
     replies: [{ xid: 5, err: -5, body: '' }],
   },
@@ -142,24 +163,13 @@ export const frameExchanges: Exchanges = (at) => [
     rule: 'WIRE-56, SERVICE-36',
     title: 'a truncated reconfig takes no zxid',
     isDestructive: true,
-    sent: [ask(5, 13, buffer(at('/nothing')), int(0)), ask(6, 16), ask(7, 16, buffer(null), buffer(null))],
-    replies: [
-      { xid: 5, err: -101, body: '' },
-      { xid: 6, err: -5, body: '' },
-      { xid: 7, err: -5, body: '' },
-    ],
-    zxids: [0n, 0n],
+    ...takingNoZxid(at, ask(6, 16), ask(7, 16, buffer(null), buffer(null))),
   },
   {
     rule: 'WIRE-45',
     title: 'a multi with a null path takes no zxid',
     isDestructive: true,
-    sent: [ask(5, 13, buffer(at('/nothing')), int(0)), ask(6, 14, part(2, -1), buffer(null), int(-1), end)],
-    replies: [
-      { xid: 5, err: -101, body: '' },
-      { xid: 6, err: -5 },
-    ],
-    zxids: [0n],
+    ...takingNoZxid(at, ask(6, 14, part(2, -1), buffer(null), int(-1), end)),
   },
   {
     rule: 'ACL-30, ACL-33',

@@ -1,5 +1,5 @@
 /** Plays an exchange of bytes on a target and compares the response. */
-import type { Request } from '../../../../spec/vocabulary/index.js'
+import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
 import { exchange } from '../../io/exchange.js'
 import type { Case } from '../case.js'
 import type { Played } from '../play-case.js'
@@ -38,7 +38,6 @@ interface Exchanged {
 
 interface BytesOptions {
   readonly patience: number
-  readonly isAlone: boolean
   /** The target's `jute.maxbuffer`, if it is known. */
   readonly maxBuffer: number | undefined
 }
@@ -48,22 +47,30 @@ export async function playBytes(
   { rules }: Case,
   address: Address,
   asked: Exchange,
-  { patience, isAlone, maxBuffer }: BytesOptions,
+  { patience, maxBuffer }: BytesOptions,
 ): Promise<Played> {
   const variant = maxBuffer === undefined ? {} : asked.forLimit?.(maxBuffer)
-  const { wrong, transcript } = await playExchange(address, { ...asked, ...variant }, patience, isAlone)
+  const { wrong, transcript } = await playExchange(address, { ...asked, ...variant }, patience)
   if (wrong === undefined) return { deviation: undefined, transcript }
   const { isUnclear = false, ...found } = wrong
   return { deviation: { rule: rules[0]!, ...found, line: undefined }, isUnclear, transcript }
 }
 
-/** @param isAlone nobody else writes, so that zxids can be counted */
-export async function playExchange(
-  address: Address,
-  asked: Exchange,
-  patience: number,
-  isAlone = false,
-): Promise<Exchanged> {
+/** An exchange that counts zxids needs a target on which nobody else writes. */
+export async function playExchange(address: Address, asked: Exchange, patience: number): Promise<Exchanged> {
+  const played = await compareExchange(address, asked, patience)
+  if (played.wrong === undefined || asked.mayBeRefused !== true) return played
+  const replies = asked.replies!.map(({ xid }) => ({
+    xid,
+    err: ErrorCode.Unimplemented,
+    body: '',
+    zxid: -1n,
+  }))
+  const refused = await compareExchange(address, { ...asked, replies, closes: true }, patience)
+  return refused.wrong === undefined ? refused : played
+}
+
+async function compareExchange(address: Address, asked: Exchange, patience: number): Promise<Exchanged> {
   const { sent = [], closes = false, welcome = welcomes } = asked
   const greeting = asked.hello ?? hello()
   const then = [...sent, ...(closes ? [] : [ping])]
@@ -74,7 +81,9 @@ export async function playExchange(
   ]
   // Reads one frame more than expected, because a surplus one is an error too. If the connection stays open, it doesn't wait for that.
   const wanted = closes ? due.length + 1 : due.length
-  const { frames, rest, closed } = await exchange(address, [greeting], wanted, { then, patience })
+  const began = performance.now()
+  const { frames, rest, ...end } = await exchange(address, [greeting], wanted, { then, patience })
+  const closed = end.closed && !(closes && performance.now() - began >= idleLimit(frames[0]))
   const transcript = [
     ...[greeting, ...then].map((each) => `> ${shortened(each)}`),
     ...frames.map((each) => `< ${shortened(each)}`),
@@ -117,9 +126,18 @@ export async function playExchange(
   }
   const zxids = frames.slice(1).map((each) => headerOf(each).zxid)
   const isCounted = (asked.zxids ?? []).every((more, at) => zxids[at + 1]! - zxids[at]! === more)
-  if (!isAlone || isCounted) return { wrong: undefined, transcript }
+  if (isCounted) return { wrong: undefined, transcript }
   const allowed = [`increments of ${asked.zxids!.join(', ')}`]
   return { wrong: { why: `the zxids are ${zxids.join(', ')}`, allowed, isUnclear: true }, transcript }
+}
+
+/** WIRE-19: Apache's default, in milliseconds. */
+const sessionlessTimeout = 10_000
+
+/** After so many milliseconds a server closes any silent connection, so a later end says nothing about the exchange. */
+function idleLimit(response: Buffer | undefined): number {
+  const timeOut = response !== undefined && response.length >= 8 ? response.readInt32BE(4) : 0
+  return timeOut > 0 ? timeOut : sessionlessTimeout
 }
 
 /** The response to a new client: version 0, a timeout, an id, a password and the readOnly byte, which has a case of its own. */

@@ -45,6 +45,7 @@ const nullPaths = nullPathCases.map(([title, type, err, ...record]): Exchange =>
   title: `a null path of ${title} is ${err === 0 ? 'accepted' : `answered ${err}`}`,
   type,
   isDestructive: type === 106 && err === 0,
+  mayBeRefused: type === 13, // WIRE-54
   sent: [ask(5, type, ...record)],
   replies: [{ xid: 5, err }],
 }))
@@ -147,6 +148,7 @@ export const recordExchanges: Exchanges = (at) => [
   {
     rule: 'TREE-88',
     title: 'deleteContainer is a bad argument, whatever its record',
+    isDestructive: true,
     type: 19,
     sent: [
       ask(1, 19, buffer(at('/box')), buffer(''), openAcl, int(4)),

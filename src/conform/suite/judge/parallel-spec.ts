@@ -44,6 +44,8 @@ const reapingTime = 1000
 export class ParallelSpec {
   readonly times: UnknownTimes
   readonly expected = new ExpectedOutputs((output) => this.times.inTargetsTime(output))
+  /** Only its reply shows the zxid of such a write. */
+  hasFailedWrite = false
   private state: Service
   private readonly firstTree: Tree
   /** The last write that was answered before the requests that are under way were sent. */
@@ -112,6 +114,7 @@ export class ParallelSpec {
     const { zxid = 0n, err } = reply ?? {}
     if (this.initial.isEnsemble === true && zxid > 0n && zxid < this.state.zxid && !isWriteRequest(request))
       return this.serveLagging(connection, request, zxid)
+    this.hasFailedWrite ||= isWriteRequest(request) && reply !== undefined && hasFailed(reply)
     if (zxid > 0n) this.adoptZxid(request, zxid, err)
     this.step({ type: 'serve', connection, now: this.now() }, request.op === 'closeSession')
   }
@@ -257,3 +260,6 @@ export class ParallelSpec {
     return this.times.next()
   }
 }
+
+const hasFailed = ({ err, result }: Reply): boolean =>
+  err !== ErrorCode.Ok || (result?.op === 'multi' && result.results.some(({ op }) => op === 'error'))

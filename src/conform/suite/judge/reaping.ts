@@ -3,27 +3,24 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { CreateMode, ErrorCode, openAcl, type Stat } from '../../../../spec/vocabulary/index.js'
 import type { CaseClient } from '../case-client.js'
 import { DeviationError } from './deviation.js'
+import { isOverdue, type OverdueOptions } from './overdue.js'
 import { creation } from '../suite-root.js'
 
-export interface ReapingOptions {
+export interface ReapingOptions extends OverdueOptions {
   /** A znode's Stat as another client sees it; undefined if it doesn't exist. */
   readonly statOf: (path: string) => Promise<Stat | undefined>
   /** How often the target looks for znodes to delete, in milliseconds. */
   readonly checkInterval: number
-  /** Time limit for answers, in milliseconds. */
-  readonly patience: number
 }
 
 /** SERVICE-60: waits until a znode is gone that may be reaped. */
-export async function untilReaped(
-  path: string,
-  { statOf, checkInterval, patience }: ReapingOptions,
-): Promise<void> {
-  const latest = 2 * checkInterval + patience
+export async function untilReaped(path: string, options: ReapingOptions): Promise<void> {
   const began = performance.now()
-  while ((await statOf(path)) !== undefined) {
-    if (performance.now() - began > latest)
-      throw new DeviationError('SERVICE-60', `${path} may be reaped, and still exists after ${latest} ms`)
+  const isGone = async () => (await options.statOf(path)) === undefined
+  while (!(await isGone())) {
+    const time = Math.round(performance.now() - began)
+    if (await isOverdue(time - 2 * options.checkInterval, isGone, options))
+      throw new DeviationError('SERVICE-60', `${path} may be reaped, and still exists after ${time} ms`)
     await sleep(20)
   }
 }

@@ -6,9 +6,11 @@ import {
   isGenerated,
   type Result,
   type Suite,
+  suites,
   titleOf,
 } from '../result.js'
 import { waiverOf, type Waivers } from '../verdict.js'
+import { type BehavioursBySuite, changedBehaviours } from './behaviours.js'
 import { ascii, type Failure, isSameWay } from './way-of-failing.js'
 
 /** A case in an earlier report. */
@@ -24,6 +26,7 @@ export interface EarlierResult {
 export interface EarlierRun {
   readonly results: readonly EarlierResult[]
   readonly choices: readonly Choice[]
+  readonly behaviours?: BehavioursBySuite
 }
 
 type Comparison = Result['baseline']
@@ -33,7 +36,7 @@ export class Baseline {
   private readonly cases = new Map<string, EarlierResult[]>()
   private readonly choices: readonly Choice[]
 
-  constructor(runs: readonly EarlierRun[]) {
+  constructor(private readonly runs: readonly EarlierRun[]) {
     this.choices = runs.flatMap(({ choices }) => choices)
     for (const each of runs.flatMap(({ results }) => results)) {
       const key = keyOf(each.suite, each.name)
@@ -53,11 +56,23 @@ export class Baseline {
     })
   }
 
+  /** A result for each detected behaviour that has changed, unless it is waived. */
+  compareBehaviours(now: BehavioursBySuite, waivers: Waivers): readonly Result[] {
+    const changed = suites.flatMap((suite) =>
+      changedBehaviours(
+        suite,
+        now[suite] ?? {},
+        this.runs.map(({ behaviours }) => behaviours?.[suite] ?? {}),
+      ),
+    )
+    return changed.filter((each) => waiverOf(each, waivers) === undefined)
+  }
+
   /** The number of its played cases that a run of the same suites lacks: they were not selected, or no longer exist. */
   countAbsent(results: readonly Result[]): number {
-    const suites = new Set(results.map(({ suite }) => suite))
+    const played = new Set(results.map(({ suite }) => suite))
     const present = new Set(results.map(({ suite, case: { name } }) => keyOf(suite, name)))
-    const isDue = ({ suite, outcome }: EarlierResult) => suites.has(suite) && outcome !== 'skipped'
+    const isDue = ({ suite, outcome }: EarlierResult) => played.has(suite) && outcome !== 'skipped'
     return [...this.cases].filter(([key, earlier]) => !present.has(key) && earlier.some(isDue)).length
   }
 

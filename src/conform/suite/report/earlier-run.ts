@@ -1,6 +1,7 @@
 /** Parses what `--json` has printed, in this release or an earlier one, for a baseline. */
 import { type Choice, interrupted, type Suite, suites } from '../result.js'
 import type { EarlierResult, EarlierRun } from './baseline.js'
+import type { Behaviours } from './behaviours.js'
 import type { Failure } from './way-of-failing.js'
 
 /** The message continues a sentence that begins with the file's name. */
@@ -35,7 +36,7 @@ function parseValues(text: string): readonly Fields[] {
   }
 }
 
-function parseReport({ verdict, isPartial, target, results, choices }: Fields): EarlierRun {
+function parseReport({ verdict, isPartial, target, results, choices, behaviours }: Fields): EarlierRun {
   if (!Array.isArray(results) || typeof verdict !== 'string')
     throw new UnusableBaseline(`has no verdict and results; ${expected}`)
   const entries = results.map(fieldsOf)
@@ -44,6 +45,9 @@ function parseReport({ verdict, isPartial, target, results, choices }: Fields): 
   return {
     results: entries.map((entry, at) => parseResult({ suite: usual, ...entry }, at)),
     choices: parseChoices(choices),
+    behaviours: Object.fromEntries(
+      suites.map((suite) => [suite, parseBehaviours(fieldsOf(behaviours)[suite])]),
+    ),
   }
 }
 
@@ -87,6 +91,11 @@ const parseChoices = (value: unknown): readonly Choice[] =>
   listOf(value)
     .map(fieldsOf)
     .map(({ rule, text }) => ({ rule: String(rule), text: String(text) }))
+
+const parseBehaviours = (value: unknown): Behaviours =>
+  Object.fromEntries(
+    Object.entries(fieldsOf(value)).filter(([, each]) => ['boolean', 'number'].includes(typeof each)),
+  )
 
 const unfinished = () =>
   new UnusableBaseline('is of an interrupted run; expected the report of a complete one')

@@ -9,6 +9,7 @@ import type { Report } from './report.js'
 export function jsonReport({
   verdict,
   target,
+  behaviours,
   results,
   waivers,
   seconds,
@@ -20,6 +21,7 @@ export function jsonReport({
     verdict,
     isPartial,
     target,
+    behaviours,
     seconds: round(seconds),
     causes: causes.map(({ text, rule, example, results: own, unreached, waived }) => ({
       ...{ cause: text, rule, level: levelOf(example), example: example.case.name },

@@ -3,6 +3,7 @@ import type { Result } from '../result.js'
 import { isWorse, type Verdict, type Waivers } from '../verdict.js'
 import { numbered } from '../../../base/text/format-numbers.js'
 import type { Cause } from '../causes.js'
+import type { BehavioursBySuite } from './behaviours.js'
 import type { NotTested } from './not-tested.js'
 
 export interface Report {
@@ -10,6 +11,8 @@ export interface Report {
   readonly subject: string
   /** Properties of the server, for the JSON report. */
   readonly target: Readonly<Record<string, unknown>>
+  /** What the suite has detected about the server, for a later run's baseline. */
+  readonly behaviours?: BehavioursBySuite | undefined
   readonly results: readonly Result[]
   /** `worse than the baseline`: no MUST is newly violated, but a case or a choice has changed for the worse. */
   readonly verdict: Verdict | 'worse than the baseline'
@@ -22,7 +25,7 @@ export interface Report {
   readonly absent?: number
 }
 
-/** Results that are worse than the baseline without a deviation, by what has changed: a skipped case, or another choice. */
+/** Results that are worse than the baseline without a deviation, by what has changed: a skipped case, another choice or behaviour. */
 export function otherChanges(results: readonly Result[]): ReadonlyMap<string, readonly Result[]> {
   const changed = results.filter((each) => isWorse(each) && each.deviation === undefined)
   const texts = new Set(changed.map(({ baseline }) => baseline!.text))

@@ -1,5 +1,5 @@
 /**
- * Detects that the target has ended or hangs, and restarts it for the remaining cases. To find the case that caused it, the suite repeats
+ * Detects that the target has ended, hangs or commits no writes, and restarts it for the remaining cases. To find the case that caused it, the suite repeats
  * the running cases one at a time.
  */
 import { NoAnswer } from '../ask-within.js'
@@ -30,13 +30,17 @@ export class Outages {
    * @param isFine whether the result shows a running target, so that no check is needed
    */
   async run<T>(work: () => Promise<T>, isFine: (value: T) => boolean): Promise<Finished<T>> {
-    const before = this.count
-    const first = await this.gate.together(() => attempt(work))
-    if ('value' in first && isFine(first.value)) return first
-    const failure = this.count === before ? await this.check() : 'went down'
+    const { first, failure } = await this.gate.together(async () => {
+      const before = this.count
+      const first = await attempt(work)
+      if ('value' in first && isFine(first.value)) return { first }
+      return { first, failure: this.count === before ? await this.check() : 'went down' }
+    })
     if (failure === undefined) return valueOf(first)
     if (this.lost !== undefined) return { failure: this.lost, isShared: true }
     return this.runAlone(async () => {
+      // Another suspect may have ended the new servers as well.
+      await this.check()
       if (this.lost !== undefined) throw new UnusableTarget(this.lost)
       return work()
     }, isFine)
@@ -58,7 +62,10 @@ export class Outages {
   }
 
   /** What has happened to the target since the last check; undefined while it answers. Afterwards it serves again or is {@link lost}. */
-  private check(): Promise<string | undefined> {
+  private async check(): Promise<string | undefined> {
+    // A check that is under way may have missed the latest work.
+    const earlier = await this.looking
+    if (earlier !== undefined || this.lost !== undefined) return earlier ?? this.lost
     this.looking ??= this.servers.checkServers().then((failure) => {
       if (failure !== undefined) this.count++
       if (failure?.isPermanent === true) this.lost = failure.text

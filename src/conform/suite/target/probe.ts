@@ -11,7 +11,7 @@ import { exchange } from '../../io/exchange.js'
 import { defaultMaxBuffer } from '../../../core/wire/index.js'
 import { hello, int } from '../bytes/by-hand.js'
 import type { Configured } from './configured.js'
-import { detectBehaviour, notifiesOfUnreadable, behaviourOf } from './releases.js'
+import { detectBehaviour, notifiesOfUnreadable, behaviourOf, refusesCheck } from './releases.js'
 import type { Address, Feature, Target } from './target.js'
 import type { Tried } from './try-operations.js'
 
@@ -41,7 +41,7 @@ export async function probe(
       : undefined
   if (isMissing('create') || (await hasNoQuotas(address, root, patience))) missing.add('quotas')
   const usual = behaviourOf('3.8')
-  const [ways, timeouts, enforceQuota, unreadable] = await Promise.all([
+  const [ways, timeouts, enforceQuota, unreadable, isCheckRefused] = await Promise.all([
     release === undefined
       ? askOrDefault(usual, () => detectBehaviour(address, root, isMissing, patience))
       : behaviourOf(release),
@@ -51,6 +51,7 @@ export async function probe(
         askOrDefault(false, () => enforcesQuota(address, `${root}/limited`, patience))),
     !isMissing('create', 'exists') &&
       askOrDefault(false, () => notifiesOfUnreadable(address, `${root}/unreadable`, patience)),
+    !isMissing('multi') && askOrDefault(false, () => refusesCheck(address, `${root}/none`, patience)),
   ])
   const { keepsWatchesByMode, ...later } = ways
   const settings = {
@@ -60,6 +61,7 @@ export async function probe(
     enforceQuota,
     superDigest: configured.superDigest ?? null,
     tellsUnreadable: unreadable,
+    refusesCheck: isCheckRefused,
     reconfigEnabled: isReconfigEnabled(tried),
     ...later,
   }

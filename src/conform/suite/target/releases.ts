@@ -10,7 +10,7 @@ export type Release = '3.8' | '3.9'
 
 export const releases: readonly Release[] = ['3.8', '3.9']
 
-interface Behaviour {
+export interface Behaviour {
   /** WATCHER-92: notifications contain the write's zxid. */
   readonly tellsZxid: boolean
   /** WATCHER-90: a watch of each mode on a path. */
@@ -89,4 +89,12 @@ export async function notifiesOfUnreadable(
   await askWithin(client, creation(path, '', hidden), patience)
   await disconnect(client)
   return client.heard('notification').length > 0
+}
+
+/** WIRE-54: whether a `check` outside a multi is refused, which a server of either release may do. */
+export async function refusesCheck(address: Address, path: string, patience: number): Promise<boolean> {
+  const client = await connect(address, undefined, patience)
+  const asked = askWithin(client, { op: 'check', path, version: -1 }, patience)
+  const { err } = await asked.finally(() => disconnect(client))
+  return err === ErrorCode.Unimplemented
 }

@@ -4,8 +4,10 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client } from '../../../client/recording-client.js'
+import { noAnswerOf } from '../ask-within.js'
 import { DeviationError } from '../judge/deviation.js'
 import type { SuiteRoot } from '../suite-root.js'
+import type { Commits } from './commits.js'
 import type { Heartbeat } from './heartbeat.js'
 import type { ServerAction, ServerControl, Address } from './target.js'
 import type { SessionIds } from '../judge/session-ids.js'
@@ -19,6 +21,10 @@ export interface Failure {
   /** It does not serve again. */
   readonly isPermanent: boolean
 }
+
+/** The first may cause the later ones, on other servers. */
+const allSymptoms = ['went down', 'stopped responding', 'stopped committing writes'] as const
+type Symptom = (typeof allSymptoms)[number]
 
 /** Time until the end of a process is noticed, in milliseconds. */
 const exitTime = 200
@@ -35,6 +41,7 @@ export class TargetServers {
     private readonly clients: Client[],
     private readonly suiteRoot: SuiteRoot,
     private readonly heartbeat: Heartbeat,
+    private readonly commits: Commits,
     /** Time limit for answers, in milliseconds. */
     private readonly patience: number,
     private readonly sessionIds: SessionIds,
@@ -104,26 +111,55 @@ export class TargetServers {
     return (this.control?.outputOf?.(server) ?? '').split('\n').filter(Boolean).slice(-3)
   }
 
+  /** Whether each server that runs commits a write. */
+  async areCommitting(): Promise<boolean> {
+    const found = await Promise.all(this.clients.map((each) => this.commits.isCommitting(each)))
+    return found.every(Boolean)
+  }
+
   /**
-   * Checks that all running servers answer. If one doesn't, restarts it if possible, or waits until its user does. Undefined if all answer.
+   * Checks that all running servers answer and commit. If one doesn't, restarts it if possible, or waits until its user does. Undefined if
+   * all do.
    */
   async checkServers(): Promise<Failure | undefined> {
     const running = this.all.filter((each) => !this.down.has(each) && !this.paused.has(each))
-    const isThere = await Promise.all(
-      running.map(async (each) => {
-        const client = this.connections.get(each)
-        if (client === undefined) return false
-        return this.heartbeat.hasAnswered ? this.heartbeat.isAnswering(client) : this.createsSessions(each)
-      }),
+    const symptoms = await Promise.all(running.map((each) => this.symptomOf(each)))
+    const worst = allSymptoms.find((each) => symptoms.includes(each))
+    if (worst === undefined) return undefined
+    // The cause may be in any server of an ensemble, or in their data.
+    if (this.all.length > 1 && this.control?.renew !== undefined) return this.renewEnsemble(worst)
+    const failures = await Promise.all(
+      running.flatMap((each, at) => (symptoms[at] === undefined ? [] : [this.reconnect(each, symptoms[at])])),
     )
-    const gone = running.filter((_, at) => !isThere[at])
-    if (gone.length === 0) return undefined
-    const failures = await Promise.all(gone.map((each) => this.reconnect(each)))
-    const worst = failures.find((failure) => failure.isPermanent)
-    if (worst !== undefined) return worst
+    const lasting = failures.find((failure) => failure.isPermanent)
+    if (lasting !== undefined) return lasting
     this.clients.splice(0, this.clients.length, ...running.map((each) => this.connections.get(each)!))
-    if (this.suiteRoot.offers('create')) await this.suiteRoot.ensureRoot()
+    if (this.suiteRoot.offers('create')) await this.suiteRoot.ensureRoot().catch(noAnswerOf)
     return failures.at(0)
+  }
+
+  private async symptomOf(server: number): Promise<Symptom | undefined> {
+    const client = this.connections.get(server)
+    if (client === undefined) return 'went down'
+    const { heartbeat } = this
+    const isAnswering = await (heartbeat.hasAnswered
+      ? heartbeat.isAnswering(client)
+      : this.createsSessions(server))
+    if (isAnswering && (await this.commits.isCommitting(client))) return undefined
+    if (client.isClosed) return 'went down'
+    return isAnswering ? 'stopped committing writes' : 'stopped responding'
+  }
+
+  private async renewEnsemble(symptom: Symptom): Promise<Failure> {
+    if (symptom === 'went down') await sleep(exitTime)
+    const areRunning = this.all.every((each) => this.control!.hasEnded?.(each) === false)
+    const text = symptom === 'went down' && areRunning ? 'closed all connections' : symptom
+    try {
+      await this.renew()
+      return { text, isPermanent: false }
+    } catch (error) {
+      return { text: `${text}, and does not restart (${(error as Error).message})`, isPermanent: true }
+    }
   }
 
   /** A server that has only answered handshakes so far is not tested further. */
@@ -133,15 +169,19 @@ export class TargetServers {
   }
 
   /** The suite has a session again on a server that did not answer, if it serves again. */
-  private async reconnect(server: number): Promise<Failure> {
-    const old = this.connections.get(server)
-    const isSilent = old?.isClosed === false
-    old?.destroy()
-    const join = async (limit?: number) => this.connections.set(server, await this.sessionOn(server, limit))
+  private async reconnect(server: number, says: Symptom): Promise<Failure> {
+    const isSilent = says !== 'went down'
+    this.connections.get(server)?.destroy()
+    const join = async (limit?: number): Promise<void> => {
+      const client = await this.sessionOn(server, limit)
+      this.connections.set(server, client)
+      if (await this.commits.isCommitting(client)) return
+      client.destroy()
+      throw new Error('it commits no write')
+    }
     // A process that ends closes its connections first.
     if (!isSilent) await sleep(exitTime)
     const isKnownToRun = this.control?.hasEnded?.(server) === false
-    const says = isSilent ? 'stopped responding' : 'went down'
     try {
       await join(this.control === undefined || isKnownToRun ? this.patience : this.patience / 5)
       if (isSilent) return { text: says, isPermanent: false }

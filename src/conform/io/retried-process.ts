@@ -1,0 +1,99 @@
+/** A server's process that a busy port doesn't stop: another program may hold it, or the server's killed predecessor. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { isFree } from '../../base/io/free-ports.js'
+import { ServerProcess, type ServerProcessOptions } from '../../base/io/server-process.js'
+import { UnusableTarget } from '../suite/suite-root.js'
+
+/** A port has stayed busy. */
+export class BusyPort extends UnusableTarget {}
+
+/** For how long a start is retried, in milliseconds. */
+const longestWait = 10_000
+const pause = 100
+/** The error in the words of C, Java, Go, Rust and Node. */
+const busyMessage = /address already in use|EADDRINUSE/i
+
+/** It starts when its ports are free, and again if it exits over one of them. It counts as running meanwhile. */
+export class RetriedProcess extends ServerProcess {
+  /** The call of {@link start} that is in effect. */
+  private run: { readonly until: number } | undefined
+  private hasMetBusyPort = false
+
+  /** @param ports all that the server listens on */
+  constructor(
+    options: Omit<ServerProcessOptions, 'onFailure'>,
+    private readonly ports: readonly number[],
+  ) {
+    super({ ...options, onFailure: () => void this.afterExit() })
+  }
+
+  override get isRunning(): boolean {
+    return this.run !== undefined
+  }
+
+  override start(): void {
+    if (this.run !== undefined) return
+    this.run = { until: performance.now() + longestWait }
+    this.hasMetBusyPort = false
+    void this.startWhenFree()
+  }
+
+  override kill(): Promise<void> {
+    this.run = undefined
+    return super.kill()
+  }
+
+  override stop(): Promise<void> {
+    this.run = undefined
+    return super.stop()
+  }
+
+  /** Throws {@link BusyPort} if that is why the server doesn't run. */
+  demandPorts(): void {
+    if (!this.hasMetBusyPort) return
+    throw new BusyPort(`one of the ports ${this.ports.join(', ')} stays busy: ${this.output || 'no output'}`)
+  }
+
+  private async startWhenFree(): Promise<void> {
+    const { run } = this
+    for (;;) {
+      const areFree = await this.arePortsFree()
+      if (this.run !== run) return
+      if (areFree) return super.start()
+      if (performance.now() > run!.until) return this.giveUp(true)
+      await sleep(pause)
+      if (this.run !== run) return
+    }
+  }
+
+  private async afterExit(): Promise<void> {
+    const { run } = this
+    const isBusy = busyMessage.test(this.latestOutput) || !(await this.arePortsFree())
+    if (run === undefined || this.run !== run) return
+    if (!isBusy || performance.now() > run.until) return this.giveUp(isBusy)
+    await sleep(pause)
+    if (this.run === run) await this.startWhenFree()
+  }
+
+  private giveUp(hasMetBusyPort: boolean): void {
+    this.run = undefined
+    this.hasMetBusyPort = hasMetBusyPort
+  }
+
+  private async arePortsFree(): Promise<boolean> {
+    return (await Promise.all(this.ports.map(isFree))).every(Boolean)
+  }
+}
+
+const mostAttempts = 3
+
+/** Repeats work that takes new ports each time, if one of them is busy: for a server, or for the suite's own listeners. */
+export async function onOtherPorts<T>(work: () => Promise<T>): Promise<T> {
+  for (let times = 1; ; times++)
+    try {
+      return await work()
+    } catch (error) {
+      const isBusy = error instanceof BusyPort || (error instanceof Error && busyMessage.test(error.message))
+      if (!isBusy || times === mostAttempts) throw error
+    }
+}

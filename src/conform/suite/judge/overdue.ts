@@ -1,0 +1,23 @@
+/** Decides whether a timer of the target is overdue. The patience plays no part, or a longer one would accept a wrong timeout. */
+
+/** How late a timer may fire on a busy machine, in milliseconds. */
+const tolerance = 5000
+
+export interface OverdueOptions {
+  /** Resolves when each server has committed a write, and with it those of earlier timers. */
+  readonly catchUp: () => Promise<unknown>
+}
+
+/**
+ * @param delay milliseconds since the timer was due
+ * @param isDone whether its effect shows
+ */
+export async function isOverdue(
+  delay: number,
+  isDone: () => Promise<boolean>,
+  { catchUp }: OverdueOptions,
+): Promise<boolean> {
+  if (delay <= tolerance) return false
+  await catchUp()
+  return !(await isDone())
+}

@@ -1,0 +1,58 @@
+/**
+ * The behaviours that the suite detects and then expects in all cases. No case fails if one of them changes, so reports record them, and a
+ * baseline compares them.
+ */
+import { headingOf } from '../played-cases.js'
+import type { Result, Suite } from '../result.js'
+import type { Behaviour } from '../target/releases.js'
+import type { Target } from '../target/target.js'
+
+type Name =
+  | keyof Behaviour
+  | ('tellsUnreadable' | 'refusesCheck' | 'enforceQuota' | 'reconfigEnabled')
+  | ('minSessionTimeout' | 'maxSessionTimeout')
+
+/** Each with its rule and its title, as those of a case. */
+const headings: Readonly<Record<Name, string>> = {
+  tellsZxid: 'WATCHER-92: a notification has the zxid of its write',
+  keepsWatchesByMode: 'WATCHER-90: a path has a watch of each mode',
+  tellsUnreadable: 'WATCHER-39: clients are notified of znodes that they may not read',
+  existsNeedsRead: 'TREE-72: exists needs READ',
+  multiKeepsTypes: 'TREE-82: create2 in a multi returns the Stat',
+  takesIpv6: 'ACL-43: an ACL may have an IPv6 address',
+  refusesCheck: 'WIRE-54: a check outside a multi is refused',
+  enforceQuota: 'TREE-92: hard limits reject writes',
+  reconfigEnabled: 'SERVICE-36: reconfig is enabled',
+  minSessionTimeout: 'SESSION-20: the shortest session timeout',
+  maxSessionTimeout: 'SESSION-20: the longest session timeout',
+}
+const names = Object.keys(headings) as readonly Name[]
+
+export type Behaviours = Readonly<Partial<Record<Name, boolean | number>>>
+export type BehavioursBySuite = Readonly<Partial<Record<Suite, Behaviours>>>
+
+export function behavioursOf({ settings, keepsWatchesByMode }: Target): Behaviours {
+  const all: Behaviours = { ...settings, keepsWatchesByMode }
+  return Object.fromEntries(names.map((name) => [name, all[name] ?? false]))
+}
+
+/** One result for each behaviour that none of the earlier runs had. Reports of earlier releases record none, and so accept any. */
+export function changedBehaviours(
+  suite: Suite,
+  now: Behaviours,
+  earlier: readonly Behaviours[],
+): readonly Result[] {
+  return names.flatMap((key) => {
+    const before = earlier.flatMap((each) => each[key] ?? [])
+    const value = now[key]
+    if (value === undefined || before.length === 0 || before.includes(value)) return []
+    const name = headings[key]
+    const of = headingOf({ name, rules: [name.split(': ')[0]!], file: 'src/conform/suite/target/probe.ts' })
+    const text = `${name}: ${wordOf(before[0]!)} in the baseline, ${wordOf(value)} now`
+    const baseline = { standing: 'worse', text } as const
+    return [{ case: of, suite, outcome: 'kept', baseline, transcript: [], decided: [], seconds: 0 }]
+  })
+}
+
+const wordOf = (value: boolean | number): string =>
+  typeof value === 'number' ? `${value} ms` : value ? 'yes' : 'no'
