@@ -2,7 +2,7 @@
  * Watches that survive their connection, so that clients need not set them again. A client then misses the changes that happened
  * while it was disconnected. `replaces` turns off the invariants of the two rules that the change means to break.
  */
-import type { watcherMachine } from 'zoospec/spec/watcher/watcher-machine'
+import type { watchesMachine } from 'zoospec/spec/watcher/watches-machine'
 import { defineVariant, patch } from 'zoospec/variant'
 
 export const variant = defineVariant({
@@ -11,7 +11,7 @@ export const variant = defineVariant({
   forbidden: ['WATCHER-70'],
   bounds: { model: 'watcher', connections: 1, paths: 1 },
   machines: {
-    watcher: patch<typeof watcherMachine>({ states: { watching: { on: { CONNECTION_LOST: null } } } }),
+    watches: patch<typeof watchesMachine>({ states: { watching: { on: { CONNECTION_LOST: null } } } }),
   },
   replaces: ['WATCHER-12', 'WATCHER-81'],
 })

@@ -11,6 +11,8 @@ export interface AclSettings {
   readonly superDigest: string | null
   /** From Apache's 3.9.4 on: an `ip` id can be an IPv6 address too (ACL-43). */
   readonly takesIpv6?: boolean
+  /** From Apache's 3.8.4 and 3.9.2 on: `exists` needs READ (TREE-72). */
+  readonly existsNeedsRead?: boolean
   /** The schemes whose ids are users, and that this server offers: `digest` unless it is disabled, `sasl` if it is configured, `x509` if clients can connect by TLS. */
   readonly userSchemes?: readonly string[]
   /** `letAnySaslUserDoX`: an entry with this id is for every `sasl` identity (ACL-24). */

@@ -38,6 +38,7 @@ export const permissionMachine = setup({
     isDelete: is('delete'),
     isSetData: is('setData'),
     isRead: is('getData', 'getChildren', 'getChildren2', 'getAllChildrenNumber', 'check'),
+    isExists: when(({ settings }, { op }) => op === 'exists' && settings.existsNeedsRead === true),
     isGetAcl: is('getACL'),
     isSetAcl: is('setACL'),
     needsNone: is(
@@ -102,6 +103,13 @@ export const permissionMachine = setup({
             meta: { rule, way: 'normal' },
           },
           {
+            guard: 'isExists',
+            target: 'onTheZnode',
+            actions: 'needRead',
+            description: 'exists needs READ (not before 3.8.4 and 3.9.2)',
+            meta: { rule: [rule, 'TREE-72'], way: 'normal' },
+          },
+          {
             guard: 'isGetAcl',
             target: 'onTheZnode',
             actions: 'needReadOrAdmin',
@@ -119,8 +127,8 @@ export const permissionMachine = setup({
             guard: 'needsNone',
             target: 'permitted',
             description:
-              'exists, sync, getEphemerals and addWatch need none (newer Apache releases demand READ for exists)',
-            meta: { rule: [rule, 'TREE-72'] },
+              'sync, getEphemerals and addWatch need none',
+            meta: { rule },
           },
         ],
       },

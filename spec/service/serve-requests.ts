@@ -186,6 +186,7 @@ export function serveWatchRequest(
     request,
     0,
     service.tree,
+    service.settings,
   )
   const outputs: ServiceOutput[] = notifications.map(({ connection, event: watcherEvent }) => ({
     type: 'notification',
@@ -218,7 +219,7 @@ export function serveRead(service: Service, event: On<'serve'>, submodels: Submo
   const rules = ['SERVICE-25', evaluation.rule]
   if (!('watch' in request && request.watch) || from.life === 'gone')
     return say(rest, from, replyOf(waiting, rest, evaluation), rules)
-  const { watches, rule } = submodels.watch(service.watches, from.id, request, evaluation.err, service.tree)
+  const { watches, rule } = submodels.watch(service.watches, from.id, request, evaluation.err, service.tree, service.settings)
   const read = { ...rest, watches }
   return say(read, from, replyOf(waiting, read, evaluation), [...rules, rule])
 }

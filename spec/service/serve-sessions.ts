@@ -218,7 +218,7 @@ export function commit(service: Service, session: SessionId, evaluation: Evaluat
 
 /**
  * SERVICE-40, SERVICE-41, SERVICE-42, WATCHER-42: a write's notifications, in the order of its changes, before any other
- * output, to the connections that may get them (WATCHER-39). The xid is -1 on the wire; the zxid -1 and the state are set here
+ * output, to the connections that may get them (WATCHER-39). The xid is -1 on the wire; the zxid and the state are set here
  * (SERVICE-46). Only watches cause notifications, and a one-shot watch is removed with it (SERVICE-47).
  */
 export function notify(service: Service, evaluation: Evaluation, submodels: Submodels<unknown>): Service {
@@ -226,7 +226,7 @@ export function notify(service: Service, evaluation: Evaluation, submodels: Subm
   const outputs = [...service.outputs]
   const rules: string[] = []
   for (const change of evaluation.changes) {
-    const fired = submodels.fire(watches, change)
+    const fired = submodels.fire(watches, change, service.settings)
     watches = fired.watches
     for (const { connection, event } of fired.notifications) {
       const { identities } = service.connections.get(connection)!

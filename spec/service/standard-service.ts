@@ -2,7 +2,7 @@
 import { authenticate } from '../acl/acl-model.js'
 import { mayBeExpired, negotiate } from '../session/session-model.js'
 import { closeSession, emptyTree, evaluate, reapable } from '../tree/tree-model.js'
-import { fire, forget, mayHear, noWatches, watch, type Watches } from '../watcher/watcher-model.js'
+import { effectFor, fire, forget, mayHear, noWatches, watch, type Watches } from '../watcher/watcher-model.js'
 import type { Submodels } from './submodels.js'
 import { abstractService, readOnlyServiceOver } from './abstract-service.js'
 
@@ -12,9 +12,9 @@ export const standardSubmodels: Submodels<Watches> = {
   closeSession,
   reapable,
   noWatches,
-  watch: (watches, connection, request, err, tree) =>
-    watch(watches, connection, request, err, (path) => tree.get(path)),
-  fire,
+  watch: (watches, connection, request, err, tree, settings) =>
+    watch(watches, connection, request, err, (path) => tree.get(path), effectFor(settings), settings),
+  fire: (watches, change, settings) => fire(watches, change, effectFor(settings)),
   mayHear,
   forget,
   authenticate,

@@ -38,9 +38,10 @@ export interface Submodels<W> {
     request: Request,
     err: number,
     tree: Tree,
+    settings?: Settings,
   ) => Watched<W>
   /** The notifications of a change, and the tables without the watches that it uses up. */
-  readonly fire: (watches: W, change: Change) => Watched<W>
+  readonly fire: (watches: W, change: Change, settings?: Settings) => Watched<W>
   /** Whether a client may be notified of a change. */
   readonly mayHear: (change: ZnodeChange, identities: readonly Id[], settings: Settings) => boolean
   /** A connection's watches end with it. */

@@ -108,7 +108,7 @@ export const mayRead: Check = (asked) => may(asked, nodeOf(asked), Perms.READ)
 export const mayReadIt: Check = (asked) =>
   may(asked, nodeOf(asked), isGetAcl(asked) ? Perms.READ | Perms.ADMIN : Perms.READ)
 
-/** TREE-72: the permission for `exists`, which only later releases check. */
+/** TREE-72: the permission for `exists`, which early releases of 3.8 don't check. */
 export const mayLook: Check = (asked) =>
   asked.settings.existsNeedsRead !== true || may(asked, nodeOf(asked), Perms.READ)
 

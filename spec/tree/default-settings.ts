@@ -1,6 +1,16 @@
-/** Apache's default configuration. */
+/** Apache's default configuration, and the behaviours in which its releases differ. */
 import type { Settings } from './tree-types.js'
 
+/** What 3.9 adds to 3.8, or mends. */
+const additions = { keepsWatchesByMode: true, tellsZxid: true, multiKeepsTypes: true, takesIpv6: true }
+
+/** `compatible` has the additions of 3.9, and refuses nothing that 3.8.0 allows. zoospec's server is so by default. */
+export const releaseSettings = {
+  '3.9': { ...additions, existsNeedsRead: true, findsAnyWatch: false },
+  compatible: { ...additions, existsNeedsRead: false, findsAnyWatch: true },
+} as const satisfies Readonly<Record<string, Partial<Settings>>>
+
+/** Those of Apache 3.9.6. */
 export const defaultSettings: Settings = {
   skipAcl: false,
   extendedTypes: false,
@@ -9,4 +19,5 @@ export const defaultSettings: Settings = {
   tickTime: 2000,
   minSessionTimeout: 4000,
   maxSessionTimeout: 40_000,
+  ...releaseSettings['3.9'],
 }

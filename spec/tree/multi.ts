@@ -17,7 +17,7 @@ const modes: ReadonlySet<number> = new Set(Object.values(CreateMode))
 type Multi = Extract<Request, { op: 'multi' }>
 
 /**
- * The operation of a part. For a creation, the flags decide, whatever its type (TREE-82). Undefined if they need a TTL and the
+ * The operation of a part. For a creation, see the table of TREE-82. Undefined if its flags need a TTL and the
  * part's record has none (TREE-83).
  */
 export function partOf(op: MultiOp, { multiKeepsTypes }: Partial<Settings> = {}): MultiOp | undefined {
@@ -28,7 +28,7 @@ export function partOf(op: MultiOp, { multiKeepsTypes }: Partial<Settings> = {})
   return { op: flags === CreateMode.container ? 'createContainer' : 'create', path, data, acl, flags }
 }
 
-/** TREE-82: whether a later release accepts a creation's flags. */
+/** TREE-83: whether a creation's flags can be read. */
 const isReadable = (op: MultiOp): boolean =>
   partOf(op) !== undefined && (!('flags' in op) || modes.has(op.flags))
 

@@ -123,7 +123,7 @@ export const treeMachine = setup({
     setACL: ofKind('setACL', 'TREE-65', 'valid ACL, znode, ADMIN on it, version'),
     check: ofKind('check', 'TREE-69', 'znode, READ on it, version'),
     exists: {
-      description: 'path, znode; READ on it only since 3.8.4 and 3.9.2',
+      description: 'path, znode; READ on it (not before 3.8.4 and 3.9.2)',
       initial: 'path',
       states: { ...checked('exists', 'answer'), answer: grant('TREE-70') },
     },

@@ -52,7 +52,11 @@ export interface Settings {
   readonly maxSessionTimeout: number
   /** Apache's releases before 3.8.4 and 3.9.2: watches fire for znodes that the client may not read (WATCHER-39). */
   readonly tellsUnreadable?: boolean
-  /** From 3.9.0 on: a notification's header has the zxid of the write that fired it (WATCHER-92). */
+  /** From 3.9.0 on: a connection can have a watch of each mode on a path (WATCHER-12). */
+  readonly keepsWatchesByMode?: boolean
+  /** With `keepsWatchesByMode`: checking and removing watches still succeeds where it does in 3.8 (WATCHER-53). */
+  readonly findsAnyWatch?: boolean
+  /** From 3.9.0 on: a notification's header has the zxid of the write that fired it (WATCHER-37). */
   readonly tellsZxid?: boolean
   /** From 3.8.4 and 3.9.2 on: `exists` needs READ too (TREE-72). */
   readonly existsNeedsRead?: boolean

@@ -63,6 +63,7 @@ export const machineIds = [
   'topic',
   'tree',
   'watcher',
+  'watches',
   'wire',
 ] as const
 

@@ -1,4 +1,4 @@
-/** The two tables of watches. They are immutable. */
+/** The tables of watches. They are immutable. */
 import { changedMap } from '../notation/changed-map.js'
 
 /** A client's connection, numbered by the caller. */
@@ -7,49 +7,71 @@ export type ConnectionId = number
 /** How a watch behaves when it fires (WATCHER-11). */
 export type Mode = 'standard' | 'persistent' | 'persistentRecursive'
 
-/** One table: for each watched path, compared byte by byte (WATCHER-14), the connections that watch it, each in one mode (WATCHER-12). */
+/** One table: for each watched path, compared byte by byte (WATCHER-14), the connections that watch it, each with its mode. */
 export type WatchTable = ReadonlyMap<string, ReadonlyMap<ConnectionId, Mode>>
 
-/** A server's two tables (WATCHER-10). They contain its connections' watches, and belong to neither tree nor log (WATCHER-13). */
+/**
+ * A server's tables (WATCHER-10). They contain its connections' watches, and belong to neither tree nor log (WATCHER-13).
+ * A table that is absent is empty. Apache 3.8 has only the first two, with watches of every mode.
+ */
 export interface Watches {
   readonly data: WatchTable
   readonly child: WatchTable
+  readonly persistent?: WatchTable
+  readonly recursive?: WatchTable
 }
+
+export type TableName = keyof Watches
+
+export const tableNames: readonly TableName[] = ['data', 'child', 'persistent', 'recursive']
 
 export const noWatches: Watches = { data: new Map(), child: new Map() }
 
+export const tableIn = (watches: Watches, name: TableName): WatchTable => watches[name] ?? noWatches.data
+
 /** One connection's watches on one path: their mode in each table. */
-export type Modes = Readonly<Record<keyof Watches, Mode | 'none'>>
+export type Modes = { readonly [Name in keyof Watches]: Mode | 'none' }
 
 export const noModes: Modes = { data: 'none', child: 'none' }
+
+/** The tables in which there is a watch, each with its mode. */
+export const setIn = (modes: Modes): readonly (readonly [TableName, Mode])[] =>
+  tableNames.flatMap((name) => {
+    const mode = modes[name] ?? 'none'
+    return mode === 'none' ? [] : [[name, mode] as const]
+  })
 
 /** The mode in which a connection watches a path in a table. */
 export function modeIn(table: WatchTable, path: string, connection: ConnectionId): Mode | undefined {
   return table.get(path)?.get(connection)
 }
 
-export const modesOf = ({ data, child }: Watches, path: string, connection: ConnectionId): Modes => ({
-  data: modeIn(data, path, connection) ?? 'none',
-  child: modeIn(child, path, connection) ?? 'none',
-})
-
-/** The tables with other modes of a connection on a path. */
-export function withModes(watches: Watches, path: string, connection: ConnectionId, modes: Modes): Watches {
-  const changed = (name: keyof Watches): WatchTable => {
-    const table = watches[name]
-    const mode = modes[name] === 'none' ? undefined : modes[name]
-    if (modeIn(table, path, connection) === mode) return table
-    const watchers = changedMap(table.get(path) ?? new Map<ConnectionId, Mode>(), [connection, mode])
-    // WATCHER-82
-    return changedMap(table, [path, watchers.size === 0 ? undefined : watchers])
+export function modesOf(watches: Watches, path: string, connection: ConnectionId): Modes {
+  const modes = { ...noModes }
+  for (const name of tableNames) {
+    const mode = modeIn(tableIn(watches, name), path, connection)
+    if (mode !== undefined) modes[name] = mode
   }
-  const [data, child] = [changed('data'), changed('child')]
-  return data === watches.data && child === watches.child ? watches : { data, child }
+  return modes
 }
 
-/** The connections that watch a path in either table. */
-export const watchersOf = ({ data, child }: Watches, path: string): readonly ConnectionId[] => [
-  ...new Set([...(data.get(path)?.keys() ?? []), ...(child.get(path)?.keys() ?? [])]),
+/** The tables with other modes of a connection on a path; the same object if they are the same. */
+export function withModes(watches: Watches, path: string, connection: ConnectionId, modes: Modes): Watches {
+  let next = watches
+  for (const name of tableNames) {
+    const table = tableIn(watches, name)
+    const mode = modes[name] === 'none' ? undefined : modes[name]
+    if (modeIn(table, path, connection) === mode) continue
+    const watchers = changedMap(table.get(path) ?? new Map<ConnectionId, Mode>(), [connection, mode])
+    // WATCHER-82
+    next = { ...next, [name]: changedMap(table, [path, watchers.size === 0 ? undefined : watchers]) }
+  }
+  return next
+}
+
+/** The connections that watch a path in any table. */
+export const watchersOf = (watches: Watches, path: string): readonly ConnectionId[] => [
+  ...new Set(tableNames.flatMap((name) => [...(tableIn(watches, name).get(path)?.keys() ?? [])])),
 ]
 
 /** A path, then its ancestors up to `/`. */

@@ -2,6 +2,7 @@
 import { type Invariant, statement } from '../notation/invariant.js'
 import { EventType } from '../vocabulary/index.js'
 import type { Change } from '../tree/tree-types.js'
+import { tableIn, tableNames } from './watch-tables.js'
 import { modeIn, type ConnectionId, type Fired, type Watches } from './watcher-model.js'
 
 /** An invariant of the tables. */
@@ -15,7 +16,7 @@ export type FiringInvariant = Invariant<
 /** An invariant of a client that has reconnected: the changes that its watches missed, and its notifications. */
 export type ReturnInvariant = Invariant<[missed: readonly Change[], told: readonly Fired[]]>
 
-const tables = (watches: Watches) => [watches.data, watches.child]
+const tables = (watches: Watches) => tableNames.map((name) => tableIn(watches, name))
 
 /** Whether a table's watches react to a kind of change (WATCHER-30 to WATCHER-33). */
 export const waitsFor = (table: 'data' | 'child', change: Pick<Change, 'type'>): boolean =>
@@ -52,10 +53,10 @@ export const firingInvariants: readonly FiringInvariant[] = [
       new Set(told.map(({ connection }) => connection)).size === told.length,
   ),
   statement('WATCHER-11', 'persistent watches stay', (before, _change, after) =>
-    (['data', 'child'] as const).every((table) =>
-      [...before[table]].every(([path, watchers]) =>
+    tableNames.every((table) =>
+      [...tableIn(before, table)].every(([path, watchers]) =>
         [...watchers].every(
-          ([connection, mode]) => mode === 'standard' || modeIn(after[table], path, connection) === mode,
+          ([connection, mode]) => mode === 'standard' || modeIn(tableIn(after, table), path, connection) === mode,
         ),
       ),
     ),
@@ -66,8 +67,10 @@ export const firingInvariants: readonly FiringInvariant[] = [
     (before, _change, _after, told) =>
       told.every(({ connection, event }) => {
         if (event.type !== EventType.NodeChildrenChanged) return true
-        const mode = modeIn(before.child, event.path, connection)
-        return mode === 'standard' || mode === 'persistent'
+        return [before.child, tableIn(before, 'persistent')].some((table) => {
+          const mode = modeIn(table, event.path, connection)
+          return mode === 'standard' || mode === 'persistent'
+        })
       }),
   ),
 ]

@@ -1,7 +1,8 @@
 /**
- * Watches of many connections on many paths. `watch-transitions.ts` decides for one connection and one path; here stand the
+ * Watches of many connections on many paths. An effect decides for one connection and one path; here stand the
  * requests, and the changes that reach several. Every function returns new tables, the notifications in order, the error, and
  * the rule that decided. The service orders notifications and replies (SERVICE rules).
+ * Without an effect and settings, the functions follow Apache 3.8, as the programs and traces that name none expect.
  */
 import {
   AddWatchMode,
@@ -20,13 +21,17 @@ import { permits } from '../acl/acl-model.js'
 import type { Change, Settings, ZnodeChange } from '../tree/tree-types.js'
 import {
   modesOf,
+  tableIn,
+  tableNames,
   watchersOf,
   withAncestors,
   withModes,
   type ConnectionId,
   type Watches,
 } from './watch-tables.js'
-import { effectOf, type EffectOf, type WatcherEvents } from './watch-transitions.js'
+import type { EffectOf, WatcherEvents } from './watch-events.js'
+import { effectOf } from './watch-transitions.js'
+import { watchesEffect } from './watches-machine.js'
 
 export { modeIn, noWatches } from './watch-tables.js'
 export type { ConnectionId, Mode, Watches, WatchTable } from './watch-tables.js'
@@ -53,6 +58,12 @@ export type ZxidsOf = (path: string) => { readonly mzxid: Zxid; readonly pzxid: 
 
 /** A read that can set a watch. */
 export type WatchingRead = Extract<Request, { op: 'exists' | 'getData' | 'getChildren' | 'getChildren2' }>
+
+export type WatchSettings = Pick<Settings, 'keepsWatchesByMode' | 'findsAnyWatch'>
+
+/** The machine that a release follows. */
+export const effectFor = ({ keepsWatchesByMode }: WatchSettings = {}): EffectOf =>
+  keepsWatchesByMode === true ? watchesEffect : effectOf
 
 /** An event for one connection's watches on one path. */
 function happen(
@@ -136,37 +147,52 @@ export function mayHear({ acl }: ZnodeChange, identities: readonly Id[], setting
   return settings.tellsUnreadable === true || permits(acl, Perms.READ, identities, settings)
 }
 
-/** `checkWatches`: whether the named tables contain the path, for whatever connection (WATCHER-50 to WATCHER-52). */
+/** `checkWatches`: whether the connection has a watch of the type on the path (WATCHER-52). */
 export function checkWatches(
   watches: Watches,
   connection: ConnectionId,
   path: string,
   type: number,
+  settings: WatchSettings = {},
 ): Watched {
-  const checks = [connection, ...watchersOf(watches, path)].map((each) => checkOwn(watches, each, path, type))
+  const seesOthers = settings.keepsWatchesByMode !== true || settings.findsAnyWatch === true
+  // WATCHER-53
+  const others = seesOthers && typesOf38.includes(type) ? watchersOf(watches, path) : []
+  const checks = [connection, ...others].map((each) => checkOwn(watches, each, path, type, settings))
   return checks.find(({ err }) => err === ErrorCode.Ok) ?? checks[0]!
 }
 
-/** `checkWatches` if a connection sees only its own watches (WATCHER-91): whether there is one to remove. */
-export function checkOwn(watches: Watches, connection: ConnectionId, path: string, type: number): Watched {
-  const { err, rule } = removeWatches(watches, connection, path, type)
+/** Whether `removeWatches` would succeed. */
+export function checkOwn(
+  watches: Watches,
+  connection: ConnectionId,
+  path: string,
+  type: number,
+  settings: WatchSettings = {},
+): Watched {
+  const { err, rule } = removeWatches(watches, connection, path, type, effectFor(settings), settings)
   return { watches, notifications: [], err, rule: rule === 'WATCHER-51' ? 'WATCHER-52' : rule }
 }
 
-/** `removeWatches`: removes the connection's watch on the path from the named tables (WATCHER-51). */
+/** `removeWatches`: removes the connection's watches of the type on the path (WATCHER-50, WATCHER-51). */
 export function removeWatches(
   watches: Watches,
   connection: ConnectionId,
   path: string,
   type: number,
   effect = effectOf,
+  { keepsWatchesByMode, findsAnyWatch }: WatchSettings = {},
 ): Watched {
-  if (!isOneOf(tableTypes, type)) return refused(watches, ErrorCode.MarshallingError, 'WATCHER-50')
+  if (!isOneOf(keepsWatchesByMode === true ? WatcherType : typesOf38, type))
+    return refused(watches, ErrorCode.MarshallingError, 'WATCHER-50')
   const after = happen(watches, connection, path, { type: 'REMOVE_WATCHES', kind: type }, effect)
-  return after.watches === watches ? refused(watches, ErrorCode.NoWatcher, 'WATCHER-51') : after
+  if (after.watches !== watches) return after
+  const { persistent, recursive } = modesOf(watches, path, connection)
+  const isSpared = findsAnyWatch === true && typesOf38.includes(type) && (persistent ?? recursive) !== undefined
+  return isSpared ? unchanged(watches, 'WATCHER-53') : refused(watches, ErrorCode.NoWatcher, 'WATCHER-51')
 }
 
-const tableTypes = [WatcherType.children, WatcherType.data, WatcherType.any]
+const typesOf38: readonly number[] = [WatcherType.children, WatcherType.data, WatcherType.any]
 
 /**
  * `setWatches` and `setWatches2`: restores a reconnected client's watches, or notifies it of what it has missed (WATCHER-60 to
@@ -205,7 +231,7 @@ export function setWatches(
 /** A connection's watches end with it (WATCHER-70). */
 export function forget(watches: Watches, connection: ConnectionId, effect = effectOf): Watches {
   let next = watches
-  for (const path of new Set([...watches.data.keys(), ...watches.child.keys()]))
+  for (const path of new Set(tableNames.flatMap((name) => [...tableIn(watches, name).keys()])))
     next = happen(next, connection, path, { type: 'CONNECTION_LOST' }, effect).watches
   return next
 }
@@ -218,6 +244,7 @@ export function watch(
   err: number,
   zxidsOf: ZxidsOf,
   effect = effectOf,
+  settings: WatchSettings = {},
 ): Watched {
   switch (request.op) {
     case 'exists':
@@ -231,19 +258,19 @@ export function watch(
     case 'setWatches2':
       return setWatches(watches, connection, request, zxidsOf, effect)
     case 'checkWatches':
-      return checkWatches(watches, connection, request.path, request.type)
+      return checkWatches(watches, connection, request.path, request.type, settings)
     case 'removeWatches':
-      return removeWatches(watches, connection, request.path, request.type, effect)
+      return removeWatches(watches, connection, request.path, request.type, effect, settings)
     default:
       return unchanged(watches, 'WATCHER-24')
   }
 }
 
-/** The number of a connection's watches in both tables. */
+/** The number of a connection's watches in all tables. */
 export function countOf(watches: Watches, connection: ConnectionId): number {
   let count = 0
-  for (const table of [watches.data, watches.child]) {
-    for (const watchers of table.values()) if (watchers.has(connection)) count++
+  for (const name of tableNames) {
+    for (const watchers of tableIn(watches, name).values()) if (watchers.has(connection)) count++
   }
   return count
 }

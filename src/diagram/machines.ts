@@ -29,6 +29,7 @@ import { valueMachine } from '../../spec/recipes/value/value-machine.js'
 import { sessionMachine } from '../../spec/session/session-machine.js'
 import { treeMachine } from '../../spec/tree/tree-machine.js'
 import { watchLifeMachine } from '../../spec/watcher/watch-life-machine.js'
+import { watchesMachine } from '../../spec/watcher/watches-machine.js'
 import { watcherMachine } from '../../spec/watcher/watcher-machine.js'
 import { tlsMachine } from '../../spec/tls/tls-machine.js'
 import { wireMachine } from '../../spec/wire/wire-machine.js'
@@ -78,6 +79,7 @@ export const machines: readonly RegisteredMachine[] = [
   machineOf('spec/session/session-machine.ts', sessionMachine),
   machineOf('spec/session/local-session-machine.ts', localSessionMachine),
   machineOf('spec/watcher/watch-life-machine.ts', watchLifeMachine),
+  machineOf('spec/watcher/watches-machine.ts', watchesMachine),
   machineOf('spec/watcher/watcher-machine.ts', watcherMachine),
   machineOf('spec/wire/wire-machine.ts', wireMachine),
   machineOf('spec/tls/tls-machine.ts', tlsMachine),

@@ -200,7 +200,8 @@ export class ServerCore {
     context.trace?.commit(transaction, origin)
     if (isEnd) context.audit?.sessionClosed(clientId, state.tree.ephemeralsOf(clientId))
     mustBeLater(transaction.header.zxid, state.tree.lastProcessedZxid, 'the tree')
-    const applied = state.tree.apply(transaction, this.replies.changed)
+    const asked = origin.cause === 'request' ? origin.pending.request : undefined
+    const applied = state.tree.apply(transaction, this.replies.changed, asked)
     state.preparer.outstanding.applied(transaction.header.zxid)
     if (txn.op === 'createSession') sessions.add(clientId, txn.timeOut, context.now())
     if (isEnd) sessions.remove(clientId) // SESSION-61

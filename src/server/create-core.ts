@@ -7,7 +7,7 @@ import type { DataTree } from '../core/tree/data-tree.js'
 import { Preparer } from '../core/tree/prepare.js'
 import { WatchTable } from '../core/watcher/watchers-by-path.js'
 import { authenticator, type Hash } from './requests/authenticate.js'
-import { acceptsTls, type ServerConfig } from './config/config.js'
+import { acceptsTls, behaviourOf, type ServerConfig } from './config/config.js'
 import { ServerCore } from './core.js'
 import { Database } from './database.js'
 import type { Outside } from './outside.js'
@@ -79,7 +79,9 @@ export function assemble(
   const sessions = new SessionTracker(config.tickTime, ids, local)
   // Their clients have a full timeout to reconnect.
   for (const [id, timeout] of found) sessions.add(id, timeout, now)
+  const { existsNeedsRead, findsAnyWatch } = behaviourOf(config)
   const access = new Access({
+    existsNeedsRead,
     skipAcl: config.skipAcl,
     x509: acceptsTls(config),
     lacksDigest: config.lacksDigest,
@@ -93,6 +95,7 @@ export function assemble(
       closeSessionBytes: config.closeSessionTxn ? longestRecord(config) - recordOverhead : -1,
     }),
     watches: new WatchTable(),
+    findsAnyWatch,
     authenticate: authenticator(hash, config),
     reaping: { maxNeverUsedIntervalMs: config.containerMaxNeverUsedIntervalMs },
   })

@@ -26,7 +26,7 @@ export type Authenticator = (
 ) => readonly Id[] | undefined
 
 /** Called for each watch that fires. `acl`: the znode's ACL, where the client needs permission to read it. */
-export type Deliver = (connection: ConnectionNumber, event: WatcherEvent, acl?: readonly Acl[]) => void
+export type Deliver = (connection: ConnectionNumber, event: WatcherEvent, zxid: bigint, acl?: readonly Acl[]) => void
 
 interface StateParts {
   readonly tree: DataTree
@@ -35,6 +35,8 @@ interface StateParts {
   readonly watches: WatchTable
   readonly authenticate: Authenticator
   readonly reaping: ReapOptions
+  /** WATCHER-53 */
+  readonly findsAnyWatch: boolean
 }
 
 export class Database {
@@ -52,7 +54,7 @@ export class Database {
     this.access = parts.access
     this.preparer = parts.preparer
     this.authenticate = parts.authenticate
-    this.watchRequests = new WatchRequests(parts.tree, parts.watches)
+    this.watchRequests = new WatchRequests(parts.tree, parts.watches, parts.findsAnyWatch)
   }
 
   /** The last write's zxid, for replies (SERVICE-30, SERVICE-62). */
@@ -87,10 +89,10 @@ export class Database {
         return this.watchRequests.addWatch(request.path, request.mode, connection)
       case 'setWatches':
       case 'setWatches2':
-        this.watchRequests.setWatches(request, connection, (event) => deliver(connection, event))
+        this.watchRequests.setWatches(request, connection, (event) => deliver(connection, event, -1n))
         return done[request.op]
       case 'checkWatches':
-        return this.watchRequests.checkWatches(request.path, request.type)
+        return this.watchRequests.checkWatches(request.path, request.type, connection)
       case 'removeWatches':
         return this.watchRequests.removeWatches(request.path, request.type, connection)
       case 'ping':

@@ -1,7 +1,7 @@
 /** The first event of a trace: the server's state when it begins to serve. */
 import type { SessionId } from '../../spec/vocabulary/index.js'
 import { demandedSchemes } from './config/check-access.js'
-import { acceptsTls, type ServerConfig, sessionTimeouts } from './config/config.js'
+import { acceptsTls, behaviourOf, type ServerConfig, sessionTimeouts } from './config/config.js'
 import { passwordOf } from '../core/session/password.js'
 import type { Tracer } from './trace/trace-event.js'
 import type { DataTree } from '../core/tree/data-tree.js'
@@ -28,6 +28,7 @@ export function startTrace(
     skipAcl,
     extendedTypes,
     enforceQuota,
+    ...behaviourOf(config),
     ...authentication(config),
     ...(config.reconfigEnabled ? { reconfigEnabled: true } : {}),
     neverUsedInterval: config.containerMaxNeverUsedIntervalMs,

@@ -9,17 +9,20 @@ import { findRoot } from '../../src/base/io/read-rules.js'
 import { parseScenario } from '../../src/compare/scenario/scenario-file.js'
 import { firstDifference, runScenario } from '../support/scenario/run-scenario.js'
 import { PortWorld } from '../support/scenario/port-world.js'
-import { isApacheInstalled, startApache } from './apache.js'
+import { currentRelease } from '../../tools/install/apache-releases.js'
+import { apacheRelease, isApacheInstalled, startApache } from './apache.js'
 import { skip, skipMissing } from '../support/skips.js'
 
 const root = findRoot()
 
-/** Scenarios in which Apache makes another choice than the spec, or the installed version differs from 3.8.0. */
+/** Scenarios in which Apache makes another choice than the spec. */
 const differs = new Map([
   ['behind-closing.txt', 'Apache may reply to what it has taken already (SESSION-63)'],
 ])
 
-if (!isApacheInstalled) {
+if (apacheRelease !== currentRelease) {
+  skip('scenarios', `they record what Apache ${currentRelease} does`)
+} else if (!isApacheInstalled) {
   skipMissing('scenarios', 'zookeeper')
 } else {
   const apache = startApache(undefined, [

@@ -6,14 +6,17 @@ import assert from 'node:assert/strict'
 import test from 'ava'
 import fc from 'fast-check'
 import { ErrorCode, type Request, type WatcherEvent } from '../../spec/vocabulary/index.js'
-import { fire, forget, noWatches, watch, type Watches } from '../../spec/watcher/watcher-model.js'
+import { effectFor, fire, forget, noWatches, watch, type Watches } from '../../spec/watcher/watcher-model.js'
 import type { Change } from '../../spec/tree/tree-types.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import { create } from '../support/requests.js'
-import { isApacheInstalled, startApache } from './apache.js'
+import { apacheRelease, isApacheInstalled, startApache } from './apache.js'
 import { runs } from '../support/runs.js'
 import { skipMissing } from '../support/skips.js'
+
+const settings = { keepsWatchesByMode: apacheRelease.startsWith('3.9') }
+const effect = effectFor(settings)
 
 const names = ['a', 'a/b', 'a/b/c', 'ab'] as const
 const kinds = ['exists', 'getData', 'getChildren', 'getChildren2'] as const
@@ -52,7 +55,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
       do: fc.constantFrom('remove' as const, 'check' as const),
       who,
       at,
-      type: fc.integer({ min: 1, max: 4 }),
+      type: fc.integer({ min: 1, max: 6 }),
     }),
   },
   {
@@ -160,7 +163,7 @@ async function walk(port: number, root: string, steps: readonly Step[]): Promise
       marks[each.who] = renewed.events.length
       watches = forget(watches, numbers[each.who]!)
       numbers = numbers.map((number, index) => (index === each.who ? Math.max(...numbers) + 1 : number))
-      const after = watch(watches, numbers[each.who]!, request, ErrorCode.Ok, (path) => stats.get(path))
+      const after = watch(watches, numbers[each.who]!, request, ErrorCode.Ok, (path) => stats.get(path), effect)
       watches = after.watches
       expect(after.notifications)
       assert.equal((await renewed.request(request)).err, after.err)
@@ -174,18 +177,18 @@ async function walk(port: number, root: string, steps: readonly Step[]): Promise
           (reply.result?.op === 'multi' && reply.result.results.some(({ op }) => op === 'error'))
         zxids.push(reply.zxid)
         for (const change of failed ? [] : changesOf(request)) {
-          const after = fire(watches, change)
+          const after = fire(watches, change, effect)
           watches = after.watches
           expect(after.notifications)
         }
       } else {
-        const after = watch(watches, numbers[each.who]!, request, reply.err, () => undefined)
+        const after = watch(watches, numbers[each.who]!, request, reply.err, () => undefined, effect, settings)
         watches = after.watches
         if (request.op.endsWith('Watches') || request.op === 'addWatch')
           assert.equal(reply.err, after.err, request.op)
       }
     }
-    await compare(clients, marks, expected, each)
+    await compare(clients, marks, expected, each, settings.keepsWatchesByMode && each.do !== 'reconnect' ? zxids.at(-1) : -1n)
   }
   await cleanUp(observer, root)
   await Promise.all([...clients, observer].map((client) => client.close()))
@@ -197,6 +200,7 @@ async function compare(
   marks: readonly number[],
   expected: readonly (readonly WatcherEvent[])[],
   { who: asker }: Step,
+  firedAt: bigint | undefined,
 ): Promise<void> {
   for (const [index, client] of clients.entries()) {
     // The reply to a new request comes after all expected notifications (WATCHER-40).
@@ -211,7 +215,7 @@ async function compare(
       expected[index],
     )
     // WATCHER-37
-    for (const { zxid } of heard) assert.equal(zxid, -1n)
+    for (const { zxid } of heard) assert.equal(zxid, firedAt)
     const late = since.slice(reply).filter(({ type }) => type === 'notification')
     assert.deepEqual(late, [])
   }

@@ -5,7 +5,7 @@ import { ErrorCode, OpCode, openAcl, type MultiOp } from '../../spec/vocabulary/
 import { defaultSettings } from '../../spec/tree/default-settings.js'
 import { rules } from '../../src/base/io/read-rules.js'
 import { startTemporary, type TemporaryServer } from '../support/server.js'
-import { isApacheInstalled, startApache } from './apache.js'
+import { apacheRelease, isApacheInstalled, startApache } from './apache.js'
 import { ask, buffer, headerOf, hello, int, long, talk } from './bytes.js'
 import { skipMissing } from '../support/skips.js'
 
@@ -23,13 +23,18 @@ const ops: readonly CreateOp[] = ['create', 'create2', 'createContainer', 'creat
 /** The table in the rule. `others` means numbers that are no mode. */
 function cellsOfTable(): Cell[] {
   const rule = rules().get('TREE-82')!.text
-  const rows = [...rule.matchAll(/^\| (\d[\d, ]*|others) \| (.*) \| (.*) \|$/gm)]
-  return rows.flatMap(([, flags = '', plain = '', timed = '']) => {
+  const rows = [...rule.matchAll(/^\| (\d[\d, ]*|others) \| (.*) \|$/gm)]
+  return rows.flatMap(([, flags = '', rest = '']) => {
     const numbers = flags === 'others' ? [-1, 7, 100] : flags.split(', ').map(Number)
-    return numbers.flatMap((number) =>
-      ops.map((op) => ({ op, flags: number, says: op === 'createTTL' ? timed : plain })),
-    )
+    const texts = rest.split(' | ').map((text, _, all) => (text === 'the same' ? all[0]! : text))
+    return numbers.flatMap((number) => ops.map((op, at) => ({ op, flags: number, says: texts[at]! })))
   })
+}
+
+/** A cell as the parentheses of TREE-82 and TREE-83 have it. */
+function asIn38(cell: Cell): Cell {
+  if (cell.flags < 0 || cell.flags > 6) return { ...cell, says: '`BadArguments`' }
+  return cell.flags < 4 ? { ...cell, says: 'create: type 1, path' } : cell
 }
 
 /** A multi's result: the error in its header or its only part, or the part's type and whether it has a Stat. */
@@ -96,11 +101,11 @@ function cameOf(frame: Buffer, path: string): Came {
   return { type, hasStat: size === 4 + path.length + (isSequential ? 10 : 0) + 68 }
 }
 
-function plays(name: string, start: () => Promise<TemporaryServer>): void {
+function plays(name: string, start: () => Promise<TemporaryServer>, table = cells): void {
   test(`TREE-82, TREE-83: ${name} does what the table says`, async (t) => {
     const server = await start()
     t.teardown(() => server.stop())
-    for (const cell of cells) {
+    for (const cell of table) {
       const { op, flags, says } = cell
       const record = [
         buffer(pathOf(cell)),
@@ -118,5 +123,5 @@ function plays(name: string, start: () => Promise<TemporaryServer>): void {
 }
 
 plays('zoospec', () => startTemporary({ config: { extendedTypes: true } }))
-if (isApacheInstalled) plays('Apache ZooKeeper', () => startApache(undefined, ['extendedTypesEnabled=true']))
+if (isApacheInstalled) plays('Apache ZooKeeper', () => startApache(undefined, ['extendedTypesEnabled=true']), apacheRelease.startsWith('3.8') ? cells.map(asIn38) : cells)
 else skipMissing('TREE-82 on Apache ZooKeeper', 'zookeeper')

@@ -39,7 +39,7 @@ const reads = new Set<Request['op']>([
 /** The implementation's tree and what it needs, without sessions, log and watches. */
 function implementation(rules: Settings) {
   const tree = new DataTree({ extendedTypes: rules.extendedTypes })
-  const access = new Access({ skipAcl: rules.skipAcl, x509: false })
+  const access = new Access({ skipAcl: rules.skipAcl, x509: false, existsNeedsRead: rules.existsNeedsRead! })
   const preparer = new Preparer(tree, access, { enforceQuota: rules.enforceQuota })
   const changes: string[] = []
   const state = new Database({
@@ -47,11 +47,12 @@ function implementation(rules: Settings) {
     access,
     preparer,
     watches: new WatchTable(),
+    findsAnyWatch: false,
     authenticate: () => undefined,
     reaping: { maxNeverUsedIntervalMs: 0 },
   })
-  const apply = (transaction: Transaction): Outcome => {
-    const applied = tree.apply(transaction, (type, path) => changes.push(`${changeNames.get(type)} ${path}`))
+  const apply = (transaction: Transaction, asked?: Request): Outcome => {
+    const applied = tree.apply(transaction, (type, path) => changes.push(`${changeNames.get(type)} ${path}`), asked)
     preparer.outstanding.applied(transaction.header.zxid)
     return outcomeOf(applied)
   }
@@ -154,7 +155,7 @@ test('TREE-12 to TREE-95: the implementation’s tree equals the spec’s, also 
         )
         waiting.push(() => {
           changes.length = 0
-          const got = apply(transaction)
+          const got = apply(transaction, asked as Request)
           assert.deepEqual(
             sorted(asked.op === 'reap' ? { err: got.err } : got),
             sorted(expected as Outcome),

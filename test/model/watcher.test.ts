@@ -4,9 +4,9 @@
  */
 import test from 'ava'
 import fc from 'fast-check'
-import { defaultSettings } from '../../spec/tree/default-settings.js'
-import { modesOf } from '../../spec/watcher/watch-tables.js'
-import { watcherMachine } from '../../spec/watcher/watcher-machine.js'
+import { defaultSettings, releaseSettings } from '../../spec/tree/default-settings.js'
+import { modesOf, setIn, tableIn, type TableName } from '../../spec/watcher/watch-tables.js'
+import { watchesMachine } from '../../spec/watcher/watches-machine.js'
 import type { Watches } from '../../spec/watcher/watcher-model.js'
 import { watchMachine } from '../../src/core/watcher/watch-machine.js'
 import { runs } from '../support/runs.js'
@@ -25,22 +25,24 @@ test.serial(
       for (const { approach, modes, rest } of watcherPaths()) {
         const pair = new Lockstep(service, defaultSettings)
         play(pair, [connect('a'), connect('b'), ...approach])
-        t.deepEqual(modesOf(pair.state.watches as Watches, '/p', 1), modes)
+        t.deepEqual(setIn(modesOf(pair.state.watches as Watches, '/p', 1)), setIn(modes))
         play(pair, rest)
       }
     })
-    t.deepEqual(coverage.missed(watcherMachine, watchMachine), [])
+    t.deepEqual(coverage.missed(watchesMachine, watchMachine), [])
   },
 )
 
 const service = serviceOverMachine(new TransitionCoverage())
-const agree = (actions: readonly Action[]): void =>
-  play(new Lockstep(service, defaultSettings), [connect('a'), connect('b'), ...actions])
+/** WATCHER-53: the server with `release=3.9`, and without. */
+const releases = fc.constantFrom(...Object.values(releaseSettings))
+const agree = (actions: readonly Action[], release: object): void =>
+  play(new Lockstep(service, { ...defaultSettings, ...release }), [connect('a'), connect('b'), ...actions])
 
 test.serial(
-  'WATCHER-35, WATCHER-40, WATCHER-60: random programs get the spec’s notifications, in its order',
+  'WATCHER-35, WATCHER-40, WATCHER-53, WATCHER-60: random programs get the spec’s notifications, in its order',
   (t) => {
-    fc.assert(fc.property(programs, agree), { numRuns: runs(600), includeErrorInReport: true })
+    fc.assert(fc.property(programs, releases, agree), { numRuns: runs(600), includeErrorInReport: true })
     t.pass()
   },
 )
@@ -48,7 +50,7 @@ test.serial(
 test.serial(
   'WATCHER-35, WATCHER-82: many watchers of a path, and many paths of a watcher, are as in the spec',
   (t) => {
-    fc.assert(fc.property(crowds, agree), { numRuns: runs(15), includeErrorInReport: true })
+    fc.assert(fc.property(crowds, releases, agree), { numRuns: runs(15), includeErrorInReport: true })
     t.pass()
   },
 )
@@ -62,15 +64,22 @@ function play(pair: Lockstep, actions: readonly Action[]): void {
 
 /** A leftover watch notifies nobody, so only the tables show it (WATCHER-81, WATCHER-82). */
 function compareTables(pair: Lockstep): void {
-  const { data, child } = pair.state.watches as Watches
-  const [inData, inChild] = [data, child].map((table) =>
-    [...table].flatMap(([path, watchers]) => [...watchers.keys()].map((watcher) => `${watcher} ${path}`)),
-  )
+  const entriesIn = (...tables: readonly TableName[]): string[] => [
+    ...new Set(
+      tables.flatMap((table) =>
+        [...tableIn(pair.state.watches as Watches, table)].flatMap(([path, watchers]) =>
+          [...watchers.keys()].map((watcher) => `${watcher} ${path}`),
+        ),
+      ),
+    ),
+  ]
+  const [inData, inChild] = [entriesIn('data', 'persistent', 'recursive'), entriesIn('child', 'persistent')]
+  const watched = new Set(inData.map((entry) => entry.split(' ')[1]))
   const { watches } = pair.core.state
   const found = watches.byWatcher().flatMap(([watcher, paths]) => paths.map((path) => `${watcher} ${path}`))
   pair.mustAgree(
     'the data watches, and the numbers of their paths and of all watches',
-    [...inData!.sort(), `${data.size} ${inData!.length + inChild!.length}`],
+    [...inData.sort(), `${watched.size} ${inData.length + inChild.length}`],
     [...found.sort(), `${watches.summary().paths} ${watches.total}`],
   )
 }

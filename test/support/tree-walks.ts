@@ -15,6 +15,9 @@ const alice = { scheme: 'digest', id: 'alice:digest' }
 const settings = fc.record({
   extendedTypes: fc.boolean(),
   enforceQuota: fc.boolean(),
+  existsNeedsRead: fc.boolean(),
+  multiKeepsTypes: fc.constant(true),
+  takesIpv6: fc.constant(true),
   skipAcl: fc.constant(false),
   superDigest: fc.constant(null),
   tickTime: fc.constant(100),

@@ -16,7 +16,7 @@ const mirrored: Readonly<Record<string, string>> = {
   learner: 'follower',
   learnerHandler: 'learner-handler',
   sessionLife: 'session',
-  watch: 'watcher',
+  watch: 'watches',
   credentials: 'identities',
   member: 'server',
   clientConnection: 'client',

@@ -7,6 +7,7 @@ const kept: Readonly<Record<string, readonly string[] | 'known'>> = {
   session: ['timeOut', 'expiresAt', 'connection'],
   restoration: [],
   watcher: [],
+  watches: [],
   service: 'known',
 }
 

@@ -35,7 +35,7 @@ export const subsystems: readonly Subsystem[] = [
     ...withChecks('service', service, (state) => [decode(viewOf(state))]),
     about: 'one abstract ZooKeeper with several sessions',
     machines: ['service', 'tree'],
-    alsoRuns: ['acl', 'session', 'watcher'],
+    alsoRuns: ['acl', 'session', 'watches', 'watcher'],
     bounds: serviceBounds,
   },
   {
@@ -47,7 +47,7 @@ export const subsystems: readonly Subsystem[] = [
   {
     ...withChecks('watcher', watcher, watchesSeen),
     about: 'watches and notifications; the machine is compared with the plain model',
-    machines: ['watcher'],
+    machines: ['watches', 'watcher'],
     bounds: watcherBounds,
   },
   {

@@ -2,15 +2,14 @@
  * The model `watcher`: the watches of several connections on several paths. The machine decides each event, which is compared
  * with the spec. The invariants of spec/watcher hold too.
  */
-import { varied, type Variant } from '../../../spec/variants/variant.js'
+import type { Variant } from '../../../spec/variants/variant.js'
 import {
   firingInvariants,
   returnInvariants,
   watcherInvariants,
 } from '../../../spec/watcher/watcher-invariants.js'
-import { watcherMachine } from '../../../spec/watcher/watcher-machine.js'
-import { modesOf, noModes, type Watches } from '../../../spec/watcher/watch-tables.js'
-import type { Effect, EffectOf } from '../../../spec/watcher/watch-transitions.js'
+import { modesOf, noModes, setIn, type Modes, type Watches } from '../../../spec/watcher/watch-tables.js'
+import type { Effect, EffectOf } from '../../../spec/watcher/watch-events.js'
 import type { Fired } from '../../../spec/watcher/watcher-model.js'
 import { type BoundOptions, type BoundValues, clientSymmetry, withDefaults } from '../model/model-options.js'
 import { canonical, byKey } from '../values/canonical.js'
@@ -20,6 +19,7 @@ import { brokenOf, comparison, rulesOf, type Broken, type Statement, violationsO
 import { awaitedAfter, isAway, missedBy, setAgain } from './watcher/away-client.js'
 import { changeJudge, stillNotifies, tablesOf } from './watcher/judge-change.js'
 import type { PlainWatch } from './watcher/plain-watch.js'
+import { watchRelease } from './watcher/watch-release.js'
 import { effectsOf } from './watcher/watch-effects.js'
 import {
   changes,
@@ -35,7 +35,7 @@ import type { WatcherAction, WatcherStep } from './watcher/watcher-steps.js'
 export const watcherBounds = {
   connections: { default: 2, min: 1, about: 'connections' },
   paths: { default: 2, min: 1, max: 4, about: 'paths, each the child of the one before' },
-  // One in both tables counts twice.
+  // In Apache 3.8's machine a persistent one is in two tables, and counts twice.
   watches: { default: 3, about: 'watches set at the same time' },
   symmetry: clientSymmetry,
 } satisfies BoundOptions
@@ -74,8 +74,9 @@ export function watcher(
   const size = withDefaults(watcherBounds, bounds)
   const places = Array.from({ length: size.paths }, (_, at) => at)
   const coverage = new Coverage()
-  const effects = effectsOf(varied(watcherMachine, variant), coverage)
-  const judgeChange = changeJudge(effects.preview)
+  const release = watchRelease(variant)
+  const effects = effectsOf(release, coverage)
+  const judgeChange = changeJudge(effects.preview, release.expected)
   const fresh = places.map(() => noModes)
 
   /** The outcome of an action, before connections are sorted. */
@@ -166,7 +167,7 @@ export function watcher(
         }
       : {}),
     view: ({ watches }) => ({
-      watches: watches.map((own) => own.map(({ data, child }, path) => ({ path: paths[path], data, child }))),
+      watches: watches.map((own) => own.map(({ awaited: _, ...modes }, path) => ({ path: paths[path], ...modes }))),
       away: watches.map((own) =>
         own.flatMap(({ awaited }, path) =>
           awaited === undefined ? [] : [{ path: paths[path], ...awaited }],
@@ -199,7 +200,7 @@ function differences(step: string, found: Effect, expected: Effect): readonly Br
       : [{ ...same, found: `${step}: ${own} in the machine, ${wanted} in the model` }]
   }
   return [
-    ...compared(sameWatches, ({ modes }) => `data ${modes.data}, child ${modes.child}`),
+    ...compared(sameWatches, ({ modes }) => formatModes(modes)),
     ...compared(sameTold, ({ tells }) => tells.map(nameOf).sort().join(' and ') || 'no notification'),
   ]
 }
@@ -232,9 +233,8 @@ function judged(
 function countOf(watches: readonly (readonly PlainWatch[])[]): number {
   let count = 0
   for (const own of watches)
-    for (const { data, child, awaited } of own) {
-      if (data !== 'none') count++
-      if (child !== 'none') count++
+    for (const { awaited, ...modes } of own) {
+      count += setIn(modes).length
       if (awaited?.isKept !== false) continue
       if (awaited.data) count++
       if (awaited.child) count++
@@ -242,8 +242,13 @@ function countOf(watches: readonly (readonly PlainWatch[])[]): number {
   return count
 }
 
-function formatWatch({ data, child, awaited }: PlainWatch): string {
-  const watched = `data ${data}, child ${child}`
+function formatModes({ data, child, ...lasting }: Modes): string {
+  const others = setIn({ ...noModes, ...lasting }).map(([, mode]) => mode)
+  return [`data ${data}`, `child ${child}`, ...others].join(', ')
+}
+
+function formatWatch({ awaited, ...modes }: PlainWatch): string {
+  const watched = formatModes(modes)
   if (awaited === undefined) return watched
   const tables = (['data', 'child'] as const).filter((table) => awaited[table]).join(' and ')
   return `${watched}, its client waits for ${tables}${awaited.missed === null ? '' : ` and has missed: ${awaited.missed}`}`

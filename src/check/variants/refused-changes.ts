@@ -36,6 +36,7 @@ const startedByModels: Readonly<Record<string, string>> = {
   restoration: 'change the transitions on LEADS',
   service: 'change its transitions',
   watcher: 'change its transitions',
+  watches: 'change its transitions',
 }
 
 function changedStart(made: AnyStateMachine, machine: AnyStateMachine): string | null {
@@ -44,10 +45,11 @@ function changedStart(made: AnyStateMachine, machine: AnyStateMachine): string |
   const [now, before] = [firstStates(made.root), firstStates(machine.root)]
   // A server begins in the middle of its life, and enters `down` by a crash.
   const entered = made.id === 'server' ? [made.root] : now
-  // The watcher's machine enters its first states again when a watch fires.
-  const once = made.id === 'watcher' ? entered.filter(({ type }) => type !== 'atomic') : entered
+  // These machines enter their first states again when a watch fires.
+  const isOfWatches = made.id === 'watcher' || made.id === 'watches'
+  const once = isOfWatches ? entered.filter(({ type }) => type !== 'atomic') : entered
   const changes = {
-    context: made.id !== 'watcher' && !isSameValue(made.config.context, machine.config.context),
+    context: !isOfWatches && !isSameValue(made.config.context, machine.config.context),
     initial: before.some(({ id }) => !now.some((node) => node.id === id)),
     entry: once.some(({ entry }) => entry.length > 0),
   }

@@ -1,6 +1,5 @@
 /** Plays cases on a target, each below a znode of its own, and cleans up. */
 import type { Request } from '../../../spec/vocabulary/index.js'
-import { laterService } from '../../../spec/service/later-service.js'
 import { service } from '../../../spec/service/standard-service.js'
 import { requestNames } from '../../core/wire/index.js'
 import { Coverage } from '../../compare/traces/rule-coverage.js'
@@ -167,7 +166,7 @@ export class CasesOnTarget {
     const addressOf = (server: number) => addresses[numberOf(server) - 1]!
     const isEnsemble = addresses.length > 1
     const spec = new ParallelSpec(
-      target.keepsWatchesByMode ? laterService : service,
+      service,
       { ...initial, isEnsemble },
       steps,
     )

@@ -1,11 +1,13 @@
 /** Decides whether a client may access a znode, and validates the ACLs that clients set. */
-import { type Acl, type AskedAcl, ErrorCode, type Id, openAcl } from '../../../spec/vocabulary/index.js'
+import { type Acl, type AskedAcl, ErrorCode, type Id, openAcl, Perms } from '../../../spec/vocabulary/index.js'
 import { buildSchemes, type Scheme, type SchemeOptions } from './schemes.js'
 
 /** The settings for access control. */
 interface AccessOptions extends SchemeOptions {
   /** `skipACL`: all clients may do everything. */
   readonly skipAcl: boolean
+  /** TREE-72 */
+  readonly existsNeedsRead?: boolean
 }
 
 /** The decisions about access of one server. */
@@ -33,6 +35,11 @@ export class Access {
       }
     }
     return false
+  }
+
+  /** TREE-72: whether `exists` shows a znode with this ACL. */
+  showsStat(acl: readonly Acl[], identities: readonly Id[]): boolean {
+    return this.options.existsNeedsRead !== true || this.permits(acl, Perms.READ, identities)
   }
 
   /**

@@ -1,5 +1,6 @@
 /** The authentication schemes (ACL-11): the form of their ids, and when a client's id matches an ACL's. */
 import type { Id } from '../../../spec/vocabulary/index.js'
+import { isBlock, isInBlock } from './address-blocks.js'
 import { isDistinguishedName } from './distinguished-name.js'
 
 /** A scheme that ACLs may name. `world` and `auth` are not among them, because no client has such an id. */
@@ -27,16 +28,10 @@ const digest: Scheme = {
   userOf: (id) => id.split(':')[0] ?? id,
 }
 
-/** An IPv4 address, or a block of them: `10.0.0.0/8`. */
+/** An address, or a block of them: `10.0.0.0/8`, `fd00::/8`. */
 const ip: Scheme = {
-  isValid: (id) => parseBlock(id) !== undefined,
-  matches: (clientId, aclId) => {
-    const block = parseBlock(aclId)
-    const address = parseAddress(clientId)
-    if (block === undefined || address === undefined) return false
-    // ACL-24
-    return block.bits === 0 || (address ^ block.address) >>> (32 - block.bits) === 0
-  },
+  isValid: isBlock,
+  matches: isInBlock,
   authenticated: false,
   userOf: (id) => id,
 }
@@ -55,33 +50,6 @@ const x509: Scheme = {
   matches: (clientId, aclId) => clientId === aclId,
   authenticated: true,
   userOf: (id) => id,
-}
-
-function parseAddress(text: string): number | undefined {
-  const parts = text.split('.')
-  if (parts.length !== 4) return undefined
-  let address = 0
-  for (const part of parts) {
-    const value = numberIn(part, 255)
-    if (value === undefined) return undefined
-    address = (address << 8) | value
-  }
-  return address
-}
-
-function parseBlock(text: string): { address: number; bits: number } | undefined {
-  const [before = '', ...after] = text.split('/')
-  const address = parseAddress(before)
-  if (address === undefined) return undefined
-  if (after.length === 0) return { address, bits: 32 }
-  const bits = numberIn(after.join('/'), 32)
-  return bits === undefined ? undefined : { address, bits }
-}
-
-/** ACL-43: a number as Java reads it, with any leading zeros, and a sign. */
-function numberIn(text: string, most: number): number | undefined {
-  const value = /^[+-]?\d+$/.test(text) ? Number(text) : -1
-  return value >= 0 && value <= most ? value : undefined
 }
 
 /** The schemes that a server offers besides `ip`. */

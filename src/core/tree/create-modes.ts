@@ -33,13 +33,17 @@ export function isTtlMode(flags: number): boolean {
   return flags === CreateMode.persistentWithTTL || flags === CreateMode.persistentSequentialWithTTL
 }
 
-/**
- * TREE-82: the operation of a multi's part. For a creation its flags decide, not its type. Undefined if they ask for a
- * time to live, which the part's record has no field for (TREE-83).
- */
-export function normalizePart(op: MultiOp): MultiOp | undefined {
-  if (!('flags' in op)) return op
+export const isKnownMode = (flags: number): boolean =>
+  flags >= CreateMode.persistent && flags <= CreateMode.persistentSequentialWithTTL
+
+/** TREE-83: a part can't have unknown flags, or ask for a time to live that its record has no field for. */
+export const isReadablePart = (op: MultiOp): boolean =>
+  !('flags' in op) || (isKnownMode(op.flags) && (op.op === 'createTTL' || !isTtlMode(op.flags)))
+
+/** TREE-82: the operation that a multi's part is logged as. Apache 3.8 can't apply a `create2` there (FILES-22). */
+export function normalizePart(op: MultiOp): MultiOp {
+  if (!('flags' in op) || isTtlMode(op.flags)) return op
   const { path, data, acl, flags } = op
-  if (isTtlMode(flags)) return op.op === 'createTTL' ? op : undefined
-  return { op: flags === CreateMode.container ? 'createContainer' : 'create', path, data, acl, flags }
+  const isContainer = flags === CreateMode.container || op.op === 'createContainer'
+  return { op: isContainer ? 'createContainer' : 'create', path, data, acl, flags }
 }

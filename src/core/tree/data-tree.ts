@@ -8,6 +8,7 @@ import {
   type Acl,
   type Bytes,
   type MultiResult,
+  type Request,
   OpCode,
   type Result,
   type Zxid,
@@ -54,18 +55,18 @@ export class DataTree extends ZnodeTable {
   }
 
   /** FILES-24: applies a transaction that has been agreed on. */
-  apply({ header, txn, digest }: Transaction, onChange: OnChange): Answer {
+  apply({ header, txn, digest }: Transaction, onChange: OnChange, asked?: Request): Answer {
     if (header.zxid > this.processed) this.processed = this.lastWriteZxid = header.zxid
-    const applied = this.applyTxn(header, txn, onChange)
+    const applied = this.applyTxn(header, txn, onChange, asked)
     this.digest?.applied(header.zxid, digest)
     this.nodes.heap.compact()
     return applied
   }
 
-  private applyTxn(header: TxnHeader, txn: Txn, onChange: OnChange): Answer {
+  private applyTxn(header: TxnHeader, txn: Txn, onChange: OnChange, asked?: Request): Answer {
     switch (txn.op) {
       case 'multi':
-        return { op: 'multi', results: this.applyMulti(header, txn.txns, onChange) }
+        return { op: 'multi', results: this.applyMulti(header, asAsked(txn.txns, asked), onChange) }
       case 'setACL':
         return this.setAcl(txn.path, txn.acl, txn.version)
       case 'createSession':
@@ -243,4 +244,12 @@ export class DataTree extends ZnodeTable {
     node.mtime = time
     this.changed(configPath, node)
   }
+}
+
+/** TREE-82: a part that is logged as `create` answers with a Stat if its client asked for `create2`. */
+function asAsked(parts: readonly MultiTxnPart[], asked: Request | undefined): readonly MultiTxnPart[] {
+  if (asked?.op !== 'multi') return parts
+  return parts.map((part, at) =>
+    part.op === 'create' && asked.ops[at]?.op === 'create2' ? { ...part, op: 'create2' } : part,
+  )
 }

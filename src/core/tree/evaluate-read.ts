@@ -34,7 +34,8 @@ export function read(tree: DataTree, access: Access, request: ReadRequest, by: A
   switch (request.op) {
     case 'exists':
       if (request.path.includes('\0')) return badArguments // TREE-70
-      return withNode(tree, request.path, (node) => ({ op: 'exists', stat: tree.stat(node) }))
+      return withNode(tree, request.path, (node) =>
+ access.showsStat(node.acl, by.identities) ? { op: 'exists', stat: tree.stat(node) } : noAuth)
     case 'getData': // TREE-73
       return readable(tree, access, request.path, by, (node) => ({
         op: 'getData',

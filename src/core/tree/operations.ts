@@ -2,7 +2,6 @@
  * Validates each write and computes its changes. The order of the checks is part of the protocol: clients see which error wins.
  */
 import {
-  CreateMode,
   ErrorCode,
   Perms,
   type Acl,
@@ -20,7 +19,7 @@ import { successor, type ExpectedZnode, type OutstandingChanges } from './outsta
 import { containerOwner, isValidTtl, kindOf, ownerOfTtl } from './ephemeral-owner.js'
 import { configPath, parentOf, pathProblem, specialPaths } from './paths.js'
 import { exceedsHardLimit, limitPath, parseQuota, statPath } from './quota.js'
-import { isEphemeralMode, isSequential, isTtlMode } from './create-modes.js'
+import { isEphemeralMode, isKnownMode, isSequential, isTtlMode } from './create-modes.js'
 import type { MultiTxnPart, Txn } from './txn.js'
 
 /** The sender of a write. */
@@ -78,8 +77,7 @@ export class Operations {
 
   create(op: Extract<MultiOp, { flags: number }>, by: Requester, place: Place): MultiTxnPart {
     const { flags } = op
-    if (flags < CreateMode.persistent || flags > CreateMode.persistentSequentialWithTTL)
-      refuse(ErrorCode.BadArguments) // TREE-30
+    if (!isKnownMode(flags)) refuse(ErrorCode.BadArguments) // TREE-30
     const ttl = op.op === 'createTTL' ? op.ttl : -1n
     if (isTtlMode(flags)) {
       if (!this.tree.options.extendedTypes) refuse(ErrorCode.Unimplemented) // TREE-31

@@ -3,7 +3,7 @@ import { ErrorCode, type MultiOp, OpCode, type Request } from '../../../spec/voc
 import type { Access } from '../acl/access.js'
 import type { DataTree } from './data-tree.js'
 import { OutstandingChanges } from './outstanding.js'
-import { normalizePart } from './create-modes.js'
+import { isReadablePart, normalizePart } from './create-modes.js'
 import {
   Operations,
   type Place,
@@ -78,6 +78,7 @@ export class Preparer {
 
   // TREE-80, TREE-81: all parts or none, each after the changes of those before it.
   private multi(ops: readonly MultiOp[], by: Requester, place: Place): Txn {
+    if (!ops.every(isReadablePart)) return { op: 'error', err: ErrorCode.MarshallingError } // TREE-83
     const mark = this.outstanding.mark()
     const txns: MultiTxnPart[] = []
     let failed = false
@@ -86,13 +87,8 @@ export class Preparer {
         txns.push({ op: 'error', err: ErrorCode.RuntimeInconsistency })
         continue
       }
-      const part = normalizePart(op)
-      if (part === undefined) {
-        this.outstanding.rollback(mark)
-        return { op: 'error', err: ErrorCode.MarshallingError } // TREE-83
-      }
       try {
-        txns.push(this.part(part, by, place))
+        txns.push(this.part(normalizePart(op), by, place))
       } catch (refusal) {
         if (!(refusal instanceof Refusal)) throw refusal
         failed = true

@@ -1,4 +1,4 @@
-/** The state machine of one connection's watch on one path. */
+/** The state machine of one connection's watch on one path, in one table. */
 import { setup } from 'xstate'
 import { methodsOf } from '../machine/methods-of.js'
 
@@ -7,9 +7,6 @@ export interface WatchContext {
   /** Adds the watch to the table, and removes it. */
   enter(): void
   leave(): void
-  /** From now on, and no longer, paths below have to be looked up. */
-  reachBelow(): void
-  reachNoMore(): void
   /** Notifies the watch's connection. */
   hit(): void
 }
@@ -46,8 +43,6 @@ export const watchMachine = setup({
       on: {
         CHANGED: { target: 'absent', actions: ['hit', 'leave'], meta: { rule: 'WATCHER-36' } },
         CHILDREN_CHANGED: { target: 'absent', actions: ['hit', 'leave'], meta: { rule: 'WATCHER-36' } },
-        SET_PERSISTENT: { target: 'persistent', meta: { rule: 'WATCHER-12' } },
-        SET_RECURSIVE: { target: 'recursive', meta: { rule: 'WATCHER-12' } },
         REMOVE: { target: 'absent', actions: 'leave', meta: { rule: ['WATCHER-51', 'WATCHER-70'] } },
       },
     },
@@ -55,20 +50,14 @@ export const watchMachine = setup({
       on: {
         CHANGED: { actions: 'hit', meta: { rule: 'WATCHER-34' } },
         CHILDREN_CHANGED: { actions: 'hit', meta: { rule: 'WATCHER-33' } },
-        SET_STANDARD: { target: 'standard', meta: { rule: 'WATCHER-12' } },
-        SET_RECURSIVE: { target: 'recursive', meta: { rule: 'WATCHER-12' } },
         REMOVE: { target: 'absent', actions: 'leave', meta: { rule: ['WATCHER-51', 'WATCHER-70'] } },
       },
     },
     // CHILDREN_CHANGED is not for it: it fires for the child itself (WATCHER-34).
     recursive: {
-      entry: 'reachBelow',
-      exit: 'reachNoMore',
       on: {
         CHANGED: { actions: 'hit', meta: { rule: 'WATCHER-34' } },
         CHANGED_BELOW: { actions: 'hit', meta: { rule: 'WATCHER-34' } },
-        SET_STANDARD: { target: 'standard', meta: { rule: 'WATCHER-12' } },
-        SET_PERSISTENT: { target: 'persistent', meta: { rule: 'WATCHER-12' } },
         REMOVE: { target: 'absent', actions: 'leave', meta: { rule: ['WATCHER-51', 'WATCHER-70'] } },
       },
     },

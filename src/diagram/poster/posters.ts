@@ -16,7 +16,7 @@ export const posters: Readonly<Record<string, PosterStyle>> = {
   localSession: { colour: 'client' },
   client: { colour: 'client' },
   watchLife: { colour: 'client' },
-  watcher: { colour: 'client' },
+  watches: { colour: 'client' },
   permission: { colour: 'client' },
   identities: { colour: 'client' },
   acl: { colour: 'client' },

@@ -24,6 +24,12 @@ export function acceptsTls({ secureClientPort, clientPortUnification }: ServerCo
   return secureClientPort !== null || clientPortUnification
 }
 
+/** Where Apache's releases differ, the server has the additions of 3.9. It has the refusals only with `release=3.9`. */
+export function behaviourOf({ release }: Pick<ServerConfig, 'release'>) {
+  const additions = { keepsWatchesByMode: true, tellsZxid: true, multiKeepsTypes: true, takesIpv6: true }
+  return { ...additions, existsNeedsRead: release === '3.9', findsAnyWatch: release !== '3.9' }
+}
+
 /** SESSION-21: the session timeouts that a server grants, where -1 has been resolved. */
 export function sessionTimeouts(config: ServerConfig): { min: number; max: number } {
   return {

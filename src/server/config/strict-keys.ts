@@ -7,7 +7,7 @@ import { refusedKeys } from './refused-keys.js'
 /** Keys that keep clients or servers out, or limit what they may do. */
 const restricting = [
   /^(enforce\.auth\.|quorum\.auth\.|sslQuorum$|portUnification$|secureClientPort|java\.security\.)/,
-  /^(sessionRequireClientSASLAuth|requireClientAuthScheme|sasl\.serverconfig|security\.auth_to_local|enforceQuota)$/,
+  /^(sessionRequireClientSASLAuth|requireClientAuthScheme|sasl\.serverconfig|security\.auth_to_local|enforceQuota|release)$/,
   /^ssl\.(?!.*(handshakeDetectionTimeoutMillis|sslProvider)$)/,
   /^(clientPortAddress|metricsProvider\.httpHost|admin\.(enableServer|forceHttps|needClientAuth|serverAddress))$/,
 ]

@@ -94,16 +94,17 @@ export class Replies {
     const watchers = this.context.parts.state.watches.fire(type, path)
     if (watchers === undefined) return
     this.writes.fired(type, watchers.size)
-    for (const watcher of watchers) this.deliver(watcher, eventOf(type, path), acl)
+    const { lastZxid } = this.context.parts.state // WATCHER-37
+    for (const watcher of watchers) this.deliver(watcher, eventOf(type, path), lastZxid, acl)
   }
 
   /** SERVICE-40, SERVICE-46: sends the event of a watch. WATCHER-39: not to clients that may not read the znode. */
-  private readonly deliver: Deliver = (id, event, acl) => {
+  private readonly deliver: Deliver = (id, event, zxid, acl) => {
     const connection = this.connectionOf(id)
     if (connection === undefined || connection.isOver) return
     const { access } = this.context.parts.state
     if (acl !== undefined && !access.permits(acl, Perms.READ, connection.identities)) return
-    const notification = { zxid: -1n, event }
+    const notification = { zxid, event }
     const out = this.context.outlet.of(connection)
     const before = out.position
     writeNotification(out, notification)

@@ -9,7 +9,7 @@ import {
   type WatchesToSet,
 } from '../../../spec/vocabulary/index.js'
 import type { DataTree } from '../../core/tree/data-tree.js'
-import { Mode, type Table, type WatchTable } from '../../core/watcher/watchers-by-path.js'
+import type { Table, WatchTable } from '../../core/watcher/watchers-by-path.js'
 import type { ConnectionNumber } from '../effects.js'
 import { done, type Outcome } from './outcome.js'
 
@@ -17,6 +17,8 @@ export class WatchRequests {
   constructor(
     private readonly tree: DataTree,
     private readonly watches: WatchTable,
+    /** WATCHER-53 */
+    private readonly findsAnyWatch: boolean,
   ) {}
 
   /** WATCHER-20, WATCHER-22, WATCHER-23: the watch that a read sets. */
@@ -28,34 +30,35 @@ export class WatchRequests {
     this.watches.add(op === 'exists' || op === 'getData' ? 'data' : 'child', path, connection)
   }
 
-  addWatch(path: string, number: number, connection: ConnectionNumber): Outcome {
-    const mode = modes.get(number)
-    if (mode === undefined) return { err: ErrorCode.MarshallingError } // WATCHER-26
-    this.addToBoth(path, connection, mode)
+  addWatch(path: string, mode: number, connection: ConnectionNumber): Outcome {
+    const table = tableByMode.get(mode)
+    if (table === undefined) return { err: ErrorCode.MarshallingError } // WATCHER-26
+    this.watches.add(table, path, connection) // WATCHER-25
     return done.addWatch
   }
 
-  // WATCHER-25
-  private addToBoth(path: string, connection: ConnectionNumber, mode: Mode): void {
-    this.watches.add('child', path, connection, mode)
-    this.watches.add('data', path, connection, mode)
-  }
-
   // WATCHER-50, WATCHER-52
-  checkWatches(path: string, type: number): Outcome {
-    const tables = tablesOf(type)
+  checkWatches(path: string, type: number, connection: ConnectionNumber): Outcome {
+    const tables = tablesByType.get(type)
     if (tables === undefined) return { err: ErrorCode.MarshallingError }
-    return tables.some((table) => this.watches.isWatched(table, path))
-      ? done.checkWatches
-      : { err: ErrorCode.NoWatcher }
+    const isFound = this.isLenient(type)
+      ? [...tables, ...lasting].some((table) => this.watches.isWatched(table, path))
+      : tables.some((table) => this.watches.isWatched(table, path, connection))
+    return isFound ? done.checkWatches : { err: ErrorCode.NoWatcher }
   }
 
   // WATCHER-50, WATCHER-51
   removeWatches(path: string, type: number, connection: ConnectionNumber): Outcome {
-    const tables = tablesOf(type)
+    const tables = tablesByType.get(type)
     if (tables === undefined) return { err: ErrorCode.MarshallingError }
     const removed = tables.filter((table) => this.watches.remove(table, path, connection))
-    return removed.length > 0 ? done.removeWatches : { err: ErrorCode.NoWatcher }
+    const isSpared = this.isLenient(type) && lasting.some((table) => this.watches.isWatched(table, path, connection))
+    return removed.length > 0 || isSpared ? done.removeWatches : { err: ErrorCode.NoWatcher }
+  }
+
+  /** WATCHER-53: the types that 3.8 knows succeed wherever they do there. */
+  private isLenient(type: number): boolean {
+    return this.findsAnyWatch && type <= WatcherType.any
   }
 
   /** WATCHER-60, WATCHER-65, WATCHER-83, SERVICE-43: sets a reconnected client's watches again, or sends the events that it has missed. */
@@ -86,21 +89,25 @@ export class WatchRequests {
       else if (node.pzxid > relativeZxid) notify(EventType.NodeChildrenChanged, path) // WATCHER-63
       else this.watches.add('child', path, connection)
     }
-    for (const path of persistentWatches) this.addToBoth(path, connection, Mode.persistent) // WATCHER-64
-    for (const path of persistentRecursiveWatches) this.addToBoth(path, connection, Mode.recursive)
+    for (const path of persistentWatches) this.watches.add('persistent', path, connection) // WATCHER-64
+    for (const path of persistentRecursiveWatches) this.watches.add('recursive', path, connection)
   }
 }
 
-const modes: ReadonlyMap<number, Mode> = new Map([
-  [AddWatchMode.persistent, Mode.persistent],
-  [AddWatchMode.persistentRecursive, Mode.recursive],
+const tableByMode = new Map<number, Table>([
+  [AddWatchMode.persistent, 'persistent'],
+  [AddWatchMode.persistentRecursive, 'recursive'],
 ])
 
-function tablesOf(type: number): readonly Table[] | undefined {
-  if (type === WatcherType.children) return ['child']
-  if (type === WatcherType.data) return ['data']
-  return type === WatcherType.any ? ['child', 'data'] : undefined
-}
+const lasting: readonly Table[] = ['persistent', 'recursive']
+
+const tablesByType = new Map<number, readonly Table[]>([
+  [WatcherType.children, ['child']],
+  [WatcherType.data, ['data']],
+  [WatcherType.any, ['child', 'data', ...lasting]],
+  [WatcherType.persistent, ['persistent']],
+  [WatcherType.persistentRecursive, ['recursive']],
+])
 
 export function eventOf(type: EventType, path: string): WatcherEvent {
   return { type, state: KeeperState.SyncConnected, path } // WATCHER-37, SERVICE-46

@@ -5,7 +5,7 @@ import type { Logger } from '../../base/platform/logger.js'
 import { Random } from '../../base/random/random.js'
 import type { EstablishedWith } from '../../server/ensemble/role.js'
 import { readConfig } from '../../server/config/read-config.js'
-import { sessionTimeouts } from '../../server/config/config.js'
+import { behaviourOf, sessionTimeouts } from '../../server/config/config.js'
 import { StorageError } from '../../server/storage/errors.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { RecipesInUse } from '../recipes/recipes-in-use.js'
@@ -121,6 +121,7 @@ export class SimulatedEnsemble {
     const { skipAcl, extendedTypes, enforceQuota, superDigest, tickTime, reconfigEnabled } = config
     this.settings = {
       ...{ skipAcl, extendedTypes, enforceQuota, superDigest, tickTime, reconfigEnabled },
+      ...behaviourOf(config),
       neverUsedInterval: config.containerMaxNeverUsedIntervalMs,
       minSessionTimeout: min,
       maxSessionTimeout: max,

@@ -2,22 +2,21 @@
 import test from 'ava'
 import fc from 'fast-check'
 import { EventType } from '../../../spec/vocabulary/index.js'
-import { Mode, WatchTable, type Table } from '../../../src/core/watcher/watchers-by-path.js'
+import { WatchTable, type Table } from '../../../src/core/watcher/watchers-by-path.js'
 
 interface Watch {
   readonly table: Table
   readonly path: string
   readonly watcher: number
-  readonly mode: Mode
 }
 
 /** The same in the plainest way. */
 class PlainWatches {
   watches: Watch[] = []
 
-  add(table: Table, path: string, watcher: number, mode: Mode): void {
+  add(table: Table, path: string, watcher: number): void {
     this.remove(table, path, watcher)
-    this.watches.push({ table, path, watcher, mode })
+    this.watches.push({ table, path, watcher })
   }
 
   remove(table: Table, path: string, watcher: number): boolean {
@@ -29,30 +28,29 @@ class PlainWatches {
   }
 
   fire(type: EventType, path: string): Set<number> {
-    const tables: Table[] =
-      type === EventType.NodeDeleted
-        ? ['data', 'child']
-        : [type === EventType.NodeChildrenChanged ? 'child' : 'data']
+    const ofChildren = type === EventType.NodeChildrenChanged
+    const isFor = { data: !ofChildren, child: ofChildren || type === EventType.NodeDeleted, persistent: true, recursive: !ofChildren }
     const told = new Set<number>()
-    this.watches = this.watches.filter(({ table, path: at, watcher, mode }) => {
-      if (!tables.includes(table)) return true
-      const isAbove = at === '/' ? path !== '/' : path.startsWith(`${at}/`)
-      if (mode === Mode.recursive) {
-        if (type !== EventType.NodeChildrenChanged && (at === path || isAbove)) told.add(watcher)
-        return true
-      }
-      if (at !== path) return true
+    this.watches = this.watches.filter(({ table, path: at, watcher }) => {
+      const isAbove = table === 'recursive' && (at === '/' || path.startsWith(`${at}/`))
+      if (!isFor[table] || (at !== path && !isAbove)) return true
       told.add(watcher)
-      return mode === Mode.persistent
+      return table === 'persistent' || table === 'recursive'
     })
     return told
   }
+
+  /** As Apache counts: in its two tables a watcher has a path once. */
+  get total(): number {
+    const sides = { data: ['data'], child: ['child'], persistent: ['data', 'child'], recursive: ['data'] }
+    return new Set(this.watches.flatMap(({ table, path, watcher }) => sides[table].map((side) => `${side} ${watcher} ${path}`))).size
+  }
 }
 
-const table = fc.constantFrom<Table>('data', 'child')
+const table = fc.constantFrom<Table>('data', 'child', 'persistent', 'recursive')
 const path = fc.constantFrom('/', '/a', '/a/b', '/a/b/c', '/ab', '/d')
 const watcher = fc.integer({ min: 1, max: 4 })
-const mode = fc.constantFrom(Mode.standard, Mode.standard, Mode.persistent, Mode.recursive)
+
 const type = fc.constantFrom(
   EventType.NodeCreated,
   EventType.NodeDeleted,
@@ -60,7 +58,7 @@ const type = fc.constantFrom(
   EventType.NodeChildrenChanged,
 )
 const command = fc.oneof(
-  { weight: 4, arbitrary: fc.record({ do: fc.constant('add' as const), table, path, watcher, mode }) },
+  { weight: 4, arbitrary: fc.record({ do: fc.constant('add' as const), table, path, watcher }) },
   { weight: 1, arbitrary: fc.record({ do: fc.constant('remove' as const), table, path, watcher }) },
   { weight: 1, arbitrary: fc.record({ do: fc.constant('forget' as const), watcher }) },
   { weight: 3, arbitrary: fc.record({ do: fc.constant('fire' as const), type, path }) },
@@ -73,8 +71,8 @@ test('WATCHER-12, WATCHER-34, WATCHER-35, WATCHER-36: the table notifies the sam
       const plain = new PlainWatches()
       for (const each of commands) {
         if (each.do === 'add') {
-          watches.add(each.table, each.path, each.watcher, each.mode)
-          plain.add(each.table, each.path, each.watcher, each.mode)
+          watches.add(each.table, each.path, each.watcher)
+          plain.add(each.table, each.path, each.watcher)
         } else if (each.do === 'remove') {
           const removed = watches.remove(each.table, each.path, each.watcher)
           if (removed !== plain.remove(each.table, each.path, each.watcher)) return false
@@ -86,7 +84,7 @@ test('WATCHER-12, WATCHER-34, WATCHER-35, WATCHER-36: the table notifies the sam
           const expected = plain.fire(each.type, each.path)
           if (told.length !== expected.size || told.some((who) => !expected.has(who))) return false
         }
-        if (watches.total !== plain.watches.length) return false
+        if (watches.total !== plain.total) return false
       }
       return plain.watches.every((watch) => watches.isWatched(watch.table, watch.path))
     }),
@@ -100,10 +98,10 @@ test('WATCHER-81, WATCHER-82: after all connections have closed, the table is em
     fc.property(fc.array(command, { maxLength: 40 }), (commands) => {
       const watches = new WatchTable()
       for (const each of commands)
-        if (each.do === 'add') watches.add(each.table, each.path, each.watcher, each.mode)
+        if (each.do === 'add') watches.add(each.table, each.path, each.watcher)
       for (const gone of [1, 2, 3, 4]) watches.forget(gone)
       const { connections, paths, total } = watches.summary()
-      const tables: Table[] = ['data', 'child']
+      const tables: Table[] = ['data', 'child', 'persistent', 'recursive']
       const isWatched = tables.some((each) => ['/', '/a', '/a/b'].some((at) => watches.isWatched(each, at)))
       return connections === 0 && paths === 0 && total === 0 && watches.total === 0 && !isWatched
     }),
@@ -113,10 +111,10 @@ test('WATCHER-81, WATCHER-82: after all connections have closed, the table is em
 
 test('WATCHER-34: a recursive watch fires for changes below until its connection removes it', (t) => {
   const watches = new WatchTable()
-  watches.add('data', '/', 1, Mode.recursive)
+  watches.add('recursive', '/', 1)
   t.deepEqual(watches.fire(EventType.NodeCreated, '/a/b'), new Set([1]))
   t.is(watches.fire(EventType.NodeChildrenChanged, '/a'), undefined)
-  watches.remove('data', '/', 1)
+  watches.remove('recursive', '/', 1)
   t.is(watches.fire(EventType.NodeDeleted, '/a/b'), undefined)
 })
 

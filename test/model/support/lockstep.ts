@@ -63,7 +63,8 @@ export class Lockstep {
     config: Partial<ServerConfig> = {},
   ) {
     const { tickTime, minSessionTimeout, maxSessionTimeout } = settings
-    this.bench = new Bench({ tickTime, minSessionTimeout, maxSessionTimeout, ...config })
+    const release = settings.existsNeedsRead === true ? '3.9' : null
+    this.bench = new Bench({ tickTime, minSessionTimeout, maxSessionTimeout, release, ...config })
     this.state = service.initial(settings, { now: this.bench.now })
   }
 

@@ -1,11 +1,11 @@
-/** The spec's service, in which the watcher machine itself decides what happens to each watch. */
+/** The spec's service, in which the machine of watches itself decides what happens to each watch. */
 import { transition } from 'xstate'
 import { type AbstractService, abstractService } from '../../../spec/service/abstract-service.js'
 import { standardSubmodels } from '../../../spec/service/standard-service.js'
 import type { Submodels } from '../../../spec/service/submodels.js'
 import { type Modes, noModes } from '../../../spec/watcher/watch-tables.js'
-import { type Effect, type EffectOf, notifications } from '../../../spec/watcher/watch-transitions.js'
-import { watcherMachine } from '../../../spec/watcher/watcher-machine.js'
+import { type Effect, type EffectOf, notifications } from '../../../spec/watcher/watch-events.js'
+import { watchesMachine } from '../../../spec/watcher/watches-machine.js'
 import { fire, forget, watch, type Watches } from '../../../spec/watcher/watcher-model.js'
 import type { TransitionCoverage } from '../support/transition-coverage.js'
 
@@ -13,8 +13,8 @@ export function serviceOverMachine(coverage: TransitionCoverage): AbstractServic
   const effect = machineEffect(coverage)
   const submodels: Submodels<Watches> = {
     ...standardSubmodels,
-    watch: (watches, connection, request, err, tree) =>
-      watch(watches, connection, request, err, (path) => tree.get(path), effect),
+    watch: (watches, connection, request, err, tree, settings) =>
+      watch(watches, connection, request, err, (path) => tree.get(path), effect, settings),
     fire: (watches, change) => fire(watches, change, effect),
     forget: (watches, connection) => forget(watches, connection, effect),
   }
@@ -30,9 +30,9 @@ function machineEffect(coverage: TransitionCoverage): EffectOf {
     )
     const earlier = known.get(key)
     if (earlier !== undefined) return earlier
-    const before = watcherMachine.resolveState({ value: { watching: modes }, context: {} })
-    for (const taken of watcherMachine.getTransitionData(before, event)) coverage.add(taken)
-    const [{ value }, actions] = transition(watcherMachine, before, event)
+    const before = watchesMachine.resolveState({ value: { watching: { persistent: 'none', recursive: 'none', ...modes } }, context: {} })
+    for (const taken of watchesMachine.getTransitionData(before, event)) coverage.add(taken)
+    const [{ value }, actions] = transition(watchesMachine, before, event)
     const effect = {
       modes: value === 'ended' ? noModes : (value.watching as Modes),
       tells: [...new Set(actions.map(({ type }) => notifications[type as keyof typeof notifications]))],

@@ -5,7 +5,7 @@
 import { getShortestPaths } from 'xstate/graph'
 import { AddWatchMode, ErrorCode, WatcherType } from '../../../spec/vocabulary/index.js'
 import type { Modes } from '../../../spec/watcher/watch-tables.js'
-import { type WatcherEvents, watcherMachine } from '../../../spec/watcher/watcher-machine.js'
+import { type WatcherEvents, watchesMachine } from '../../../spec/watcher/watches-machine.js'
 import { type Action, disconnect, send } from '../support/lockstep.js'
 
 interface WatcherPath {
@@ -48,7 +48,7 @@ function requests(isPresent: boolean): Caused[] {
     ...Object.entries(AddWatchMode).map(([name, mode]) =>
       byA({ type: 'ADD_WATCH', mode }, `addWatch /p mode=${name}`),
     ),
-    ...[WatcherType.children, WatcherType.data, WatcherType.any].map((kind) =>
+    ...Object.values(WatcherType).map((kind) =>
       byA({ type: 'REMOVE_WATCHES', kind }, `removeWatches /p type=${kind}`),
     ),
     entry('SET_DATA', 'data', zxids.mzxid),
@@ -89,7 +89,7 @@ const connectionLost: Caused = { type: 'CONNECTION_LOST', actions: [disconnect('
 export function watcherPaths(): readonly WatcherPath[] {
   return [true, false].flatMap((isPresent) => {
     const events = requests(isPresent)
-    return getShortestPaths(watcherMachine, {
+    return getShortestPaths(watchesMachine, {
       events,
       serializeEvent: (event) => String(events.indexOf(event as Caused)),
     }).flatMap(({ state, steps }) => {

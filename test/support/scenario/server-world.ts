@@ -230,6 +230,7 @@ export class ServerWorld implements World {
       maxSessionTimeout,
     } = this.settings
     return {
+      release: this.settings.existsNeedsRead === true ? '3.9' : null,
       skipAcl,
       extendedTypes,
       enforceQuota,

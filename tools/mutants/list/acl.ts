@@ -124,9 +124,9 @@ export const aclMutants: readonly Mutant[] = [
   },
   {
     id: 'address-block-reversed',
-    file: 'src/core/acl/schemes.ts',
-    find: '(address ^ block.address) >>> (32 - block.bits) === 0',
-    replace: '(address ^ block.address) << (32 - block.bits) === 0',
+    file: 'src/core/acl/address-blocks.ts',
+    find: '(number ^ block.address[at]) >> ignored === 0',
+    replace: '(((number ^ block.address[at]) << ignored) & (2 ** width - 1)) === 0',
     rules: ['ACL-24'],
   },
   {
@@ -153,7 +153,7 @@ export const aclMutants: readonly Mutant[] = [
   },
   {
     id: 'numbers-of-addresses-cut',
-    file: 'src/core/acl/schemes.ts',
+    file: 'src/core/acl/address-blocks.ts',
     find: '/^[+-]?\\d+$/.test(text)',
     replace: '/^\\d{1,10}$/.test(text)',
     rules: ['ACL-43'],

@@ -103,10 +103,10 @@ export const serviceMutants: readonly Mutant[] = [
     rules: ['SERVICE-38'],
   },
   {
-    id: 'notification-carries-a-zxid',
+    id: 'notification-carries-no-zxid',
     file: 'src/server/requests/replies.ts',
-    find: 'const notification = { zxid: -1n, event };',
-    replace: 'const notification = { zxid: this.context.parts.state.lastZxid, event };',
+    find: 'const notification = { zxid, event };',
+    replace: 'const notification = { zxid: -1n, event };',
     rules: ['SERVICE-46', 'WIRE-35'],
   },
   {

@@ -218,15 +218,15 @@ export const treeMutants: readonly Mutant[] = [
   {
     id: 'multi-creates-by-type',
     file: 'src/core/tree/create-modes.ts',
-    find: "op: flags === CreateMode.container ? 'createContainer' : 'create'",
+    find: "op: isContainer ? 'createContainer' : 'create'",
     replace: 'op: op.op',
     rules: ['TREE-82'],
   },
   {
     id: 'multi-makes-up-a-ttl',
     file: 'src/core/tree/create-modes.ts',
-    find: "return op.op === 'createTTL' ? op : undefined;",
-    replace: 'return op;',
+    find: "(op.op === 'createTTL' || !isTtlMode(op.flags))",
+    replace: 'true',
     rules: ['TREE-83'],
   },
   {

@@ -51,7 +51,7 @@ export const ofService: readonly Reason[] = [
   {
     rules: ['WATCHER-90', 'WATCHER-91', 'WATCHER-92'],
     forms: ['code', 'case'],
-    because: 'the server follows 3.8, and the same cases cover later releases',
+    because: 'the server follows 3.9, and the same cases cover 3.8',
   },
   {
     rules: ['SERVICE-27'],

@@ -12,12 +12,14 @@ import type { Judge } from '../../../../spec/tree/check-order.js'
 import { treeMachine } from '../../../../spec/tree/tree-machine.js'
 import { evaluateBy } from '../../../../spec/tree/tree-model.js'
 import type { Settings } from '../../../../spec/tree/tree-types.js'
-import { varied, type Variant } from '../../../../spec/variants/variant.js'
+import type { Variant } from '../../../../spec/variants/variant.js'
 import { watcherMachine } from '../../../../spec/watcher/watcher-machine.js'
+import { watchesMachine } from '../../../../spec/watcher/watches-machine.js'
 import { fire, forget, watch, type Watches } from '../../../../spec/watcher/watcher-model.js'
 import type { Coverage } from '../../coverage/coverage.js'
 import { coveredMachine } from '../../coverage/covered-steps.js'
 import { effectsOf } from '../watcher/watch-effects.js'
+import { watchRelease } from '../watcher/watch-release.js'
 import { settings, timeOut } from './plain-state.js'
 
 type Parts = Submodels<Watches>
@@ -26,12 +28,12 @@ type Parts = Submodels<Watches>
 export function serviceMachineWith(variant: Variant | undefined, coverage: Coverage): typeof serviceMachine {
   if (variant === undefined) return serviceMachine
   const changes = ({ id }: { readonly id: string }): boolean => variant.machines[id] !== undefined
-  if (![treeMachine, aclMachine, watcherMachine, sessionMachine].some(changes)) return serviceMachine
+  if (![treeMachine, aclMachine, watchesMachine, watcherMachine, sessionMachine].some(changes)) return serviceMachine
   const sessions = changes(sessionMachine) ? bySession(variant, coverage) : undefined
   const parts: Parts = {
     ...standardSubmodels,
     ...(changes(treeMachine) && byTree(variant, coverage)),
-    ...(changes(watcherMachine) && byWatcher(variant, coverage)),
+    ...([watchesMachine, watcherMachine].some(changes) && byWatcher(variant, coverage)),
     ...(sessions && { isOverdue: sessions.isOverdue }),
   }
   const all = changes(aclMachine) ? withAcl(parts, variant, coverage) : parts
@@ -69,7 +71,7 @@ function withAcl(parts: Parts, variant: Variant, coverage: Coverage): Parts {
 
 function byWatcher(variant: Variant, coverage: Coverage): Pick<Parts, 'watch' | 'fire' | 'forget'> {
   coverage.expectDifference()
-  const effect = effectsOf(varied(watcherMachine, variant), coverage).take
+  const effect = effectsOf(watchRelease(variant), coverage).take
   return {
     watch: (watches, connection, request, err, tree) =>
       watch(watches, connection, request, err, (path) => tree.get(path), effect),

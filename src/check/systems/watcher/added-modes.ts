@@ -1,10 +1,8 @@
 /** The watches that a client has in a mode that a variant adds. They follow from the requests that lead there, not from its name. */
 import { AddWatchMode } from '../../../../spec/vocabulary/index.js'
-import { type Mode, modesOf, noModes, noWatches, withModes } from '../../../../spec/watcher/watch-tables.js'
-import type { EffectOf } from '../../../../spec/watcher/watch-transitions.js'
+import { type Mode, modesOf, noModes, noWatches, type TableName as Table, withModes } from '../../../../spec/watcher/watch-tables.js'
+import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
 import { changes, happen, paths, watchActions, type WatcherStep } from './watcher-steps.js'
-
-type Table = 'data' | 'child'
 
 /** A client's watches in one table. */
 export interface Held {
@@ -42,7 +40,7 @@ function exploreModes(table: Table, effect: EffectOf): ReadonlyMap<string, Held>
     for (const step of steps) {
       const before = withModes(noWatches, paths[0], 0, { ...noModes, [table]: mode })
       const { watches, notifications } = happen(before, step, effect)
-      const next = modesOf(watches, paths[0], 0)[table]
+      const next = modesOf(watches, paths[0], 0)[table] ?? 'none'
       if (!found.has(next)) found.set(next, heldAfter(held, step, notifications.length > 0))
     }
   return found

@@ -1,8 +1,8 @@
 /** Judges a change by the watches that clients have set and the notifications that they get. */
 import type { Change } from '../../../../spec/tree/tree-types.js'
 import { statement } from '../../../../spec/notation/invariant.js'
-import { type Modes, noWatches, type Watches, withModes } from '../../../../spec/watcher/watch-tables.js'
-import type { EffectOf } from '../../../../spec/watcher/watch-transitions.js'
+import { type Modes, noModes, noWatches, setIn, type Watches, withModes } from '../../../../spec/watcher/watch-tables.js'
+import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
 import { firingInvariants } from '../../../../spec/watcher/watcher-invariants.js'
 import { fire, type Fired } from '../../../../spec/watcher/watcher-model.js'
 import { type Broken, violationsOf } from '../statements.js'
@@ -34,21 +34,21 @@ const lastingFirst = ({ lasting, hasStandard }: Held): Mode => lasting ?? (hasSt
 const standardFirst = ({ lasting, hasStandard }: Held): Mode =>
   hasStandard ? 'standard' : (lasting ?? 'none')
 
-/** @param effect that of the machine, whose modes may be a variant's own */
-export function changeJudge(effect: EffectOf) {
+/** @param effect that of the machine, whose modes may be a variant's own @param expected the spec's */
+export function changeJudge(effect: EffectOf, expected: EffectOf) {
   const held = heldBy(effect)
 
   /** The tables in the spec's modes, which have room for one watch of a client. */
   function seen(watches: AllModes, choose: (held: Held, mode: Mode) => Mode): Watches {
-    const modeIn = (modes: Modes, table: keyof Modes): Mode => {
-      const own = held(table, modes[table])
-      return own === undefined ? modes[table] : choose(own, modes[table])
+    const inSpec = (modes: Modes): Modes => {
+      const chosen = { ...noModes }
+      for (const [table, mode] of setIn(modes)) {
+        const own = held(table, mode)
+        chosen[table] = own === undefined ? mode : choose(own, mode)
+      }
+      return chosen
     }
-    return tablesOf(
-      watches.map((own) =>
-        own.map((modes) => ({ data: modeIn(modes, 'data'), child: modeIn(modes, 'child') })),
-      ),
-    )
+    return tablesOf(watches.map((own) => own.map(inSpec)))
   }
 
   return (
@@ -68,10 +68,10 @@ export function changeJudge(effect: EffectOf) {
         const had = invariant.rule === 'WATCHER-34' ? seen(before, standardFirst) : lasting
         return violationsOf([invariant], found, had, change, left, told)
       }),
-      ...violationsOf([stillNotifies], found, fire(added, change).notifications, told),
+      ...violationsOf([stillNotifies], found, fire(added, change, expected).notifications, told),
     ]
   }
 }
 
 const hasAdded = (watches: AllModes): boolean =>
-  watches.some((own) => own.some(({ data, child }) => isAdded(data) || isAdded(child)))
+  watches.some((own) => own.some((modes) => setIn(modes).some(([, mode]) => isAdded(mode))))

@@ -1,14 +1,18 @@
 /** The effects of the watcher's machine, the spec's or a variant's. Each is computed once, and compared with the spec's. */
 import { isSameValue } from '../../../core/machine/same-value.js'
-import { initialTransition } from 'xstate'
-import { type Modes, noModes } from '../../../../spec/watcher/watch-tables.js'
-import { type Effect, effectOf, notifications, tables } from '../../../../spec/watcher/watch-transitions.js'
-import { watcherMachine, type WatcherEvents } from '../../../../spec/watcher/watcher-machine.js'
+import { type AnyStateMachine, initialTransition } from 'xstate'
+import {
+  type Effect,
+  notifications,
+  type WatcherEvents,
+} from '../../../../spec/watcher/watch-events.js'
+import { type Modes, noModes, setIn, type TableName } from '../../../../spec/watcher/watch-tables.js'
 import { stepByXstate } from '../../../core/machine/by-xstate.js'
 import { refuseLostVariables } from '../../coverage/kept-variables.js'
 import type { Transition } from '../../../core/machine/structure.js'
 import { impure, MachineFailure } from '../../coverage/pure-steps.js'
 import type { Coverage } from '../../coverage/coverage.js'
+import type { WatchRelease } from './watch-release.js'
 
 /** An effect, with the spec's if that is another. */
 interface ComparedEffect extends Effect {
@@ -33,13 +37,13 @@ interface Computed {
 }
 
 /** The machine as functions with a cache: it has few states, and its context never changes. */
-export function effectsOf(machine: typeof watcherMachine, coverage: Coverage): Effects {
-  coverage.add(watcherMachine, machine)
+export function effectsOf(release: WatchRelease, coverage: Coverage): Effects {
+  coverage.add(release.usual, release.machine)
   const known = new Map<string, Computed>()
   const computed = (modes: Modes, event: WatcherEvents): Computed => {
-    const key = `${modes.data} ${modes.child} ${keyOf(event)}`
+    const key = `${modes.data} ${modes.child} ${modes.persistent} ${modes.recursive} ${keyOf(event)}`
     let kept = known.get(key)
-    if (kept === undefined) known.set(key, (kept = compute(machine, modes, event)))
+    if (kept === undefined) known.set(key, (kept = compute(release, modes, event)))
     return kept
   }
   return {
@@ -47,7 +51,7 @@ export function effectsOf(machine: typeof watcherMachine, coverage: Coverage): E
     take(modes, event) {
       const { effect, own, usual } = computed(modes, event)
       for (const taken of own) coverage.take(taken)
-      if (machine !== watcherMachine && effect.expected !== undefined) coverage.differ([...own, ...usual])
+      if (release.machine !== release.usual && effect.expected !== undefined) coverage.differ([...own, ...usual])
       return effect
     },
   }
@@ -59,19 +63,22 @@ function keyOf(event: WatcherEvents): string {
   return `${type} ${relativeZxid} ${node?.mzxid} ${node?.pzxid}`
 }
 
-function compute(machine: typeof watcherMachine, modes: Modes, event: WatcherEvents): Computed {
+const tablesIn = (machine: AnyStateMachine) => machine.root.states['watching']!.states
+
+function compute(release: WatchRelease, modes: Modes, event: WatcherEvents): Computed {
+  const { machine } = release
   const own: Transition[] = []
   const usual: Transition[] = []
   const effect = effectBy(machine, modes, event, (taken) => void own.push(taken))
   // In a mode that a variant adds, nothing happens by the spec.
-  const isOfSpec = modes.data in tables.data.states && modes.child in tables.child.states
-  const expected = isOfSpec ? effectOf(modes, event) : { modes, tells: [], rules: [] }
-  if (machine !== watcherMachine) {
+  const isOfSpec = setIn(modes).every(([table, mode]) => mode in tablesIn(release.usual)[table]!.states)
+  const expected = isOfSpec ? release.expected(modes, event) : { modes, tells: [], rules: [] }
+  if (machine !== release.usual) {
     // The effect is cached, so a random one would go unnoticed later.
     for (let left = 10; left > 0; left--)
       if (!isSameValue(effect, effectBy(machine, modes, event)))
-        throw new MachineFailure(`machine watcher, ${event.type}: ${impure}`)
-    if (isOfSpec) effectBy(watcherMachine, modes, event, (taken) => void usual.push(taken))
+        throw new MachineFailure(`machine ${machine.id}, ${event.type}: ${impure}`)
+    if (isOfSpec) effectBy(release.usual, modes, event, (taken) => void usual.push(taken))
   }
   const found = effect.rules.length > 0 ? effect : { ...effect, rules: expected.rules }
   return { effect: behavesAlike(found, expected) ? found : { ...found, expected }, own, usual }
@@ -79,17 +86,19 @@ function compute(machine: typeof watcherMachine, modes: Modes, event: WatcherEve
 
 /** Rules only explain an effect: the spec also names a rule whose guard fails, and xstate doesn't. */
 const behavesAlike = (one: Effect, other: Effect): boolean =>
-  isSameValue(one.modes, other.modes) && isSameValue(new Set(one.tells), new Set(other.tells))
+  isSameValue(setIn(one.modes), setIn(other.modes)) && isSameValue(new Set(one.tells), new Set(other.tells))
 
 function effectBy(
-  machine: typeof watcherMachine,
+  machine: AnyStateMachine,
   modes: Modes,
   event: WatcherEvents,
   see: (taken: Transition) => void = () => {},
 ): Effect {
   const [start] = initialTransition(machine)
   if (start.status === 'error') throw start.error
-  const before = machine.resolveState({ ...start, value: { watching: modes } })
+  const tables = Object.keys(tablesIn(machine)) as TableName[]
+  const watching = Object.fromEntries(tables.map((table) => [table, modes[table] ?? 'none']))
+  const before = machine.resolveState({ ...start, value: { watching } })
   const taken = machine.getTransitionData(before, event)
   taken.forEach(see)
   const rules = taken.flatMap(

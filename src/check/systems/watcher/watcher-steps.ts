@@ -3,7 +3,7 @@ import type { Change } from '../../../../spec/tree/tree-types.js'
 import { AddWatchMode, ErrorCode, EventType, WatcherType } from '../../../../spec/vocabulary/index.js'
 import * as model from '../../../../spec/watcher/watcher-model.js'
 import type { Watches } from '../../../../spec/watcher/watcher-model.js'
-import type { EffectOf } from '../../../../spec/watcher/watch-transitions.js'
+import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
 import type { TracedEvent } from '../../model/model.js'
 
 interface Node {
@@ -46,7 +46,7 @@ export const watchActions: readonly WatchAction[] = [
     kind: 'add' as const,
     mode,
   })),
-  ...[WatcherType.data, WatcherType.children, WatcherType.any].map((type) => ({
+  ...[WatcherType.data, WatcherType.children, WatcherType.any, WatcherType.persistent, WatcherType.persistentRecursive].map((type) => ({
     kind: 'remove' as const,
     type,
   })),
@@ -74,7 +74,7 @@ export function happen(
     case 'add':
       return model.addWatch(watches, connection, path, deed.mode, effect)
     case 'remove':
-      return model.removeWatches(watches, connection, path, deed.type, effect)
+      return model.removeWatches(watches, connection, path, deed.type, effect, { keepsWatchesByMode: true })
     case 'set': {
       const list = (name: typeof deed.list) => (deed.list === name ? [path] : [])
       const asked = {

@@ -53,7 +53,6 @@ export async function probe(
       askOrDefault(false, () => notifiesOfUnreadable(address, `${root}/unreadable`, patience)),
     !isMissing('multi') && askOrDefault(false, () => refusesCheck(address, `${root}/none`, patience)),
   ])
-  const { keepsWatchesByMode, ...later } = ways
   const settings = {
     ...defaultSettings,
     extendedTypes: !missing.has('ttl'),
@@ -63,10 +62,10 @@ export async function probe(
     tellsUnreadable: unreadable,
     refusesCheck: isCheckRefused,
     reconfigEnabled: isReconfigEnabled(tried),
-    ...later,
+    ...ways,
   }
   const faulty = new Map([...tried.faults].map(([name, { deviation }]) => [name, deviation!.cause!]))
-  const known = { address, addresses, settings, keepsWatchesByMode, connections }
+  const known = { address, addresses, settings, keepsWatchesByMode: ways.keepsWatchesByMode, connections }
   return { ...known, clientAddress: clientAddress ?? '127.0.0.1', missing, faulty }
 }
 

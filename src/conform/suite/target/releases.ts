@@ -1,5 +1,5 @@
 /** Differences between Apache's releases that clients can see, and which variant a target follows. */
-import { ErrorCode, openAcl, Perms, type Request } from '../../../../spec/vocabulary/index.js'
+import { ErrorCode, openAcl, Perms, type Request, WatcherType } from '../../../../spec/vocabulary/index.js'
 import { askWithin } from '../ask-within.js'
 import { creation } from '../suite-root.js'
 import { connect, disconnect } from '../suite-sessions.js'
@@ -11,10 +11,12 @@ export type Release = '3.8' | '3.9'
 export const releases: readonly Release[] = ['3.8', '3.9']
 
 export interface Behaviour {
-  /** WATCHER-92: notifications contain the write's zxid. */
+  /** WATCHER-37: notifications contain the write's zxid. */
   readonly tellsZxid: boolean
-  /** WATCHER-90: a watch of each mode on a path. */
+  /** WATCHER-12: a watch of each mode on a path. */
   readonly keepsWatchesByMode: boolean
+  /** WATCHER-53: beside that, the types of watches that 3.8 knows succeed wherever they do there. */
+  readonly findsAnyWatch: boolean
   /** TREE-72: `exists` needs READ. */
   readonly existsNeedsRead: boolean
   /** TREE-82: a `create2` in a multi answers the Stat. */
@@ -29,6 +31,7 @@ export function behaviourOf(release: Release): Behaviour {
   return {
     tellsZxid: isLater,
     keepsWatchesByMode: isLater,
+    findsAnyWatch: false,
     existsNeedsRead: true,
     multiKeepsTypes: isLater,
     takesIpv6: isLater,
@@ -58,6 +61,7 @@ export async function detectBehaviour(
   if (!isMissing('persistentWatches')) await ask({ op: 'addWatch', path, mode: 0 })
   await ask({ op: 'getData', path, watch: true })
   for (let times = 0; times < 2; times++) await ask({ op: 'setData', path, data, version: -1 })
+  const checked = isMissing('removeWatches') ? undefined : await ask({ op: 'checkWatches', path, type: WatcherType.data })
   await ask(creation(`${path}/hidden`, '', hidden))
   const existsNeedsRead = isMissing('exists')
     ? usual.existsNeedsRead
@@ -68,10 +72,12 @@ export async function detectBehaviour(
   const { err: refusal } = await ask(creation(`${path}/local`, '', local))
   await disconnect(client)
   const changes = client.heard('notification').filter(({ notification: { event } }) => event.path === path)
+  // If the read has replaced the persistent watch, the second change triggers none.
+  const keepsWatchesByMode = changes.filter(({ notification: { event } }) => event.type === 3).length > 1
   return {
     tellsZxid: changes.some(({ notification }) => notification.zxid !== -1n),
-    // If the read has replaced the persistent watch, the second change triggers none.
-    keepsWatchesByMode: changes.filter(({ notification: { event } }) => event.type === 3).length > 1,
+    keepsWatchesByMode,
+    findsAnyWatch: keepsWatchesByMode && checked?.err === ErrorCode.Ok,
     existsNeedsRead,
     multiKeepsTypes: result?.op === 'multi' && result.results[0]?.op === 'create2',
     takesIpv6: refusal === ErrorCode.Ok,

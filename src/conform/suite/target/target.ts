@@ -53,7 +53,7 @@ export interface Target {
   readonly addresses: readonly Address[]
   /** Its configuration, as far as clients can see it. */
   readonly settings: Settings
-  /** It handles watches like Apache's releases since 3.9.0 (WATCHER-90). */
+  /** It handles watches like Apache's releases since 3.9.0 (WATCHER-12). */
   readonly keepsWatchesByMode: boolean
   /** The address that it knows this machine by. */
   readonly clientAddress: string

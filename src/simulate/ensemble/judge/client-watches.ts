@@ -8,6 +8,8 @@ import {
   type Zxid,
 } from '../../../../spec/vocabulary/index.js'
 import { fire, noWatches, watch, type Watches } from '../../../../spec/watcher/watcher-model.js'
+import { tableIn, type TableName, tableNames } from '../../../../spec/watcher/watch-tables.js'
+import { watchesEffect } from '../../../../spec/watcher/watches-machine.js'
 import { nameOf } from '../../../compare/traces/format-event.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import type { SpecOrder } from './spec-order.js'
@@ -46,24 +48,21 @@ export class ClientWatches {
 
   /** The request that a reconnected client sends; undefined without watches. */
   reconnected(lastSeen: Zxid): SetWatches | undefined {
-    const { data, child } = this.watches
-    const paths = (table: typeof data, mode: string) =>
-      [...table].flatMap(([path, modes]) => (modes.get(client) === mode ? [path] : []))
-    const both = (mode: string) => [...new Set([...paths(data, mode), ...paths(child, mode)])]
-    const dataPaths = paths(data, 'standard')
+    const paths = (table: TableName) => [...tableIn(this.watches, table).keys()]
+    const dataPaths = paths('data')
     const request: SetWatches = {
       op: 'setWatches2',
       relativeZxid: lastSeen,
       dataWatches: dataPaths.filter((path) => !this.absent.has(path)),
       existWatches: dataPaths.filter((path) => this.absent.has(path)),
-      childWatches: paths(child, 'standard'),
-      persistentWatches: both('persistent'),
-      persistentRecursiveWatches: both('persistentRecursive'),
+      childWatches: paths('child'),
+      persistentWatches: paths('persistent'),
+      persistentRecursiveWatches: paths('recursive'),
     }
+    const hasWatches = tableNames.some((table) => paths(table).length > 0)
     this.due = []
     this.watches = noWatches
     this.next = this.order.commits.after(lastSeen)
-    const hasWatches = data.size + child.size > 0
     this.missed = hasWatches ? [] : undefined
     return hasWatches ? request : undefined
   }
@@ -76,7 +75,7 @@ export class ClientWatches {
     const state = this.order.at(zxid)
     // Too long ago to check: the checks continue with the next connection.
     if (state === undefined) return
-    const { watches, notifications } = watch(noWatches, client, request, 0, (path) => state.tree.get(path))
+    const { watches, notifications } = watch(noWatches, client, request, 0, (path) => state.tree.get(path), watchesEffect)
     this.watches = watches
     this.next = this.order.commits.after(zxid)
     const due = notifications.map(({ event }) => textOf(event)).join(', ')
@@ -91,7 +90,7 @@ export class ClientWatches {
   /** A client sends persistent and recursive watches one after the other, and they miss nothing (WATCHER-64). */
   private setMore(request: SetWatches, zxid: Zxid): void {
     this.reach(zxid)
-    this.watches = watch(this.watches, client, request, 0, () => undefined).watches
+    this.watches = watch(this.watches, client, request, 0, () => undefined, watchesEffect).watches
   }
 
   /** The client gets an event. */
@@ -129,7 +128,7 @@ export class ClientWatches {
   answered(request: Request, { err }: Reply): void {
     const isWatchRequest = watchRequests.has(request.op)
     if (!isWatchRequest && !('watch' in request && request.watch)) return
-    const after = watch(this.watches, client, request, err, () => undefined)
+    const after = watch(this.watches, client, request, err, () => undefined, watchesEffect, this.order.state.settings)
     if (isWatchRequest && after.err !== err)
       throw new Violation(after.rule, `${this.name}: ${request.op} returns ${err}, not ${after.err}`)
     this.watches = after.watches
@@ -144,7 +143,7 @@ export class ClientWatches {
     if (commit === undefined) return false
     this.next++
     for (const change of commit.changes) {
-      const { watches, notifications } = fire(this.watches, change)
+      const { watches, notifications } = fire(this.watches, change, watchesEffect)
       this.watches = watches
       for (const { event } of notifications)
         this.due.push({ event, zxid: commit.zxid, isUnordered: commit.endsSession })

@@ -1,6 +1,7 @@
 /** Draws the service as clients see it: one tree on all servers. */
 import type { Service } from '../../../../spec/service/service-state.js'
 import type { Tree } from '../../../../spec/tree/tree-types.js'
+import { tableIn, tableNames } from '../../../../spec/watcher/watch-tables.js'
 import type { Watches } from '../../../../spec/watcher/watcher-model.js'
 import type { Acl, SessionId } from '../../../../spec/vocabulary/index.js'
 import type { ClientPicture, Picture, ServerPicture, Znode, ClientMood } from '../picture.js'
@@ -59,8 +60,8 @@ function drawClient(
   timeOut: number,
 ): ClientPicture {
   const own = sessions.get(session)
-  const watched = [watches.data, watches.child].flatMap((table) =>
-    [...table].flatMap(([path, watchers]) => (connection !== null && watchers.has(connection) ? [path] : [])),
+  const watched = tableNames.flatMap((table) =>
+    [...tableIn(watches, table)].flatMap(([path, watchers]) => (connection !== null && watchers.has(connection) ? [path] : [])),
   )
   return {
     name,

@@ -1,13 +1,13 @@
 /** Watches as Apache's releases from 3.9.0 on keep them: what differs from `watcher-model.ts`, and nothing else. */
 import test from 'ava'
-import { AddWatchMode, ErrorCode, type Request, WatcherType } from '../../../spec/vocabulary/index.js'
+import { AddWatchMode, ErrorCode, type Request, WatcherType } from '../../spec/vocabulary/index.js'
 import {
   fireByMode,
   forgetByMode,
   noWatchesByMode,
   watchByMode,
   type WatchesByMode,
-} from '../../../spec/watcher/watches-by-mode.js'
+} from '../../src/earlier/watches-by-mode.js'
 
 const path = '/a'
 const ask = (watches: WatchesByMode, request: Request, connection = 1) =>
@@ -29,14 +29,14 @@ function told(watches: WatchesByMode, changes = 3): number {
   return count
 }
 
-test('WATCHER-90: a read leaves a persistent watch where it is, and its own is used up beside it', (t) => {
+test('WATCHER-12: a read leaves a persistent watch where it is, and its own is used up beside it', (t) => {
   t.is(told(after(read)), 1)
   t.is(told(after(add(AddWatchMode.persistent), read)), 3)
   t.is(told(after(read, add(AddWatchMode.persistentRecursive), add(AddWatchMode.persistent))), 3)
   t.is(told(forgetByMode(after(add(AddWatchMode.persistent), read), 1)), 0)
 })
 
-test('WATCHER-91: types 1 and 2 name standard watches, 4 and 5 the others by mode, 3 all', (t) => {
+test('WATCHER-50: types 1 and 2 name standard watches, 4 and 5 the others by mode, 3 all', (t) => {
   const both = after(add(AddWatchMode.persistent), read)
   t.is(told(ask(both, remove(WatcherType.data)).watches), 3)
   t.is(told(ask(both, remove(4)).watches), 1)
@@ -45,7 +45,7 @@ test('WATCHER-91: types 1 and 2 name standard watches, 4 and 5 the others by mod
   t.is(ask(after(add(AddWatchMode.persistent)), remove(WatcherType.data)).err, ErrorCode.NoWatcher)
 })
 
-test('WATCHER-91: nobody sees the watches of another connection', (t) => {
+test('WATCHER-50: nobody sees the watches of another connection', (t) => {
   const check: Request = { op: 'checkWatches', path, type: WatcherType.any }
   t.is(ask(after(read), check).err, ErrorCode.Ok)
   t.is(ask(after(read), check, 2).err, ErrorCode.NoWatcher)

@@ -1,6 +1,6 @@
-/** The service as later releases are: what one client sees of the difference. */
+/** The service as Apache 3.9 and as 3.8: what one client sees of the difference. */
 import test from 'ava'
-import { laterService } from '../../../spec/service/later-service.js'
+import { service } from '../../../spec/service/standard-service.js'
 import type { ServiceEvent } from '../../../spec/service/service-events.js'
 import { emptyTree, evaluate } from '../../../spec/tree/tree-model.js'
 import type { Settings } from '../../../spec/tree/tree-types.js'
@@ -9,10 +9,10 @@ import { defaultSettings } from '../../../spec/tree/default-settings.js'
 
 /** What one client is told, who asks for all of it. */
 function told(settings: Partial<Settings>, ...requests: readonly Request[]): readonly string[] {
-  let state = laterService.initial({ ...defaultSettings, ...settings })
+  let state = service.initial({ ...defaultSettings, ...settings })
   const heard: string[] = []
   const take = (event: ServiceEvent): void => {
-    const step = laterService.step(state, event)
+    const step = service.step(state, event)
     if (!step.ok) throw new Error(step.why)
     state = step.state
     for (const output of step.outputs)
@@ -38,21 +38,29 @@ const read: Request = { op: 'getData', path: '/a', watch: true }
 const watchAll: Request = { op: 'addWatch', path: '/a', mode: 0 }
 const change: Request = { op: 'setData', path: '/a', data: null, version: -1 }
 
-test('WATCHER-90, WATCHER-92: a read leaves the persistent watch, and notifications tell the write’s zxid', (t) => {
+test('WATCHER-12, WATCHER-90, WATCHER-92: a read leaves the persistent watch, and notifications have a zxid, except in 3.8', (t) => {
   const requests = [create(31), watchAll, read, change, change] as const
   const { NodeDataChanged } = EventType
-  t.deepEqual(told({ tellsZxid: true }, ...requests), [`${NodeDataChanged} 3`, `${NodeDataChanged} 4`])
-  t.deepEqual(told({}, ...requests), [`${NodeDataChanged} -1`, `${NodeDataChanged} -1`])
+  t.deepEqual(told({}, ...requests), [`${NodeDataChanged} 3`, `${NodeDataChanged} 4`])
+  t.deepEqual(told({ keepsWatchesByMode: false, tellsZxid: false }, ...requests), [`${NodeDataChanged} -1`])
 })
 
-test('TREE-72: exists needs READ where later releases are followed', (t) => {
+test('WATCHER-51, WATCHER-53, WATCHER-91: the type for data takes half of a persistent watch only in 3.8', (t) => {
+  const requests = [create(31), watchAll, { op: 'removeWatches', path: '/a', type: 2 }, change] as const
+  const notification = `${EventType.NodeDataChanged} 3`
+  t.deepEqual(told({}, ...requests), [`error ${ErrorCode.NoWatcher}`, notification])
+  t.deepEqual(told({ findsAnyWatch: true }, ...requests), [notification])
+  t.deepEqual(told({ keepsWatchesByMode: false }, ...requests), [])
+})
+
+test('TREE-72: exists needs READ, except in early releases', (t) => {
   const look: Request = { op: 'exists', path: '/a', watch: false }
-  t.deepEqual(told({}, create(30), look), [])
-  t.deepEqual(told({ existsNeedsRead: true }, create(30), look), [`error ${ErrorCode.NoAuth}`])
-  t.deepEqual(told({ existsNeedsRead: true }, create(31), look), [])
+  t.deepEqual(told({ existsNeedsRead: false }, create(30), look), [])
+  t.deepEqual(told({}, create(30), look), [`error ${ErrorCode.NoAuth}`])
+  t.deepEqual(told({}, create(31), look), [])
 })
 
-test('TREE-82: a create2 in a multi answers the Stat where later releases are followed, and flags are read first', (t) => {
+test('TREE-82: a create2 in a multi answers the Stat, and flags are read first, except in 3.8', (t) => {
   const part = { op: 'create2', path: '/a', data: null, acl: openAcl, flags: 0 } as const
   const results = (settings: Partial<Settings>, ...ops: readonly MultiOp[]) => {
     const by = { sessionId: 1n, identities: [] }
@@ -60,9 +68,9 @@ test('TREE-82: a create2 in a multi answers the Stat where later releases are fo
     const { err, result } = evaluate(emptyTree(), { op: 'multi', ops }, by, { zxid: 1n, now: 0 }, all)
     return result?.op === 'multi' ? result.results.map(({ op }) => op) : err
   }
-  t.deepEqual(results({}, part), ['create'])
-  t.deepEqual(results({ multiKeepsTypes: true }, part), ['create2'])
-  t.deepEqual(results({ multiKeepsTypes: true }, { ...part, op: 'create' }), ['create'])
-  t.deepEqual(results({}, part, { ...part, flags: 9 }), ['error', 'error'])
-  t.is(results({ multiKeepsTypes: true }, part, { ...part, flags: 9 }), ErrorCode.MarshallingError)
+  t.deepEqual(results({ multiKeepsTypes: false }, part), ['create'])
+  t.deepEqual(results({}, part), ['create2'])
+  t.deepEqual(results({}, { ...part, op: 'create' }), ['create'])
+  t.deepEqual(results({ multiKeepsTypes: false }, part, { ...part, flags: 9 }), ['error', 'error'])
+  t.is(results({}, part, { ...part, flags: 9 }), ErrorCode.MarshallingError)
 })

@@ -1,14 +1,14 @@
-/** ZooKeeper like Apache's releases from 3.9.0 on, where clients see a difference that no setting controls: how watches are kept. */
+/** `zoospec/spec/service/later-service`: the service with the watches of Apache 3.9, whatever its settings say. */
 import {
   fireByMode,
   forgetByMode,
   noWatchesByMode,
   watchByMode,
   type WatchesByMode,
-} from '../watcher/watches-by-mode.js'
-import { abstractService } from './abstract-service.js'
-import { standardSubmodels } from './standard-service.js'
-import type { Submodels } from './submodels.js'
+} from './watches-by-mode.js'
+import { abstractService } from '../../spec/service/abstract-service.js'
+import { standardSubmodels } from '../../spec/service/standard-service.js'
+import type { Submodels } from '../../spec/service/submodels.js'
 
 const submodels: Submodels<WatchesByMode> = {
   ...standardSubmodels,

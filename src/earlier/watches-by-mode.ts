@@ -1,11 +1,8 @@
-/**
- * Watches as in Apache's releases from 3.9.0 on: a connection can have a watch of each mode on a path, and none replaces
- * another (WATCHER-90). Each mode has two tables of its own, to which the same requests and changes happen.
- */
-import { ErrorCode, type Request, WatcherType } from '../vocabulary/index.js'
-import type { Change } from '../tree/tree-types.js'
-import { type Mode, noWatches, type Watches } from './watch-tables.js'
-import { effectOf, type EffectOf } from './watch-transitions.js'
+/** `zoospec/spec/watcher/watches-by-mode`: the watches of Apache 3.9, as two tables for each mode. */
+import { ErrorCode, type Request, WatcherType } from '../../spec/vocabulary/index.js'
+import type { Change } from '../../spec/tree/tree-types.js'
+import { type Mode, noWatches, type Watches } from '../../spec/watcher/watch-tables.js'
+import { effectOf, type EffectOf } from '../../spec/watcher/watch-transitions.js'
 import {
   checkOwn,
   fire,
@@ -15,7 +12,7 @@ import {
   type ConnectionId,
   type Watched as WatchedIn,
   type ZxidsOf,
-} from './watcher-model.js'
+} from '../../spec/watcher/watcher-model.js'
 
 export type WatchesByMode = Readonly<Record<Mode, Watches>>
 type Watched = Omit<WatchedIn, 'watches'> & { readonly watches: WatchesByMode }
@@ -31,7 +28,7 @@ export const noWatchesByMode: WatchesByMode = forEachMode(() => noWatches)
 /** WATCHER-90: an event that sets a watch in another mode leaves those in this one. */
 const effectIn = forEachMode((mode): EffectOf => (modes, event) => {
   const effect = effectOf(modes, event)
-  const kept = (table: keyof Watches) =>
+  const kept = (table: 'data' | 'child') =>
     effect.modes[table] === mode || effect.modes[table] === 'none' ? effect.modes[table] : modes[table]
   return { ...effect, modes: { data: kept('data'), child: kept('child') } }
 })

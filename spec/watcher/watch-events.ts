@@ -1,0 +1,123 @@
+/** What can happen to one connection's watches on one path, the conditions on it, and the effect that transitions give it. */
+import { AddWatchMode, ErrorCode, EventType, WatcherType, type Zxid } from '../vocabulary/index.js'
+import { type Mode, type Modes, noModes, type TableName } from './watch-tables.js'
+
+export type WatcherEvents =
+  /** A read with its watch flag set has a result: an {@link ErrorCode}. */
+  | { readonly type: 'EXISTS' | 'GET_DATA' | 'GET_CHILDREN'; readonly err: number }
+  | { readonly type: 'ADD_WATCH'; readonly mode: number }
+  /** A change, at the path itself or below it. */
+  | { readonly type: Changed; readonly at: 'here' | 'below' }
+  | { readonly type: 'REMOVE_WATCHES'; readonly kind: number }
+  /** An entry of `setWatches`, with the current znode at the path. */
+  | {
+      readonly type: 'SET_DATA' | 'SET_EXIST' | 'SET_CHILD'
+      readonly relativeZxid: Zxid
+      readonly node: { readonly mzxid: Zxid; readonly pzxid: Zxid } | undefined
+    }
+  | { readonly type: 'SET_PERSISTENT' | 'SET_RECURSIVE' | 'CONNECTION_LOST' }
+
+export type Changed = 'CREATED' | 'DATA_CHANGED' | 'DELETED' | 'CHILDREN_CHANGED'
+
+/** A guard for the events that have a field. */
+const when =
+  <Field extends string>(
+    holds: (event: Extract<WatcherEvents, Readonly<Record<Field, unknown>>>) => boolean,
+  ) =>
+  ({ event }: { readonly event: WatcherEvents }): boolean =>
+    holds(event as Parameters<typeof holds>[0])
+
+const names = (type: number) => when<'kind'>(({ kind }) => kind === type || kind === WatcherType.any)
+
+export const guards = {
+  succeeds: when<'err'>(({ err }) => err === ErrorCode.Ok),
+  succeedsOrNoNode: when<'err'>(({ err }) => err === ErrorCode.Ok || err === ErrorCode.NoNode),
+  isPersistent: when<'mode'>(({ mode }) => mode === AddWatchMode.persistent),
+  isRecursive: when<'mode'>(({ mode }) => mode === AddWatchMode.persistentRecursive),
+  isHere: when<'at'>(({ at }) => at === 'here'),
+  namesData: names(WatcherType.data),
+  namesChild: names(WatcherType.children),
+  namesPersistent: names(WatcherType.persistent),
+  namesRecursive: names(WatcherType.persistentRecursive),
+  isGone: when<'node'>(({ node }) => node === undefined),
+  isThere: when<'node'>(({ node }) => node !== undefined),
+  dataChangedSince: when<'node'>(({ node, relativeZxid }) => node !== undefined && node.mzxid > relativeZxid),
+  childrenChangedSince: when<'node'>(
+    ({ node, relativeZxid }) => node !== undefined && node.pzxid > relativeZxid,
+  ),
+}
+
+/** The notifications, by the actions that send them. */
+export const notifications = {
+  tellCreated: EventType.NodeCreated,
+  tellDataChanged: EventType.NodeDataChanged,
+  tellDeleted: EventType.NodeDeleted,
+  tellChildrenChanged: EventType.NodeChildrenChanged,
+}
+
+export interface Transition {
+  readonly guard?: keyof typeof guards
+  readonly target?: string
+  readonly actions?: keyof typeof notifications
+  readonly description?: string
+  readonly meta: { readonly rule: string; readonly way?: 'normal' }
+}
+export type On = Readonly<Partial<Record<WatcherEvents['type'], Transition | readonly Transition[]>>>
+export interface Table {
+  readonly on: On
+  readonly states: Readonly<Partial<Record<Mode | 'none', { readonly description?: string; readonly on?: On }>>>
+}
+
+/** The event that an action sends: `NodeCreated` for `tellCreated`. */
+export const eventName = (action: keyof typeof notifications): string => action.replace('tell', 'Node')
+
+/** The effect of an event on a connection's watches on a path. */
+export interface Effect {
+  readonly modes: Modes
+  /** All tables together notify once of an event (WATCHER-35). */
+  readonly tells: readonly EventType[]
+  /** The rules that decided; none if the event means nothing here. */
+  readonly rules: readonly string[]
+}
+
+export type EffectOf = (modes: Modes, event: WatcherEvents) => Effect
+
+/** The effect of an event by the transitions of some tables: in each, of the first whose guard holds. */
+export const effectIn =
+  (tables: Readonly<Partial<Record<TableName, Table>>>): EffectOf =>
+  (modes, event) => {
+    if (event.type === 'CONNECTION_LOST') return { modes: noModes, tells: [], rules: ['WATCHER-70'] }
+    const after = { ...modes }
+    const tells = new Set<EventType>()
+    const decided: Transition[] = []
+    const declined: Transition[] = []
+    for (const [name, { on, states }] of Object.entries(tables) as [TableName, Table][]) {
+      const options = [states[modes[name] ?? 'none']?.on?.[event.type] ?? on[event.type] ?? []].flat()
+      const taken = options.find(({ guard }) => guard === undefined || guards[guard]({ event }))
+      if (taken?.target !== undefined) after[name] = taken.target.replace('.', '') as Mode | 'none'
+      if (taken?.actions !== undefined) tells.add(notifications[taken.actions])
+      // If no guard holds, the last transition has the rule for that.
+      if (taken === undefined) declined.push(...options.slice(-1))
+      else decided.push(taken)
+    }
+    return { modes: after, tells: [...tells], rules: [...decided, ...declined].map(({ meta }) => meta.rule) }
+  }
+
+/** The machines' actions only name a notification; the model sends it. */
+const tell = (): void => {}
+
+export const actions = {
+  tellCreated: tell,
+  tellDataChanged: tell,
+  tellDeleted: tell,
+  tellChildrenChanged: tell,
+}
+
+/** WATCHER-70 */
+export const connectionLost = {
+  CONNECTION_LOST: {
+    target: 'ended',
+    description: 'the connection ends; the client sets them again on its next one',
+    meta: { rule: 'WATCHER-70', way: 'error' },
+  },
+} as const

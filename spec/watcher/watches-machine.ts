@@ -1,0 +1,202 @@
+/**
+ * One connection's watches on one path: at most one in each of four tables, and none replaces another (WATCHER-12). The actions
+ * are its notifications. In each table the order is that of the prose: setting, removing, reconnection, and then firing.
+ */
+import { setup } from 'xstate'
+import {
+  actions,
+  connectionLost,
+  effectIn,
+  eventName,
+  guards,
+  type notifications,
+  type WatcherEvents,
+} from './watch-events.js'
+
+export type { WatcherEvents } from './watch-events.js'
+
+type Tell = keyof typeof notifications
+
+/** WATCHER-36: the change uses the watch up. */
+const firesOnce = <Action extends Tell>(tell: Action, rule: string) =>
+  ({
+    guard: 'isHere',
+    target: 'none',
+    actions: tell,
+    description: eventName(tell),
+    meta: { rule, way: 'normal' },
+  }) as const
+
+const firesHere = <Action extends Tell>(tell: Action, rule: string) =>
+  ({ guard: 'isHere', actions: tell, description: eventName(tell), meta: { rule } }) as const
+
+const firesHereAndBelow = <Action extends Tell>(tell: Action) =>
+  ({ actions: tell, description: eventName(tell), meta: { rule: 'WATCHER-34' } }) as const
+
+const setsAgain = (rule: string) =>
+  ({
+    target: '.standard',
+    description: 'setWatches, if nothing was missed',
+    meta: { rule, way: 'normal' },
+  }) as const
+
+const removes = <Guard extends keyof typeof guards>(guard: Guard, type: string) =>
+  ({
+    guard,
+    target: '.none',
+    description: `removeWatches, type ${type} or any`,
+    meta: { rule: 'WATCHER-51' },
+  }) as const
+
+/** WATCHER-10 */
+export const watchTables = {
+  data: {
+    description: 'the znode and its data',
+    initial: 'none',
+    on: {
+      EXISTS: {
+        guard: 'succeedsOrNoNode',
+        target: '.standard',
+        description: 'exists, even with NoNode',
+        meta: { rule: 'WATCHER-21', way: 'normal' },
+      },
+      GET_DATA: {
+        guard: 'succeeds',
+        target: '.standard',
+        description: 'getData',
+        meta: { rule: 'WATCHER-22', way: 'normal' },
+      },
+      REMOVE_WATCHES: removes('namesData', 'data'),
+      SET_DATA: [
+        { guard: 'isGone', actions: 'tellDeleted', meta: { rule: 'WATCHER-61' } },
+        { guard: 'dataChangedSince', actions: 'tellDataChanged', meta: { rule: 'WATCHER-61' } },
+        setsAgain('WATCHER-61'),
+      ],
+      SET_EXIST: [
+        { guard: 'isThere', actions: 'tellCreated', meta: { rule: 'WATCHER-62' } },
+        setsAgain('WATCHER-62'),
+      ],
+    },
+    states: {
+      none: {},
+      standard: {
+        description: 'fires once',
+        on: {
+          CREATED: firesOnce('tellCreated', 'WATCHER-30'),
+          DATA_CHANGED: firesOnce('tellDataChanged', 'WATCHER-31'),
+          DELETED: firesOnce('tellDeleted', 'WATCHER-32'),
+        },
+      },
+    },
+  },
+  child: {
+    description: 'its list of children',
+    initial: 'none',
+    on: {
+      GET_CHILDREN: {
+        guard: 'succeeds',
+        target: '.standard',
+        description: 'getChildren',
+        meta: { rule: 'WATCHER-23', way: 'normal' },
+      },
+      REMOVE_WATCHES: removes('namesChild', 'children'),
+      SET_CHILD: [
+        { guard: 'isGone', actions: 'tellDeleted', meta: { rule: 'WATCHER-63' } },
+        { guard: 'childrenChangedSince', actions: 'tellChildrenChanged', meta: { rule: 'WATCHER-63' } },
+        setsAgain('WATCHER-63'),
+      ],
+    },
+    states: {
+      none: {},
+      standard: {
+        description: 'fires once',
+        on: {
+          DELETED: firesOnce('tellDeleted', 'WATCHER-32'),
+          CHILDREN_CHANGED: firesOnce('tellChildrenChanged', 'WATCHER-33'),
+        },
+      },
+    },
+  },
+  persistent: {
+    description: 'the znode, its data and its list of children',
+    initial: 'none',
+    on: {
+      ADD_WATCH: {
+        guard: 'isPersistent',
+        target: '.persistent',
+        description: 'addWatch',
+        meta: { rule: 'WATCHER-25' },
+      },
+      REMOVE_WATCHES: removes('namesPersistent', 'persistent'),
+      SET_PERSISTENT: {
+        target: '.persistent',
+        description: 'a reconnected client sets it again',
+        meta: { rule: 'WATCHER-64' },
+      },
+    },
+    states: {
+      none: {},
+      persistent: {
+        description: 'fires each time',
+        on: {
+          CREATED: firesHere('tellCreated', 'WATCHER-30'),
+          DATA_CHANGED: firesHere('tellDataChanged', 'WATCHER-31'),
+          DELETED: firesHere('tellDeleted', 'WATCHER-32'),
+          CHILDREN_CHANGED: firesHere('tellChildrenChanged', 'WATCHER-33'),
+        },
+      },
+    },
+  },
+  recursive: {
+    description: 'the znode and all below it',
+    initial: 'none',
+    on: {
+      ADD_WATCH: {
+        guard: 'isRecursive',
+        target: '.persistentRecursive',
+        description: 'recursive addWatch',
+        meta: { rule: 'WATCHER-25' },
+      },
+      REMOVE_WATCHES: removes('namesRecursive', 'recursive'),
+      SET_RECURSIVE: {
+        target: '.persistentRecursive',
+        description: 'a reconnected client sets it again',
+        meta: { rule: 'WATCHER-64' },
+      },
+    },
+    states: {
+      none: {},
+      // Its client is notified of the child itself, not of its parent's changed children.
+      persistentRecursive: {
+        description: 'fires each time, here and below',
+        on: {
+          CREATED: firesHereAndBelow('tellCreated'),
+          DATA_CHANGED: firesHereAndBelow('tellDataChanged'),
+          DELETED: firesHereAndBelow('tellDeleted'),
+        },
+      },
+    },
+  },
+} as const
+
+export const watchesMachine = setup({
+  types: { events: {} as WatcherEvents },
+  guards,
+  actions,
+}).createMachine({
+  id: 'watches',
+  description: "The server's four tables: one connection's watches on one path",
+  initial: 'watching',
+  states: {
+    watching: {
+      type: 'parallel',
+      description: 'no watch replaces another; an event that fires several is sent once',
+      on: connectionLost,
+      states: watchTables,
+    },
+    ended: { type: 'final' },
+  },
+})
+
+/** The machine's effect, without xstate. */
+export const watchesEffect = effectIn(watchTables)

@@ -1,0 +1,24 @@
+/** The machine that a model runs for watches: that of today, or Apache 3.8's if a variant changes that one. */
+import type { AnyStateMachine } from 'xstate'
+import { type Variant, varied } from '../../../../spec/variants/variant.js'
+import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
+import { effectOf } from '../../../../spec/watcher/watch-transitions.js'
+import { watcherMachine } from '../../../../spec/watcher/watcher-machine.js'
+import { watchesEffect, watchesMachine } from '../../../../spec/watcher/watches-machine.js'
+import { MachineFailure } from '../../coverage/pure-steps.js'
+
+export interface WatchRelease {
+  /** The spec's machine, and the variant's. */
+  readonly usual: AnyStateMachine
+  readonly machine: AnyStateMachine
+  /** The spec's effect. */
+  readonly expected: EffectOf
+}
+
+export function watchRelease(variant: Variant | undefined): WatchRelease {
+  if (variant?.machines[watcherMachine.id] === undefined)
+    return { usual: watchesMachine, machine: varied(watchesMachine, variant), expected: watchesEffect }
+  if (variant.machines[watchesMachine.id] !== undefined)
+    throw new MachineFailure('the machines watches and watcher describe two releases; change one of them')
+  return { usual: watcherMachine, machine: varied(watcherMachine, variant), expected: effectOf }
+}

@@ -1,0 +1,49 @@
+/** The ids of the scheme `ip`: addresses of IPv4 and IPv6, and blocks of them (ACL-43). */
+
+/** Four numbers of 8 bits, or eight of 16. */
+type Address = readonly number[]
+
+const widthOf = (address: Address): number => 2 * address.length
+
+export const isBlock = (text: string): boolean => parseBlock(text) !== undefined
+
+/** ACL-24: an address is only in blocks of its own kind. */
+export function isInBlock(addressText: string, blockText: string): boolean {
+  const address = parseAddress(addressText)
+  const block = parseBlock(blockText)
+  if (address === undefined || block?.address.length !== address.length) return false
+  const width = widthOf(address)
+  return address.every((number, at) => {
+    const ignored = Math.min(width, Math.max(0, (at + 1) * width - block.bits))
+    return (number ^ block.address[at]!) >> ignored === 0
+  })
+}
+
+function parseBlock(text: string): { address: Address; bits: number } | undefined {
+  const [before = '', ...after] = text.split('/')
+  const address = parseAddress(before)
+  if (address === undefined) return undefined
+  const all = address.length * widthOf(address)
+  const bits = after.length === 0 ? all : numberIn(after.join('/'), all)
+  return bits === undefined ? undefined : { address, bits }
+}
+
+function parseAddress(text: string): Address | undefined {
+  if (text.includes(':')) return parseIpv6(text)
+  const numbers = text.split('.', 5).map((part) => numberIn(part, 255))
+  return numbers.length === 4 && numbers.every((each) => each !== undefined) ? numbers : undefined
+}
+
+function parseIpv6(text: string): Address | undefined {
+  const [head = [], tail, more] = text.split('::', 3).map((half) => (half === '' ? [] : half.split(':', 9)))
+  const zeros = 8 - head.length - (tail?.length ?? 0)
+  if (more !== undefined || (tail === undefined ? zeros !== 0 : zeros < 1)) return undefined
+  const groups = [...head, ...new Array<string>(zeros).fill('0'), ...(tail ?? [])]
+  return groups.every((group) => /^[\da-f]{1,4}$/i.test(group)) ? groups.map((group) => parseInt(group, 16)) : undefined
+}
+
+/** ACL-43: a number as Java reads it, with any leading zeros, and a sign. */
+function numberIn(text: string, most: number): number | undefined {
+  const value = /^[+-]?\d+$/.test(text) ? Number(text) : -1
+  return value >= 0 && value <= most ? value : undefined
+}

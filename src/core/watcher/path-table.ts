@@ -1,0 +1,101 @@
+/** One table of watches: the watchers of each path, and the paths of each watcher. All its watches have the same mode. */
+import { compile, type StateNumber } from '../machine/compile.js'
+import { anyOf, asKnown, hasValue, type SmallSet, valuesOf, withoutValue, withValue } from './small-set.js'
+import { type WatchContext, type WatchEvent, watchMachine } from './watch-machine.js'
+
+/** A connection's number. */
+export type Watcher = number
+
+const watch = compile(watchMachine)
+const absent = watch.stateOf('absent')
+
+const setting = {
+  standard: { type: 'SET_STANDARD' },
+  persistent: { type: 'SET_PERSISTENT' },
+  recursive: { type: 'SET_RECURSIVE' },
+} as const
+const REMOVE: WatchEvent = { type: 'REMOVE' }
+
+export class PathTable implements WatchContext {
+  readonly watchers = new Map<string, SmallSet<Watcher>>()
+  readonly paths = new Map<Watcher, SmallSet<string>>()
+  /** The state of each watch that is there. */
+  private readonly present: StateNumber
+  private readonly setting: WatchEvent
+  /** The watch that takes a step, and the watchers to notify, for the machine's actions. */
+  private path = ''
+  private watcher: Watcher = 0
+  private found: Set<Watcher> | undefined
+
+  constructor(mode: keyof typeof setting) {
+    this.present = watch.stateOf(mode)
+    this.setting = setting[mode]
+  }
+
+  has(path: string, watcher: Watcher): boolean {
+    return hasValue(this.watchers.get(path), watcher)
+  }
+
+  set(path: string, watcher: Watcher): void {
+    this.step(this.has(path, watcher) ? this.present : absent, path, watcher, this.setting) // WATCHER-12
+  }
+
+  /** Removes a watch; false if there was none. */
+  drop(path: string, watcher: Watcher): boolean {
+    if (!this.has(path, watcher)) return false
+    this.step(this.present, path, watcher, REMOVE)
+    return true
+  }
+
+  forget(watcher: Watcher): void {
+    for (const path of valuesOf(this.paths.get(watcher))) this.step(this.present, path, watcher, REMOVE)
+  }
+
+  /** Adds the watchers that a change reaches to `found`, and removes one-shot watches (WATCHER-36, WATCHER-80). */
+  trigger(path: string, change: WatchEvent, found: Set<Watcher> | undefined): Set<Watcher> | undefined {
+    if (this.watchers.size === 0) return found
+    const there = this.watchers.get(path)
+    if (there === undefined) return found
+    this.found = found
+    if (typeof there === 'number') this.step(this.present, path, there, change)
+    else for (const watcher of valuesOf(there)) this.step(this.present, path, watcher, change)
+    return this.found
+  }
+
+  /** For {@link watchMachine}. */
+  enter(): void {
+    const { path, watcher } = this
+    const there = this.watchers.get(path)
+    const other = anyOf(there)
+    // Equal paths share one string, because each request brings its own.
+    const shared = other === undefined ? path : asKnown(this.paths.get(other), path)
+    this.watchers.set(shared, withValue(there, watcher))
+    this.paths.set(watcher, withValue(this.paths.get(watcher), shared))
+  }
+
+  /** For {@link watchMachine}. */
+  leave(): void {
+    const { path, watcher } = this
+    const paths = withoutValue(this.paths.get(watcher), path)
+    if (paths === undefined) this.paths.delete(watcher)
+    else this.paths.set(watcher, paths)
+    const left = withoutValue(this.watchers.get(path), watcher)
+    if (left === undefined) {
+      this.watchers.delete(path) // WATCHER-82
+    } else {
+      this.watchers.set(path, left)
+    }
+  }
+
+  /** For {@link watchMachine}. */
+  hit(): void {
+    this.found ??= new Set()
+    this.found.add(this.watcher) // WATCHER-35
+  }
+
+  private step(from: StateNumber, path: string, watcher: Watcher, event: WatchEvent): void {
+    this.path = path
+    this.watcher = watcher
+    watch.step(from, this, event)
+  }
+}
