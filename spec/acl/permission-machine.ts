@@ -126,8 +126,7 @@ export const permissionMachine = setup({
           {
             guard: 'needsNone',
             target: 'permitted',
-            description:
-              'sync, getEphemerals and addWatch need none',
+            description: 'sync, getEphemerals and addWatch need none',
             meta: { rule },
           },
         ],

@@ -219,7 +219,14 @@ export function serveRead(service: Service, event: On<'serve'>, submodels: Submo
   const rules = ['SERVICE-25', evaluation.rule]
   if (!('watch' in request && request.watch) || from.life === 'gone')
     return say(rest, from, replyOf(waiting, rest, evaluation), rules)
-  const { watches, rule } = submodels.watch(service.watches, from.id, request, evaluation.err, service.tree, service.settings)
+  const { watches, rule } = submodels.watch(
+    service.watches,
+    from.id,
+    request,
+    evaluation.err,
+    service.tree,
+    service.settings,
+  )
   const read = { ...rest, watches }
   return say(read, from, replyOf(waiting, read, evaluation), [...rules, rule])
 }

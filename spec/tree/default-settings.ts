@@ -6,8 +6,8 @@ const additions = { keepsWatchesByMode: true, tellsZxid: true, multiKeepsTypes: 
 
 /** `compatible` has the additions of 3.9, and refuses nothing that 3.8.0 allows. zoospec's server is so by default. */
 export const releaseSettings = {
-  '3.9': { ...additions, existsNeedsRead: true, findsAnyWatch: false },
-  compatible: { ...additions, existsNeedsRead: false, findsAnyWatch: true },
+  '3.9': { ...additions, existsNeedsRead: true, refusesCheck: true, findsAnyWatch: false },
+  compatible: { ...additions, existsNeedsRead: false, refusesCheck: false, findsAnyWatch: true },
 } as const satisfies Readonly<Record<string, Partial<Settings>>>
 
 /** Those of Apache 3.9.6. */

@@ -65,7 +65,9 @@ export interface Transition {
 export type On = Readonly<Partial<Record<WatcherEvents['type'], Transition | readonly Transition[]>>>
 export interface Table {
   readonly on: On
-  readonly states: Readonly<Partial<Record<Mode | 'none', { readonly description?: string; readonly on?: On }>>>
+  readonly states: Readonly<
+    Partial<Record<Mode | 'none', { readonly description?: string; readonly on?: On }>>
+  >
 }
 
 /** The event that an action sends: `NodeCreated` for `tellCreated`. */

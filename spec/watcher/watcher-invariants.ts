@@ -56,7 +56,8 @@ export const firingInvariants: readonly FiringInvariant[] = [
     tableNames.every((table) =>
       [...tableIn(before, table)].every(([path, watchers]) =>
         [...watchers].every(
-          ([connection, mode]) => mode === 'standard' || modeIn(tableIn(after, table), path, connection) === mode,
+          ([connection, mode]) =>
+            mode === 'standard' || modeIn(tableIn(after, table), path, connection) === mode,
         ),
       ),
     ),

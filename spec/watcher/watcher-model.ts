@@ -188,7 +188,8 @@ export function removeWatches(
   const after = happen(watches, connection, path, { type: 'REMOVE_WATCHES', kind: type }, effect)
   if (after.watches !== watches) return after
   const { persistent, recursive } = modesOf(watches, path, connection)
-  const isSpared = findsAnyWatch === true && typesOf38.includes(type) && (persistent ?? recursive) !== undefined
+  const isSpared =
+    findsAnyWatch === true && typesOf38.includes(type) && (persistent ?? recursive) !== undefined
   return isSpared ? unchanged(watches, 'WATCHER-53') : refused(watches, ErrorCode.NoWatcher, 'WATCHER-51')
 }
 

@@ -26,7 +26,12 @@ export type Authenticator = (
 ) => readonly Id[] | undefined
 
 /** Called for each watch that fires. `acl`: the znode's ACL, where the client needs permission to read it. */
-export type Deliver = (connection: ConnectionNumber, event: WatcherEvent, zxid: bigint, acl?: readonly Acl[]) => void
+export type Deliver = (
+  connection: ConnectionNumber,
+  event: WatcherEvent,
+  zxid: bigint,
+  acl?: readonly Acl[],
+) => void
 
 interface StateParts {
   readonly tree: DataTree

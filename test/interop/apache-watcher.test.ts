@@ -163,7 +163,14 @@ async function walk(port: number, root: string, steps: readonly Step[]): Promise
       marks[each.who] = renewed.events.length
       watches = forget(watches, numbers[each.who]!)
       numbers = numbers.map((number, index) => (index === each.who ? Math.max(...numbers) + 1 : number))
-      const after = watch(watches, numbers[each.who]!, request, ErrorCode.Ok, (path) => stats.get(path), effect)
+      const after = watch(
+        watches,
+        numbers[each.who]!,
+        request,
+        ErrorCode.Ok,
+        (path) => stats.get(path),
+        effect,
+      )
       watches = after.watches
       expect(after.notifications)
       assert.equal((await renewed.request(request)).err, after.err)
@@ -182,13 +189,27 @@ async function walk(port: number, root: string, steps: readonly Step[]): Promise
           expect(after.notifications)
         }
       } else {
-        const after = watch(watches, numbers[each.who]!, request, reply.err, () => undefined, effect, settings)
+        const after = watch(
+          watches,
+          numbers[each.who]!,
+          request,
+          reply.err,
+          () => undefined,
+          effect,
+          settings,
+        )
         watches = after.watches
         if (request.op.endsWith('Watches') || request.op === 'addWatch')
           assert.equal(reply.err, after.err, request.op)
       }
     }
-    await compare(clients, marks, expected, each, settings.keepsWatchesByMode && each.do !== 'reconnect' ? zxids.at(-1) : -1n)
+    await compare(
+      clients,
+      marks,
+      expected,
+      each,
+      settings.keepsWatchesByMode && each.do !== 'reconnect' ? zxids.at(-1) : -1n,
+    )
   }
   await cleanUp(observer, root)
   await Promise.all([...clients, observer].map((client) => client.close()))

@@ -13,28 +13,36 @@ const settings = ['extendedTypesEnabled=true']
 // Our server's data must open in the oldest release too.
 for (const release of new Set([apacheRelease, '3.8.0'] as const)) {
   const run = ifInstalled(canRun(release), 'zookeeper', test.serial)
-  run(`a data directory goes Apache ${release}, zoospec, Apache, zoospec, with every node, Stat and ACL intact`, async (t) => {
-    const dataDir = temporaryFolder(t)
-    const config = { extendedTypes: true, fourLetterWords: ['*'], snapCount: 20, preAllocSizeInKb: 64 }
-    let before: Record<string, unknown> | undefined
-    for (const turn of ['apache', 'zoospec', 'apache', 'zoospec'] as const) {
-      const server =
-        turn === 'apache'
-          ? await startApache(dataDir, [...settings, 'snapCount=20', '4lw.commands.whitelist=*'], [], release)
-          : await startServer({ dataDir, port: 0, config })
-      try {
-        const found = await wholeTree(server.port)
-        if (before !== undefined) t.deepEqual(found, before, turn)
-        await populate(server.port, `${turn}-${Object.keys(found).length}`)
-        before = await wholeTree(server.port)
-        t.true(Object.keys(before).length > Object.keys(found).length + 8)
-        t.regex(await ask(server.port, 'mntr'), /^zk_digest_mismatches_count\t0$/m, turn)
-      } finally {
-        await server.stop()
+  run(
+    `a data directory goes Apache ${release}, zoospec, Apache, zoospec, with every node, Stat and ACL intact`,
+    async (t) => {
+      const dataDir = temporaryFolder(t)
+      const config = { extendedTypes: true, fourLetterWords: ['*'], snapCount: 20, preAllocSizeInKb: 64 }
+      let before: Record<string, unknown> | undefined
+      for (const turn of ['apache', 'zoospec', 'apache', 'zoospec'] as const) {
+        const server =
+          turn === 'apache'
+            ? await startApache(
+                dataDir,
+                [...settings, 'snapCount=20', '4lw.commands.whitelist=*'],
+                [],
+                release,
+              )
+            : await startServer({ dataDir, port: 0, config })
+        try {
+          const found = await wholeTree(server.port)
+          if (before !== undefined) t.deepEqual(found, before, turn)
+          await populate(server.port, `${turn}-${Object.keys(found).length}`)
+          before = await wholeTree(server.port)
+          t.true(Object.keys(before).length > Object.keys(found).length + 8)
+          t.regex(await ask(server.port, 'mntr'), /^zk_digest_mismatches_count\t0$/m, turn)
+        } finally {
+          await server.stop()
+        }
+        const output = { line() {}, flush: async () => {} }
+        t.is(await verifySnapshots([dataDir], output), 0, turn)
+        t.is(await verifyLogs([dataDir], output), 0, turn)
       }
-      const output = { line() {}, flush: async () => {} }
-      t.is(await verifySnapshots([dataDir], output), 0, turn)
-      t.is(await verifyLogs([dataDir], output), 0, turn)
-    }
-  })
+    },
+  )
 }

@@ -101,7 +101,8 @@ export class MixedEnsemble extends ProcessEnsemble {
 
   private command(sid: number): string {
     const kind = this.kinds[sid - 1]!
-    if (kind !== 'zoospec') return releaseCommand(kind === 'apache' ? apacheRelease : kind, ...this.javaOptions)
+    if (kind !== 'zoospec')
+      return releaseCommand(kind === 'apache' ? apacheRelease : kind, ...this.javaOptions)
     if (this.tracing === 'traced') return this.tracedCommand(sid)
     return execCommand(process.execPath, cliPath, 'serve', '{config}')
   }

@@ -123,5 +123,10 @@ function plays(name: string, start: () => Promise<TemporaryServer>, table = cell
 }
 
 plays('zoospec', () => startTemporary({ config: { extendedTypes: true } }))
-if (isApacheInstalled) plays('Apache ZooKeeper', () => startApache(undefined, ['extendedTypesEnabled=true']), apacheRelease.startsWith('3.8') ? cells.map(asIn38) : cells)
+if (isApacheInstalled)
+  plays(
+    'Apache ZooKeeper',
+    () => startApache(undefined, ['extendedTypesEnabled=true']),
+    apacheRelease.startsWith('3.8') ? cells.map(asIn38) : cells,
+  )
 else skipMissing('TREE-82 on Apache ZooKeeper', 'zookeeper')

@@ -87,8 +87,7 @@ async function outcome(port: number, op: string, record: readonly Buffer[]) {
 function onApache(row: Row): Row {
   if (!isAtLeast('3.8.7')) return row
   // Both refuse these operations from clients; `check` since ZOOKEEPER-2623.
-  if (row.op === 'check' || row.op === 'deleteContainer')
-    return { ...row, isRefused: true }
+  if (row.op === 'check' || row.op === 'deleteContainer') return { ...row, isRefused: true }
   if (!isAtLeast('3.9.6')) return row
   if (row.op === 'checkWatches') return { ...row, nullPath: 'NoWatcher' }
   if (row.op === 'multi') return { ...row, nullPath: 'MarshallingError' }
@@ -97,7 +96,12 @@ function onApache(row: Row): Row {
 }
 
 /** The connection ends, after the reply Unimplemented to a `check`. No ping follows, whose reply would race with the end. */
-async function demandRefusal(t: ExecutionContext, port: number, op: Request['op'], record: readonly Buffer[]) {
+async function demandRefusal(
+  t: ExecutionContext,
+  port: number,
+  op: Request['op'],
+  record: readonly Buffer[],
+) {
   const { frames, closed } = await talk(port, [hello(), ask(5, OpCode[op], ...record)], 3)
   const errors = frames.slice(1).map((reply) => headerOf(reply).err)
   t.deepEqual({ errors, closed }, { errors: op === 'check' ? [ErrorCode.Unimplemented] : [], closed: true })
@@ -201,5 +205,9 @@ for (const { op, touches } of rows) {
 
 plays('zoospec', () => startTemporary({ config: { maxClientCnxns: 0 } }), rows)
 if (isApacheInstalled)
-  plays('Apache ZooKeeper', () => startApache(undefined, ['maxClientCnxns=0', 'extendedTypesEnabled=true']), rows.map(onApache))
+  plays(
+    'Apache ZooKeeper',
+    () => startApache(undefined, ['maxClientCnxns=0', 'extendedTypesEnabled=true']),
+    rows.map(onApache),
+  )
 else skipMissing('Operations at a glance on Apache ZooKeeper', 'zookeeper')

@@ -77,7 +77,12 @@ for (const [declare, [title, settingsOf]] of rotate(tested, secured))
     const secrets = secretsFor(t)
     const option = `${jaas}=${secrets.jaas()}`
     const settings = [option, ...settingsOf(secrets)]
-    const ensemble = await MixedEnsemble.of(['zoospec', 'zoospec', 'apache'], settings, [], [`-D${option}`, allowsDigestMd5])
+    const ensemble = await MixedEnsemble.of(
+      ['zoospec', 'zoospec', 'apache'],
+      settings,
+      [],
+      [`-D${option}`, allowsDigestMd5],
+    )
     t.teardown(() => ensemble.stop())
     await t.notThrowsAsync(letEachLead(ensemble))
   })
@@ -175,7 +180,12 @@ tested(
     const secrets = secretsFor(t)
     const tls = secrets.tls()
     const option = `${jaas}=${secrets.jaas()}`
-    const ensemble = await MixedEnsemble.of(['zoospec', 'zoospec', 'apache'], [], [], [`-D${option}`, allowsDigestMd5])
+    const ensemble = await MixedEnsemble.of(
+      ['zoospec', 'zoospec', 'apache'],
+      [],
+      [],
+      [`-D${option}`, allowsDigestMd5],
+    )
     t.teardown(() => ensemble.stop())
     const both = [option, ...tls, 'portUnification=true']
     await change(t, ensemble, [

@@ -42,41 +42,44 @@ async function write(t: ExecutionContext, ensemble: MixedEnsemble, sid: number, 
 for (const from of apacheReleases.filter((release) => release !== currentRelease))
   for (const to of [currentRelease, 'zoospec'] as const) {
     const run = ifInstalled(canRun(from, currentRelease), 'zookeeper', test.serial)
-    run(`an ensemble goes from ${from} to ${to} server by server, and keeps its data and a session`, async (t) => {
-      t.timeout(600_000)
-      const ensemble = await MixedEnsemble.of([from, from, from], settings)
-      t.teardown(() => ensemble.stop())
-      ensemble.startAll()
-      await ensemble.untilServing(...ensemble.sids)
-      const holder = await connectClient({ port: ensemble.clientPort(1), timeOut: 600_000 })
-      t.is((await holder.request(create('/held', CreateMode.ephemeral))).err, 0)
-      holder.destroy()
-      let tree = await write(t, ensemble, 1, 'before')
+    run(
+      `an ensemble goes from ${from} to ${to} server by server, and keeps its data and a session`,
+      async (t) => {
+        t.timeout(600_000)
+        const ensemble = await MixedEnsemble.of([from, from, from], settings)
+        t.teardown(() => ensemble.stop())
+        ensemble.startAll()
+        await ensemble.untilServing(...ensemble.sids)
+        const holder = await connectClient({ port: ensemble.clientPort(1), timeOut: 600_000 })
+        t.is((await holder.request(create('/held', CreateMode.ephemeral))).err, 0)
+        holder.destroy()
+        let tree = await write(t, ensemble, 1, 'before')
 
-      for (const sid of ensemble.sids) {
-        await ensemble.kill(sid)
-        const others = ensemble.sids.filter((other) => other !== sid)
-        const leader = await ensemble.untilServing(...others)
-        t.deepEqual(await treeOf(ensemble, leader), tree, `without server ${sid}`)
-        tree = await write(t, ensemble, leader, `without-${sid}`)
-        ensemble.replace(sid, to)
-        ensemble.start(sid)
+        for (const sid of ensemble.sids) {
+          await ensemble.kill(sid)
+          const others = ensemble.sids.filter((other) => other !== sid)
+          const leader = await ensemble.untilServing(...others)
+          t.deepEqual(await treeOf(ensemble, leader), tree, `without server ${sid}`)
+          tree = await write(t, ensemble, leader, `without-${sid}`)
+          ensemble.replace(sid, to)
+          ensemble.start(sid)
+          await ensemble.untilServing(...ensemble.sids)
+          await demandEverywhere(t, ensemble, tree)
+          tree = await write(t, ensemble, sid, `through-${sid}`)
+          await demandEverywhere(t, ensemble, tree)
+        }
+
+        await ensemble.kill(...ensemble.sids)
+        ensemble.startAll()
         await ensemble.untilServing(...ensemble.sids)
         await demandEverywhere(t, ensemble, tree)
-        tree = await write(t, ensemble, sid, `through-${sid}`)
-        await demandEverywhere(t, ensemble, tree)
-      }
-
-      await ensemble.kill(...ensemble.sids)
-      ensemble.startAll()
-      await ensemble.untilServing(...ensemble.sids)
-      await demandEverywhere(t, ensemble, tree)
-      for (const sid of ensemble.sids)
-        t.true((await ask(ensemble.clientPort(sid), 'srvr')).includes(to), `server ${sid} runs ${to}`)
-      const { sessionId, passwd } = holder
-      const resumed = await connectClient({ port: ensemble.clientPort(1), sessionId, passwd })
-      t.is(resumed.sessionId, sessionId)
-      await resumed.close()
-      t.deepEqual(['/held' in tree, '/held' in (await treeOf(ensemble, 1))], [true, false])
-    })
+        for (const sid of ensemble.sids)
+          t.true((await ask(ensemble.clientPort(sid), 'srvr')).includes(to), `server ${sid} runs ${to}`)
+        const { sessionId, passwd } = holder
+        const resumed = await connectClient({ port: ensemble.clientPort(1), sessionId, passwd })
+        t.is(resumed.sessionId, sessionId)
+        await resumed.close()
+        t.deepEqual(['/held' in tree, '/held' in (await treeOf(ensemble, 1))], [true, false])
+      },
+    )
   }

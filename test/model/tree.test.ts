@@ -52,7 +52,11 @@ function implementation(rules: Settings) {
     reaping: { maxNeverUsedIntervalMs: 0 },
   })
   const apply = (transaction: Transaction, asked?: Request): Outcome => {
-    const applied = tree.apply(transaction, (type, path) => changes.push(`${changeNames.get(type)} ${path}`), asked)
+    const applied = tree.apply(
+      transaction,
+      (type, path) => changes.push(`${changeNames.get(type)} ${path}`),
+      asked,
+    )
     preparer.outstanding.applied(transaction.header.zxid)
     return outcomeOf(applied)
   }

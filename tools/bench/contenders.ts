@@ -7,7 +7,12 @@ import { promisify } from 'node:util'
 import type { Client } from '../../src/client/recording-client.js'
 import { connectClient, openClient } from '../../src/client/io/client-socket.js'
 import { freePort } from '../../src/base/io/free-ports.js'
-import { apacheJars, currentRelease, isReleaseInstalled, loggerClassPath } from '../install/apache-releases.js'
+import {
+  apacheJars,
+  currentRelease,
+  isReleaseInstalled,
+  loggerClassPath,
+} from '../install/apache-releases.js'
 
 const cli = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
 const echo = fileURLToPath(new URL('./echo.js', import.meta.url))

@@ -21,6 +21,8 @@ export interface ServerProcessOptions {
   readonly clientPort: number
   /** A member of an ensemble has one, and a file `myid`. */
   readonly sid?: number
+  /** What each start adds to the environment. */
+  readonly variables?: () => Readonly<Record<string, string>>
   /** Called when the server ends without {@link ServerProcess.kill} or {@link ServerProcess.stop}. */
   readonly onFailure?: (exitCode: number | null) => void
 }
@@ -85,7 +87,8 @@ export class ServerProcess {
 
   start(): void {
     if (this.child !== undefined) return
-    const child = startGroup(this.command, { folder: this.options.folder })
+    const { folder, variables } = this.options
+    const child = startGroup(this.command, { folder, variables: variables?.() ?? {} })
     this.latestOutput = ''
     for (const stream of [child.stdout, child.stderr])
       stream.on('data', (bytes: Buffer) => {

@@ -167,7 +167,9 @@ export function watcher(
         }
       : {}),
     view: ({ watches }) => ({
-      watches: watches.map((own) => own.map(({ awaited: _, ...modes }, path) => ({ path: paths[path], ...modes }))),
+      watches: watches.map((own) =>
+        own.map(({ awaited: _, ...modes }, path) => ({ path: paths[path], ...modes })),
+      ),
       away: watches.map((own) =>
         own.flatMap(({ awaited }, path) =>
           awaited === undefined ? [] : [{ path: paths[path], ...awaited }],

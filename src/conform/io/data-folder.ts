@@ -3,7 +3,8 @@ import { existsSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:f
 import { join } from 'node:path'
 import { FileDisk } from '../../server/io/disk/file-disk.js'
 import { type LogReader, readLog } from '../../server/storage/log/log-reader.js'
-import { sorted, versionFolder } from '../../server/storage/names.js'
+import { logHeader } from '../../server/storage/log/log-format.js'
+import { fileName, sorted, zxidOf, versionFolder } from '../../server/storage/names.js'
 import {
   headerSize,
   isSnapshotHeader,
@@ -35,6 +36,14 @@ export class DataFolder {
     return this.namesOf('log')
       .slice(-1)
       .some((name) => statSync(join(this.path, name)).size === 0)
+  }
+
+  /** Leaves the files as a crash does between the creation of the next log and its first transaction. */
+  beginLog(hasHeader: boolean): void {
+    const lastOf = (name: string) => readLog(disk, join(this.path, name), lastZxidOf)
+    const zxids = [...this.namesOf('log').map(lastOf), ...this.namesOf('snapshot').map((name) => zxidOf('snapshot', name)!)]
+    const last = zxids.reduce((one, other) => (one > other ? one : other), 0n)
+    this.write(fileName('log', last + 1n), hasHeader ? logHeader() : new Uint8Array())
   }
 
   write(name: string, bytes: Uint8Array): void {
@@ -80,4 +89,11 @@ function creates(log: LogReader, znode: string): boolean {
     if (txn.op === 'create' && txn.path === znode) return true
   }
   return false
+}
+
+function lastZxidOf(log: LogReader): bigint {
+  let last = 0n
+  if (!log.header()) return last
+  for (let found = log.next(-1n); found.kind === 'record'; found = log.next(-1n)) last = found.transaction.header.zxid
+  return last
 }

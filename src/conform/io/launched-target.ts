@@ -8,7 +8,9 @@ import { DataFolder } from './data-folder.js'
 import { RetriedProcess } from './retried-process.js'
 
 /** Short ticks, so that sessions expire soon, and the settings that cases need. */
-const usual = ['tickTime=1000', 'maxClientCnxns=0', 'extendedTypesEnabled=true', 'admin.enableServer=false']
+const usual = ['tickTime=1000', 'maxClientCnxns=0', 'extendedTypesEnabled=true', 'enforceQuota=true', 'admin.enableServer=false']
+
+const keyOf = (line: string): string => line.split('=')[0]!
 
 /** Servers are numbered from 1. */
 export class LaunchedTarget {
@@ -18,6 +20,7 @@ export class LaunchedTarget {
   private servers: readonly RetriedProcess[]
   /** The lines that {@link configure} has added to each zoo.cfg. */
   private added: readonly string[] = []
+  linesInEffect: readonly string[] = []
 
   private constructor(
     private readonly command: string,
@@ -59,6 +62,7 @@ export class LaunchedTarget {
   start = async (server: number): Promise<void> => {
     this.demandFolder()
     const started = this.servers[server - 1]!
+    this.linesInEffect = this.added
     started.start()
     await sleep(200)
     if (!started.isRunning) throw new Error(`the command ended: ${started.output || 'it printed nothing'}`)
@@ -91,12 +95,10 @@ export class LaunchedTarget {
   pause = async (server: number): Promise<void> => this.servers[server - 1]!.pause()
   resume = async (server: number): Promise<void> => this.servers[server - 1]!.resume()
 
-  renew = async (): Promise<void> => {
-    await this.killAll()
-    this.demandFolder()
-    this.servers = this.withoutData()
-    this.added = []
-    await this.startAll()
+  renew = (): Promise<void> => this.startWithoutData([])
+
+  get renewWith(): ((lines: readonly string[]) => Promise<void>) | undefined {
+    return this.configure && ((lines) => this.startWithoutData(lines))
   }
 
   /** Ends the servers and deletes their data. */
@@ -110,6 +112,15 @@ export class LaunchedTarget {
     if (this.isRemoved) throw new Error('the servers are gone for good')
   }
 
+  private async startWithoutData(lines: readonly string[]): Promise<void> {
+    await this.killAll()
+    this.demandFolder()
+    this.servers = this.withoutData()
+    this.added = []
+    this.configure?.(lines)
+    await this.startAll()
+  }
+
   private async startAll(): Promise<void> {
     await Promise.all(this.servers.map((_, at) => this.start(at + 1)))
   }
@@ -118,17 +129,24 @@ export class LaunchedTarget {
     await Promise.all(this.servers.map((server) => server.kill()))
   }
 
+  /** Apache reads the keys for containers only from Java's properties, and every JVM adds this variable to its options. */
+  private readonly variables = (): Readonly<Record<string, string>> => {
+    const lines = [...this.added, ...this.configured].filter((line) => line.startsWith('znode.container.'))
+    if (lines.length === 0) return {}
+    return { JAVA_TOOL_OPTIONS: [process.env.JAVA_TOOL_OPTIONS ?? '', ...lines.map((line) => `-D${line}`)].join(' ').trim() }
+  }
+
   /** Each call uses another folder. */
   private withoutData(): readonly RetriedProcess[] {
-    const { command, members } = this
-    const settings = [...usual, ...this.configured]
+    const { command, members, configured, variables } = this
+    const settings = [...usual.filter((line) => !configured.map(keyOf).includes(keyOf(line))), ...configured]
     const folder = join(this.folder.path, String(++this.runs))
     if (members.length > 1)
       return ensembleOptions(members, command, folder, [...settings, 'initLimit=10', 'syncLimit=5']).map(
-        (options, at) => new RetriedProcess(options, portsOfMember(members[at]!)),
+        (options, at) => new RetriedProcess({ ...options, variables }, portsOfMember(members[at]!)),
       )
     settings.unshift('clientPortAddress=127.0.0.1')
     const clientPort = members[0]!.client
-    return [new RetriedProcess({ command, folder, settings, clientPort }, [clientPort])]
+    return [new RetriedProcess({ command, folder, settings, clientPort, variables }, [clientPort])]
   }
 }

@@ -18,8 +18,11 @@
  *   the running servers serve. Without a quorum, `a: connect` tries for 3 seconds and must not get a session.
  * - `wait 3000` waits that many milliseconds, while clients ping.
  * - `expire a` waits until the session of `a` has expired; `expire a: auth digest ann:secret` does so while `a` sends only that request.
- * - `reap /x` waits until the target has deleted `/x` by itself. `a: refill /x` repeatedly creates and deletes a child of the container `/x`
- *   while the target looks for empty containers; the Stat of `/x` is undefined afterwards.
+ * - `survey /x` compares the data and the Stat of `/x` and of all znodes below it, on every server.
+ * - `snapshot` waits until every server has a snapshot of all writes so far. `begin log` adds a last log with only its header to each server,
+ *   as a crash can leave it, and `begin empty log` one without a byte. The servers must be down.
+ * - `reap /x` waits until the target has deleted `/x` by itself, and no sooner than a time to live allows. `a: refill /x` repeatedly creates
+ *   and deletes a child of the container `/x` while the target looks for empty containers; the Stat of `/x` is undefined afterwards.
  * - `a: race b /x` sets the data of `/x` many times without waiting. After each reply, `b` must find that write by `sync` and `exists`. The
  *   data and the Stat of `/x` are undefined afterwards.
  * - `keep exists /x | getData /x` opens a session for each request, and sends only that request for longer than the session's timeout. The
@@ -131,8 +134,10 @@ function command(line: string, fail: (why: string) => never): CaseCommand {
       return fail('an expiring client may only send requests')
     return { type: 'expire', client: silent, ...(asked && { asking: asked.request }) }
   }
-  const [, path] = /^reap (\/\S+)$/.exec(line) ?? []
-  if (path !== undefined) return { type: 'reaping', path }
+  const [, verb, path] = /^(reap|survey) (\/\S*)$/.exec(line) ?? []
+  if (path !== undefined) return { type: verb === 'reap' ? 'reaping' : 'surveying', path }
+  if (line === 'snapshot') return { type: 'snapshotting' }
+  if (/^begin (empty )?log$/.test(line)) return { type: 'beginningLog', hasHeader: line === 'begin log' }
   const [, writer, reader, raced] = /^(\w+): race (\w+) (\/\S+)$/.exec(line) ?? []
   if (writer !== undefined) return { type: 'racing', client: writer, reader: reader!, path: raced! }
   const [, filling, container] = /^(\w+): refill (\/\S+)$/.exec(line) ?? []

@@ -21,6 +21,12 @@ export type CaseCommand =
   | { readonly type: 'racing'; readonly client: string; readonly reader: string; readonly path: string }
   /** For each request, a new session sends only that one for longer than its timeout. */
   | { readonly type: 'keeping'; readonly requests: readonly Request[] }
+  /** Reads a znode and all below it on every server. */
+  | { readonly type: 'surveying'; readonly path: string }
+  /** Waits until every server has a snapshot of all writes so far. */
+  | { readonly type: 'snapshotting' }
+  /** Gives the servers, which are down, a last log without a transaction. */
+  | { readonly type: 'beginningLog'; readonly hasHeader: boolean }
   | ToServer
 
 /** Stops or starts a server by its number in the case, from 1; without a number, all servers. */
@@ -77,9 +83,13 @@ export function serversOf({ steps, crashes }: Case): number {
 const leastWithQuorum = 3
 
 /** How the case stops and starts servers; most cases don't. */
-export function serverActionsOf({ steps, crashes, files }: Case): readonly ServerAction[] {
-  if (crashes !== undefined || files !== undefined) return ['kill', 'start']
+export function serverActionsOf(each: Case): readonly ServerAction[] {
+  const { steps, crashes, files } = each
+  if (crashes !== undefined || files !== undefined || hasCommand(each, 'snapshotting')) return ['kill', 'start']
   return steps.flatMap(({ commands }) =>
     commands.flatMap((each) => (each.type === 'server' ? [each.action] : [])),
   )
 }
+
+export const hasCommand = ({ steps }: Case, ...types: readonly CaseCommand['type'][]): boolean =>
+  steps.some(({ commands }) => commands.some(({ type }) => types.includes(type)))

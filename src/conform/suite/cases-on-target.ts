@@ -3,10 +3,10 @@ import type { Request } from '../../../spec/vocabulary/index.js'
 import { service } from '../../../spec/service/standard-service.js'
 import { requestNames } from '../../core/wire/index.js'
 import { Coverage } from '../../compare/traces/rule-coverage.js'
-import { NoAnswer, usualPatience } from './ask-within.js'
+import { askWithin, NoAnswer, usualPatience } from './ask-within.js'
 import { playBytes } from './bytes/play-exchange.js'
 import { CaseClients } from './case-clients.js'
-import { type Case, serverActionsOf, serversOf } from './case.js'
+import { type Case, hasCommand, serverActionsOf, serversOf } from './case.js'
 import { quotas, unplaced } from './case-paths.js'
 import { CrashPlay } from './crashes/play-crashes.js'
 import { unconfigured } from './target/configured.js'
@@ -18,8 +18,11 @@ import type { Outages } from './target/outages.js'
 import { CasePlay, type Played, type PlayOptions } from './play-case.js'
 import { interrupted, type Result, skipped } from './result.js'
 import { historyRoot } from './storage/history.js'
+import { reapsOften } from './judge/reaping.js'
+import { reaping } from './storage/settings.js'
+import { configuredFor, linesFor, setsInterval } from './target/case-settings.js'
 import { playFiles } from './storage/play-files.js'
-import { type Address, type ServerControl, openTo, type Target } from './target/target.js'
+import { type Address, type Feature, openTo, type Target } from './target/target.js'
 import type { SessionIds } from './judge/session-ids.js'
 import { ParallelSpec } from './judge/parallel-spec.js'
 import type { TargetServers } from './target/target-servers.js'
@@ -45,6 +48,8 @@ interface Done {
 export class CasesOnTarget {
   private readonly playing = new Set<CaseClients>()
   private isStopped = false
+  /** Whether the servers obey the interval that the suite gives them; undefined until a case needs it. */
+  private reapsOften: boolean | undefined
 
   constructor(
     private readonly target: Target,
@@ -59,7 +64,7 @@ export class CasesOnTarget {
     const isFine = ({ result, isClean }: Done) => result.outcome !== 'broken' && isClean
     const work = () => this.playOnAll(each)
     try {
-      const { value, failure, isShared } = await (isAlone || needsTargetAlone(each, this.options.control)
+      const { value, failure, isShared } = await (isAlone || needsTargetAlone(each, this.options)
         ? outages.runAlone(work, isFine)
         : outages.run(work, isFine))
       if (failure === undefined || value?.result.outcome === 'skipped') return value!.result
@@ -93,6 +98,9 @@ export class CasesOnTarget {
         ),
         isClean: true,
       }
+    await this.side.servers.runWith(linesFor(each, this.options))
+    if (setsInterval(each, this.options) && !(await this.obeysInterval()))
+      return { result: skipped(each, `the server ignores ${reaping[0]!} in zoo.cfg and in JAVA_TOOL_OPTIONS`), isClean: true }
     // Crashes stop each server in turn, and a case that names no second server stops all.
     const stopsAll = each.crashes !== undefined || (serversOf(each) === 1 && serverActionsOf(each).length > 0)
     const rounds = stopsAll ? 1 : addresses.length
@@ -103,6 +111,15 @@ export class CasesOnTarget {
       seconds += result.seconds
       if (isLast || !isClean || result.outcome !== 'kept') return { result: { ...result, seconds }, isClean }
     }
+  }
+
+  private async obeysInterval(): Promise<boolean> {
+    const { servers, suiteRoot } = this.side
+    const { patience = usualPatience } = this.options
+    const offers = (feature: Feature) => !this.target.missing.has(feature) && !this.target.faulty.has(feature)
+    const ask = (request: Request) => askWithin(servers.clientOn(1)!, request, patience)
+    this.reapsOften ??= await reapsOften(ask, suiteRoot.root, offers)
+    return this.reapsOften
   }
 
   /** Aborts the running cases by closing their connections. */
@@ -128,7 +145,7 @@ export class CasesOnTarget {
     if (fault !== undefined) return notReached(fault)
     if (servers > addresses.length)
       return `an ensemble of ${servers} servers is needed (name all servers, or use --launch with --servers ${servers})`
-    const lack = unconfigured(each, this.target.settings, this.options.configured ?? {})
+    const lack = unconfigured(each, this.target.settings, configuredFor(each, this.options))
     if (lack !== undefined) return lack
     const { control, destructive = control?.renew !== undefined } = this.options
     if (each.destructive !== undefined && !destructive) return 'the server may be harmed (use --destructive)'
@@ -136,10 +153,13 @@ export class CasesOnTarget {
     if (actions.length === 0) return undefined
     if (control === undefined)
       return 'the server has to be stopped (use --launch, or --exec-kill and --exec-start)'
-    if ((each.files ?? each.crashes?.settings) !== undefined && control.configure === undefined)
+    const needsConfig = (each.files ?? each.crashes?.settings) !== undefined || hasCommand(each, 'snapshotting', 'beginningLog')
+    if (needsConfig && control.configure === undefined)
       return 'the suite has to configure the server (use --launch with {config})'
     if (each.files !== undefined && (addresses.length > 1 || control.dataFolderOf === undefined))
       return 'only a single server can be given files (use --launch without --servers)'
+    if (hasCommand(each, 'snapshotting', 'beginningLog') && control.dataFolderOf === undefined)
+      return "the suite has to see the server's files (use --launch with {config})"
     if (!actions.includes('pause')) return undefined
     if (addresses.length > 1) return 'only a single server can be paused'
     return control.pause === undefined
@@ -153,6 +173,7 @@ export class CasesOnTarget {
     const { suiteRoot, servers, probe, sessionIds } = this.side
     const { patience = usualPatience, coverage } = this.options
     const { addresses } = target
+    await servers.runWith(linesFor(each, this.options)) // a failed try has renewed them
     const began = performance.now()
     const needsQuotas = featuresOf(each).has('quotas')
     // If a target sends too much detail, only the rule about that fails, and the suite ignores the detail elsewhere.
@@ -165,18 +186,14 @@ export class CasesOnTarget {
     const numberOf = (server: number) => 1 + ((first + server - 1) % addresses.length)
     const addressOf = (server: number) => addresses[numberOf(server) - 1]!
     const isEnsemble = addresses.length > 1
-    const spec = new ParallelSpec(
-      service,
-      { ...initial, isEnsemble },
-      steps,
-    )
+    const spec = new ParallelSpec(service, { ...initial, isEnsemble }, steps)
     const options: PlayOptions = {
       open: (server) => openTo(addressOf(server)),
       isEnsemble,
       servers: addresses.length,
       control: (action, which) => servers.apply(action, which?.map(numberOf) ?? servers.all),
       configure: (lines) => servers.configure(lines),
-      filesOf: (server) => this.options.control?.dataFolderOf?.(numberOf(server)).listComplete() ?? [],
+      folders: () => servers.all.flatMap((server) => this.options.control?.dataFolderOf?.(numberOf(server)) ?? []),
       areServing: () => servers.areServing,
       catchUp: () => servers.areCommitting(),
       statOf: (path) => suiteRoot.statOf(path),
@@ -186,7 +203,7 @@ export class CasesOnTarget {
       patience,
       probe,
       sessionIds,
-      checkInterval: this.options.configured?.checkInterval ?? 0,
+      checkInterval: configuredFor(each, this.options).checkInterval ?? 0,
       // Half of the least timeout unless configured (SESSION-21).
       tickTime: target.settings.minSessionTimeout / 2,
     }
@@ -303,7 +320,7 @@ function needsZnode({ exchange }: Case): boolean {
 }
 
 /** Whether a case must run alone. */
-export function needsTargetAlone(each: Case, control: ServerControl | undefined): boolean {
-  if (each.exchange?.('').zxids !== undefined) return true
-  return serverActionsOf(each).length > 0 || (each.destructive !== undefined && control?.renew !== undefined)
+export function needsTargetAlone(each: Case, options: VisitOptions): boolean {
+  if (each.exchange?.('').zxids !== undefined || setsInterval(each, options)) return true
+  return serverActionsOf(each).length > 0 || (each.destructive !== undefined && options.control?.renew !== undefined)
 }

@@ -16,7 +16,10 @@ import { isOverdue } from './judge/overdue.js'
 import { type ReapingOptions, refill, untilReaped } from './judge/reaping.js'
 import type { ServerAction } from './target/target.js'
 import type { ParallelSpec } from './judge/parallel-spec.js'
-import type { Subtree } from './judge/read-subtree.js'
+import { compareSubtrees, requireEqual, type Subtree } from './judge/read-subtree.js'
+import type { DataFolder } from '../io/data-folder.js'
+import { SkippedCase } from './played-cases.js'
+import { beginLogs, causeSnapshots } from './storage/prepare-restart.js'
 import { raceSync } from './judge/sync-race.js'
 
 export interface Played {
@@ -41,8 +44,8 @@ export interface PlayOptions extends CaseClientsOptions, ReapingOptions {
   readonly control: (action: ServerAction, servers?: readonly number[]) => Promise<void>
   /** Adds lines to zoo.cfg for the next starts, instead of those of the previous call. */
   readonly configure: (lines: readonly string[]) => void
-  /** The names of a server's complete snapshots, and of its logs; none if the suite can't see them. */
-  readonly filesOf: (server: number) => readonly string[]
+  /** The snapshots and logs of each server; none if the suite can't see them. */
+  readonly folders: () => readonly DataFolder[]
   /** Whether a quorum of the servers runs. */
   readonly areServing: () => boolean
   /** Reads a znode and all below it through another connection, on the given server or on any. */
@@ -92,6 +95,7 @@ export class CasePlay {
       if (this.isSpread) await this.comparison.compare(this.clients.all, false)
       return { deviation: undefined, transcript: this.transcript }
     } catch (error) {
+      if (error instanceof SkippedCase) return { deviation: undefined, skipped: error.message, transcript: [] }
       if (!(error instanceof DeviationError)) throw error
       this.comparison.transcribe(this.clients.all)
       const isUnclear = this.clients.all.some((each) => each.isCutShort || each.wasLate)
@@ -126,6 +130,15 @@ export class CasePlay {
         break
       case 'reaping':
         await this.reap(placed(first.path, this.options.root))
+        break
+      case 'surveying':
+        await this.survey(placed(first.path, this.options.root))
+        break
+      case 'snapshotting':
+        await causeSnapshots(this.options.folders(), this.spec.zxid, this.options.catchUp)
+        break
+      case 'beginningLog':
+        beginLogs(this.options.folders(), this.options.root, first.hasHeader)
         break
       case 'refilling':
         await refill(
@@ -255,8 +268,14 @@ export class CasePlay {
 
   private async reap(path: string): Promise<void> {
     this.spec.begin()
-    await untilReaped(path, this.options)
+    await untilReaped(path, this.options, this.spec.endOfLife(path))
     this.spec.reap(path, (await this.options.statOf(parentOf(path)!))!.pzxid)
+  }
+
+  private async survey(path: string): Promise<void> {
+    const { servers, survey } = this.options
+    const found = await Promise.all(Array.from({ length: servers }, (_, at) => survey(path, at + 1)))
+    compareSubtrees(this.of.rules[0]!, this.spec.subtree(path), requireEqual(found), this.spec.times)
   }
 
   private async request(commands: readonly Ask[]): Promise<void> {

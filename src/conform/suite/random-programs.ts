@@ -5,7 +5,8 @@ import fc from 'fast-check'
 import { parseRequest } from '../../compare/scenario/scenario-command.js'
 import type { Case } from './case.js'
 import { parseCases } from './case-file.js'
-import { featuresOfRequest } from './target/features-of.js'
+import { pendingWrites } from './generated/pending-writes.js'
+import { featuresOf, featuresOfRequest } from './target/features-of.js'
 import type { Result } from './result.js'
 import type { Target } from './target/target.js'
 import { waiverOf, type Waivers } from './verdict.js'
@@ -56,7 +57,11 @@ function programsFor(
         .map(([who, whose, oddity]) => [`${who}: connect session=${whose}${oddity}`]),
     },
   )
-  return fc.array(step, { minLength: 3, maxLength: 30 })
+  const mixed = fc.array(step, { minLength: 3, maxLength: 30 })
+  const pending = pendingWrites(!missing.has('quotas')).map((lines) => [lines])
+  const [example] = fc.sample(pending, { seed: 1, numRuns: 1, unbiased: true })
+  if ([...featuresOf(caseOf(example!, 0))].some((each) => missing.has(each))) return mixed
+  return fc.oneof({ weight: 4, arbitrary: mixed }, { weight: 1, arbitrary: pending })
 }
 
 export interface RandomOptions {

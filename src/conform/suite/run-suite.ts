@@ -35,7 +35,7 @@ export async function runSuite(
       known = faults
       for (const each of faults) ended?.(each)
       const all = [...cases.entries()]
-      const alone = all.filter(([, each]) => needsTargetAlone(each, options.control))
+      const alone = all.filter(([, each]) => needsTargetAlone(each, options))
       const together = all.filter((each) => !alone.includes(each))
       const width = Math.min(atOnce, fitting(target), together.length)
       const again: typeof all = []

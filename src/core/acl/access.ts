@@ -1,5 +1,12 @@
 /** Decides whether a client may access a znode, and validates the ACLs that clients set. */
-import { type Acl, type AskedAcl, ErrorCode, type Id, openAcl, Perms } from '../../../spec/vocabulary/index.js'
+import {
+  type Acl,
+  type AskedAcl,
+  ErrorCode,
+  type Id,
+  openAcl,
+  Perms,
+} from '../../../spec/vocabulary/index.js'
 import { buildSchemes, type Scheme, type SchemeOptions } from './schemes.js'
 
 /** The settings for access control. */

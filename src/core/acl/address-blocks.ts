@@ -39,7 +39,9 @@ function parseIpv6(text: string): Address | undefined {
   const zeros = 8 - head.length - (tail?.length ?? 0)
   if (more !== undefined || (tail === undefined ? zeros !== 0 : zeros < 1)) return undefined
   const groups = [...head, ...new Array<string>(zeros).fill('0'), ...(tail ?? [])]
-  return groups.every((group) => /^[\da-f]{1,4}$/i.test(group)) ? groups.map((group) => parseInt(group, 16)) : undefined
+  return groups.every((group) => /^[\da-f]{1,4}$/i.test(group))
+    ? groups.map((group) => parseInt(group, 16))
+    : undefined
 }
 
 /** ACL-43: a number as Java reads it, with any leading zeros, and a sign. */

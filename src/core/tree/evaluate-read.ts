@@ -35,7 +35,8 @@ export function read(tree: DataTree, access: Access, request: ReadRequest, by: A
     case 'exists':
       if (request.path.includes('\0')) return badArguments // TREE-70
       return withNode(tree, request.path, (node) =>
- access.showsStat(node.acl, by.identities) ? { op: 'exists', stat: tree.stat(node) } : noAuth)
+        access.showsStat(node.acl, by.identities) ? { op: 'exists', stat: tree.stat(node) } : noAuth,
+      )
     case 'getData': // TREE-73
       return readable(tree, access, request.path, by, (node) => ({
         op: 'getData',

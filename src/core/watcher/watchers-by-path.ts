@@ -29,7 +29,9 @@ export class WatchTable {
 
   /** Whether a watcher, or any, watches a path in a table. */
   isWatched(table: Table, path: string, watcher?: Watcher): boolean {
-    return watcher === undefined ? this.tables[table].watchers.has(path) : this.tables[table].has(path, watcher)
+    return watcher === undefined
+      ? this.tables[table].watchers.has(path)
+      : this.tables[table].has(path, watcher)
   }
 
   /** Removes a watch; false if there was none. */
@@ -56,7 +58,8 @@ export class WatchTable {
     if (recursive.watchers.size === 0) return hit
     // WATCHER-34
     hit = recursive.trigger(path, CHANGED, hit)
-    for (let at = parent(path); at !== undefined; at = parent(at)) hit = recursive.trigger(at, CHANGED_BELOW, hit)
+    for (let at = parent(path); at !== undefined; at = parent(at))
+      hit = recursive.trigger(at, CHANGED_BELOW, hit)
     return hit
   }
 

@@ -133,7 +133,10 @@ function hasPaths(reader: JuteReader): boolean {
 function readMultiPart(reader: JuteReader): MultiTxnPart {
   const type = reader.int()
   // FILES-22: Apache 3.8 can't apply a `create2` in a multi, so it is never passed on as one.
-  return readPart(type === OpCode.create2 ? OpCode.create : type, new JuteReader(reader.data() ?? Buffer.alloc(0)))
+  return readPart(
+    type === OpCode.create2 ? OpCode.create : type,
+    new JuteReader(reader.data() ?? Buffer.alloc(0)),
+  )
 }
 
 function readPart(type: number, reader: JuteReader): MultiTxnPart {

@@ -53,6 +53,9 @@ function errorOf(
 ): number {
   if (type === OpCode.exists && path.includes('\0')) return ErrorCode.BadArguments
   if (node === undefined) return ErrorCode.NoNode
-  const isPermitted = type === OpCode.exists ? state.access.showsStat(node.acl, identities) : state.access.permits(node.acl, Perms.READ, identities)
+  const isPermitted =
+    type === OpCode.exists
+      ? state.access.showsStat(node.acl, identities)
+      : state.access.permits(node.acl, Perms.READ, identities)
   return isPermitted ? ErrorCode.Ok : ErrorCode.NoAuth
 }

@@ -14,6 +14,7 @@ import type { Client, Pending } from '../pipeline/session-order.js'
 import type { ServerContext, ServerParts } from '../server-context.js'
 import { malformedOutcome, type MalformedOutcome } from './outcome.js'
 import type { Replies } from './replies.js'
+import { behaviourOf } from '../config/config.js'
 import { Kind, kindOf } from './request-kinds.js'
 import { SaslRequests, type Settled } from './sasl-requests.js'
 
@@ -25,6 +26,8 @@ export class RequestDispatch {
   private readonly sasl: SaslRequests
   /** The schemes of which a client must prove one; undefined for none. */
   private readonly enforced: readonly string[] | undefined
+  /** WIRE-54 */
+  private readonly refusesCheck: boolean
 
   constructor(
     private readonly context: ServerContext,
@@ -33,6 +36,7 @@ export class RequestDispatch {
   ) {
     this.parts = context.parts
     this.enforced = demandedSchemes(context.config)
+    this.refusesCheck = behaviourOf(context.config).refusesCheck
     this.sasl = new SaslRequests(context, settled, (connection, reply) =>
       this.replies.answer(this.ready(connection, OpCode.sasl, reply)),
     )
@@ -44,7 +48,7 @@ export class RequestDispatch {
     const xid = reader.int()
     const type = reader.int()
     const order = connection.order!
-    const kind = kindOf(type)
+    const kind = type === OpCode.check && this.refusesCheck ? Kind.unknown : kindOf(type)
     if (this.isUnauthenticated(connection, kind)) return this.rejectUnauthenticated(connection, xid, type)
     const isWrite = kind === Kind.write && type !== OpCode.closeSession
     if (this.parts.isReadOnly === true && (isWrite || type === OpCode.sync))

@@ -52,7 +52,8 @@ export class WatchRequests {
     const tables = tablesByType.get(type)
     if (tables === undefined) return { err: ErrorCode.MarshallingError }
     const removed = tables.filter((table) => this.watches.remove(table, path, connection))
-    const isSpared = this.isLenient(type) && lasting.some((table) => this.watches.isWatched(table, path, connection))
+    const isSpared =
+      this.isLenient(type) && lasting.some((table) => this.watches.isWatched(table, path, connection))
     return removed.length > 0 || isSpared ? done.removeWatches : { err: ErrorCode.NoWatcher }
   }
 

@@ -29,7 +29,12 @@ class PlainWatches {
 
   fire(type: EventType, path: string): Set<number> {
     const ofChildren = type === EventType.NodeChildrenChanged
-    const isFor = { data: !ofChildren, child: ofChildren || type === EventType.NodeDeleted, persistent: true, recursive: !ofChildren }
+    const isFor = {
+      data: !ofChildren,
+      child: ofChildren || type === EventType.NodeDeleted,
+      persistent: true,
+      recursive: !ofChildren,
+    }
     const told = new Set<number>()
     this.watches = this.watches.filter(({ table, path: at, watcher }) => {
       const isAbove = table === 'recursive' && (at === '/' || path.startsWith(`${at}/`))
@@ -43,7 +48,11 @@ class PlainWatches {
   /** As Apache counts: in its two tables a watcher has a path once. */
   get total(): number {
     const sides = { data: ['data'], child: ['child'], persistent: ['data', 'child'], recursive: ['data'] }
-    return new Set(this.watches.flatMap(({ table, path, watcher }) => sides[table].map((side) => `${side} ${watcher} ${path}`))).size
+    return new Set(
+      this.watches.flatMap(({ table, path, watcher }) =>
+        sides[table].map((side) => `${side} ${watcher} ${path}`),
+      ),
+    ).size
   }
 }
 
@@ -97,8 +106,7 @@ test('WATCHER-81, WATCHER-82: after all connections have closed, the table is em
   fc.assert(
     fc.property(fc.array(command, { maxLength: 40 }), (commands) => {
       const watches = new WatchTable()
-      for (const each of commands)
-        if (each.do === 'add') watches.add(each.table, each.path, each.watcher)
+      for (const each of commands) if (each.do === 'add') watches.add(each.table, each.path, each.watcher)
       for (const gone of [1, 2, 3, 4]) watches.forget(gone)
       const { connections, paths, total } = watches.summary()
       const tables: Table[] = ['data', 'child', 'persistent', 'recursive']

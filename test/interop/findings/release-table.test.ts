@@ -38,12 +38,15 @@ test('a case that was skipped, or that violates another rule, gives no verdict o
 const patientTries = 30
 
 function compare(declare: typeof test.serial, finding: Finding): void {
-  declare(`${finding.rule}: docs/findings.md is right about ${apacheRelease}: ${finding.title}`, async (t) => {
-    t.timeout(900_000)
-    const cell = readCell(page, finding, apacheRelease)
-    const limit = finding.tries !== undefined && cell === present ? patientTries : undefined
-    t.is<string | undefined, string | undefined>(await observeCell(finding, apacheRelease, limit), cell)
-  })
+  declare(
+    `${finding.rule}: docs/findings.md is right about ${apacheRelease}: ${finding.title}`,
+    async (t) => {
+      t.timeout(900_000)
+      const cell = readCell(page, finding, apacheRelease)
+      const limit = finding.tries !== undefined && cell === present ? patientTries : undefined
+      t.is<string | undefined, string | undefined>(await observeCell(finding, apacheRelease, limit), cell)
+    },
+  )
 }
 
 const withApache = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)

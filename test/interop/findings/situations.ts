@@ -27,7 +27,12 @@ export async function refusesEmptyLog(release: ApacheRelease): Promise<boolean> 
 
 /** SERVICE-83 */
 export async function refusesReader(release: ApacheRelease): Promise<boolean> {
-  const ensemble = await MixedEnsemble.of([release, release, release], [], [], ['-Dreadonlymode.enabled=true'])
+  const ensemble = await MixedEnsemble.of(
+    [release, release, release],
+    [],
+    [],
+    ['-Dreadonlymode.enabled=true'],
+  )
   try {
     ensemble.start(1)
     await until('the server is read-only', async () => (await ensemble.mode(1)) === 'read-only')

@@ -47,8 +47,13 @@ test('ACL-30: a byte order mark is a part of the user’s name', (t) => {
 
 test('ACL-24, ACL-43: the server reads and matches IPv6 blocks as the spec does', (t) => {
   const group = fc.constantFrom('0', '0', '1', 'fd00', 'FD80', '8000', 'ffff', '00001', 'g', '')
-  const groups = (minLength: number, maxLength: number) => fc.array(group, { minLength, maxLength }).map((all) => all.join(':'))
-  const address = fc.oneof(groups(7, 9), fc.array(groups(0, 4), { minLength: 2, maxLength: 3 }).map((halves) => halves.join('::')), fc.constant('128.0.0.1'))
+  const groups = (minLength: number, maxLength: number) =>
+    fc.array(group, { minLength, maxLength }).map((all) => all.join(':'))
+  const address = fc.oneof(
+    groups(7, 9),
+    fc.array(groups(0, 4), { minLength: 2, maxLength: 3 }).map((halves) => halves.join('::')),
+    fc.constant('128.0.0.1'),
+  )
   const client = fc.constantFrom('0:0:0:0:0:0:0:1', 'fd00:0:0:0:0:0:0:1', '8000:0:0:0:0:0:0:0', '128.0.0.1')
   const bits = fc.constantFrom('', '/0', '/1', '/8', '/9', '/16', '/17', '/33', '/127', '/128', '/129')
   const seen = new Set<string>()

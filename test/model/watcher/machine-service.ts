@@ -30,7 +30,10 @@ function machineEffect(coverage: TransitionCoverage): EffectOf {
     )
     const earlier = known.get(key)
     if (earlier !== undefined) return earlier
-    const before = watchesMachine.resolveState({ value: { watching: { persistent: 'none', recursive: 'none', ...modes } }, context: {} })
+    const before = watchesMachine.resolveState({
+      value: { watching: { persistent: 'none', recursive: 'none', ...modes } },
+      context: {},
+    })
     for (const taken of watchesMachine.getTransitionData(before, event)) coverage.add(taken)
     const [{ value }, actions] = transition(watchesMachine, before, event)
     const effect = {

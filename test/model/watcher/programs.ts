@@ -32,7 +32,9 @@ const writeTo = at([
 ])
 
 const askAbout = at([
-  ...['checkWatches', 'removeWatches'].flatMap((op) => [1, 2, 3, 4, 5, 6].map((type) => `${op} PATH type=${type}`)),
+  ...['checkWatches', 'removeWatches'].flatMap((op) =>
+    [1, 2, 3, 4, 5, 6].map((type) => `${op} PATH type=${type}`),
+  ),
   'addWatch PATH mode=2',
   ...['exists', 'getData', 'getChildren', 'getChildren2'].map((op) => `${op} PATH`),
   'multiRead getData PATH watch; getChildren PATH watch',

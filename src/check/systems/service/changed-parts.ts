@@ -28,7 +28,8 @@ type Parts = Submodels<Watches>
 export function serviceMachineWith(variant: Variant | undefined, coverage: Coverage): typeof serviceMachine {
   if (variant === undefined) return serviceMachine
   const changes = ({ id }: { readonly id: string }): boolean => variant.machines[id] !== undefined
-  if (![treeMachine, aclMachine, watchesMachine, watcherMachine, sessionMachine].some(changes)) return serviceMachine
+  if (![treeMachine, aclMachine, watchesMachine, watcherMachine, sessionMachine].some(changes))
+    return serviceMachine
   const sessions = changes(sessionMachine) ? bySession(variant, coverage) : undefined
   const parts: Parts = {
     ...standardSubmodels,

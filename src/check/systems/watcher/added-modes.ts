@@ -1,6 +1,13 @@
 /** The watches that a client has in a mode that a variant adds. They follow from the requests that lead there, not from its name. */
 import { AddWatchMode } from '../../../../spec/vocabulary/index.js'
-import { type Mode, modesOf, noModes, noWatches, type TableName as Table, withModes } from '../../../../spec/watcher/watch-tables.js'
+import {
+  type Mode,
+  modesOf,
+  noModes,
+  noWatches,
+  type TableName as Table,
+  withModes,
+} from '../../../../spec/watcher/watch-tables.js'
 import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
 import { changes, happen, paths, watchActions, type WatcherStep } from './watcher-steps.js'
 

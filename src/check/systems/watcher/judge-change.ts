@@ -1,7 +1,14 @@
 /** Judges a change by the watches that clients have set and the notifications that they get. */
 import type { Change } from '../../../../spec/tree/tree-types.js'
 import { statement } from '../../../../spec/notation/invariant.js'
-import { type Modes, noModes, noWatches, setIn, type Watches, withModes } from '../../../../spec/watcher/watch-tables.js'
+import {
+  type Modes,
+  noModes,
+  noWatches,
+  setIn,
+  type Watches,
+  withModes,
+} from '../../../../spec/watcher/watch-tables.js'
 import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
 import { firingInvariants } from '../../../../spec/watcher/watcher-invariants.js'
 import { fire, type Fired } from '../../../../spec/watcher/watcher-model.js'

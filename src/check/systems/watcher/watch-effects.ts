@@ -1,11 +1,7 @@
 /** The effects of the watcher's machine, the spec's or a variant's. Each is computed once, and compared with the spec's. */
 import { isSameValue } from '../../../core/machine/same-value.js'
 import { type AnyStateMachine, initialTransition } from 'xstate'
-import {
-  type Effect,
-  notifications,
-  type WatcherEvents,
-} from '../../../../spec/watcher/watch-events.js'
+import { type Effect, notifications, type WatcherEvents } from '../../../../spec/watcher/watch-events.js'
 import { type Modes, noModes, setIn, type TableName } from '../../../../spec/watcher/watch-tables.js'
 import { stepByXstate } from '../../../core/machine/by-xstate.js'
 import { refuseLostVariables } from '../../coverage/kept-variables.js'
@@ -51,7 +47,8 @@ export function effectsOf(release: WatchRelease, coverage: Coverage): Effects {
     take(modes, event) {
       const { effect, own, usual } = computed(modes, event)
       for (const taken of own) coverage.take(taken)
-      if (release.machine !== release.usual && effect.expected !== undefined) coverage.differ([...own, ...usual])
+      if (release.machine !== release.usual && effect.expected !== undefined)
+        coverage.differ([...own, ...usual])
       return effect
     },
   }

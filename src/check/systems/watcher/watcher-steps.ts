@@ -46,7 +46,13 @@ export const watchActions: readonly WatchAction[] = [
     kind: 'add' as const,
     mode,
   })),
-  ...[WatcherType.data, WatcherType.children, WatcherType.any, WatcherType.persistent, WatcherType.persistentRecursive].map((type) => ({
+  ...[
+    WatcherType.data,
+    WatcherType.children,
+    WatcherType.any,
+    WatcherType.persistent,
+    WatcherType.persistentRecursive,
+  ].map((type) => ({
     kind: 'remove' as const,
     type,
   })),

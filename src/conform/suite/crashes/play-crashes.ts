@@ -120,12 +120,12 @@ export class CrashPlay {
 
   /** Tells whether a server has completed a snapshot of later writes. Undefined if none is needed, or its files have other names. */
   private watchSnapshots(server: number): (() => boolean) | undefined {
-    const { filesOf } = this.options
-    const earlier = this.crashes.needsSnapshot === true ? filesOf(server) : []
+    const files = () => this.options.folders()[server - 1]?.listComplete() ?? []
+    const earlier = this.crashes.needsSnapshot === true ? files() : []
     if (earlier.length === 0) return undefined
     const before = this.spec.zxid
     return () =>
-      sorted('snapshot', filesOf(server)).some(({ name, zxid }) => zxid > before && !earlier.includes(name))
+      sorted('snapshot', files()).some(({ name, zxid }) => zxid > before && !earlier.includes(name))
   }
 
   private async crashOfAll(): Promise<void> {

@@ -1,7 +1,7 @@
 /** Decides whether a timer of the target is overdue. The patience plays no part, or a longer one would accept a wrong timeout. */
 
 /** How late a timer may fire on a busy machine, in milliseconds. */
-const tolerance = 5000
+export const tolerance = 5000
 
 export interface OverdueOptions {
   /** Resolves when each server has committed a write, and with it those of earlier timers. */

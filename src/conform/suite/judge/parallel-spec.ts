@@ -15,6 +15,7 @@ import type { AbstractService } from '../../../../spec/service/abstract-service.
 import type { Asked, ConnectionId, ServiceEvent } from '../../../../spec/service/service-events.js'
 import type { Service, Session } from '../../../../spec/service/service-state.js'
 import { isWriteRequest } from '../../../../spec/service/serve-requests.js'
+import { ttlOf } from '../../../../spec/tree/owners.js'
 import type { Settings, Tree, Znode } from '../../../../spec/tree/tree-types.js'
 import { ExpectedOutputs } from '../../../compare/traces/expected-output.js'
 import { formatHex } from '../../../core/tree/zxid.js'
@@ -22,7 +23,7 @@ import { formatEvent } from '../../../compare/traces/format-event.js'
 import type { Coverage } from '../../../compare/traces/rule-coverage.js'
 import { DeviationError } from './deviation.js'
 import { type Subtree, subtreeOf } from './read-subtree.js'
-import { UnknownTimes } from './unknown-times.js'
+import { type Period, UnknownTimes } from './unknown-times.js'
 
 /** The target's tree when the case begins. */
 export interface InitialState {
@@ -37,9 +38,6 @@ export interface InitialState {
   /** The clients are on several servers, each of which may lag behind. */
   readonly isEnsemble?: boolean
 }
-
-/** The spec's time during a wait for the deletion of a znode, in milliseconds. The spec's clock otherwise only counts writes. */
-const reapingTime = 1000
 
 export class ParallelSpec {
   readonly times: UnknownTimes
@@ -137,7 +135,16 @@ export class ParallelSpec {
   /** Applies the target's deletion of a znode, with the zxid of that write if it is known. */
   reap(path: string, zxid: Zxid): void {
     this.adoptDeletion(zxid, 'SERVICE-60', 'when it is reaped')
-    this.step({ type: 'reap', path, now: this.now() + reapingTime })
+    // The spec's clock only counts writes, so the wait for a time to live is added.
+    this.step({ type: 'reap', path, now: this.now() + this.ttlOf(path) })
+  }
+
+  /** TREE-87: when a znode's time to live ends; undefined if it has none. */
+  endOfLife(path: string): Period | undefined {
+    const ttl = this.ttlOf(path)
+    if (ttl === 0) return undefined
+    const { from, to } = this.times.placeOf(this.state.tree.get(path)!.mtime)
+    return { from: from + ttl, to: to + ttl }
   }
 
   /** SERVICE-70: after a crash, the server still has everything that clients have seen, and their sessions. */
@@ -240,6 +247,11 @@ export class ParallelSpec {
     let commit = this.state.history
     while (commit !== null && commit.zxid > zxid) commit = commit.before
     return commit?.tree ?? this.firstTree
+  }
+
+  private ttlOf(path: string): number {
+    const { tree, settings } = this.state
+    return Number(ttlOf(tree.get(path)?.ephemeralOwner ?? 0n, settings) ?? 0n)
   }
 
   private changeSession(id: bigint, change: Partial<Session>): void {

@@ -15,11 +15,16 @@ const tolerance = 10 * 60_000
 /** How much faster or slower than ours it may have gone during a case, in milliseconds. */
 const drift = 1000
 
+/** In milliseconds since 1970, by this machine's clock. */
+export interface Period {
+  readonly from: number
+  readonly to: number
+}
+
 export class UnknownTimes {
   private count = 0
   private readonly known = new Map<number, number>()
-  /** Between which two of our times a write took place, in milliseconds since 1970. */
-  private readonly places = new Map<number, { readonly from: number; readonly to: number }>()
+  private readonly places = new Map<number, Period>()
   /** How far the server's clock may be ahead of ours, from all its times so far. */
   private ahead = { least: -Infinity, most: Infinity }
 
@@ -42,6 +47,11 @@ export class UnknownTimes {
     const time = first + this.count++
     this.places.set(time, { from: this.earliest, to: Date.now() })
     return time
+  }
+
+  /** Between which two of our times the write with this time of the spec took place. */
+  placeOf(time: number): Period {
+    return this.places.get(time)!
   }
 
   /** Learns the target's times that the spec didn't know yet. Returns what is wrong with one, if anything. */
@@ -67,7 +77,7 @@ export class UnknownTimes {
 
   private judge(
     actual: number,
-    { from, to }: { readonly from: number; readonly to: number },
+    { from, to }: Period,
   ): string | undefined {
     const least = actual - to
     const most = actual - from

@@ -14,8 +14,9 @@ type Name =
 
 /** Each with its rule and its title, as those of a case. */
 const headings: Readonly<Record<Name, string>> = {
-  tellsZxid: 'WATCHER-92: a notification has the zxid of its write',
-  keepsWatchesByMode: 'WATCHER-90: a path has a watch of each mode',
+  tellsZxid: 'WATCHER-37: a notification has the zxid of its write',
+  keepsWatchesByMode: 'WATCHER-12: a path has a watch of each mode',
+  findsAnyWatch: 'WATCHER-53: checkWatches finds a watch of any mode',
   tellsUnreadable: 'WATCHER-39: clients are notified of znodes that they may not read',
   existsNeedsRead: 'TREE-72: exists needs READ',
   multiKeepsTypes: 'TREE-82: create2 in a multi returns the Stat',

@@ -8,6 +8,7 @@ import type { TargetServers } from '../target/target-servers.js'
 import { holdsWithin } from '../wait-until.js'
 import { expectHistory } from './expect-history.js'
 import type { Files } from './files.js'
+import { otherFiles } from './prepare-restart.js'
 import { purging } from './settings.js'
 
 export interface FilesOptions {
@@ -27,7 +28,7 @@ export async function playFiles({ rules }: Case, given: Files, options: FilesOpt
   const { servers, folder, root, patience } = options
   const transcript: string[] = []
   const skip = (skipped: string): Played => ({ deviation: undefined, skipped, transcript })
-  if (!folder.hasLogged(root)) return skip('the server does not keep the files of spec/files in its dataDir')
+  if (!folder.hasLogged(root)) return skip(otherFiles)
   const { history, snapshot, files, retained } = given
   const rule = rules[0]!
   const note = (text: string) => void transcript.push(`  ${text}`)

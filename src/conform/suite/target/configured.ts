@@ -4,7 +4,7 @@
  */
 import { digestOf } from '../../../../spec/acl/acl-model.js'
 import type { Settings } from '../../../../spec/tree/tree-types.js'
-import type { Case } from '../case.js'
+import { type Case, hasCommand } from '../case.js'
 import { featuresOf } from './features-of.js'
 
 export interface Configured {
@@ -53,10 +53,9 @@ export function unconfigured(
   const needsSuperUser = steps.some(({ text }) => text.some((line) => line.includes(` ${superUser}`)))
   if (needsSuperUser && settings.superDigest !== superDigest)
     return `a super user is needed (use --configured DigestAuthenticationProvider.superDigest=${superDigest})`
-  const needsReaping = steps.some(({ commands }) =>
-    commands.some(({ type }) => type === 'reaping' || type === 'refilling'),
-  )
-  if (needsReaping && (checkInterval === undefined || checkInterval > longestInterval))
+  if (needsReaping(each) && (checkInterval === undefined || checkInterval > longestInterval))
     return `the server has to reap every second (use --configured znode.container.checkIntervalMs=N, at most ${longestInterval})`
   return undefined
 }
+
+export const needsReaping = (each: Case): boolean => hasCommand(each, 'reaping', 'refilling')

@@ -45,6 +45,10 @@ function featuresOfCommand(command: CaseCommand): readonly Feature[] {
     case 'expire':
     case 'reaping':
       return ['exists']
+    case 'surveying':
+      return ['getData', 'getChildren']
+    case 'snapshotting':
+      return ['create', 'delete']
     case 'keeping':
       return ['ping', ...command.requests.flatMap(featuresOfRequest)]
     case 'racing':

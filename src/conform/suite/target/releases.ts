@@ -61,7 +61,9 @@ export async function detectBehaviour(
   if (!isMissing('persistentWatches')) await ask({ op: 'addWatch', path, mode: 0 })
   await ask({ op: 'getData', path, watch: true })
   for (let times = 0; times < 2; times++) await ask({ op: 'setData', path, data, version: -1 })
-  const checked = isMissing('removeWatches') ? undefined : await ask({ op: 'checkWatches', path, type: WatcherType.data })
+  const checked = isMissing('removeWatches')
+    ? undefined
+    : await ask({ op: 'checkWatches', path, type: WatcherType.data })
   await ask(creation(`${path}/hidden`, '', hidden))
   const existsNeedsRead = isMissing('exists')
     ? usual.existsNeedsRead

@@ -215,9 +215,17 @@ export class TargetServers {
     if (this.down.size > 0) await this.apply('start', [...this.down])
   }
 
+  /** All of them run with these further lines of zoo.cfg. If they ran with others, their data is gone. */
+  async runWith(lines: readonly string[]): Promise<void> {
+    const { renewWith, linesInEffect = [] } = this.control ?? {}
+    if (renewWith !== undefined && lines.join() !== linesInEffect.join())
+      await this.renew(() => renewWith(lines))
+    else if (lines.length > 0) this.configure(lines)
+  }
+
   /** All of them run, on no data. */
-  async renew(): Promise<void> {
-    await this.control!.renew!()
+  async renew(start = () => this.control!.renew!()): Promise<void> {
+    await start()
     this.sessionIds.clear()
     this.down.clear()
     this.paused.clear()

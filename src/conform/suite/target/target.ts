@@ -91,6 +91,10 @@ export interface ServerControl {
   readonly renew?: () => Promise<void>
   /** Adds lines to the zoo.cfg of all servers, for their later starts. They replace the lines of the previous call, and end with `renew`. */
   readonly configure?: ((lines: readonly string[]) => void) | undefined
+  /** As `renew`, with further lines of zoo.cfg. Absent if the servers can't be configured. */
+  readonly renewWith?: ((lines: readonly string[]) => Promise<void>) | undefined
+  /** The further lines of zoo.cfg at the latest start. */
+  readonly linesInEffect?: readonly string[]
   /** The server's snapshots and logs, if the suite may replace them. */
   readonly dataFolderOf?: (server: number) => DataFolder
   /** The end of what the server has printed. */

@@ -434,7 +434,8 @@ export const serverSettings = {
   release: parsed<'3.9' | null>('release', null, {
     expects: '3.9',
     read: (value) => (value === '3.9' ? value : undefined),
-    about: 'Also refuses [what Apache 3.9 refuses](running.md#apache-38-and-39) and 3.8.0 allows, such as `exists` without READ.',
+    about:
+      'Also refuses [what Apache 3.9 refuses](running.md#apache-38-and-39) and 3.8.0 allows, such as `exists` without READ.',
   }),
   enforceQuota: flag('enforceQuota', false, {
     about: 'Whether writes that exceed a hard quota are rejected.',

@@ -75,7 +75,14 @@ export class ClientWatches {
     const state = this.order.at(zxid)
     // Too long ago to check: the checks continue with the next connection.
     if (state === undefined) return
-    const { watches, notifications } = watch(noWatches, client, request, 0, (path) => state.tree.get(path), watchesEffect)
+    const { watches, notifications } = watch(
+      noWatches,
+      client,
+      request,
+      0,
+      (path) => state.tree.get(path),
+      watchesEffect,
+    )
     this.watches = watches
     this.next = this.order.commits.after(zxid)
     const due = notifications.map(({ event }) => textOf(event)).join(', ')
@@ -128,7 +135,15 @@ export class ClientWatches {
   answered(request: Request, { err }: Reply): void {
     const isWatchRequest = watchRequests.has(request.op)
     if (!isWatchRequest && !('watch' in request && request.watch)) return
-    const after = watch(this.watches, client, request, err, () => undefined, watchesEffect, this.order.state.settings)
+    const after = watch(
+      this.watches,
+      client,
+      request,
+      err,
+      () => undefined,
+      watchesEffect,
+      this.order.state.settings,
+    )
     if (isWatchRequest && after.err !== err)
       throw new Violation(after.rule, `${this.name}: ${request.op} returns ${err}, not ${after.err}`)
     this.watches = after.watches

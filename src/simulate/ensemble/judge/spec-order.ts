@@ -41,7 +41,13 @@ const spectator: Connection = {
   waiting: [],
   life: 'open',
 }
-const watchingAll = addWatch(noWatches, spectator.id, '/', AddWatchMode.persistentRecursive, watchesEffect).watches
+const watchingAll = addWatch(
+  noWatches,
+  spectator.id,
+  '/',
+  AddWatchMode.persistentRecursive,
+  watchesEffect,
+).watches
 
 type AuthRequest = Extract<Request, { readonly op: 'auth' }>
 

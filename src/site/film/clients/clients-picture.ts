@@ -61,7 +61,9 @@ function drawClient(
 ): ClientPicture {
   const own = sessions.get(session)
   const watched = tableNames.flatMap((table) =>
-    [...tableIn(watches, table)].flatMap(([path, watchers]) => (connection !== null && watchers.has(connection) ? [path] : [])),
+    [...tableIn(watches, table)].flatMap(([path, watchers]) =>
+      connection !== null && watchers.has(connection) ? [path] : [],
+    ),
   )
   return {
     name,

@@ -1,0 +1,30 @@
+/** Brings the files of launched servers into a state that a case restarts them from. Throws `SkippedCase` if that isn't possible. */
+import type { Zxid } from '../../../../spec/vocabulary/index.js'
+import { sorted } from '../../../server/storage/names.js'
+import type { DataFolder } from '../../io/data-folder.js'
+import { SkippedCase } from '../played-cases.js'
+import { waitUntil } from '../wait-until.js'
+import { snapshotting } from './settings.js'
+
+/** How long the suite writes to cause a snapshot, in milliseconds. */
+const snapshotTime = 10_000
+
+export const otherFiles = 'the server does not keep the files of spec/files in its dataDir'
+
+/** @param write commits some transactions outside the case's znodes */
+export async function causeSnapshots(folders: readonly DataFolder[], zxid: Zxid, write: () => Promise<unknown>): Promise<void> {
+  if (folders.some((folder) => folder.list().length === 0)) throw new SkippedCase(otherFiles)
+  const hasSnapshot = (folder: DataFolder) => sorted('snapshot', folder.listComplete()).some((each) => each.zxid >= zxid)
+  const poll = async () => {
+    await write()
+    return folders.every(hasSnapshot) || undefined
+  }
+  if ((await waitUntil(poll, snapshotTime, 0)) === undefined)
+    throw new SkippedCase(`with ${snapshotting[0]!}, the server wrote no snapshot in time`)
+}
+
+/** @param root a znode whose creation is in the logs */
+export function beginLogs(folders: readonly DataFolder[], root: string, hasHeader: boolean): void {
+  if (!folders.every((folder) => folder.hasLogged(root))) throw new SkippedCase(otherFiles)
+  for (const folder of folders) folder.beginLog(hasHeader)
+}

@@ -1,0 +1,23 @@
+/**
+ * The settings that launched servers get for one case. Other cases don't get the short reaping interval, because they expect an empty
+ * container to stay while they look at it.
+ */
+import { type Case, hasCommand } from '../case.js'
+import { reaping, reapingInterval, snapshotting } from '../storage/settings.js'
+import type { VisitOptions } from '../visit-options.js'
+import { type Configured, needsReaping } from './configured.js'
+
+/** Whether the suite sets the reaping interval, since the case needs one and the user has stated none. */
+export const setsInterval = (each: Case, { configured, control }: VisitOptions): boolean =>
+  needsReaping(each) && configured?.checkInterval === undefined && control?.renewWith !== undefined
+
+/** Further lines of zoo.cfg. */
+export const linesFor = (each: Case, options: VisitOptions): readonly string[] => [
+  ...(setsInterval(each, options) ? reaping : []),
+  ...(hasCommand(each, 'snapshotting') ? snapshotting : []),
+]
+
+export const configuredFor = (each: Case, options: VisitOptions): Configured => ({
+  ...options.configured,
+  ...(setsInterval(each, options) ? { checkInterval: reapingInterval } : {}),
+})
