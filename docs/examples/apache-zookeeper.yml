@@ -3,26 +3,37 @@
 
 name: Conformance
 
-on: pull_request
+on:
+  pull_request:
+  # A pull request can read the caches of its base branch, so a push leaves its baseline there.
+  push:
+    branches: [master, 'branch-3.*']
 
 permissions:
   contents: read
 
 env:
   ZOOSPEC: zoospec@0.1.0
+  BASE: ${{ github.event.pull_request.base.sha || github.sha }}
 
 jobs:
   conformance:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
+      - uses: actions/cache/restore@v4
+        id: baseline
+        with:
+          path: baseline.json
+          key: baseline-${{ env.ZOOSPEC }}-${{ env.BASE }}
       - uses: actions/checkout@v4
         with:
           path: change
       - uses: actions/checkout@v4
+        if: steps.baseline.outputs.cache-hit != 'true'
         with:
           path: base
-          ref: ${{ github.event.pull_request.base.sha }}
+          ref: ${{ env.BASE }}
       - uses: actions/setup-java@v4
         with:
           java-version: 17
@@ -31,21 +42,27 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 22
-      - name: Build both servers
-        run: for tree in base change; do mvn -B -ntp -f $tree/pom.xml -pl zookeeper-server -am package -DskipTests; done
-      - name: Write the command that tests one of them
+      - name: Write the command that builds and tests a server
         run: |
           cat > conform.sh <<'END'
           tree=$PWD/$1 && shift
+          mvn -B -ntp -f "$tree/pom.xml" -pl zookeeper-server -am package -DskipTests >&2 || exit 2
           classes="$tree/conf:$tree/zookeeper-server/target/classes:$tree/zookeeper-server/target/lib/*"
           java="java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '$classes'"
           exec npx --yes "$ZOOSPEC" conform --all --patience 30 --launch "exec $java org.apache.zookeeper.server.quorum.QuorumPeerMain {config}" "$@"
           END
       - name: Take the baseline
+        if: steps.baseline.outputs.cache-hit != 'true'
         # The base has known failures, so its exit code is 1.
         run: sh conform.sh base --json > baseline.json || test $? = 1
+      - uses: actions/cache/save@v4
+        if: steps.baseline.outputs.cache-hit != 'true'
+        with:
+          path: baseline.json
+          key: ${{ steps.baseline.outputs.cache-primary-key }}
       - name: Test the change
-        run: sh conform.sh change --baseline baseline.json --waive docs/waivers/apache-3.8.0-timing.txt --html conformance.html
+        if: github.event_name == 'pull_request'
+        run: sh conform.sh change --baseline baseline.json --waive docs/waivers/apache-3.9.6-timing.txt --html conformance.html
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

@@ -10,7 +10,7 @@ export const releaseSettings = {
   compatible: { ...additions, existsNeedsRead: false, refusesCheck: false, findsAnyWatch: true },
 } as const satisfies Readonly<Record<string, Partial<Settings>>>
 
-/** Those of Apache 3.9.6. */
+/** Those of zoospec's server without a `zoo.cfg`. */
 export const defaultSettings: Settings = {
   skipAcl: false,
   extendedTypes: false,
@@ -19,5 +19,8 @@ export const defaultSettings: Settings = {
   tickTime: 2000,
   minSessionTimeout: 4000,
   maxSessionTimeout: 40_000,
-  ...releaseSettings['3.9'],
+  ...releaseSettings.compatible,
 }
+
+/** Those of Apache 3.9.6, and of zoospec's server with `release=3.9`. */
+export const apacheSettings: Settings = { ...defaultSettings, ...releaseSettings['3.9'] }

@@ -56,11 +56,11 @@ export interface Settings {
   readonly keepsWatchesByMode?: boolean
   /** With `keepsWatchesByMode`: checking and removing watches still succeeds where it does in 3.8 (WATCHER-53). */
   readonly findsAnyWatch?: boolean
-  /** From 3.9.0 on: a notification's header has the zxid of the write that fired it (WATCHER-37). */
+  /** From 3.9.0 on: a notification's header has the zxid of the write that fired it (WATCHER-37), not -1 (WATCHER-92). */
   readonly tellsZxid?: boolean
   /** From 3.8.4 and 3.9.2 on: `exists` needs READ too (TREE-72). */
   readonly existsNeedsRead?: boolean
-  /** From 3.9.0 on: a creation in a multi keeps its type unless its flags ask for another (TREE-82). */
+  /** From 3.8.2 on: a creation in a multi keeps its type unless its flags ask for another (TREE-82). */
   readonly multiKeepsTypes?: boolean
   /** From 3.9.4 on: an `ip` entry can have an IPv6 address (ACL-43). */
   readonly takesIpv6?: boolean

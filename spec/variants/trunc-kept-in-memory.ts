@@ -1,5 +1,5 @@
 /**
- * Apache ZooKeeper up to 3.9.5: a learner that loses its leader during synchronization drops its memory only after
+ * Apache ZooKeeper up to 3.9.6: a learner that loses its leader during synchronization drops its memory only after
  * SNAP, not after TRUNC.
  */
 import { named } from '../notation/named.js'

@@ -2,7 +2,7 @@
  * Apache 3.8: one connection's watches on one path, as transitions of its one mode in each of two tables (WATCHER-12).
  * `watches-machine.ts` has the rules of today.
  */
-import type { notifications} from './watch-events.js';
+import type { notifications } from './watch-events.js'
 import { type Changed, effectIn, eventName, type On, type Transition } from './watch-events.js'
 
 export { type Effect, type EffectOf, guards, notifications, type WatcherEvents } from './watch-events.js'

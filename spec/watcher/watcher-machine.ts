@@ -1,4 +1,4 @@
-/** Apache 3.8: the transitions of `watch-transitions.ts` as a machine. `watches-machine.ts` has the rules of today. */
+/** Apache 3.8 (WATCHER-90): the transitions of `watch-transitions.ts` as a machine. `watches-machine.ts` has the rules of 3.9. */
 import { setup } from 'xstate'
 import { actions, connectionLost, guards, type WatcherEvents } from './watch-events.js'
 import { tables } from './watch-transitions.js'

@@ -155,7 +155,7 @@ export function checkWatches(
   type: number,
   settings: WatchSettings = {},
 ): Watched {
-  const seesOthers = settings.keepsWatchesByMode !== true || settings.findsAnyWatch === true
+  const seesOthers = settings.keepsWatchesByMode !== true || settings.findsAnyWatch === true // WATCHER-91, WATCHER-53
   // WATCHER-53
   const others = seesOthers && typesOf38.includes(type) ? watchersOf(watches, path) : []
   const checks = [connection, ...others].map((each) => checkOwn(watches, each, path, type, settings))

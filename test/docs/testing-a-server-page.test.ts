@@ -53,11 +53,18 @@ onPosix(test)('the workflow takes a baseline of the base, and tests the change a
   const env = { ...process.env, PATH: `${cwd}:${process.env['PATH']}` }
   const scripts = jobs.conformance.steps.flatMap(({ run }) => run ?? [])
   const ran = scripts.map((script) => spawnSync('sh', ['-ec', script], { cwd, env, encoding: 'utf8' }))
-  t.deepEqual(ran.map(({ status }) => status), [0, 0, 0, 1])
+  t.deepEqual(ran.map(({ status }) => status), [0, 0, 1])
   const printed = [readFileSync(join(cwd, 'baseline.json'), 'utf8'), ran.at(-1)!.stdout]
   const [base, change] = printed.map((text) => conformArguments(text.trimEnd().split('\n')))
   t.regex(base!.launch!, /\/base\/zookeeper-server\/target\/classes:/)
   t.regex(change!.launch!, /\/change\/zookeeper-server\/target\/classes:/)
   t.true(base!.flags.has('json'))
   t.is(change!.flags.get('baseline'), 'baseline.json')
+})
+
+test('the workflow saves its baseline before the change can fail, and waives no bug that 3.9.6 has fixed', (t) => {
+  const { jobs } = parse(workflow) as { jobs: { conformance: { steps: { uses?: string; name?: string }[] } } }
+  const order = jobs.conformance.steps.flatMap(({ uses = '', name = '' }) => /cache\/\w+|Take|Test/.exec(uses + name) ?? [])
+  t.deepEqual(order, ['cache/restore', 'Take', 'cache/save', 'Test'])
+  t.notRegex(readFileSync(/--waive (\S+)/.exec(workflow)![1]!, 'utf8'), /ZOOKEEPER-(2332|4394|4643|4646)|^include/m)
 })

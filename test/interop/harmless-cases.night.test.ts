@@ -119,7 +119,8 @@ withApache(`random programs don't harm Apache ${apacheRelease}`, async (t) => {
   const { outcome } = await visitTarget(await ensemble.addressesOf('all servers'), options, (visit) => {
     // Only harm ends the run, and no other deviation.
     const play: Visit['play'] = async (each) => {
-      const { deviation: _, ...result } = await visit.play(each)
+      const result = { ...(await visit.play(each)) }
+      delete result.deviation
       if (await ensemble.isUnharmed()) return result
       throw new Error(`harmed by\n${result.transcript.join('\n')}`)
     }

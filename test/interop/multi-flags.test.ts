@@ -2,7 +2,7 @@
 import test from 'ava'
 import { emptyTree, evaluate } from '../../spec/tree/tree-model.js'
 import { ErrorCode, OpCode, openAcl, type MultiOp } from '../../spec/vocabulary/index.js'
-import { defaultSettings } from '../../spec/tree/default-settings.js'
+import { apacheSettings } from '../../spec/tree/default-settings.js'
 import { rules } from '../../src/base/io/read-rules.js'
 import { startTemporary, type TemporaryServer } from '../support/server.js'
 import { apacheRelease, isApacheInstalled, startApache } from './apache.js'
@@ -60,7 +60,7 @@ test('TREE-82: the table covers every flag and every operation', (t) => {
 })
 
 test('TREE-82, TREE-83: the model does what the table says', (t) => {
-  const settings = { ...defaultSettings, extendedTypes: true }
+  const settings = { ...apacheSettings, extendedTypes: true }
   for (const cell of cells) {
     const { op, flags, says } = cell
     const fields = { path: pathOf(cell), data: null, acl: openAcl, flags }

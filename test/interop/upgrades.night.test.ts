@@ -19,7 +19,8 @@ async function treeOf(ensemble: MixedEnsemble, sid: number): Promise<Tree> {
   const port = ensemble.clientPort(sid)
   // A server answers a new session after it has applied all earlier writes.
   await (await connectWhenReady({ host: '127.0.0.1', port })).close()
-  const { '/zookeeper/config': _, ...tree } = await wholeTree(port)
+  const tree = await wholeTree(port)
+  delete tree['/zookeeper/config']
   return tree
 }
 

@@ -1,6 +1,5 @@
 /** Makes incidents on Apache's servers, and has `postmortem` name each from the folders. With `RENEW_INCIDENTS=1` they are kept. */
 import { cpSync } from 'node:fs'
-import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'

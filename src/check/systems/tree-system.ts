@@ -15,7 +15,7 @@ import { treeInvariants, treeStepInvariants } from '../../../spec/tree/tree-inva
 import { treeMachine } from '../../../spec/tree/tree-machine.js'
 import { closeSession, emptyTree, evaluate, reapable } from '../../../spec/tree/tree-model.js'
 import { childrenOf } from '../../../spec/tree/stat.js'
-import { defaultSettings } from '../../../spec/tree/default-settings.js'
+import { apacheSettings } from '../../../spec/tree/default-settings.js'
 import type { Evaluation, Reaping, Settings, Tree } from '../../../spec/tree/tree-types.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { Coverage } from '../coverage/coverage.js'
@@ -118,14 +118,14 @@ export function tree(
   /** The outcomes of an action in the plain model and in the machine. */
   function evaluated(before: Tree, action: TreeAction): { after: Evaluation; broken: readonly Broken[] } {
     if (action.kind === 'close') {
-      const after = closeSession(before, session, at, defaultSettings)
+      const after = closeSession(before, session, at, apacheSettings)
       const left = [...after.tree].find(([, { ephemeralOwner }]) => ephemeralOwner === session)
       const found = left === undefined ? [] : [{ ...nothingLeft, found: left[0] }]
       return { after, broken: found }
     }
     const request = requestOf(action)
-    const after = evaluate(before, request, by, at, defaultSettings)
-    const asked = { tree: before, request, by, at, settings: defaultSettings }
+    const after = evaluate(before, request, by, at, apacheSettings)
+    const asked = { tree: before, request, by, at, settings: apacheSettings }
     const outcome = machine.step(begun.value, begun.context, { type: 'REQUEST', asked })?.context.outcome
     if (outcome?.err === after.err && outcome.rule === after.rule) return { after, broken: [] }
     const found = `the machine says ${outcome?.err} by ${outcome?.rule}, the model ${after.err} by ${after.rule}`
@@ -140,7 +140,7 @@ export function tree(
     actions(state) {
       if (state.broken.length > 0) return []
       const asked = state.left === 0 ? [] : letters
-      const paths = state.left === 0 ? [] : reapable(decode(state), at.now, defaultSettings)
+      const paths = state.left === 0 ? [] : reapable(decode(state), at.now, apacheSettings)
       return [
         ...asked.map((_, letter) => ({ kind: 'request' as const, letter })),
         ...paths.map((path) => ({ kind: 'reap' as const, path })),
@@ -175,12 +175,12 @@ export function tree(
 }
 
 /** The part of a state that the spec's invariants read. */
-export const treeSeen = (state: TreeState): [Tree, Settings] => [decode(state), defaultSettings]
+export const treeSeen = (state: TreeState): [Tree, Settings] => [decode(state), apacheSettings]
 
 function judged(before: Tree, after: Evaluation, action: TreeAction): readonly Broken[] {
   const found = () => formatAction(action)
   return [
-    ...violationsOf(treeInvariants, found, after.tree, defaultSettings),
+    ...violationsOf(treeInvariants, found, after.tree, apacheSettings),
     ...violationsOf(treeStepInvariants, found, before, after, at),
   ]
 }

@@ -168,7 +168,10 @@ export function watcher(
       : {}),
     view: ({ watches }) => ({
       watches: watches.map((own) =>
-        own.map(({ awaited: _, ...modes }, path) => ({ path: paths[path], ...modes })),
+        own.map((modes, path) => ({
+          path: paths[path],
+          ...Object.fromEntries(Object.entries(modes).filter(([key]) => key !== 'awaited')),
+        })),
       ),
       away: watches.map((own) =>
         own.flatMap(({ awaited }, path) =>

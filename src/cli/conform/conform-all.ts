@@ -7,7 +7,7 @@ import { type Case, serverActionsOf, serversOf } from '../../conform/suite/case.
 import { readCases } from '../../conform/suite/io/read-cases.js'
 import type { Behaviours } from '../../conform/suite/report/behaviours.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
-import { UnusableTarget } from '../../conform/suite/suite-root.js'
+import { UnusableTarget } from '../../conform/io/unusable-target.js'
 import { Interrupted } from '../../conform/suite/visit-target.js'
 import { usualAtOnce, usualTickTime } from '../conform-peer/conform-peer-help.js'
 import { playUntilBroken, shippedScenarios } from '../conform-peer/conform-real.js'

@@ -1,7 +1,7 @@
 /** `zoospec conform`: reports which rules a server violates. */
 import { compareRuns, describeResult } from '../../conform/suite/compare-targets.js'
 import type { Baseline } from '../../conform/suite/report/baseline.js'
-import { UnusableTarget } from '../../conform/suite/suite-root.js'
+import { UnusableTarget } from '../../conform/io/unusable-target.js'
 import { runSuite, type SuiteRun } from '../../conform/suite/run-suite.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
 import { type Address, nameOf } from '../../conform/suite/target/target.js'

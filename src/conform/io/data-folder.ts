@@ -41,7 +41,10 @@ export class DataFolder {
   /** Leaves the files as a crash does between the creation of the next log and its first transaction. */
   beginLog(hasHeader: boolean): void {
     const lastOf = (name: string) => readLog(disk, join(this.path, name), lastZxidOf)
-    const zxids = [...this.namesOf('log').map(lastOf), ...this.namesOf('snapshot').map((name) => zxidOf('snapshot', name)!)]
+    const zxids = [
+      ...this.namesOf('log').map(lastOf),
+      ...this.namesOf('snapshot').map((name) => zxidOf('snapshot', name)!),
+    ]
     const last = zxids.reduce((one, other) => (one > other ? one : other), 0n)
     this.write(fileName('log', last + 1n), hasHeader ? logHeader() : new Uint8Array())
   }
@@ -94,6 +97,7 @@ function creates(log: LogReader, znode: string): boolean {
 function lastZxidOf(log: LogReader): bigint {
   let last = 0n
   if (!log.header()) return last
-  for (let found = log.next(-1n); found.kind === 'record'; found = log.next(-1n)) last = found.transaction.header.zxid
+  for (let found = log.next(-1n); found.kind === 'record'; found = log.next(-1n))
+    last = found.transaction.header.zxid
   return last
 }

@@ -8,7 +8,13 @@ import { DataFolder } from './data-folder.js'
 import { RetriedProcess } from './retried-process.js'
 
 /** Short ticks, so that sessions expire soon, and the settings that cases need. */
-const usual = ['tickTime=1000', 'maxClientCnxns=0', 'extendedTypesEnabled=true', 'enforceQuota=true', 'admin.enableServer=false']
+const usual = [
+  'tickTime=1000',
+  'maxClientCnxns=0',
+  'extendedTypesEnabled=true',
+  'enforceQuota=true',
+  'admin.enableServer=false',
+]
 
 const keyOf = (line: string): string => line.split('=')[0]!
 
@@ -133,7 +139,11 @@ export class LaunchedTarget {
   private readonly variables = (): Readonly<Record<string, string>> => {
     const lines = [...this.added, ...this.configured].filter((line) => line.startsWith('znode.container.'))
     if (lines.length === 0) return {}
-    return { JAVA_TOOL_OPTIONS: [process.env.JAVA_TOOL_OPTIONS ?? '', ...lines.map((line) => `-D${line}`)].join(' ').trim() }
+    return {
+      JAVA_TOOL_OPTIONS: [process.env.JAVA_TOOL_OPTIONS ?? '', ...lines.map((line) => `-D${line}`)]
+        .join(' ')
+        .trim(),
+    }
   }
 
   /** Each call uses another folder. */

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isFree } from '../../base/io/free-ports.js'
 import { ServerProcess, type ServerProcessOptions } from '../../base/io/server-process.js'
-import { UnusableTarget } from '../suite/suite-root.js'
+import { UnusableTarget } from './unusable-target.js'
 
 /** A port has stayed busy. */
 export class BusyPort extends UnusableTarget {}

@@ -1,7 +1,7 @@
 /** The ports that the user has chosen for all members, shared by the cases that run at the same time. */
 import { portsPerMember } from '../../base/io/ensemble-processes.js'
 import { isFree } from '../../base/io/free-ports.js'
-import { UnusableTarget } from '../suite/suite-root.js'
+import { UnusableTarget } from '../io/unusable-target.js'
 import { waitUntil } from '../suite/wait-until.js'
 
 /** The largest ensembles of cases and schedules have five members. */

@@ -14,7 +14,7 @@ import { zxidOf } from '../../server/storage/names.js'
 import { type Recovered, recover } from '../../server/storage/recovery.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { makeZxid } from '../../core/tree/zxid.js'
-import { UnusableTarget } from '../suite/suite-root.js'
+import { UnusableTarget } from '../io/unusable-target.js'
 import type { Write } from './shared-zxids.js'
 import { dataOf, pathOf, type Writers } from './writers.js'
 

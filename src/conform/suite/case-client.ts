@@ -200,7 +200,7 @@ export class CaseClient {
 
   /** Expects the server to close the connection because of one of these rules. */
   end(rules: readonly string[]): Promise<void> {
-    // WIRE-19: a server closes any connection that is silent for its session's timeout, and an ignored client doesn't ping.
+    // A server closes any connection that is silent for its session's timeout, and an ignored client doesn't ping.
     const untilIdle = this.isIgnored ? (this.client.response?.timeOut ?? Infinity) - this.silence : Infinity
     return inTime(this.client.closed, Math.min(this.patience, untilIdle), () => stillOpen(rules))
   }

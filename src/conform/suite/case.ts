@@ -85,7 +85,8 @@ const leastWithQuorum = 3
 /** How the case stops and starts servers; most cases don't. */
 export function serverActionsOf(each: Case): readonly ServerAction[] {
   const { steps, crashes, files } = each
-  if (crashes !== undefined || files !== undefined || hasCommand(each, 'snapshotting')) return ['kill', 'start']
+  if (crashes !== undefined || files !== undefined || hasCommand(each, 'snapshotting'))
+    return ['kill', 'start']
   return steps.flatMap(({ commands }) =>
     commands.flatMap((each) => (each.type === 'server' ? [each.action] : [])),
   )

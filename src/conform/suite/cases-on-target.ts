@@ -12,7 +12,8 @@ import { CrashPlay } from './crashes/play-crashes.js'
 import { unconfigured } from './target/configured.js'
 import { type Deviation, notReached } from './judge/deviation.js'
 import { featuresOf } from './target/features-of.js'
-import { type SuiteRoot, UnusableTarget } from './suite-root.js'
+import { type SuiteRoot } from './suite-root.js'
+import { UnusableTarget } from '../io/unusable-target.js'
 import { acceptsLongFrames } from './target/probe.js'
 import type { Outages } from './target/outages.js'
 import { CasePlay, type Played, type PlayOptions } from './play-case.js'
@@ -100,7 +101,10 @@ export class CasesOnTarget {
       }
     await this.side.servers.runWith(linesFor(each, this.options))
     if (setsInterval(each, this.options) && !(await this.obeysInterval()))
-      return { result: skipped(each, `the server ignores ${reaping[0]!} in zoo.cfg and in JAVA_TOOL_OPTIONS`), isClean: true }
+      return {
+        result: skipped(each, `the server ignores ${reaping[0]!} in zoo.cfg and in JAVA_TOOL_OPTIONS`),
+        isClean: true,
+      }
     // Crashes stop each server in turn, and a case that names no second server stops all.
     const stopsAll = each.crashes !== undefined || (serversOf(each) === 1 && serverActionsOf(each).length > 0)
     const rounds = stopsAll ? 1 : addresses.length
@@ -153,7 +157,8 @@ export class CasesOnTarget {
     if (actions.length === 0) return undefined
     if (control === undefined)
       return 'the server has to be stopped (use --launch, or --exec-kill and --exec-start)'
-    const needsConfig = (each.files ?? each.crashes?.settings) !== undefined || hasCommand(each, 'snapshotting', 'beginningLog')
+    const needsConfig =
+      (each.files ?? each.crashes?.settings) !== undefined || hasCommand(each, 'snapshotting', 'beginningLog')
     if (needsConfig && control.configure === undefined)
       return 'the suite has to configure the server (use --launch with {config})'
     if (each.files !== undefined && (addresses.length > 1 || control.dataFolderOf === undefined))
@@ -193,7 +198,8 @@ export class CasesOnTarget {
       servers: addresses.length,
       control: (action, which) => servers.apply(action, which?.map(numberOf) ?? servers.all),
       configure: (lines) => servers.configure(lines),
-      folders: () => servers.all.flatMap((server) => this.options.control?.dataFolderOf?.(numberOf(server)) ?? []),
+      folders: () =>
+        servers.all.flatMap((server) => this.options.control?.dataFolderOf?.(numberOf(server)) ?? []),
       areServing: () => servers.areServing,
       catchUp: () => servers.areCommitting(),
       statOf: (path) => suiteRoot.statOf(path),
@@ -322,5 +328,8 @@ function needsZnode({ exchange }: Case): boolean {
 /** Whether a case must run alone. */
 export function needsTargetAlone(each: Case, options: VisitOptions): boolean {
   if (each.exchange?.('').zxids !== undefined || setsInterval(each, options)) return true
-  return serverActionsOf(each).length > 0 || (each.destructive !== undefined && options.control?.renew !== undefined)
+  return (
+    serverActionsOf(each).length > 0 ||
+    (each.destructive !== undefined && options.control?.renew !== undefined)
+  )
 }

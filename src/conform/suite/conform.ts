@@ -18,7 +18,7 @@ export type { SuiteOptions, SuiteRun } from './run-suite.js'
 export type { Verdict, Waivers } from './verdict.js'
 export { parseCases } from './case-file.js'
 export { readCases } from './io/read-cases.js'
-export { UnusableTarget } from './suite-root.js'
+export { UnusableTarget } from '../io/unusable-target.js'
 export { Interrupted } from './visit-target.js'
 
 export interface ConformOptions extends SuiteOptions {

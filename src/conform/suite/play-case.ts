@@ -95,7 +95,8 @@ export class CasePlay {
       if (this.isSpread) await this.comparison.compare(this.clients.all, false)
       return { deviation: undefined, transcript: this.transcript }
     } catch (error) {
-      if (error instanceof SkippedCase) return { deviation: undefined, skipped: error.message, transcript: [] }
+      if (error instanceof SkippedCase)
+        return { deviation: undefined, skipped: error.message, transcript: [] }
       if (!(error instanceof DeviationError)) throw error
       this.comparison.transcribe(this.clients.all)
       const isUnclear = this.clients.all.some((each) => each.isCutShort || each.wasLate)

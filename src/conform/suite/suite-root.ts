@@ -16,16 +16,12 @@ import { parentOf } from '../../../spec/tree/paths.js'
 import type { Znode } from '../../../spec/tree/tree-types.js'
 import type { Client } from '../../client/recording-client.js'
 import { formatError } from '../../compare/traces/format-event.js'
+import { UnusableTarget } from '../io/unusable-target.js'
 import { askWithin, missingOperation } from './ask-within.js'
 import { quotas } from './case-paths.js'
 import type { InitialState } from './judge/parallel-spec.js'
 import type { ReadZnode, Subtree } from './judge/read-subtree.js'
 import type { Feature, Target } from './target/target.js'
-
-/** A target that refuses what every case needs, so that no rule can be tested. */
-export class UnusableTarget extends Error {
-  override readonly name = 'UnusableTarget'
-}
 
 /** The name of the suite's znode, and its data. */
 const ownName = /^zoospec-[0-9a-z]+$/

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client } from '../../client/recording-client.js'
 import { usualPatience } from './ask-within.js'
-import { UnusableTarget } from './suite-root.js'
+import { UnusableTarget } from '../io/unusable-target.js'
 import { type Address, openTo } from './target/target.js'
 import { withLimit } from './with-limit.js'
 

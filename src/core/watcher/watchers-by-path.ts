@@ -1,4 +1,4 @@
-/** The watches of all connections by path, in four tables (WATCHER-10, WATCHER-13, WATCHER-14). Carries the rules of `spec/watcher`. */
+/** The watches of all connections by path, in four tables (WATCHER-10, WATCHER-11, WATCHER-13, WATCHER-14). Carries the rules of `spec/watcher`. */
 import { EventType } from '../../../spec/vocabulary/index.js'
 import { PathTable, type Watcher } from './path-table.js'
 import { countOf, type SmallSet, valuesOf } from './small-set.js'

@@ -7,7 +7,7 @@ import { refusedKeys } from './refused-keys.js'
 export function configurationPage(): string {
   return `# Configuration
 
-\`zoospec serve zoo.cfg\` reads the configuration file of Apache ZooKeeper 3.8. \`npx zoospec configuration\` prints this page.
+\`zoospec serve zoo.cfg\` reads the configuration file of Apache ZooKeeper 3.8 and 3.9. \`npx zoospec configuration\` prints this page.
 
 - A line is \`key=value\`, in the syntax of Java properties. If a key has several lines, the last one counts.
 - Apache's system property \`zookeeper.X\` is the key \`X\`. A line that begins with \`zookeeper.\` counts only if no other line has the key. As in Apache ZooKeeper, such a line never grants permissions.

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { service } from '../../../spec/service/standard-service.js'
-import { defaultSettings } from '../../../spec/tree/default-settings.js'
+import { apacheSettings } from '../../../spec/tree/default-settings.js'
 import { parseScenario, formatScenario } from '../../../src/compare/scenario/scenario-file.js'
 import { firstDifference, runScenario } from '../../support/scenario/run-scenario.js'
 import { SpecWorld } from '../../support/scenario/spec-world.js'
@@ -16,7 +16,7 @@ for (const { subsystem, folder } of clientScenarioFolders()) {
   for (const file of readdirSync(folder).filter((name) => name.endsWith('.txt'))) {
     const path = join(folder, file)
     const scenario = parseScenario(readFileSync(path, 'utf8'))
-    const onSpec = () => runScenario(scenario, new SpecWorld(service, defaultSettings))
+    const onSpec = () => runScenario(scenario, new SpecWorld(service, apacheSettings))
 
     test(`${subsystem}/${file}: the spec has the recorded output`, async (t) => {
       const followed = await onSpec()

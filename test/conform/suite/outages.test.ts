@@ -1,6 +1,6 @@
 /** The suite finds the case that ended the target when several were running. */
 import test from 'ava'
-import { UnusableTarget } from '../../../src/conform/suite/suite-root.js'
+import { UnusableTarget } from '../../../src/conform/io/unusable-target.js'
 import { Outages } from '../../../src/conform/suite/target/outages.js'
 import type { Failure, TargetServers } from '../../../src/conform/suite/target/target-servers.js'
 

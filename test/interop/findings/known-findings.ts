@@ -63,7 +63,7 @@ export const findings: readonly Finding[] = [
   inTest('BROADCAST-105', "a server with another list can't return", 'apache-reconfig.night'),
   racing(inCase('ACL-61', 'a write is checked against the old ACL', 'right after its change')),
   racing(inCase('SESSION-31', 'a pause ends live sessions', 'a server that was paused')),
-  racing(inCase('SESSION-26', 'a follower keeps the old timeout', '--servers', '3', 'moved ends after its timeout')),
+  racing(inCase('SESSION-26', 'a follower keeps the old timeout', '--servers', '3', 'the timeout of the last handshake counts')),
   inPeerCase('SERVICE-62', 'a new leader replies with a zxid of no write', 'has proposed nothing'),
   { rule: 'SERVICE-83', title: 'a read-only server gives no session', probe: staging(refusesReader) },
   inCase('WIRE-53', "a client's createSession is executed", 'createSession is the server'),

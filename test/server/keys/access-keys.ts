@@ -14,6 +14,24 @@ const auth = (text: string): Request => ({
 })
 
 export const accessKeys: Effects = {
+  async release(t) {
+    const answers = async (lines: readonly string[]) => {
+      const { client } = await run(t, lines)
+      await client.request(create('/closed', 0, nobody))
+      await client.request({ op: 'addWatch', path: '/', mode: 0 })
+      return [
+        await errOf(client, { op: 'exists', path: '/closed', watch: false }), // TREE-72
+        await errOf(client, { op: 'checkWatches', path: '/', type: 2 }), // WATCHER-53
+        await errOf(client, { op: 'check', path: '/', version: -1 }), // WIRE-54
+      ]
+    }
+    t.deepEqual(await answers([]), [ErrorCode.Ok, ErrorCode.Ok, ErrorCode.Ok])
+    t.deepEqual(await answers(['release=3.9']), [
+      ErrorCode.NoAuth,
+      ErrorCode.NoWatcher,
+      ErrorCode.Unimplemented,
+    ])
+  },
   async 'DigestAuthenticationProvider.superDigest'(t) {
     const digest = createHash('sha1').update('super:secret').digest('base64')
     const { client } = await run(t, [`DigestAuthenticationProvider.superDigest=super:${digest}`])

@@ -5,11 +5,11 @@ import type { ServiceEvent } from '../../../spec/service/service-events.js'
 import { emptyTree, evaluate } from '../../../spec/tree/tree-model.js'
 import type { Settings } from '../../../spec/tree/tree-types.js'
 import { ErrorCode, EventType, type MultiOp, openAcl, type Request } from '../../../spec/vocabulary/index.js'
-import { defaultSettings } from '../../../spec/tree/default-settings.js'
+import { apacheSettings } from '../../../spec/tree/default-settings.js'
 
 /** What one client is told, who asks for all of it. */
 function told(settings: Partial<Settings>, ...requests: readonly Request[]): readonly string[] {
-  let state = service.initial({ ...defaultSettings, ...settings })
+  let state = service.initial({ ...apacheSettings, ...settings })
   const heard: string[] = []
   const take = (event: ServiceEvent): void => {
     const step = service.step(state, event)
@@ -64,7 +64,7 @@ test('TREE-82: a create2 in a multi answers the Stat, and flags are read first, 
   const part = { op: 'create2', path: '/a', data: null, acl: openAcl, flags: 0 } as const
   const results = (settings: Partial<Settings>, ...ops: readonly MultiOp[]) => {
     const by = { sessionId: 1n, identities: [] }
-    const all = { ...defaultSettings, ...settings }
+    const all = { ...apacheSettings, ...settings }
     const { err, result } = evaluate(emptyTree(), { op: 'multi', ops }, by, { zxid: 1n, now: 0 }, all)
     return result?.op === 'multi' ? result.results.map(({ op }) => op) : err
   }

@@ -1,7 +1,9 @@
 /** The settings that `set KEY=VALUE` changes in a scenario, by their keys in `zoo.cfg`. */
+import { releaseSettings } from '../../../spec/tree/default-settings.js'
 import type { Settings } from '../../../spec/tree/tree-types.js'
 
 const setters: Readonly<Record<string, (value: string) => Partial<Settings>>> = {
+  release: (value) => releaseSettings[value === '3.9' ? value : 'compatible'],
   skipACL: (value) => ({ skipAcl: value === 'yes' }),
   extendedTypesEnabled: (value) => ({ extendedTypes: value === 'true' }),
   enforceQuota: (value) => ({ enforceQuota: value === 'true' }),

@@ -5,7 +5,7 @@ import { openClient } from '../../../src/client/io/client-socket.js'
 import { startServer } from '../../../src/server/io/server.js'
 import type { ServerCore } from '../../../src/server/core.js'
 import { startWithoutQuorum } from '../lone-member.js'
-import { defaultSettings } from '../../../spec/tree/default-settings.js'
+import { apacheSettings } from '../../../spec/tree/default-settings.js'
 import { lineTracer } from '../../../src/server/trace/trace-codec.js'
 import { malformedFrame } from '../../../src/compare/scenario/malformed-frame.js'
 import type { Command } from '../../../src/compare/scenario/scenario-command.js'
@@ -44,7 +44,7 @@ export class ServerWorld implements World {
   private readonly hungUp = new Set<Client>()
   private readonly tracer
   private readonly dataDir = newFolder()
-  private settings = defaultSettings
+  private settings = apacheSettings
   private server: Running | undefined
   private now = scenarioStart
 

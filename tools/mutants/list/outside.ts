@@ -264,9 +264,39 @@ const inBytes: readonly Listed[] = [
   },
 ]
 
+const inGeneratedPrograms: readonly Listed[] = [
+  {
+    id: 'quotas-lost-with-a-snapshot',
+    file: 'src/core/tree/znode-table.ts',
+    find: 'this.quotas.restored();',
+    replace: '',
+    foundBy: { launch: ['all state survives a restart from a snapshot', 'SERVICE-70'] },
+  },
+  {
+    id: 'ttl-counts-from-the-creation',
+    file: 'src/core/tree/reap.ts',
+    find: 'now - node.mtime > ttl',
+    replace: 'now - node.ctime > ttl',
+    foundBy: { launch: ['a change of data renews', 'TREE-87'] },
+  },
+  {
+    id: 'ttl-counts-from-the-start',
+    file: 'src/core/tree/reap.ts',
+    find: 'now - node.mtime > ttl',
+    replace: 'now - Math.max(node.mtime, performance.timeOrigin) > ttl',
+    foundBy: { launch: ['a restart neither renews', 'SERVICE-60'] },
+  },
+]
+
 const tests = ['dist/test/conform/suite/cases.test.js', 'dist/test/conform/storage.long.test.js']
 
-export const outsideMutants: readonly OutsideMutant[] = [withLogs, overSnapshots, forSomeKinds, inBytes]
+export const outsideMutants: readonly OutsideMutant[] = [
+  withLogs,
+  overSnapshots,
+  forSomeKinds,
+  inBytes,
+  inGeneratedPrograms,
+]
   .flat()
   .map((each) => ({
     ...each,

@@ -19,7 +19,6 @@ export const ofService: readonly Reason[] = [
       'WIRE-36',
       'WIRE-50',
       'WIRE-51',
-      'WIRE-54',
       'WIRE-60',
       'WIRE-62',
       'TLS-15',

@@ -131,7 +131,7 @@ async function compareExchange(address: Address, asked: Exchange, patience: numb
   return { wrong: { why: `the zxids are ${zxids.join(', ')}`, allowed, isUnclear: true }, transcript }
 }
 
-/** WIRE-19: Apache's default, in milliseconds. */
+/** Apache's default for a connection without a session, in milliseconds. */
 const sessionlessTimeout = 10_000
 
 /** After so many milliseconds a server closes any silent connection, so a later end says nothing about the exchange. */

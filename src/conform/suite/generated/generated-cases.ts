@@ -16,12 +16,22 @@ function caseOf(heading: string, file: string, program: fc.Arbitrary<readonly st
 function pendingCase(nth: number): Case {
   const hasQuota = nth % 2 === 0
   const rules = `SERVICE-22, TREE-81, TREE-41${hasQuota ? ', TREE-92' : ''}`
-  return caseOf(`${rules}: pending writes see each other, program ${nth}`, 'pending-writes.ts', pendingWrites(hasQuota), nth)
+  return caseOf(
+    `${rules}: pending writes see each other, program ${nth}`,
+    'pending-writes.ts',
+    pendingWrites(hasQuota),
+    nth,
+  )
 }
 
 export const generatedCases = (): readonly Case[] => [
   ...Array.from({ length: pendingPrograms }, (_, at) => pendingCase(at + 1)),
   ...Object.entries(restarts).map(([from, restart], at) =>
-    caseOf(`SERVICE-70, TREE-93, TREE-85, TREE-73: all state survives a restart from ${from}`, 'restarts.ts', acrossRestarts(restart), at + 1),
+    caseOf(
+      `SERVICE-70, TREE-93, TREE-85, TREE-73: all state survives a restart from ${from}`,
+      'restarts.ts',
+      acrossRestarts(restart),
+      at + 1,
+    ),
   ),
 ]

@@ -9,12 +9,14 @@ function burstIn(subtree: Subtree, ending: string): fc.Arbitrary<readonly string
       fc.tuple(fc.constantFrom(...clients), writeIn(subtree)).map(([client, write]) => `${client}: ${write}`),
       { minLength: 6, maxLength: 12 },
     )
-  return fc.tuple(writesBy('a', ending), writesBy('a')).map(([before, after]) => [
-    ...setUp(subtree).map((request) => `a: ${request}`),
-    `${ending}: create ${subtree.root}/a`,
-    ...[...before, `${ending}: closeSession`, ...after].map((line, at) => (at === 0 ? line : `  ${line}`)),
-    ...surveyOf(subtree),
-  ])
+  return fc
+    .tuple(writesBy('a', ending), writesBy('a'))
+    .map(([before, after]) => [
+      ...setUp(subtree).map((request) => `a: ${request}`),
+      `${ending}: create ${subtree.root}/a`,
+      ...[...before, `${ending}: closeSession`, ...after].map((line, at) => (at === 0 ? line : `  ${line}`)),
+      ...surveyOf(subtree),
+    ])
 }
 
 export const pendingWrites = (hasQuota: boolean): fc.Arbitrary<readonly string[]> =>

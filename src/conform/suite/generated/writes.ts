@@ -36,8 +36,19 @@ export function writeIn(subtree: Subtree): fc.Arbitrary<string> {
   const data = one('', ' data=1', ' data=2', ...excess)
   const version = one('', '', ' version=0', ' version=1', ' version=2')
   const part = fc.oneof(
-    { weight: 3, arbitrary: words(one('create ', 'create2 '), path, data, one('', '', '', ' mode=ephemeral')) },
-    { weight: 3, arbitrary: words(one('create '), prefix, one('', '', ...excess), one(' mode=persistentSequential', ' mode=ephemeralSequential')) },
+    {
+      weight: 3,
+      arbitrary: words(one('create ', 'create2 '), path, data, one('', '', '', ' mode=ephemeral')),
+    },
+    {
+      weight: 3,
+      arbitrary: words(
+        one('create '),
+        prefix,
+        one('', '', ...excess),
+        one(' mode=persistentSequential', ' mode=ephemeralSequential'),
+      ),
+    },
     { weight: 3, arbitrary: words(one('setData '), fc.oneof(path, one(root)), data, version) },
     { weight: 2, arbitrary: words(one('delete '), fc.oneof(path, path, numbered), version) },
   )

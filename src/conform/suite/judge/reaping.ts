@@ -1,6 +1,13 @@
 /** Waits for the target to delete containers and TTL nodes, and checks that it deletes no container with a child. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { CreateMode, ErrorCode, openAcl, type Reply, type Request, type Stat } from '../../../../spec/vocabulary/index.js'
+import {
+  CreateMode,
+  ErrorCode,
+  openAcl,
+  type Reply,
+  type Request,
+  type Stat,
+} from '../../../../spec/vocabulary/index.js'
 import type { CaseClient } from '../case-client.js'
 import { DeviationError } from './deviation.js'
 import { isOverdue, type OverdueOptions, tolerance } from './overdue.js'
@@ -43,18 +50,25 @@ export async function untilReaped(path: string, options: ReapingOptions, endOfLi
 }
 
 /** Whether a target soon reaps a used container or an expired TTL node below a znode. It may have ignored the setting for that. */
-export async function reapsOften(ask: (request: Request) => Promise<Reply>, root: string, offers: (feature: Feature) => boolean): Promise<boolean> {
+export async function reapsOften(
+  ask: (request: Request) => Promise<Reply>,
+  root: string,
+  offers: (feature: Feature) => boolean,
+): Promise<boolean> {
   const [container, expiring] = [`${root}/container`, `${root}/expiring`]
   const common = { data: Buffer.alloc(0), acl: openAcl }
   const created: string[] = []
   const create = async (request: Request & { path: string }) => {
     if ((await ask(request)).err === ErrorCode.Ok) created.push(request.path)
   }
-  if (offers('ttl')) await create({ op: 'createTTL', path: expiring, ...common, flags: CreateMode.persistentWithTTL, ttl: 1n })
-  if (offers('containers')) await create({ op: 'createContainer', path: container, ...common, flags: CreateMode.container })
+  if (offers('ttl'))
+    await create({ op: 'createTTL', path: expiring, ...common, flags: CreateMode.persistentWithTTL, ttl: 1n })
+  if (offers('containers'))
+    await create({ op: 'createContainer', path: container, ...common, flags: CreateMode.container })
   await ask(creation(`${container}/child`))
   await ask({ op: 'delete', path: `${container}/child`, version: -1 })
-  const isGone = async (path: string) => (await ask({ op: 'exists', path, watch: false })).err === ErrorCode.NoNode
+  const isGone = async (path: string) =>
+    (await ask({ op: 'exists', path, watch: false })).err === ErrorCode.NoNode
   const isOneGone = async () => (await Promise.all(created.map(isGone))).includes(true) || undefined
   return (await waitUntil(isOneGone, tolerance, 20)) ?? false
 }

@@ -75,10 +75,7 @@ export class UnknownTimes {
     return undefined
   }
 
-  private judge(
-    actual: number,
-    { from, to }: Period,
-  ): string | undefined {
+  private judge(actual: number, { from, to }: Period): string | undefined {
     const least = actual - to
     const most = actual - from
     if (least > tolerance || most < -tolerance)

@@ -12,9 +12,14 @@ const snapshotTime = 10_000
 export const otherFiles = 'the server does not keep the files of spec/files in its dataDir'
 
 /** @param write commits some transactions outside the case's znodes */
-export async function causeSnapshots(folders: readonly DataFolder[], zxid: Zxid, write: () => Promise<unknown>): Promise<void> {
+export async function causeSnapshots(
+  folders: readonly DataFolder[],
+  zxid: Zxid,
+  write: () => Promise<unknown>,
+): Promise<void> {
   if (folders.some((folder) => folder.list().length === 0)) throw new SkippedCase(otherFiles)
-  const hasSnapshot = (folder: DataFolder) => sorted('snapshot', folder.listComplete()).some((each) => each.zxid >= zxid)
+  const hasSnapshot = (folder: DataFolder) =>
+    sorted('snapshot', folder.listComplete()).some((each) => each.zxid >= zxid)
   const poll = async () => {
     await write()
     return folders.every(hasSnapshot) || undefined

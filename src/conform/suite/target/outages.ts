@@ -3,7 +3,7 @@
  * the running cases one at a time.
  */
 import { NoAnswer } from '../ask-within.js'
-import { UnusableTarget } from '../suite-root.js'
+import { UnusableTarget } from '../../io/unusable-target.js'
 import type { TargetServers } from './target-servers.js'
 
 /** The result of some work; `failure` if the target ended or hung during it. */

@@ -33,7 +33,7 @@ export function behaviourOf(release: Release): Behaviour {
     keepsWatchesByMode: isLater,
     findsAnyWatch: false,
     existsNeedsRead: true,
-    multiKeepsTypes: isLater,
+    multiKeepsTypes: true,
     takesIpv6: isLater,
   }
 }

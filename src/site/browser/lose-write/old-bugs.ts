@@ -28,7 +28,7 @@ export const oldBugs: readonly OldBug[] = [
     variant: 'acks-outlive-connection',
     title: 'A confirmation from a disk that has forgotten',
     about:
-      'The leader counts a server that has restarted since, and must remove the write. Still there in 3.9.5.',
+      'The leader counts a server that has restarted since, and must remove the write. Still there in 3.9.6.',
   },
 ]
 

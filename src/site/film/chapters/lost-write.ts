@@ -38,6 +38,6 @@ export const lostWrite: Chapter = {
       .outcome('Server 1 leads without write 2, so server 3 had to remove it.')
       .scene('The write is gone', 'Will server 2 bring write 2 back when it starts?', 'start 2')
       .outcome(
-        'No: server 2 had to remove write 2, too. The client was told that write 2 is done, and no server has it. The right order is: first the data, then the note. This bug is fixed, but 3.9.5 has others: see “How ZooKeeper lost data” below.',
+        'No: server 2 had to remove write 2, too. The client was told that write 2 is done, and no server has it. The right order is: first the data, then the note. This bug is fixed, but 3.9.6 has others: see “How ZooKeeper lost data” below.',
       ),
 }

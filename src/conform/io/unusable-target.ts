@@ -1,0 +1,4 @@
+/** A target that refuses what every case needs, so that no rule can be tested. */
+export class UnusableTarget extends Error {
+  override readonly name = 'UnusableTarget'
+}
