@@ -30,7 +30,7 @@ export function partOf(op: MultiOp, { multiKeepsTypes }: Partial<Settings> = {})
 
 /** TREE-83: whether a creation's flags can be read. */
 const isReadable = (op: MultiOp): boolean =>
-  partOf(op) !== undefined && (!('flags' in op) || modes.has(op.flags))
+  partOf(op) !== undefined && (!('flags' in op) || op.op === 'createTTL' || modes.has(op.flags))
 
 /** The results of the parts, each on the tree that the earlier ones left, up to the first that fails. */
 function evaluateParts(

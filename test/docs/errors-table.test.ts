@@ -28,7 +28,7 @@ function refusals(): Map<number, Set<string>> {
     if (err === ErrorCode.Ok || err === ErrorCode.RuntimeInconsistency) return
     seen.set(err, (seen.get(err) ?? new Set()).add(op))
   }
-  for (const [settings, requests] of fc.sample(walk, { seed: 7, numRuns: 1500 })) {
+  for (const [settings, requests] of fc.sample(walk, { seed: 7, numRuns: 3000 })) {
     let tree = initialRequests.reduce(
       (before, asked, at) =>
         evaluate(before, asked, initialClient, { zxid: BigInt(at + 1), now: at }, settings).tree,

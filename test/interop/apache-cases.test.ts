@@ -7,13 +7,13 @@ import { serverActionsOf, serversOf } from '../../src/conform/suite/case.js'
 import { superDigest } from '../../src/conform/suite/target/configured.js'
 import { runSuite } from '../../src/conform/suite/run-suite.js'
 import { waiverOf } from '../../src/conform/suite/verdict.js'
-import { isApacheInstalled, startApache } from './apache.js'
+import { apacheRelease, isApacheInstalled, startApache } from './apache.js'
 import { skipMissing } from '../support/skips.js'
 
 if (!isApacheInstalled) {
   skipMissing('cases', 'zookeeper')
 } else {
-  test('Apache ZooKeeper 3.8.0 breaks no rule in any case, but for those of its waivers', async (t) => {
+  test(`Apache ZooKeeper ${apacheRelease} breaks no rule in any case, but for those of its waivers`, async (t) => {
     const known = ['enforceQuota=true', `DigestAuthenticationProvider.superDigest=${superDigest}`]
     const interval = 'znode.container.checkIntervalMs=300'
     const apache = await startApache(
@@ -23,7 +23,7 @@ if (!isApacheInstalled) {
     )
     t.teardown(() => apache.stop())
     const configured = ['--configured', [...known, interval].join(',')]
-    const file = join(findRoot(), 'docs', 'waivers', 'apache-3.8.0.txt')
+    const file = join(findRoot(), 'docs', 'waivers', `apache-${apacheRelease}.txt`)
     const { addresses, cases, waivers, options } = conformArguments([
       `127.0.0.1:${apache.port}`,
       ...['--waive', file],

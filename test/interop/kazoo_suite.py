@@ -1,9 +1,14 @@
 """Runs classes of kazoo's own test suite on servers that already run: kazoo_suite.py HOSTS CLASS..."""
 import sys
+import types
 
 import pytest
 
-from kazoo.testing import harness
+# The harness imports these for the certificates of servers that it starts, and it starts none here.
+for name in ('jks', 'OpenSSL'):
+    sys.modules[name] = types.ModuleType(name)
+
+from kazoo.testing import harness  # noqa: E402
 
 
 class Server(object):

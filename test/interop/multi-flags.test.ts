@@ -127,6 +127,6 @@ if (isApacheInstalled)
   plays(
     'Apache ZooKeeper',
     () => startApache(undefined, ['extendedTypesEnabled=true']),
-    apacheRelease.startsWith('3.8') ? cells.map(asIn38) : cells,
+    apacheRelease === '3.8.0' ? cells.map(asIn38) : cells,
   )
 else skipMissing('TREE-82 on Apache ZooKeeper', 'zookeeper')

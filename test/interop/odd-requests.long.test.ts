@@ -41,7 +41,9 @@ if (!isApacheInstalled) {
   test('WIRE-42, WIRE-45, TREE-10 to TREE-83: odd requests come to the same as on Apache ZooKeeper', async (t) => {
     const apache = await startApache(undefined, [], ['-Dznode.container.checkIntervalMs=3600000'])
     t.teardown(() => apache.stop())
-    const ours = await startServer({ config: { 'znode.container.checkIntervalMs': 3_600_000 } })
+    const ours = await startServer({
+      config: { release: '3.9', 'znode.container.checkIntervalMs': 3_600_000 },
+    })
     t.teardown(() => ours.stop())
     const odd = new OddRequests(new Random(1))
     let succeeded = 0

@@ -83,15 +83,19 @@ export const request: fc.Arbitrary<Request> = fc.oneof(
   plain({ op: fc.constantFrom('whoAmI', 'ping', 'closeSession', 'deleteContainer') }),
 ) as fc.Arbitrary<Request>
 
-const txnPart: fc.Arbitrary<MultiTxnPart> = fc.oneof(
+const createTxn = (op: 'create' | 'create2') =>
   plain({
-    op: fc.constantFrom('create', 'create2'),
+    op: fc.constant(op),
     path: text,
     data: nullableBytes,
     acl: acls,
     ephemeral: fc.boolean(),
     parentCVersion: int,
-  }),
+  })
+
+/** A `create2` in a multi is read as a `create` (FILES-22). */
+const txnPart: fc.Arbitrary<MultiTxnPart> = fc.oneof(
+  createTxn('create'),
   plain({
     op: fc.constant('createContainer'),
     path: text,
@@ -115,6 +119,7 @@ const txnPart: fc.Arbitrary<MultiTxnPart> = fc.oneof(
 
 const txn: fc.Arbitrary<Txn> = fc.oneof(
   txnPart,
+  createTxn('create2'),
   plain({ op: fc.constant('setACL'), path: text, acl: acls, version: int }),
   plain({ op: fc.constant('createSession'), timeOut: int }),
   // No ephemeral has the empty path, and two of them would be the bytes of a digest (FILES-21).

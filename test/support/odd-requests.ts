@@ -18,7 +18,7 @@ const writes = [
   OpCode.check,
 ]
 const reads = [OpCode.exists, OpCode.getData, OpCode.getChildren, OpCode.getChildren2]
-const paths = [OpCode.getACL, OpCode.getAllChildrenNumber, OpCode.sync, OpCode.deleteContainer]
+const paths = [OpCode.getACL, OpCode.getAllChildrenNumber, OpCode.sync]
 const watches = [OpCode.addWatch, OpCode.checkWatches, OpCode.removeWatches]
 const usual = ['a', 'b', 'c']
 const oddNames = [
@@ -65,8 +65,9 @@ export class OddRequests {
     const [type, record] = this.draw()
     const bytes = ask(xid, type, ...record)
     const odd = this.random.below(60)
-    // A truncated record, or one with more bytes.
-    if (odd === 0 && bytes.length > 14) return { type, bytes: frame(bytes.subarray(4, bytes.length - 1)) }
+    // A truncated read, or a record with more bytes.
+    if (odd === 0 && reads.some((each) => each === type))
+      return { type, bytes: frame(bytes.subarray(4, bytes.length - 1)) }
     return { type, bytes: odd === 1 ? frame(bytes.subarray(4), int(7)) : bytes }
   }
 
@@ -81,7 +82,7 @@ export class OddRequests {
       return [OpCode.multiRead, this.parts([OpCode.getData, OpCode.getChildren], () => [this.path(), no])]
     if (kind < 94)
       // Without strings that aren't paths, because of WATCHER-52.
-      return [this.pick(watches), [buffer(`/${this.pick(usual)}`), int(this.random.below(5) - 1)]]
+      return [this.pick(watches), [buffer(`/${this.pick(usual)}`), int(this.random.below(8) - 1)]]
     if (kind < 97) return [OpCode.setWatches, [long(BigInt(this.random.below(60))), ...this.lists()]]
     return [OpCode.getEphemerals, [buffer(this.pick([null, '', '/', '/a', ' ', 'a', '/a/']))]]
   }

@@ -140,7 +140,7 @@ export const conversation: readonly Exchange[] = [
         says: 'notification',
         write: (writer) =>
           writeNotification(writer, {
-            zxid: -1n,
+            zxid: 4n,
             event: { type: EventType.NodeDataChanged, state: 3, path: '/app' },
           }),
         fields: [

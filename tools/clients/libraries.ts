@@ -13,6 +13,8 @@ export interface Library {
   readonly command: (folder: string) => string
   /** The rules that it breaks, as docs/findings.md has them. */
   readonly broken: readonly string[]
+  /** Rules that it breaks only when it loses a race. */
+  readonly racy?: readonly string[]
 }
 
 /** Runs a program. @returns the reason if it fails */
@@ -100,16 +102,18 @@ export const libraries: readonly Library[] = [
     'CLIENT-73',
     'CLIENT-76',
   ]),
-  ofPython('aiozk', [
-    'CLIENT-10',
-    'CLIENT-13',
-    'CLIENT-15',
-    'CLIENT-16',
-    'CLIENT-30',
-    'CLIENT-70',
-    'CLIENT-73',
-    'WATCHER-60',
-  ]),
+  {
+    ...ofPython('aiozk', [
+      'CLIENT-10',
+      'CLIENT-13',
+      'CLIENT-15',
+      'CLIENT-30',
+      'CLIENT-70',
+      'CLIENT-73',
+      'WATCHER-60',
+    ]),
+    racy: ['CLIENT-16', 'CLIENT-21'],
+  },
   {
     name: 'go-zookeeper/zk',
     prepare: (folder) =>

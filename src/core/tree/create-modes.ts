@@ -36,11 +36,11 @@ export function isTtlMode(flags: number): boolean {
 export const isKnownMode = (flags: number): boolean =>
   flags >= CreateMode.persistent && flags <= CreateMode.persistentSequentialWithTTL
 
-/** TREE-83: a part can't have unknown flags, or ask for a time to live that its record has no field for. */
+/** TREE-83: only a `createTTL` can have unknown flags, or ask for a time to live. */
 export const isReadablePart = (op: MultiOp): boolean =>
-  !('flags' in op) || (isKnownMode(op.flags) && (op.op === 'createTTL' || !isTtlMode(op.flags)))
+  !('flags' in op) || op.op === 'createTTL' || (isKnownMode(op.flags) && !isTtlMode(op.flags))
 
-/** TREE-82: the operation that a multi's part is logged as. Apache 3.8 can't apply a `create2` there (FILES-22). */
+/** TREE-82: the operation that a multi's part is logged as. Apache 3.8.0 can't apply a `create2` there (FILES-22). */
 export function normalizePart(op: MultiOp): MultiOp {
   if (!('flags' in op) || isTtlMode(op.flags)) return op
   const { path, data, acl, flags } = op

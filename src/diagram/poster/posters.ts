@@ -17,6 +17,7 @@ export const posters: Readonly<Record<string, PosterStyle>> = {
   client: { colour: 'client' },
   watchLife: { colour: 'client' },
   watches: { colour: 'client' },
+  watcher: { colour: 'client' },
   permission: { colour: 'client' },
   identities: { colour: 'client' },
   acl: { colour: 'client' },

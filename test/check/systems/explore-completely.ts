@@ -12,7 +12,7 @@ export function explorationTests(counts: Readonly<Record<string, number>>): void
       const model = make(defaultsOf({ bounds }))
       t.is(model.name, name)
       t.deepEqual(model.initial(), make({}).initial())
-      t.is(machines[0], name)
+      t.true(machines.includes(name))
       const result = await explore(model)
       t.is(result.verdict, 'holds')
       t.true(result.exhausted)

@@ -1,4 +1,4 @@
 /** The small subsystems, explored completely. */
 import { explorationTests } from './explore-completely.js'
 
-explorationTests({ watcher: 2172, tree: 1025, acl: 550, wire: 20 })
+explorationTests({ watcher: 1256, tree: 1025, acl: 550, wire: 20 })

@@ -11,29 +11,38 @@ import { explore, firstBroken, variantOf } from './explore-system.js'
 const watchesSurvive = await exampleVariant('watches-survive')
 const small = { connections: 1, paths: 1 }
 
-test('WATCHER-10: a connection can be in any mode in either table of two paths', async (t) => {
-  const result = await explore(watcher({ connections: 1, paths: 2, watches: 4 }))
+/** A variant of the machine `watcher` selects it, even if it changes nothing. */
+const of38 = variantOf('watcher', patch({}))
+
+test('WATCHER-10, WATCHER-12: a connection can have a watch in any of the four tables of two paths', async (t) => {
+  const result = await explore(watcher({ connections: 1, paths: 2, watches: 8 }))
   t.is(result.verdict, 'holds')
+  t.true(result.exhausted)
+  // Away: a path is awaited in neither standard table, in one, or in both, and what each waits for has happened, or nothing has.
+  t.is(result.distinct, (2 ** 4) ** 2 + (1 + 4 + 3 + 5) ** 2 - 1)
+})
+
+test('WATCHER-90: in Apache 3.8, a connection can be in any mode in either table of two paths', async (t) => {
+  const result = await explore(watcher({ connections: 1, paths: 2, watches: 4 }, of38))
+  t.deepEqual(result.violations, [])
   t.true(result.exhausted)
   // None, standard, persistent, recursive in each table, but never persistent in one and recursive in the other.
   const connected = (4 * 4 - 2) ** 2
-  // Away: a path is awaited in neither table, in one, or in both, and what each waits for has happened, or nothing has.
-  const away = (1 + 4 + 3 + 5) ** 2 - 1
-  t.is(result.distinct, connected + away)
+  t.is(result.distinct, connected + (1 + 4 + 3 + 5) ** 2 - 1)
 })
 
 test('two connections, of which neither is the first', async (t) => {
-  const result = await explore(watcher({ connections: 2, paths: 1, watches: 4 }))
+  const result = await explore(watcher({ connections: 2, paths: 1, watches: 8 }))
   t.is(result.verdict, 'holds')
-  const connected = (14 * 15) / 2
-  t.is(result.distinct, connected + 123)
+  const connected = (16 * 17) / 2
+  t.is(result.distinct, connected + 108)
 })
 
 test('two connections and two paths, with few watches', async (t) => {
   const result = await explore(watcher({ watches: 2 }))
   t.is(result.verdict, 'holds')
   t.true(result.exhausted)
-  t.is(result.distinct, 316)
+  t.is(result.distinct, 244)
 })
 
 test('WATCHER-70, WATCHER-83: watches that survive their connection, so that the client misses changes, are found', async (t) => {

@@ -88,10 +88,11 @@ const answers = (xid: number, at: bigint, err: number): Input => ({
   reply: { xid, zxid: at, err },
 })
 const looksFor = (xid: number, path: string) => asks(xid, 3, { op: 'exists', path, watch: true })
+/** The notification of the epoch's second write. */
 const created = (path: string): Input => ({
   type: 'notification',
   connection: 1,
-  notification: { zxid: -1n, event: { type: EventType.NodeCreated, state: 3, path } },
+  notification: { zxid: zxid(2), event: { type: EventType.NodeCreated, state: 3, path } },
 })
 const stop: Input = { type: 'stop' }
 const comes = [greets(1), says(true), welcomes(1)]

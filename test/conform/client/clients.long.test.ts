@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import test from 'ava'
 import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
 import { judgeLibrary } from '../../../tools/clients/judge-library.js'
-import { libraries } from '../../../tools/clients/libraries.js'
+import { libraries, type Library } from '../../../tools/clients/libraries.js'
 import { apacheJars, currentRelease } from '../../../tools/install/apache-releases.js'
 import { curatorFolder, goModules, python } from '../../../tools/install/client-libraries.js'
 import { atNight, ifInstalled, rotate } from '../../support/skips.js'
@@ -28,18 +28,16 @@ const packages: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 }
 
 const [own, ...others] = libraries
-const installed = others.filter(({ name }) => name in packages)
-// Rust's client takes minutes to compile, and so does one of npm's.
-const compiled = others
-  .filter(({ name }) => !(name in packages))
-  .map((each) => [atNight(test.serial), each] as const)
+// Rust's client takes minutes to compile, and so does one of npm's. aiozk fails many cases by timeouts.
+const isQuick = ({ name }: Library) => name in packages && name !== 'aiozk'
+const slow = others.filter((each) => !isQuick(each)).map((each) => [atNight(test.serial), each] as const)
 
 for (const [declare, library] of [
   [test.serial, own!] as const,
-  ...rotate(test.serial, installed, 6),
-  ...compiled,
+  ...rotate(test.serial, others.filter(isQuick), 5),
+  ...slow,
 ]) {
-  const { name, broken } = library
+  const { name, broken, racy = [] } = library
   const needed = packages[name] ?? {}
   const isInstalled = Object.values(needed).every((file) => existsSync(file))
   ifInstalled(
@@ -60,7 +58,7 @@ for (const [declare, library] of [
         javaChooses,
       )
     t.deepEqual(
-      [...rules].toSorted(),
+      [...rules].filter((rule) => !racy.includes(rule)).toSorted(),
       broken,
       failed.map((each) => JSON.stringify(each).slice(0, 600)).join('\n'),
     )

@@ -49,7 +49,7 @@ test('a server that never deletes containers is reported if its check interval i
   t.is((await judged(t, { 'znode.container.checkIntervalMs': 100 }, only, told)).code, 0)
   const { text } = await judged(t, {}, only, told)
   t.regex(text, /^SHOULD TREE-86, SERVICE-60: /m)
-  t.regex(text, /\/used may be reaped, and still exists after 1200 ms/)
+  t.regex(text, /\/used may be reaped, and still exists after 5\d{3} ms/)
 })
 
 test('WIRE-16: the configured jute.maxbuffer is tested', async (t) => {

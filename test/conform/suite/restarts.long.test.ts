@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
-import { serverActionsOf, serversOf } from '../../../src/conform/suite/case.js'
+import { type Case, hasCommand, serverActionsOf, serversOf } from '../../../src/conform/suite/case.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import type { ServerControl } from '../../../src/conform/suite/target/target.js'
@@ -15,6 +15,7 @@ import { startServer } from '../../../src/server/io/server.js'
 import type { RunningServer } from '../../../src/server/server.js'
 import { cliPath } from '../../support/cli.js'
 import { newFolder, removeFolder, temporaryFolder } from '../../support/folders.js'
+import { rotate } from '../../support/skips.js'
 import { runConform } from './run-conform.js'
 
 const serve = `"${process.execPath}" "${cliPath}" serve {config} --log-level warn`
@@ -42,12 +43,31 @@ class OwnServer implements ServerControl {
   }
 }
 
+const needsLaunch = (each: Case) => hasCommand(each, 'reaping', 'snapshotting', 'beginningLog')
+
+for (const [declare, { name }] of rotate(test, readCases().filter(needsLaunch), 3))
+  declare(`a launched zoospec passes ${name}`, async (t) => {
+    const { code, text } = await runConform('--launch', serve, '--only', name)
+    t.is(code, 0, text)
+    t.regex(text, /: conformant\. 1 case passed, 0 failed, 0 skipped/)
+  })
+
+test('a launched server that ignores the reaping interval skips the cases that need it', async (t) => {
+  const ignoring = `sed -i /checkIntervalMs/d {config}; unset JAVA_TOOL_OPTIONS; ${serve}`
+  const { text } = await runConform('--launch', ignoring, '--only', 'lost its last child is reaped')
+  t.regex(text, /the server ignores znode\.container\.checkIntervalMs=200/)
+})
+
 test('zoospec passes the crash cases', async (t) => {
   const control = new OwnServer()
   await control.start()
   t.teardown(() => control.remove())
   const cases = readCases().filter(
-    (each) => serverActionsOf(each).includes('kill') && serversOf(each) === 1 && each.steps.length > 0,
+    (each) =>
+      serverActionsOf(each).includes('kill') &&
+      serversOf(each) === 1 &&
+      each.steps.length > 0 &&
+      !needsLaunch(each),
   )
   t.true(cases.length >= 9)
   const { results } = await runSuite([{ host: '127.0.0.1', port: control.port }], cases, { control })

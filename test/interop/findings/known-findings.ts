@@ -1,5 +1,5 @@
 /** The rows of the table of releases in docs/findings.md, each with the run that shows it. */
-import { conforming, type Probe, staging, testing } from './probes.js'
+import { conforming, type Probe, replaying, staging, testing } from './probes.js'
 import { refusesEmptyLog, refusesReader } from './situations.js'
 
 export interface Finding {
@@ -45,7 +45,7 @@ export const findings: readonly Finding[] = [
   racing({
     rule: 'BROADCAST-82',
     title: 'a learner leaves at a COMMIT before UPTODATE',
-    probe: conforming('BROADCAST-82', 'peer', '--real', '3', '--scenario', 'docs/bugs/zookeeper-4394.txt'),
+    probe: replaying('BROADCAST-82', 'docs/bugs/zookeeper-4394.txt'),
   }),
   racing(inPeerCase('BROADCAST-38', 'a follower sends a wrong first ACK', 'the first ACK is of NEWLEADER')),
   inPeerCase('BROADCAST-38', 'a leader accepts a wrong first ACK', 'the first acknowledgement is of'),
@@ -61,9 +61,9 @@ export const findings: readonly Finding[] = [
   inTest('RECONFIGURATION-44', "a leader whose reconfig failed can't follow", 'failed-reconfig.long'),
   inTest('RECONFIGURATION-85', "the only voter can't change its port", 'apache-reconfig.night'),
   inTest('BROADCAST-105', "a server with another list can't return", 'apache-reconfig.night'),
-  racing(inCase('ACL-61', 'a write is checked against the old ACL', 'right after its change')),
-  racing(inCase('SESSION-31', 'a pause ends live sessions', 'a server that was paused')),
-  racing(inCase('SESSION-26', 'a follower keeps the old timeout', '--servers', '3', 'the timeout of the last handshake counts')),
+  racing({ rule: 'ACL-61', title: 'a write is checked against the old ACL', probe: conforming('ACL-50', '--only', 'right after its change') }),
+  racing({ rule: 'SESSION-31', title: 'a pause ends live sessions', probe: conforming('SERVICE-51', '--only', 'was paused ends no session') }),
+  racing({ rule: 'SESSION-26', title: 'a follower keeps the old timeout', probe: conforming('SERVICE-56', '--servers', '3', '--only', 'the timeout of the last handshake counts') }),
   inPeerCase('SERVICE-62', 'a new leader replies with a zxid of no write', 'has proposed nothing'),
   { rule: 'SERVICE-83', title: 'a read-only server gives no session', probe: staging(refusesReader) },
   inCase('WIRE-53', "a client's createSession is executed", 'createSession is the server'),

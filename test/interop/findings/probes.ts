@@ -54,10 +54,31 @@ export function conforming(rule: string, ...args: readonly string[]): Probe {
   }
 }
 
+/** A scenario on three servers, which violates `rule` if the release has the finding. */
+export function replaying(rule: string, scenario: string): Probe {
+  const args = ['peer', '--real', '3', '--scenario', scenario]
+  return {
+    shownBy: `\`${args.join(' ')}\``,
+    async observe(release) {
+      const { stdout, stderr } = await outputOf([
+        cliPath,
+        'conform',
+        ...args,
+        '--launch',
+        releaseCommand(release),
+        '--json',
+      ])
+      if (stdout === '') throw new Error(`no report on ${rule}: ${stderr}`)
+      const { broken } = JSON.parse(stdout) as { broken: { rule: string } | null }
+      return judgeCases([{ name: scenario, outcome: broken === null ? 'kept' : 'broken', ...broken }], rule)
+    },
+  }
+}
+
 /** Tests of `test/interop` that pass only if the release has the finding. `title` is ava's pattern. */
 export function testing(file: string, title: string): Probe {
   return {
-    shownBy: `[test](../test/interop/${file}.test.ts)`,
+    shownBy: `\`test/interop/${file}.test.ts\``,
     async observe(release) {
       const args = ['dist/tools/test-runner/run-tests.js', `dist/test/interop/${file}.test.js`]
       const { stdout, stderr } = await outputOf([...args, '--match', title], { APACHE: release })
@@ -69,6 +90,6 @@ export function testing(file: string, title: string): Probe {
 
 /** A function of `situations.ts`. */
 export const staging = (observe: Probe['observe']): Probe => ({
-  shownBy: `[\`${observe.name}\`](../test/interop/findings/situations.ts)`,
+  shownBy: `\`${observe.name}\` in \`test/interop/findings\``,
   observe,
 })

@@ -1,6 +1,7 @@
 /** Findings that no conformance case shows in each run. Each function returns whether the release has its finding. */
 import { truncateSync } from 'node:fs'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
+import { ask } from '../../../src/base/io/four-letter-words.js'
 import type { ApacheRelease } from '../../../tools/install/apache-releases.js'
 import { filesOf, fill } from '../../support/data-directory.js'
 import { newFolder, removeFolder } from '../../support/folders.js'
@@ -35,7 +36,9 @@ export async function refusesReader(release: ApacheRelease): Promise<boolean> {
   )
   try {
     ensemble.start(1)
-    await until('the server is read-only', async () => (await ensemble.mode(1)) === 'read-only')
+    await until('the server is read-only', async () =>
+      (await ask(ensemble.clientPort(1), 'srvr')).includes('Mode: read-only'),
+    )
     const readOnlyHello = Buffer.concat([hello().subarray(0, -1), Buffer.from([1])])
     const { frames } = await talk(ensemble.clientPort(1), [readOnlyHello], 1)
     return headerOf(frames[0]!).err === ErrorCode.NotReadOnly

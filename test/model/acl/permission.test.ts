@@ -1,7 +1,7 @@
 /** The machine of a request's permission, compared with the tree's model and with the server. */
 import test from 'ava'
 import { permissionMachine } from '../../../spec/acl/permission-machine.js'
-import { defaultSettings } from '../../../spec/tree/default-settings.js'
+import { apacheSettings, defaultSettings } from '../../../spec/tree/default-settings.js'
 import { emptyTree, evaluate } from '../../../spec/tree/tree-model.js'
 import { type Acl, ErrorCode, type Id, openAcl, Perms, type Request } from '../../../spec/vocabulary/index.js'
 import { Bench } from '../../support/bench.js'
@@ -41,10 +41,12 @@ const clients = [
   { identities: [], skipAcl: false },
   { identities: [], skipAcl: true },
   { identities: [{ scheme: 'super', id: '' }], skipAcl: false },
-].map(({ identities, skipAcl }) => ({
-  identities,
-  settings: { ...defaultSettings, extendedTypes: true, skipAcl },
-}))
+].flatMap(({ identities, skipAcl }) =>
+  [defaultSettings, apacheSettings].map((release) => ({
+    identities,
+    settings: { ...release, extendedTypes: true, skipAcl },
+  })),
+)
 
 const at = { zxid: 1n, now: 0 }
 

@@ -15,7 +15,13 @@ const superDigest = digest('root:secret')
 
 function setup(userSchemes: readonly string[], skipAcl = false, anySaslUser?: string): Setup {
   return {
-    settings: { skipAcl, superDigest, userSchemes, ...(anySaslUser === undefined ? {} : { anySaslUser }) },
+    settings: {
+      takesIpv6: true,
+      skipAcl,
+      superDigest,
+      userSchemes,
+      ...(anySaslUser === undefined ? {} : { anySaslUser }),
+    },
     config: {
       skipAcl,
       superDigest,

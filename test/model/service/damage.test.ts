@@ -137,10 +137,10 @@ const damages: readonly (readonly [rule: string, what: string, damage: Damage])[
   ],
   [
     'SERVICE-46',
-    'a notification has a zxid',
+    'a notification has another zxid than its write',
     change('notification', 2, 0, (input) => ({
       ...input,
-      notification: { ...input.notification, zxid: 5n },
+      notification: { ...input.notification, zxid: -1n },
     })),
   ],
   ['TREE-38', 'a second creation succeeds', changeReply(1, 1, (reply) => ({ ...reply, err: 0 }))],

@@ -8,7 +8,7 @@ import test from 'ava'
 import { passwordOf } from '../../../spec/session/password.js'
 import type { ServiceEvent } from '../../../spec/service/service-events.js'
 import { service } from '../../../spec/service/standard-service.js'
-import { defaultSettings } from '../../../spec/tree/default-settings.js'
+import { apacheSettings, defaultSettings } from '../../../spec/tree/default-settings.js'
 import { Coverage, transitionsOf } from '../../../src/compare/traces/rule-coverage.js'
 import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
 import { runScenario } from '../../support/scenario/run-scenario.js'
@@ -55,6 +55,7 @@ test.serial('SERVICE-34, SERVICE-52, SERVICE-60: every scenario, on server and s
       const { difference } = await sideBySide(
         blocks.map(({ commands }) => commands),
         coverage,
+        apacheSettings,
       )
       t.is(difference, undefined, file)
     }

@@ -24,10 +24,11 @@ interface Outcome {
 export async function sideBySide(
   blocks: readonly (readonly string[])[],
   coverage?: Coverage,
+  settings = defaultSettings,
 ): Promise<Outcome> {
-  const server = new ServerWorld()
+  const server = new ServerWorld(settings)
   const broken: string[] = []
-  const spec = new SpecWorld(service, defaultSettings, (step, before, event) => {
+  const spec = new SpecWorld(service, settings, (step, before, event) => {
     coverage?.record(step)
     if (!step.ok) return
     for (const { rule, found } of [...stepInvariants(before, event, step.state), ...invariants(step.state)]) {

@@ -44,11 +44,10 @@ export class ServerWorld implements World {
   private readonly hungUp = new Set<Client>()
   private readonly tracer
   private readonly dataDir = newFolder()
-  private settings = apacheSettings
   private server: Running | undefined
   private now = scenarioStart
 
-  constructor() {
+  constructor(private settings = apacheSettings) {
     const write = lineTracer('server', (line) => this.trace.push(line))
     this.tracer = (event: Parameters<typeof write>[0]) => {
       const { input } = event

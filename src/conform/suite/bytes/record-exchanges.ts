@@ -45,6 +45,7 @@ const nullPaths = nullPathCases.map(([title, type, err, ...record]): Exchange =>
   title: `a null path of ${title} is ${err === 0 ? 'accepted' : `answered ${err}`}`,
   type,
   isDestructive: type === 106 && err === 0,
+  isOursAlone: type === 17,
   mayBeRefused: type === 13, // WIRE-54
   sent: [ask(5, type, ...record)],
   replies: [{ xid: 5, err }],
