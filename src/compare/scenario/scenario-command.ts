@@ -20,7 +20,7 @@
  *     lose-quorum    the server becomes read-only; `find-quorum` ends that
  *     set KEY=VALUE  configures the server, before the first connect
  *
- * `\u0001` is that character. A word in double quotes may contain spaces or be empty.
+ * `length=N` fills the data up with dots. `\u0001` is that character. A word in double quotes may contain spaces or be empty.
  * ACL: `SCHEME:ID:PERMS`, joined by `;`, PERMS of `cdrwa`: `world:anyone:r;auth::cdrwa`. Default: `world:anyone:cdrwa`.
  */
 import {
@@ -234,7 +234,8 @@ const version = (options: ReadonlyMap<string, string>): number =>
 
 function data(options: ReadonlyMap<string, string>): Bytes | null {
   const text = options.get('data')
-  return text === 'null' ? null : bytes(text ?? '')
+  const length = options.has('length') ? number(options.get('length'), 'length') : 0
+  return text === 'null' ? null : bytes((text ?? '').padEnd(length, '.'))
 }
 
 const bytes = (text: string): Bytes => new TextEncoder().encode(text)

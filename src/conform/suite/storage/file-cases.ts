@@ -21,6 +21,10 @@ const filesByCase: Readonly<Record<string, (seed: number) => Files>> = {
   'FILES-46, FILES-24: a parent that the logs delete and create again gets the children that the snapshot has already':
     (seed) => fuzzyFiles({ seed, subtrees: 60, kind: 'reusedParents' }),
 
+  'FILES-46, TREE-85: the logs correct the parents of ephemerals whose sessions ended during a snapshot': (
+    seed,
+  ) => fuzzyFiles({ seed, subtrees: 100, kind: 'endingSessions' }),
+
   'ACL-25, FILES-43: the logs supply the ACLs of new znodes, which a snapshot lacks': (seed) =>
     fuzzyFiles({ seed, subtrees: 20, kind: 'newAcls' }),
 

@@ -36,6 +36,8 @@ interface Kind {
   readonly onlyGrows?: boolean
   /** A znode that was deleted and created again can get children. */
   readonly reusesParents?: boolean
+  /** Each subtree has one ephemeral, until its session ends. */
+  readonly endsSessions?: boolean
 }
 
 const fewNames = ['/a', '/b', '/c', '/a/a', '/a/b', '/b/a']
@@ -44,6 +46,7 @@ const fewNames = ['/a', '/b', '/c', '/a/a', '/a/b', '/b/a']
 const kinds = {
   mixed: { names: fewNames },
   newAcls: { names: [...fewNames, '/d', '/b/b', '/c/a', '/a/a/a'], hasNewAcls: true, onlyGrows: true },
+  endingSessions: { names: fewNames, endsSessions: true },
   changingAcls: { names: fewNames, hasNewAcls: true },
   reusedParents: { names: ['/a', '/a/a'], reusesParents: true },
 } satisfies Record<string, Kind>
@@ -137,6 +140,7 @@ class HistoryWriter {
       this.sessions.set(subtree, this.session)
       this.commit({ op: 'createSession', timeOut: sessionTimeout })
     }
+    if (this.kind.endsSessions === true) return this.ownOrClose(subtree)
     const choice = this.random.below(this.kind.onlyGrows === true ? 16 : 24)
     if (choice < 10) this.commit(this.apply(this.randomWrite(subtree)))
     else if (choice < 15) this.commit({ op: 'multi', txns: this.parts(subtree) })
@@ -150,6 +154,15 @@ class HistoryWriter {
   private createAndDelete(path: string): void {
     this.create(path, this.acl())
     this.commit(this.apply({ op: 'delete', path, version: -1 }))
+  }
+
+  /** A snapshot may lack an ephemeral that is older than itself. Then only the paths in `closeSession` lead to the parent's pzxid. */
+  private ownOrClose(subtree: string): void {
+    const [path, data] = [`${subtree}/owned`, this.data()]
+    if (!this.creations.has(path))
+      this.commit(this.apply({ op: 'create', path, data, acl: openAcl, flags: CreateMode.ephemeral }))
+    else if (this.random.below(3) === 0) this.commit(this.close(subtree))
+    else this.commit(this.apply({ op: 'setData', path: subtree, data, version: -1 }))
   }
 
   private get place(): At {
