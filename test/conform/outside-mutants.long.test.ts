@@ -32,7 +32,8 @@ for (const [declare, { mutant, suite, only, rule, snapshotTime }] of rotate(test
       const { code, text } = await (suite === 'peer'
         ? conformPeer(command, ...flags)
         : runConform('--launch', command, ...flags))
-      t.is(code, 1, text)
+      // A late reaping violates a SHOULD, which fails a run only beside a baseline.
+      t.is(code, rule === 'SERVICE-60' ? 0 : 1, text)
       const broken = (JSON.parse(text) as Report).results.filter(({ outcome }) => outcome === 'broken')
       t.deepEqual([...new Set(broken.map((each) => each.rule))], [rule], text)
     },

@@ -18,8 +18,13 @@ class Server(object):
         self.address = address
 
 
+class Cluster(list):
+    def terminate(self):
+        """The caller stops the servers."""
+
+
 hosts, classes = sys.argv[1], sys.argv[2:]
-servers = [Server(address) for address in hosts.split(',')]
+servers = Cluster(Server(address) for address in hosts.split(','))
 harness.get_global_cluster = lambda: servers
 
 import kazoo.tests.test_client as tests  # noqa: E402

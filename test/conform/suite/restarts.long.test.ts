@@ -45,14 +45,14 @@ class OwnServer implements ServerControl {
 
 const needsLaunch = (each: Case) => hasCommand(each, 'reaping', 'snapshotting', 'beginningLog')
 
-for (const [declare, { name }] of rotate(test, readCases().filter(needsLaunch), 3))
+for (const [declare, { name }] of rotate(test.serial, readCases().filter(needsLaunch), 3))
   declare(`a launched zoospec passes ${name}`, async (t) => {
     const { code, text } = await runConform('--launch', serve, '--only', name)
     t.is(code, 0, text)
     t.regex(text, /: conformant\. 1 case passed, 0 failed, 0 skipped/)
   })
 
-test('a launched server that ignores the reaping interval skips the cases that need it', async (t) => {
+test.serial('a launched server that ignores the reaping interval skips the cases that need it', async (t) => {
   const ignoring = `sed -i /checkIntervalMs/d {config}; unset JAVA_TOOL_OPTIONS; ${serve}`
   const { text } = await runConform('--launch', ignoring, '--only', 'lost its last child is reaped')
   t.regex(text, /the server ignores znode\.container\.checkIntervalMs=200/)

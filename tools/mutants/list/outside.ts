@@ -270,7 +270,7 @@ const inGeneratedPrograms: readonly Listed[] = [
     file: 'src/core/tree/znode-table.ts',
     find: 'this.quotas.restored();',
     replace: '',
-    foundBy: { launch: ['all state survives a restart from a snapshot', 'SERVICE-70'] },
+    foundBy: { launch: ['all state survives a restart from a snapshot', 'TREE-40'] },
   },
   {
     id: 'ttl-counts-from-the-creation',
