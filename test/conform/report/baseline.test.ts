@@ -112,6 +112,13 @@ test('a written case that fails at another step fails in another way, wherever i
   t.regex(report([at(0)], baseline(t, [at(1)])).text, /another way in the baseline at "a: create \/y"/)
 })
 
+test('a closed connection is one way of failing, whichever reply it has lost first', (t) => {
+  const lost = (cause: string) => ({ rule: 'R', why: `frame 2 is missing: ${cause}`, cause, allowed: [] })
+  const closed = (op: string) => lost(`${op} is not answered, and the connection closed`)
+  t.true(isSameWay(closed('create'), closed('delete')))
+  t.false(isSameWay(closed('create'), lost('create is not answered')))
+})
+
 test('numbers of a run make no other way of failing, but another mistake does', (t) => {
   const isSame = (one: string, two: string, allowed = ['0x100000001, 0x200000001, 0x200000002']) =>
     isSameWay({ rule: 'R', why: one, allowed }, { rule: 'R', why: two, allowed })

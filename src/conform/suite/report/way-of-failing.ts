@@ -25,6 +25,8 @@ export const outlineOf = (text: string): string =>
   text.replaceAll(/"[^"]*"|0x[0-9a-f]+|\/[^\s,:]*|\d+(\.\d+)?/g, '…')
 
 function wayOf({ why, allowed, cause = why }: Failure): string {
+  // A closed connection may lose the replies to earlier requests too, so the first missing one differs from run to run.
+  if (cause.endsWith(' is not answered, and the connection closed')) return 'closed'
   if (outlineOf(cause) !== outlineOf(why)) return steady(cause, [])
   // Where a case is a program, only its expectation shows how far it came.
   const expected = allowed.join(' | ')

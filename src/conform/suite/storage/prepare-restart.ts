@@ -6,12 +6,14 @@ import { SkippedCase } from '../played-cases.js'
 import { waitUntil } from '../wait-until.js'
 import { snapshotting } from './settings.js'
 
-/** How long the suite writes to cause a snapshot, in milliseconds. */
+/** These rounds of writes exceed `snapCount` however slow the machine is. */
+const rounds = 75
+/** How long a snapshot may take after them, in milliseconds. */
 const snapshotTime = 10_000
 
 export const otherFiles = 'the server does not keep the files of spec/files in its dataDir'
 
-/** @param write commits some transactions outside the case's znodes */
+/** @param write commits two transactions or more outside the case's znodes; false if it can't */
 export async function causeSnapshots(
   folders: readonly DataFolder[],
   zxid: Zxid,
@@ -21,9 +23,10 @@ export async function causeSnapshots(
   const hasSnapshot = (folder: DataFolder) =>
     sorted('snapshot', folder.listComplete()).some((each) => each.zxid >= zxid)
   const poll = async () => {
-    await write()
+    if ((await write()) === false) throw new SkippedCase('the server stopped committing before its snapshot')
     return folders.every(hasSnapshot) || undefined
   }
+  for (let round = 0; round < rounds; round++) if (await poll()) return
   if ((await waitUntil(poll, snapshotTime, 0)) === undefined)
     throw new SkippedCase(`with ${snapshotting[0]!}, the server wrote no snapshot in time`)
 }
