@@ -225,8 +225,8 @@ export const treeMutants: readonly Mutant[] = [
   {
     id: 'multi-makes-up-a-ttl',
     file: 'src/core/tree/create-modes.ts',
-    find: "(op.op === 'createTTL' || !isTtlMode(op.flags))",
-    replace: 'true',
+    find: ' && !isTtlMode(op.flags)',
+    replace: '',
     rules: ['TREE-83'],
   },
   {
