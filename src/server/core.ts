@@ -138,10 +138,13 @@ export class ServerCore {
     this.context.throttle.relax(this.resume)
   }
 
-  /** Time has passed, which does nothing else (SERVICE-15). */
-  tick(): void {
+  /**
+   * Time has passed, which does nothing else (SERVICE-15).
+   * @param heardUntil SESSION-31: all that clients sent before this time has arrived
+   */
+  tick(heardUntil?: number): void {
     this.context.beginInput()
-    this.expireSessions()
+    this.expireSessions(heardUntil ?? this.context.now())
     for (const connection of this.connections.values()) {
       const silence = this.context.now() - connection.heardAt
       if (connection.isAwaitingHandshake && silence > this.parts.config.sessionlessCnxnTimeout) {
@@ -220,9 +223,8 @@ export class ServerCore {
     this.goOn(connection, { type: isAlive ? 'ALIVE' : 'NOT_ALIVE' })
   }
 
-  private expireSessions(): void {
+  private expireSessions(now: number): void {
     const { replication, sessions } = this.parts
-    const now = this.context.now()
     for (const id of sessions.local?.overdue(now) ?? []) this.clientSessions.expireLocal(id)
     if (replication.leads) for (const id of sessions.overdue(now)) this.clientSessions.expire(id) // SERVICE-85
   }

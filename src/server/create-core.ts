@@ -10,6 +10,7 @@ import { authenticator, type Hash } from './requests/authenticate.js'
 import { acceptsTls, behaviourOf, type ServerConfig } from './config/config.js'
 import { ServerCore } from './core.js'
 import { Database } from './database.js'
+import { deriveLimits } from './limits.js'
 import type { Outside } from './outside.js'
 import type { ProposerParts } from './replication/proposer.js'
 import type { Replication } from './replication/replication.js'
@@ -44,6 +45,8 @@ export function createCore(parts: CoreParts): ServerCore {
   const wall = (): number => clock.now()
   const core: ServerCore = new ServerCore({
     ...given,
+    limits: deriveLimits(config, outside.scale),
+    clock,
     state,
     sessions,
     replication: replicate({

@@ -6,6 +6,7 @@ import type { SaslMechanism } from '../base/sasl/exchange.js'
 import type { Disk } from './storage/disk.js'
 import type { Hash } from './requests/authenticate.js'
 import type { ConnectionNumber, Transport } from './effects.js'
+import type { Scale } from './limits.js'
 
 /** A connection's protection by TLS. */
 export interface Secured {
@@ -68,6 +69,8 @@ export interface Outside {
   readonly random: () => number
   /** For the hashes of paths, so that clients can't choose paths that collide. */
   readonly pathSeed?: number
+  /** The measures of the server's limits; `fullScale` by default. */
+  readonly scale?: Scale | undefined
   readonly hash: Hash
   readonly compression: Compression
   readonly process: ProcessInfo

@@ -1,5 +1,6 @@
 /** What the parts of the core share: clock, counters, output, limits and trace. */
 import type { Zxid } from '../../spec/vocabulary/index.js'
+import type { Clock } from '../base/platform/clock.js'
 import type { Logger } from '../base/platform/logger.js'
 import type { SaslMechanism } from '../base/sasl/exchange.js'
 import type { SessionTracker } from '../core/session/session-tracker.js'
@@ -8,6 +9,7 @@ import { AuditLog } from './audit/audit-log.js'
 import type { ServerConfig } from './config/config.js'
 import type { Connection } from './connection/connection.js'
 import type { Transport } from './effects.js'
+import type { Limits } from './limits.js'
 import { OutputBuffers } from './requests/output-buffers.js'
 import type { Client } from './pipeline/session-order.js'
 import type { Replication } from './replication/replication.js'
@@ -23,6 +25,9 @@ import type { Inspection } from './four-letter/inspection.js'
 
 export interface ServerParts {
   readonly config: ServerConfig
+  readonly limits: Limits
+  /** Measures turns of work, and schedules the next one. */
+  readonly clock: Pick<Clock, 'elapsed' | 'soon'>
   readonly state: Database
   readonly sessions: SessionTracker
   readonly replication: Replication

@@ -184,9 +184,10 @@ export class Server implements RunningServer, LifeContext {
     const purge = (): void => directory.snapshots.purge()
     startMaintenance(timers, { clock, config, logger, metrics, reap, purge })
     // SESSION-31: requests that arrived while the process was paused still count.
-    timers.every(Math.max(10, Math.min(config.tickTime / 4, 250)), () =>
-      afterArrivals(clock, () => this.tick()),
-    )
+    timers.every(Math.max(10, Math.min(config.tickTime / 4, 250)), () => {
+      const heardUntil = clock.steady()
+      afterArrivals(clock, () => this.tick(heardUntil))
+    })
   }
 
   private serveTree(tree: DataTree, found: ReadonlyMap<SessionId, number>, isFresh: boolean): void {
@@ -269,9 +270,9 @@ export class Server implements RunningServer, LifeContext {
     this.step({ type: 'FAIL' })
   }
 
-  private tick(): void {
+  private tick(heardUntil: number): void {
     if (this.timers.isStopped) return
-    this.core.tick()
+    this.core.tick(heardUntil)
     this.core.flush()
   }
 }

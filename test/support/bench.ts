@@ -8,6 +8,7 @@ import { LocalReplication } from '../../src/server/replication/local-replication
 import type { ProposerParts } from '../../src/server/replication/proposer.js'
 import type { Replication } from '../../src/server/replication/replication.js'
 import { defaultConfig, type ServerConfig } from '../../src/server/config/config.js'
+import { deriveLimits } from '../../src/server/limits.js'
 import { ServerCore } from '../../src/server/core.js'
 import { silent } from '../../src/base/platform/logger.js'
 import type { Inspection } from '../../src/server/four-letter/inspection.js'
@@ -56,6 +57,8 @@ export class Bench {
     }
     this.core = new ServerCore({
       config: whole,
+      limits: deriveLimits(whole),
+      clock: { elapsed: () => 0, soon: setImmediate },
       state,
       sessions,
       transport,

@@ -11,6 +11,7 @@ import { assemble } from '../../../src/server/create-core.js'
 import { SessionIds } from '../../../src/core/session/session-ids.js'
 import { LocalReplication } from '../../../src/server/replication/local-replication.js'
 import { defaultConfig } from '../../../src/server/config/config.js'
+import { deriveLimits } from '../../../src/server/limits.js'
 import { ServerCore } from '../../../src/server/core.js'
 import { silent } from '../../../src/base/platform/logger.js'
 import { ClientMetrics } from '../../../src/server/metrics/client-metrics.js'
@@ -66,6 +67,8 @@ class Held {
     }
     this.core = new ServerCore({
       config,
+      limits: deriveLimits(config),
+      clock: { elapsed: () => 0, soon: setImmediate },
       state,
       sessions,
       transport: { send: () => 'taken', close: end, drop: end, pause: () => {}, resume: () => {} },

@@ -1,0 +1,118 @@
+/**
+ * All limits of a server's memory and time (WIRE-84, WIRE-85, WIRE-86, WIRE-87), derived from its configuration. `test/server/limits.test.ts` checks their
+ * relations. Sizes are bytes, and times are milliseconds.
+ */
+import type { ServerConfig } from './config/config.js'
+
+/** The measures of all limits. A simulation chooses small ones, so that its clients reach the limits. */
+export interface Scale {
+  readonly unit: number
+  /** With 0, each step of work waits for a turn of its own. */
+  readonly turnMs: number
+}
+
+export const fullScale: Scale = { unit: 1 << 20, turnMs: 1 }
+
+export interface Limits {
+  // One message. Each fits the next.
+
+  /** A client's frame. */
+  readonly frame: number
+  /** The identities of one connection, in number and in encoded bytes. A learner forwards them with each write. */
+  readonly identityCount: number
+  readonly identities: number
+  /** An encoded transaction, with its header and digest. */
+  readonly transaction: number
+  /** The data of a packet that another server sends, and also its identities. */
+  readonly packet: number
+
+  // One connection.
+
+  /** Input that each connection may hold. A longer frame, or more input, needs a share of `input`. */
+  readonly connectionInput: number
+  /** Input that is read ahead while the client receives replies, so that its pings arrive. */
+  readonly readAhead: number
+  /** Unsent and expected output at which the connection's requests wait. */
+  readonly connectionOutput: number
+  /** A reply that never waits for the output of other connections. Longer data is sent from the tree's own buffer. */
+  readonly shortReply: number
+
+  // All connections together.
+
+  /** Input beyond `connectionInput`. */
+  readonly input: number
+  /** Requests in progress. */
+  readonly requests: number
+  /** Changes whose watchers are not notified yet. */
+  readonly changes: number
+  /** Unsent output at which long replies wait. */
+  readonly replies: number
+  /** Unsent output at which notifications wait. */
+  readonly notifications: number
+  /** Unsent output beyond which the connections with the most are closed. */
+  readonly output: number
+  /** The last output of closed connections. */
+  readonly lastOutput: number
+
+  // Replication and files.
+
+  /** Transactions that are proposed and not applied. Further writes wait for their zxid. */
+  readonly proposals: number
+  /** Records that wait for the disk. */
+  readonly unlogged: number
+  /** Packets that wait for one learner, beyond which the leader drops it. */
+  readonly learnerBacklog: number
+  /** Committed transactions that stay in memory for learners. */
+  readonly committedLog: number
+  /** A piece of a snapshot. */
+  readonly snapshotPiece: number
+
+  // Time.
+
+  /** The work for one connection, before the others have their turn. */
+  readonly turnMs: number
+  /** One piece of any other long work. */
+  readonly pieceMs: number
+  /** How long a connection may make no progress while others wait for its memory. */
+  readonly stallMs: number
+}
+
+export function deriveLimits(
+  { juteMaxBuffer: frame, tickTime }: Pick<ServerConfig, 'juteMaxBuffer' | 'tickTime'>,
+  { unit, turnMs }: Scale = fullScale,
+): Limits {
+  // Apache reads records of twice `jute.maxbuffer`.
+  const transaction = frame + Math.max(frame, unit - 1)
+  const proposals = Math.max(8 * unit, transaction)
+  const replies = Math.max(32 * unit, 4 * frame)
+  return {
+    frame,
+    identityCount: unit / 256,
+    identities: unit / 2,
+    transaction,
+    packet: transaction + unit,
+
+    connectionInput: unit / 64,
+    readAhead: unit,
+    connectionOutput: unit / 4,
+    shortReply: unit / 64,
+
+    input: Math.max(16 * unit, 4 * frame),
+    requests: Math.max(8 * unit, 2 * frame),
+    changes: 8 * unit,
+    replies,
+    notifications: replies + 16 * unit,
+    output: 2 * replies,
+    lastOutput: 2 * replies,
+
+    proposals,
+    unlogged: 2 * proposals,
+    learnerBacklog: Math.max(64 * unit, 4 * (proposals + transaction)),
+    committedLog: 16 * unit,
+    snapshotPiece: unit / 4,
+
+    turnMs,
+    pieceMs: 10 * turnMs,
+    stallMs: Math.max(tickTime, 2000),
+  }
+}
