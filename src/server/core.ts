@@ -6,19 +6,23 @@ import type { ConnectionNumber } from './effects.js'
 import { ClientSessions } from './requests/client-sessions.js'
 import { ClientInput } from './requests/client-input.js'
 import { RequestDispatch } from './requests/request-dispatch.js'
-import type { Client, SessionOrder } from './pipeline/session-order.js'
+import { Turns } from './flow/turns.js'
+import { Notifications } from './requests/notifications.js'
+import type { Client, Pending, SessionOrder } from './pipeline/session-order.js'
 import { Replies } from './requests/replies.js'
 import type { Committed, Decision } from './replication/replication.js'
 import type { Secured } from './outside.js'
 import { ServerContext, type ServerParts } from './server-context.js'
 import type { Database } from './database.js'
 import { WriteMeter } from './metrics/write-meter.js'
-import { outcomeOf } from './requests/outcome.js'
+import { type Outcome, outcomeOf } from './requests/outcome.js'
 import { mustBeLater } from '../core/tree/zxid.js'
 
 export class ServerCore {
   readonly context: ServerContext
   readonly connections = new Map<ConnectionNumber, Client>()
+  readonly notifications: Notifications
+  private readonly turns: Turns
   private readonly parts: ServerParts
   private readonly clientSessions: ClientSessions
   private readonly input: ClientInput
@@ -30,15 +34,12 @@ export class ServerCore {
     this.parts = parts
     this.context = new ServerContext(parts)
     this.writes = new WriteMeter(parts.metrics, parts.wall)
-    this.replies = new Replies(
-      this.context,
-      this.writes,
-      (id) => this.connections.get(id),
-      (id) => this.clientSessions.endLocal(id),
-    )
-    this.clientSessions = new ClientSessions(this.context)
+    this.turns = new Turns(parts.clock, parts.limits, () => this.takeTurn())
+    this.notifications = new Notifications(this.context, this.connections, this.writes)
+    this.replies = new Replies(this.context, this.notifications, (id) => this.clientSessions.endLocal(id))
+    this.clientSessions = new ClientSessions(this.context, this.notifications)
     const requests = new RequestDispatch(this.context, this.replies, this.settled)
-    this.input = new ClientInput(this.context, this.clientSessions, requests)
+    this.input = new ClientInput(this.context, this.clientSessions, requests, this.notifications, this.turns)
   }
 
   get state(): Database {
@@ -102,9 +103,9 @@ export class ServerCore {
     const left = this.perAddress.get(connection.ip)! - 1
     if (left === 0) this.perAddress.delete(connection.ip)
     else this.perAddress.set(connection.ip, left)
-    this.context.throttle.forget(connection)
+    this.input.forget(connection)
     if (!connection.isOver) {
-      if (connection.isConnected)
+      if (connection.isConnected && !connection.isEvicted)
         this.context.note('gone', connection.about, 'client disconnected without closing its session')
       this.context.metrics.dropped.value++
       this.context.trace?.disconnect(connection)
@@ -118,8 +119,17 @@ export class ServerCore {
     const connection = this.connections.get(id)
     if (connection === undefined) return
     this.context.beginInput()
-    connection.gate.set('full', false)
-    this.input.resume(connection)
+    if (connection.isConnected && !connection.gate.isOpen) this.input.touch(connection) // WIRE-86
+    this.context.outlet.drained(connection)
+  }
+
+  awaitsTurn(id: ConnectionNumber): boolean {
+    const connection = this.connections.get(id)
+    return (
+      connection?.awaits === 'turn' ||
+      connection?.awaits === 'woken' ||
+      connection?.queue?.isBlocked === false
+    )
   }
 
   /** The log's records up to a zxid are on disk. */
@@ -132,10 +142,9 @@ export class ServerCore {
     this.context.beginInput()
     for (const decision of input() ?? []) {
       if (decision.type === 'COMMITTED') this.committed(decision)
-      else if (decision.type === 'SYNCED') this.replies.answerFinal(decision.pending)
+      else if (decision.type === 'SYNCED') this.answerFinal(decision.pending)
       else this.revalidated(decision.sessionId, decision.isAlive)
     }
-    this.context.throttle.relax(this.resume)
   }
 
   /**
@@ -144,13 +153,20 @@ export class ServerCore {
    */
   tick(heardUntil?: number): void {
     this.context.beginInput()
-    this.expireSessions(heardUntil ?? this.context.now())
+    const now = heardUntil ?? this.context.now()
     for (const connection of this.connections.values()) {
-      const silence = this.context.now() - connection.heardAt
+      if (connection.isHeldByServer) {
+        // WIRE-86
+        if (connection.isConnected) this.input.touch(connection)
+        else connection.heardAt = now
+      }
+      const silence = now - connection.heardAt
       if (connection.isAwaitingHandshake && silence > this.parts.config.sessionlessCnxnTimeout) {
         connection.step({ type: 'LATE' })
       }
     }
+    this.expireSessions(now)
+    this.evictStalled(now)
     this.context.tickComplaints()
   }
 
@@ -185,9 +201,20 @@ export class ServerCore {
     for (const connection of this.connections.values()) connection.step({ type: 'END' })
   }
 
-  /** Sends all output, in one write for each connection. To be called after every input. */
+  /** Serves the requests that an input has made room for, and sends all output. To be called after every input. */
   flush(): void {
-    this.context.outlet.flush()
+    const { evicted, outlet } = this.context
+    if (this.input.needsTurn) {
+      this.context.beginInput()
+      this.input.serveWaiting(false)
+    }
+    outlet.flush()
+    this.notifications.flushed()
+    for (let connection = evicted.pop(); connection !== undefined; connection = evicted.pop()) {
+      this.connectionClosed(connection.id)
+      this.parts.transport.drop(connection.id)
+    }
+    if (this.needsTurn) this.turns.schedule()
   }
 
   // --- decisions ---
@@ -204,14 +231,14 @@ export class ServerCore {
     if (isEnd) context.audit?.sessionClosed(clientId, state.tree.ephemeralsOf(clientId))
     mustBeLater(transaction.header.zxid, state.tree.lastProcessedZxid, 'the tree')
     const asked = origin.cause === 'request' ? origin.pending.request : undefined
-    const applied = state.tree.apply(transaction, this.replies.changed, asked)
+    const applied = state.tree.apply(transaction, this.notifications.changed, asked)
     state.preparer.outstanding.applied(transaction.header.zxid)
     if (txn.op === 'createSession') sessions.add(clientId, txn.timeOut, context.now())
     if (isEnd) sessions.remove(clientId) // SESSION-61
     if (origin.cause === 'createSession') this.goOn(origin.connection, { type: 'ESTABLISHED' })
     if (origin.cause === 'request') {
       origin.pending.transaction = transaction
-      this.replies.answerFinal(origin.pending, outcomeOf(applied))
+      this.answerFinal(origin.pending, outcomeOf(applied))
     }
     if (isEnd) clientSessions.sessionClosed(clientId) // SERVICE-57, SESSION-62, SESSION-64, WATCHER-71
   }
@@ -229,24 +256,55 @@ export class ServerCore {
     if (replication.leads) for (const id of sessions.overdue(now)) this.clientSessions.expire(id) // SERVICE-85
   }
 
-  /** Resumes reading from a connection that had to wait. */
-  private goOn(connection: Client, event: ConnectionEvent): void {
-    this.parts.transport.resume(connection.id)
-    connection.step(event)
-    this.input.resume(connection)
+  /** Answers a request whose replication is over. Later requests of its session may have waited for that. */
+  private answerFinal(pending: Pending, outcome?: Outcome): void {
+    this.replies.answerFinal(pending, outcome)
+    if (!pending.order.isClear) return
+    const { connection: sender, sessionId } = pending
+    const connection = sender.isConnected ? sender : this.clientSessions.connectionOf(sessionId)
+    if (connection?.awaits === undefined) return
+    this.context.waiting.wake(connection, 'writes')
+    if (!this.context.throttle.isFull) this.context.waiting.wake(connection, 'throttle') // WIRE-80
   }
 
-  private readonly resume = (connection: Client): void => {
-    this.input.resume(connection)
+  /** Resumes a connection that has waited for its session. */
+  private goOn(connection: Client, event: ConnectionEvent): void {
+    connection.step(event)
+    this.input.opened(connection)
+  }
+
+  /** WIRE-85: each kind of waiting work gets some time. */
+  private takeTurn(): void {
+    const { context, turns } = this
+    if (!this.needsTurn) return
+    context.beginInput()
+    this.input.serveWaiting(true)
+    turns.begin()
+    this.notifications.fanOut(turns.hasTime)
+    turns.begin()
+    context.outlet.sendLater(turns.hasTime)
+    this.flush()
+  }
+
+  private get needsTurn(): boolean {
+    return this.input.needsTurn || this.notifications.needsTurn || this.context.outlet.needsTurn
+  }
+
+  /** WIRE-81, WIRE-84: a client that makes no progress keeps its memory only while no other one waits for it. */
+  private evictStalled(now: number): void {
+    const { outlet, waiting } = this.context
+    if (waiting.has('replies') || this.notifications.isBlocked) outlet.evictStalled('replies', now)
+    if (waiting.has('hugeReply')) outlet.evictStalled('hugeReply', now)
+    this.input.reading.evictStalled(now)
   }
 
   /** A SASL mechanism has answered after a while, which is an input of its own. */
   private readonly settled = (connection: Client, answer: () => void): void => {
     if (!connection.isConnected) return
     this.context.beginInput()
-    connection.gate.set('proving', false)
+    connection.isProving = false
     answer()
-    this.input.resume(connection)
+    this.input.opened(connection)
     this.flush()
   }
 

@@ -1,6 +1,5 @@
 /** The replicated state with its watches. Answers reads. */
 import {
-  type Acl,
   type Bytes,
   ErrorCode,
   type Id,
@@ -25,13 +24,8 @@ export type Authenticator = (
   known: readonly Id[],
 ) => readonly Id[] | undefined
 
-/** Called for each watch that fires. `acl`: the znode's ACL, where the client needs permission to read it. */
-export type Deliver = (
-  connection: ConnectionNumber,
-  event: WatcherEvent,
-  zxid: bigint,
-  acl?: readonly Acl[],
-) => void
+/** Called for each change that a reconnected client has missed. */
+type Deliver = (connection: ConnectionNumber, event: WatcherEvent) => void
 
 interface StateParts {
   readonly tree: DataTree
@@ -94,7 +88,7 @@ export class Database {
         return this.watchRequests.addWatch(request.path, request.mode, connection)
       case 'setWatches':
       case 'setWatches2':
-        this.watchRequests.setWatches(request, connection, (event) => deliver(connection, event, -1n))
+        this.watchRequests.setWatches(request, connection, (event) => deliver(connection, event))
         return done[request.op]
       case 'checkWatches':
         return this.watchRequests.checkWatches(request.path, request.type, connection)

@@ -9,8 +9,9 @@ export interface Transport {
   /**
    * Sends bytes. `taken`: the buffer may be reused; `kept`: it must not be changed any more; `full`: kept, and the
    * caller should wait for `drained`.
+   * @param isContinuation whether the bytes begin within a frame
    */
-  send(id: ConnectionNumber, bytes: Uint8Array): 'taken' | 'kept' | 'full'
+  send(id: ConnectionNumber, bytes: Uint8Array, isContinuation?: boolean): 'taken' | 'kept' | 'full'
   /** Closes a connection after all sent bytes. */
   close(id: ConnectionNumber): void
   /** Ends a connection at once. */

@@ -13,6 +13,15 @@ export interface Scale {
 
 export const fullScale: Scale = { unit: 1 << 20, turnMs: 1 }
 
+/** The memory of an entry in a queue, beside its bytes. */
+export const entryOverhead = 256
+
+/** WIRE-15: a frame's length is an `int`. */
+export const longestReply = 2 ** 31 - 1
+
+/** File descriptors that no client gets. @param max the limit of open files */
+export const reservedFiles = (max: number): number => Math.min(64, Math.ceil(max / 4))
+
 export interface Limits {
   // One message. Each fits the next.
 
@@ -32,16 +41,20 @@ export interface Limits {
   readonly connectionInput: number
   /** Input that is read ahead while the client receives replies, so that its pings arrive. */
   readonly readAhead: number
-  /** Unsent and expected output at which the connection's requests wait. */
+  /** Output that is handed to the transport in one write. */
+  readonly outputPiece: number
+  /** Output that is sent in one turn, or expected of the reads behind a write. */
   readonly connectionOutput: number
-  /** A reply that never waits for the output of other connections. Longer data is sent from the tree's own buffer. */
+  /** A reply that never waits for the output of other connections. */
   readonly shortReply: number
+  /** Longer replies are sent one at a time, beside `replies`. */
+  readonly hugeReply: number
 
   // All connections together.
 
   /** Input beyond `connectionInput`. */
   readonly input: number
-  /** Requests in progress. */
+  /** Requests in progress. Short requests of quiet clients have as much again. */
   readonly requests: number
   /** Changes whose watchers are not notified yet. */
   readonly changes: number
@@ -73,6 +86,8 @@ export interface Limits {
   readonly turnMs: number
   /** One piece of any other long work. */
   readonly pieceMs: number
+  /** Notifications of one input, beyond which the changes wait for turns. */
+  readonly eventsAtOnce: number
   /** How long a connection may make no progress while others wait for its memory. */
   readonly stallMs: number
 }
@@ -94,8 +109,10 @@ export function deriveLimits(
 
     connectionInput: unit / 64,
     readAhead: unit,
+    outputPiece: unit / 16,
     connectionOutput: unit / 4,
     shortReply: unit / 64,
+    hugeReply: replies / 2,
 
     input: Math.max(16 * unit, 4 * frame),
     requests: Math.max(8 * unit, 2 * frame),
@@ -113,6 +130,7 @@ export function deriveLimits(
 
     turnMs,
     pieceMs: 10 * turnMs,
+    eventsAtOnce: unit / 2048,
     stallMs: Math.max(tickTime, 2000),
   }
 }

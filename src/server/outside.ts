@@ -22,6 +22,8 @@ export interface Inbound {
   connectionClosed(id: ConnectionNumber): void
   /** The client has read the waiting output. */
   drained(id: ConnectionNumber): void
+  /** Whether requests of a connection wait only for time. They are served, even if the client has ended its input. */
+  awaitsTurn?(id: ConnectionNumber): boolean
   /** Called after each input, to send the output. */
   flush(): void
 }

@@ -13,13 +13,14 @@ import type { Limits } from './limits.js'
 import { OutputBuffers } from './requests/output-buffers.js'
 import type { Client } from './pipeline/session-order.js'
 import type { Replication } from './replication/replication.js'
-import { RepeatLimit } from './repeat-limit.js'
+import { kindOf, RepeatLimit } from './repeat-limit.js'
 import { ServiceTrace } from './service-trace.js'
 import type { Database } from './database.js'
 import type { ClientMetrics } from './metrics/client-metrics.js'
 import { ServerStats } from './stats.js'
 import { SlowRequests } from './slow-requests.js'
-import { Throttle, type ThrottleLimits } from './throttle.js'
+import { Throttle } from './flow/throttle.js'
+import { WaitingLines } from './flow/waiting-lines.js'
 import { ConnectionThrottle } from './connection-throttle.js'
 import type { Inspection } from './four-letter/inspection.js'
 
@@ -57,7 +58,10 @@ export class ServerContext {
   readonly metrics: ClientMetrics
   readonly slow = new SlowRequests()
   readonly outlet: OutputBuffers
-  readonly throttle: Throttle<Client>
+  readonly throttle: Throttle
+  readonly waiting = new WaitingLines()
+  /** Connections that a limit closes after the current input. */
+  readonly evicted: Client[] = []
   readonly connectionThrottle: ConnectionThrottle
   /** Traces what clients can see, if there is a trace. */
   readonly trace: ServiceTrace | undefined
@@ -76,8 +80,8 @@ export class ServerContext {
     this.metrics = parts.metrics
     this.time = this.started = parts.now()
     this.trace = parts.tracer === undefined ? undefined : new ServiceTrace(parts.tracer, () => this.time)
-    this.outlet = new OutputBuffers(parts.transport)
-    this.throttle = new Throttle(limitsOf(parts.config))
+    this.outlet = new OutputBuffers(parts.transport, parts.limits, this)
+    this.throttle = new Throttle(parts.config)
     this.connectionThrottle = new ConnectionThrottle(parts.config, this.time, parts.random ?? (() => 1))
     this.audit = parts.config.auditEnabled ? new AuditLog(parts.logger, userOf(parts.inspection)) : undefined
     this.complaints = new RepeatLimit((fields, message) => parts.logger.warn(fields, message))
@@ -96,9 +100,17 @@ export class ServerContext {
   }
 
   /** Closes a connection after its last reply. */
-  end(connection: Connection): void {
+  end(connection: Client): void {
     this.outlet.end(connection)
     this.trace?.closed(connection)
+  }
+
+  /** WIRE-84: closes a connection without its output, after the current input. @param why names the limit */
+  evict(connection: Client, why: string): void {
+    if (connection.isEvicted) return
+    connection.isEvicted = true
+    this.evicted.push(connection)
+    this.complain(kindOf(why), connection.about, `connection closed: ${why}`)
   }
 
   /** One line about a client, unless there were many of its kind. */
@@ -126,15 +138,6 @@ export class ServerContext {
   sent(connection: Connection): void {
     connection.stats.sent++
     this.stats.packetsSent++
-  }
-}
-
-function limitsOf(config: ServerConfig): ThrottleLimits {
-  const { requestThrottleMaxRequests: strict, largeRequestThreshold: large } = config
-  return {
-    outstanding: config.globalOutstandingLimit,
-    ...(strict === 0 ? {} : { strict }),
-    ...(large < 0 ? {} : { large, largeBytes: config.largeRequestMaxBytes }),
   }
 }
 

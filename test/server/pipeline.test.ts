@@ -85,30 +85,6 @@ test('all output of one input leaves in one write for each connection', (t) => {
   t.deepEqual(bench.xids(1), [2, 3, 4, 5])
 })
 
-test('a connection with waiting output is paused, and continues where it stopped', (t) => {
-  const bench = new Bench()
-  bench.connect(1)
-  const large: Request = {
-    op: 'create',
-    path: '/large',
-    data: Buffer.alloc(900_000, 1),
-    acl: openAcl,
-    flags: 0,
-  }
-  bench.send(1, 1, large)
-  bench.durable()
-  bench.sent.clear()
-  bench.verdict = 'full'
-  bench.send(1, 2, ...Array.from({ length: 10 }, () => get('/large')))
-  t.deepEqual(bench.xids(1), [2, 3])
-  t.true(bench.paused.has(1))
-  bench.verdict = 'taken'
-  bench.core.drained(1)
-  bench.core.flush()
-  t.deepEqual(bench.xids(1), [2, 3, 4, 5, 6, 7, 8, 9, 10, 11])
-  t.false(bench.paused.has(1))
-})
-
 test('WIRE-80: with too many requests in progress, connections that have some are not read until there are fewer', (t) => {
   const bench = new Bench({ globalOutstandingLimit: 3 })
   bench.connect(1)

@@ -8,7 +8,7 @@ import { LocalReplication } from '../../src/server/replication/local-replication
 import type { ProposerParts } from '../../src/server/replication/proposer.js'
 import type { Replication } from '../../src/server/replication/replication.js'
 import { defaultConfig, type ServerConfig } from '../../src/server/config/config.js'
-import { deriveLimits } from '../../src/server/limits.js'
+import { deriveLimits, type Scale } from '../../src/server/limits.js'
 import { ServerCore } from '../../src/server/core.js'
 import { silent } from '../../src/base/platform/logger.js'
 import type { Inspection } from '../../src/server/four-letter/inspection.js'
@@ -26,12 +26,14 @@ export class Bench {
   readonly sent = new Map<number, Buffer[]>()
   readonly paused = new Set<number>()
   readonly ended: number[] = []
-  /** The transport's answer to the next bytes. */
-  verdict: 'taken' | 'full' = 'taken'
+  /** Clients that don't read. */
+  readonly stalled = new Set<number>()
+  readonly warnings: string[] = []
+  private readonly turns: (() => void)[] = []
 
   /** @param replicate how writes are replicated; by default only by the disk */
   constructor(
-    config: Partial<ServerConfig> = {},
+    { scale, ...config }: Partial<ServerConfig> & { scale?: Scale } = {},
     replicate = (journal: Journal, parts: ProposerParts): Replication => new LocalReplication(journal, parts),
     sid = 1,
   ) {
@@ -47,8 +49,9 @@ export class Bench {
     )
     const transport: Transport = {
       send: (id, bytes) => {
-        this.sent.set(id, [...(this.sent.get(id) ?? []), Buffer.from(bytes)])
-        return this.verdict
+        if (!this.sent.has(id)) this.sent.set(id, [])
+        this.sent.get(id)!.push(Buffer.from(bytes))
+        return this.stalled.has(id) ? 'full' : 'taken'
       },
       close: (id) => void this.ended.push(id),
       drop: (id) => void this.ended.push(id),
@@ -57,8 +60,8 @@ export class Bench {
     }
     this.core = new ServerCore({
       config: whole,
-      limits: deriveLimits(whole),
-      clock: { elapsed: () => 0, soon: setImmediate },
+      limits: deriveLimits(whole, scale),
+      clock: { elapsed: () => 0, soon: (turn) => void this.turns.push(turn) },
       state,
       sessions,
       transport,
@@ -73,7 +76,7 @@ export class Bench {
           sid: BigInt(sid),
         },
       ),
-      logger: silent,
+      logger: { ...silent, warn: (_, message) => void this.warnings.push(message) },
       now: () => this.now,
       wall: () => this.now,
       metrics: new ClientMetrics(),
@@ -108,6 +111,18 @@ export class Bench {
     this.now += ms
     this.core.tick()
     this.core.flush()
+  }
+
+  /** Runs the work that waits for its turn. */
+  work(): void {
+    while (this.turns.length > 0) this.turns.shift()!()
+  }
+
+  /** A client reads what was sent to it. */
+  drain(id: number): void {
+    this.core.drained(id)
+    this.core.flush()
+    this.work()
   }
 
   /** Sends requests in one piece, numbered from `xid`. */

@@ -8,13 +8,32 @@ const refused = machine.stateOf('refused')
 const nothing: readonly Id[] = []
 
 export class Credentials implements CredentialsContext {
-  /** Replaced, never changed: pending requests keep the identities that they arrived with. */
-  identities: readonly Id[]
+  /** The encoded size of the identities. */
+  bytes: number
   private state = machine.initial
   private proved: readonly Id[] = nothing
+  private snapshot: readonly Id[] | undefined
+  /** Most connections have only their address, and need neither of these. */
+  private list: Id[] | undefined
+  private keys: Set<string> | undefined
 
   constructor(ip: string) {
-    this.identities = addressOnly(ip)
+    this.snapshot = addressOnly(ip)
+    this.bytes = sizeOf(this.snapshot[0]!)
+  }
+
+  /** Never changed: pending requests keep the identities that they arrived with. */
+  get identities(): readonly Id[] {
+    return (this.snapshot ??= [...this.list!])
+  }
+
+  /** The identities without a copy. They change with the next proof. */
+  get current(): readonly Id[] {
+    return this.list ?? this.identities
+  }
+
+  get count(): number {
+    return this.current.length
   }
 
   /** Adds the identities that a certificate or an `auth` request proves; false when there are none, and the connection must be closed. */
@@ -28,11 +47,20 @@ export class Credentials implements CredentialsContext {
 
   /** For {@link credentialsMachine}. */
   add(): void {
-    const known = this.identities
-    const isKnown = (id: Id) => known.some((other) => other.scheme === id.scheme && other.id === id.id)
-    this.identities = [...known, ...this.proved.filter((id) => !isKnown(id))]
+    const list = (this.list ??= [...this.identities])
+    const keys = (this.keys ??= new Set(list.map(keyOf)))
+    for (const id of this.proved) {
+      if (keys.has(keyOf(id))) continue
+      keys.add(keyOf(id))
+      list.push(id)
+      this.bytes += sizeOf(id)
+      this.snapshot = undefined
+    }
   }
 }
+
+const keyOf = ({ scheme, id }: Id): string => `${scheme}:${id}`
+const sizeOf = ({ scheme, id }: Id): number => 8 + scheme.length + Buffer.byteLength(id)
 
 let latest: readonly Id[] = nothing
 

@@ -64,7 +64,7 @@ export function read(tree: DataTree, access: Access, request: ReadRequest, by: A
     case 'getEphemerals':
       return getEphemerals(tree, request.prefixPath, by.sessionId)
     case 'multiRead': // TREE-78
-      return { op: 'multiRead', results: request.ops.map((op) => readPart(tree, access, op, by)) }
+      return { op: 'multiRead', results: readParts(tree, access, request.ops, by) }
   }
 }
 
@@ -103,6 +103,13 @@ function getEphemerals(tree: DataTree, prefix: string, session: SessionId): Answ
   return { op: 'getEphemerals', ephemerals }
 }
 
-function readPart(tree: DataTree, access: Access, op: MultiReadOp, by: Asker): MultiResult {
-  return read(tree, access, op, by) as MultiResult
+/** Equal parts share one result, so that repeating a part costs neither time nor memory (WIRE-84). */
+function readParts(tree: DataTree, access: Access, ops: readonly MultiReadOp[], by: Asker): MultiResult[] {
+  const results = new Map<string, MultiResult>()
+  return ops.map((op) => {
+    const key = `${op.op} ${op.path}`
+    const result = results.get(key) ?? (read(tree, access, op, by) as MultiResult)
+    results.set(key, result)
+    return result
+  })
 }

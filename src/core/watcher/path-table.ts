@@ -19,6 +19,8 @@ const REMOVE: WatchEvent = { type: 'REMOVE' }
 export class PathTable implements WatchContext {
   readonly watchers = new Map<string, SmallSet<Watcher>>()
   readonly paths = new Map<Watcher, SmallSet<string>>()
+  /** How many watched paths have each length. */
+  private readonly lengths = new Map<number, number>()
   /** The state of each watch that is there. */
   private readonly present: StateNumber
   private readonly setting: WatchEvent
@@ -34,6 +36,10 @@ export class PathTable implements WatchContext {
 
   has(path: string, watcher: Watcher): boolean {
     return hasValue(this.watchers.get(path), watcher)
+  }
+
+  hasPathOfLength(length: number): boolean {
+    return this.lengths.has(length)
   }
 
   set(path: string, watcher: Watcher): void {
@@ -67,6 +73,7 @@ export class PathTable implements WatchContext {
     const { path, watcher } = this
     const there = this.watchers.get(path)
     const other = anyOf(there)
+    if (there === undefined) this.countLength(1)
     // Equal paths share one string, because each request brings its own.
     const shared = other === undefined ? path : asKnown(this.paths.get(other), path)
     this.watchers.set(shared, withValue(there, watcher))
@@ -82,6 +89,7 @@ export class PathTable implements WatchContext {
     const left = withoutValue(this.watchers.get(path), watcher)
     if (left === undefined) {
       this.watchers.delete(path) // WATCHER-82
+      this.countLength(-1)
     } else {
       this.watchers.set(path, left)
     }
@@ -91,6 +99,13 @@ export class PathTable implements WatchContext {
   hit(): void {
     this.found ??= new Set()
     this.found.add(this.watcher) // WATCHER-35
+  }
+
+  private countLength(change: 1 | -1): void {
+    const { length } = this.path
+    const count = (this.lengths.get(length) ?? 0) + change
+    if (count === 0) this.lengths.delete(length)
+    else this.lengths.set(length, count)
   }
 
   private step(from: StateNumber, path: string, watcher: Watcher, event: WatchEvent): void {

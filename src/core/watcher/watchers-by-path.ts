@@ -44,23 +44,60 @@ export class WatchTable {
     for (const table of Object.values(this.tables)) table.forget(watcher)
   }
 
-  /**
-   * WATCHER-35: the watchers to notify of a change, each once, and no others (SERVICE-47), in no particular order
-   * (WATCHER-38). Permissions are not checked here.
-   */
-  fire(type: EventType, path: string): ReadonlySet<Watcher> | undefined {
-    const { data, child, persistent, recursive } = this.tables
-    // WATCHER-33
-    if (type === EventType.NodeChildrenChanged)
-      return persistent.trigger(path, CHILDREN_CHANGED, child.trigger(path, CHILDREN_CHANGED, undefined))
-    let hit = persistent.trigger(path, CHANGED, data.trigger(path, CHANGED, undefined))
+  /** WATCHER-36: removes the one-shot watches that a change fires. @returns their watchers */
+  fireOneShot(type: EventType, path: string): Set<Watcher> | undefined {
+    const { data, child } = this.tables
+    if (type === EventType.NodeChildrenChanged) return child.trigger(path, CHILDREN_CHANGED, undefined) // WATCHER-33
+    let hit = data.trigger(path, CHANGED, undefined)
     if (type === EventType.NodeDeleted) hit = child.trigger(path, CHANGED, hit) // WATCHER-32
-    if (recursive.watchers.size === 0) return hit
-    // WATCHER-34
-    hit = recursive.trigger(path, CHANGED, hit)
-    for (let at = parent(path); at !== undefined; at = parent(at))
-      hit = recursive.trigger(at, CHANGED_BELOW, hit)
     return hit
+  }
+
+  /**
+   * WATCHER-35: the watchers to notify of a change, each once, and no others (SERVICE-47), in no particular order (WATCHER-38).
+   * It changes no watch, so it can wait. Permissions are not checked here.
+   * @param oneShot the result of {@link fireOneShot}, which gets the watchers with persistent and recursive watches
+   */
+  fireLasting(
+    type: EventType,
+    path: string,
+    oneShot: Set<Watcher> | undefined,
+  ): ReadonlySet<Watcher> | undefined {
+    let hit = oneShot
+    this.eachLasting(type, path, (table, at, change) => (hit = table.trigger(at, change, hit)))
+    return hit
+  }
+
+  /** The persistent and recursive watches that a change fires: those of one watcher, or all. */
+  countLasting(type: EventType, path: string, watcher?: Watcher): number {
+    const { persistent, recursive } = this.tables
+    if (persistent.watchers.size === 0 && recursive.watchers.size === 0) return 0
+    let count = 0
+    this.eachLasting(type, path, (table, at) => {
+      count += watcher === undefined ? countOf(table.watchers.get(at)) : Number(table.has(at, watcher))
+    })
+    return count
+  }
+
+  hasLasting(watcher: Watcher): boolean {
+    return this.tables.persistent.paths.has(watcher) || this.tables.recursive.paths.has(watcher)
+  }
+
+  private eachLasting(
+    type: EventType,
+    path: string,
+    visit: (table: PathTable, at: string, change: WatchEvent) => void,
+  ): void {
+    const { persistent, recursive } = this.tables
+    if (type === EventType.NodeChildrenChanged) return visit(persistent, path, CHILDREN_CHANGED) // WATCHER-33
+    visit(persistent, path, CHANGED)
+    if (recursive.watchers.size === 0) return
+    // WATCHER-34
+    visit(recursive, path, CHANGED)
+    if (path !== '/') visit(recursive, '/', CHANGED_BELOW)
+    // Looking up every ancestor would cost the square of the path's length.
+    for (let end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1))
+      if (recursive.hasPathOfLength(end)) visit(recursive, path.slice(0, end), CHANGED_BELOW)
   }
 
   /** How many connections watch how many paths, and the watches in all, without those of children, as Apache's `wchs` counts. */
@@ -120,9 +157,4 @@ function union<Key, Value extends string | number>(
       all.set(key, known === undefined ? values : new Set([...valuesOf(known), ...valuesOf(values)]))
     }
   return all
-}
-
-function parent(path: string): string | undefined {
-  if (path === '/') return undefined
-  return path.slice(0, path.lastIndexOf('/')) || '/'
 }

@@ -37,6 +37,18 @@ export class FrameSplitter {
     return this.filled
   }
 
+  /** Bytes that the incomplete frame will have; 0 while its length is unknown. */
+  get announced(): number {
+    return this.filled < 4 ? 0 : 4 + this.pending!.readInt32BE(0)
+  }
+
+  /** Drops all input. No frame can be found afterwards. */
+  clear(): void {
+    this.chunk = this.bytes = nothing
+    this.pending = undefined
+    this.filled = 0
+  }
+
   /** Drops what is left of the chunk before. */
   push(chunk: Buffer): void {
     this.chunk = chunk

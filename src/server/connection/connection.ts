@@ -4,8 +4,11 @@ import { Credentials } from '../../core/acl/credentials.js'
 import { compile } from '../../core/machine/compile.js'
 import { formatHex } from '../../core/tree/zxid.js'
 import type { ConnectionNumber, Transport } from '../effects.js'
-import type { FrameSplitter, JuteWriter } from '../../core/wire/index.js'
+import type { FrameSplitter } from '../../core/wire/index.js'
 import { Latency } from '../stats.js'
+import type { Backlog } from './backlog.js'
+import type { OutputQueue } from './output-queue.js'
+import type { OutputWriter } from './output-writer.js'
 import {
   type ConnectionEvent,
   type ConnectionHost,
@@ -15,11 +18,31 @@ import {
 
 const machine = compile(connectionMachine)
 const awaiting = machine.stateOf('awaitingHandshake')
+const establishing = machine.stateOf('establishing')
 const revalidating = machine.stateOf('revalidating')
 const connected = machine.stateOf('connected')
 const finishing = machine.stateOf('finishing')
 const closing = machine.stateOf('closing')
 const closed = machine.stateOf('closed')
+
+/** What a connection's next request waits for. */
+export type Wait =
+  /** Its session is being opened, or its identity proved. */
+  | 'session'
+  /** Its client has output to read (WIRE-81). */
+  | 'client'
+  /** The earlier writes of its session. */
+  | 'writes'
+  /** Too many requests are in progress (WIRE-80). */
+  | 'throttle'
+  /** Room within the limit of this name (WIRE-84). */
+  | 'requests'
+  | 'replies'
+  | 'hugeReply'
+  /** The end of the current input. */
+  | 'woken'
+  /** Its next turn (WIRE-85). */
+  | 'turn'
 
 /** A connection. `Order` keeps its session's requests in order, and is only stored here. */
 export class Connection<Order = unknown> implements Hosted {
@@ -32,8 +55,9 @@ export class Connection<Order = unknown> implements Hosted {
   timeout = 0
   order: Order | undefined
   splitter: FrameSplitter | undefined
-  /** Frames that arrived while reading was paused, in order, and since when they wait. At most those of one read. */
-  readonly backlog: { readonly frame: Buffer; readonly since: number }[] = []
+  /** Its frames that wait, if there are any, and what the first one waits for. */
+  backlog: Backlog | undefined
+  awaits: Wait | undefined
   /** The first bytes, until they show whether a four-letter word or a frame begins. */
   head: Buffer | undefined
   /** While it is being answered. */
@@ -45,11 +69,24 @@ export class Connection<Order = unknown> implements Hosted {
   word = ''
   /** The error in its input, for the log. */
   fault = ''
-  output: JuteWriter | undefined
+  /** Its newest output, and the older output that waits for its client. */
+  output: OutputWriter | undefined
+  queue: OutputQueue | undefined
+  /** Whether it has output that leaves after the current input. */
+  isDirty = false
+  /** Whether the transport has kept its last output. */
+  isOutputKept = false
+  /** It is notified of the waiting changes before this number. */
+  notifiedUpTo = 0
+  /** Whether a limit closes it after the current input, without its output. */
+  isEvicted = false
+  /** Whether a SASL mechanism works on its client's token. */
+  isProving = false
   /** Whether it has closed its session: further requests are ignored. */
   isLeaving = false
-  /** Requests in progress. */
+  /** Requests in progress, and their weight. */
   outstanding = 0
+  outstandingBytes = 0
   stats = new ConnectionStats()
   private state = machine.initial
   readonly gate: ReadGate
@@ -98,9 +135,15 @@ export class Connection<Order = unknown> implements Hosted {
     return this.state === connected
   }
 
-  /** Whether a frame of its may be worked on now. */
-  get canTake(): boolean {
-    return (this.state === connected || this.state === awaiting) && this.gate.isOpen
+  /** Whether its handshake waits for the disk or the leader. */
+  get isOpening(): boolean {
+    return this.state === establishing || this.state === revalidating
+  }
+
+  /** WIRE-86: whether the server doesn't listen to it, and not because its client has output to read. */
+  get isHeldByServer(): boolean {
+    if (this.awaits === 'client') return !this.gate.isOpen && this.queue?.isBlocked !== true
+    return !this.gate.isOpen || this.awaits !== undefined
   }
 
   /** Whether its input no longer matters. */
@@ -153,37 +196,19 @@ export class ConnectionStats {
   }
 }
 
-/**
- * Why a connection is not read: its client still has to read its output (WIRE-81); there is too much in progress, and some of it is its own
- * (WIRE-80); a SASL mechanism works on its client's token (AUTHENTICATION-22).
- */
-const reasons = { full: 1, throttled: 2, proving: 4 } as const
-
-/**
- * Pauses reading from a connection whose client doesn't read, or has pending requests while the server has too many, which
- * bounds the server's memory; and while its client is being authenticated.
- */
+/** Pauses and resumes the reading of a connection. */
 class ReadGate {
-  /** The bits of the present reasons. */
-  private closed = 0
+  isOpen = true
 
   constructor(
     private readonly transport: Pick<Transport, 'pause' | 'resume'>,
     private readonly id: ConnectionNumber,
   ) {}
 
-  /** Whether the connection is read. */
-  get isOpen(): boolean {
-    return this.closed === 0
-  }
-
-  /** A reason to pause begins, or ends. */
-  set(reason: keyof typeof reasons, isPresent: boolean): void {
-    const wasOpen = this.isOpen
-    if (isPresent) this.closed |= reasons[reason]
-    else this.closed &= ~reasons[reason]
-    if (wasOpen === this.isOpen) return
-    if (wasOpen) this.transport.pause(this.id)
-    else this.transport.resume(this.id)
+  set(isOpen: boolean): void {
+    if (isOpen === this.isOpen) return
+    this.isOpen = isOpen
+    if (isOpen) this.transport.resume(this.id)
+    else this.transport.pause(this.id)
   }
 }

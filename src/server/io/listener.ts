@@ -2,15 +2,17 @@
 import { createServer, type Socket } from 'node:net'
 import type { ConnectionNumber } from '../effects.js'
 import type { Inbound, Listener, PortKind, Secured } from '../outside.js'
+import { type Logger, silent } from '../../base/platform/logger.js'
+import { defaultConfig } from '../config/config.js'
+import { deriveLimits, type Limits } from '../limits.js'
+import { RepeatLimit } from '../repeat-limit.js'
+import { FileReserve } from './open-files.js'
 import { javaAddress } from './java-address.js'
 import type { Resolve } from '../../base/io/listening.js'
 import { MovablePort } from './movable-port.js'
 import { separateWrites, writeFrames } from './tls/frame-records.js'
 import type { SecureClients } from './tls/secure-clients.js'
-import { clearTimeout, setImmediate, setTimeout } from '../../base/io/real-time.js'
-
-/** Bytes that may wait in a socket before its connection counts as full. */
-const highWaterMark = 256 * 1024
+import { clearTimeout, elapsed, setImmediate, setTimeout } from '../../base/io/real-time.js'
 
 /** Milliseconds until a closed connection is destroyed, after its client has received everything. */
 const lingerMs = 1000
@@ -18,8 +20,6 @@ const lingerMs = 1000
 const stalledMs = 10_000
 /** Bytes per millisecond that such a client must receive at least. */
 const slowest = 64
-/** The limit of bytes in last answers, over all connections. Beyond it the oldest are dropped. */
-const mostEnding = 128 << 20
 
 /** A socket with its connection's number, so that all sockets share one set of handlers, to save memory. */
 interface NumberedSocket extends Socket {
@@ -31,6 +31,9 @@ interface NumberedSocket extends Socket {
 
 interface ListenerOptions {
   readonly keepAlive: boolean
+  /** Those of the default configuration, if absent. */
+  readonly limits?: Limits
+  readonly logger?: Logger
   /** The system's by default. */
   readonly resolve?: Resolve
   /** Prepares TLS, when a port first needs it. @param accept called for each client whose handshake is done */
@@ -50,12 +53,23 @@ export class SocketListener implements Listener {
   private next = 1
   /** Closed connections whose clients still receive their last answer, with its size. */
   private readonly ending = new Map<Socket, number>()
+  private endingBytes = 0
+  private readonly limits: Limits
+  private readonly refusals: RepeatLimit
 
   constructor(private readonly options: ListenerOptions) {
-    const { keepAlive, resolve, unifies = false } = options
+    const { keepAlive, resolve, unifies = false, logger = silent } = options
+    this.limits = options.limits ?? deriveLimits(defaultConfig())
+    this.refusals = new RepeatLimit((fields, message) => logger.warn(fields, message))
+    const files = new FileReserve(logger)
+    // It bounds both what a paused socket reads ahead, and what waits in a socket before it counts as full.
+    const highWaterMark = this.limits.connectionInput
     const portFor = (accept: (socket: Socket) => void): MovablePort => {
       const settings = { noDelay: true, keepAlive, highWaterMark, allowHalfOpen: false }
-      return new MovablePort(() => createServer(settings, accept), resolve)
+      return new MovablePort(
+        () => createServer(settings, (socket) => files.admits(socket) && accept(socket)),
+        resolve,
+      )
     }
     const acceptPlain = (socket: Socket): void => this.accept(socket)
     this.ports = {
@@ -115,15 +129,15 @@ export class SocketListener implements Listener {
     clearTimeout(timer)
   }
 
-  send(id: ConnectionNumber, bytes: Uint8Array): 'taken' | 'kept' | 'full' {
+  send(id: ConnectionNumber, bytes: Uint8Array, isContinuation = false): 'taken' | 'kept' | 'full' {
     const socket = this.sockets.get(id)
     if (socket === undefined || socket.destroyed) return 'taken'
-    if (socket.isSecure) writeFrames(socket, bytes)
+    if (socket.isSecure && !isContinuation) writeFrames(socket, bytes)
     else socket.write(bytes)
     const waiting = socket.writableLength
     // All bytes are in the system's buffer, so the caller may reuse its own.
     if (waiting === 0) return 'taken'
-    return waiting < highWaterMark ? 'kept' : 'full'
+    return socket.writableNeedDrain ? 'full' : 'kept'
   }
 
   close(id: ConnectionNumber): void {
@@ -136,31 +150,43 @@ export class SocketListener implements Listener {
     const giveUp = () => void socket.destroy()
     let timer = setTimeout(giveUp, lingerMs + left / slowest).unref()
     if (left > 0) {
+      this.forgetEnding(socket)
       this.ending.set(socket, left)
+      this.endingBytes += left
       socket.setTimeout(stalledMs, giveUp)
       socket.once('finish', () => {
-        this.ending.delete(socket)
+        this.forgetEnding(socket)
         clearTimeout(timer)
         timer = setTimeout(giveUp, lingerMs).unref()
       })
       this.boundEnding()
     }
     socket.once('close', () => {
-      this.ending.delete(socket)
+      this.forgetEnding(socket)
       clearTimeout(timer)
     })
   }
 
+  /** WIRE-84: beyond the limit, the oldest last answers are dropped. The newest may be as long as it is. */
   private boundEnding(): void {
-    let sum = 0
-    for (const size of this.ending.values()) sum += size
+    const { lastOutput } = this.limits
     for (const [socket, size] of this.ending) {
-      // The newest may be as long as it is.
-      if (sum <= mostEnding || this.ending.size === 1) return
-      this.ending.delete(socket)
+      if (this.endingBytes <= lastOutput || this.ending.size === 1) return
+      this.refusals.tick(elapsed())
+      this.refusals.write(
+        'last-output',
+        elapsed(),
+        { peer: `${socket.remoteAddress}:${socket.remotePort}` },
+        `connection closed before its client has read the last ${size} bytes (limit "lastOutput": ${lastOutput} bytes)`,
+      )
+      this.forgetEnding(socket)
       socket.destroy()
-      sum -= size
     }
+  }
+
+  private forgetEnding(socket: Socket): void {
+    this.endingBytes -= this.ending.get(socket) ?? 0
+    this.ending.delete(socket)
   }
 
   drop(id: ConnectionNumber): void {
@@ -188,6 +214,8 @@ export class SocketListener implements Listener {
     this.sockets.set(id, numbered)
     if (secured !== undefined) separateWrites(socket)
     numbered.on('data', data)
+    numbered.allowHalfOpen = true
+    numbered.on('end', endOfInput)
     numbered.on('drain', drain)
     numbered.on('error', ignore)
     numbered.on('close', lost)
@@ -216,6 +244,12 @@ function flushAfterRecords(inbound: Inbound): void {
     unflushed.delete(inbound)
     inbound.flush()
   })
+}
+
+/** The client sends no more. The server ends its side too, once the work that lacked only time is done. */
+function endOfInput(this: NumberedSocket): void {
+  if (this.inbound.awaitsTurn?.(this.number) === true) setImmediate(() => endOfInput.call(this))
+  else this.end()
 }
 
 function drain(this: NumberedSocket): void {

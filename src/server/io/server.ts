@@ -2,6 +2,7 @@
 import { resolve } from 'node:path'
 import { type Logger, silent } from '../../base/platform/logger.js'
 import { defaultConfig, type ServerConfig } from '../config/config.js'
+import { deriveLimits } from '../limits.js'
 import type { Outside } from '../outside.js'
 import { reportOpenAccess } from '../report-open-access.js'
 import { type RunningServer, Server } from '../server.js'
@@ -65,6 +66,8 @@ export function outsideOf(config: ServerConfig, logger: Logger = silent, now?: (
     clock: new SystemClock(now),
     listener: new SocketListener({
       keepAlive: config.tcpKeepAlive,
+      limits: deriveLimits(config),
+      logger,
       secure: (accept) => SecureClients.load(config, logger, accept),
       unifies: config.clientPortUnification,
     }),

@@ -17,6 +17,8 @@ export interface Pending extends Write {
   readonly record: Buffer
   /** Bytes of its frame, which it keeps. */
   readonly size: number
+  /** The memory that it holds, with that of its expected reply. */
+  readonly weight: number
   /** When it arrived, in milliseconds. */
   readonly arrived: number
   /** An answer that only waits for its turn. */

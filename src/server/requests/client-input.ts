@@ -1,25 +1,58 @@
-/** Splits a connection's bytes into a four-letter word, or into frames. Frames that arrive while reading is paused wait in the backlog. */
+/**
+ * Splits a connection's bytes into a four-letter word, or into frames, and serves them. A frame that lacks memory or time waits in the
+ * backlog, with all later ones.
+ */
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import { FrameError, FrameSplitter, MarshallingError } from '../../core/wire/index.js'
 import { detectNonClient } from '../../core/wire/foreign-protocol.js'
-import type { ClientSessions } from './client-sessions.js'
+import { Backlog, type Frame } from '../connection/backlog.js'
+import type { Wait } from '../connection/connection.js'
+import { Admission } from '../flow/admission.js'
+import { ReadControl } from '../flow/read-control.js'
+import { ThrottleError } from '../flow/throttle.js'
+import type { Turns } from '../flow/turns.js'
+import { wordOf } from '../four-letter/commands.js'
 import type { Client } from '../pipeline/session-order.js'
 import type { ServerContext, ServerParts } from '../server-context.js'
-import { ThrottleError } from '../throttle.js'
-import { wordOf } from '../four-letter/commands.js'
-
+import type { ClientSessions } from './client-sessions.js'
+import type { Notifications } from './notifications.js'
 import type { RequestDispatch } from './request-dispatch.js'
+import { readsList } from './request-kinds.js'
+
+/** Short requests that are served between two looks at the clock, and the bytes up to which a request is short. */
+const stride = 8
+const shortFrame = 1024
 
 export class ClientInput {
+  readonly reading: ReadControl
   private readonly parts: ServerParts
+  private readonly admission: Admission
   private isStopped = false
+  /** The work for the current connection, counted in short requests, and whether its session was touched for that. */
+  private work = 0
+  private isTouched = false
+  /** The work at which the clock is read next. */
+  private nextLook = 0
+  private isRoundSpent = false
 
   constructor(
     private readonly context: ServerContext,
     private readonly clientSessions: ClientSessions,
     private readonly requests: RequestDispatch,
+    private readonly notifications: Notifications,
+    private readonly turns: Turns,
   ) {
     this.parts = context.parts
+    this.admission = new Admission(context, notifications)
+    this.reading = new ReadControl(context)
+  }
+
+  /** Whether a waiting connection lacks only time. */
+  get needsTurn(): boolean {
+    const { size, lines } = this.context.waiting
+    if (size > 0)
+      for (const [wait, line] of lines) if (line.size > 0 && this.admission.hasRoom(wait)) return true
+    return false
   }
 
   /** Ignores all further requests. */
@@ -28,26 +61,45 @@ export class ClientInput {
   }
 
   receive(connection: Client, bytes: Buffer): void {
+    if (connection.word !== '' || connection.backlog?.fault !== undefined) return
     if (connection.isAwaitingHandshake) connection.heardAt = this.context.now() // WIRE-19
+    this.turns.begin()
     const rest = connection.splitter === undefined ? this.greet(connection, bytes) : bytes
     if (rest !== undefined) this.feed(connection, rest)
+    this.turns.end()
   }
 
-  /** Processes the frames in the backlog, until the connection pauses again. */
-  resume(connection: Client): void {
-    const { backlog } = connection
-    if (backlog.length === 0) return
-    let done = 0
-    try {
-      while (done < backlog.length && connection.canTake && !connection.isLeaving && !this.isStopped) {
-        if (this.stalls(connection)) break
-        const { frame, since } = backlog[done++]!
-        if (!this.waitedTooLong(connection, frame, since)) this.frame(connection, frame, 0, frame.length)
+  /** Serves each line that has room, for one turn. @param isScheduled whether the line of those that lacked time is due */
+  serveWaiting(isScheduled: boolean): void {
+    const { admission, turns } = this
+    for (const [wait, line] of this.context.waiting.lines) {
+      if (line.size === 0 || (!isScheduled && (wait === 'turn' || turns.isSpent))) continue
+      turns.begin()
+      for (const connection of line) {
+        if (!admission.hasRoom(wait)) break
+        this.resume(connection)
+        if (!turns.hasTime()) break
       }
-    } catch (error) {
-      this.fail(connection, error)
+      turns.end()
     }
-    backlog.splice(0, done)
+  }
+
+  /** The connection's session is open, or its identity is settled. */
+  opened(connection: Client): void {
+    this.context.waiting.wake(connection, 'session')
+    if (!connection.isEnding) this.reading.update(connection, false)
+  }
+
+  /** Drops the input of a connection that takes no more requests. */
+  forget(connection: Client): void {
+    connection.backlog = undefined
+    this.context.waiting.set(connection, undefined)
+    this.reading.release(connection)
+  }
+
+  /** Counts a sign of the client's life. @returns whether its session is open */
+  touch(connection: Client): boolean {
+    return this.parts.sessions.touch(connection.sessionId, connection.timeout, this.context.now()) // SERVICE-14, SESSION-25
   }
 
   /** Decides by the first four bytes between a four-letter word and frames. @returns the bytes of frames */
@@ -57,82 +109,171 @@ export class ClientInput {
     if (head.length < 4) return undefined
     const word = wordOf(head.readInt32BE(0))
     if (word === undefined) {
-      const { juteMaxBuffer } = this.parts.config
-      const mismatch = detectNonClient(head, juteMaxBuffer)
+      const { frame } = this.parts.limits
+      const mismatch = detectNonClient(head, frame)
       if (mismatch !== undefined) return this.close(connection, mismatch)
       connection.head = undefined
-      connection.splitter = new FrameSplitter(juteMaxBuffer)
+      connection.splitter = new FrameSplitter(frame)
       return head
     }
     connection.word = word
     this.context.received(connection)
-    connection.step({ type: 'WORD' })
+    if (this.turns.isSpent) this.context.waiting.set(connection, 'turn')
+    else connection.step({ type: 'WORD' })
     return undefined
   }
 
   private feed(connection: Client, bytes: Buffer): void {
     const splitter = connection.splitter!
-    let isTouched = !connection.isConnected
+    this.beginServing(this.turns.isSpent)
     try {
       splitter.push(bytes)
-      while (!connection.isEnding && !connection.isLeaving && !this.isStopped && splitter.next()) {
-        const { bytes: chunk, start, end } = splitter
-        // A request keeps its session alive. After the session's end it is skipped, so that later bytes still begin at a frame.
-        if (!isTouched && touches(chunk, start, end)) {
-          if (!this.touch(connection)) continue
-          isTouched = true
-        }
-        if (connection.backlog.length > 0 || !connection.canTake || this.stalls(connection)) {
-          const frame = Buffer.from(chunk.subarray(start, end))
-          connection.backlog.push({ frame, since: this.context.now() })
-        } else this.frame(connection, chunk, start, end)
+      while (this.takesRequests(connection) && splitter.next()) {
+        if (connection.backlog === undefined && this.serve(connection, splitter, this.context.now())) continue
+        this.keepRest(connection, bytes)
+        break
       }
     } catch (error) {
       this.fail(connection, error)
     }
+    this.endServing(connection)
   }
 
-  private touch(connection: Client): boolean {
-    return this.parts.sessions.touch(connection.sessionId, connection.timeout, this.context.now()) // SERVICE-14, SESSION-25
+  /** Moves the splitter's frame and all that follow it to the backlog. Their arrival keeps the session alive (WIRE-86). */
+  private keepRest(connection: Client, chunk: Buffer): void {
+    const splitter = connection.splitter!
+    const backlog = (connection.backlog ??= new Backlog())
+    const now = this.context.now()
+    let [from, to] = [chunk.length, 0]
+    try {
+      do {
+        this.keepsAlive(connection, typeOf(splitter))
+        const { bytes, start, end } = splitter
+        // A frame that came in several chunks has a buffer of its own.
+        if (bytes !== chunk) backlog.push(bytes.subarray(0, end), now)
+        else {
+          from = Math.min(from, start - 4)
+          to = end
+        }
+      } while (splitter.next())
+    } finally {
+      if (from < to) backlog.push(Buffer.from(new Uint8Array(chunk.subarray(from, to)).buffer), now)
+    }
   }
 
-  /** WIRE-80: whether a client's next request has to wait for those of all clients. */
-  private stalls(connection: Client): boolean {
-    if (!connection.isConnected || !this.context.throttle.stalls(connection)) return false
-    this.context.metrics.throttleWaits.value++
+  /** Serves the frames in the backlog, until one has to wait. */
+  private resume(connection: Client): void {
+    const { backlog } = connection
+    this.beginServing(false)
+    try {
+      if (backlog === undefined) connection.step({ type: 'WORD' })
+      else {
+        for (let frame = backlog.first; frame !== undefined; frame = backlog.first) {
+          if (!this.takesRequests(connection) || !this.serve(connection, frame, frame.arrived))
+            return this.endServing(connection)
+          backlog.shift()
+        }
+        connection.backlog = undefined
+        if (backlog.fault !== undefined && this.takesRequests(connection)) throw backlog.fault
+      }
+    } catch (error) {
+      this.fail(connection, error)
+    }
+    this.endServing(connection)
+  }
+
+  /** @param isRoundSpent WIRE-85: then only a few short requests are served, so that quiet clients don't wait */
+  private beginServing(isRoundSpent: boolean): void {
+    this.work = 0
+    this.nextLook = stride
+    this.isRoundSpent = isRoundSpent
+    this.isTouched = false
+  }
+
+  private endServing(connection: Client): void {
+    if (this.takesRequests(connection)) return this.reading.update(connection, this.work > 0)
+    this.forget(connection)
+    connection.splitter?.clear()
+    connection.gate.set(true)
+  }
+
+  private takesRequests({ isEnding, isLeaving, isEvicted }: Client): boolean {
+    return !isEnding && !isLeaving && !isEvicted && !this.isStopped
+  }
+
+  /** @returns false if the frame has to wait */
+  private serve(connection: Client, frame: Frame, arrived: number): boolean {
+    const { bytes, start, end } = frame
+    const type = typeOf(frame)
+    const isLong = end - start > shortFrame || readsList(type) || this.notifications.isFarBehind(connection)
+    const work = isLong ? stride : 1
+    const weight = this.hasTimeFor(work) ? this.admission.admit(connection, type, frame) : 'turn'
+    if (typeof weight !== 'number') return this.wait(connection, weight)
+    this.context.waiting.set(connection, undefined)
+    this.work += work
+    if (!this.keepsAlive(connection, type)) return true // SESSION-35
+    if (this.waitedTooLong(connection, frame, arrived)) return true
+    this.context.received(connection)
+    this.checkLimits(connection, end - start)
+    if (connection.isConnected) this.requests.dispatch(connection, bytes, start, end, weight)
+    else this.clientSessions.connect(connection, bytes, start, end)
     return true
   }
 
+  private hasTimeFor(work: number): boolean {
+    if (this.isRoundSpent) return this.work + work < stride
+    if (this.work < this.nextLook) return true
+    this.nextLook = this.work + stride
+    return this.turns.hasTime()
+  }
+
+  private wait(connection: Client, wait: Wait): false {
+    const { metrics, throttle, waiting } = this.context
+    if (wait === 'throttle' && throttle.isFull) metrics.throttleWaits.value++
+    waiting.set(connection, wait)
+    return false
+  }
+
+  /** Touches the session, once for all frames that are handled together. @returns false if its end is decided */
+  private keepsAlive(connection: Client, type: number): boolean {
+    if (this.isTouched || !connection.isConnected || !touches(type)) return true
+    return (this.isTouched = this.touch(connection))
+  }
+
   /** WIRE-80: refuses a request that has waited too long. */
-  private waitedTooLong(connection: Client, frame: Buffer, since: number): boolean {
+  private waitedTooLong(connection: Client, { bytes, start, end }: Frame, since: number): boolean {
     const { config } = this.parts
     const { metrics } = this.context
     const waited = this.context.now() - since
-    if (config.requestThrottleMaxRequests === 0 || !connection.isConnected || waited === 0) return false
+    if (waited === 0 || config.requestThrottleMaxRequests === 0 || !connection.isConnected) return false
     metrics.throttleTimes.add(waited)
     if (config.requestStaleLatencyCheck && config.requestThrottleDropStale && waited > connection.timeout) {
       metrics.staleDropped.value++
       throw new ThrottleError(`a request has waited for ${waited} ms, longer than its session's timeout`)
     }
     if (config.throttledOpWaitTime === 0 || waited <= config.throttledOpWaitTime) return false
-    if (!this.requests.rejectThrottled(connection, frame)) return false
+    if (!this.requests.rejectThrottled(connection, bytes.subarray(start, end))) return false
     metrics.throttled.value++
     return true
   }
 
-  private frame(connection: Client, bytes: Buffer, start: number, end: number): void {
-    this.context.received(connection)
-    if (this.context.throttle.isTooLarge(end - start)) {
-      this.context.metrics.largeRejected.value++
-      throw new ThrottleError(`a request of ${end - start} bytes exceeds largeRequestMaxBytes`) // WIRE-82
-    }
-    if (connection.isConnected) this.requests.dispatch(connection, bytes, start, end)
-    else this.clientSessions.connect(connection, bytes, start, end)
-    this.context.outlet.sendMuch(connection)
+  private checkLimits({ credentials }: Client, size: number): void {
+    const { identityCount, identities } = this.parts.limits
+    if (credentials.count > identityCount || credentials.bytes > identities)
+      throw new ThrottleError(
+        `its client has proved ${credentials.count} identities of ${credentials.bytes} bytes (limit "identities": ${identityCount}, of ${identities} bytes)`,
+      ) // WIRE-87
+    if (!this.context.throttle.isTooLarge(size)) return
+    this.context.metrics.largeRejected.value++
+    throw new ThrottleError(`a request of ${size} bytes exceeds largeRequestMaxBytes`) // WIRE-82
   }
 
   /** An invalid message closes the connection. So does an internal error, which is logged. */
   private fail(connection: Client, error: unknown): void {
+    if (error instanceof FrameError && connection.backlog !== undefined) {
+      connection.backlog.fault = error
+      return
+    }
     // WIRE-16, WIRE-40, WIRE-43, WIRE-44, SERVICE-16
     if (![MarshallingError, FrameError, ThrottleError].some((kind) => error instanceof kind)) {
       this.context.metrics.errors.value++
@@ -151,9 +292,12 @@ export class ClientInput {
   }
 }
 
-/** SESSION-25: whether a frame touches its session: all but `auth` and `sasl`. */
-function touches(bytes: Buffer, start: number, end: number): boolean {
-  if (end - start < 8) return false
-  const type = bytes.readInt32BE(start + 4)
+/** A frame that is too short for a type counts as `auth`, which concerns only its connection. */
+function typeOf({ bytes, start, end }: Frame): number {
+  return end - start < 8 ? OpCode.auth : bytes.readInt32BE(start + 4)
+}
+
+/** SESSION-25: whether a request touches its session: all but `auth` and `sasl`. */
+function touches(type: number): boolean {
   return type !== OpCode.auth && type !== OpCode.sasl
 }

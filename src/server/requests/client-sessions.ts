@@ -10,9 +10,10 @@ import { passwordOf } from '../../core/session/password.js'
 import { type Client, SessionOrder } from '../pipeline/session-order.js'
 import { kindOf } from '../repeat-limit.js'
 import type { ServerContext, ServerParts } from '../server-context.js'
-import { ThrottleError } from '../throttle.js'
+import { ThrottleError } from '../flow/throttle.js'
 import { JuteReader, readConnectRequest, writeConnectResponse } from '../../core/wire/index.js'
 import { isAllowed, notAllowed, setTraceMask, words } from '../four-letter/commands.js'
+import type { Notifications } from './notifications.js'
 
 const noPassword = new Uint8Array(16)
 const text = new TextEncoder()
@@ -29,7 +30,10 @@ export class ClientSessions implements ConnectionHost<Client> {
   private readonly attachments = new Map<SessionId, Attachment>()
   private readonly parts: ServerParts
 
-  constructor(private readonly context: ServerContext) {
+  constructor(
+    private readonly context: ServerContext,
+    private readonly notifications: Notifications,
+  ) {
     this.parts = context.parts
   }
 
@@ -123,11 +127,9 @@ export class ClientSessions implements ConnectionHost<Client> {
   }
 
   createSession(connection: Client): void {
-    const { replication, sessions, transport } = this.parts
+    const { replication, sessions } = this.parts
     connection.sessionId = sessions.create(connection.timeout, this.context.now()) // SESSION-16, SERVICE-50
     this.attach(connection)
-    // SESSION-17, WIRE-24: requests wait until the session's transaction is applied.
-    transport.pause(connection.id)
     replication.proposeSession(connection)
   }
 
@@ -138,7 +140,6 @@ export class ClientSessions implements ConnectionHost<Client> {
 
   askLeader(connection: Client): void {
     this.attach(connection)
-    this.parts.transport.pause(connection.id)
     this.parts.replication.revalidate!(connection.sessionId, connection.timeout)
   }
 
@@ -227,6 +228,7 @@ export class ClientSessions implements ConnectionHost<Client> {
   }
 
   detach(connection: Client): void {
+    this.notifications.catchUp(connection) // SESSION-34
     this.parts.state.watches.forget(connection.id) // SERVICE-44, SESSION-45, WATCHER-70
     this.leaveSession(connection)
   }
@@ -266,7 +268,9 @@ export class ClientSessions implements ConnectionHost<Client> {
     const isOld = connection.request!.readOnly === undefined // WIRE-22
     const { isReadOnly: readOnly = false } = this.parts // SESSION-18
     const response = { protocolVersion: 0, timeOut, sessionId, passwd, ...(isOld ? {} : { readOnly }) }
-    writeConnectResponse(this.context.outlet.of(connection), response)
+    const out = this.context.outlet.of(connection)
+    writeConnectResponse(out, response)
+    this.context.outlet.wrote(connection, out.length)
     this.context.trace?.connected(connection, response)
     connection.request = undefined
     this.context.sent(connection)

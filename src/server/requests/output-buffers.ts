@@ -1,68 +1,225 @@
 /**
- * Buffers the output of each connection, so that all replies to one input leave in one write. Idle connections have no buffer.
+ * The output of all connections, bounded in bytes (WIRE-81, WIRE-84). All replies to one input leave in one write. Longer output waits
+ * in a queue, and leaves in pieces as its client reads. Idle connections have no buffer.
  */
-import { JuteWriter } from '../../core/wire/index.js'
-import type { Connection } from '../connection/connection.js'
+import { OutputAccount, OutputQueue } from '../connection/output-queue.js'
+import { OutputWriter } from '../connection/output-writer.js'
 import type { Transport } from '../effects.js'
+import type { WaitingLines } from '../flow/waiting-lines.js'
+import type { Limits } from '../limits.js'
+import type { Client } from '../pipeline/session-order.js'
 
-/** Output of one connection that is sent before its input is worked on further, in bytes. */
-const share = 1 << 20
-/** Buffers kept for reuse, and the size up to which one is worth keeping. */
+/** Buffers that are kept for reuse. */
 const spareLimit = 64
 
+interface OutputHost {
+  readonly waiting: WaitingLines
+  now(): number
+  /** Closes a connection without its output, after the current input. */
+  evict(connection: Client, why: string): void
+}
+
 export class OutputBuffers {
-  private readonly dirty: Connection[] = []
-  private readonly ending: Connection[] = []
-  private readonly spare: JuteWriter[] = []
+  /** Connections whose output leaves after this input, and those whose output leaves in a later turn. */
+  private readonly dirty: Client[] = []
+  private readonly later = new Set<Client>()
+  private readonly ending: Client[] = []
+  /** Connections with a queue. */
+  private readonly behind = new Set<Client>()
+  private readonly spare: OutputWriter[] = []
+  private readonly account: OutputAccount
+  /** Bytes in the connections' writers. */
+  private gathered = 0
 
-  constructor(private readonly transport: Transport) {}
-
-  /** Where a connection's output gathers until the next flush. */
-  of(connection: Connection): JuteWriter {
-    if (connection.output === undefined) {
-      connection.output = this.spare.pop() ?? new JuteWriter(4096)
-      this.dirty.push(connection)
-    }
-    return connection.output
+  constructor(
+    private readonly transport: Transport,
+    private readonly limits: Limits,
+    private readonly host: OutputHost,
+  ) {
+    this.account = new OutputAccount(limits.hugeReply)
   }
 
-  /** Sends a large buffer early, to find out whether the client reads it. */
-  sendMuch(connection: Connection): void {
-    if (connection.output !== undefined && connection.output.position > share) this.send(connection)
+  /** Output that the transport doesn't have yet. */
+  get bytes(): number {
+    return this.gathered + this.account.bytes
+  }
+
+  get hasHugeReply(): boolean {
+    return this.account.huge !== undefined
+  }
+
+  get needsTurn(): boolean {
+    return this.later.size > 0
+  }
+
+  /** Where a connection's output gathers. Each frame is to be followed by {@link wrote}. */
+  of(connection: Client): OutputWriter {
+    if (connection.output !== undefined) return connection.output
+    // A client that is behind may keep its writer for long, so it gets a small one.
+    const isBehind = connection.queue !== undefined
+    const out = (isBehind ? undefined : this.spare.pop()) ?? new OutputWriter(512)
+    out.copiesUpTo = isBehind ? this.limits.outputPiece / 2 : this.limits.outputPiece
+    return (connection.output = out)
+  }
+
+  /** A frame is complete. @param isUrgent whether it leaves after this input, and not in a later turn */
+  wrote(connection: Client, bytes: number, isUrgent = true): void {
+    const { length } = connection.output!
+    this.gathered += bytes
+    if (connection.isEvicted) return this.drop(connection)
+    if (!isUrgent) this.later.add(connection)
+    else if (!connection.isDirty) {
+      connection.isDirty = true
+      this.dirty.push(connection)
+    }
+    if (2 * length < this.limits.outputPiece && this.bytes <= this.limits.output) return
+    if (!this.sendWhole(connection)) this.enqueue(connection)
+    if (this.bytes > this.limits.output) this.evictLargest(this.behind, this.limits.notifications, 'output')
   }
 
   /** Closes a connection after its last reply. */
-  end(connection: Connection): void {
+  end(connection: Client): void {
     this.ending.push(connection)
   }
 
-  /** Sends everything: one write a connection. */
+  /** Sends the output of an input. */
   flush(): void {
     const { dirty, ending } = this
-    for (let i = 0; i < dirty.length; i++) this.send(dirty[i]!)
+    for (let i = 0; i < dirty.length; i++) {
+      dirty[i]!.isDirty = false
+      this.send(dirty[i]!)
+    }
     dirty.length = 0
-    for (let i = 0; i < ending.length; i++) this.transport.close(ending[i]!.id)
+    for (let i = 0; i < ending.length; i++) this.close(ending[i]!)
     ending.length = 0
   }
 
+  /** WIRE-85: sends output that has waited for a turn. */
+  sendLater(hasTime: () => boolean): void {
+    for (const connection of this.later) {
+      this.later.delete(connection)
+      this.send(connection)
+      if (!hasTime()) return
+    }
+  }
+
+  /** The client has read what the transport had. */
+  drained(connection: Client): void {
+    const { queue } = connection
+    if (queue === undefined) return
+    queue.isBlocked = false
+    queue.progressAt = this.host.now()
+    this.send(connection)
+  }
+
   /** Drops the output of a closed connection. */
-  drop(connection: Connection): void {
-    if (connection.output !== undefined) this.recycle(connection.output)
-    connection.output = undefined
+  drop(connection: Client): void {
+    this.takeWriter(connection)
+    connection.queue?.clear()
+    connection.queue = undefined
+    this.behind.delete(connection)
+    this.later.delete(connection)
   }
 
-  private send(connection: Connection): void {
+  /** WIRE-81: closes connections whose clients don't read, because others wait for that limit. */
+  evictStalled(limit: 'replies' | 'hugeReply', now: number): void {
+    const since = now - this.limits.stallMs
+    const stalled = [...this.behind].filter(({ queue }) => queue!.isBlocked && queue!.progressAt < since)
+    if (limit === 'replies') return this.evictLargest(stalled, this.limits.replies / 2, limit)
+    const holder = stalled.find(({ queue }) => queue!.hasHugeReply)
+    if (holder !== undefined) this.evict(holder, limit)
+  }
+
+  private evictLargest(candidates: Iterable<Client>, downTo: number, limit: keyof Limits): void {
+    for (const connection of [...candidates].sort((a, b) => unsentOf(b) - unsentOf(a)))
+      if (this.bytes > downTo && unsentOf(connection) > 0) this.evict(connection, limit)
+  }
+
+  private evict(connection: Client, limit: keyof Limits): void {
+    this.host.evict(
+      connection,
+      `its client has ${unsentOf(connection)} bytes left to read, and other clients need that memory (limit "${limit}": ${this.limits[limit]} bytes)`,
+    )
+    this.drop(connection)
+  }
+
+  private send(connection: Client): void {
+    if (connection.queue?.isBlocked === true) return
+    if (connection.output !== undefined && !this.sendWhole(connection)) this.enqueue(connection)
+    const { queue } = connection
+    if (queue === undefined) return
+    const rest = Math.max(0, queue.length - this.limits.connectionOutput)
+    while (queue.length > rest && !queue.isBlocked) {
+      const { isAtFrame } = queue
+      const piece = this.spare.pop() ?? new OutputWriter(this.limits.outputPiece)
+      piece.copiesUpTo = Infinity
+      queue.takePiece(piece, this.limits.outputPiece)
+      this.hand(connection, piece, !isAtFrame)
+    }
+    if (queue.isBlocked) return
+    if (queue.length > 0) return void this.later.add(connection)
+    this.drop(connection)
+    this.host.waiting.wake(connection, 'client')
+  }
+
+  /** Sends the gathered output, if it is one piece and nothing is before it. */
+  private sendWhole(connection: Client): boolean {
+    const { length, position } = connection.output!
+    if (connection.queue !== undefined || length !== position || length > this.limits.outputPiece)
+      return false
+    this.hand(connection, this.takeWriter(connection)!)
+    return true
+  }
+
+  private hand(connection: Client, out: OutputWriter, isContinuation = false): void {
+    // Each short write that a transport keeps would keep a whole writer alive.
+    const isCopied = connection.isOutputKept && 2 * out.position < out.memory.byteLength
+    const taken = this.transport.send(connection.id, isCopied ? out.take() : out.view(), isContinuation)
+    connection.isOutputKept = taken !== 'taken'
+    if (isCopied || taken === 'taken') this.recycle(out)
+    if (taken === 'full') this.queueOf(connection).isBlocked = true
+  }
+
+  private enqueue(connection: Client): void {
+    const out = this.takeWriter(connection)!
+    const { length } = out
+    if (length > 0) this.queueOf(connection).push(out.takeSegment(), length)
+    this.recycle(out)
+  }
+
+  /** WIRE-71: the transport takes the last output at once, because it outlives a member's role. */
+  private close(connection: Client): void {
+    if (unsentOf(connection) > this.limits.lastOutput) this.evict(connection, 'lastOutput')
+    if (connection.isEvicted) return
+    if (connection.output !== undefined) this.enqueue(connection)
+    const { id, queue } = connection
+    while (queue !== undefined && queue.length > 0) {
+      const { isAtFrame } = queue
+      this.transport.send(id, queue.takeSlice(this.limits.connectionOutput), !isAtFrame)
+    }
+    this.drop(connection)
+    this.transport.close(id)
+  }
+
+  private queueOf(connection: Client): OutputQueue {
+    this.behind.add(connection)
+    return (connection.queue ??= new OutputQueue(this.account, this.host.now()))
+  }
+
+  private takeWriter(connection: Client): OutputWriter | undefined {
     const out = connection.output
-    if (out === undefined) return
     connection.output = undefined
-    const taken = this.transport.send(connection.id, out.view())
-    if (taken === 'taken') this.recycle(out)
-    if (taken === 'full') connection.gate.set('full', true)
+    this.gathered -= out?.length ?? 0
+    return out
   }
 
-  private recycle(out: JuteWriter): void {
-    if (this.spare.length >= spareLimit || out.position > share) return
+  private recycle(out: OutputWriter): void {
+    if (this.spare.length >= spareLimit || out.memory.byteLength > this.limits.connectionOutput) return
     out.clear()
     this.spare.push(out)
   }
+}
+
+function unsentOf({ queue, output }: Client): number {
+  return (queue?.length ?? 0) + (output?.length ?? 0)
 }

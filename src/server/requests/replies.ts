@@ -1,36 +1,28 @@
-/** Sends replies in the order of the requests, and notifications. */
+/** Sends replies in the order of the requests. */
 import {
   ErrorCode,
   OpCode,
-  Perms,
   type Reply,
   type Result,
   type SessionId,
   type Zxid,
 } from '../../../spec/vocabulary/index.js'
-import { type JuteReader, type JuteWriter, writeNotification, writeReply } from '../../core/wire/index.js'
-import type { ConnectionNumber } from '../effects.js'
+import { type JuteReader, writeReply } from '../../core/wire/index.js'
+import { longestReply } from '../limits.js'
 import { answerHot } from '../pipeline/hot-reads.js'
 import type { Client, Pending } from '../pipeline/session-order.js'
 import type { ServerContext } from '../server-context.js'
 import { ReadMeter } from '../metrics/read-meter.js'
 import { type Outcome } from './outcome.js'
-import type { Deliver } from '../database.js'
-import type { WriteMeter } from '../metrics/write-meter.js'
-import { eventOf } from './watch-requests.js'
-import type { OnChange } from '../../core/tree/data-tree.js'
+import type { Notifications } from './notifications.js'
 
 export class Replies {
   private readonly reads: ReadMeter
 
-  /**
-   * @param connectionOf the connection that has a number, while it is there
-   * @param endLocal a local session has closed itself
-   */
+  /** @param endLocal a local session has closed itself */
   constructor(
     private readonly context: ServerContext,
-    private readonly writes: WriteMeter,
-    private readonly connectionOf: (id: ConnectionNumber) => Client | undefined,
+    private readonly notifications: Notifications,
     private readonly endLocal: (id: SessionId) => void,
   ) {
     this.reads = new ReadMeter(context.metrics.read)
@@ -41,11 +33,12 @@ export class Replies {
     const { context } = this
     const { state } = context.parts
     const out = context.outlet.of(connection)
-    const before = out.position
+    const before = out.length
     const path = answerHot(state, type, xid, connection.identities, connection.id, reader, out)
-    this.answered(connection, out, before, type, xid, state.lastZxid, context.now())
+    const bytes = out.length - before
+    this.answered(connection, bytes, type, xid, state.lastZxid, context.now())
     context.metrics.reads.add(0) // within one input no time passes
-    this.reads.read(path, out.position - before, context.inputs)
+    this.reads.read(path, bytes, context.inputs)
   }
 
   /** Answers a request that needs no replication, once all earlier ones of its session are answered. */
@@ -71,11 +64,12 @@ export class Replies {
     const { connection } = pending
     const { state } = this.context.parts
     // SERVICE-44: a read without a client must not set a watch.
-    if (connection.isOver) return this.context.throttle.finish(connection, pending.size)
+    if (connection.isOver) return this.context.throttle.finish(pending)
+    this.notifications.catchUp(connection)
     if (pending.ready !== undefined) return this.reply(pending, pending.ready)
     const asker = { sessionId: connection.sessionId, identities: pending.identities }
     const { err, result } =
-      pending.malformed ?? state.read(pending.request!, asker, connection.id, this.deliver)
+      pending.malformed ?? state.read(pending.request!, asker, connection.id, this.notifications.missed)
     this.reply(pending, replyOf(pending.xid, state.lastZxid, err, result))
   }
 
@@ -86,36 +80,14 @@ export class Replies {
     // SESSION-97: the leader doesn't know the session, so its error is less precise.
     const err = outcome.err === ErrorCode.SessionExpired ? (pending.localErr ?? outcome.err) : outcome.err
     const { zxid } = pending.transaction!.header
+    this.notifications.catchUp(pending.connection) // SERVICE-42
     this.reply(pending, replyOf(pending.xid, zxid, err, result))
   }
 
-  /** SERVICE-42, WATCHER-40, WATCHER-41: the watches on a change fire before the next change. */
-  readonly changed: OnChange = (type, path, acl) => {
-    const watchers = this.context.parts.state.watches.fire(type, path)
-    if (watchers === undefined) return
-    this.writes.fired(type, watchers.size)
-    const { lastZxid } = this.context.parts.state // WATCHER-37
-    for (const watcher of watchers) this.deliver(watcher, eventOf(type, path), lastZxid, acl)
-  }
-
-  /** SERVICE-40, SERVICE-46: sends the event of a watch. WATCHER-39: not to clients that may not read the znode. */
-  private readonly deliver: Deliver = (id, event, zxid, acl) => {
-    const connection = this.connectionOf(id)
-    if (connection === undefined || connection.isOver) return
-    const { access } = this.context.parts.state
-    if (acl !== undefined && !access.permits(acl, Perms.READ, connection.identities)) return
-    const notification = { zxid, event }
-    const out = this.context.outlet.of(connection)
-    const before = out.position
-    writeNotification(out, notification)
-    this.context.metrics.watchBytes.value += out.position - before
-    this.context.trace?.notification(connection, notification)
-    this.context.sent(connection)
-  }
-
   /** SESSION-52: the session is on another server now, and its client speaks to that one. */
-  private closeMoved({ connection, size }: Pending): void {
-    this.context.throttle.finish(connection, size)
+  private closeMoved(pending: Pending): void {
+    const { connection } = pending
+    this.context.throttle.finish(pending)
     this.context.note('moved', connection.about, 'connection closed: its session moved to another server')
     connection.step({ type: 'END' })
   }
@@ -123,14 +95,20 @@ export class Replies {
   private reply(pending: Pending, reply: Reply): void {
     const { context } = this
     const { connection } = pending
-    context.throttle.finish(connection, pending.size)
+    context.throttle.finish(pending)
     if (connection.isOver) return
     const out = context.outlet.of(connection)
-    const before = out.position
+    const before = out.length
     writeReply(out, reply, pending.type)
+    const bytes = out.length - before
+    if (bytes > longestReply)
+      context.evict(
+        connection,
+        `a reply of ${bytes} bytes fits no frame (limit "longestReply": ${longestReply} bytes)`,
+      )
     context.trace?.reply(connection, reply)
-    this.measure(pending, out.position - before)
-    this.answered(connection, out, before, pending.type, pending.xid, reply.zxid, pending.arrived)
+    this.measure(pending, bytes)
+    this.answered(connection, bytes, pending.type, pending.xid, reply.zxid, pending.arrived)
     if (connection.isFinishing && connection.outstanding === 0) connection.step({ type: 'ANSWERED' })
   }
 
@@ -153,8 +131,7 @@ export class Replies {
 
   private answered(
     connection: Client,
-    out: JuteWriter,
-    before: number,
+    bytes: number,
     type: number,
     xid: number,
     zxid: Zxid,
@@ -162,7 +139,7 @@ export class Replies {
   ): void {
     const { stats, metrics } = this.context
     const now = this.context.now()
-    const bytes = out.position - before
+    this.context.outlet.wrote(connection, bytes)
     metrics.responseBytes.value += bytes
     stats.responseSizes.add(bytes - 4)
     stats.latency.add(now - arrived)

@@ -9,6 +9,7 @@ import {
 } from '../../core/wire/index.js'
 import { asksForEphemeral } from '../../core/tree/create-modes.js'
 import { demandedSchemes } from '../config/check-access.js'
+import { entryOverhead } from '../limits.js'
 import { isHot } from '../pipeline/hot-reads.js'
 import type { Client, Pending } from '../pipeline/session-order.js'
 import type { ServerContext, ServerParts } from '../server-context.js'
@@ -42,8 +43,8 @@ export class RequestDispatch {
     )
   }
 
-  /** Dispatches the request in a frame. */
-  dispatch(connection: Client, bytes: Buffer, start: number, end: number): void {
+  /** Dispatches the request in a frame. @param weight the memory that it holds while it is in progress */
+  dispatch(connection: Client, bytes: Buffer, start: number, end: number, weight: number): void {
     const reader = this.reader.reset(bytes, start, end)
     const xid = reader.int()
     const type = reader.int()
@@ -58,17 +59,17 @@ export class RequestDispatch {
         if (isHot(type) && order.isClear && this.context.trace === undefined) {
           return this.takeHot(connection, xid, type)
         }
-        const pending = this.pending(connection, xid, type, end - start)
+        const pending = this.pending(connection, xid, type, end - start, weight)
         if (pending.isSync && !this.parts.replication.sync(pending)) order.replicate(pending)
         else this.replies.answer(pending)
-        return this.context.throttle.consider(connection)
+        return
       }
       case Kind.write: {
-        const pending = this.pending(connection, xid, type, end - start)
+        const pending = this.pending(connection, xid, type, end - start, weight)
         if (pending.malformed?.takesZxid === false || this.endsLocal(pending)) this.replies.answer(pending)
         else this.propose(pending)
         connection.isLeaving ||= type === OpCode.closeSession // SESSION-63, WIRE-70
-        return this.context.throttle.consider(connection)
+        return
       }
       case Kind.auth:
         return this.authenticate(connection, xid)
@@ -94,10 +95,10 @@ export class RequestDispatch {
     replication.propose(pending)
   }
 
-  private isUnauthenticated({ identities }: Client, kind: Kind): boolean {
+  private isUnauthenticated(connection: Client, kind: Kind): boolean {
     const { enforced } = this
     if (enforced === undefined || kind === Kind.auth || kind === Kind.sasl) return false
-    return !identities.some(({ scheme }) => enforced.includes(scheme))
+    return !connection.identities.some(({ scheme }) => enforced.includes(scheme))
   }
 
   /** WIRE-58: the client has not authenticated as this server requires. */
@@ -150,7 +151,7 @@ export class RequestDispatch {
   }
 
   /** Decodes a request's record. An invalid record gets an error as its reply. */
-  private pending(connection: Client, xid: number, type: number, size: number): Pending {
+  private pending(connection: Client, xid: number, type: number, size: number, weight: number): Pending {
     const isForwarded = !this.parts.replication.leads && (kindOf(type) === Kind.write || type === OpCode.sync)
     const record = isForwarded ? this.reader.copyRest() : noBytes
     let request: Request | undefined
@@ -165,14 +166,14 @@ export class RequestDispatch {
       this.logMalformed(connection, type, error)
     }
     this.context.trace?.request(connection, xid, type, request, isPathNull)
-    this.context.throttle.begin(connection, size)
-    return {
+    return this.context.throttle.begin({
       connection,
       order: connection.order!,
       sessionId: connection.sessionId,
       xid: type === OpCode.ping ? Xid.ping : xid, // SERVICE-32, WIRE-32
       type,
       size,
+      weight,
       arrived: this.context.now(),
       identities: connection.identities,
       record,
@@ -182,7 +183,7 @@ export class RequestDispatch {
       isSync: request?.op === 'sync',
       isReplicating: false,
       transaction: undefined,
-    }
+    })
   }
 
   private logMalformed(connection: Client, type: number, error: MarshallingError): void {
@@ -195,16 +196,16 @@ export class RequestDispatch {
 
   /** A reply that only waits for its turn. */
   private ready(connection: Client, type: number, reply: Reply): Pending {
-    this.context.throttle.begin(connection, 0)
-    return {
+    return this.context.throttle.begin({
       connection,
       order: connection.order!,
       sessionId: connection.sessionId,
       xid: reply.xid,
       type,
       size: 0,
+      weight: entryOverhead,
       arrived: this.context.now(),
-      identities: connection.identities,
+      identities: [],
       record: noBytes,
       request: undefined,
       malformed: undefined,
@@ -212,7 +213,7 @@ export class RequestDispatch {
       isSync: false,
       isReplicating: false,
       transaction: undefined,
-    }
+    })
   }
 
   private exchange(connection: Client, xid: number): void {
@@ -229,8 +230,7 @@ export class RequestDispatch {
     this.context.trace?.request(connection, xid, OpCode.auth, request)
     if (request.op !== 'auth') return
     const { scheme, auth } = request
-    const { identities } = connection
-    const proved = this.parts.state.authenticate(scheme, auth, identities)
+    const proved = this.parts.state.authenticate(scheme, auth, connection.credentials.current)
     const reply: Reply =
       proved === undefined
         ? { xid, zxid: 0n, err: ErrorCode.AuthFailed }

@@ -33,6 +33,23 @@ export function kindOf(type: number): Kind {
   return (kinds[type + offset] ?? Kind.unknown) as Kind
 }
 
+/** Whether the work of a short read grows with the tree, or with the identities. */
+export function readsList(type: number): boolean {
+  return lists[type] === 1
+}
+
+const lists = new Uint8Array(128)
+const listing: readonly OpName[] = [
+  'getChildren',
+  'getChildren2',
+  'getAllChildrenNumber',
+  'getEphemerals',
+  'getACL',
+  'multiRead',
+  'whoAmI',
+]
+for (const name of listing) lists[OpCode[name]] = 1
+
 /** The names of operations in `cons`. */
 const shortNames = new Map<number, string>([
   [OpCode.notification, 'NOTI'],

@@ -40,7 +40,7 @@ export class SaslRequests {
       return fail(error)
     }
     if (!(step instanceof Promise)) return proceed(step)
-    connection.gate.set('proving', true) // AUTHENTICATION-22
+    connection.isProving = true // AUTHENTICATION-22
     void step.then(
       (found) => this.settled(connection, () => proceed(found)),
       (error: unknown) => this.settled(connection, () => fail(error)),

@@ -57,6 +57,9 @@ class PlainWatches {
 }
 
 const table = fc.constantFrom<Table>('data', 'child', 'persistent', 'recursive')
+const fire = (watches: WatchTable, change: EventType, at: string) =>
+  watches.fireLasting(change, at, watches.fireOneShot(change, at))
+
 const path = fc.constantFrom('/', '/a', '/a/b', '/a/b/c', '/ab', '/d')
 const watcher = fc.integer({ min: 1, max: 4 })
 
@@ -89,7 +92,7 @@ test('WATCHER-12, WATCHER-34, WATCHER-35, WATCHER-36: the table notifies the sam
           watches.forget(each.watcher)
           plain.watches = plain.watches.filter((watch) => watch.watcher !== each.watcher)
         } else {
-          const told = [...(watches.fire(each.type, each.path) ?? [])]
+          const told = [...(fire(watches, each.type, each.path) ?? [])]
           const expected = plain.fire(each.type, each.path)
           if (told.length !== expected.size || told.some((who) => !expected.has(who))) return false
         }
@@ -120,10 +123,10 @@ test('WATCHER-81, WATCHER-82: after all connections have closed, the table is em
 test('WATCHER-34: a recursive watch fires for changes below until its connection removes it', (t) => {
   const watches = new WatchTable()
   watches.add('recursive', '/', 1)
-  t.deepEqual(watches.fire(EventType.NodeCreated, '/a/b'), new Set([1]))
-  t.is(watches.fire(EventType.NodeChildrenChanged, '/a'), undefined)
+  t.deepEqual(fire(watches, EventType.NodeCreated, '/a/b'), new Set([1]))
+  t.is(fire(watches, EventType.NodeChildrenChanged, '/a'), undefined)
   watches.remove('recursive', '/', 1)
-  t.is(watches.fire(EventType.NodeDeleted, '/a/b'), undefined)
+  t.is(fire(watches, EventType.NodeDeleted, '/a/b'), undefined)
 })
 
 test('the most watched paths are those with the most data watches, in descending order', (t) => {

@@ -132,8 +132,8 @@ export const aclMutants: readonly Mutant[] = [
   {
     id: 'second-identity-replaces-first',
     file: 'src/core/acl/credentials.ts',
-    find: 'this.identities = [...known, ...this.proved.filter((id) => !isKnown(id))];',
-    replace: 'this.identities = [...this.proved];',
+    find: 'this.snapshot = undefined;',
+    replace: 'this.snapshot = [...this.proved];',
     rules: ['SERVICE-13', 'SERVICE-38'],
   },
   {

@@ -104,7 +104,7 @@ export const serviceMutants: readonly Mutant[] = [
   },
   {
     id: 'notification-carries-no-zxid',
-    file: 'src/server/requests/replies.ts',
+    file: 'src/server/requests/notifications.ts',
     find: 'const notification = { zxid, event };',
     replace: 'const notification = { zxid: -1n, event };',
     rules: ['SERVICE-46', 'WIRE-35'],
@@ -135,7 +135,7 @@ export const serviceMutants: readonly Mutant[] = [
   {
     id: 'requests-overtake-the-mechanism',
     file: 'src/server/requests/sasl-requests.ts',
-    find: "connection.gate.set('proving', true);",
+    find: 'connection.isProving = true;',
     replace: '',
     rules: ['AUTHENTICATION-22'],
     unseen: 'only a server with users has a mechanism',

@@ -28,7 +28,7 @@ export const watcherMutants: readonly Mutant[] = [
     id: 'recursive-watch-hears-of-children',
     file: 'src/core/watcher/watchers-by-path.ts',
     find: 'child.trigger(path, CHILDREN_CHANGED, undefined)',
-    replace: 'child.trigger(path, CHILDREN_CHANGED, recursive.trigger(path, CHANGED, undefined))',
+    replace: 'child.trigger(path, CHILDREN_CHANGED, this.tables.recursive.trigger(path, CHANGED, undefined))',
     rules: ['WATCHER-34'],
   },
   {
@@ -43,7 +43,7 @@ export const watcherMutants: readonly Mutant[] = [
     file: 'src/core/watcher/watchers-by-path.ts',
     find: 'hit = child.trigger(path, CHANGED, hit);',
     replace:
-      'return Object.assign([...(hit ?? []), ...(child.trigger(path, CHANGED, undefined) ?? [])], { size: 1 });',
+      'return Object.assign([...(hit ?? []), ...(child.trigger(path, CHANGED, undefined) ?? [])], { size: 1, add(watcher) { this.push(watcher); } });',
     rules: ['WATCHER-35'],
   },
   {
@@ -176,7 +176,7 @@ export const watcherMutants: readonly Mutant[] = [
   },
   {
     id: 'told-of-what-it-may-not-read',
-    file: 'src/server/requests/replies.ts',
+    file: 'src/server/requests/notifications.ts',
     find: 'if (acl !== undefined && !access.permits(acl, Perms.READ, connection.identities))\n            return;',
     replace: '',
     rules: ['WATCHER-39'],
@@ -185,10 +185,10 @@ export const watcherMutants: readonly Mutant[] = [
   },
   {
     id: 'notification-after-reply',
-    file: 'src/server/requests/replies.ts',
-    find: 'const out = this.context.outlet.of(connection);\n        const before = out.position;\n        writeNotification(out, notification);\n        this.context.metrics.watchBytes.value += out.position - before;\n        this.context.trace?.notification(connection, notification);\n        this.context.sent(connection);',
+    file: 'src/server/requests/notifications.ts',
+    find: 'this.send(this.connections.get(id), encoded, true);',
     replace:
-      'queueMicrotask(() => {\n            const out = this.context.outlet.of(connection);\n            const before = out.position;\n            writeNotification(out, notification);\n            this.context.metrics.watchBytes.value += out.position - before;\n            this.context.sent(connection);\n            this.context.outlet.flush();\n        });',
+      'queueMicrotask(() => { this.send(this.connections.get(id), encoded, true); this.context.outlet.flush(); });',
     rules: ['WATCHER-40', 'SERVICE-42'],
   },
 ]

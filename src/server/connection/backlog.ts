@@ -1,0 +1,52 @@
+/** The frames of a connection that have arrived and wait to be served, in order. */
+import { Fifo } from '../../base/collections/fifo.js'
+import { entryOverhead } from '../limits.js'
+
+/** A frame within other bytes, without its length. */
+export interface Frame {
+  readonly bytes: Buffer
+  readonly start: number
+  readonly end: number
+}
+
+/** Frames that arrived together. They share one buffer, because a buffer for each would cost ten times their size. */
+class Run implements Frame {
+  start = 4
+
+  /** @param bytes whole frames, each with its length */
+  constructor(
+    readonly bytes: Buffer,
+    readonly arrived: number,
+  ) {}
+
+  get end(): number {
+    return this.start + this.bytes.readInt32BE(this.start - 4)
+  }
+}
+
+export class Backlog {
+  /** The memory that it holds. */
+  bytes = 0
+  /** The invalid input that follows the frames. It closes the connection once they are served. */
+  fault: Error | undefined
+  private readonly runs = new Fifo<Run>()
+
+  /** The oldest frame, which is valid until {@link shift}. */
+  get first(): (Frame & { readonly arrived: number }) | undefined {
+    return this.runs.peek()
+  }
+
+  /** Keeps whole frames, each with its length. The caller must not change them. */
+  push(frames: Buffer, now: number): void {
+    this.runs.push(new Run(frames, now))
+    this.bytes += frames.length + entryOverhead
+  }
+
+  shift(): void {
+    const run = this.runs.peek()!
+    run.start = run.end + 4
+    if (run.start <= run.bytes.length) return
+    this.runs.shift()
+    this.bytes -= run.bytes.length + entryOverhead
+  }
+}

@@ -1,0 +1,99 @@
+/** The output that waits for one client, and the account of its memory, which all queues share (WIRE-84). */
+import { Fifo } from '../../base/collections/fifo.js'
+import type { JuteWriter } from '../../core/wire/index.js'
+import { type Segment, slicesOf } from './output-writer.js'
+
+/** Bytes of a reference to a shared value. */
+const referenceOverhead = 48
+
+/** Counts each shared value once, however many segments refer to it. */
+export class OutputAccount {
+  bytes = 0
+  /** One reply at a time may be as long as the tree. It isn't counted, so that it delays no shorter one. */
+  huge: Segment | undefined
+  private readonly references = new Map<Uint8Array, number>()
+
+  constructor(private readonly hugeBytes: number) {}
+
+  add(segment: Segment): void {
+    const before = this.bytes
+    this.count(segment, 1)
+    if (this.huge !== undefined || this.bytes - before <= this.hugeBytes) return
+    this.count(segment, -1)
+    this.huge = segment
+  }
+
+  remove(segment: Segment): void {
+    if (segment === this.huge) this.huge = undefined
+    else this.count(segment, -1)
+  }
+
+  private count({ own, shared }: Segment, sign: 1 | -1): void {
+    this.bytes += sign * (own.length + shared.length * referenceOverhead)
+    for (const { value } of shared) {
+      const before = this.references.get(value) ?? 0
+      const after = before + sign
+      if (before === 0 || after === 0) this.bytes += sign * value.length
+      if (after === 0) this.references.delete(value)
+      else this.references.set(value, after)
+    }
+  }
+}
+
+export class OutputQueue {
+  /** Bytes that the client has yet to receive from it. */
+  length = 0
+  /** Whether the transport takes no more until the client has read. */
+  isBlocked = false
+  private readonly segments = new Fifo<{ readonly segment: Segment; left: number }>()
+  private slices: Iterator<Uint8Array, undefined> | undefined
+
+  /** @param progressAt the last time at which the client was seen to read */
+  constructor(
+    private readonly account: OutputAccount,
+    public progressAt: number,
+  ) {}
+
+  /** Whether the next piece begins with a frame. */
+  get isAtFrame(): boolean {
+    return this.slices === undefined
+  }
+
+  get hasHugeReply(): boolean {
+    for (let at = 0; at < this.segments.length; at++)
+      if (this.segments.at(at)!.segment === this.account.huge) return true
+    return false
+  }
+
+  push(segment: Segment, length: number): void {
+    this.segments.push({ segment, left: length })
+    this.account.add(segment)
+    this.length += length
+  }
+
+  /** The next bytes, as a view of at most `size` bytes. */
+  takeSlice(size: number): Uint8Array {
+    const first = this.segments.peek()!
+    const slice = (this.slices ??= slicesOf(first.segment, size)).next().value!
+    this.length -= slice.length
+    first.left -= slice.length
+    if (first.left === 0) this.dropFirst()
+    return slice
+  }
+
+  /** Copies less than twice `size` bytes, and stops at the end of a segment. */
+  takePiece(into: JuteWriter, size: number): void {
+    do into.raw(this.takeSlice(size))
+    while (into.position < size && !this.isAtFrame)
+  }
+
+  clear(): void {
+    while (this.segments.length > 0) this.dropFirst()
+    this.length = 0
+  }
+
+  private dropFirst(): void {
+    this.account.remove(this.segments.shift()!.segment)
+    this.slices = undefined
+  }
+}

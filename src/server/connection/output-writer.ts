@@ -1,0 +1,84 @@
+/** Encodes a connection's output. It refers to long values instead of copying them, so that replies share them with the tree (WIRE-84). */
+import { JuteWriter } from '../../core/wire/index.js'
+
+/** Bytes below which a reference costs more than a copy. */
+const worthSharing = 128
+
+/** Output that is complete. Each of the shared values belongs at its offset in the own bytes. */
+export interface Segment {
+  readonly own: Buffer
+  readonly shared: readonly { readonly at: number; readonly value: Uint8Array }[]
+}
+
+export class OutputWriter extends JuteWriter {
+  /** Values are copied as long as they end before this position. */
+  copiesUpTo = Infinity
+  private shared: Segment['shared'][number][] = []
+  private sharedBytes = 0
+  private sharedBeforeFrame = 0
+  /** The lists of a long frame, because a multiRead may repeat one. */
+  private lists: Map<readonly unknown[], Uint8Array> | undefined
+
+  /** Bytes that the client will receive. */
+  get length(): number {
+    return this.position + this.sharedBytes
+  }
+
+  override beginFrame(): number {
+    this.sharedBeforeFrame = this.sharedBytes
+    return super.beginFrame()
+  }
+
+  override endFrame(start: number): void {
+    this.memory.setInt32(start, this.length - this.sharedBeforeFrame - start - 4)
+    this.lists = undefined
+  }
+
+  /** @param value must never change */
+  override raw(value: Uint8Array): void {
+    if (value.length < worthSharing || this.position + value.length <= this.copiesUpTo)
+      return super.raw(value)
+    this.shared.push({ at: this.position, value })
+    this.sharedBytes += value.length
+  }
+
+  override buffer(value: Uint8Array | null): void {
+    this.int(value?.length ?? -1)
+    if (value !== null) this.raw(value)
+  }
+
+  override vector<T>(elements: readonly T[] | null, element: (writer: JuteWriter, value: T) => void): void {
+    if (elements === null || this.position <= this.copiesUpTo) return super.vector(elements, element)
+    let encoded = this.lists?.get(elements)
+    if (encoded === undefined) {
+      const start = this.position
+      super.vector(elements, element)
+      encoded = new Uint8Array(this.view().subarray(start))
+      this.position = start
+      ;(this.lists ??= new Map()).set(elements, encoded)
+    }
+    this.raw(encoded)
+  }
+
+  /** Takes the content, in no more memory than it needs. */
+  takeSegment(): Segment {
+    const segment = { own: this.take(), shared: this.shared }
+    this.shared = []
+    this.sharedBytes = 0
+    return segment
+  }
+}
+
+/** A segment's bytes in order, as views of at most `size` bytes. */
+export function* slicesOf({ own, shared }: Segment, size: number): Generator<Uint8Array, undefined> {
+  function* slices(bytes: Uint8Array, start: number, end: number): Generator<Uint8Array> {
+    for (let at = start; at < end; at += size) yield bytes.subarray(at, Math.min(end, at + size))
+  }
+  let start = 0
+  for (const { at, value } of shared) {
+    yield* slices(own, start, at)
+    yield* slices(value, 0, value.length)
+    start = at
+  }
+  yield* slices(own, start, own.length)
+}

@@ -1,0 +1,55 @@
+/** Estimates the size of a read's reply from the present tree, without evaluating the read. */
+import { OpCode, type Request } from '../../../spec/vocabulary/index.js'
+import type { DataTree } from '../../core/tree/data-tree.js'
+import { JuteReader, MarshallingError, readRequest, requestNames } from '../../core/wire/index.js'
+import type { Frame } from '../connection/backlog.js'
+import type { Connection } from '../connection/connection.js'
+
+/** Assumed bytes of a name, a path or an ACL's entry. Adding up the real ones would cost as much as the read. */
+const listEntry = 64
+
+export class ReplySizes {
+  private readonly reader = new JuteReader(Buffer.alloc(0))
+
+  constructor(private readonly tree: DataTree) {}
+
+  /** The bytes that depend on the tree or the connection. An invalid request has none. */
+  estimate(connection: Connection, type: number, { bytes, start, end }: Frame): number {
+    if (type === OpCode.exists || type === OpCode.ping) return 0
+    try {
+      return this.of(
+        readRequest(requestNames.get(type)!, this.reader.reset(bytes, start + 8, end)),
+        connection,
+      )
+    } catch (error) {
+      if (error instanceof MarshallingError) return 0
+      throw error
+    }
+  }
+
+  private of(request: Request, connection: Connection): number {
+    const { tree } = this
+    switch (request.op) {
+      case 'getData':
+        return tree.get(request.path)?.dataLength ?? 0
+      case 'getChildren':
+      case 'getChildren2':
+        return listEntry * (tree.get(request.path)?.childCount ?? 0)
+      case 'getACL':
+        return listEntry * (tree.get(request.path)?.acl.length ?? 0)
+      case 'getEphemerals':
+        return listEntry * tree.ephemeralsOf(connection.sessionId).size
+      case 'whoAmI':
+        return connection.credentials.bytes
+      case 'multiRead':
+        return request.ops.reduce((sum, part) => sum + listEntry + this.of(part, connection), 0)
+      case 'setWatches':
+      case 'setWatches2':
+        return (
+          listEntry * (request.dataWatches.length + request.existWatches.length + request.childWatches.length)
+        )
+      default:
+        return 0
+    }
+  }
+}

@@ -1,0 +1,65 @@
+/** WIRE-80, WIRE-82: counts the requests in progress, and compares them with the limits of Apache's configuration keys. */
+import type { ServerConfig } from '../config/config.js'
+import type { Connection } from '../connection/connection.js'
+
+/** A limit closes a connection. */
+export class ThrottleError extends Error {
+  override readonly name = 'ThrottleError'
+}
+
+/** A request in progress. */
+interface Counted {
+  readonly connection: Connection
+  /** Bytes of its frame. */
+  readonly size: number
+  /** The memory that it holds, with that of its expected reply. */
+  readonly weight: number
+}
+
+export class Throttle {
+  /** Requests in progress, and their weight. */
+  outstanding = 0
+  bytes = 0
+  private largeBytes = 0
+  private readonly large: number
+  private readonly strict: number
+
+  constructor(private readonly config: ServerConfig) {
+    this.large = config.largeRequestThreshold < 0 ? Infinity : config.largeRequestThreshold
+    this.strict = config.requestThrottleMaxRequests === 0 ? Infinity : config.requestThrottleMaxRequests
+  }
+
+  /** Whether the requests of every connection wait. */
+  get isFull(): boolean {
+    return this.outstanding >= this.strict
+  }
+
+  /** Whether connections wait that have requests in progress. */
+  get hasTooMany(): boolean {
+    return this.outstanding > this.config.globalOutstandingLimit
+  }
+
+  /** A request is in progress from now on. */
+  begin<Request extends Counted>(request: Request): Request {
+    this.count(request, 1)
+    return request
+  }
+
+  /** A request has been answered. */
+  finish(request: Counted): void {
+    this.count(request, -1)
+  }
+
+  /** WIRE-82: whether a request would exceed the bytes for large ones. */
+  isTooLarge(size: number): boolean {
+    return size > this.large && this.largeBytes + size > this.config.largeRequestMaxBytes
+  }
+
+  private count({ connection, size, weight }: Counted, sign: 1 | -1): void {
+    connection.outstanding += sign
+    connection.outstandingBytes += sign * weight
+    this.outstanding += sign
+    this.bytes += sign * weight
+    if (size > this.large) this.largeBytes += sign * size
+  }
+}

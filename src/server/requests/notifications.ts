@@ -1,0 +1,185 @@
+/**
+ * Notifies the watchers of changes. A few are notified at once. For more, the changes wait in one queue, which is worked off in turns
+ * (WIRE-85). A connection catches up with that queue before each request and reply, so no client can tell (SERVICE-40).
+ */
+import {
+  type Acl,
+  type Notification,
+  Perms,
+  type WatcherEvent,
+  type Zxid,
+} from '../../../spec/vocabulary/index.js'
+import { Fifo } from '../../base/collections/fifo.js'
+import type { OnChange } from '../../core/tree/data-tree.js'
+import type { WatchTable } from '../../core/watcher/watchers-by-path.js'
+import { JuteWriter, writeNotification } from '../../core/wire/index.js'
+import type { ConnectionNumber } from '../effects.js'
+import { entryOverhead } from '../limits.js'
+import type { WriteMeter } from '../metrics/write-meter.js'
+import type { Client } from '../pipeline/session-order.js'
+import type { ServerContext } from '../server-context.js'
+import { eventOf } from './watch-requests.js'
+
+/** A notification, encoded once for all of its watchers. */
+interface Encoded {
+  readonly notification: Notification
+  readonly frame: Buffer
+  /** The znode's ACL, where a watcher needs the permission to read it. */
+  readonly acl: readonly Acl[] | undefined
+}
+
+interface Change {
+  readonly encoded: Encoded
+  /** The watchers whose one-shot watches it has used up. */
+  readonly oneShot: Set<ConnectionNumber> | undefined
+  readonly bytes: number
+}
+
+/** Watchers that are notified between two looks at the clock. */
+const stride = 32
+
+export class Notifications {
+  /** The memory of the waiting changes. */
+  bytes = 0
+  private readonly changes = new Fifo<Change>()
+  /** Changes that have left the queue. So this is the number of the oldest one in it. */
+  private done = 0
+  /** The watchers of the oldest change that are still to be notified. */
+  private watchers: Iterator<ConnectionNumber, undefined> | undefined
+  private sentAtOnce = 0
+  private readonly writer = new JuteWriter()
+  private readonly watches: WatchTable
+
+  constructor(
+    private readonly context: ServerContext,
+    private readonly connections: ReadonlyMap<ConnectionNumber, Client>,
+    private readonly meter: WriteMeter,
+  ) {
+    this.watches = context.parts.state.watches
+  }
+
+  /** Whether changes wait for clients to read. */
+  get isBlocked(): boolean {
+    return this.changes.length > 0 && !this.hasRoom
+  }
+
+  get needsTurn(): boolean {
+    return this.changes.length > 0 && this.hasRoom
+  }
+
+  /** SERVICE-42, WATCHER-40, WATCHER-41: the watches on a change fire before the next change. */
+  readonly changed: OnChange = (type, path, acl) => {
+    const { limits, state } = this.context.parts
+    const oneShot = this.watches.fireOneShot(type, path)
+    const count = (oneShot?.size ?? 0) + this.watches.countLasting(type, path)
+    if (count === 0) return
+    const encoded = this.encode(eventOf(type, path), state.lastZxid, acl) // WATCHER-37
+    const change = { encoded, oneShot, bytes: entryOverhead + 2 * encoded.frame.length }
+    // The first watcher is free: notifying it costs less than the change did.
+    this.sentAtOnce += count - 1
+    if (this.changes.length > 0 || this.sentAtOnce > limits.eventsAtOnce || !this.hasRoom)
+      return this.postpone(change)
+    for (const id of this.watchersOf(change)) this.send(this.connections.get(id), encoded, true)
+  }
+
+  /** SERVICE-43: notifies a client of a change that it has missed. */
+  readonly missed = (id: ConnectionNumber, event: WatcherEvent): void => {
+    this.send(this.connections.get(id), this.encode(event, -1n, undefined), true)
+  }
+
+  /** The output of an input has left. */
+  flushed(): void {
+    this.sentAtOnce = 0
+  }
+
+  /** Works off waiting changes for a turn. */
+  fanOut(hasTime: () => boolean): void {
+    do for (let step = 0; step < stride && this.needsTurn; step++) this.notifyNext()
+    while (this.needsTurn && hasTime())
+  }
+
+  /** Whether {@link catchUp} may be much work. */
+  isFarBehind({ id, notifiedUpTo }: Client): boolean {
+    const { length } = this.changes
+    return length > stride && this.done + length - notifiedUpTo > stride && this.watches.hasLasting(id)
+  }
+
+  /**
+   * SERVICE-40, SERVICE-41: notifies one connection of all waiting changes.
+   * @param mayStop stops once output waits for the client, so that the other changes stay shared
+   */
+  catchUp(connection: Client, mayStop = false): void {
+    const { changes, done, watches } = this
+    if (changes.length === 0 || !this.connections.has(connection.id)) return
+    const { id } = connection
+    const hasLasting = watches.hasLasting(id)
+    for (let at = Math.max(0, connection.notifiedUpTo - done); at < changes.length; at++) {
+      if (mayStop && connection.queue !== undefined) return
+      const { encoded, oneShot } = changes.at(at)!
+      const { type, path } = encoded.notification.event
+      connection.notifiedUpTo = done + at + 1
+      if (oneShot?.has(id) === true || (hasLasting && watches.countLasting(type, path, id) > 0))
+        this.send(connection, encoded, true)
+    }
+  }
+
+  private get hasRoom(): boolean {
+    return this.context.outlet.bytes < this.context.parts.limits.notifications
+  }
+
+  /** WIRE-84: in a full queue, a change pushes out as much of earlier transactions as it adds. */
+  private postpone(change: Change): void {
+    const most = Math.max(this.bytes, this.context.parts.limits.changes)
+    const { zxid } = change.encoded.notification
+    this.changes.push(change)
+    this.bytes += change.bytes
+    while (this.bytes > most && this.changes.peek()!.encoded.notification.zxid !== zxid) this.notifyNext()
+  }
+
+  private notifyNext(): void {
+    const change = this.changes.peek()!
+    const id = (this.watchers ??= this.watchersOf(change).values()).next().value
+    if (id === undefined) {
+      this.changes.shift()
+      this.bytes -= change.bytes
+      this.watchers = undefined
+      this.done++
+      return
+    }
+    const connection = this.connections.get(id)
+    // A connection that has changed its watches since the change has caught up first.
+    if (connection === undefined || connection.notifiedUpTo > this.done) return
+    connection.notifiedUpTo = this.done + 1
+    this.send(connection, change.encoded, false)
+  }
+
+  private watchersOf({ encoded, oneShot }: Change): ReadonlySet<ConnectionNumber> {
+    const { type, path } = encoded.notification.event
+    const watchers = this.watches.fireLasting(type, path, oneShot) ?? new Set()
+    this.meter.fired(type, watchers.size)
+    return watchers
+  }
+
+  private encode(event: WatcherEvent, zxid: Zxid, acl: Encoded['acl']): Encoded {
+    const notification = { zxid, event }
+    writeNotification(this.writer, notification) // SERVICE-46
+    return { notification, frame: this.writer.takeShared(), acl }
+  }
+
+  /** WATCHER-39: clients that may not read the znode are not notified. */
+  private send(
+    connection: Client | undefined,
+    { notification, frame, acl }: Encoded,
+    isUrgent: boolean,
+  ): void {
+    if (connection === undefined || connection.isOver) return
+    const { context } = this
+    const { access } = context.parts.state
+    if (acl !== undefined && !access.permits(acl, Perms.READ, connection.identities)) return
+    context.outlet.of(connection).raw(frame)
+    context.outlet.wrote(connection, frame.length, isUrgent)
+    context.metrics.watchBytes.value += frame.length
+    context.trace?.notification(connection, notification)
+    context.sent(connection)
+  }
+}
