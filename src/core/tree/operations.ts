@@ -21,6 +21,7 @@ import { configPath, parentOf, pathProblem, specialPaths } from './paths.js'
 import { exceedsHardLimit, limitPath, parseQuota, statPath } from './quota.js'
 import { isEphemeralMode, isKnownMode, isSequential, isTtlMode } from './create-modes.js'
 import type { MultiTxnPart, Txn } from './txn.js'
+import { aclEntrySize, envelopeSize, txnSize } from './txn-size.js'
 
 /** The sender of a write. */
 export interface Requester {
@@ -39,6 +40,8 @@ export interface PrepareOptions {
   readonly enforceQuota: boolean
   /** Bytes of paths that the transaction of a session's end may list; with more, it lists none. Less than 0: never any. */
   readonly closeSessionBytes?: number
+  /** TREE-89: bytes that an encoded transaction may have; any number by default. */
+  readonly transactionBytes?: number
 }
 
 /** A place in the order of writes. */
@@ -61,6 +64,9 @@ export interface Reconfigure {
 export class Refusal {
   constructor(readonly err: number) {}
 }
+
+/** TREE-89: thrown for a write whose transaction would be too long. */
+export const tooLong = new Refusal(ErrorCode.BadArguments)
 
 function refuse(err: number): never {
   throw new Refusal(err)
@@ -100,6 +106,12 @@ export class Operations {
     this.checkQuota(path, 1, lengthOf(op.data)) // TREE-40
 
     const parentCVersion = (parent.creations + 1) | 0 // TREE-41
+    const { data } = op
+    let txn: MultiTxnPart
+    if (op.op === 'createContainer') txn = { op: op.op, path, data, acl, parentCVersion }
+    else if (op.op === 'createTTL') txn = { op: op.op, path, data, acl, parentCVersion, ttl }
+    else txn = { op: op.op, path, data, acl, ephemeral, parentCVersion }
+    this.checkSize(txnSize(txn))
     const grown = successor(parent, place.zxid)
     grown.childCount++
     grown.creations = parentCVersion
@@ -124,12 +136,9 @@ export class Operations {
       mtime: place.now,
       digest: 0,
     }
-    const { data } = op
     this.outstanding.setData(born, data)
     this.outstanding.record(born)
-    if (op.op === 'createContainer') return { op: op.op, path, data, acl, parentCVersion }
-    if (op.op === 'createTTL') return { op: op.op, path, data, acl, parentCVersion, ttl }
-    return { op: op.op, path, data, acl, ephemeral, parentCVersion }
+    return txn
   }
 
   delete(path: string, version: number, by: Requester, place: Place): MultiTxnPart {
@@ -179,13 +188,15 @@ export class Operations {
     this.permit(node.acl, Perms.WRITE, by) // TREE-57, ACL-50
     this.checkQuota(op.path, 0, lengthOf(op.data) - node.dataLength)
     const version = nextVersion(node.version, op.version) // TREE-58
+    const txn: Txn = { op: 'setData', path: op.path, data: op.data, version } // TREE-59
+    this.checkSize(txnSize(txn))
     const next = successor(node, place.zxid)
     next.version = version
     this.outstanding.setData(next, op.data)
     next.mzxid = place.zxid
     next.mtime = place.now
     this.outstanding.record(next)
-    return { op: 'setData', path: op.path, data: op.data, version } // TREE-59
+    return txn
   }
 
   reconfig({ configure, propose }: Reconfigure, by: Requester, place: Place): Txn {
@@ -209,11 +220,13 @@ export class Operations {
     const node = this.existing(request.path) // TREE-62
     this.permit(node.acl, Perms.ADMIN, by) // TREE-63, ACL-50
     const version = nextVersion(node.aversion, request.version) // TREE-64
+    const txn: Txn = { op: 'setACL', path: request.path, acl, version } // TREE-65
+    this.checkSize(txnSize(txn))
     const next = successor(node, place.zxid)
     next.aversion = version
     next.acl = acl
     this.outstanding.record(next)
-    return { op: 'setACL', path: request.path, acl, version } // TREE-65
+    return txn
   }
 
   check(path: string, version: number, by: Requester): MultiTxnPart {
@@ -235,6 +248,11 @@ export class Operations {
     return { op: 'closeSession', paths: this.fits(paths) ? paths : null }
   }
 
+  /** TREE-89, WIRE-87: refuses a transaction whose body has too many bytes. */
+  checkSize(body: number): void {
+    if (envelopeSize + body > (this.options.transactionBytes ?? Infinity)) throw tooLong
+  }
+
   /** Apache can't read a log with a larger record. Without the paths a reader finds the ephemerals by their owner. */
   private fits(paths: readonly string[]): boolean {
     const most = this.options.closeSessionBytes ?? Infinity
@@ -247,8 +265,18 @@ export class Operations {
 
   // TREE-34, TREE-61: the znode's new ACL.
   private effectiveAcl(asked: readonly AskedAcl[] | null, by: Requester): readonly Acl[] {
+    if (asked !== null && asked.length > 1) this.checkExpansion(asked, by)
     const acl = this.access.fixup(asked, by.identities)
     return typeof acl === 'number' ? refuse(acl) : acl
+  }
+
+  /** ACL-44: each `auth` entry becomes one entry for each identity. That product is measured before it is built. */
+  private checkExpansion(asked: readonly AskedAcl[], { identities }: Requester): void {
+    const entries = asked.filter(({ id }) => id.scheme === 'auth')
+    if (entries.length < 2) return
+    const distinct = new Set(entries.map(({ perms, id }) => `${perms} ${id.id}`))
+    const proved = identities.filter(({ scheme }) => this.access.schemes.get(scheme)?.authenticated)
+    this.checkSize(distinct.size * proved.reduce((sum, id) => sum + aclEntrySize(id), 0))
   }
 
   // TREE-12: the empty path finds the root.

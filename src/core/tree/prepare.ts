@@ -11,8 +11,10 @@ import {
   type Reconfigure,
   Refusal,
   type Requester,
+  tooLong,
 } from './operations.js'
 import type { MultiTxnPart, Transaction, Txn, TxnHeader } from './txn.js'
+import { partHeadSize, txnSize } from './txn-size.js'
 
 export type { Place } from './operations.js'
 
@@ -26,12 +28,19 @@ export type WriteRequest =
   | { readonly op: 'createSession'; readonly timeOut: number }
   | { readonly op: 'closeSession' }
 
+/** TREE-89: the body of every write that is refused for its length. */
+export const tooLongTxn: Txn = { op: 'error', err: tooLong.err }
+
 /** Validates writes against the tree and all proposed transactions, and records their changes. */
 export class Preparer {
   readonly outstanding: OutstandingChanges
   private readonly operations: Operations
 
-  constructor(tree: DataTree, access: Access, options: PrepareOptions) {
+  constructor(
+    tree: DataTree,
+    access: Access,
+    readonly options: PrepareOptions,
+  ) {
     this.outstanding = new OutstandingChanges(tree)
     this.operations = new Operations(tree, this.outstanding, access, options)
   }
@@ -71,6 +80,7 @@ export class Preparer {
           return this.part(request, by, place)
       }
     } catch (refusal) {
+      if (refusal === tooLong) return tooLongTxn
       if (refusal instanceof Refusal) return { op: 'error', err: refusal.err }
       throw refusal
     }
@@ -82,6 +92,9 @@ export class Preparer {
     const mark = this.outstanding.mark()
     const txns: MultiTxnPart[] = []
     let failed = false
+    // Parts that are not evaluated yet count as errors, so that the multi also fits if one fails.
+    const errorSize = txnSize(tooLongTxn)
+    let size = 4 + ops.length * (partHeadSize + errorSize)
     for (const op of ops) {
       if (failed) {
         txns.push({ op: 'error', err: ErrorCode.RuntimeInconsistency })
@@ -89,11 +102,14 @@ export class Preparer {
       }
       try {
         txns.push(this.part(normalizePart(op), by, place))
+        size += txnSize(txns.at(-1)!) - errorSize
+        this.operations.checkSize(size)
       } catch (refusal) {
         if (!(refusal instanceof Refusal)) throw refusal
         failed = true
         txns.push({ op: 'error', err: refusal.err })
         this.outstanding.rollback(mark) // TREE-81, SERVICE-21
+        if (refusal === tooLong) return tooLongTxn
       }
     }
     this.outstanding.keep()
