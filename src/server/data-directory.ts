@@ -18,6 +18,8 @@ import type { ServerConfig } from './config/config.js'
 import { treeOptions } from './tree-options.js'
 import { type DiskMetrics, measuredRecovery } from './metrics/disk-metrics.js'
 import type { Outside } from './outside.js'
+import { deriveLimits, type Limits } from './limits.js'
+import { SnapshotMemory } from './storage/snapshot/snapshot-memory.js'
 
 export interface DataDirectoryOptions {
   readonly outside: Outside
@@ -36,8 +38,12 @@ interface Found extends Recovered {
   readonly mayBeLost: boolean
 }
 
+const oldVersionsLimit = ({ proposals }: Limits): number => 4 * proposals
+
 export class DataDirectory {
   readonly folders: Folders
+  readonly limits: Limits
+  readonly snapshotMemory: SnapshotMemory
   readonly treeOptions: TreeOptions
   /** Where snapshots go, and how. */
   readonly place: SnapshotPlace
@@ -53,8 +59,20 @@ export class DataDirectory {
     const { snapshotCompression: method, serializeLastProcessedZxid: withZxid } = config
     this.folders = foldersOf(config.dataDir, config.dataLogDir)
     this.treeOptions = { ...treeOptions(config, compression, logger), seed: outside.pathSeed }
-    this.place = { disk, clock, compression, method, withZxid, folder: this.folders.snapshots }
+    this.limits = deriveLimits(config, outside.scale)
+    const memory = (this.snapshotMemory = new SnapshotMemory(this.limits.snapshotPiece))
+    this.place = { disk, clock, compression, method, withZxid, memory, folder: this.folders.snapshots }
     this.log = this.newLog()
+  }
+
+  /** WIRE-84: whether further transactions have to wait for the log or for a snapshot. */
+  get isCongested(): boolean {
+    return this.log.unlogged >= this.limits.unlogged || this.isSnapshotBehind
+  }
+
+  /** Whether unfinished snapshots keep too many earlier versions of znodes. */
+  get isSnapshotBehind(): boolean {
+    return this.snapshotMemory.oldVersions >= oldVersionsLimit(this.limits)
   }
 
   /** Creates the folders and claims them until `release`. @returns the ids of this server's sessions */

@@ -12,6 +12,10 @@ export class FrozenTree {
   private readonly walk: Walk
   /** Znodes that have changed or gone since, as they were, by id. */
   private readonly before = new Map<number, Znode>()
+  /** The bytes of these znodes. */
+  keptBytes = 0
+  /** 1 for each id that `next` has returned. */
+  private readonly passed: Uint8Array
 
   constructor(
     private readonly records: ZnodeRecords,
@@ -20,19 +24,34 @@ export class FrozenTree {
   ) {
     this.aclLists = records.acls.all
     this.links = records.families.copy()
+    this.passed = new Uint8Array(this.links.next.length)
     this.walk = new Walk(this.links, records.get('')?.id ?? none)
   }
 
   /** A znode is about to change or to go. */
   keep(node: Znode): void {
-    const isAwaited = (this.links.next[node.id] ?? none) !== none
-    if (isAwaited && !this.before.has(node.id)) this.before.set(node.id, node.copy())
+    const isAwaited = (this.links.next[node.id] ?? none) !== none && this.passed[node.id] === 0
+    if (!isAwaited || this.before.has(node.id)) return
+    this.before.set(node.id, node.copy())
+    this.keptBytes += weighCopy(node)
   }
 
   /** The next znode, parents before their children; undefined at the end. */
   next(): Znode | undefined {
     const id = this.walk.next()
     if (id === none) return undefined
-    return (this.before.size > 0 ? this.before.get(id) : undefined) ?? this.records.at(id)
+    this.passed[id] = 1
+    const kept = this.before.size > 0 ? this.before.get(id) : undefined
+    if (kept === undefined) return this.records.at(id)
+    this.before.delete(id)
+    this.keptBytes -= weighCopy(kept)
+    return kept
   }
+}
+
+/** Roughly the bytes of the objects around a copied record. */
+const copyWeight = 256
+
+function weighCopy({ size, longData }: Znode): number {
+  return copyWeight + size + (longData?.length ?? 0)
 }

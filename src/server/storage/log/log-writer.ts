@@ -12,6 +12,7 @@ import { reasonOf, StorageError } from '../errors.js'
 import { logHeader, writeRecord } from './log-format.js'
 import { fileName } from '../names.js'
 import { mustBeLater, mustBeWithin } from '../../../core/tree/zxid.js'
+import { transactionWeight } from '../../../core/tree/txn-size.js'
 
 interface LogWriterOptions {
   readonly disk: Disk
@@ -54,6 +55,10 @@ export class LogWriter {
   count = 0
   /** Records since the last sync began. */
   private unsynced = 0
+  /** Bytes of the records that are not durable. Each counts with a fixed weight too, for the work that its sync sets off. */
+  unlogged = 0
+  /** The part of them that the current sync covers. */
+  private covered = 0
 
   constructor(private readonly options: LogWriterOptions) {}
 
@@ -72,6 +77,7 @@ export class LogWriter {
     this.appended = zxid
     this.count++
     this.unsynced++
+    this.unlogged += size + transactionWeight
     if (!this.isScheduled && !this.isSyncing) this.schedule()
     return size
   }
@@ -125,6 +131,7 @@ export class LogWriter {
     if (this.writer.position > 0) this.write()
     if (this.isFailed) return
     const upTo = this.appended
+    this.covered = this.unlogged
     if (this.file === undefined) this.done(upTo)
     else this.sync(this.file, () => this.done(upTo))
   }
@@ -152,6 +159,7 @@ export class LogWriter {
 
   private done(upTo: Zxid): void {
     mustBeWithin(upTo, this.written, 'only what was written is durable')
+    this.unlogged -= this.covered
     this.isSyncing = false
     this.options.onDurable(upTo)
     if (this.isFailed) return

@@ -7,6 +7,7 @@ import { logHeaderSize, smallestRecord } from './log-format.js'
 import { LogReader, readLog } from './log-reader.js'
 import { counterOf, epochOf, followsOnDisk } from '../../../core/tree/zxid.js'
 import { type NamedFile, sorted } from '../names.js'
+import { weigh } from '../../../core/tree/txn-size.js'
 
 /** A transaction with the bytes of its record, or something that can't be read. */
 type Found = { readonly transaction: Transaction; readonly size: number } | 'broken'
@@ -15,6 +16,7 @@ type Found = { readonly transaction: Transaction; readonly size: number } | 'bro
  * The transactions from the last one at or before `zxid` up to the last one before `before`, in order. None if the log
  * begins later, has a gap, or has more than `limitBytes` of them. The log may be appended to meanwhile: the last
  * transaction shows whether it is complete up to `before`. Throws the disk's errors.
+ * @param limitWeight WIRE-84, WIRE-85: none either if they weigh more, or begin more than twice as many bytes into their file
  */
 export function readLogFrom(
   disk: Disk,
@@ -22,12 +24,18 @@ export function readLogFrom(
   zxid: Zxid,
   before: Zxid,
   limitBytes: number,
+  limitWeight = Infinity,
 ): readonly Transaction[] {
   if (before <= zxid || fewestBetween(zxid, before) * smallestRecord > limitBytes) return []
   const logs = logsFrom(disk, folders.logs, zxid)
+  const start =
+    logs[0] &&
+    readLog(disk, inFolder(folders.logs, logs[0].name), (log) => findStart(log, zxid, 2 * limitWeight))
+  if (start === undefined) return []
   let found: Transaction[] = []
   let bytes = 0
-  for (const each of recordsOf(disk, folders.logs, logs)) {
+  let weight = 0
+  for (const each of recordsOf(disk, folders.logs, logs, start)) {
     if (each === 'broken') return []
     const next = each.transaction.header.zxid
     const last = found.at(-1)?.header.zxid
@@ -36,11 +44,12 @@ export function readLogFrom(
     if (last !== undefined && next <= last) continue
     if (next <= zxid) {
       found = []
-      bytes = 0
+      bytes = weight = 0
     } else if (last === undefined || !followsOnDisk(next, last)) return []
     found.push(each.transaction)
     bytes += each.size
-    if (bytes > limitBytes) return []
+    weight += weigh(each.transaction)
+    if (bytes > limitBytes || weight > limitWeight) return []
   }
   return isWhole(disk, folders, found, before) ? found : []
 }
@@ -64,24 +73,38 @@ function reaches(disk: Disk, folder: string, name: string, zxid: Zxid): boolean 
   return readLog(disk, inFolder(folder, name), (log) => log.header() && log.next(zxid).kind === 'earlier')
 }
 
-/** The records of logs, up to an unreadable one. */
-function* recordsOf(disk: Disk, folder: string, logs: readonly NamedFile[]): Generator<Found> {
-  for (const { name } of logs) {
+/** The offset of the last transaction at or before a zxid; undefined if it is beyond `farthest`. */
+function findStart(log: LogReader, zxid: Zxid, farthest: number): number | undefined {
+  log.header()
+  let [start, newest] = [log.offset, -1n]
+  while (start <= farthest) {
+    const { offset } = log
+    const found = log.next(zxid)
+    if (found.kind !== 'earlier') return start
+    if (found.zxid > newest) [start, newest] = [offset, found.zxid]
+  }
+  return undefined
+}
+
+/** The records of logs, from an offset in the first one up to an unreadable record. */
+function* recordsOf(disk: Disk, folder: string, logs: readonly NamedFile[], start: number): Generator<Found> {
+  for (const [index, { name }] of logs.entries()) {
     const log = new LogReader(disk, inFolder(folder, name))
     try {
-      yield* recordsIn(log)
+      yield* recordsIn(log, index === 0 ? start : logHeaderSize)
     } finally {
       log.close()
     }
   }
 }
 
-function* recordsIn(log: LogReader): Generator<Found> {
+function* recordsIn(log: LogReader, start: number): Generator<Found> {
   if (!log.header()) {
     // A crash between creating a log and writing its header.
     if (log.size >= logHeaderSize && !log.isZeroFrom(0)) yield 'broken'
     return
   }
+  if (start > log.offset) log.skipTo(start)
   for (;;) {
     const { offset } = log
     const found = log.next(-1n)

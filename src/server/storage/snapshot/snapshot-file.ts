@@ -6,6 +6,7 @@ import { type Disk, inFolder, synced } from '../disk.js'
 import { fileName } from '../names.js'
 import { compressed, type CompressionMethod, suffixOf } from './snapshot-compression.js'
 import { type SessionEntry, writeSnapshot } from './snapshot-format.js'
+import type { SnapshotMemory } from './snapshot-memory.js'
 
 /** The prefix of incomplete snapshots. */
 export const draftPrefix = 'tmp.snapshot.'
@@ -19,6 +20,7 @@ export interface SnapshotPlace {
   readonly folder: string
   /** `serializeLastProcessedZxid.enabled` */
   readonly withZxid?: boolean
+  readonly memory?: SnapshotMemory
 }
 
 /**
@@ -26,7 +28,7 @@ export interface SnapshotPlace {
  * errors, and leaves no file then
  */
 export async function saveSnapshot(
-  { disk, clock, compression, method, folder, withZxid }: SnapshotPlace,
+  { disk, clock, compression, method, folder, withZxid, memory }: SnapshotPlace,
   tree: DataTree,
   sessions: readonly SessionEntry[],
   isCancelled: () => boolean = () => false,
@@ -37,7 +39,7 @@ export async function saveSnapshot(
   const file = disk.create(draft)
   let isWhole = false
   try {
-    for (const piece of compressed(writeSnapshot(tree, sessions, withZxid), method, compression)) {
+    for (const piece of compressed(writeSnapshot(tree, sessions, withZxid, memory), method, compression)) {
       file.append(piece)
       await nextTurn(clock)
       if (isCancelled()) return undefined

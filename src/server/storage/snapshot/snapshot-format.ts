@@ -11,12 +11,12 @@ import {
 } from '../../../../spec/vocabulary/index.js'
 import type { DataTree } from '../../../core/tree/data-tree.js'
 import { digestVersion } from '../../../core/tree/digest/znode-digest.js'
-import type { FrozenTree } from '../../../core/tree/frozen-tree.js'
 import { Field, storedStatSize, type StoredZnode, type Znode } from '../../../core/tree/znode.js'
 import { type JuteReader, JuteWriter, writeAcls } from '../../../core/wire/index.js'
 import { writeDataOf, writePathOf } from '../../../core/wire/znode-bytes.js'
 import { adler32 } from '../adler32.js'
 import type { ZxidDigest } from '../../../core/tree/digest/tree-digest.js'
+import { SnapshotMemory } from './snapshot-memory.js'
 
 /** `ZKSN`. */
 const magic = 0x5a4b_534e
@@ -29,7 +29,7 @@ const unknownNumber = 1
 export const headerSize = 16
 /** Bytes of a checksum and the path that follows it. */
 export const sealSize = 13
-/** Znodes between two checks of the elapsed time. */
+/** Znodes at which a piece ends, however short they are. */
 const stride = 512
 
 /** A session as snapshots keep it: its id, and its timeout in milliseconds. */
@@ -40,6 +40,7 @@ export function* writeSnapshot(
   tree: DataTree,
   sessions: readonly SessionEntry[],
   withZxid = true,
+  memory?: SnapshotMemory,
 ): Generator<Buffer> {
   const writer = new JuteWriter(1 << 20)
   writer.int(magic)
@@ -52,7 +53,7 @@ export function* writeSnapshot(
     checksum = adler32(bytes, 0, bytes.length, checksum)
     return bytes
   }
-  for (const bytes of writeContent(writer, tree, sessions)) yield add(bytes)
+  for (const bytes of writeContent(writer, tree, sessions, memory)) yield add(bytes)
   const seal = () => {
     writer.long(BigInt(checksum))
     writer.string('/')
@@ -77,38 +78,41 @@ export function* writeContent(
   writer: JuteWriter,
   tree: DataTree,
   sessions: readonly SessionEntry[],
+  memory = new SnapshotMemory(),
 ): Generator<Buffer> {
-  writer.int(sessions.length)
-  for (const [id, timeOut] of sessions) {
-    writer.long(id)
-    writer.int(timeOut)
-  }
+  const isFull = () => writer.position >= memory.pieceSize
   const frozen = tree.freeze()
+  memory.trees.add(frozen)
   try {
-    const numbers = numberAcls(frozen)
-    writer.int(numbers.size)
-    for (const [acl, number] of numbers) {
+    writer.int(sessions.length)
+    for (const [id, timeOut] of sessions) {
+      writer.long(id)
+      writer.int(timeOut)
+      if (isFull()) yield memory.takePiece(writer)
+    }
+    // FILES-43: the unknown list has a number too: Apache can't load a snapshot where a number has none.
+    const lists = [unknownAcl, ...frozen.aclLists]
+    const numbers = new Map<readonly Acl[], number>()
+    writer.int(lists.length)
+    for (const acl of lists) {
+      if (isFull()) yield memory.takePiece(writer)
+      const number = unknownNumber + numbers.size
+      numbers.set(acl, number)
       writer.longFromNumber(number)
       writeAcls(writer, acl)
     }
-    yield writer.take()
+    yield memory.takePiece(writer)
     let count = 0
     for (let node = frozen.next(); node !== undefined; node = frozen.next()) {
       writeNode(writer, node, node.acl === openAcl ? openNumber : (numbers.get(node.acl) ?? unknownNumber))
-      if (++count % stride === 0) yield writer.take()
+      if (++count % stride === 0 || isFull()) yield memory.takePiece(writer)
     }
     writer.string('/')
-    yield writer.take()
+    yield memory.takePiece(writer)
   } finally {
+    memory.trees.delete(frozen)
     tree.release(frozen)
   }
-}
-
-/** FILES-43: the unknown list has a number too: Apache can't load a snapshot where a number has none. */
-function numberAcls(tree: FrozenTree): Map<readonly Acl[], number> {
-  const numbers = new Map([[unknownAcl, unknownNumber]])
-  for (const acl of tree.aclLists) numbers.set(acl, numbers.size + 1)
-  return numbers
 }
 
 /** FILES-41 */

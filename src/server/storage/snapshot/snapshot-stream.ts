@@ -8,18 +8,23 @@ import { DataTree, type TreeOptions } from '../../../core/tree/data-tree.js'
 import { isLong, storedStatSize, type StoredZnode } from '../../../core/tree/znode.js'
 import { JuteReader, JuteWriter, MarshallingError, readAcls } from '../../../core/wire/index.js'
 import { openNumber, readNode, type SessionEntry, writeContent } from './snapshot-format.js'
+import type { SnapshotMemory } from './snapshot-memory.js'
 
 const signature = 'BenWasHere'
 /** Bytes of a znode after its data: the number of its ACL, and its Stat. */
 const fieldsSize = 8 + storedStatSize
 const windowSize = 1 << 17
-/** The longest path, scheme or id, in bytes, that is waited for. */
+/** The longest path, scheme or id, in bytes, that is waited for, unless data may be longer. */
 const longestString = 1 << 24
 
 /** Encodes the stream in pieces. The caller may do other work in between. */
-export function* writeSnapshotStream(tree: DataTree, sessions: readonly SessionEntry[]): Generator<Buffer> {
+export function* writeSnapshotStream(
+  tree: DataTree,
+  sessions: readonly SessionEntry[],
+  memory?: SnapshotMemory,
+): Generator<Buffer> {
   const writer = new JuteWriter(1 << 20)
-  yield* writeContent(writer, tree, sessions)
+  yield* writeContent(writer, tree, sessions, memory)
   writer.string(signature)
   yield writer.take()
 }
@@ -45,6 +50,8 @@ export class SnapshotIntake {
   private before = 0
   private readonly reading: Generator<void, void>
   private readonly reader = new JuteReader(Buffer.alloc(0))
+  /** The bytes of the ACL that is being read. */
+  private readonly list = new JuteWriter()
   private failure: unknown
   private hasRoot = false
 
@@ -118,22 +125,20 @@ export class SnapshotIntake {
 
   private *readAclList(): Generator<void, readonly Acl[]> {
     // Its size is only known after all its strings.
-    const pieces: Buffer[] = []
-    const keep = (at: number) => void pieces.push(Buffer.from(this.bytes.subarray(at, this.at)))
+    const { list } = this
+    const keep = (at: number) => list.raw(this.bytes.subarray(at, this.at))
     const count = yield* this.count('entries of an ACL')
+    list.clear()
+    list.int(count)
     for (let left = count; left > 0; left--) {
       keep(yield* this.take(4))
       for (let part = 0; part < 2; part++) {
-        const length = Math.max(yield* this.length('a scheme or an id', longestString), 0)
-        const head = Buffer.alloc(4)
-        head.writeInt32BE(length)
-        pieces.push(head)
+        const length = Math.max(yield* this.length('a scheme or an id', this.longestText), 0)
+        list.int(length)
         keep(yield* this.take(length))
       }
     }
-    const head = Buffer.alloc(4)
-    head.writeInt32BE(count)
-    return readAcls(new JuteReader(Buffer.concat([head, ...pieces]))) ?? unknownAcl
+    return readAcls(new JuteReader(list.view())) ?? unknownAcl
   }
 
   /** Reads the complete znodes. @returns whether the last one was among them */
@@ -143,7 +148,7 @@ export class SnapshotIntake {
     // Reports an invalid znode before all of it has arrived.
     for (;;) {
       const { at } = this
-      const pathEnd = this.endOf(at, 'a path', longestString)
+      const pathEnd = this.endOf(at, 'a path', this.longestText)
       if (pathEnd > bytes.length) return false
       const path = bytes.toString('utf8', at + 4, pathEnd)
       if (path === '/') {
@@ -201,7 +206,7 @@ export class SnapshotIntake {
       throw this.error(`the length of ${what}, -1 to ${most}`, String(length), at)
   }
 
-  private *string(what: string, most = longestString): Generator<void, string> {
+  private *string(what: string, most: number): Generator<void, string> {
     const length = Math.max(yield* this.length(what, most), 0)
     const at = yield* this.take(length)
     return this.bytes.toString('utf8', at, at + length)
@@ -212,6 +217,10 @@ export class SnapshotIntake {
     while (this.bytes.length - this.at < count) yield
     this.at += count
     return this.at - count
+  }
+
+  private get longestText(): number {
+    return Math.max(longestString, this.longestData)
   }
 
   /** Bytes of the stream that were read. */

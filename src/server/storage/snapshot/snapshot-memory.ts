@@ -1,0 +1,23 @@
+/** WIRE-84: the memory that a server's unfinished snapshots take, for files and for learners. */
+import type { FrozenTree } from '../../../core/tree/frozen-tree.js'
+import type { JuteWriter } from '../../../core/wire/index.js'
+
+export class SnapshotMemory {
+  readonly trees = new Set<FrozenTree>()
+  longestPiece = 0
+
+  /** @param pieceSize bytes at which a piece ends. The default is for tools, which have no configuration */
+  constructor(readonly pieceSize = 1 << 18) {}
+
+  /** Bytes of the earlier versions of znodes that are still to be written. */
+  get oldVersions(): number {
+    let bytes = 0
+    for (const { keptBytes } of this.trees) bytes += keptBytes
+    return bytes
+  }
+
+  takePiece(writer: JuteWriter): Buffer {
+    this.longestPiece = Math.max(this.longestPiece, writer.position)
+    return writer.take()
+  }
+}
