@@ -10,7 +10,7 @@ import { authenticator, type Hash } from './requests/authenticate.js'
 import { acceptsTls, behaviourOf, type ServerConfig } from './config/config.js'
 import { ServerCore } from './core.js'
 import { Database } from './database.js'
-import { deriveLimits } from './limits.js'
+import { deriveLimits, type Limits } from './limits.js'
 import type { Outside } from './outside.js'
 import type { ProposerParts } from './replication/proposer.js'
 import type { Replication } from './replication/replication.js'
@@ -41,11 +41,12 @@ export function createCore(parts: CoreParts): ServerCore {
   const { outside, sid, tree, found, ids, begins, hasLocalSessions, replicate, location, ...given } = parts
   const { clock, hash, listener, random, sasl } = outside
   const { config, metrics } = given
-  const { state, sessions } = assemble(config, hash, tree, found, begins, ids, hasLocalSessions)
+  const limits = deriveLimits(config, outside.scale)
+  const { state, sessions } = assemble(config, hash, tree, found, begins, ids, hasLocalSessions, limits)
   const wall = (): number => clock.now()
   const core: ServerCore = new ServerCore({
     ...given,
-    limits: deriveLimits(config, outside.scale),
+    limits,
     clock,
     state,
     sessions,
@@ -56,6 +57,7 @@ export function createCore(parts: CoreParts): ServerCore {
       wall,
       reconfigEnabled: config.reconfigEnabled,
       sid,
+      complain: (...line) => core.context.complain(...line),
     }),
     metrics: metrics.clients,
     inspection: new ServerInspection(() => core, state, sessions, outside, metrics, location),
@@ -77,6 +79,7 @@ export function assemble(
   now: number,
   ids: SessionIds,
   hasLocalSessions = false,
+  limits: Limits = deriveLimits(config),
 ): { state: Database; sessions: SessionTracker } {
   const local = hasLocalSessions ? new SessionTracker(config.tickTime, ids) : undefined
   const sessions = new SessionTracker(config.tickTime, ids, local)
@@ -96,6 +99,7 @@ export function assemble(
     preparer: new Preparer(tree, access, {
       enforceQuota: config.enforceQuota,
       closeSessionBytes: config.closeSessionTxn ? longestRecord(config) - recordOverhead : -1,
+      transactionBytes: limits.transaction,
     }),
     watches: new WatchTable(),
     findsAnyWatch,

@@ -26,6 +26,7 @@ import { LocalReplication } from './replication/local-replication.js'
 import { ServerEnd } from './server-end.js'
 import { ServerTimers } from './server-timers.js'
 import { startTrace, stopTrace } from './trace-start.js'
+import type { Pacing } from './replication/proposal-window.js'
 
 export interface RunningServer extends ClientPorts {
   readonly core: ServerCore
@@ -58,6 +59,9 @@ export class Server implements RunningServer, LifeContext {
   core!: ServerCore
   readonly backup: Backup
   private ids!: SessionIds
+  private replication!: LocalReplication
+  /** A restoration that waits for the earlier writes. */
+  private onIdle: (() => void) | undefined
   private readonly metrics = new ServerMetrics()
   private readonly logger: Logger
   private readonly tracer: Tracer | undefined
@@ -201,7 +205,8 @@ export class Server implements RunningServer, LifeContext {
       found,
       ids,
       begins,
-      replicate: (proposer) => new LocalReplication(directory.log, proposer),
+      replicate: (proposer) =>
+        (this.replication = new LocalReplication(directory.log, proposer, this.pacing())),
       logger,
       metrics,
       tracer,
@@ -210,6 +215,20 @@ export class Server implements RunningServer, LifeContext {
     const { sessions } = this.core.context.parts
     directory.follow(tree, () => sessions.entries())
     if (tracer !== undefined) startTrace(tracer, config, tree, found, isFresh, begins)
+  }
+
+  private pacing(): Pacing {
+    const { directory } = this
+    return {
+      limits: directory.limits,
+      clock: this.outside.clock,
+      isCongested: () => directory.isCongested,
+      run: (work) => {
+        this.core.replicate(work)
+        this.core.flush()
+        this.reportIdle()
+      },
+    }
   }
 
   private backupHost(): BackupHost {
@@ -227,6 +246,11 @@ export class Server implements RunningServer, LifeContext {
   private async replaceTree(tree: DataTree, draft: string): Promise<Zxid> {
     const { core: old, directory, outside, tracer } = this
     old.stop()
+    if (!old.isIdle)
+      await Promise.race([
+        new Promise<void>((resolve) => (this.onIdle = resolve)),
+        this.stopped.catch(() => {}),
+      ])
     await directory.close()
     if (life.stateName(this.state) !== 'serving')
       throw new BackupError('unavailable', 'the server has stopped')
@@ -262,7 +286,14 @@ export class Server implements RunningServer, LifeContext {
     core.logDurable(zxid)
     core.flush()
     this.directory.snapshots.consider(this.directory.log)
-    if (life.stateName(this.state) === 'stopping' && core.isIdle) this.step({ type: 'DURABLE' })
+    this.reportIdle()
+  }
+
+  private reportIdle(): void {
+    if (!this.core.isIdle) return
+    this.onIdle?.()
+    this.onIdle = undefined
+    if (life.stateName(this.state) === 'stopping') this.step({ type: 'DURABLE' })
   }
 
   private fail(error: StorageError): void {
@@ -272,6 +303,7 @@ export class Server implements RunningServer, LifeContext {
 
   private tick(heardUntil: number): void {
     if (this.timers.isStopped) return
+    this.replication.window.wake()
     this.core.tick(heardUntil)
     this.core.flush()
   }

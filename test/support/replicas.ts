@@ -31,6 +31,7 @@ export class Replicas {
   constructor(learners: number, config: Partial<ServerConfig> = {}) {
     let zxid = BigInt(epoch) << 32n
     const leading = {
+      betweenSteps: (action: () => void) => action(),
       propose: (build: (zxid: bigint) => Transaction) => void this.proposed.push(build(++zxid)),
       sync: () => this.whenCommitted(() => this.leader.core.replicate(() => this.replication.synced())),
     }

@@ -61,9 +61,14 @@ export class LeaderValidator {
 
   private turn({ before, after, vars }: TraceEvent, input: Input): void {
     const { spec } = this
-    const { sent = [], closed = [] } = (vars ?? {}) as {
+    const {
+      sent = [],
+      closed = [],
+      committedFrom,
+    } = (vars ?? {}) as {
       readonly sent?: readonly SentPacket[]
       readonly closed?: readonly number[]
+      readonly committedFrom?: bigint
     }
     const { learner } = input
     const isFirst = input.type === 'FOLLOWERINFO' || input.type === 'OBSERVERINFO'
@@ -77,6 +82,7 @@ export class LeaderValidator {
         sid,
         sent.filter(({ to }) => to === connection),
       )
+    if (committedFrom !== undefined) this.dropLogBefore(Number(committedFrom))
     const { committedLog } = spec.context.database
     if (input.type === 'ACKEPOCH') this.useLog([...this.olderLog(input, sent), ...committedLog])
     for (const each of this.mapInput(input, before !== after && after === 'left')) {
@@ -154,6 +160,12 @@ export class LeaderValidator {
         ? Number(input.zxid)
         : learnerOf(context, this.sids.get(connection) ?? NaN)?.lastZxid,
     )
+  }
+
+  /** BROADCAST-16: a server may drop all but the newest transaction of its committed log. */
+  private dropLogBefore(first: Zxid): void {
+    const { committedLog } = this.spec.context.database
+    this.useLog(committedLog.filter(({ zxid }, at) => zxid >= first || at === committedLog.length - 1))
   }
 
   private useLog(committedLog: readonly Txn[]): void {

@@ -2,25 +2,39 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../tree/txn.js'
 import { formatHex } from '../tree/zxid.js'
+import { weigh } from '../tree/txn-size.js'
+import { Fifo } from '../../base/collections/fifo.js'
 
 /** As Apache's `commitLogCount`. */
 const defaultCommitLogCount = 500
 
 export class CommittedLog {
-  private readonly ring: Transaction[] = []
-  private start = 0
+  private readonly kept = new Fifo<Transaction>()
+  private readonly weights = new Fifo<number>()
+  private weight = 0
 
-  /** @param limit how many are kept, 1 or more */
-  constructor(private readonly limit = defaultCommitLogCount) {
+  /**
+   * @param limit how many are kept, 1 or more
+   * @param limitBytes the memory that they may take. The newest one is kept in any case
+   */
+  constructor(
+    private readonly limit = defaultCommitLogCount,
+    private readonly limitBytes = Infinity,
+  ) {
     if (!(limit >= 1)) throw new RangeError(`a committed log of ${limit} transactions: must be 1 or more`)
   }
 
   get length(): number {
-    return this.ring.length
+    return this.kept.length
+  }
+
+  /** Roughly the memory that its transactions take. */
+  get bytes(): number {
+    return this.weight
   }
 
   get last(): Transaction | undefined {
-    return this.at(this.ring.length - 1)
+    return this.kept.at(this.length - 1)
   }
 
   /** @throws RangeError for one that is not later than the last: the caller has lost its place */
@@ -29,33 +43,32 @@ export class CommittedLog {
     const { zxid } = transaction.header
     if (last !== undefined && zxid <= last)
       throw new RangeError(`${formatHex(zxid)} after ${formatHex(last)} in the committed log: must be later`)
-    if (this.ring.length < this.limit) {
-      this.ring.push(transaction)
-      return
+    const weight = weigh(transaction)
+    this.kept.push(transaction)
+    this.weights.push(weight)
+    this.weight += weight
+    while (this.length > this.limit || (this.weight > this.limitBytes && this.length > 1)) {
+      this.kept.shift()
+      this.weight -= this.weights.shift()!
     }
-    this.ring[this.start] = transaction
-    this.start = (this.start + 1) % this.limit
   }
 
   clear(): void {
-    this.ring.length = 0
-    this.start = 0
+    this.kept.clear()
+    this.weights.clear()
+    this.weight = 0
   }
 
   /** Oldest first. */
   toArray(): readonly Transaction[] {
-    return [...this.ring.slice(this.start), ...this.ring.slice(0, this.start)]
+    return Array.from({ length: this.length }, (_, place) => this.kept.at(place)!)
   }
 
   /** The first and the last zxid; both `lastProcessed` if the log is empty (BROADCAST-31). */
   bounds(lastProcessed: Zxid): { readonly min: Zxid; readonly max: Zxid } {
     return {
-      min: this.at(0)?.header.zxid ?? lastProcessed,
+      min: this.kept.peek()?.header.zxid ?? lastProcessed,
       max: this.last?.header.zxid ?? lastProcessed,
     }
-  }
-
-  private at(place: number): Transaction | undefined {
-    return this.ring[(this.start + place) % this.limit]
   }
 }

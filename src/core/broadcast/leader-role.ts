@@ -337,8 +337,16 @@ export class LeaderRole implements LearnersLeader {
     }
   }
 
+  /** BROADCAST-69: a learner that is being synchronized can't answer while it saves a snapshot, so `initLimit` is its only limit. */
+  isAwaited({ stage, heardAt }: LearnerHandler): boolean {
+    const { patience, tickTime } = this.options
+    if (patience === undefined) return false
+    return stage !== stages.uptodate || (this.clock.count - heardAt - 1) * (tickTime / 2) < patience
+  }
+
   /** BROADCAST-69 @param waiting unsent bytes */
   checkBacklog(learner: LearnerHandler, waiting: number): void {
+    if (this.isAwaited(learner)) return
     const { backlogLimit = defaultBacklogLimit } = this.options
     if (waiting > backlogLimit + learner.synchronizationSize)
       this.drop(learner, `server ${learner.sid} reads too slowly: ${waiting} bytes are waiting`)

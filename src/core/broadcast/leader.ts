@@ -156,6 +156,17 @@ export class Leader {
     return this.ofLearner(id, (learner) => this.role.checkBacklog(learner, bytes))
   }
 
+  /** BROADCAST-69: whether writes should wait for a learner, because it is alive and more than `limit` bytes behind. */
+  waitsFor(id: number, unsent: number, limit: number): boolean {
+    const learner = this.role.learners.get(id)
+    return learner !== undefined && Math.max(unsent, learner.keptSize) > limit && this.role.isAwaited(learner)
+  }
+
+  /** Bytes that are held back until the end of a learner's snapshot, or until its UPTODATE. */
+  queuedFor(id: number): number {
+    return this.role.learners.get(id)?.queuedSize ?? 0
+  }
+
   /**
    * ANSWERS-21: answers a `sync` once all current proposals are committed; never, if this server stops leading before.
    * @param id the learner that asks; undefined for a client of this server

@@ -68,6 +68,8 @@ export class LearnerHandler implements LearnerHandlerContext {
   /** Bytes that its synchronization sent, and those that are queued. */
   synchronizationSize = 0
   queuedSize = 0
+  /** Bytes that were sent or queued before UPTODATE, which the learner may keep in memory until then. */
+  keptSize = 0
   /** The reconfiguration that was pending when its NEWLEADER was sent (RECONFIGURATION-40). */
   awaited: Zxid | undefined
   private queue: LeaderMessage[] = []
@@ -132,6 +134,7 @@ export class LearnerHandler implements LearnerHandlerContext {
 
   /** Sends a proposal or commit at once, or after the snapshot or UPTODATE. */
   forward(message: LeaderMessage): void {
+    if (this.stage !== stages.uptodate) this.keptSize += this.sizeOf(message)
     if (this.isQueueing) this.enqueue(message)
     else this.leader.send(this.id, message)
   }
@@ -191,6 +194,7 @@ export class LearnerHandler implements LearnerHandlerContext {
   sendUptodate(): void {
     this.leader.send(this.id, { type: 'UPTODATE', zxid: uptodateZxid })
     this.isHeld = false
+    this.keptSize = 0
     for (const message of this.takeQueue()) this.leader.send(this.id, message)
   }
 

@@ -26,7 +26,7 @@ export class LearnerRole {
   /** The half tick of the leader's last message, or in which this server was busy with its disk. */
   heardAt = 0
   /** Proposals that are not committed. */
-  private readonly kept: KeptProposals
+  readonly kept: KeptProposals
   private readonly acks: Acknowledgements
   /**
    * With DIFF, committed transactions go to the log first. After SNAP and TRUNC they go to memory, and a snapshot saves

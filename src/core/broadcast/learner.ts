@@ -10,6 +10,7 @@ import type { LearnerEffect } from './learner-effects.js'
 import type { LearnerOptions } from './hosted/learner-host.js'
 import { learnerMachine } from './learner-machine.js'
 import { type IsMovedBy, LearnerRole } from './learner-role.js'
+import { weigh } from '../tree/txn-size.js'
 
 const machine = compile(learnerMachine)
 const broadcast = machine.stateOf('broadcast')
@@ -50,6 +51,11 @@ export class Learner {
   /** Whether clients are served. */
   get isServing(): boolean {
     return this.at === broadcast
+  }
+
+  /** Roughly the memory of the transactions that it has not applied. Each call weighs them all. */
+  get keptBytes(): number {
+    return this.role.kept.list().reduce((sum, transaction) => sum + weigh(transaction), 0)
   }
 
   get hasLeft(): boolean {

@@ -19,7 +19,7 @@ interface Supply {
   readonly committedLog: CommittedLog
   /** Every learner is sent a snapshot. */
   readonly forceSnapSync: boolean
-  readonly host: OlderLog
+  readonly host: OlderLog & { fitsPacket?(transaction: Transaction): boolean }
 }
 
 /** `SNAP`: the tree, up to `upTo`. Else DIFF or TRUNC with `zxid`, then committed transactions that bring the learner to `upTo`. */
@@ -34,6 +34,14 @@ export interface LogChoice {
 
 /** Chooses how to synchronize a learner whose last zxid is `peer`. */
 export function choose(supply: Supply, peer: Zxid): Choice {
+  const choice = chooseByZxid(supply, peer)
+  // BROADCAST-34: a log that was written under other limits may have a transaction that no learner would read.
+  const fits =
+    choice.type === 'SNAP' || choice.transactions.every((each) => supply.host.fitsPacket?.(each) !== false)
+  return fits ? choice : { type: 'SNAP', upTo: supply.lastProcessed }
+}
+
+function chooseByZxid(supply: Supply, peer: Zxid): Choice {
   const { lastProcessed, committedLog, forceSnapSync } = supply
   const { min, max } = committedLog.bounds(lastProcessed)
   const snap: Choice = { type: 'SNAP', upTo: lastProcessed }

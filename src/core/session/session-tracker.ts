@@ -37,6 +37,8 @@ export class SessionTracker implements LifeContext {
   private reported: SessionId[] = []
   /** Active sessions with their timeouts since the last report; undefined on a server that doesn't report them. */
   private heard: Map<SessionId, number> | undefined
+  /** SESSION-56: the servers whose reports are delayed, each with the time up to which their clients' activity is known. */
+  delayedReports: ReadonlyMap<bigint, number> = new Map()
 
   /** @param local the sessions that only this server knows (SESSION-90), if any */
   constructor(
@@ -159,22 +161,29 @@ export class SessionTracker implements LifeContext {
   /** The sessions that have expired. Each is returned once, and is closing from then on. */
   overdue(now: number): SessionId[] {
     this.reported = []
+    const unreported: Session[] = []
     for (const [due, set] of this.sets) {
       if (due > now) continue
       this.sets.delete(due)
       for (const session of set) {
+        if (due > (this.delayedReports.get(session.owner ?? -1n) ?? now)) {
+          unreported.push(session)
+          continue
+        }
         this.nextDue = this.endOfTick(now)
         this.step(session, OVERDUE) // SESSION-32, SESSION-81
       }
     }
+    for (const session of unreported) this.schedule(session)
     return this.reported
   }
 
   /** SESSION-43: all sessions with the timeout of their creation, for a snapshot. */
   entries(): [SessionId, number][] {
-    return [...this.sessions.values()].flatMap(({ id, created }): [SessionId, number][] =>
-      created === undefined ? [] : [[id, created]],
-    )
+    const entries: [SessionId, number][] = []
+    for (const { id, created } of this.sessions.values())
+      if (created !== undefined) entries.push([id, created])
+    return entries
   }
 
   /** Sessions by when they are due, earliest first. */

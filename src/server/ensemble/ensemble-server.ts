@@ -27,10 +27,9 @@ import type { MemberStatus } from './member-status.js'
 import { currentMembership } from './membership.js'
 import type { Membership, Role, RoleParts } from './role.js'
 import { reasonOf } from '../storage/errors.js'
+import { type HeldBytes, withoutRole } from './held-bytes.js'
 
 const life = compile(memberMachine)
-/** Bytes of a packet in addition to the largest request: a multi's transaction is longer than its request. */
-const packetMargin = 1 << 20
 
 export class EnsembleServer implements MemberContext {
   private readonly search: LeaderSearch
@@ -126,6 +125,18 @@ export class EnsembleServer implements MemberContext {
       leader: this.role === undefined ? -1n : this.leader,
       members: configuration.active.members,
       learners: this.role?.learners ?? [],
+    }
+  }
+
+  /** The bytes in its queues, once it is started. */
+  get heldBytes(): HeldBytes {
+    const { log, snapshotMemory } = this.data.directory
+    return {
+      ...(this.role?.heldBytes ?? withoutRole),
+      unlogged: log.unlogged,
+      committedLog: this.data.committedLog.bytes,
+      oldVersions: snapshotMemory.oldVersions,
+      snapshotPiece: snapshotMemory.longestPiece,
     }
   }
 
@@ -284,7 +295,7 @@ export class EnsembleServer implements MemberContext {
       data: this.data,
       metrics: this.metrics.quorum,
       aheadOfLeader: this.search.aheadOfLeader,
-      packetLimit: config.juteMaxBuffer + packetMargin,
+      limits: this.data.directory.limits,
       serve: (replicate) => this.clients.serve(this.role!, replicate),
       established: (epoch) => {
         this.data.mustBeOnDisk(makeZxid(epoch))
@@ -319,13 +330,14 @@ export class EnsembleServer implements MemberContext {
 
   private tick(): void {
     const { clock } = this.outside
+    const heardUntil = clock.steady()
     this.clients.tick()
     this.role?.tick(clock.elapsed())
-    const { core } = this
+    const core = this.core ?? this.readOnly
     // SESSION-31: requests that arrived while the process was paused still count.
     afterArrivals(clock, () => {
-      if (core === undefined || core !== this.core || this.timers.isStopped) return
-      core.tick()
+      if (core === undefined || core !== (this.core ?? this.readOnly) || this.timers.isStopped) return
+      core.tick(heardUntil)
       core.flush()
     })
     if (this.search.isInVain) this.step({ type: 'LOOKED_IN_VAIN' })

@@ -14,12 +14,15 @@ import { formatHex } from '../../core/tree/zxid.js'
 import { MarshallingError } from '../../core/wire/index.js'
 import { readLeaderMessage } from '../../core/wire/peer/leader-message-bytes.js'
 import { learnerPacket } from '../../core/wire/peer/learner-message-bytes.js'
-import type { LeaderMessage, LearnerMessage } from '../../core/wire/peer/quorum-message.js'
+import type { LeaderMessage, LearnerMessage, TouchedSession } from '../../core/wire/peer/quorum-message.js'
 import { QuorumPacketStream } from '../../core/wire/peer/quorum-packet.js'
 import type { ServerConfig } from '../config/config.js'
 import { type Clock, pause } from '../../base/platform/clock.js'
 import { addressText, reasonOf, ignoreEvents } from '../../base/platform/connect-first.js'
 import type { RoleParts } from './role.js'
+import { Pieces } from '../replication/pieces.js'
+import type { RoleBytes } from './held-bytes.js'
+import { sessionsPerPing } from './session-reports.js'
 
 /** Takes what the connection reports. */
 export interface LeaderListener {
@@ -31,6 +34,7 @@ export interface LeaderListener {
 
 export class LeaderLink {
   private readonly stream: QuorumPacketStream
+  private readonly pieces: Pieces
   private link: Link | undefined
   /** A snapshot that is coming in. */
   private intake: SnapshotIntake | undefined
@@ -43,7 +47,12 @@ export class LeaderLink {
     private readonly learner: Learner,
     private readonly listener: LeaderListener,
   ) {
-    this.stream = new QuorumPacketStream(parts.packetLimit)
+    this.stream = new QuorumPacketStream(parts.limits.packet)
+    this.pieces = new Pieces(parts.clock, parts.limits.pieceMs, () => this.readOn())
+  }
+
+  get heldBytes(): Pick<RoleBytes, 'backlog' | 'unread'> {
+    return { backlog: this.link?.unsent ?? 0, unread: this.stream.incomplete }
   }
 
   get isOpen(): boolean {
@@ -78,6 +87,18 @@ export class LeaderLink {
     this.link?.send(learnerPacket(message))
   }
 
+  /** BROADCAST-59: reports active sessions, in as many PINGs as they need. The last one is never full. */
+  report(touched: readonly TouchedSession[]): void {
+    const most = sessionsPerPing(this.parts.limits)
+    for (let at = 0; at <= touched.length; at += most)
+      this.link?.send(learnerPacket({ type: 'PING', touched: touched.slice(at, at + most) }))
+  }
+
+  /** Processes the bytes that have arrived, as far as the disk and the time allow. */
+  readOn(): void {
+    this.proceed(() => {})
+  }
+
   /** The next bytes are those of a snapshot. */
   receiveSnapshot(zxid: Zxid): void {
     this.intake = this.parts.data.beginSnapshot(zxid)
@@ -109,7 +130,8 @@ export class LeaderLink {
     }
     this.listener.flush()
     // Pausing makes the leader wait for this server's disk.
-    if (this.learner.isReading || this.intake !== undefined) this.link?.resume()
+    const isTaking = this.intake !== undefined || (this.learner.isReading && !this.stream.mayHavePacket)
+    if (isTaking && !this.pieces.isWaiting) this.link?.resume()
     else this.link?.pause()
   }
 
@@ -118,13 +140,14 @@ export class LeaderLink {
     return {
       received: (bytes) => {
         this.stream.push(bytes)
-        this.proceed(() => {})
+        this.readOn()
       },
       drained: () => {},
       ended: (why) => {
         this.link = undefined
         if (why !== undefined)
           this.parts.logger.info({}, `connection to server ${this.leader} failed: ${why}`)
+        this.readOn()
         this.listener.tell({ type: 'CLOSED' })
         this.listener.flush()
       },
@@ -134,10 +157,10 @@ export class LeaderLink {
   private takeMessages(): void {
     while (!this.isOver) {
       if (this.intake !== undefined) {
-        if (!this.takeSnapshot(this.intake)) return
+        if (this.stream.incomplete === 0 || !this.mayStep() || !this.takeSnapshot(this.intake)) return
         continue
       }
-      if (!this.learner.isReading) return
+      if (!this.learner.isReading || !this.stream.mayHavePacket || !this.mayStep()) return
       const packet = this.stream.next()
       if (packet === undefined) return
       const message = readLeaderMessage(packet)
@@ -147,6 +170,13 @@ export class LeaderLink {
         this.parts.aheadOfLeader.proposed(message.epoch, this.leader, this.parts.data)
       this.listener.received(message)
     }
+  }
+
+  /** WIRE-84, WIRE-85. The last packets of a closed connection can't wait: they may be those of a handover (ENSEMBLE-61). */
+  private mayStep(): boolean {
+    if (!this.isOpen) return true
+    const waitsForDisk = this.learner.isServing && this.parts.data.directory.isCongested
+    return !waitsForDisk && this.pieces.mayStep()
   }
 
   private logSynchronization({ type, zxid }: { readonly type: string; readonly zxid: Zxid }): void {

@@ -21,6 +21,9 @@ import { LearnerLinks } from './learner-links.js'
 import type { LearnerView } from './learner-view.js'
 import { openPorts } from './own-ports.js'
 import type { Role, RoleParts } from './role.js'
+import { envelopeSize, txnSize, weigh } from '../../core/tree/txn-size.js'
+import type { Pacing } from '../replication/proposal-window.js'
+import type { RoleBytes } from './held-bytes.js'
 
 type Effect<Type extends LeaderEffect['type']> = Extract<LeaderEffect, { readonly type: Type }>
 
@@ -41,7 +44,7 @@ export class LeaderService implements Role {
   private last: (() => Promise<void>) | undefined
 
   constructor(private readonly parts: RoleParts) {
-    const { config, data, members, trace } = parts
+    const { config, data, limits, members, trace } = parts
     const start = {
       acceptedEpoch: data.epochs.accepted,
       currentEpoch: data.epochs.current,
@@ -66,16 +69,22 @@ export class LeaderService implements Role {
       },
       forceSnapSync: config.forceSnapshotSync,
       mostSnapshots: config.maxConcurrentSnapSyncs,
+      backlogLimit: limits.learnerBacklog,
+      patience: limits.stallMs,
     }
     this.leader = new Leader(options, {
       logFrom: (zxid, before) => data.logFrom(zxid, before),
-      sizeOf,
+      sizeOf: weigh,
+      fitsPacket: ({ txn }) => envelopeSize + txnSize(txn) <= limits.transaction,
       canLead: (sid, text) => this.configuration.canLead(sid, text),
       isTraced: trace !== undefined,
     })
     this.configuration = new LeaderConfiguration(parts.configuration, parts, this.leader)
     this.measured = new LeaderMetrics(parts)
-    this.links = new LearnerLinks(parts, this.leader, this.loop, this.measured.acks, () => this.flush())
+    this.links = new LearnerLinks(parts, this.leader, this.loop, this.measured.acks, {
+      flush: () => this.flush(),
+      forwardedBy: (sid) => this.replication?.window.forwarded.of(sid) ?? 0,
+    })
   }
 
   get state(): string {
@@ -97,6 +106,15 @@ export class LeaderService implements Role {
     })
   }
 
+  get heldBytes(): RoleBytes {
+    const window = this.replication?.window
+    return {
+      proposals: window?.weight ?? 0,
+      forwarded: window?.forwarded.total ?? 0,
+      ...this.links.heldBytes,
+    }
+  }
+
   /** Listens before it leads, because a learner stops trying after a rejected connection. */
   async start(): Promise<void> {
     const { config, network, members, logger } = this.parts
@@ -115,6 +133,8 @@ export class LeaderService implements Role {
   }
 
   tick(now: number): void {
+    this.links.tick()
+    if (this.core !== undefined) this.core.context.parts.sessions.delayedReports = this.links.delayedReports
     this.loop.run(() => this.leader.tick(now))
     this.flush()
   }
@@ -132,7 +152,9 @@ export class LeaderService implements Role {
   retire(why: string, last?: () => Promise<void>): void {
     this.last ??= last
     this.endsInOrder = last === undefined
-    this.loop.run(() => this.leader.retire(why))
+    const retire = () => this.loop.run(() => this.leader.retire(why))
+    if (this.replication === undefined) retire()
+    else this.replication.retire(retire)
     this.flush()
   }
 
@@ -140,12 +162,36 @@ export class LeaderService implements Role {
     this.tell({ type: 'GIVE_UP', why })
   }
 
-  propose(build: (zxid: Zxid) => Transaction): void {
-    this.tell({ type: 'PROPOSE', build })
+  betweenSteps(action: () => void): void {
+    this.loop.run(action)
   }
 
-  sync(): void {
-    this.loop.run(() => this.leader.sync())
+  propose(build: (zxid: Zxid) => Transaction): void {
+    for (const effect of this.leader.step({ type: 'PROPOSE', build })) this.do(effect)
+  }
+
+  /** @param id the connection of the learner that asks */
+  sync(id?: number): void {
+    for (const effect of this.leader.sync(id)) this.do(effect)
+  }
+
+  private pacing(): Pacing {
+    const { clock, data, limits } = this.parts
+    return {
+      limits,
+      clock,
+      isCongested: () => data.directory.isCongested || this.links.isCongested,
+      run: (work) => {
+        if (this.isOver) return
+        try {
+          this.core!.replicate(() => this.betweenSteps(work))
+          this.links.readOn()
+          this.flush()
+        } catch (error) {
+          this.parts.fail(error)
+        }
+      },
+    }
   }
 
   private tell(event: LeaderEvent): void {
@@ -221,7 +267,8 @@ export class LeaderService implements Role {
     parts.data.tree.beginEpoch(makeZxid(epoch))
     const { configuration: reconfiguration } = this
     this.core = parts.serve(
-      (proposer) => (this.replication = new LeaderReplication(this, { ...proposer, reconfiguration })),
+      (proposer) =>
+        (this.replication = new LeaderReplication(this, { ...proposer, reconfiguration }, this.pacing())),
     )
   }
 
@@ -235,7 +282,7 @@ export class LeaderService implements Role {
       case 'REQUEST':
         return core.replicate(() => replication.request(sid, message))
       case 'SYNC':
-        return this.loop.run(() => this.leader.sync(id))
+        return replication.requestSync(sid, message.sessionId, () => this.sync(id))
       case 'REVALIDATE': {
         const { sessionId, timeout } = message
         this.parts.metrics.revalidations.value++
@@ -251,13 +298,15 @@ export class LeaderService implements Role {
   /** SESSION-55: only reports extend a session. A silent or lost learner ends none. */
   private touch({ context }: ServerCore, sessions: readonly TouchedSession[]): void {
     context.trace?.sessionsTouched(sessions)
-    for (const { sessionId, timeout } of sessions)
-      context.parts.sessions.touch(sessionId, timeout, this.parts.clock.steady())
+    const now = this.parts.clock.steady()
+    for (const { sessionId, timeout } of sessions) context.parts.sessions.touch(sessionId, timeout, now)
   }
 
   private logSynchronization({ learner, by }: Effect<'SYNCHRONIZES'>): void {
     const { sid, isFollower, isVoter, lastZxid } = learner
     this.measured.synchronizes(by.type)
+    if (by.type === 'SNAP')
+      this.parts.trace?.leaderChoseSnapshot(this.parts.data.committedLog.bounds(by.upTo).min)
     const role = isFollower ? (isVoter ? 'follower' : 'non-voting follower') : 'observer'
     this.parts.logger.info(
       { learner: String(sid) },
@@ -315,12 +364,9 @@ export class LeaderService implements Role {
     this.parts.data.busy(write.then(written, (error: unknown) => this.logFailed(String(error))))
   }
 
+  /** Ends an input, which may have made room for writes. */
   private flush(): void {
+    this.replication?.window.wake()
     this.core?.flush()
   }
-}
-
-function sizeOf({ txn }: Transaction): number {
-  const parts = txn.op === 'multi' ? txn.txns : [txn]
-  return parts.reduce((sum, part) => sum + 200 + ('data' in part ? (part.data?.length ?? 0) : 0), 0)
 }

@@ -3,21 +3,36 @@ import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { EffectLoop } from '../../core/broadcast/effect-loop.js'
 import type { Leader } from '../../core/broadcast/leader.js'
 import type { LeaderEffect } from '../../core/broadcast/leader-effects.js'
-import { defaultBacklogLimit } from '../../core/broadcast/hosted/leader-host.js'
 import { nextTurn } from '../../base/platform/clock.js'
 import type { Link, LinkListener } from '../../base/platform/peer-network.js'
 import { MarshallingError } from '../../core/wire/index.js'
 import { leaderPacket } from '../../core/wire/peer/leader-message-bytes.js'
 import { detectNonServer } from '../../core/wire/foreign-protocol.js'
 import { readLearnerMessage } from '../../core/wire/peer/learner-message-bytes.js'
-import type { LeaderMessage } from '../../core/wire/peer/quorum-message.js'
-import { QuorumPacketStream } from '../../core/wire/peer/quorum-packet.js'
+import type { LeaderMessage, LearnerMessage } from '../../core/wire/peer/quorum-message.js'
+import { leastIdentity, QuorumPacketStream } from '../../core/wire/peer/quorum-packet.js'
 import type { AckSample } from '../metrics/ack-sample.js'
 import { LearnerTraffic } from './learner-view.js'
 import type { RoleParts } from './role.js'
+import type { Limits } from '../limits.js'
+import { Pieces } from '../replication/pieces.js'
+import type { RoleBytes } from './held-bytes.js'
+import { RequestBrake } from './request-brake.js'
+import { SessionReports, sessionsPerPing } from './session-reports.js'
 
 /** Unsent bytes of a snapshot above which its stream pauses. */
-const snapshotAhead = 1 << 20
+const snapshotAhead = ({ snapshotPiece }: Limits): number => 4 * snapshotPiece
+/** Bytes that a learner may be behind before writes wait for it. */
+const learnerLag = ({ proposals }: Limits): number => 2 * proposals
+/** Bytes of a learner's waiting requests above which its connection pauses. A learner with the same limits stays below. */
+const forwardedAhead = ({ requests }: Limits): number => 3 * requests
+
+interface LinksHost {
+  /** Ends an input: sends the replies to clients. */
+  flush(): void
+  /** Bytes of a learner's requests that wait for a zxid. */
+  forwardedBy(sid: bigint): number
+}
 
 interface LearnerLink {
   readonly link: Link
@@ -25,6 +40,13 @@ interface LearnerLink {
   readonly traffic: LearnerTraffic
   /** -1 until the learner has identified itself. */
   sid: bigint
+  readonly pieces: Pieces
+  readonly brake: RequestBrake
+  readonly reports: SessionReports
+  /** Whether the leader doesn't read it, for reasons of its own. */
+  isPaused: boolean
+  /** Continues a snapshot that waits for the connection. */
+  resumeSnapshot: (() => void) | undefined
 }
 
 export class LearnerLinks {
@@ -36,14 +58,53 @@ export class LearnerLinks {
   /** The last message in bytes: a proposal goes to all followers. */
   private encoded: { readonly message: LeaderMessage; readonly bytes: Buffer } | undefined
 
-  /** @param flush sends the replies to clients */
   constructor(
     private readonly parts: RoleParts,
     private readonly leader: Leader,
     private readonly loop: EffectLoop<LeaderEffect>,
     private readonly acks: AckSample,
-    private readonly flush: () => void,
+    private readonly host: LinksHost,
   ) {}
+
+  /** BROADCAST-69: whether writes have to wait for a learner. */
+  get isCongested(): boolean {
+    const limit = learnerLag(this.parts.limits)
+    for (const [id, { link }] of this.links) if (this.leader.waitsFor(id, link.unsent, limit)) return true
+    return false
+  }
+
+  /** SESSION-56: the time up to which each learner's clients are known to be silent. */
+  get delayedReports(): ReadonlyMap<bigint, number> {
+    const delayed = [...this.links.values()].filter(
+      ({ sid, reports }) => sid >= 0n && reports.heardUntil < Infinity,
+    )
+    return new Map(delayed.map(({ sid, reports }) => [sid, reports.heardUntil]))
+  }
+
+  get heldBytes(): Pick<RoleBytes, 'backlog' | 'unread'> {
+    const links = [...this.links]
+    return {
+      backlog: Math.max(0, ...links.map(([id, { link }]) => link.unsent + this.leader.queuedFor(id))),
+      unread: Math.max(0, ...links.map(([, { stream }]) => stream.incomplete)),
+    }
+  }
+
+  tick(): void {
+    const now = this.parts.clock.steady()
+    for (const [id, { link, brake, reports, isPaused, resumeSnapshot }] of this.links) {
+      if (isPaused) this.leader.progress(id) // WIRE-86
+      reports.tick(now, isPaused || link.unsent > 0)
+      brake.tick()
+      resumeSnapshot?.()
+    }
+    this.readOn()
+  }
+
+  /** Reads the paused connections again, as far as their requests have room. */
+  readOn(): void {
+    for (const { isPaused, brake, pieces } of this.links.values())
+      if (!brake.isOn() && isPaused) pieces.request()
+  }
 
   sidOf(id: number): bigint {
     return this.links.get(id)?.sid ?? -1n
@@ -55,9 +116,20 @@ export class LearnerLinks {
 
   accept(link: Link): LinkListener {
     const id = this.nextId++
-    const stream = new QuorumPacketStream(this.parts.packetLimit)
-    const traffic = new LearnerTraffic(link, this.parts.clock.now())
-    this.links.set(id, { link, stream, traffic, sid: -1n })
+    const { clock, config, limits } = this.parts
+    const accepted: LearnerLink = {
+      link,
+      // Apache's learners forward any number of identities, so only their bytes are limited.
+      stream: new QuorumPacketStream(limits.packet, Math.floor(limits.packet / leastIdentity)),
+      traffic: new LearnerTraffic(link, clock.now()),
+      sid: -1n,
+      pieces: new Pieces(clock, limits.pieceMs, () => this.takePackets(id, accepted)),
+      brake: new RequestBrake(forwardedAhead(limits), () => this.host.forwardedBy(accepted.sid)),
+      reports: new SessionReports(config.tickTime, clock.steady()),
+      isPaused: false,
+      resumeSnapshot: undefined,
+    }
+    this.links.set(id, accepted)
     this.loop.run(() => this.leader.connected(id))
     let isNew = true
     return {
@@ -67,7 +139,10 @@ export class LearnerLinks {
         if (mismatch === undefined) this.receive(id, bytes)
         else this.refuse(id, mismatch)
       },
-      drained: () => {},
+      drained: () => {
+        accepted.resumeSnapshot?.()
+        this.host.flush()
+      },
       ended: (why = 'closed by the other side') => {
         const { sid } = this.links.get(id) ?? {}
         if (sid !== undefined) {
@@ -76,8 +151,9 @@ export class LearnerLinks {
           this.log(link, sid, `connection of ${learner} ended: ${why}`)
         }
         if (this.links.delete(id)) this.loop.run(() => this.leader.disconnected(id))
+        accepted.resumeSnapshot?.()
         if (this.ending.delete(link) && this.ending.size === 0) this.onEnded?.()
-        this.flush()
+        this.host.flush()
       },
     }
   }
@@ -90,7 +166,7 @@ export class LearnerLinks {
     learner.link.send(this.encoded.bytes)
     learner.traffic.sends(message)
     const { unsent } = learner.link
-    if (unsent > defaultBacklogLimit) this.loop.run(() => this.leader.backlog(id, unsent))
+    if (unsent > this.parts.limits.learnerBacklog) this.loop.run(() => this.leader.backlog(id, unsent))
   }
 
   close(id: number, why: string): void {
@@ -106,6 +182,7 @@ export class LearnerLinks {
     if (learner === undefined) return
     this.forget(id, learner, why)
     this.ending.add(learner.link)
+    learner.link.resume() // to see the learner close it
     learner.link.end()
   }
 
@@ -134,12 +211,14 @@ export class LearnerLinks {
       const learner = this.links.get(id)
       if (learner === undefined) return
       learner.link.send(chunk)
-      do await nextTurn(this.parts.clock)
-      while (learner.link.unsent > snapshotAhead && this.links.has(id))
+      await nextTurn(this.parts.clock)
+      while (learner.link.unsent > snapshotAhead(this.parts.limits) && this.links.has(id))
+        await new Promise<void>((resolve) => (learner.resumeSnapshot = resolve))
+      learner.resumeSnapshot = undefined
       this.leader.progress(id)
     }
     this.loop.run(() => this.leader.snapshotSent(id))
-    this.flush()
+    this.host.flush()
   }
 
   private forget(id: number, { link, sid }: LearnerLink, why: string): void {
@@ -151,23 +230,38 @@ export class LearnerLinks {
   private receive(id: number, bytes: Buffer): void {
     const learner = this.links.get(id)
     if (learner === undefined) return
+    learner.stream.push(bytes)
+    learner.reports.heard()
+    this.takePackets(id, learner)
+  }
+
+  private takePackets(id: number, learner: LearnerLink): void {
+    const { link, stream, brake, pieces } = learner
     try {
-      learner.stream.push(bytes)
-      for (;;) {
-        const packet = learner.stream.next()
-        if (packet === undefined || !this.links.has(id)) break
-        const message = readLearnerMessage(packet)
-        if ('sid' in message) learner.sid = message.sid
-        else if (message.type === 'ACK') this.acks.acknowledged(learner.sid, message.zxid)
-        learner.traffic.receives(message)
-        this.loop.run(() => this.leader.received(id, message))
+      while (this.links.has(id) && stream.mayHavePacket && !brake.isOn() && pieces.mayStep()) {
+        const packet = stream.next()
+        if (packet !== undefined) this.take(id, learner, readLearnerMessage(packet))
       }
     } catch (error) {
       // An internal error may have left a change half done.
       if (!(error instanceof MarshallingError)) this.parts.fail(error)
       else this.refuse(id, error.message)
     }
-    this.flush()
+    learner.isPaused = this.links.has(id) && stream.mayHavePacket
+    if (learner.isPaused) link.pause()
+    else link.resume()
+    this.host.flush()
+  }
+
+  private take(id: number, learner: LearnerLink, message: LearnerMessage): void {
+    const { clock, limits } = this.parts
+    if ('sid' in message) learner.sid = message.sid
+    else if (message.type === 'ACK') this.acks.acknowledged(learner.sid, message.zxid)
+    // The rest of a report follows a full PING.
+    else if (message.type === 'PING' && message.touched.length !== sessionsPerPing(limits))
+      learner.reports.reported(clock.steady())
+    learner.traffic.receives(message)
+    this.loop.run(() => this.leader.received(id, message))
   }
 
   private refuse(id: number, why: string): void {

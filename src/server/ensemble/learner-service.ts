@@ -12,6 +12,10 @@ import { type Family, gauge } from '../metrics/family.js'
 import { LearnerReplication } from '../replication/learner-replication.js'
 import { LeaderLink, type LeaderListener } from './leader-link.js'
 import type { Role, RoleParts } from './role.js'
+import type { RoleBytes } from './held-bytes.js'
+
+/** A leader sends a PING every half tick. */
+const pingOverdueTicks = 0.75
 
 export class LearnerService implements Role, LeaderListener {
   readonly name: 'following' | 'observing'
@@ -21,6 +25,8 @@ export class LearnerService implements Role, LeaderListener {
   private readonly link: LeaderLink
   private readonly loop = new EffectLoop<LearnerEffect>((effect) => this.do(effect))
   private readonly began: number
+  /** When it reports its clients' activity, if no PING has asked for it by then (`Clock.elapsed`). */
+  private reportDue = Infinity
   /** ENSEMBLE-60: why the role ends once its clients' writes are answered. */
   private retiring: string | undefined
 
@@ -61,6 +67,10 @@ export class LearnerService implements Role, LeaderListener {
     return this.name === 'observing' ? [gauge('observer_master_id', Number(this.leader), 'Its leader')] : []
   }
 
+  get heldBytes(): RoleBytes {
+    return { proposals: this.learner.keptBytes, forwarded: 0, ...this.link.heldBytes }
+  }
+
   async start(): Promise<void> {
     if (this.keepsLog) await this.parts.data.closeGap()
     const failure = await this.link.connect()
@@ -69,6 +79,12 @@ export class LearnerService implements Role, LeaderListener {
 
   /** Without a connection only `start` has a timeout: a leader that was never connected isn't silent. */
   tick(now: number): void {
+    if (this.learner.isServing) {
+      // WIRE-86: the leader's PING may wait behind other packets, or behind this server's own snapshot.
+      if (now >= this.reportDue) this.report(0.5)
+      if (this.parts.data.directory.isSnapshotBehind) this.learner.progress()
+      this.link.readOn()
+    }
     if (this.link.isOpen) this.loop.run(() => this.learner.tick(now))
     this.flush()
   }
@@ -107,7 +123,8 @@ export class LearnerService implements Role, LeaderListener {
         if (effect.message.type === 'ACK') data.mustBeOnDisk(effect.message.zxid)
         return link.send(effect.message)
       case 'ANSWER_PING':
-        return link.send({ type: 'PING', touched: this.takeTouched() })
+        parts.trace?.learnerSent({ type: 'PING', touched: [] })
+        return this.report(pingOverdueTicks)
       case 'WRITE_ACCEPTED_EPOCH':
         return this.durably(data.epochs.writeAccepted(effect.epoch), { type: 'ACCEPTED_EPOCH_WRITTEN' })
       case 'WRITE_CURRENT_EPOCH':
@@ -187,6 +204,14 @@ export class LearnerService implements Role, LeaderListener {
     this.parts.logger.info({ epoch, leader: String(this.leader) }, `${this.name}: up to date`)
     this.parts.established(epoch)
     this.core = this.parts.serve(() => this.replication)
+    this.reportDue = clock.elapsed() + pingOverdueTicks * this.parts.config.tickTime
+  }
+
+  /** BROADCAST-59 @param ticks until the next report is due */
+  private report(ticks: number): void {
+    const { clock, config } = this.parts
+    this.reportDue = clock.elapsed() + ticks * config.tickTime
+    this.link.report(this.takeTouched())
   }
 
   private takeTouched(): readonly TouchedSession[] {

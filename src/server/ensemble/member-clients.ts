@@ -86,10 +86,9 @@ export class MemberClients implements ClientPorts {
     this.readOnly = undefined // SERVICE-84
   }
 
-  /** Time has passed for clients that no role serves. */
+  /** Time has passed for clients that wait for a leader. */
   tick(): void {
     this.notServing.tick(this.outside.clock.elapsed())
-    this.readOnly?.tick()
   }
 
   /** The server stops. */

@@ -51,7 +51,6 @@ export class MemberData {
 
   constructor(private readonly options: MemberDataOptions) {
     const { outside, config } = options
-    this.committedLog = new CommittedLog(config.commitLogCount)
     this.directory = new DataDirectory({
       ...options,
       onLogged: (zxid) => {
@@ -61,6 +60,7 @@ export class MemberData {
         if (this.entries !== undefined) this.directory.snapshots.consider(this.directory.log)
       },
     })
+    this.committedLog = new CommittedLog(config.commitLogCount, this.directory.limits.committedLog)
     this.epochs = new EpochFiles(outside.disk, this.directory.folders.snapshots)
   }
 
@@ -155,7 +155,7 @@ export class MemberData {
 
   /** The tree as a stream for a learner. */
   snapshotChunks(): Generator<Buffer> {
-    return writeSnapshotStream(this.tree, this.sessionEntries())
+    return writeSnapshotStream(this.tree, this.sessionEntries(), this.directory.snapshotMemory)
   }
 
   /** BROADCAST-34: transactions of the log on disk, if sending them is faster than a snapshot. */
@@ -163,7 +163,8 @@ export class MemberData {
     const { snapshotSizeFactor: share } = this.options.config
     if (share < 0) return []
     const limit = share === 0 ? Infinity : Math.max(smallLog, this.tree.approximateDataSize * share)
-    return readLogFrom(this.options.outside.disk, this.directory.folders, zxid, before, limit)
+    const { folders, limits } = this.directory
+    return readLogFrom(this.options.outside.disk, folders, zxid, before, limit, limits.committedLog)
   }
 
   /** BROADCAST-41: truncates the log, and reloads the rest. */
@@ -193,9 +194,8 @@ export class MemberData {
    * (BROADCAST-64).
    */
   beginSnapshot(zxid: Zxid): SnapshotIntake {
-    const { juteMaxBuffer } = this.options.config
     this.beginEmpty()
-    return new SnapshotIntake(zxid, this.directory.treeOptions, 2 * juteMaxBuffer)
+    return new SnapshotIntake(zxid, this.directory.treeOptions, this.directory.limits.packet)
   }
 
   /** Replaces the tree in memory by the received snapshot. */

@@ -41,6 +41,8 @@ export class MemberTrace {
   private closed: number[] = []
   /** The members that the leader has proposed in the current step. */
   private proposed: Plain | undefined
+  /** Where the committed log begins, if the leader has chosen a snapshot in the current step. */
+  private log: Plain | undefined
 
   /** @param clients traces requests and replies too; absent if they aren't needed */
   constructor(
@@ -114,14 +116,19 @@ export class MemberTrace {
     this.proposed = membersIn(newConfiguration(transaction))
   }
 
+  /** BROADCAST-16: the committed log may be shorter than its count allows. @param committedFrom its first zxid */
+  leaderChoseSnapshot(committedFrom: Zxid): void {
+    this.log = { committedFrom }
+  }
+
   leaderClosed(connection: number): void {
     this.closed.push(connection)
   }
 
   leaderStep(event: LeaderEvent, before: string, after: string): void {
-    const vars = { sent: this.sent.leader.splice(0), closed: this.closed.splice(0) }
+    const vars = { sent: this.sent.leader.splice(0), closed: this.closed.splice(0), ...this.log }
     const input = event.type === 'PROPOSE' ? { type: event.type, ...this.proposed } : leaderInput(event)
-    this.proposed = undefined
+    this.proposed = this.log = undefined
     this.trace('leader', input, { before, after, vars })
   }
 

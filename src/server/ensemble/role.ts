@@ -18,6 +18,8 @@ import type { LearnerView } from './learner-view.js'
 import type { MemberData } from './member-data.js'
 import type { MemberTrace } from './member-trace.js'
 import type { PeerAddress, PeerNetwork } from '../../base/platform/peer-network.js'
+import type { Limits } from '../limits.js'
+import type { RoleBytes } from './held-bytes.js'
 
 /** The ensemble as a role needs it. */
 export interface Membership {
@@ -68,8 +70,7 @@ export interface RoleParts {
   readonly data: MemberData
   readonly metrics: QuorumMetrics
   readonly aheadOfLeader: AheadOfLeader
-  /** Bytes that a packet may have. */
-  readonly packetLimit: number
+  readonly limits: Limits
   /** Clients are served from now on, with this replication. */
   serve(replicate: (proposer: ProposerParts) => Replication): ServerCore
   /** The leader's epoch is this server's (ELECTION-58). */
@@ -95,6 +96,7 @@ export interface Role {
   readonly proposalSizes?: Sizes
   /** Its learners, if it leads. */
   readonly learners?: readonly LearnerView[]
+  readonly heldBytes: RoleBytes
   start(): Promise<void>
   /** Time has passed. @param now milliseconds of a monotonic clock */
   tick(now: number): void

@@ -19,12 +19,24 @@ export function forwardedSession({ sessionId, body }: Forwarded): { sessionId: S
   return { sessionId, timeout: new JuteReader(body).int() }
 }
 
-/**
- * A write of a learner's client. A record that can't be read is answered as one of an own client's is (WIRE-42).
- * Throws a MarshallingError for an operation that is no write: a learner doesn't forward it.
- */
-export function forwardedWrite({ sessionId, cxid, op, body, identities }: Forwarded): Write {
+/** Throws a MarshallingError for an operation that is no write: a learner doesn't forward it. */
+export function checkForwarded({ op }: Forwarded): void {
   if (kindOf(op) !== Kind.write) throw new MarshallingError(0, 'the operation of a write', String(op))
+}
+
+/** Bytes of a request's xid and type. */
+export const requestHeadSize = 8
+
+/** Roughly the bytes of a request with its identities. */
+export function forwardedSize({ body, identities }: Forwarded): number {
+  return identities.reduce(
+    (sum, { scheme, id }) => sum + 8 + scheme.length + id.length,
+    requestHeadSize + body.length,
+  )
+}
+
+/** A write of a learner's client. A record that can't be read is answered as one of an own client's is (WIRE-42). */
+export function forwardedWrite({ sessionId, cxid, op, body, identities }: Forwarded): Write {
   const { request, malformed } = read(op, body)
   return { sessionId, xid: cxid, type: op, identities, request, malformed }
 }

@@ -2,19 +2,30 @@
  * Replication of a leader: proposes its own clients' writes and those that learners forward, in one order (BROADCAST-50,
  * BROADCAST-51).
  */
-import { OpCode, type SessionId, type Zxid } from '../../../spec/vocabulary/index.js'
-import type { WriteRequest } from '../../core/tree/prepare.js'
+import { ErrorCode, OpCode, type SessionId } from '../../../spec/vocabulary/index.js'
+import { Fifo } from '../../base/collections/fifo.js'
 import type { Transaction } from '../../core/tree/txn.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import type { LearnerMessage } from '../../core/wire/peer/quorum-message.js'
 import type { Client, Pending } from '../pipeline/session-order.js'
-import { forwardedSession, forwardedWrite } from './forwarded-request.js'
-import { Proposer, type ProposerParts } from './proposer.js'
-import type { Committed, Decision, Origin, OwnOrigin, Replication } from './replication.js'
+import {
+  checkForwarded,
+  forwardedSession,
+  forwardedSize,
+  forwardedWrite,
+  requestHeadSize,
+} from './forwarded-request.js'
+import { type Build, OrderingReplication } from './ordering-replication.js'
+import type { Entry, Pacing } from './proposal-window.js'
+import type { ProposerParts } from './proposer.js'
+import type { Committed, Decision, Origin, Replication } from './replication.js'
 
 /** The leader's functions for the replication (`src/core/broadcast`). */
 interface Proposing {
-  /** Proposes the result of `build`, which is not called if there is no next zxid or this server no longer leads. */
-  propose(build: (zxid: Zxid) => Transaction): void
+  /** Runs an action between two steps of the leader, now or after the current one. Only such actions call the other functions. */
+  betweenSteps(action: () => void): void
+  /** Proposes the result of `build` at once. It is not called if there is no next zxid or this server no longer leads. */
+  propose(build: Build): void
   /** `LeaderReplication.synced` is to be called once all current proposals are committed. */
   sync(): void
 }
@@ -23,45 +34,39 @@ type Request = Extract<LearnerMessage, { type: 'REQUEST' }>
 
 const elsewhere: Origin = { cause: 'elsewhere' }
 
-export class LeaderReplication implements Replication {
-  readonly leads = true
-  proposedCount = 0
-  private readonly proposer: Proposer
+export class LeaderReplication extends OrderingReplication implements Replication {
   /** The origins of uncommitted proposals, oldest first. */
-  private readonly origins: Origin[] = []
+  private readonly origins = new Fifo<Origin>()
   /** Oldest first. */
-  private readonly syncs: Pending[] = []
+  private readonly syncs = new Fifo<Pending>()
+  /** The number of entries that wait for the end of the leader's step. */
+  private arriving = 0
+  private isRetiring = false
 
   constructor(
     private readonly leader: Proposing,
-    private readonly parts: ProposerParts,
+    parts: ProposerParts,
+    pacing?: Pacing,
   ) {
-    this.proposer = new Proposer(parts)
+    super(parts, pacing)
   }
 
   get outstanding(): number {
-    return this.origins.length
+    return this.arriving + this.window.waiting + this.origins.length
   }
 
-  propose(pending: Pending): void {
-    this.enter({ cause: 'request', pending }, (zxid) => this.proposer.write(pending, zxid))
+  override propose(pending: Pending): void {
+    if (!this.isRetiring) super.propose(pending)
   }
 
-  proposeSession(connection: Client): void {
-    const { sessionId, timeout } = connection
-    this.parts.sessions.claim(sessionId, this.parts.sid)
-    this.enter({ cause: 'createSession', connection }, (zxid) =>
-      this.proposer.session(sessionId, timeout, zxid),
-    )
+  override proposeSession(connection: Client): void {
+    this.parts.sessions.claim(connection.sessionId, this.parts.sid)
+    super.proposeSession(connection)
   }
 
   proposeGlobal(sessionId: SessionId, timeout: number): void {
     this.parts.sessions.claim(sessionId, this.parts.sid)
-    this.enter(elsewhere, (zxid) => this.proposer.session(sessionId, timeout, zxid))
-  }
-
-  proposeOwn(origin: OwnOrigin, request: WriteRequest, sessionId: SessionId): void {
-    this.enter(origin, (zxid) => this.proposer.own(request, sessionId, zxid))
+    this.offerSession(elsewhere, sessionId, timeout)
   }
 
   /** BROADCAST-50: proposes a write of a learner's client. Throws a MarshallingError for an invalid one. */
@@ -71,11 +76,19 @@ export class LeaderReplication implements Replication {
       const { sessionId, timeout } = forwardedSession(message)
       sessions.admit(sessionId, timeout, now())
       sessions.claim(sessionId, sid) // SESSION-50
-      this.enter(elsewhere, (zxid) => this.proposer.session(sessionId, timeout, zxid))
-    } else {
-      const write = forwardedWrite(message)
-      this.enter(elsewhere, (zxid) => this.proposer.write(write, zxid, sid))
-    }
+      this.offerSession(elsewhere, sessionId, timeout)
+    } else if (!this.isRetiring) this.offerForwarded(sid, message)
+  }
+
+  /** ANSWERS-21: calls back when a learner's `sync` has its turn, after the earlier writes of its session. */
+  requestSync(from: bigint, sessionId: SessionId, sync: () => void): void {
+    this.offer({ kind: 'sync', sessionId, size: requestHeadSize, from, take: withoutProposal(sync) })
+  }
+
+  /** ENSEMBLE-61: takes no more writes, and calls back when all earlier ones are proposed. */
+  retire(then: () => void): void {
+    this.offer({ kind: 'end', sessionId: 0n, size: 0, from: undefined, take: withoutProposal(then) })
+    this.isRetiring = true
   }
 
   /** SESSION-50, SESSION-54: the server that it was on before is its owner no longer. */
@@ -94,14 +107,19 @@ export class LeaderReplication implements Replication {
 
   /** ENSEMBLE-10: a transaction is committed, and its client is answered. They arrive in the order of the proposals. */
   committed(transaction: Transaction): readonly Committed[] {
+    this.window.shrinkTo(this.origins.length - 1)
     return [{ type: 'COMMITTED', transaction, origin: this.origins.shift()! }]
   }
 
   /** SERVICE-33, ANSWERS-21: waits for all outstanding proposals. */
   sync(pending: Pending): boolean {
-    if (this.outstanding === 0) return true
-    this.syncs.push(pending)
-    this.leader.sync()
+    const { sessionId, size } = pending
+    if (this.arriving + this.origins.length === 0 && !this.window.holds(sessionId)) return true
+    const take = withoutProposal(() => {
+      this.syncs.push(pending)
+      this.leader.sync()
+    })
+    this.offer({ kind: 'sync', sessionId, size, from: undefined, take })
     return false
   }
 
@@ -110,12 +128,55 @@ export class LeaderReplication implements Replication {
     return [{ type: 'SYNCED', pending: this.syncs.shift()! }]
   }
 
-  private enter(origin: Origin, make: (zxid: Zxid) => Transaction): void {
+  protected override offer(entry: Entry): void {
+    if (this.isRetiring) return
+    this.arriving++
+    this.leader.betweenSteps(() => {
+      this.arriving--
+      this.window.offer(entry)
+    })
+  }
+
+  protected enter(origin: Origin, build: Build): Transaction | undefined {
+    let transaction: Transaction | undefined
     this.leader.propose((zxid) => {
-      const transaction = make(zxid)
-      this.proposedCount++
+      transaction = build(zxid)
       this.origins.push(origin)
       return transaction
     })
+    return transaction
+  }
+
+  /** The request waits as bytes, which take less memory than its decoded parts. */
+  private offerForwarded(from: bigint, message: Request): void {
+    checkForwarded(message)
+    const { sessionId, op: type, identities } = message
+    const limit = this.pacing?.limits.learnerBacklog ?? Infinity
+    // A session with nothing in the pile is refused later than those that have made it.
+    const most = this.window.holds(sessionId) ? limit : limit * 1.25
+    if (type !== OpCode.closeSession && this.window.forwarded.of(from) > most)
+      return this.refuse(from, sessionId, message.cxid, limit)
+    const by = this.proposer.admit({ sessionId, type, identities }, from)
+    const take = () => this.order(elsewhere, (zxid) => this.proposer.write(forwardedWrite(message), by, zxid))
+    this.offer({ kind: 'write', sessionId, size: forwardedSize(message), from, take })
+  }
+
+  /** BROADCAST-50: only the error waits for the request's turn. */
+  private refuse(from: bigint, sessionId: SessionId, xid: number, limit: number): void {
+    this.parts.complain?.(
+      'many-forwarded',
+      { session: formatHex(sessionId), learner: String(from) },
+      `write refused: more than ${limit} bytes of requests from server ${from} wait for a zxid`,
+    )
+    const take = () =>
+      this.order(elsewhere, (zxid) => this.proposer.error(sessionId, xid, ErrorCode.ThrottledOp, zxid))
+    this.offer({ kind: 'write', sessionId, size: requestHeadSize, from, take })
+  }
+}
+
+function withoutProposal(action: () => void): Entry['take'] {
+  return () => {
+    action()
+    return 0
   }
 }

@@ -2,49 +2,31 @@
  * Replication of a standalone server: a write is final once its log record is on disk. Writes that arrive during a sync share
  * the next one.
  */
-import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
-import type { WriteRequest } from '../../core/tree/prepare.js'
+import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import type { Journal } from '../effects.js'
-import type { Client, Pending } from '../pipeline/session-order.js'
-import { Proposer, type ProposerParts } from './proposer.js'
-import type { Committed, Origin, OwnOrigin, Replication } from './replication.js'
+import { type Build, OrderingReplication } from './ordering-replication.js'
+import type { Pacing } from './proposal-window.js'
+import type { ProposerParts } from './proposer.js'
+import type { Committed, Origin, Replication } from './replication.js'
 
-export class LocalReplication implements Replication {
-  readonly leads = true
-  proposedCount = 0
+export class LocalReplication extends OrderingReplication implements Replication {
   /** The last assigned zxid. */
   private proposed: Zxid
-  private readonly proposer: Proposer
   /** Writes whose records are not on disk yet. */
   private readonly proposals: Committed[] = []
 
   constructor(
     private readonly journal: Journal,
     parts: ProposerParts,
+    pacing?: Pacing,
   ) {
-    this.proposer = new Proposer(parts)
+    super(parts, pacing)
     this.proposed = parts.state.tree.lastProcessedZxid
   }
 
   get outstanding(): number {
-    return this.proposals.length
-  }
-
-  propose(pending: Pending): void {
-    this.log(this.proposer.write(pending, ++this.proposed), { cause: 'request', pending })
-  }
-
-  proposeSession(connection: Client): void {
-    const { sessionId, timeout } = connection
-    this.log(this.proposer.session(sessionId, timeout, ++this.proposed), {
-      cause: 'createSession',
-      connection,
-    })
-  }
-
-  proposeOwn(origin: OwnOrigin, request: WriteRequest, sessionId: SessionId): void {
-    this.log(this.proposer.own(request, sessionId, ++this.proposed), origin)
+    return this.proposals.length + this.window.waiting
   }
 
   /** SERVICE-33: a standalone server has applied all writes that were final before. */
@@ -57,12 +39,15 @@ export class LocalReplication implements Replication {
     if (zxid > this.proposed) throw new Error(`the log is said to have ${zxid}, which was not proposed`)
     let done = 0
     while (done < this.proposals.length && this.proposals[done]!.transaction.header.zxid <= zxid) done++
-    return this.proposals.splice(0, done)
+    const final = this.proposals.splice(0, done)
+    this.window.shrinkTo(this.proposals.length)
+    return final
   }
 
-  private log(transaction: Transaction, origin: Origin): void {
-    this.proposedCount++
+  protected enter(origin: Origin, build: Build): Transaction {
+    const transaction = build(++this.proposed)
     this.proposals.push({ type: 'COMMITTED', transaction, origin })
     this.journal.append(transaction)
+    return transaction
   }
 }

@@ -1,14 +1,15 @@
 /** Creates the transactions of writes, on the server that orders them. */
 import { ErrorCode, OpCode, type Request, type SessionId, type Zxid } from '../../../spec/vocabulary/index.js'
 import type { SessionTracker } from '../../core/session/session-tracker.js'
-import type { Asker } from '../../core/tree/evaluate-read.js'
-import type { Place, WriteRequest } from '../../core/tree/prepare.js'
+import type { Requester } from '../../core/tree/operations.js'
+import { type Place, tooLongTxn, type WriteRequest } from '../../core/tree/prepare.js'
 import type { Transaction, Txn } from '../../core/tree/txn.js'
 import { configText, type EnsembleConfig } from '../config/ensemble-config.js'
 import type { ReconfigRequest } from '../config/next-configuration.js'
 import type { Database } from '../database.js'
 import type { Write } from '../pipeline/write.js'
 import { acceptedConfiguration, type Reconfiguration } from './reconfiguration.js'
+import { formatHex } from '../../core/tree/zxid.js'
 
 export interface ProposerParts {
   readonly state: Database
@@ -22,38 +23,43 @@ export interface ProposerParts {
   readonly reconfiguration?: Reconfiguration | undefined
   /** This server's own. */
   readonly sid: bigint
-}
-
-/** The sender of a write. */
-interface Writer extends Asker {
-  /** The sid of the server that its client is connected to. */
-  readonly through: bigint
-  /** The error for a local session that creates an ephemeral znode; SessionExpired by default. */
-  readonly localErr?: number | undefined
+  /** Logs a refusal, unless there were many of its kind. */
+  readonly complain?: (kind: string, fields: Readonly<Record<string, unknown>>, message: string) => void
 }
 
 export class Proposer {
   constructor(private readonly parts: ProposerParts) {}
 
-  /**
-   * SERVICE-20, SERVICE-23: a write gets its zxid when it is proposed, even if it fails. `through`: the server of its
-   * client.
-   */
-  write(
-    { sessionId, xid, type, identities, request, malformed, localErr }: Write,
-    zxid: Zxid,
+  /** Checks the session of a write that has arrived. @param through the server of its client */
+  admit(
+    {
+      sessionId,
+      type,
+      identities,
+      localErr = ErrorCode.SessionExpired,
+    }: Pick<Write, 'sessionId' | 'type' | 'identities' | 'localErr'>,
     through = this.parts.sid,
-  ): Transaction {
-    const refusal = request === undefined ? malformed!.err : this.refusalOf(request)
-    const by = { sessionId, identities, through, localErr }
-    const place = this.place(zxid, xid)
-    let transaction: Transaction
-    if (refusal !== undefined)
-      transaction = this.transaction(sessionId, zxid, xid, OpCode.error, { op: 'error', err: refusal })
-    else if (request?.op === 'reconfig') transaction = this.reconfig(request, by, place)
-    else transaction = this.prepare(request as WriteRequest, by, place)
+  ): Requester {
+    const { sessions } = this.parts
+    const sessionErr = sessions.check(sessionId, through) // SERVICE-58, SESSION-35, SESSION-51
+    const isGlobal = sessions.local === undefined || sessions.has(sessionId)
+    const ownerErr = isGlobal ? undefined : localErr // SESSION-97, SESSION-99
     if (type === OpCode.closeSession) this.parts.sessions.close(sessionId) // SESSION-60
-    return transaction
+    return { sessionId, identities, sessionErr, ownerErr }
+  }
+
+  /** SERVICE-20, SERVICE-23: a write gets its zxid when it is proposed, even if it fails. */
+  write({ sessionId, xid, request, malformed }: Write, by: Requester, zxid: Zxid): Transaction {
+    const refusal = request === undefined ? malformed!.err : this.refusalOf(request)
+    if (refusal !== undefined) return this.error(sessionId, xid, refusal, zxid)
+    const place = this.place(zxid, xid)
+    if (request?.op === 'reconfig') return this.reconfig(request, by, place)
+    return this.prepare(request as WriteRequest, by, place)
+  }
+
+  /** A write that fails without a look at the tree. */
+  error(sessionId: SessionId, xid: number, err: number, zxid: Zxid): Transaction {
+    return this.transaction(sessionId, zxid, xid, OpCode.error, { op: 'error', err })
   }
 
   /** A new session's creation. */
@@ -63,18 +69,21 @@ export class Proposer {
 
   /** A write of the server itself: the end of an expired session, or the deletion of a container. */
   own(request: WriteRequest, sessionId: SessionId, zxid: Zxid): Transaction {
-    const by = { sessionId, identities: [], through: this.parts.sid }
+    const by = { sessionId, identities: [], sessionErr: ErrorCode.Ok }
     return this.prepare(request, by, this.place(zxid, 0))
   }
 
   /** On top of all committed and proposed transactions. */
-  private prepare(request: WriteRequest, by: Writer, place: Place): Transaction {
-    const { sessions, state } = this.parts
-    const { sessionId, identities, through, localErr = ErrorCode.SessionExpired } = by
-    const sessionErr = sessions.check(sessionId, through) // SERVICE-58, SESSION-35, SESSION-51
-    const isGlobal = sessions.local === undefined || sessions.has(sessionId)
-    const ownerErr = isGlobal ? undefined : localErr // SESSION-97, SESSION-99
-    return state.preparer.prepare(request, { sessionId, identities, sessionErr, ownerErr }, place)
+  private prepare(request: WriteRequest, by: Requester, place: Place): Transaction {
+    const { preparer } = this.parts.state
+    const transaction = preparer.prepare(request, by, place)
+    if (transaction.txn === tooLongTxn)
+      this.parts.complain?.(
+        'long-transaction',
+        { session: formatHex(by.sessionId), identities: by.identities.length },
+        `${request.op} refused: its transaction would exceed ${preparer.options.transactionBytes} bytes (derived from jute.maxbuffer)`,
+      )
+    return transaction
   }
 
   /** Requests that clients may not send. */
@@ -90,7 +99,7 @@ export class Proposer {
     }
   }
 
-  private reconfig(request: ReconfigRequest, by: Writer, place: Place): Transaction {
+  private reconfig(request: ReconfigRequest, by: Requester, place: Place): Transaction {
     const { reconfiguration } = this.parts
     let next: EnsembleConfig | undefined
     const configure = (): Buffer | number => {

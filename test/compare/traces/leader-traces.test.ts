@@ -107,6 +107,21 @@ test('BROADCAST-34: a leader may send its log on disk before the committed log, 
   t.regex((await before([history + 8n])) ?? '', /^BROADCAST-34: .*sent DIFF .*; due: SNAP/)
 })
 
+test('BROADCAST-16: a leader may send a snapshot for transactions that it has dropped from its committed log', async (t) => {
+  const keeping = (committedFrom: bigint) =>
+    ruleOf((leader, trace) => {
+      const zxid = history + 1n
+      trace.leaderBegins({ acceptedEpoch: 1, currentEpoch: 1, lastZxid: zxid }, [history, zxid])
+      leader.discover()
+      trace.leaderChoseSnapshot(committedFrom)
+      const message = { type: 'ACKEPOCH', currentEpoch: 1, lastZxid: history } as const
+      const event = { type: 'ACKEPOCH', learner: { id: 1 }, message } as never
+      leader.turn(event, 'synchronization.writingEpoch', [1, { type: 'SNAP', zxid }])
+    })
+  t.is(await keeping(history + 1n), undefined)
+  t.regex((await keeping(history)) ?? '', /sent SNAP .*; due: DIFF/)
+})
+
 test('BROADCAST-27: a leader closes the connection of a learner that is ahead of it, and of no other', async (t) => {
   const ahead = { type: 'ACKEPOCH', currentEpoch: 1, lastZxid: history + 1n } as const
   const kept = await ruleOf((leader) => {

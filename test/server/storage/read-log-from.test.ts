@@ -7,6 +7,7 @@ import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { SimulatedDisk } from '../../../src/simulate/simulated-disk.js'
 import { readLogFrom } from '../../../src/server/storage/log/read-log-from.js'
 import type { Transaction } from '../../../src/core/tree/txn.js'
+import { weigh } from '../../../src/core/tree/txn-size.js'
 import { contentOf, CrashingDisk, writeDurably } from '../../support/crashing-disk.js'
 import { recordStarts } from '../../support/log-files.js'
 import {
@@ -120,6 +121,14 @@ test('BROADCAST-34: no more than the limit, counted from the first transaction o
   t.deepEqual(read(disk, 1n, 6n, 4 * size), [])
 })
 
+test('WIRE-84, WIRE-85: none if the transactions weigh too much, or begin too far into their file', (t) => {
+  const zxids = Array.from({ length: 90 }, (_, at) => BigInt(at + 1))
+  const disk = diskWith({ zxids, files: [zxids], zeros: 0, hasEmptyLog: false }, oneFolder, [])
+  const count = (zxid: Zxid, before: Zxid) =>
+    readLogFrom(disk, oneFolder, zxid, before, Infinity, 3 * weigh(creation(90n))).length
+  t.deepEqual([count(2n, 5n), count(2n, 6n), count(80n, 82n)], [3, 0, 0])
+})
+
 test('BROADCAST-34: a log is not read if its transactions exceed the limit whatever their size', (t) => {
   const disk = diskWith({ zxids: [1n], files: [[1n]], zeros: 0, hasEmptyLog: false }, oneFolder, [])
   disk.open = () => {
@@ -231,6 +240,10 @@ test('BROADCAST-34: a leader brings a learner up to date from its disk', (t) => 
   t.deepEqual(told(2n), ['DIFF', zxidAt(1, 3), zxids.slice(2)])
   t.deepEqual(told(3n), ['DIFF', zxidAt(1, 3), zxids.slice(3)])
   t.is(told(0n), 'SNAP')
+  t.is(
+    choose({ ...supply, host: { ...host, fitsPacket: ({ header }) => header.zxid !== 3n } }, 2n).type,
+    'SNAP',
+  )
   // A log of a later epoch can't truncate the learner's transactions of the older one.
   t.is(told(7n), 'SNAP')
   disk.remove('data/log.3')

@@ -72,8 +72,8 @@ export const peerMutants: readonly PeerMutant[] = [
   {
     id: 'observer-reports-no-sessions',
     file: 'src/server/ensemble/learner-service.ts',
-    find: 'touched: this.takeTouched()',
-    replace: 'touched: this.parts.members.isObserver ? [] : this.takeTouched()',
+    find: 'this.takeTouched()',
+    replace: 'this.parts.members.isObserver ? [] : this.takeTouched()',
     rules: ['BROADCAST-59'],
     only: 'an observer reports',
   },

@@ -15,7 +15,7 @@ export const replicationMutants: readonly Mutant[] = [
   {
     id: 'leader-answers-sync-at-once',
     file: 'src/server/replication/leader-replication.ts',
-    find: 'if (this.outstanding === 0)',
+    find: 'if (this.arriving + this.origins.length === 0 && !this.window.holds(sessionId))',
     replace: 'if (true)',
     rules: ['SERVICE-33'],
     tests,

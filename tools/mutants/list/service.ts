@@ -20,9 +20,9 @@ export const serviceMutants: readonly Mutant[] = [
   {
     id: 'failed-write-takes-no-zxid',
     file: 'src/server/replication/local-replication.ts',
-    find: 'this.proposedCount++;',
+    find: 'build(++this.proposed);',
     replace:
-      "this.proposedCount++;\n        if (transaction.txn.op === 'error')\n            this.proposed--;",
+      "build(++this.proposed);\n        if (transaction.txn.op === 'error')\n            this.proposed--;",
     rules: ['SERVICE-20'],
   },
   {

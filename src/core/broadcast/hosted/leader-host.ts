@@ -58,6 +58,8 @@ export interface LeaderHost extends RoleHost, OlderLog {
 export interface LeaderQueries extends OlderLog {
   /** The approximate size of a transaction on the wire, in bytes, for `backlogLimit`. */
   sizeOf?(transaction: Transaction): number
+  /** BROADCAST-34: whether a logged transaction fits a packet. All do by default. */
+  fitsPacket?(transaction: Transaction): boolean
   /** RECONFIGURATION-30: whether a server can lead by a configuration that is about to be active. */
   canLead?(sid: bigint, config: string): boolean
   /** Whether steps are traced. They have no STEPPED otherwise: most acknowledgements then have no effect at all. */
@@ -74,6 +76,11 @@ export interface LeaderOptions extends RoleOptions {
   readonly mostSnapshots?: number
   /** Bytes that may wait for one learner (BROADCAST-69). */
   readonly backlogLimit?: number
+  /**
+   * BROADCAST-69: for a host that delays writes while `LeaderCore.waitsFor` a learner. `backlogLimit` then applies only to a learner
+   * that serves, and has been silent for so many milliseconds.
+   */
+  readonly patience?: number
   /** The counter that no transaction gets: 0xffffffff where it is left out (BROADCAST-51). */
   readonly counterLimit?: bigint
 }

@@ -40,8 +40,8 @@ export interface QuorumPacket {
   readonly identities: readonly Id[]
 }
 
-/** Most identities that a packet may have. */
-const mostIdentities = 1024
+/** Bytes of the shortest identity: two lengths. */
+export const leastIdentity = 8
 /** Bytes of type, zxid and the data's length. */
 const headSize = 16
 
@@ -85,7 +85,10 @@ export class QuorumPacketStream {
   private needed = headSize
 
   /** @param limit bytes that a packet's data may have, and bytes that its identities may have together */
-  constructor(private readonly limit: number) {}
+  constructor(
+    private readonly limit: number,
+    private readonly mostIdentities = 1024,
+  ) {}
 
   /** Adds bytes, which the caller must not change afterwards. */
   push(bytes: Buffer): void {
@@ -108,8 +111,8 @@ export class QuorumPacketStream {
     const end = headSize + Math.max(length, 0)
     if (size < end + 4) return this.wait(end + 4)
     const count = words.getInt32(at + end)
-    if (count > mostIdentities)
-      throw new MarshallingError(end, `at most ${mostIdentities} identities`, String(count))
+    if (count > this.mostIdentities)
+      throw new MarshallingError(end, `at most ${this.mostIdentities} identities`, String(count))
     const identitiesEnd = this.endOfIdentities(end + 4, count)
     if (size < identitiesEnd) return this.wait(identitiesEnd)
     const identities = count > 0 ? readIdentities(bytes, at + end + 4, count) : noIdentities
@@ -120,6 +123,11 @@ export class QuorumPacketStream {
       data: length < 0 ? null : bytes.subarray(at + headSize, at + end),
       identities,
     }
+  }
+
+  /** Whether `next` may find a packet. */
+  get mayHavePacket(): boolean {
+    return this.size >= this.needed
   }
 
   /** Bytes of an incomplete packet. */

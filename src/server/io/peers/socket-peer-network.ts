@@ -67,13 +67,16 @@ class SocketLink implements Link {
   }
 
   private readonly uncork = (): void => {
-    this.writeGathered()
+    // Behind a backlog, short messages keep gathering: each buffer in a socket's queue costs far more than its bytes.
+    if (this.socket.writableLength <= 16 * short) this.writeGathered()
     this.isCorked = false
     this.socket.uncork()
   }
 
   private readonly written = (error?: Error | null): void => {
-    if (!error && this.unsent === 0) this.drained()
+    if (error || this.socket.writableLength > 0) return
+    if (this.gathered.position > 0) this.writeGathered()
+    else this.drained()
   }
 }
 

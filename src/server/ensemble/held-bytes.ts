@@ -1,0 +1,24 @@
+/** WIRE-84: the bytes in a member's queues for replication and files. Decoded transactions count by their weight. */
+
+export interface RoleBytes {
+  /** Transactions that are proposed and not applied: a leader's window, or what a learner keeps. */
+  readonly proposals: number
+  /** Requests of all learners that wait at their leader for a zxid. */
+  readonly forwarded: number
+  /** Packets that wait to be sent, on the connection that has the most. */
+  readonly backlog: number
+  /** Received bytes that are not processed, on the connection that has the most. */
+  readonly unread: number
+}
+
+export interface HeldBytes extends RoleBytes {
+  /** Records that wait for the disk. */
+  readonly unlogged: number
+  readonly committedLog: number
+  /** Earlier versions of znodes that unfinished snapshots need. */
+  readonly oldVersions: number
+  /** The longest piece of a snapshot so far. */
+  readonly snapshotPiece: number
+}
+
+export const withoutRole: RoleBytes = { proposals: 0, forwarded: 0, backlog: 0, unread: 0 }

@@ -1,0 +1,87 @@
+/**
+ * The common part of a standalone server's replication and a leader's. A write's session is checked when the write arrives. The write
+ * becomes a transaction when the window of proposals has room for it.
+ */
+import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
+import type { WriteRequest } from '../../core/tree/prepare.js'
+import { weigh } from '../../core/tree/txn-size.js'
+import type { Transaction } from '../../core/tree/txn.js'
+import type { Client, Pending } from '../pipeline/session-order.js'
+import { type Entry, type Pacing, ProposalWindow } from './proposal-window.js'
+import { Proposer, type ProposerParts } from './proposer.js'
+import type { Origin, OwnOrigin } from './replication.js'
+
+export type Build = (zxid: Zxid) => Transaction
+
+/** The weight of each change of a znode: its record among the outstanding changes, and the time to apply it. */
+const changeWeight = 384
+
+export abstract class OrderingReplication {
+  readonly leads = true
+  proposedCount = 0
+  readonly window: ProposalWindow
+  protected readonly proposer: Proposer
+  /** The paths whose reaping waits. */
+  private readonly reaping = new Set<string>()
+
+  constructor(
+    protected readonly parts: ProposerParts,
+    protected readonly pacing: Pacing | undefined,
+  ) {
+    this.proposer = new Proposer(parts)
+    this.window = new ProposalWindow(pacing)
+  }
+
+  propose(pending: Pending): void {
+    const { sessionId, size } = pending
+    const by = this.proposer.admit(pending)
+    const take = () =>
+      this.order({ cause: 'request', pending }, (zxid) => this.proposer.write(pending, by, zxid))
+    this.offer({ kind: 'write', sessionId, size, from: undefined, take })
+  }
+
+  proposeSession(connection: Client): void {
+    this.offerSession({ cause: 'createSession', connection }, connection.sessionId, connection.timeout)
+  }
+
+  proposeOwn(origin: OwnOrigin, request: WriteRequest, sessionId: SessionId): void {
+    if (origin.cause === 'reap' && this.reaping.has(origin.path)) return
+    const order = () => this.order(origin, (zxid) => this.proposer.own(request, sessionId, zxid))
+    const take = origin.cause === 'reap' ? this.guardReaping(origin.path, order) : order
+    this.offer({ kind: 'own', sessionId, size: 0, from: undefined, take })
+  }
+
+  /** Builds a transaction with the next zxid, and begins to make it final. @returns undefined if there is no next zxid */
+  protected abstract enter(origin: Origin, build: Build): Transaction | undefined
+
+  protected offer(entry: Entry): void {
+    this.window.offer(entry)
+  }
+
+  protected offerSession(origin: Origin, sessionId: SessionId, timeout: number): void {
+    const take = () => this.order(origin, (zxid) => this.proposer.session(sessionId, timeout, zxid))
+    this.offer({ kind: 'write', sessionId, size: 0, from: undefined, take })
+  }
+
+  /** Proposes a write whose turn has come. @returns as {@link Entry.take} */
+  protected order(origin: Origin, build: Build): number {
+    const { outstanding } = this.parts.state.preparer
+    const before = outstanding.size
+    const transaction = this.enter(origin, build)
+    if (transaction === undefined) return 0
+    this.proposedCount++
+    return weigh(transaction) + changeWeight * (outstanding.size - before)
+  }
+
+  /** SERVICE-60: while a reaping waits, a write can replace its znode or restart the time to live. The next check judges the result. */
+  private guardReaping(path: string, order: () => number): () => number {
+    const { tree, preparer } = this.parts.state
+    const judged = tree.get(path)?.mzxid
+    this.reaping.add(path)
+    return () => {
+      this.reaping.delete(path)
+      const expected = preparer.outstanding.expected(path)
+      return expected === undefined || expected.mzxid === judged ? order() : 0
+    }
+  }
+}

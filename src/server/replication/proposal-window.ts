@@ -1,0 +1,150 @@
+/**
+ * WIRE-84, WIRE-85, BROADCAST-69: bounds the transactions that are proposed and not applied. Further writes wait in order for their
+ * zxid. A few short writes of other sessions may pass them, so that a flood delays its own clients.
+ */
+import type { SessionId } from '../../../spec/vocabulary/index.js'
+import { Fifo } from '../../base/collections/fifo.js'
+import type { Clock } from '../../base/platform/clock.js'
+import type { Limits } from '../limits.js'
+import { Pieces } from './pieces.js'
+import { Tally } from './tally.js'
+
+/** The server around a window. */
+export interface Pacing {
+  readonly limits: Limits
+  readonly clock: Pick<Clock, 'elapsed' | 'soon'>
+  /** Whether the disk or a learner has to catch up first. `wake` is called when that may have changed. */
+  isCongested(): boolean
+  /** Runs delayed work as an input of the server. */
+  run(work: () => void): void
+}
+
+/** Something that has a place in the order of its session's writes. */
+export interface Entry {
+  /**
+   * `own` is a write of the server itself, of which any number come at once. A `sync` keeps its order among syncs, and the `end` comes
+   * after all entries. These two need no room.
+   */
+  readonly kind: 'write' | 'own' | 'sync' | 'end'
+  readonly sessionId: SessionId
+  /** Bytes of its request. */
+  readonly size: number
+  /** The learner that has forwarded it. */
+  readonly from: bigint | undefined
+  /** Its turn has come. @returns the weight of its proposal; 0 without one */
+  take(): number
+}
+
+/** The share of a window that passing writes may add to it. */
+const passingShare = 1 / 8
+
+export class ProposalWindow {
+  /** Bytes of waiting requests, by the learner that has forwarded them. */
+  readonly forwarded = new Tally<bigint>()
+  private readonly queue = new Fifo<Entry>()
+  private readonly queuedBySession = new Tally<SessionId>()
+  private queuedSyncs = 0
+  /** Oldest first. `passer`: the session, if the write has passed the queue. */
+  private readonly proposals = new Fifo<{ readonly weight: number; readonly passer: SessionId | undefined }>()
+  /** The weight of the proposals that had their turn, and of those that have passed. */
+  private regular = 0
+  private readonly passing = new Tally<SessionId>()
+  /** The weight that has passed since there was room. Its limit keeps the queue from starving, and a backlog from growing. */
+  private passed = 0
+  private readonly pieces: Pieces | undefined
+
+  /** @param pacing without it, nothing waits */
+  constructor(private readonly pacing?: Pacing) {
+    this.pieces = pacing && new Pieces(pacing.clock, pacing.limits.pieceMs, () => pacing.run(this.drain))
+  }
+
+  /** The weight of all proposals. */
+  get weight(): number {
+    return this.regular + this.passing.total
+  }
+
+  /** The number of entries that wait. */
+  get waiting(): number {
+    return this.queue.length
+  }
+
+  /** Whether an entry of a session waits. */
+  holds(sessionId: SessionId): boolean {
+    return this.queuedBySession.of(sessionId) > 0
+  }
+
+  /** Takes an entry now or later. It takes no other entry during the call. */
+  offer(entry: Entry): void {
+    const isNext = this.queue.length === 0 && this.hasRoomFor(entry)
+    if (isNext && (entry.kind !== 'own' || this.mayStep())) this.take(entry)
+    else if (this.mayPass(entry)) this.take(entry, entry.sessionId)
+    else {
+      this.queue.push(entry)
+      this.count(entry, 1)
+    }
+  }
+
+  /** The oldest proposals are final. @param left how many are not */
+  shrinkTo(left: number): void {
+    while (this.proposals.length > left) {
+      const { weight, passer } = this.proposals.shift()!
+      if (passer === undefined) this.regular -= weight
+      else this.passing.add(passer, -weight)
+    }
+    this.wake()
+  }
+
+  /** Continues with the waiting entries soon, if there is room. */
+  wake(): void {
+    if (this.canAdvance) this.pieces?.request()
+  }
+
+  private readonly drain = (): void => {
+    while (this.canAdvance && this.mayStep()) {
+      const entry = this.queue.shift()!
+      this.count(entry, -1)
+      this.take(entry)
+    }
+  }
+
+  private get canAdvance(): boolean {
+    return this.queue.length > 0 && this.hasRoomFor(this.queue.peek()!)
+  }
+
+  private mayStep(): boolean {
+    return this.pieces?.mayStep() ?? true
+  }
+
+  private hasRoomFor({ kind }: Entry): boolean {
+    const { pacing } = this
+    if (pacing === undefined || kind === 'sync' || kind === 'end') return true
+    return this.regular < pacing.limits.proposals && !pacing.isCongested()
+  }
+
+  private mayPass({ kind, sessionId, size }: Entry): boolean {
+    if (kind === 'own' || kind === 'end' || this.holds(sessionId)) return false // SERVICE-23
+    if (kind === 'sync') return this.queuedSyncs === 0 // ANSWERS-20
+    const { proposals, connectionInput } = this.pacing!.limits
+    const isShort = this.passing.of(sessionId) + size <= connectionInput
+    return isShort && this.passing.total < proposals * passingShare && this.passed < proposals
+  }
+
+  private take(entry: Entry, passer?: SessionId): void {
+    const weight = entry.take()
+    if (weight === 0) return
+    this.proposals.push({ weight, passer })
+    if (passer === undefined) {
+      this.regular += weight
+      this.passed = 0
+    } else {
+      this.passing.add(passer, weight)
+      this.passed += weight
+    }
+  }
+
+  private count({ kind, sessionId, size, from }: Entry, sign: 1 | -1): void {
+    this.queuedBySession.add(sessionId, sign)
+    if (kind === 'sync') this.queuedSyncs += sign
+    if (from !== undefined) this.forwarded.add(from, sign * size)
+  }
+}

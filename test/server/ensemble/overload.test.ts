@@ -1,0 +1,176 @@
+/** An ensemble under more writes than its disks and connections take. All times are simulated. */
+import test, { type ExecutionContext } from 'ava'
+import { CreateMode, ErrorCode, openAcl, type Request } from '../../../spec/vocabulary/index.js'
+import type { Client } from '../../../src/client/recording-client.js'
+import { create, exists } from '../../support/requests.js'
+import { limits, SmallEnsemble } from '../../support/simulation/small-ensemble.js'
+
+const leader = 3
+const large = Buffer.alloc(4000)
+const set = (data: Buffer | null, path = '/'): Request => ({ op: 'setData', path, data, version: -1 })
+const times = <T>(count: number, make: (at: number) => T): T[] =>
+  Array.from({ length: count }, (_, at) => make(at))
+const losses = /role ended|too slowly|connection closed/
+
+/** @returns the distinct error codes */
+async function send(client: Client, requests: readonly Request[]): Promise<number[]> {
+  const replies = await Promise.all(requests.map((request) => client.request(request)))
+  return [...new Set(replies.map(({ err }) => err))]
+}
+
+const flood = (client: Client, count = 150) =>
+  send(
+    client,
+    times(count, () => set(large)),
+  )
+
+function checkBounds(t: ExecutionContext, ensemble: SmallEnsemble): void {
+  const { most } = ensemble
+  t.deepEqual(ensemble.logged(losses), [])
+  t.true(most.unlogged! <= limits.unlogged + limits.proposals, `unlogged: ${most.unlogged}`)
+  t.true(most.backlog! <= limits.learnerBacklog, `backlog: ${most.backlog}`)
+  t.true(most.committedLog! <= limits.committedLog, `committed log: ${most.committedLog}`)
+  t.true(most.snapshotPiece! <= limits.snapshotPiece + limits.transaction, `piece: ${most.snapshotPiece}`)
+}
+
+for (const [role, sid] of Object.entries({ follower: 1, leader, observer: 4 }))
+  test(`WIRE-84, BROADCAST-69: large writes wait for the slow disk of the ${role}, and short ones pass them`, async (t) => {
+    const ensemble = await SmallEnsemble.start(1, 4)
+    const [rude, polite] = [await ensemble.connect(leader), await ensemble.connect(2)]
+    ensemble.members[sid]!.syncTime = 600
+    const flooded = flood(rude)
+    await ensemble.pass(300)
+    t.deepEqual(await ensemble.finish(send(polite, [set(null), { op: 'sync', path: '/' }]), 100), [0])
+    t.deepEqual(await ensemble.finish(flooded), [0])
+    t.true(ensemble.most.proposals! <= limits.proposals + limits.transaction)
+    checkBounds(t, ensemble)
+  })
+
+test('BROADCAST-69: writes wait only briefly for a silent follower, which is then dropped', async (t) => {
+  const ensemble = await SmallEnsemble.start(1)
+  const client = await ensemble.connect(leader)
+  ensemble.network.cut('server3', 'server1')
+  ensemble.network.cut('server1', 'server3')
+  t.deepEqual(await ensemble.finish(flood(client), 2 * limits.stallMs), [0])
+  t.is(ensemble.logged(/server 1 reads too slowly/).length, 1)
+})
+
+test('BROADCAST-69, WIRE-85: a follower receives a snapshot during a flood, and the leader rests while it waits', async (t) => {
+  const ensemble = await SmallEnsemble.start()
+  const { network, queue } = ensemble
+  const client = await ensemble.connect(leader)
+  await ensemble.finish(
+    send(
+      client,
+      times(60, (at) => create(`/n${at}`, 0, openAcl, large)),
+    ),
+  )
+  const { server } = ensemble.add(1)
+  await ensemble.pass(5000, () => ensemble.logged(/follower 1 by SNAP/).length > 0)
+  network.cut('server3', 'server1')
+  const flooded = flood(client)
+  const most = queue.happened + 20_000
+  await ensemble.pass(4000, () => queue.happened > most)
+  t.true(queue.happened <= most)
+  t.is(server.serving, undefined)
+  network.healAll()
+  t.deepEqual(await ensemble.finish(flooded), [0])
+  t.is(server.serving, 'following')
+  checkBounds(t, ensemble)
+})
+
+test('BROADCAST-50: a leader bounds the requests of a learner with wider limits, and still gets its ACKs', async (t) => {
+  const ensemble = new SmallEnsemble()
+  ensemble.add(2, 1 << 20)
+  ensemble.add(leader)
+  await ensemble.pass(2000)
+  const client = await ensemble.connect(2)
+  t.deepEqual(await ensemble.finish(flood(client, 50)), [0])
+  t.deepEqual(await ensemble.finish(flood(client, 200)), [0, ErrorCode.ThrottledOp])
+  t.true(ensemble.most.forwarded! <= limits.learnerBacklog + limits.packet)
+  t.regex(ensemble.logged(/refused/)[0]!, /more than 262144 bytes of requests from server 2/)
+  t.deepEqual(ensemble.logged(losses), [])
+})
+
+test('ANSWERS-21, SERVICE-23: syncs and short writes stay behind the waiting writes of their session', async (t) => {
+  const ensemble = await SmallEnsemble.start(1)
+  const clients = [await ensemble.connect(1), await ensemble.connect(2), await ensemble.connect(leader)]
+  const round = (path: string): Request[] => [
+    create(path, 0, openAcl, large),
+    { op: 'sync', path },
+    exists(path),
+    set(null, path),
+  ]
+  const sent = clients.map((client, of) => send(client, times(12, (at) => round(`/${of}-${at}`)).flat()))
+  t.deepEqual(await ensemble.finish(Promise.all(sent)), [[0], [0], [0]])
+})
+
+test('ENSEMBLE-61: a leader that stops commits the writes that wait for a zxid', async (t) => {
+  const ensemble = await SmallEnsemble.start()
+  const client = await ensemble.connect(2)
+  ensemble.members[2]!.syncTime = 60
+  const sent = send(
+    client,
+    times(10, () => ({ op: 'multi', ops: times(15, () => create('/n', CreateMode.persistentSequential)) })),
+  )
+  await ensemble.pass(50)
+  void ensemble.members[leader]!.server.stop()
+  t.deepEqual(await ensemble.finish(sent), [0])
+})
+
+test('TREE-89, WIRE-87: a write whose ACLs expand beyond a transaction fails alone, and changes nothing', async (t) => {
+  const ensemble = await SmallEnsemble.start()
+  const client = await ensemble.connect(2)
+  for (let at = 0; at < 10; at++)
+    await ensemble.finish(
+      client.request({ op: 'auth', authType: 0, scheme: 'digest', auth: Buffer.from(`user${at}:secret`) }),
+    )
+  const auth = (count: number) => times(count, (at) => ({ perms: 31, id: { scheme: 'auth', id: `${at}` } }))
+  const refused: Request[] = [
+    { op: 'multi', ops: times(40, (at) => create(`/n${at}`, 0, auth(1))) },
+    create('/n0', 0, auth(40)),
+    create('/n0', 0, auth(12), Buffer.alloc(3000)),
+    { op: 'setACL', path: '/', acl: auth(40), version: -1 },
+  ]
+  const answers = Promise.all([send(client, refused), send(client, [create('/n0', 0, auth(12))])])
+  t.deepEqual(await ensemble.finish(answers), [[ErrorCode.BadArguments], [0]])
+  t.is(ensemble.logged(/refused: its transaction would exceed 8192 bytes/).length, refused.length)
+  t.deepEqual(ensemble.logged(/role ended|digest/), [])
+})
+
+test('BROADCAST-59, WIRE-87: a learner reports more sessions than one packet holds', async (t) => {
+  const ensemble = await SmallEnsemble.start()
+  const sessionsOf = (sid: number) => ensemble.members[sid]!.server.core!.context.parts.sessions
+  const ids = times(limits.packet / 8, (at) => BigInt(at + 1))
+  const now = ensemble.members[leader]!.server.core!.now()
+  for (const id of ids) {
+    for (const sid of [2, leader]) sessionsOf(sid).add(id, 1000, now)
+    sessionsOf(2).touch(id, 10_000, now)
+  }
+  await ensemble.pass(3000)
+  t.deepEqual(ensemble.logged(losses), [])
+  t.true(ids.every((id) => sessionsOf(leader).isOpen(id)))
+})
+
+test('SESSION-56: after its pause, a leader waits for the reports of its learners, and then expires silent sessions', async (t) => {
+  const ensemble = await SmallEnsemble.start()
+  const [alive, gone] = [await ensemble.connect(2, 1000), await ensemble.connect(2, 1000)]
+  gone.destroy()
+  await ensemble.pass(300)
+  ensemble.members[leader]!.clockError.skipped += 5000
+  await ensemble.pass(1500)
+  t.false(alive.isClosed)
+  t.is(ensemble.logged(/session expired/).length, 1)
+})
+
+test('WIRE-86, BROADCAST-59: a follower that reads nothing while its disk stalls keeps its sessions and its leader', async (t) => {
+  const ensemble = await SmallEnsemble.start(1)
+  const [rude, quiet] = [await ensemble.connect(leader), await ensemble.connect(1, 1000)]
+  ensemble.members[1]!.syncTime = 5000
+  const flooded = flood(rude)
+  await ensemble.pass(4000)
+  ensemble.members[1]!.syncTime = 1
+  t.deepEqual(await ensemble.finish(flooded), [0])
+  t.false(quiet.isClosed)
+  checkBounds(t, ensemble)
+})
