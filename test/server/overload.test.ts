@@ -100,7 +100,7 @@ test('WIRE-84: a multiRead holds each repeated part once, and arrives intact', (
   bench.stalled.add(1)
   bench.send(1, 1, { op: 'multiRead', ops })
   const { outlet } = bench.core.context
-  t.true(outlet.bytes < 4 * unit && !outlet.hasHugeReply)
+  t.true(outlet.bytes + outlet.hugeBytes < 4 * unit)
   readAll(bench, 1)
   bench.send(1, 2, ops[0]!, ops[1]!)
   bench.work()

@@ -13,6 +13,9 @@ export const simulateFlags = {
     about: 'clients use these recipes, such as lock,membership; "all" selects every recipe',
   },
   'local-sessions': { about: 'sessions are local to a server until they create an ephemeral znode' },
+  overload: {
+    about: 'rude clients, slow learners and small limits; other faults only if --faults names them',
+  },
   minutes: { value: 'M', about: 'simulated minutes of load and faults in each run (default 2)' },
   faults: { value: 'NAMES', about: 'only these kinds of faults, such as powerLoss,slowDisk' },
   proof: { about: 'also check that the servers take only steps of the proved protocol (slower)' },

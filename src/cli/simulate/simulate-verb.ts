@@ -53,11 +53,17 @@ export async function simulate(args: readonly string[], output: Output = termina
     clients: whole('clients', 4, 1, 50),
     duration: whole('minutes', 2, 1, 100_000) * 60_000,
     ...(flags.has('local-sessions') ? { localSessions: true } : {}),
+    ...(flags.has('overload') ? { overload: true } : {}),
     ...(flags.has('recipes') ? { recipes: recipesOf(flags) } : {}),
   }
   if (size.servers + size.observers === 1)
     throw new UsageError(
       '--servers is 1, which is no ensemble; expected more servers, or --observers',
+      simulateHelp,
+    )
+  if (flags.has('overload') && flags.has('recipes'))
+    throw new UsageError(
+      "--overload can't be combined with --recipes, whose checks need the tree for themselves",
       simulateHelp,
     )
   const after = flags.get('after')
@@ -294,5 +300,5 @@ function readEarlier(file: string, size: Size): ReadEarlier {
   }
 }
 
-const sizeOf = ({ servers, observers, clients, duration, localSessions, recipes }: Size): string =>
-  JSON.stringify([servers, observers, clients, duration, localSessions, recipes])
+const sizeOf = ({ servers, observers, clients, duration, localSessions, overload, recipes }: Size): string =>
+  JSON.stringify([servers, observers, clients, duration, localSessions, overload, recipes])

@@ -2,7 +2,8 @@
  * Replays a server's `service` events on the spec's service and finds the first event that no rule allows.
  * The spec serves a write at its `commit` event, and a read at its first output.
  */
-import type { SessionId } from '../../../spec/vocabulary/index.js'
+import { mayBeTooLong, refusedWrite } from '../../../spec/tree/transaction-length.js'
+import { ErrorCode, type SessionId } from '../../../spec/vocabulary/index.js'
 import type { Settings, Tree } from '../../../spec/tree/tree-types.js'
 import type { ConnectionId } from '../../../spec/service/service-events.js'
 import { isClientAhead } from '../../../spec/service/serve-sessions.js'
@@ -262,10 +263,24 @@ export class ServiceValidator {
       return this.replay.reject('SERVICE-11', `the write with xid ${xid} took effect too early: ${oldest}`)
     }
     if (input.isMoved === true) return this.refuseMoved(input, connection)
+    if (input.err === ErrorCode.BadArguments) this.allowTooLong(connection)
     const unordered = waiting.request.op === 'closeSession'
     const serve = { type: 'serve', connection: id, now: input.time } as const
     const isReconfig = waiting.request.op === 'reconfig'
     this.replay.step(isReconfig ? { ...serve, configuration: decided(input) } : serve, unordered)
+  }
+
+  /** TREE-89: the connection's oldest write is refused, if it is long enough for that. */
+  private allowTooLong(connection: Connection): void {
+    const [first, ...later] = connection.waiting
+    const { request } = first!
+    if (request.op === 'malformed' || !mayBeTooLong(request, connection.identities, leastTransactionLimit))
+      return
+    const refused = { ...connection, waiting: [{ ...first!, request: refusedWrite }, ...later] }
+    this.replay.state = {
+      ...this.state,
+      connections: new Map(this.state.connections).set(connection.id, refused),
+    }
   }
 
   /** SESSION-52: such a request has no reply: its connection ends. */
@@ -285,6 +300,9 @@ export class ServiceValidator {
     }
   }
 }
+
+/** A trace doesn't name `jute.maxbuffer`. With any value of it, the server accepts transactions of so many bytes. */
+const leastTransactionLimit = 1 << 20
 
 const noGrant = { sessionId: 0n, passwd: new Uint8Array() }
 

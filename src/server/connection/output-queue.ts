@@ -11,21 +11,24 @@ export class OutputAccount {
   bytes = 0
   /** One reply at a time may be as long as the tree. It isn't counted, so that it delays no shorter one. */
   huge: Segment | undefined
+  hugeBytes = 0
   private readonly references = new Map<Uint8Array, number>()
 
-  constructor(private readonly hugeBytes: number) {}
+  constructor(private readonly hugeReply: number) {}
 
   add(segment: Segment): void {
     const before = this.bytes
     this.count(segment, 1)
-    if (this.huge !== undefined || this.bytes - before <= this.hugeBytes) return
+    if (this.huge !== undefined || this.bytes - before <= this.hugeReply) return
+    this.hugeBytes = this.bytes - before
     this.count(segment, -1)
     this.huge = segment
   }
 
   remove(segment: Segment): void {
-    if (segment === this.huge) this.huge = undefined
-    else this.count(segment, -1)
+    if (segment !== this.huge) return this.count(segment, -1)
+    this.huge = undefined
+    this.hugeBytes = 0
   }
 
   private count({ own, shared }: Segment, sign: 1 | -1): void {

@@ -33,7 +33,7 @@ export class Admission {
       case 'replies':
         return outlet.bytes < this.limits.replies
       case 'hugeReply':
-        return !outlet.hasHugeReply
+        return outlet.hugeBytes === 0
       default:
         return true
     }

@@ -133,6 +133,8 @@ export class ClientInput {
         this.keepRest(connection, bytes)
         break
       }
+      // WIRE-86: pings can't pass a long frame, and a pause of the server has held up the rest of it.
+      if (splitter.buffered > this.parts.limits.connectionInput) this.keepsAlive(connection, OpCode.ping)
     } catch (error) {
       this.fail(connection, error)
     }

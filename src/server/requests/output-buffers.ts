@@ -44,8 +44,9 @@ export class OutputBuffers {
     return this.gathered + this.account.bytes
   }
 
-  get hasHugeReply(): boolean {
-    return this.account.huge !== undefined
+  /** The one huge reply beside these bytes; 0 without one. */
+  get hugeBytes(): number {
+    return this.account.hugeBytes
   }
 
   get needsTurn(): boolean {

@@ -1,13 +1,16 @@
 /** Starts a fault, and ends it when its time is over. */
 import type { EnsembleClient } from './ensemble-client.js'
-import type { Fault } from './fault.js'
+import type { Fault, OverloadFault } from './fault.js'
 import { setRate } from './machine-clock.js'
 import { usualLatency } from './network.js'
 import type { SimulatedEnsemble } from './simulated-ensemble.js'
 import type { SimulatedMember } from './simulated-member.js'
 
 /** A fault of one server's process, disk or clock. */
-type MachineFault = Exclude<Extract<Fault, { readonly sid: number }>, { readonly type: 'isolate' }>
+type MachineFault = Exclude<
+  Extract<Fault, { readonly sid: number }>,
+  { readonly type: 'isolate' } | OverloadFault
+>
 
 export function applyFault(ensemble: SimulatedEnsemble, fault: Fault): void {
   const { queue, network } = ensemble
@@ -16,6 +19,13 @@ export function applyFault(ensemble: SimulatedEnsemble, fault: Fault): void {
   queue.after('for' in fault ? fault.for : 1000, () => ensemble.reached.end(fault.type))
   const client = 'client' in fault ? ensemble.clients[fault.client] : undefined
   const later = (action: () => void) => queue.after('for' in fault ? fault.for : 0, action)
+  if (
+    fault.type === 'rudeClients' ||
+    fault.type === 'slowLearner' ||
+    fault.type === 'stopLearner' ||
+    fault.type === 'pauseLeader'
+  )
+    return applyOverload(ensemble, fault)
   if ('sid' in fault && fault.type !== 'isolate')
     return applyToMachine(ensemble.member(fault.sid), fault, later)
   switch (fault.type) {
@@ -81,6 +91,30 @@ function applyToMachine(
     case 'clockRate':
       setRate(member.clockError, fault.rate, queue)
       return later(() => setRate(member.clockError, 1, queue))
+  }
+}
+
+function applyOverload(ensemble: SimulatedEnsemble, fault: OverloadFault): void {
+  const { members, network, overload, queue, schedule } = ensemble
+  const leader = members.find(({ server }) => server?.mode === 'leading')
+  if (fault.type === 'pauseLeader') return leader?.pause(fault.for)
+  const member = ensemble.member(fault.sid)
+  switch (fault.type) {
+    case 'rudeClients':
+      for (let count = 0; count < fault.count; count++)
+        overload!.addClient(fault.kind, member, queue.now + fault.for)
+      return
+    case 'slowLearner':
+      if (member !== leader) network.slowHosts.add(member.host)
+      return queue.after(fault.for, () => network.slowHosts.delete(member.host))
+    case 'stopLearner': {
+      const others = members
+        .slice(0, schedule.servers)
+        .filter((each) => each !== member && each.server?.core !== undefined)
+      if (member === leader || 2 * others.length <= schedule.servers) return
+      member.crash('kill')
+      return queue.after(fault.for, () => member.startIfDown())
+    }
   }
 }
 

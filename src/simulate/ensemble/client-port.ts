@@ -4,9 +4,6 @@ import type { Link, LinkListener, PeerNetwork, PeerPort } from '../../base/platf
 import type { ConnectionNumber } from '../../server/effects.js'
 import type { Inbound, Listener } from '../../server/outside.js'
 
-/** Bytes that may wait for a client before its connection counts as full. */
-const highWaterMark = 256 * 1024
-
 export class ClientPort implements Listener {
   private inbound!: Inbound
   private readonly links = new Map<ConnectionNumber, Link>()
@@ -16,8 +13,24 @@ export class ClientPort implements Listener {
   private readonly ports = new Map<number, PeerPort>()
   private current = 0
   private waiting: (() => void)[] = []
+  private readonly kept = new Map<ConnectionNumber, readonly Uint8Array[]>()
 
-  constructor(private readonly network: PeerNetwork) {}
+  /** @param highWaterMark bytes that may wait for a client before its connection counts as full */
+  constructor(
+    private readonly network: PeerNetwork,
+    private readonly highWaterMark = 16 * 1024,
+  ) {}
+
+  /** The memory that unsent writes keep alive beyond twice their size, on the connection with the most. Its oldest write doesn't count. */
+  get mostWasted(): number {
+    let most = 0
+    for (const writes of this.kept.values())
+      most = Math.max(
+        most,
+        writes.reduce((sum, each, at) => sum + (at === 0 ? 0 : each.buffer.byteLength - 2 * each.length), 0),
+      )
+    return most
+  }
 
   async listen(inbound: Inbound, port: number): Promise<number> {
     this.serve(inbound)
@@ -56,15 +69,22 @@ export class ClientPort implements Listener {
     return new Promise((resolve) => this.waiting.push(resolve))
   }
 
-  send(id: ConnectionNumber, bytes: Uint8Array): 'taken' | 'full' {
+  /** Like a socket, it keeps the bytes that the system has no room for, and so the whole buffer that they are in. */
+  send(id: ConnectionNumber, bytes: Uint8Array): 'taken' | 'kept' | 'full' {
     const link = this.links.get(id)
     if (link === undefined) return 'taken'
+    if (link.unsent === 0) this.kept.delete(id)
     link.send(bytes)
-    // The link has copied them, but the sender should wait.
-    return link.unsent > highWaterMark ? 'full' : 'taken'
+    if (link.unsent === 0) return 'taken'
+    const kept = [...(this.kept.get(id) ?? []), bytes]
+    let length = kept.reduce((sum, each) => sum + each.length, 0)
+    while (length - kept[0]!.length >= link.unsent) length -= kept.shift()!.length
+    this.kept.set(id, kept)
+    return link.unsent < this.highWaterMark ? 'kept' : 'full'
   }
 
   close(id: ConnectionNumber): void {
+    this.kept.delete(id)
     this.links.get(id)?.end()
   }
 
@@ -95,6 +115,7 @@ export class ClientPort implements Listener {
       drained: () => tell((inbound) => inbound.drained(id)),
       ended: () => {
         this.links.delete(id)
+        this.kept.delete(id)
         tell((inbound) => inbound.connectionClosed(id))
         this.inbounds.delete(id)
         if (this.links.size === 0) for (const resolve of this.waiting.splice(0)) resolve()

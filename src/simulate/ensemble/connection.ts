@@ -2,15 +2,17 @@
 import type { Link, LinkListener } from '../../base/platform/peer-network.js'
 import type { EventQueue } from './event-queue.js'
 
-/** Bytes that the systems at both ends hold for a program that does not read. */
-const room = 64 * 1024
-
 /** `end`: the connection ends after all sent bytes. */
 type Item = Buffer | 'end'
 
 /** What a connection needs from its network. */
 export interface Wires {
   readonly queue: EventQueue
+  /** Bytes that the systems at both ends hold for a program that does not read. */
+  readonly room: number
+  readonly pausedUntil: ReadonlyMap<string, number>
+  /** The most bytes that arrive at once. */
+  readSize(from: string, to: string): number
   /** Milliseconds until the next piece arrives. */
   delay(): number
   /** How much of so many bytes arrives at once. */
@@ -85,7 +87,7 @@ export class End implements Link {
   }
 
   get unsent(): number {
-    return Math.max(0, this.queued - room)
+    return Math.max(0, this.queued - this.connection.network.room)
   }
 
   attach(listener: (link: Link) => LinkListener): void {
@@ -156,10 +158,14 @@ export class End implements Link {
     if (this.isSending || this.queue.length === 0) return
     this.isSending = true
     const { network } = this.connection
-    network.queue.after(network.delay(), () => {
+    const arrive = (isOverdue: boolean): void => {
+      const until = network.pausedUntil.get(this.other.host) ?? 0
+      // A program finds all that has arrived during its pause, in the first turn after it.
+      if (until > network.queue.now) return network.queue.at(until, () => arrive(true))
       this.isSending = false
-      this.deliver()
-    })
+      this.deliver(isOverdue)
+    }
+    network.queue.after(network.delay(), () => arrive(false))
   }
 
   private put(item: Item): void {
@@ -167,7 +173,7 @@ export class End implements Link {
     this.deliverLater()
   }
 
-  private deliver(): void {
+  private deliver(isOverdue: boolean): void {
     const { other } = this
     const { network } = this.connection
     if (network.isCut(this.host, other.host) || network.isOff(other.host)) return
@@ -178,27 +184,43 @@ export class End implements Link {
       return
     }
     if (other.listener === undefined || other.isPaused) return
-    this.hand(other)
+    this.hand(other, isOverdue)
     this.deliverLater()
   }
 
   /** Delivers all queued bytes, or a part of them. */
-  private hand(other: End): void {
+  private hand(other: End, isOverdue: boolean): void {
     if (this.queue[0] === 'end') {
       this.queue.length = 0
       other.finish()
       return
     }
-    const end = this.queue.indexOf('end')
-    const whole = Buffer.concat(this.queue.splice(0, end < 0 ? this.queue.length : end) as Buffer[])
-    const length = this.connection.network.pieceOf(whole.length)
+    const { network } = this.connection
+    const most = network.readSize(this.host, other.host)
+    const whole = this.takeBytes(most)
+    const readable = Math.min(most, whole.length)
+    const length = isOverdue ? readable : network.pieceOf(readable)
     if (length < whole.length) this.queue.unshift(whole.subarray(length))
     this.queued -= length
     other.listener!.received(whole.subarray(0, length))
     if (this.queued === 0 && this.hasOverflowed && !this.isOver) {
       this.hasOverflowed = false
-      this.listener?.drained()
+      const until = network.pausedUntil.get(this.host) ?? 0
+      if (until > network.queue.now) network.queue.at(until, () => this.isOver || this.listener?.drained())
+      else this.listener?.drained()
     }
+  }
+
+  /** Removes queued bytes: at least so many, or all up to the connection's end. */
+  private takeBytes(least: number): Buffer {
+    let [count, length] = [0, 0]
+    for (const item of this.queue) {
+      if (item === 'end' || length >= least) break
+      count++
+      length += item.length
+    }
+    const taken = this.queue.splice(0, count) as Buffer[]
+    return count === 1 ? taken[0]! : Buffer.concat(taken)
   }
 
   /** Ends this end and notifies its program. The other end follows after all sent bytes. */

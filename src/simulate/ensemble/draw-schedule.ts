@@ -1,5 +1,7 @@
 /** Draws a schedule of faults from a seed. */
 import { Random } from '../../base/random/random.js'
+import { rudeKinds, rudeLoads } from '../overload/rude-loads.js'
+import { longestPause, slowestDisk } from '../overload/small-limits.js'
 import type { Fault, Schedule, Timed } from './fault.js'
 
 /** The parameters that all runs of a search share. */
@@ -84,8 +86,32 @@ const kinds: readonly Kind[] = [
   once('resetClient', 20, client, hasRecipes),
 ]
 
-/** @param only the kinds of faults to draw; by default each seed draws its own selection */
+/** None of these justifies an election, or the end of a live session. */
+const overloadKinds: readonly Kind[] = [
+  lasting('rudeClients', 16, ({ random, sid }) => {
+    const kind = random.pick(rudeKinds)
+    return { kind, count: 1 + random.below(rudeLoads[kind].most), sid }
+  }),
+  lasting('slowDisk', 2, ({ random, sid }) => ({ sid, factor: 2 + random.below(slowestDisk - 1) })),
+  lasting('slowLearner', 1, server),
+  lasting('stopLearner', 1, server),
+  once('pauseLeader', 1, ({ random }) => ({ for: random.below(longestPause) })),
+]
+const overloadStream = 6
+
+/** @param only the kinds of faults to draw; by default each seed draws its own selection, and none beside overload */
 export function drawSchedule(seed: number, size: Size, only?: readonly Fault['type'][]): Schedule {
+  if (size.overload !== true) return { seed, ...size, faults: drawFailures(seed, size, only) }
+  const overload = drawFaults(new Random(seed, overloadStream), size, overloadKinds, 1000)
+  const faults = [...overload, ...drawFailures(seed, size, only ?? [])].sort((a, b) => a.at - b.at)
+  return { seed, ...size, faults }
+}
+
+function drawFailures(
+  seed: number,
+  size: Size,
+  only: readonly Fault['type'][] | undefined,
+): readonly Timed[] {
   const random = new Random(seed, stream)
   // Some runs are calm, some are not; and each has some kinds of faults only, so that a few of them meet often.
   const every = random.pick([2000, 5000, 10_000, 30_000])
@@ -93,12 +119,17 @@ export function drawSchedule(seed: number, size: Size, only?: readonly Fault['ty
   const some = possible.filter(() => random.below(2) === 0)
   const asked = possible.filter(({ type }) => only?.includes(type))
   const chosen = only !== undefined ? asked : some.length > 0 ? some : possible
+  return withChanges(drawFaults(random, size, chosen, every), drawChanges(seed, size, only))
+}
+
+/** @param every the mean milliseconds between two faults */
+function drawFaults(random: Random, size: Size, chosen: readonly Kind[], every: number): readonly Timed[] {
   const faults: Timed[] = []
   for (let at = calm; chosen.length > 0 && at < size.duration;) {
     at += -Math.log(1 - random.part()) * every
     if (at < size.duration) faults.push({ at: Math.round(at), fault: drawFault(random, size, chosen) })
   }
-  return { seed, ...size, faults: withChanges(faults, drawChanges(seed, size, only)) }
+  return faults
 }
 
 function drawFault(random: Random, size: Size, chosen: readonly Kind[]): Fault {

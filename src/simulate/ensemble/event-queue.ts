@@ -18,7 +18,12 @@ export class EventQueue {
 
   /** Something happens `delay` milliseconds from now. */
   after(delay: number, action: () => void): void {
-    this.heap.push({ time: this.now + Math.max(0, delay), order: this.order++, action })
+    this.at(this.now + Math.max(0, delay), action)
+  }
+
+  /** Something happens at a time that has not passed. */
+  at(time: number, action: () => void): void {
+    this.heap.push({ time, order: this.order++, action })
     this.rise(this.heap.length - 1)
   }
 

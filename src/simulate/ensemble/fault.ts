@@ -1,4 +1,5 @@
 /** Faults and schedules as plain values. */
+import type { RudeKind } from '../overload/rude-loads.js'
 
 /** Servers are named by their sid. All times are milliseconds. */
 export type Fault =
@@ -47,6 +48,23 @@ export type Fault =
   | { readonly type: 'isolateClient'; readonly client: number; readonly for: number }
   /** A client's connection breaks. */
   | { readonly type: 'resetClient'; readonly client: number }
+  | OverloadFault
+
+/** The faults that only a schedule with `overload` has. */
+export type OverloadFault =
+  | {
+      readonly type: 'rudeClients'
+      readonly kind: RudeKind
+      readonly count: number
+      readonly sid: number
+      readonly for: number
+    }
+  /** A server receives the packets of other servers slowly, unless it leads. */
+  | { readonly type: 'slowLearner'; readonly sid: number; readonly for: number }
+  /** A server is killed, unless it leads or the quorum needs it. */
+  | { readonly type: 'stopLearner'; readonly sid: number; readonly for: number }
+  /** The leader's process is stopped in the middle of its work. */
+  | { readonly type: 'pauseLeader'; readonly for: number }
 
 export interface Timed {
   /** Milliseconds since the simulation's start. */
@@ -68,5 +86,7 @@ export interface Schedule {
   readonly localSessions?: boolean
   /** The recipes that clients use, instead of single requests. */
   readonly recipes?: readonly string[]
+  /** The servers have small limits, and their memory is judged. */
+  readonly overload?: boolean
   readonly faults: readonly Timed[]
 }

@@ -22,6 +22,10 @@ export function setRate(error: ClockError, rate: number, { now }: EventQueue): v
 }
 
 export class MachineClock implements Clock {
+  /** The program's timers wait until this time of the simulation. */
+  pausedUntil = 0
+  /** Called whenever the program has work left for the end of its turn. */
+  onWork: (() => void) | undefined
   private isStopped = false
 
   constructor(
@@ -42,7 +46,8 @@ export class MachineClock implements Clock {
   }
 
   soon(action: () => void): void {
-    this.queue.after(0, () => {
+    this.onWork?.()
+    this.after(0, () => {
       if (!this.isStopped) action()
     })
   }
@@ -50,13 +55,19 @@ export class MachineClock implements Clock {
   every(interval: number, action: () => void): Cancel {
     let isCancelled = false
     const again = () =>
-      this.queue.after(interval / this.error.rate, () => {
+      this.after(interval / this.error.rate, () => {
         if (isCancelled || this.isStopped) return
         again()
         action()
       })
     again()
     return () => void (isCancelled = true)
+  }
+
+  /** Runs an action after a delay, or after the pause that the program is in by then. */
+  after(delay: number, action: () => void): void {
+    const { queue } = this
+    queue.after(delay, () => (this.pausedUntil > queue.now ? queue.at(this.pausedUntil, action) : action()))
   }
 
   /** Stops all timers of this clock. */

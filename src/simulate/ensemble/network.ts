@@ -36,6 +36,12 @@ export class SimulatedNetwork implements Wires {
   private readonly lives = new Map<string, number>()
   private readonly connections = new Set<Connection>()
   latency = usualLatency
+  /** The bytes that a program reads at once, from a client and from a server. Without them, it reads all that has arrived. */
+  readSizes: { readonly client: number; readonly server: number } | undefined
+  /** Servers that get the packets of other servers in short pieces. */
+  readonly slowHosts = new Set<string>()
+  /** The end of each program's last pause. */
+  readonly pausedUntil = new Map<string, number>()
 
   constructor(
     readonly queue: EventQueue,
@@ -53,6 +59,17 @@ export class SimulatedNetwork implements Wires {
   /** The size of the next piece: bytes arrive in arbitrary pieces. */
   pieceOf(length: number): number {
     return this.random.part() < 0.9 ? length : 1 + this.random.below(length)
+  }
+
+  get room(): number {
+    return this.readSizes?.client ?? 64 * 1024
+  }
+
+  readSize(from: string, to: string): number {
+    const { readSizes } = this
+    if (readSizes === undefined) return Infinity
+    if (!from.startsWith('server')) return readSizes.client
+    return this.slowHosts.has(to) ? readSizes.client / 4 : readSizes.server
   }
 
   /** The network for the programs of a machine. After they exit, their pending connections never open. */
@@ -80,6 +97,7 @@ export class SimulatedNetwork implements Wires {
   }
 
   healAll(): void {
+    this.slowHosts.clear()
     for (const cut of [...this.cuts]) {
       const [from, to] = cut.split(' ') as [string, string]
       this.heal(from, to)

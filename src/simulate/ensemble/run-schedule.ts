@@ -2,6 +2,7 @@
 import { formatHex } from '../../core/tree/zxid.js'
 import { isDeepStrictEqual } from 'node:util'
 import { nodesOf } from '../../server/trace-start.js'
+import { longestPause } from '../overload/small-limits.js'
 import { applyFault, healAll } from './apply-fault.js'
 import { copyFilesRegularly } from './copy-files.js'
 import type { Schedule } from './fault.js'
@@ -63,6 +64,7 @@ export async function runSchedule(schedule: Schedule, options: RunOptions = {}):
   }
   healAll(ensemble)
   const recovery = await recover(ensemble)
+  await endOverload(ensemble)
   await ensemble.runUntil(queue.now + aftermath)
   const { expired } = ensemble.shared
   await ensemble.runUntil(queue.now + afterLoad)
@@ -151,6 +153,18 @@ function isLeftOut({ server }: SimulatedMember, leader: SimulatedMember): boolea
 
 function isAnyLeftOut({ members }: SimulatedEnsemble, leader: SimulatedMember): boolean {
   return members.some((member) => isLeftOut(member, leader))
+}
+
+/** Waits until the rude clients have their last replies. */
+async function endOverload(ensemble: SimulatedEnsemble): Promise<void> {
+  const { overload, queue } = ensemble
+  if (overload === undefined) return
+  const begun = queue.now
+  // A pause of the leader, or a slow sync, may have only just begun.
+  await ensemble.runUntil(begun + longestPause)
+  while (!overload.isFinished && queue.now < begun + recoveryBound && !ensemble.violation)
+    await ensemble.runUntil(queue.now + 1000)
+  ensemble.judge(() => overload.checkEnd())
 }
 
 /** Ends the load, and waits until lost sessions have expired. */

@@ -1,11 +1,22 @@
 /** Reads and writes a schedule as JSON with one fault a line. */
+import { rudeKinds } from '../overload/rude-loads.js'
 import { workloads } from '../recipes/workloads.js'
-import type { Fault, Schedule, Timed } from './fault.js'
+import type { Fault, OverloadFault, Schedule, Timed } from './fault.js'
 
 /** An invalid schedule file, with the place of the error. */
 export class ScheduleError extends Error {
   override readonly name = 'ScheduleError'
 }
+
+const overloadFields: Readonly<Record<OverloadFault['type'], Readonly<Record<string, Field>>>> = {
+  rudeClients: { kind: rudeKinds, count: 'clients', sid: 'sid', for: 'time' },
+  slowLearner: { sid: 'sid', for: 'time' },
+  stopLearner: { sid: 'sid', for: 'time' },
+  pauseLeader: { for: 'time' },
+}
+
+/** The most rude clients of one fault. */
+const mostClients = 2000
 
 /** The fields of each kind of fault: `sid` is a server's number, the others are ranges. */
 const fields: Readonly<Record<Fault['type'], Readonly<Record<string, Field>>>> = {
@@ -28,9 +39,10 @@ const fields: Readonly<Record<Fault['type'], Readonly<Record<string, Field>>>> =
   pauseClient: { client: 'place', for: 'time' },
   isolateClient: { client: 'place', for: 'time' },
   resetClient: { client: 'place' },
+  ...overloadFields,
 }
 
-type Field = 'sid' | 'sids' | 'time' | 'count' | 'place' | 'number' | 'rate' | readonly string[]
+type Field = 'sid' | 'sids' | 'time' | 'count' | 'clients' | 'place' | 'number' | 'rate' | readonly string[]
 
 const isWhole = (value: unknown): value is number => Number.isSafeInteger(value)
 
@@ -63,6 +75,7 @@ export function readSchedule(text: string): Schedule {
     clients: number('clients', 1),
     duration: number('duration', 1),
     ...(given['localSessions'] === true ? { localSessions: true } : {}),
+    ...(given['overload'] === true ? { overload: true } : {}),
     ...('recipes' in given ? { recipes: readRecipes(given['recipes']) } : {}),
   }
   if (size.servers + size.observers === 1)
@@ -97,6 +110,10 @@ function readTimed(value: unknown, place: string, size: Omit<Schedule, 'faults'>
   const other = Object.keys(given).find((name) => name !== 'type' && !(name in known))
   if (other !== undefined)
     throw new ScheduleError(`${place}.fault.${other} is not a field of ${String(given['type'])}`)
+  if (String(given['type']) in overloadFields && size.overload !== true)
+    throw new ScheduleError(
+      `${place}: ${String(given['type'])} needs small limits; expected "overload": true in the file`,
+    )
   if (given['type'] === 'wipe' && (given['sid'] as number) <= size.servers)
     throw new ScheduleError(
       `${place}: server ${String(given['sid'])} votes, and its disk may have the only copy of a vote; expected an observer`,
@@ -117,6 +134,8 @@ function problemOf(field: Field, value: unknown, { servers, observers }: Omit<Sc
       return isWhole(value) && value >= 0 ? undefined : 'milliseconds of 0 or more'
     case 'count':
       return isWhole(value) && value >= 1 ? undefined : 'a whole number of 1 or more'
+    case 'clients':
+      return isWhole(value) && value >= 1 && value <= mostClients ? undefined : `1 to ${mostClients} clients`
     case 'place':
       return isWhole(value) && value >= 0 ? undefined : 'a whole number of 0 or more'
     case 'number':

@@ -8,6 +8,9 @@ import { readConfig } from '../../server/config/read-config.js'
 import { behaviourOf, sessionTimeouts } from '../../server/config/config.js'
 import { StorageError } from '../../server/storage/errors.js'
 import type { Transaction } from '../../core/tree/txn.js'
+import { deriveLimits } from '../../server/limits.js'
+import { Overload } from '../overload/overload.js'
+import { drawLimits } from '../overload/small-limits.js'
 import { RecipesInUse } from '../recipes/recipes-in-use.js'
 import { type Workloads, workloads } from '../recipes/workloads.js'
 import { Administrator } from './administrator.js'
@@ -70,6 +73,7 @@ export class SimulatedEnsemble {
   readonly story: Story
   /** The recipes that clients use instead of single requests. */
   readonly recipes: RecipesInUse | undefined
+  readonly overload: Overload | undefined
   readonly order: SpecOrder
   /** Reads from servers without a quorum, in the runs in which they serve. */
   readonly reader: ReadOnlyReader | undefined
@@ -109,13 +113,17 @@ export class SimulatedEnsemble {
     const isReadOnly = chance.below(2) === 0
     const isChanging = schedule.faults.some(({ fault }) => fault.type === 'reconfigure')
     if (isChanging) this.administrator = new Administrator(password)
+    const small = schedule.overload === true ? drawLimits(seed) : undefined
     const keys = {
+      ...small?.keys,
       'readonlymode.enabled': isReadOnly,
       localSessionsEnabled: localSessions,
       ...(isChanging ? changingKeys : {}),
       ...steering?.config,
     }
     const { config, ensemble } = readConfig(configFile(sids, servers, keys), 'zoo.cfg')
+    const limits = deriveLimits(config, small?.scale)
+    if (small !== undefined) this.overload = new Overload(this, limits)
     const { min, max } = sessionTimeouts(config)
     this.active = new ActiveMembers(ensemble!)
     const { skipAcl, extendedTypes, enforceQuota, superDigest, tickTime, reconfigEnabled } = config
@@ -128,6 +136,7 @@ export class SimulatedEnsemble {
     }
     this.order = new SpecOrder({
       settings: { ...this.settings, localSessions, localSessionsUpgrading: true },
+      longestTransaction: limits.transaction,
       requestOf: (session, xid) => this.histories.get(session)?.requestOf(xid),
       served: (session, reply) => this.histories.get(session)?.served(reply),
       ordered: (session, ...write) => this.histories.get(session)?.ordered(...write),
@@ -135,6 +144,7 @@ export class SimulatedEnsemble {
         const history = this.histories.get(session)
         history?.ended(zxid)
         this.recipes?.ended(session)
+        this.overload?.sessionEnded(session)
         // Its requests may still arrive from a server that has not learned of its end (SESSION-51, SESSION-95).
         this.queue.after(60_000, () => {
           if (this.histories.get(session) === history) this.histories.delete(session)
@@ -177,6 +187,7 @@ export class SimulatedEnsemble {
           network: this.network,
           random: new Random(seed, streams.members + sid),
           ensemble: ensemble!,
+          scale: small?.scale,
           config: { ...config, purgeInterval: 1 / 60 },
           ...(logger === undefined ? {} : { logger: logger(BigInt(sid)) }),
           ...(steering === undefined ? {} : { steering: steering.member(sid) }),
@@ -186,7 +197,7 @@ export class SimulatedEnsemble {
           stepped: (event) => this.checkStep(sid, event),
           synced: () => this.judge(() => this.proof?.synced(this.member(sid))),
           lostDisk: () => this.proof?.lostDisk(this.member(sid)),
-          tracesClients: seed % clientsTraced === 0,
+          tracesClients: small === undefined && seed % clientsTraced === 0,
           failed: (of, error) => this.failed(of, error),
         }),
     )
@@ -227,6 +238,7 @@ export class SimulatedEnsemble {
     try {
       await this.queue.runUntil(time, () => {
         this.reached.record(this.members)
+        this.overload?.check()
         return this.violation !== undefined
       })
     } catch (error) {
@@ -244,11 +256,21 @@ export class SimulatedEnsemble {
 
   /** @param requests its requests, instead of the usual ones */
   addClient(requests?: Requests): EnsembleClient {
+    const options = { ...this.newClientOptions(), ...(requests === undefined ? {} : { requests }) }
+    const usual = requests === undefined ? this.recipes?.newClient(options) : undefined
+    const client = usual ?? new SimulatedClient(options)
+    this.clients.push(client)
+    client.start()
+    return client
+  }
+
+  /** The machine of another client, and its judges. */
+  newClientOptions(): EnsembleClientOptions {
     const number = ++this.clientsBegun
     const name = `client${number}`
     const random = new Random(this.schedule.seed, streams.clients + number)
     const { localSessions } = this.schedule
-    const options: EnsembleClientOptions = {
+    return {
       name,
       network: this.network.of(name),
       queue: this.queue,
@@ -256,7 +278,6 @@ export class SimulatedEnsemble {
       hosts: this.hosts,
 
       timeOut: random.pick(timeOuts),
-      ...(requests === undefined ? {} : { requests }),
       epochAt: (host) => this.servedEpochs.get(host) ?? 0,
       isAlive: (session) => this.order.isAlive(session),
       sessionOpened: (asked, response) => {
@@ -271,16 +292,12 @@ export class SimulatedEnsemble {
       },
       judge: (work) => this.judge(work),
     }
-    const usual = requests === undefined ? this.recipes?.newClient(options) : undefined
-    const client = usual ?? new SimulatedClient(options)
-    this.clients.push(client)
-    client.start()
-    return client
   }
 
   private appended(sid: bigint, transaction: Transaction, after: Zxid): void {
     this.judge(() => {
       this.proof?.appended(this.member(Number(sid)), transaction)
+      this.overload?.appended(this.member(Number(sid)), transaction)
       this.commits.appended(sid, transaction, after)
     })
   }

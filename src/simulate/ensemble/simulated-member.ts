@@ -11,6 +11,7 @@ import type { ElectionService } from '../../server/ensemble/ensemble-options.js'
 import { EnsembleServer } from '../../server/ensemble/ensemble-server.js'
 import { MemberTrace } from '../../server/ensemble/member-trace.js'
 import type { EstablishedWith, MemberEvents } from '../../server/ensemble/role.js'
+import { deriveLimits, type Scale } from '../../server/limits.js'
 import { StorageError } from '../../server/storage/errors.js'
 import type { TraceEvent, Tracer } from '../../server/trace/trace-event.js'
 import type { Transaction } from '../../core/tree/txn.js'
@@ -53,6 +54,7 @@ interface SimulatedMemberOptions {
   readonly random: Random
   readonly ensemble: EnsembleConfig
   readonly config: Partial<ServerConfig>
+  readonly scale?: Scale | undefined
   readonly logger?: Logger
   readonly steering?: MemberSteering
   readonly appended: (sid: bigint, transaction: Transaction, after: Zxid) => void
@@ -73,6 +75,7 @@ interface SimulatedMemberOptions {
 export class SimulatedMember {
   readonly clockError: ClockError = { rate: 1, ahead: 0, skipped: 0 }
   server: EnsembleServer | undefined
+  clientPort!: ClientPort
   disk = new SimulatedDisk()
   readonly kept: KeptConfiguration
   /** The factor by which syncs are slower than usual. */
@@ -107,7 +110,7 @@ export class SimulatedMember {
   }
 
   start(): void {
-    const { network, host, random, config, logger = silent, sid, failed, steering } = this.options
+    const { network, host, random, config, logger = silent, sid, failed, scale, steering } = this.options
     this.kept.putBack(sid, this.options.ensemble.members.get(sid)!)
     const { active: ensemble, seen } = this.kept
     network.join(host)
@@ -120,11 +123,13 @@ export class SimulatedMember {
     const whole = { ...defaultConfig(), dataDir: '/data', clientPort: 2181, ...config }
     const isVersioned = whole.reconfigEnabled
     const configuration = new Configuration(ensemble, { isVersioned, logger, files: this.kept, seen })
+    this.clientPort = new ClientPort(own, deriveLimits(whole, scale).connectionInput)
     const server: EnsembleServer = new EnsembleServer(
       {
         disk,
         clock,
-        listener: new ClientPort(own),
+        scale,
+        listener: this.clientPort,
         random: () => random.part(),
         hash: nodeHash,
         compression: noCompression,
@@ -173,6 +178,19 @@ export class SimulatedMember {
     if (!this.isUp) this.start()
   }
 
+  /** Stops the process for some milliseconds, at one of its next steps. Pauses that would add up are left out. */
+  pause(ms: number): void {
+    const { clock } = this
+    const { network, random } = this.options
+    if (network.queue.now < clock.pausedUntil + ms) return
+    let steps = 1 + random.below(4)
+    clock.onWork = () => {
+      if (--steps !== 0) return
+      clock.pausedUntil = network.queue.now + ms
+      network.pausedUntil.set(this.host, clock.pausedUntil)
+    }
+  }
+
   /** Stops the server at once, and its machine unless it is only killed. */
   crash(kind: Crash): void {
     if (!this.isUp) return
@@ -219,14 +237,14 @@ export class SimulatedMember {
   }
 
   private watchDisk(disk: SimulatedDisk): void {
-    const { network, random, steering } = this.options
+    const { random, steering } = this.options
     disk.syncBegins = () => {
       const { server } = this
       const finish = () => {
         if (this.disk === disk && this.server === server) disk.finishSync()
       }
       if (steering?.holdsSync(finish) === true) return
-      network.queue.after((0.2 + random.part() * this.syncTime) * this.diskFactor, finish)
+      this.clock.after((0.2 + random.part() * this.syncTime) * this.diskFactor, finish)
     }
     disk.synced = () => {
       // Until a start has accepted the logs, a repair may still remove what a crash left of unsynced writes.

@@ -12,6 +12,7 @@ import { sessionMutants } from './session.js'
 import { quorumPortMutants } from './quorum-port.js'
 import { ownerMutants } from './owners.js'
 import { outsideMutants } from './outside.js'
+import { overloadMutants } from './overload.js'
 import { readOnlyMutants } from './read-only.js'
 import { bugMutants } from './replayed.js'
 import { replicationMutants } from './replication.js'
@@ -43,5 +44,6 @@ export const mutants: readonly Mutant[] = [
   ...zabMutants,
   ...lostOrderMutants,
   ...simulatedMutants,
+  ...overloadMutants,
   ...bugMutants,
 ]

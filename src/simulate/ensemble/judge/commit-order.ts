@@ -136,7 +136,7 @@ export class CommitOrder {
   }
 
   private checkSame(sid: bigint, { transaction: known }: Placed, transaction: Transaction): void {
-    if (!isDeepStrictEqual(known, transaction))
+    if (!isDeepStrictEqual(asEncoded(known), asEncoded(transaction)))
       throw new Violation(
         'BROADCAST-78',
         `server ${sid} has a different transaction ${formatHex(transaction.header.zxid)}`,
@@ -150,6 +150,12 @@ export class CommitOrder {
     this.last = zxid
     this.next(transaction)
   }
+}
+
+/** The end of a session that lists no paths is encoded without its digest. */
+function asEncoded(transaction: Transaction): Transaction {
+  const { header, txn } = transaction
+  return txn.op === 'closeSession' && txn.paths === null ? { header, txn } : transaction
 }
 
 function isEpochStart(zxid: Zxid): boolean {

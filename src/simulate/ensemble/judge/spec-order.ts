@@ -22,6 +22,7 @@ import type { Submodels } from '../../../../spec/service/submodels.js'
 import { reapable } from '../../../../spec/tree/tree-model.js'
 import { steady } from '../../../core/machine/compile-steady.js'
 import { formatHex } from '../../../core/tree/zxid.js'
+import { mayBeTooLong, refusedWrite } from '../../../../spec/tree/transaction-length.js'
 import type { Transaction, Txn } from '../../../core/tree/txn.js'
 import { Commits } from './commits.js'
 import { Violation } from './violation.js'
@@ -53,6 +54,8 @@ type AuthRequest = Extract<Request, { readonly op: 'auth' }>
 
 interface SpecOrderOptions {
   readonly settings: Settings
+  /** TREE-89: bytes of the longest transaction that servers must accept; any, by default. */
+  readonly longestTransaction?: number
   /** The request of a session by its xid. */
   readonly requestOf: (session: SessionId, xid: number) => Request | undefined
   /** A write takes effect, or is rejected because of its session. */
@@ -228,10 +231,18 @@ export class SpecOrder {
         `${txn.op} ${formatHex(zxid)}: session ${formatHex(clientId)} has not requested it`,
       )
     this.options.ordered(clientId, cxid, 0, zxid)
-    const { state, replies } = this.serve(this.state, connection, cxid, request, time, decidedBy(txn))
+    const served = this.isTooLong(txn, request, connection) ? refusedWrite : request
+    const { state, replies } = this.serve(this.state, connection, cxid, served, time, decidedBy(txn))
     this.state = state
     for (const reply of replies) this.options.served(clientId, reply)
     if (hasEnded) this.forget(clientId)
+  }
+
+  /** TREE-89 */
+  private isTooLong(txn: Txn, request: Request, connection: number): boolean {
+    if (txn.op !== 'error' || txn.err !== ErrorCode.BadArguments) return false
+    const { identities = [] } = this.state.connections.get(connection) ?? {}
+    return mayBeTooLong(request, identities, this.options.longestTransaction ?? Infinity)
   }
 
   /** Adds a session that has ended, for one write. */

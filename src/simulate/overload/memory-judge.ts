@@ -1,0 +1,67 @@
+/** WIRE-84: compares each queue of a server with its bound. A queue may exceed its limit by the one item that reached it. */
+import type { ServerCore } from '../../server/core.js'
+import type { HeldBytes } from '../../server/ensemble/held-bytes.js'
+import { entryOverhead, type Limits } from '../../server/limits.js'
+import { Violation } from '../ensemble/judge/violation.js'
+import type { SimulatedMember } from '../ensemble/simulated-member.js'
+
+export class MemoryJudge {
+  /** The weight of the heaviest transaction so far. */
+  private heaviest = 0
+
+  constructor(
+    private readonly limits: Limits,
+    private readonly learners: number,
+  ) {}
+
+  weighed(weight: number): void {
+    this.heaviest = Math.max(this.heaviest, weight)
+  }
+
+  check({ sid, server, clientPort }: SimulatedMember): void {
+    if (server?.isStarted !== true) return
+    const { limits } = this
+    this.checkReplication(sid, server.heldBytes)
+    if (server.core !== undefined) this.checkClients(sid, server.core)
+    atMost(sid, 'unused buffers of one socket', clientPort.mostWasted, limits.connectionInput)
+  }
+
+  private checkClients(sid: bigint, { connections, context, notifications, state }: ServerCore): void {
+    const { limits, heaviest } = this
+    const request = entryOverhead + limits.frame + limits.identities
+    let input = 0
+    for (const { backlog, splitter } of connections.values()) {
+      // Each connection may have one more read than it asked for.
+      const own = limits.connectionInput + limits.outputPiece + 2 * entryOverhead
+      input += Math.max(0, (backlog?.bytes ?? 0) + (splitter?.buffered ?? 0) - own)
+    }
+    atMost(sid, 'input', input, limits.input)
+    atMost(sid, 'requests', context.throttle.bytes, 2 * limits.requests + request)
+    atMost(sid, 'changes', notifications.bytes, limits.changes + 2 * heaviest)
+    atMost(sid, 'output', context.outlet.bytes, limits.output)
+    atMost(
+      sid,
+      'one huge reply',
+      context.outlet.hugeBytes,
+      state.tree.approximateDataSize + 10 * limits.frame,
+    )
+  }
+
+  private checkReplication(sid: bigint, held: HeldBytes): void {
+    const { limits, heaviest } = this
+    const window = 2 * (limits.proposals + heaviest)
+    atMost(sid, 'proposals', held.proposals, window + limits.committedLog)
+    atMost(sid, 'forwarded requests', held.forwarded, this.learners * 3 * limits.requests)
+    atMost(sid, "a learner's backlog", held.backlog, limits.learnerBacklog + window)
+    atMost(sid, 'unread packets', held.unread, 2 * limits.packet)
+    atMost(sid, 'unlogged records', held.unlogged, limits.unlogged + window)
+    atMost(sid, 'the committed log', held.committedLog, limits.committedLog + heaviest)
+    atMost(sid, 'old versions of znodes', held.oldVersions, limits.learnerBacklog + window)
+    atMost(sid, "a snapshot's piece", held.snapshotPiece, limits.snapshotPiece + limits.transaction)
+  }
+}
+
+function atMost(sid: bigint, queue: string, bytes: number, bound: number): void {
+  if (bytes > bound)
+    throw new Violation('WIRE-84', `server ${sid} holds ${bytes} bytes in ${queue}; the bound is ${bound}`)
+}

@@ -1,0 +1,126 @@
+/** Runs the rude clients of a simulation, and judges memory, sessions and roles at every step (WIRE-84, WIRE-86, WIRE-87). */
+import type { SessionId } from '../../../spec/vocabulary/index.js'
+import { weigh } from '../../core/tree/txn-size.js'
+import type { Transaction } from '../../core/tree/txn.js'
+import { formatHex } from '../../core/tree/zxid.js'
+import type { EnsembleServer } from '../../server/ensemble/ensemble-server.js'
+import { entryOverhead, type Limits } from '../../server/limits.js'
+import { clientPort } from '../ensemble/config-file.js'
+import type { Fault } from '../ensemble/fault.js'
+import { Violation } from '../ensemble/judge/violation.js'
+import type { SimulatedEnsemble } from '../ensemble/simulated-ensemble.js'
+import type { SimulatedMember } from '../ensemble/simulated-member.js'
+import { MemoryJudge } from './memory-judge.js'
+import { RudeClient } from './rude-client.js'
+import { type RudeKind, rudeLoads } from './rude-loads.js'
+import { longestPause, slowestDisk } from './small-limits.js'
+
+/** Milliseconds until a rude client connects again. */
+const retry = 500
+
+/** A rude client's place. */
+interface Connected {
+  readonly kind: RudeKind
+  readonly member: SimulatedMember
+  readonly server: EnsembleServer | undefined
+}
+
+export class Overload {
+  /** Whether no fault of the schedule justifies the end of a role, or of a live session. Otherwise only memory is judged. */
+  readonly isMild: boolean
+  private readonly memory: MemoryJudge
+  private readonly clients = new Map<RudeClient, Connected>()
+  private readonly serving = new WeakSet<EnsembleServer>()
+
+  constructor(
+    private readonly ensemble: SimulatedEnsemble,
+    readonly limits: Limits,
+  ) {
+    const { faults, servers, observers } = ensemble.schedule
+    ensemble.network.readSizes = { client: limits.outputPiece, server: limits.frame }
+    this.isMild = faults.every(({ fault }) => isMild(fault))
+    this.memory = new MemoryJudge(limits, servers + observers - 1)
+  }
+
+  get isFinished(): boolean {
+    return this.clients.size === 0
+  }
+
+  /** Connects a rude client, and again with a new session whenever its connection ends. */
+  addClient(kind: RudeKind, member: SimulatedMember, until: number): void {
+    const { ensemble, limits } = this
+    const { queue, schedule } = ensemble
+    const left = () => Math.min(until, schedule.duration) - queue.now
+    if (left() <= 0) return
+    const again = () => queue.after(retry, () => this.addClient(kind, member, until))
+    const options = ensemble.newClientOptions()
+    options.network
+      .connect({ host: member.host, port: clientPort }, retry, (link) => {
+        const client = new RudeClient(link, rudeLoads[kind], limits, options, () => {
+          ensemble.judge(() => this.checkClosed(client))
+          this.clients.delete(client)
+          again()
+        })
+        this.clients.set(client, { kind, member, server: member.server })
+        queue.after(left(), () => client.retire())
+        return client
+      })
+      .catch(again)
+  }
+
+  /** Called after every event. */
+  check(): void {
+    for (const member of this.ensemble.members) {
+      const { server, sid } = member
+      this.memory.check(member)
+      if (server?.core !== undefined) this.serving.add(server)
+      else if (this.isMild && server !== undefined && this.serving.has(server))
+        throw new Violation('WIRE-87', `server ${sid} has lost its role, although no fault justifies that`)
+    }
+  }
+
+  /** Each znode that a transaction changes has entries in the queues, even if the transaction doesn't name it. */
+  appended(member: SimulatedMember, transaction: Transaction): void {
+    const { header, txn } = transaction
+    const paths = txn.op === 'closeSession' ? [...member.server!.tree.ephemeralsOf(header.clientId)] : []
+    const changes = txn.op === 'multi' ? txn.txns.length : 1 + paths.length
+    this.memory.weighed(weigh(transaction) + paths.join('').length + 4 * entryOverhead * changes)
+  }
+
+  sessionEnded(session: SessionId): void {
+    for (const [client, place] of this.clients)
+      if (client.sessionId === session && this.isProtected(client, place))
+        throw new Violation(
+          'WIRE-86',
+          `session ${formatHex(session)} expires, although its client (${place.kind}) pings and reads`,
+        )
+  }
+
+  /** Every request that a limit has delayed is answered in the end. */
+  checkEnd(): void {
+    for (const [{ unanswered }, { kind, member }] of this.clients)
+      throw new Violation(
+        'WIRE-91',
+        `server ${member.sid} never answers ${unanswered} requests of a client (${kind})`,
+      )
+  }
+
+  private checkClosed(client: RudeClient): void {
+    const place = this.clients.get(client)!
+    if (client.sessionId !== 0n && this.isProtected(client, place))
+      throw new Violation(
+        'WIRE-84',
+        `server ${place.member.sid} closes a client (${place.kind}) that it could delay`,
+      )
+  }
+
+  private isProtected(client: RudeClient, { member, server }: Connected): boolean {
+    return this.isMild && member.server === server && !client.isLeaving && client.load.mayBeClosed !== true
+  }
+}
+
+function isMild(fault: Fault): boolean {
+  if (fault.type === 'slowDisk') return fault.factor <= slowestDisk
+  if (fault.type === 'pauseLeader') return fault.for <= longestPause
+  return ['rudeClients', 'slowLearner', 'stopLearner'].includes(fault.type)
+}

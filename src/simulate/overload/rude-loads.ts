@@ -1,0 +1,130 @@
+/** What each kind of rude client sends. All sizes follow the server's limits. */
+import {
+  AddWatchMode,
+  CreateMode,
+  type MultiOp,
+  openAcl,
+  type Request,
+} from '../../../spec/vocabulary/index.js'
+import type { Random } from '../../base/random/random.js'
+import type { Limits } from '../../server/limits.js'
+
+interface Draw {
+  readonly limits: Limits
+  readonly random: Random
+}
+
+export interface RudeLoad {
+  /** The most clients of one fault. */
+  readonly most: number
+  /** Its first requests, whose replies it reads at once. */
+  setUp?(draw: Draw): readonly Request[]
+  /** The requests that it sends together, whenever all earlier ones are answered. */
+  round(draw: Draw): readonly Request[]
+  readonly reads?: 'slowly' | 'never'
+  /** It sends most of a long frame, and then nothing. */
+  readonly stallsInFrame?: true
+  /** A limit may close its connection, and its session may expire. */
+  readonly mayBeClosed?: true
+}
+
+/** Long znodes that clients share. */
+const documents = 32
+
+const times = <T>(count: number, make: (at: number) => T): T[] =>
+  Array.from({ length: Math.ceil(count) }, (_, at) => make(at))
+const document = (at: number): string => `/document${at % documents}`
+const longData = ({ limits, random }: Draw): Buffer => Buffer.alloc(limits.frame - 100, random.below(256))
+const get = (path: string) => ({ op: 'getData', path, watch: false }) as const
+const set = (path: string, data: Buffer): Request => ({ op: 'setData', path, data, version: -1 })
+const create = (
+  path: string,
+  data: Buffer | null,
+  flags: number = CreateMode.persistent,
+): MultiOp & { readonly op: 'create' } => ({ op: 'create', path, data, acl: openAcl, flags })
+const auth = (at: number): Request => ({
+  op: 'auth',
+  authType: 0,
+  scheme: 'digest',
+  auth: Buffer.from(`user${at}:`),
+})
+
+const shortWrite = set('/short', Buffer.alloc(1))
+const createShort = (): Request[] => [create('/short', null)]
+const createDocuments = (draw: Draw): Request[] =>
+  times(documents, (at) => create(document(at), longData(draw)))
+const readDocuments = (): Request[] => times(documents, (at) => get(document(at)))
+const watchAll = (): Request[] => [{ op: 'addWatch', path: '/', mode: AddWatchMode.persistentRecursive }]
+
+export const rudeLoads = {
+  idle: { most: 30, round: () => [] },
+  oneWrite: { most: 3, setUp: createShort, round: () => [shortWrite] },
+  shortReads: { most: 3, setUp: createShort, round: () => times(150, () => get('/short')) },
+  shortWrites: { most: 3, setUp: createShort, round: () => times(40, () => shortWrite) },
+  longWrites: {
+    most: 20,
+    round: (draw) => {
+      const path = document(draw.random.below(documents))
+      return [create(path, null), ...times(3, () => set(path, longData(draw)))]
+    },
+  },
+  readsBehindWrite: {
+    most: 3,
+    setUp: createDocuments,
+    round: () => [shortWrite, ...readDocuments(), shortWrite],
+  },
+  slowReader: { most: 2, setUp: createDocuments, round: readDocuments, reads: 'slowly' },
+  stalledReader: {
+    most: 30,
+    round: (draw) => {
+      const path = document(draw.random.below(documents))
+      return [create(path, null), set(path, longData(draw)), get(path), ...readDocuments()]
+    },
+    reads: 'never',
+    mayBeClosed: true,
+  },
+  multiRead: {
+    most: 2,
+    setUp: (draw) => times(2, (at) => create(document(at), longData(draw))),
+    round: ({ limits }) => [
+      { op: 'multiRead', ops: times(Math.min(100, limits.frame / 30), (at) => get(document(at % 2))) },
+    ],
+  },
+  watcher: { most: 6, setUp: watchAll, round: () => [] },
+  stalledWatcher: { most: 30, setUp: watchAll, round: () => [], reads: 'never', mayBeClosed: true },
+  stalledSender: { most: 24, round: () => [], stallsInFrame: true, mayBeClosed: true },
+  ephemerals: {
+    most: 2,
+    round: ({ limits, random }) => {
+      const path = '/'.padEnd(limits.frame / 4, 'e')
+      return [
+        ...times(1 + random.below(24), () => create(path, null, CreateMode.ephemeralSequential)),
+        { op: 'closeSession' },
+      ]
+    },
+  },
+  identities: {
+    most: 2,
+    setUp: ({ limits, random }) => times(random.part() * 2 * limits.identityCount, auth),
+    round: () => times(5, () => shortWrite),
+    mayBeClosed: true,
+  },
+  authAcls: {
+    most: 2,
+    setUp: ({ limits }) => times(limits.identityCount - 1, auth),
+    round: ({ limits, random }) => {
+      const acl = [{ perms: 31, id: { scheme: 'auth', id: '' } }, ...openAcl]
+      const part = { ...create('/owned', null, CreateMode.ephemeralSequential), acl }
+      return [
+        {
+          op: 'multi',
+          ops: times(1 + random.below(Math.min(60, Math.floor(limits.frame / 80))), () => part),
+        },
+        { op: 'closeSession' },
+      ]
+    },
+  },
+} satisfies Record<string, RudeLoad>
+
+export type RudeKind = keyof typeof rudeLoads
+export const rudeKinds = Object.keys(rudeLoads) as readonly RudeKind[]

@@ -1,0 +1,153 @@
+/** Mistakes in the server's limits. Each has a short schedule in which the simulation finds it. */
+import type { Fault, Schedule } from '../../../src/simulate/ensemble/fault.js'
+import type { RudeKind } from '../../../src/simulate/overload/rude-loads.js'
+import type { Mutant } from '../mutant.js'
+
+export interface OverloadMutant extends Mutant {
+  readonly schedule: Schedule
+}
+
+/** Seeds whose `jute.maxbuffer` is half of the unit of limits, the unit, and four times the unit. The last one also has slow disks. */
+const seeds = { shortFrames: 7, usual: 1, longFrames: 62 }
+const span = 8000
+const sids = [1, 2, 3]
+
+const rude = (kind: RudeKind, count = 1): Fault[] =>
+  sids.map((sid) => ({ type: 'rudeClients', kind, count, sid, for: span }))
+const slowDisks = sids.map((sid): Fault => ({ type: 'slowDisk', sid, factor: 50, for: span }))
+const slowLearner: Fault[] = [{ type: 'slowLearner', sid: 1, for: span }]
+const pause: Fault[] = [{ type: 'pauseLeader', for: 2100 }]
+
+/** Each group of faults begins a second after the one before. */
+function schedule(seed: number, ...groups: (readonly Fault[])[]): Schedule {
+  const faults = groups.flatMap((group, at) => group.map((fault) => ({ at: 2000 + 1000 * at, fault })))
+  return { seed, servers: 3, observers: 0, clients: 1, duration: 2000 + span, overload: true, faults }
+}
+
+const mistakes: readonly OverloadMutant[] = [
+  {
+    id: 'reads-behind-a-write-unbounded',
+    file: 'src/server/flow/admission.ts',
+    find: 'if (isClear && !waitsIfLong && !waitsIfHuge)',
+    replace: 'if (!isClear || (!waitsIfLong && !waitsIfHuge))',
+    rules: ['WIRE-84'],
+    schedule: schedule(seeds.longFrames, rude('readsBehindWrite')),
+  },
+  {
+    id: 'events-keep-their-buffers',
+    file: 'src/server/requests/output-buffers.ts',
+    find: "connection.isOutputKept = taken !== 'taken';",
+    replace: '',
+    rules: ['WIRE-84'],
+    schedule: schedule(seeds.longFrames, rude('stalledWatcher', 2), rude('oneWrite', 3)),
+  },
+  {
+    id: 'multi-read-copies-each-part',
+    file: 'src/server/connection/output-writer.ts',
+    find: 'value.length < worthSharing',
+    replace: 'true',
+    rules: ['WIRE-84'],
+    schedule: schedule(seeds.usual, rude('multiRead')),
+  },
+  {
+    id: 'long-frames-need-no-share',
+    file: 'src/server/flow/read-control.ts',
+    find: 'more > 0 && this.bytes + more > limit',
+    replace: 'false',
+    rules: ['WIRE-84'],
+    schedule: schedule(seeds.longFrames, rude('stalledSender', 8)),
+  },
+  {
+    id: 'requests-counted-in-items',
+    file: 'src/server/flow/admission.ts',
+    find: "this.mustWait(connection, 'requests') ? 'requests' : weight",
+    replace: 'weight',
+    rules: ['WIRE-84'],
+    schedule: schedule(seeds.longFrames, rude('longWrites', 10), slowDisks),
+  },
+  {
+    id: 'snapshot-pieces-counted-in-items',
+    file: 'src/server/storage/snapshot/snapshot-format.ts',
+    find: 'writer.position >= memory.pieceSize',
+    replace: 'false',
+    rules: ['WIRE-84'],
+    schedule: schedule(seeds.usual, rude('longWrites', 4)),
+  },
+  {
+    id: 'committed-log-counted-in-items',
+    file: 'src/core/broadcast/committed-log.ts',
+    find: 'this.weight > this.limitBytes',
+    replace: 'false',
+    rules: ['WIRE-84'],
+    schedule: schedule(seeds.usual, rude('longWrites', 4)),
+  },
+  {
+    id: 'end-of-session-exceeds-packets',
+    file: 'src/server/limits.ts',
+    find: 'packet: transaction + unit',
+    replace: 'packet: frame + unit',
+    rules: ['WIRE-87'],
+    schedule: schedule(seeds.longFrames, rude('ephemerals', 2)),
+  },
+  {
+    id: 'expanded-acls-exceed-packets',
+    file: 'src/core/tree/operations.ts',
+    find: 'throw tooLong;',
+    replace: 'return;',
+    rules: ['WIRE-87'],
+    schedule: schedule(seeds.usual, rude('authAcls', 2)),
+  },
+  {
+    id: 'identities-exceed-packets',
+    file: 'src/server/ensemble/learner-links.ts',
+    find: 'Math.floor(limits.packet / leastIdentity)',
+    replace: 'limits.identityCount / 4',
+    rules: ['WIRE-87'],
+    schedule: schedule(seeds.usual, rude('identities', 2)),
+  },
+  {
+    id: 'writes-outrun-a-learner',
+    file: 'src/server/ensemble/leader-service.ts',
+    find: ' || this.links.isCongested',
+    replace: '',
+    rules: ['WIRE-84', 'WIRE-87'],
+    schedule: schedule(seeds.usual, slowLearner, rude('longWrites', 10)),
+  },
+  {
+    id: 'sessions-exceed-a-ping',
+    file: 'src/server/ensemble/leader-link.ts',
+    find: 'sessionsPerPing(this.parts.limits)',
+    replace: 'Infinity',
+    rules: ['WIRE-87'],
+    schedule: schedule(seeds.shortFrames, rude('idle', 450).slice(0, 1)),
+  },
+  {
+    id: 'slow-reader-taken-for-silent',
+    file: 'src/server/requests/client-input.ts',
+    find: 'return this.parts.sessions.touch(',
+    replace: 'return connection.backlog !== undefined || this.parts.sessions.touch(',
+    rules: ['WIRE-86'],
+    schedule: schedule(seeds.usual, rude('slowReader')),
+  },
+  {
+    id: 'held-client-taken-for-silent',
+    file: 'src/server/core.ts',
+    find: 'if (connection.isHeldByServer)',
+    replace: 'if (false)',
+    rules: ['WIRE-86'],
+    schedule: schedule(seeds.longFrames, [...rude('oneWrite'), ...rude('longWrites', 10)], slowDisks),
+  },
+  {
+    id: 'pause-taken-for-silence',
+    file: 'src/server/core.ts',
+    find: 'heardUntil ?? this.context.now()',
+    replace: 'this.context.now()',
+    rules: ['WIRE-86', 'SESSION-31'],
+    schedule: schedule(seeds.usual, rude('idle'), pause, [], [], [], [], pause),
+  },
+]
+
+export const overloadMutants: readonly OverloadMutant[] = mistakes.map((mutant) => ({
+  ...mutant,
+  tests: ['dist/test/simulate/overload.night.test.js'],
+}))
