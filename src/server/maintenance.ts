@@ -35,27 +35,40 @@ export function startMaintenance(
 
 /** Milliseconds that are worth a line. */
 const worthALine = 2000
+/** A process that had a CPU for this share of a stall was busy. On a loaded machine it gets only a part of one. */
+const busyShare = 0.15
 
-/** Logs when the process was paused, so that its delays aren't blamed on the disk or another server. */
+const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
+
+/** Logs when the process was paused or busy, so that its delays aren't blamed on the disk or another server. */
 export class StallNotice {
   private reported: number
+  private worked: number
 
   constructor(
     private readonly clock: Clock,
     private readonly logger: Logger,
   ) {
     this.reported = clock.stoodStill?.() ?? 0
+    this.worked = clock.workedInStalls?.() ?? 0
   }
 
   tick(): void {
     const total = this.clock.stoodStill?.() ?? 0
     const ms = total - this.reported
     this.reported = total
-    if (ms >= worthALine)
-      this.logger.warn(
-        { ms: Math.round(ms) },
-        `this process did not run for ${(ms / 1000).toFixed(1)} s: it was stopped, or starved of CPU time; other servers may have dropped it`,
-      )
+    const worked = this.clock.workedInStalls?.() ?? 0
+    const cpuMs = worked - this.worked
+    this.worked = worked
+    if (ms < worthALine) return
+    const what =
+      cpuMs >= busyShare * ms
+        ? `was busy for ${formatSeconds(ms)} and answered nobody: it used ${formatSeconds(cpuMs)} of CPU time`
+        : `did not run for ${formatSeconds(ms)}: it was stopped, blocked, or starved of CPU time`
+    this.logger.warn(
+      { ms: Math.round(ms), cpuMs: Math.round(cpuMs) },
+      `this process ${what}; other servers may have dropped it`,
+    )
   }
 }
 

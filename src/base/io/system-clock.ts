@@ -27,7 +27,11 @@ export class SystemClock implements Clock {
   }
 
   stoodStill(): number {
-    return stoodStill()
+    return measureStalls().total
+  }
+
+  workedInStalls(): number {
+    return measureStalls().worked
   }
 
   soon(action: () => void): void {
@@ -46,21 +50,36 @@ export class SystemClock implements Clock {
 /** Milliseconds between two beats, and that one may be late before it counts. */
 const beat = 250
 
-/** Shared by the process, and started on first use. */
-let stalls: { beatAt: number; total: number } | undefined
+interface Stalls {
+  /** The time of the measurement, and the CPU time of the process until then. */
+  readonly at: number
+  readonly cpu: number
+  /** The length of all stalls, and the CPU time in them. */
+  readonly total: number
+  readonly worked: number
+}
 
-function stoodStill(): number {
-  if (stalls === undefined) {
-    const begun = (stalls = { beatAt: real.elapsed(), total: 0 })
-    real
-      .setInterval(() => {
-        begun.total = stoodStill()
-        begun.beatAt = real.elapsed()
-      }, beat)
-      .unref()
-  }
-  const late = real.elapsed() - stalls.beatAt - beat
-  return stalls.total + (late > beat ? late : 0)
+/** Shared by the process, and started on first use. */
+let lastBeat: Stalls | undefined
+
+function startBeats(): Stalls {
+  real
+    .setInterval(() => {
+      lastBeat = { ...measureStalls(), at: real.elapsed(), cpu: cpuTime() }
+    }, beat)
+    .unref()
+  return { at: real.elapsed(), cpu: cpuTime(), total: 0, worked: 0 }
+}
+
+function measureStalls(): Pick<Stalls, 'total' | 'worked'> {
+  const { at, cpu, total, worked } = (lastBeat ??= startBeats())
+  const late = real.elapsed() - at - beat
+  return late > beat ? { total: total + late, worked: worked + Math.min(late, cpuTime() - cpu) } : lastBeat
+}
+
+function cpuTime(): number {
+  const { user, system } = process.cpuUsage()
+  return (user + system) / 1000
 }
 
 /** An interval that is too long for one timer, split into several. */

@@ -13,8 +13,10 @@ export interface Clock {
   steady(): number
   /** Since an arbitrary time; for measuring durations. */
   elapsed(): number
-  /** The part of `elapsed` in which this process was paused or starved of CPU time. */
+  /** The part of `elapsed` in which the event loop didn't turn: the process was paused, starved of CPU time, or busy. */
   stoodStill?(): number
+  /** The CPU time that this process has used during `stoodStill`. */
+  workedInStalls?(): number
   /** Runs an action at the end of the current turn of the event loop, after all of its inputs. */
   soon(action: () => void): void
   /** Runs an action again and again. Any interval is possible, years too. */

@@ -1,76 +1,138 @@
 /**
- * Writes the log without ever blocking or stopping the server. Lines wait while the disk is full or nobody reads the pipe;
- * beyond a limit they are dropped and counted.
+ * Writes the log, whose failures never stop the server. Lines wait while the disk is full or the pipe's reader is behind. Beyond a
+ * limit in bytes (WIRE-84) they are dropped and counted. Only an audit record then blocks the server, and only while the reader reads.
  */
 import { writeSync } from 'node:fs'
 import { Buffer } from 'node:buffer'
 
-/** Bytes of lines that wait at most. */
-const most = 1 << 20
-/** Milliseconds between attempts while nothing else is logged. */
-const pause = 250
-/** Milliseconds that a process which ends waits for a reader. */
-const patience = 500
+export interface LogLimits {
+  /** Waiting bytes at which an audit record waits for the reader. */
+  readonly records: number
+  /** Waiting bytes beyond which lines are dropped. It is higher, so that a burst of records displaces no warning. */
+  readonly lines: number
+  /** A reader that takes nothing for this long has stalled. */
+  readonly stallMs: number
+}
+
+const logLimits: LogLimits = { records: 16 << 20, lines: 17 << 20, stallMs: 1000 }
+
+/** Waiting lines are copied into blocks of this size, so that their number costs no memory. */
+const blockSize = 1 << 16
+/** Milliseconds between attempts while the reader reads, and after any other failure. */
+const retryMs = { reading: 1, failed: 250 }
 
 /** Writes bytes and returns how many; throws as `writeSync` does. */
 type Write = (bytes: Buffer) => number
+type OnLost = (lines: number, reason: string) => void
+
+interface Block {
+  readonly bytes: Buffer
+  start: number
+  end: number
+}
 
 export class LogStream {
-  private waiting: Buffer[] = []
+  private readonly waiting: Block[] = []
   private size = 0
   private lost = 0
   private reason = ''
+  /** The time of the first failure since the last successful write. */
+  private failingSince: number | undefined
   private timer: NodeJS.Timeout | undefined
 
-  /** @param onLost called with the number of lost lines and the reason, once writing works again */
+  /**
+   * @param onLost called with the number of lost lines and the reason, once writing works again
+   * @param onFailing called with the same while the log can't report it: at the first loss, and at the end
+   */
   constructor(
     private readonly attempt: Write,
-    private readonly onLost: (lines: number, reason: string) => void = () => {},
+    private readonly onLost: OnLost = () => {},
+    private readonly onFailing: OnLost = () => {},
+    private readonly limits = logLimits,
   ) {}
 
-  /** Adds a line. Never throws. */
+  /** Adds a line. Never throws or blocks. */
   write(line: string): void {
     const bytes = Buffer.from(line)
-    if (this.size + bytes.length > most) this.lost++
-    else {
-      this.waiting.push(bytes)
-      this.size += bytes.length
+    if (this.size > 0 && this.size + bytes.length > this.limits.lines) {
+      if (++this.lost === 1) this.onFailing(1, this.reason)
+      return
     }
-    if (this.timer === undefined) this.drain()
+    const blocks = this.waiting.length
+    this.append(bytes)
+    // No timer fires during a burst, so each new block is a reason to try again.
+    if (this.waiting.length > blocks) this.drain()
   }
 
-  /** The process ends: a slow reader gets a little more time. */
+  /** Adds a line that must not be lost while the reader reads. */
+  writeRecord(line: string): void {
+    if (this.size > 0) this.waitForReader(Math.max(0, this.limits.records - Buffer.byteLength(line)))
+    this.write(line)
+  }
+
+  /** The process ends: a reader that still reads gets all lines. */
   end(): void {
-    for (const until = Date.now() + patience; this.size > 0 && Date.now() < until;) {
-      if (!this.drain() && this.reason !== 'EAGAIN') break
-    }
+    this.waitForReader(0)
     clearTimeout(this.timer)
+    const lost = this.waiting.reduce((sum, block) => sum + countLines(block), this.lost)
+    // A reader that has left, such as `head`, wants no more lines.
+    if (lost > 0 && this.reason !== 'EPIPE') this.onFailing(lost, this.reason)
   }
 
-  /** Writes the waiting lines. @returns false if some are left */
-  private drain(): boolean {
+  private append(bytes: Buffer): void {
+    const last = this.waiting.at(-1)
+    this.size += bytes.length
+    if (last === undefined) return void this.waiting.push({ bytes, start: 0, end: bytes.length })
+    let copied = bytes.copy(last.bytes, last.end)
+    last.end += copied
+    for (; copied < bytes.length; copied += blockSize) {
+      const block = Buffer.allocUnsafeSlow(blockSize)
+      this.waiting.push({ bytes: block, start: 0, end: bytes.copy(block, 0, copied) })
+    }
+  }
+
+  /** Blocks until at most `size` bytes wait, or the reader has stalled. */
+  private waitForReader(size: number): void {
+    while (this.size > size) {
+      this.drain()
+      if (this.size <= size || !this.isReading) return
+      Atomics.wait(sleeper, 0, 0, retryMs.reading)
+    }
+  }
+
+  private get isReading(): boolean {
+    return (
+      this.reason === 'EAGAIN' && performance.now() - (this.failingSince ?? Infinity) < this.limits.stallMs
+    )
+  }
+
+  /** Writes as many of the waiting bytes as the reader takes. */
+  private drain(): void {
     clearTimeout(this.timer)
-    this.timer = undefined
     try {
-      for (let first = this.waiting[0]; first !== undefined; first = this.waiting[0])
-        this.taken(first, this.attempt(first))
+      for (let first = this.waiting[0]; first !== undefined; first = this.waiting[0]) {
+        const count = this.attempt(first.bytes.subarray(first.start, first.end))
+        this.failingSince = undefined
+        this.size -= count
+        first.start += count
+        if (first.start === first.end) this.waiting.shift()
+      }
     } catch (error) {
       this.reason = (error as NodeJS.ErrnoException).code ?? String(error)
-      this.timer = setTimeout(() => this.drain(), pause).unref()
-      return false
+      this.failingSince ??= performance.now()
+      this.timer = setTimeout(() => this.drain(), this.isReading ? retryMs.reading : retryMs.failed).unref()
+      return
     }
     const { lost, reason } = this
     this.lost = 0
     if (lost > 0) this.onLost(lost, reason)
-    return true
-  }
-
-  private taken(first: Buffer, count: number): void {
-    this.size -= count
-    if (count < first.length) this.waiting[0] = first.subarray(count)
-    else this.waiting.shift()
   }
 }
+
+const sleeper = new Int32Array(new SharedArrayBuffer(4))
+
+const countLines = ({ bytes, start, end }: Block): number =>
+  bytes.toString('latin1', start, end).split('\n').length - 1
 
 /** Writes to a file descriptor of this process. */
 export const writeTo =

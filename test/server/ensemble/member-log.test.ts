@@ -144,6 +144,7 @@ test('a paused process logs that it was paused', (t) => {
   const clock = new SystemClock()
   let still = 500
   clock.stoodStill = () => still
+  clock.workedInStalls = () => 0
   const notice = new StallNotice(clock, lines)
   for (still of [1400, 16_400, 16_400]) notice.tick()
   t.is(lines.all.length, 1)

@@ -23,11 +23,18 @@ class Device {
   }
 }
 
+const limits = { records: 1 << 19, lines: 1 << 20, stallMs: 60_000 }
+
 for (const code of ['ENOSPC', 'EPIPE', 'EAGAIN', 'EIO'])
   test(`lines that can't be written (${code}) wait, and too many are counted`, (t) => {
     const device = new Device()
     const lost: [number, string][] = []
-    const stream = new LogStream(device.write, (lines, reason) => void lost.push([lines, reason]))
+    const stream = new LogStream(
+      device.write,
+      (lines, reason) => void lost.push([lines, reason]),
+      undefined,
+      limits,
+    )
     stream.write('before\n')
     device.code = code
     stream.write('meanwhile\n')
@@ -37,6 +44,43 @@ for (const code of ['ENOSPC', 'EPIPE', 'EAGAIN', 'EIO'])
     t.is(device.text.replaceAll(/x+\n/g, 'x'), 'before\nmeanwhile\nxxx')
     t.deepEqual(lost, [[2, code]])
   })
+
+const records = Array.from({ length: 20_000 }, (_, at) => `${String(at).padStart(99)}\n`)
+
+test('WIRE-84: a burst of audit records reaches a slow reader in order, and few bytes wait', (t) => {
+  const device = new Device()
+  let attempts = 0
+  const slowly = (bytes: Buffer): number => {
+    device.code = ++attempts % 4 === 0 ? undefined : 'EAGAIN'
+    return device.write(bytes)
+  }
+  const stream = new LogStream(
+    slowly,
+    () => t.fail(),
+    () => t.fail(),
+    limits,
+  )
+  let mostWaiting = 0
+  for (const [at, record] of records.entries()) {
+    stream.writeRecord(record)
+    mostWaiting = Math.max(mostWaiting, (at + 1) * record.length - device.text.length)
+  }
+  stream.end()
+  t.true(device.text === records.join(''))
+  t.true(mostWaiting <= limits.records)
+})
+
+test('WIRE-84: a reader that stalls for good does not stop the server, and the loss is reported', (t) => {
+  const device = new Device()
+  device.code = 'EAGAIN'
+  const reported: number[] = []
+  const small = { records: 1000, lines: 2000, stallMs: 5 }
+  const stream = new LogStream(device.write, undefined, (lines) => void reported.push(lines), small)
+  for (const record of records.slice(0, 100)) stream.writeRecord(record)
+  t.deepEqual(reported, [1])
+  stream.end()
+  t.deepEqual(reported, [1, 100])
+})
 
 test('a trace that can’t be written ends with a complete event, and the server continues', (t) => {
   const file = join(temporaryFolder(t), 'trace')
