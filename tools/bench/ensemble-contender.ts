@@ -8,7 +8,7 @@ import { apache, type ContenderName, residentAfterCollection, zoospec } from './
 /** Timeout in milliseconds for each step. */
 const patience = 120_000
 
-const settings = [
+const usualSettings = [
   'tickTime=1000',
   'initLimit=60',
   'syncLimit=20',
@@ -16,6 +16,13 @@ const settings = [
   'maxSessionTimeout=300000',
   '4lw.commands.whitelist=srvr',
 ]
+
+interface Launch {
+  /** Lines of zoo.cfg. */
+  readonly settings?: readonly string[]
+  /** Builds the shell command from the program and its arguments. */
+  readonly command?: typeof execCommand
+}
 
 export class EnsembleContender {
   private constructor(
@@ -25,12 +32,16 @@ export class EnsembleContender {
   ) {}
 
   /** Starts them, and waits until all serve. */
-  static async start(name: ContenderName, folder: string): Promise<EnsembleContender> {
+  static async start(
+    name: ContenderName,
+    folder: string,
+    { settings = usualSettings, command = execCommand }: Launch = {},
+  ): Promise<EnsembleContender> {
     const members = await freeMembers(3)
     const [program, args] = name === 'apache' ? apache('{dir}', '{config}') : zoospec('{config}')
     const lines = [...settings, 'admin.enableServer=false']
-    const command = execCommand(program, ...args)
-    const contender = new EnsembleContender(name, members, ensembleProcesses(members, command, folder, lines))
+    const servers = ensembleProcesses(members, command(program, ...args), folder, lines)
+    const contender = new EnsembleContender(name, members, servers)
     await contender.startMissing()
     return contender
   }
@@ -47,6 +58,10 @@ export class EnsembleContender {
 
   get ports(): readonly number[] {
     return this.members.map(({ client }) => client)
+  }
+
+  get pids(): readonly number[] {
+    return this.servers.map(pidOf)
   }
 
   portOf(sid: number): number {

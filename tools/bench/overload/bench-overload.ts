@@ -1,0 +1,131 @@
+/** `npm run bench -- overload`: three servers with limited memory take all rude clients at once (WIRE-84, WIRE-86, WIRE-87). */
+import { spawnSync } from 'node:child_process'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
+import { execCommand } from '../../../src/base/io/server-process.js'
+import { amount, bytes, duration } from '../../../src/base/text/format-numbers.js'
+import { EnsembleContender } from '../ensemble-contender.js'
+import type { BenchOptions } from '../rounds.js'
+import { countElections, countLostWrites, countWarnings, MemoryWatch } from './inspect-server.js'
+import type { OverloadOutcome } from './overload-report.js'
+import { PoliteClient } from './polite-client.js'
+import { rudeKinds } from './rude-clients.js'
+import { RudeProcess, type Tallies } from './rude-process.js'
+import { plantTree } from './rude-tree.js'
+
+type Plan = Pick<BenchOptions, 'measureMs' | 'scale' | 'progress'>
+
+const dataLimit = 512 * 2 ** 20
+/** The usual timeouts of an ensemble. */
+const settings = [
+  'tickTime=2000',
+  'initLimit=10',
+  'syncLimit=5',
+  'maxClientCnxns=0',
+  '4lw.commands.whitelist=*',
+]
+const logName = 'output.txt'
+const progressEveryMs = 10_000
+/** How long a server may take to answer before and after the load. */
+const patienceMs = 60_000
+
+/** Runs for `measureMs`, or until a server dies. */
+export async function benchOverload(
+  plan: Plan,
+  isAsked: (name: string) => boolean,
+): Promise<OverloadOutcome> {
+  const kinds = rudeKinds.map(({ name }) => name).filter(isAsked)
+  if (kinds.length === 0)
+    throw new RangeError(
+      `--only matches no rude client; expected a part of: ${rudeKinds.map(({ name }) => name).join('; ')}`,
+    )
+  if (spawnSync('prlimit', ['--version']).status !== 0)
+    throw new Error('overload needs Linux and its command prlimit (package util-linux)')
+  const folder = new ScratchFolder('bench')
+  const ensemble = await EnsembleContender.start('zoospec', folder.path, {
+    settings,
+    command: (...words) =>
+      `${execCommand('prlimit', `--data=${dataLimit}`, '--core=0', ...words)} >${logName} 2>&1`,
+  })
+  const polite: PoliteClient[] = []
+  try {
+    await plantTree(ensemble.portOf(await ensemble.leader()), plan.scale)
+    for (const port of ensemble.ports) polite.push(await PoliteClient.start(port))
+    const began = Date.now()
+    const outcome = await observe(ensemble, polite, kinds, plan)
+    return {
+      ...outcome,
+      warnings: await countWarnings(
+        ensemble.sids.map((sid) => join(folder.path, String(sid), logName)),
+        began,
+      ),
+    }
+  } finally {
+    await Promise.all(polite.map((client) => client.close()))
+    await Promise.all(ensemble.sids.map((sid) => ensemble.endServer(sid, true)))
+    folder.remove()
+  }
+}
+
+async function observe(
+  ensemble: EnsembleContender,
+  polite: readonly PoliteClient[],
+  kinds: readonly string[],
+  plan: Plan,
+): Promise<Omit<OverloadOutcome, 'warnings'>> {
+  const { ports, sids, pids } = ensemble
+  const leader = await ensemble.leader()
+  const memory = pids.map((pid) => new MemoryWatch(pid))
+  const patienceFor = (at: number): AbortSignal =>
+    memory[at]!.isAlive ? AbortSignal.timeout(patienceMs) : AbortSignal.abort()
+  const before = await Promise.all(ports.map((port, at) => countElections(port, patienceFor(at))))
+  const rude = new RudeProcess({ kinds, ports, size: plan.scale, rests: true })
+  const load = await follow(rude, memory, polite, plan).finally(() => rude.stop())
+  plan.progress('checking sessions, writes and elections')
+  const sessions = await Promise.all(polite.map((client, at) => client.finish(patienceFor(at))))
+  const names = polite.flatMap(({ acknowledged }) => acknowledged)
+  const servers = ports.map(async (port, at) => {
+    const signal = patienceFor(at)
+    const lostWrites = await countLostWrites(port, names, load.tallies, signal)
+    const after = await countElections(port, signal)
+    const elections = after === null ? null : after - (before[at] ?? 0)
+    memory[at]!.sample()
+    const { isAlive, peak } = memory[at]!
+    const { acknowledged, failed, longestMs } = polite[at]!
+    return {
+      sid: sids[at]!,
+      isAlive,
+      peak,
+      elections,
+      lostWrites,
+      polite: { hasSession: sessions[at]!, writes: acknowledged.length, failed, longestMs },
+    }
+  })
+  return { ...load, leader, servers: await Promise.all(servers) }
+}
+
+/** Samples the memory and shows the progress while the load runs. */
+async function follow(
+  rude: RudeProcess,
+  memory: readonly MemoryWatch[],
+  polite: readonly PoliteClient[],
+  { measureMs, progress }: Plan,
+): Promise<{ readonly seconds: number; readonly tallies: Tallies }> {
+  await rude.tallies()
+  const began = performance.now()
+  const elapsed = (): number => performance.now() - began
+  for (let shown = 0; elapsed() < measureMs && memory.every(({ isAlive }) => isAlive);) {
+    await sleep(100)
+    for (const watch of memory) watch.sample()
+    if (elapsed() - shown < progressEveryMs) continue
+    shown = elapsed()
+    const done = Object.values(await rude.tallies()).reduce((sum, tally) => sum + tally.done, 0)
+    const peaks = memory.map(({ peak }) => bytes(peak.data)).join(', ')
+    const writes = polite.map(({ acknowledged }) => acknowledged.length).join(', ')
+    progress(
+      `${duration(shown / 1000)} of ${duration(measureMs / 1000)}: peak data ${peaks}; ${amount(done)} rude requests done; polite writes ${writes}`,
+    )
+  }
+  return { seconds: elapsed() / 1000, tallies: await rude.tallies() }
+}
