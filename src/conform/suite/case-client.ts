@@ -151,6 +151,11 @@ export class CaseClient {
     return request.op === 'malformed' ? undefined : this.sendAside(request, fixedXids.get(request.op))
   }
 
+  /** Like {@link requestAside}, with the time limit of {@link answer}. */
+  askAside(request: Asked): Promise<Reply | undefined> {
+    return this.answer({ xid: 0, request, reply: this.requestAside(request) })
+  }
+
   /** The shortest time for which the session has had no request, in milliseconds. */
   get leastSilence(): number {
     return performance.now() - Math.max(this.lastRequest, this.renewed)

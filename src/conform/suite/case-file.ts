@@ -140,6 +140,8 @@ function command(line: string, fail: (why: string) => never): CaseCommand {
   if (/^begin (empty )?log$/.test(line)) return { type: 'beginningLog', hasHeader: line === 'begin log' }
   const [, writer, reader, raced] = /^(\w+): race (\w+) (\/\S+)$/.exec(line) ?? []
   if (writer !== undefined) return { type: 'racing', client: writer, reader: reader!, path: raced! }
+  const [, slow, large] = /^(\w+): slowly read (\/\S+)$/.exec(line) ?? []
+  if (slow !== undefined) return { type: 'readingSlowly', client: slow, path: large! }
   const [, filling, container] = /^(\w+): refill (\/\S+)$/.exec(line) ?? []
   if (filling !== undefined && container !== undefined)
     return { type: 'refilling', client: filling, path: container }

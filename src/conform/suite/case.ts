@@ -19,6 +19,8 @@ export type CaseCommand =
   | { readonly type: 'refilling'; readonly client: string; readonly path: string }
   /** One client changes a znode many times, and another reads it after a `sync`. */
   | { readonly type: 'racing'; readonly client: string; readonly reader: string; readonly path: string }
+  /** The client fills a znode, requests it many times, and reads the replies slowly for longer than its timeout. */
+  | { readonly type: 'readingSlowly'; readonly client: string; readonly path: string }
   /** For each request, a new session sends only that one for longer than its timeout. */
   | { readonly type: 'keeping'; readonly requests: readonly Request[] }
   /** Reads a znode and all below it on every server. */

@@ -20,6 +20,7 @@ import { compareSubtrees, requireEqual, type Subtree } from './judge/read-subtre
 import type { DataFolder } from '../io/data-folder.js'
 import { SkippedCase } from './played-cases.js'
 import { beginLogs, causeSnapshots } from './storage/prepare-restart.js'
+import { readSlowly } from './judge/slow-reader.js'
 import { raceSync } from './judge/sync-race.js'
 
 export interface Played {
@@ -151,6 +152,9 @@ export class CasePlay {
       case 'racing':
         await this.race(first)
         break
+      case 'readingSlowly':
+        await this.readSlowly(first)
+        break
       case 'keeping':
         await this.keep(first.requests)
         break
@@ -244,7 +248,7 @@ export class CasePlay {
 
   /** SESSION-25: each request renews a session, without any ping. A ping at the end shows that the session is alive. */
   private async keep(requests: readonly Request[]): Promise<void> {
-    const { root, tickTime } = this.options
+    const { root } = this.options
     let longest = 0
     for (const request of requests) {
       await this.clients.connect({ ...newSession, client: request.op, timeOut: 1 })
@@ -252,9 +256,21 @@ export class CasePlay {
       from.renewal = placedRequest(request, root)
       longest = Math.max(longest, from.client.response?.timeOut ?? 0)
     }
-    // SESSION-31: an expiry takes up to a tick, and the report of a learner half a tick.
-    await this.wait(longest + 1.5 * tickTime + expiryDelay)
+    await this.wait(this.timeToExpire(longest))
     await this.request(requests.map(({ op }) => ({ type: 'request', client: op, request: { op: 'ping' } })))
+  }
+
+  /** SESSION-31: an expiry takes up to a tick, and the report of a learner half a tick. */
+  private timeToExpire(timeOut: number): number {
+    return timeOut + 1.5 * this.options.tickTime + expiryDelay
+  }
+
+  private async readSlowly({ client, path }: Extract<CaseCommand, { type: 'readingSlowly' }>): Promise<void> {
+    if (this.clients.latest(client) === undefined) await this.clients.connect({ ...newSession, client })
+    const reader = this.clients.latest(client)!
+    const ms = this.timeToExpire(reader.client.response?.timeOut ?? 0)
+    await readSlowly(placed(path, this.options.root), reader, ms, this.options)
+    if (reader.isIgnored) this.spec.disconnect(reader.id)
   }
 
   private async race({ client, reader, path }: Extract<CaseCommand, { type: 'racing' }>): Promise<void> {

@@ -43,7 +43,7 @@ export async function earlyExpiry(
 }
 
 /** SESSION-42: a server refuses an expired session. */
-async function isExpired(
+export async function isExpired(
   { client, server }: CaseClient,
   { open, patience }: CaseClientsOptions,
 ): Promise<boolean> {

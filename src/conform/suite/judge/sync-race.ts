@@ -3,7 +3,6 @@
  * more writes are on their way.
  */
 import { ErrorCode, type Reply } from '../../../../spec/vocabulary/index.js'
-import type { Asked } from '../../../../spec/service/service-events.js'
 import type { CaseClient } from '../case-client.js'
 import { DeviationError } from './deviation.js'
 
@@ -16,10 +15,10 @@ const data = Buffer.alloc(8192)
 /** The writer changes a znode. After each reply, the reader must find that version or a later one by `sync` and `exists`. */
 export async function raceSync(path: string, writer: CaseClient, reader: CaseClient): Promise<void> {
   const writeAndRead = async (): Promise<void> => {
-    const written = versionIn(await ask(writer, { op: 'setData', path, data, version: -1 }))
+    const written = versionIn(await writer.askAside({ op: 'setData', path, data, version: -1 }))
     const [synced, found] = await Promise.all([
-      ask(reader, { op: 'sync', path }),
-      ask(reader, { op: 'exists', path, watch: false }),
+      reader.askAside({ op: 'sync', path }),
+      reader.askAside({ op: 'exists', path, watch: false }),
     ])
     const read = versionIn(found)
     // Other cases report failed requests and lost connections.
@@ -37,9 +36,6 @@ export async function raceSync(path: string, writer: CaseClient, reader: CaseCli
     for (const result of results) if (result.status === 'rejected') throw result.reason
   }
 }
-
-const ask = (from: CaseClient, request: Asked): Promise<Reply | undefined> =>
-  from.answer({ xid: 0, request, reply: from.requestAside(request) })
 
 const versionIn = (reply: Reply | undefined): number | undefined =>
   reply?.result?.op === 'setData' || reply?.result?.op === 'exists' ? reply.result.stat.version : undefined

@@ -51,6 +51,8 @@ function featuresOfCommand(command: CaseCommand): readonly Feature[] {
       return ['create', 'delete']
     case 'keeping':
       return ['ping', ...command.requests.flatMap(featuresOfRequest)]
+    case 'readingSlowly':
+      return ['setData', 'getData', 'ping']
     case 'racing':
       return ['setData', 'sync', 'exists']
     case 'refilling':
