@@ -1,5 +1,5 @@
 /** Several clients of a recipe, and the service that they use: writes in one order, and reads that may show an older state (SERVICE-25). */
-import type { Answer, Change, Data, Request } from './request.js'
+import { type Answer, type Change, type Data, lastNumber, type Request } from './request.js'
 import { childrenOf, find, numberText, seen, written, type Znode, type Znodes, zero } from './znodes.js'
 
 export interface RecipeClient<Context> {
@@ -42,6 +42,8 @@ export type RecipeStep =
   | { readonly kind: 'delete' | 'notice'; readonly client: number }
   /** The client abandons its session for a new one; for `restart`, its whole process starts anew. */
   | { readonly kind: 'abandon' | 'restart'; readonly client: number }
+  /** Other clients use up the folder's numbers, before this one creates its znode (TREE-44). */
+  | { readonly kind: 'exhaust'; readonly client: number }
   /** Abandoned sessions end. */
   | { readonly kind: 'expire abandoned' }
 
@@ -105,6 +107,18 @@ export function stepsOfOperator<Context>(
   return canDelete ? [{ kind: 'delete', client }] : []
 }
 
+/** The counter can reach its end before any creation of a sequential znode. */
+export function stepsOfCounter(
+  { next }: RecipeWorld,
+  client: number,
+  asked: Request | null,
+): readonly RecipeStep[] {
+  if (next === lastNumber || asked === null || asked === 'change') return []
+  return listOf(asked).some((change) => 'create' in change && change.sequential)
+    ? [{ kind: 'exhaust', client }]
+    : []
+}
+
 const isOwnedBy = ({ isEphemeral, client, isFormer }: Znode, at: number): boolean =>
   isEphemeral && client === at && !isFormer
 
@@ -146,7 +160,10 @@ export function serve<Context>(
     ...from,
     clients: from.clients.with(at, { ...from.clients[at]!, ...change }),
   })
+  const end = world.next === lastNumber ? ({ isExhausted: true } as const) : undefined
   switch (step.kind) {
+    case 'exhaust':
+      return { world: { ...world, next: lastNumber }, answer: null }
     case 'expire':
       return { world: of({ isOver: true }, noticed(withoutOwn(world, at), at)), answer: null }
     case 'delete':
@@ -175,7 +192,10 @@ export function serve<Context>(
       const request = asked as Read
       const { answer, short } = answerTo(znodes[step.lag]!, request, at)
       const read = 'sync' in request ? null : { request, answer: short }
-      return { world: of({ lag: step.lag, read }), answer }
+      return {
+        world: of({ lag: step.lag, read }),
+        answer: answer.type === 'ZNODE' ? { ...answer, ...end } : answer,
+      }
     }
     case 'notify':
       return { world: of({ lag: step.lag }), answer: { type: 'CHANGED' } }
@@ -190,14 +210,14 @@ export function serve<Context>(
       const found = written(now, changes, at, world.next)
       if (typeof found === 'string')
         return step.fate === 'done'
-          ? { world: of({ lag: 0 }), answer: { type: 'REFUSED', code: found } }
+          ? { world: of({ lag: 0 }), answer: { type: 'REFUSED', code: found, ...end } }
           : { world, answer: { type: 'LOST' } }
       const isNumbered = changes.some((change) => 'create' in change || 'setData' in change)
-      const next = isNumbered ? numberText(Number(world.next) + 1) : world.next
+      const next = isNumbered && end === undefined ? numberText(Number(world.next) + 1) : world.next
       const changed = { ...after(world, found), next }
       // After a lost answer another server may answer next, and not have the write yet.
       if (step.fate === 'answer lost') return { world: changed, answer: { type: 'LOST' } }
-      return { world: of({ lag: 0 }, changed), answer: { type: 'DONE' } }
+      return { world: of({ lag: 0 }, changed), answer: { type: 'DONE', ...end } }
     }
   }
 }

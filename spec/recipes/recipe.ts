@@ -44,6 +44,8 @@ export interface Recipe<Context = unknown> {
   }
   /** What holds after each step. */
   readonly invariants: readonly RecipeInvariant<Context>[]
+  /** Present if the recipe orders znodes by their numbers: further invariants for the end of the counter (TREE-44). */
+  readonly atLastNumber?: readonly RecipeInvariant<Context>[]
   /** What clients can always reach once connections and sessions are no longer lost. */
   readonly goal?: {
     readonly rule: string

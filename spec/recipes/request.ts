@@ -41,14 +41,19 @@ export interface SeenZnode {
   readonly owner: 'me' | 'other' | null
 }
 
+interface CounterEnd {
+  /** Present once the folder's numbers are exhausted. A client sees that in its new znode's name, in NodeExists for a sequential znode, or in the folder's Stat. */
+  readonly isExhausted?: true
+}
+
 export type Answer =
   /** The write has taken effect, or the server has caught up. */
-  | { readonly type: 'DONE' }
+  | ({ readonly type: 'DONE' } & CounterEnd)
   /** The write has no effect. */
-  | { readonly type: 'REFUSED'; readonly code: ErrorName }
+  | ({ readonly type: 'REFUSED'; readonly code: ErrorName } & CounterEnd)
   /** The connection is lost, and the write may have taken effect. Reads are repeated by the client. */
   | { readonly type: 'LOST' }
-  | { readonly type: 'ZNODE'; readonly znode: SeenZnode | null }
+  | ({ readonly type: 'ZNODE'; readonly znode: SeenZnode | null } & CounterEnd)
   /** The paths of the children, in the order of their creation. */
   | { readonly type: 'CHILDREN'; readonly children: readonly string[] }
   /** What the client has read last has changed. */
@@ -74,3 +79,13 @@ export const isOwn = (path: string): boolean => path.includes('{me}')
 
 /** The number that the service has appended to a path. */
 export const numberOf = (path: string): string => path.slice(-10)
+
+/** The number at which a folder's counter stops (TREE-44). It also stands for the negative numbers of pending creations. */
+export const lastNumber = '2147483647'
+
+/** Whether a znode has a number that other znodes can get, too (LOCK-16). */
+export const isUnordered = (path: string): boolean => path.endsWith(lastNumber)
+
+/** Whether the client's own znode is among the children, with such a number. */
+export const isOwnUnordered = (children: readonly string[]): boolean =>
+  children.some((path) => isOwn(path) && isUnordered(path))

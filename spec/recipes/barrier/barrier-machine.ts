@@ -1,6 +1,6 @@
 /** One client of a double barrier: several get in together, and out together. */
 import { assign, setup } from 'xstate'
-import { type Answer, asks, isOwn, numberOf } from '../request.js'
+import { type Answer, asks, isOwn, isOwnUnordered, isUnordered, numberOf } from '../request.js'
 
 export interface BarrierContext {
   readonly own: string | null
@@ -26,7 +26,7 @@ export function lookAt(children: readonly string[]) {
   const own = children.find(isOwn) ?? null
   const gates = children.filter(isGate)
   const isPast = (path: string): boolean => gates.some((gate) => numberOf(path) <= numberOf(gate))
-  const group = children.filter((path) => !isGate(path) && !isPast(path)).slice(0, size)
+  const group = children.filter((path) => !isGate(path) && !isPast(path) && !isUnordered(path)).slice(0, size)
   return {
     own,
     /** The gate that is open for the client. */
@@ -48,6 +48,8 @@ export const barrierMachine = setup({
     hasNone: ({ event }) => event.type === 'CHILDREN' && lookAt(event.children).own === null,
     isOpen: ({ event }) => event.type === 'CHILDREN' && lookAt(event.children).open !== undefined,
     areEnough: ({ event }) => event.type === 'CHILDREN' && lookAt(event.children).group.length > 0,
+    isOrdered: ({ event }) => event.type === 'CHILDREN' && !isOwnUnordered(event.children),
+    isUnordered: ({ event }) => event.type === 'CHILDREN' && isOwnUnordered(event.children),
     isClosed: ({ context, event }) => event.type === 'CHILDREN' && !event.children.includes(context.gate!),
     isEmpty: ({ event }) => event.type === 'CHILDREN' && emptyGate(event.children) !== undefined,
   },
@@ -58,6 +60,9 @@ export const barrierMachine = setup({
       if (open !== undefined) return { own, gate: open, group: [] }
       return { own, gate: `${folder}/gate-${numberOf(group.at(-1)!)}`, group }
     }),
+    rememberOwn: assign(({ event }) =>
+      event.type === 'CHILDREN' ? { own: lookAt(event.children).own } : {},
+    ),
     pass: assign({ group: [] }),
     rememberEmpty: assign(({ event }) =>
       event.type === 'CHILDREN' ? { empty: emptyGate(event.children)! } : {},
@@ -109,7 +114,14 @@ export const barrierMachine = setup({
                 meta: { rule: 'BARRIER-12', way: 'normal' },
               },
               { guard: 'areEnough', target: 'opening', actions: 'remember', meta: { rule: 'BARRIER-11' } },
-              { target: 'waiting', meta: { rule: 'BARRIER-12' } },
+              { guard: 'isOrdered', target: 'waiting', meta: { rule: 'BARRIER-12' } },
+              {
+                guard: 'isUnordered',
+                target: '#barrier.withdrawing',
+                actions: 'rememberOwn',
+                description: 'the numbers are used up',
+                meta: { rule: 'BARRIER-15', way: 'error', isException: true },
+              },
             ],
           },
         },
@@ -132,6 +144,36 @@ export const barrierMachine = setup({
         waiting: {
           meta: asks('change'),
           on: { CHANGED: { target: 'looking', meta: { rule: 'BARRIER-12' } } },
+        },
+      },
+    },
+    withdrawing: {
+      description: 'deletes its unordered member',
+      meta: asks<BarrierContext>(({ own }) => ({ delete: own! })),
+      on: {
+        DONE: {
+          target: 'out',
+          actions: 'forget',
+          description: 'its call fails',
+          meta: { rule: 'BARRIER-15', way: 'error' },
+        },
+        REFUSED: {
+          target: 'out',
+          actions: 'forget',
+          description: 'its call fails',
+          meta: { rule: 'BARRIER-15', way: 'error' },
+        },
+        ENDED: {
+          target: 'out',
+          actions: 'forget',
+          description: 'its call fails',
+          meta: { rule: 'BARRIER-15', way: 'error' },
+        },
+        LOST: {
+          target: 'withdrawing',
+          reenter: true,
+          description: 'no answer: it deletes again',
+          meta: { rule: 'BARRIER-15', way: 'error' },
         },
       },
     },

@@ -42,7 +42,8 @@ export const barrierRecipe: Recipe<BarrierContext> = {
         // BARRIER-14: without its session, a client is out at once.
         if (step.kind !== 'read' && step.kind !== 'change') return null
         const { value, context } = before.clients[step.client]!
-        if (value === 'out' || after.clients[step.client]!.value !== 'out') return null
+        if (value === 'out' || value === 'withdrawing' || after.clients[step.client]!.value !== 'out')
+          return null
         const left = znodesIn(after).find(
           (each) => !isGate(each) && numberOf(each.path) <= numberOf(context.gate!),
         )
@@ -53,6 +54,7 @@ export const barrierRecipe: Recipe<BarrierContext> = {
       world.clients.every(({ value, isOver }, at) => !isIn(value, 'in') || isOver || hasZnode(world, at)),
     ),
   ],
+  atLastNumber: [],
   goal: {
     rule: 'BARRIER-32',
     name: 'clients get in when enough have come, and out when all want to',

@@ -1,6 +1,6 @@
 /** One client of a lock. */
 import { assign, setup } from 'xstate'
-import { type Answer, asks, isOwn, type Change, numberOf } from '../request.js'
+import { type Answer, asks, isOwn, isOwnUnordered, type Change, numberOf } from '../request.js'
 
 export interface LockContext {
   /** The client's own znode, once it has been seen. */
@@ -42,7 +42,10 @@ export const lockMachine = setup({
   types: { context: {} as LockContext, events: {} as LockEvents },
   guards: {
     hasNone: ({ event }) => event.type === 'CHILDREN' && !event.children.some(isOwn),
-    isFirst: ({ event }) => event.type === 'CHILDREN' && placeIn(event.children).ahead === null,
+    isFirst: ({ event }) =>
+      event.type === 'CHILDREN' && !isOwnUnordered(event.children) && placeIn(event.children).ahead === null,
+    isOrdered: ({ event }) => event.type === 'CHILDREN' && !isOwnUnordered(event.children),
+    isUnordered: ({ event }) => event.type === 'CHILDREN' && isOwnUnordered(event.children),
     isTaken: ({ event }) => event.type === 'CHILDREN' && event.children.length > 0,
     isTrying: ({ context }) => context.isTrying,
     isThere: ({ event }) => event.type === 'ZNODE' && event.znode !== null,
@@ -182,10 +185,18 @@ export const lockMachine = setup({
                 meta: { rule: 'LOCK-32' },
               },
               {
+                guard: 'isOrdered',
                 target: 'watching',
                 actions: 'remember',
                 description: 'an earlier znode blocks it',
                 meta: { rule: 'LOCK-13', way: 'normal' },
+              },
+              {
+                guard: 'isUnordered',
+                target: '#lock.leaving.deleting',
+                actions: 'remember',
+                description: 'the numbers are used up',
+                meta: { rule: 'LOCK-16', way: 'error', isException: true },
               },
             ],
           },

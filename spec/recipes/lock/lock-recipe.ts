@@ -76,6 +76,12 @@ export const lockRecipe: Recipe<LockContext> = {
       return new Set(awaited).size === awaited.length
     }),
   ],
+  atLastNumber: [
+    statement('LOCK-48', 'no two clients hold the lock with the same number', (world) => {
+      const numbers = clientsIn(world, 'holding').map(({ context }) => numberOf(context.own!))
+      return new Set(numbers).size === numbers.length
+    }),
+  ],
   goal: {
     rule: 'LOCK-44',
     name: 'some client can get the lock',

@@ -1,6 +1,7 @@
 /** One client of a queue: it puts items in, or takes them out and handles them. */
 import { assign, setup } from 'xstate'
-import { type Answer, asks, type Change, numberOf } from '../request.js'
+import { type Answer, asks, type Change, isUnordered, numberOf } from '../request.js'
+import { findLeftover, withdrawal, withdrawalGuards } from '../withdrawal.js'
 
 export interface QueueContext {
   /** The item that the client handles, or tries to get. */
@@ -26,7 +27,7 @@ export type QueueEvents =
 
 const folder = '/queue'
 const mark = `${folder}/{me}`
-const isItem = (path: string): boolean => path.startsWith(`${folder}/item-`)
+export const isItem = (path: string): boolean => path.startsWith(`${folder}/item-`) && !isUnordered(path)
 const claimOf = (item: string): string => `${folder}/claim-${numberOf(item)}`
 
 /** The oldest item that nobody handles. */
@@ -44,10 +45,19 @@ const claim = ({ item }: QueueContext): readonly Change[] => [
 const syncClaim = ({ item }: QueueContext) => ({ sync: claimOf(item!) })
 const ownClaim = ({ item }: QueueContext) => ({ getData: claimOf(item!) })
 
+const { whenExhausted, withdrawing } = withdrawal({
+  id: 'queue',
+  rule: 'QUEUE-12',
+  chosen: ({ item }: QueueContext) => item!,
+  fail: 'doubtPut',
+})
+
 export const queueMachine = setup({
   types: { context: {} as QueueContext, events: {} as QueueEvents },
   guards: {
-    isMarked: ({ context, event }) => event.type === 'ZNODE' && event.znode?.data === context.turn,
+    isMarked: ({ context, event }) =>
+      event.type === 'ZNODE' && event.znode?.data === context.turn && !event.isExhausted,
+    ...withdrawalGuards,
     hasFree: ({ event }) => event.type === 'CHILDREN' && firstFree(event.children) !== null,
     isOwn: ({ event }) => event.type === 'ZNODE' && event.znode?.owner === 'me',
   },
@@ -61,6 +71,7 @@ export const queueMachine = setup({
       ...{ item: null, hasMark: false, turn: 0 },
       perhapsFinished: context.perhapsFinished + 1,
     })),
+    chooseLeftover: assign({ item: findLeftover }),
     letGo: assign({ item: null }),
   },
 }).createMachine({
@@ -91,6 +102,7 @@ export const queueMachine = setup({
       description: 'writes a numbered znode',
       initial: 'writing',
       on: {
+        REFUSED: whenExhausted,
         ENDED: {
           target: 'idle',
           actions: 'doubtPut',
@@ -102,12 +114,16 @@ export const queueMachine = setup({
         writing: {
           meta: asks(addition),
           on: {
-            DONE: {
-              target: '#queue.idle',
-              actions: 'countPut',
-              description: 'the item is in the queue',
-              meta: { rule: 'QUEUE-10', way: 'normal' },
-            },
+            DONE: [
+              {
+                guard: 'hasNumbers',
+                target: '#queue.idle',
+                actions: 'countPut',
+                description: 'the item is in the queue',
+                meta: { rule: 'QUEUE-10', way: 'normal' },
+              },
+              whenExhausted,
+            ],
             LOST: { target: 'syncing', meta: { rule: 'QUEUE-11' } },
           },
         },
@@ -126,12 +142,14 @@ export const queueMachine = setup({
                 description: 'the item is in the queue',
                 meta: { rule: 'QUEUE-11', way: 'normal' },
               },
-              { target: 'writing', meta: { rule: 'QUEUE-11' } },
+              { guard: 'hasNumbers', target: 'writing', meta: { rule: 'QUEUE-11' } },
+              whenExhausted,
             ],
           },
         },
       },
     },
+    withdrawing,
     taking: {
       description: 'claims the first free item, or waits for one',
       initial: 'looking',

@@ -1,7 +1,7 @@
 /** Clients of a queue, and what happens to its items. */
 import { clientsIn, type Recipe, znodesIn } from '../recipe.js'
 import type { RecipeWorld } from '../recipe-world.js'
-import { firstFree, type QueueContext, queueMachine } from './queue-machine.js'
+import { firstFree, isItem, type QueueContext, queueMachine } from './queue-machine.js'
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)
 
@@ -32,7 +32,7 @@ export const queueRecipe: Recipe<QueueContext> = {
       name: 'each item that was put in is there once, until it is finished',
       broken(world: RecipeWorld<QueueContext>) {
         const { clients, called = {} } = world
-        const there = znodesIn(world).filter(({ path }) => path.startsWith('/queue/item-')).length
+        const there = znodesIn(world).filter(({ path }) => isItem(path)).length
         const put = sum(clients.map(({ context }) => context.put))
         const finished = sum(clients.map(({ context }) => context.finished))
         const { PUT: mostPut = 0, FINISH: mostFinished = 0 } = called
@@ -44,6 +44,7 @@ export const queueRecipe: Recipe<QueueContext> = {
       },
     },
   ],
+  atLastNumber: [],
   goal: {
     rule: 'QUEUE-32',
     name: 'a client that wants an item gets one if there is one',

@@ -1,6 +1,6 @@
 /** One client of a semaphore. */
 import { assign, setup } from 'xstate'
-import { type Answer, asks, isOwn } from '../request.js'
+import { type Answer, asks, isOwn, isOwnUnordered } from '../request.js'
 
 export interface SemaphoreContext {
   /** The client's own znode, once it has been seen. */
@@ -22,7 +22,12 @@ export const semaphoreMachine = setup({
   types: { context: {} as SemaphoreContext, events: {} as SemaphoreEvents },
   guards: {
     hasNone: ({ event }) => event.type === 'CHILDREN' && !event.children.some(isOwn),
-    isAmongFirst: ({ event }) => event.type === 'CHILDREN' && event.children.findIndex(isOwn) < leases,
+    isAmongFirst: ({ event }) =>
+      event.type === 'CHILDREN' &&
+      !isOwnUnordered(event.children) &&
+      event.children.findIndex(isOwn) < leases,
+    isOrdered: ({ event }) => event.type === 'CHILDREN' && !isOwnUnordered(event.children),
+    isUnordered: ({ event }) => event.type === 'CHILDREN' && isOwnUnordered(event.children),
   },
   actions: {
     remember: assign(({ event }) =>
@@ -108,9 +113,17 @@ export const semaphoreMachine = setup({
                 meta: { rule: 'SEMAPHORE-11', way: 'normal' },
               },
               {
+                guard: 'isOrdered',
                 target: 'waiting',
                 description: 'no place is free',
                 meta: { rule: 'SEMAPHORE-12', way: 'normal' },
+              },
+              {
+                guard: 'isUnordered',
+                target: '#semaphore.leaving.deleting',
+                actions: 'remember',
+                description: 'the numbers are used up',
+                meta: { rule: 'SEMAPHORE-17', way: 'error', isException: true },
               },
             ],
           },

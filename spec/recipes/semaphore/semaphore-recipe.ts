@@ -19,6 +19,7 @@ export const semaphoreRecipe: Recipe<SemaphoreContext> = {
       world.clients.every(({ value }, at) => value !== 'idle' || !hasZnode(world, at)),
     ),
   ],
+  atLastNumber: [],
   goal: {
     rule: 'SEMAPHORE-32',
     name: 'each client can get a lease while there is one',

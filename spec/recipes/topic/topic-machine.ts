@@ -1,6 +1,7 @@
 /** One client of a topic: it publishes events, or reads those of all. */
 import { assign, setup } from 'xstate'
-import { type Answer, asks, type Change, numberOf } from '../request.js'
+import { type Answer, asks, type Change, isUnordered, numberOf } from '../request.js'
+import { findLeftover, withdrawal, withdrawalGuards } from '../withdrawal.js'
 import { zero } from '../znodes.js'
 
 export interface TopicContext {
@@ -27,7 +28,7 @@ const folder = '/topic'
 const mark = `${folder}/{me}`
 /** A reader's znode has the number of the last event that it has seen. */
 const placeAt = (number: string): string => `${folder}/{me}-at-${number}`
-export const isEvent = (path: string): boolean => path.startsWith(`${folder}/event-`)
+export const isEvent = (path: string): boolean => path.startsWith(`${folder}/event-`) && !isUnordered(path)
 
 const eventsAfter = (children: readonly string[], number: string): readonly string[] =>
   children.filter((path) => isEvent(path) && numberOf(path) > number)
@@ -43,10 +44,19 @@ const addition = ({ hasMark, turn }: TopicContext): readonly Change[] => [
   hasMark ? { setData: mark, data: turn } : { create: mark, data: turn, ephemeral: true },
 ]
 
+const { whenExhausted, withdrawing } = withdrawal({
+  id: 'topic',
+  rule: 'TOPIC-12',
+  chosen: ({ old }: TopicContext) => old!,
+  fail: 'forgetMark',
+})
+
 export const topicMachine = setup({
   types: { context: {} as TopicContext, events: {} as TopicEvents },
   guards: {
-    isMarked: ({ context, event }) => event.type === 'ZNODE' && event.znode?.data === context.turn,
+    isMarked: ({ context, event }) =>
+      event.type === 'ZNODE' && event.znode?.data === context.turn && !event.isExhausted,
+    ...withdrawalGuards,
     hasNew: ({ context, event }) =>
       event.type === 'CHILDREN' && eventsAfter(event.children, context.seen).length > 0,
     hasMore: ({ context, event }) =>
@@ -67,6 +77,7 @@ export const topicMachine = setup({
     chooseOld: assign(({ event }) => (event.type === 'CHILDREN' ? { old: seenByAll(event.children) } : {})),
     show: assign(({ context }) => ({ seen: numberOf(context.unread[0]!), unread: context.unread.slice(1) })),
     tell: assign(({ context }) => ({ told: context.seen })),
+    chooseLeftover: assign({ old: findLeftover }),
     letGo: assign({ old: null }),
     restart: assign({ seen: zero, told: zero, unread: [], old: null, hasMark: false, turn: 0 }),
   },
@@ -96,6 +107,7 @@ export const topicMachine = setup({
       description: 'writes a numbered znode',
       initial: 'writing',
       on: {
+        REFUSED: whenExhausted,
         ENDED: {
           target: 'idle',
           actions: 'forgetMark',
@@ -107,12 +119,16 @@ export const topicMachine = setup({
         writing: {
           meta: asks(addition),
           on: {
-            DONE: {
-              target: '#topic.idle',
-              actions: 'flipMark',
-              description: 'the event is stored',
-              meta: { rule: 'TOPIC-10', way: 'normal' },
-            },
+            DONE: [
+              {
+                guard: 'hasNumbers',
+                target: '#topic.idle',
+                actions: 'flipMark',
+                description: 'the event is stored',
+                meta: { rule: 'TOPIC-10', way: 'normal' },
+              },
+              whenExhausted,
+            ],
             LOST: { target: 'syncing', meta: { rule: 'TOPIC-10' } },
           },
         },
@@ -131,12 +147,14 @@ export const topicMachine = setup({
                 description: 'the event is stored',
                 meta: { rule: 'TOPIC-10', way: 'normal' },
               },
-              { target: 'writing', meta: { rule: 'TOPIC-10' } },
+              { guard: 'hasNumbers', target: 'writing', meta: { rule: 'TOPIC-10' } },
+              whenExhausted,
             ],
           },
         },
       },
     },
+    withdrawing,
     cleaning: {
       description: 'deletes what all have read',
       initial: 'looking',

@@ -1,4 +1,5 @@
 /** Clients that publish events and read them, and what the readers see. */
+import { statement } from '../../notation/invariant.js'
 import { clientsIn, type Recipe } from '../recipe.js'
 import type { RecipeWorld } from '../recipe-world.js'
 import { numberOf } from '../request.js'
@@ -31,6 +32,12 @@ export const topicRecipe: Recipe<TopicContext> = {
           : `a reader has seen the events up to ${reader.context.seen}, and ${gone} is gone`
       },
     },
+  ],
+  atLastNumber: [
+    statement('TOPIC-32', 'a write that succeeds adds an event that readers read', (after, before, step) => {
+      if (step.kind !== 'change' || before.clients[step.client]!.value !== 'publishing.writing') return true
+      return after.clients[step.client]!.value !== 'idle' || eventsIn(after).length > eventsIn(before).length
+    }),
   ],
   goal: {
     rule: 'TOPIC-31',

@@ -2,10 +2,11 @@
 import type { Call } from '../client-types.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { contend } from './contend.js'
-import { childOf, bySequence } from './contenders.js'
+import { childOf } from './contenders.js'
 import { Held } from './held.js'
 import type { OwnZnode } from './own-znode.js'
 import type { RecipeClient } from './recipe-client.js'
+import { bySequence, isUnordered } from './sequence.js'
 import { tryDelete } from './try-delete.js'
 
 /** Waits until as many clients have come. Its release waits until all of them have left. */
@@ -54,7 +55,7 @@ function lookAt(children: readonly string[], size: number, znode: OwnZnode): See
   const members = children.filter((name) => name.includes('-member-')).sort(bySequence)
   const own = members.find((name) => znode.isAt(name))
   const isPast = (name: string): boolean => gates.some((gate) => bySequence(name, gate) <= 0)
-  const group = members.filter((name) => !isPast(name)).slice(0, size)
+  const group = members.filter((name) => !isPast(name) && !isUnordered(name)).slice(0, size)
   return {
     own,
     open: own === undefined ? undefined : gates.find((gate) => bySequence(own, gate) <= 0),
@@ -72,6 +73,7 @@ async function whenReady(
 ): Promise<Seen> {
   for await (const children of client.watchChildren(folder, { signal })) {
     const seen = lookAt(children ?? [], size, own)
+    if (seen.own !== undefined) own.requireOrder(seen.own) // BARRIER-15
     if (seen.own === undefined || seen.open !== undefined || seen.group.length > 0) return seen
   }
   throw new ZooKeeperError('SessionExpired', 'barrier', { path: folder })

@@ -1,5 +1,6 @@
 /** An attempt to get something with a znode of the client's own, in whatever session. */
 import type { Call, Data } from '../client-types.js'
+import { orAborted } from '../or-aborted.js'
 import { OwnZnode } from './own-znode.js'
 import type { RecipeClient } from './recipe-client.js'
 
@@ -29,6 +30,10 @@ export async function contend<Result>(
     try {
       return await attempt(own, either)
     } catch (error) {
+      if (own.unordered !== undefined) {
+        await orAborted(own.remove(own.unordered), signal) // LOCK-16
+        throw error
+      }
       if (session.signal.aborted && !signal?.aborted && client.state !== 'closed') continue
       void own.leave(left) // It runs on after the application has given up.
       throw error

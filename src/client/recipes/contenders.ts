@@ -1,4 +1,5 @@
 /** The znodes that contend for a lock, by name and number. */
+import { bySequence } from './sequence.js'
 
 /** `read` and `write`: of a lock that readers share. */
 export type ContenderKind = 'lock' | 'latch' | 'read' | 'write'
@@ -26,10 +27,3 @@ export const lastAhead = (queue: readonly string[], place: number): string | und
   queue.slice(0, place).findLast((name) => !isReader(queue[place]!) || !isReader(name))
 
 export const childOf = (folder: string, name: string): string => `${folder === '/' ? '' : folder}/${name}`
-
-// The numbers at the end of sequential znodes' names.
-
-const numberOf = (name: string): number => Number(/[-_](-?\d{10})$/.exec(name)?.[1])
-
-/** After 2147483647 comes -2147483648 (TREE-42), so the difference has to overflow, too. */
-export const bySequence = (a: string, b: string): number => (numberOf(a) - numberOf(b)) | 0

@@ -2,7 +2,7 @@
 import { onAbort } from '../or-aborted.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import type { RecipeClient } from './recipe-client.js'
-import { bySequence } from './contenders.js'
+import { bySequence, isUnordered } from './sequence.js'
 
 interface Taker {
   /** The number of the list that had a wrong item for it; 0 at first. */
@@ -98,7 +98,7 @@ export class FreeItems {
     const names = new Set(children)
     this.free = children
       .filter((name) => name.startsWith('item-') && !names.has(name.replace('item-', 'claim-')))
-      .filter((name) => !this.given.has(name))
+      .filter((name) => !this.given.has(name) && !isUnordered(name)) // QUEUE-12
       .sort(bySequence)
   }
 

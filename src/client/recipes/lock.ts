@@ -169,6 +169,7 @@ async function queueUp(
       await znode.create(signal) // LOCK-11
       continue
     }
+    znode.requireOrder(queue[place]!) // LOCK-48
     const path = childOf(folder, queue[place]!)
     const ahead = lastAhead(queue, place)
     if (ahead === undefined) {

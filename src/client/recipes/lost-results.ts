@@ -1,8 +1,9 @@
 /** The results of a `multi` that took effect, though its answer was lost: read from the znodes that it has changed. */
 import type { Call, CreatedTogether, Operation, Stat } from '../client-types.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
-import { childOf, bySequence } from './contenders.js'
+import { childOf } from './contenders.js'
 import type { RecipeClient } from './recipe-client.js'
+import { bySequence } from './sequence.js'
 
 /** @param mark the znode that the transaction has created for this. Throws, with the effect `done`, if somebody has changed a znode since, so that its result is lost. */
 export async function lostResults(

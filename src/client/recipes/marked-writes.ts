@@ -1,10 +1,12 @@
 /** Writes that take effect once, even if an answer is lost (COUNTER-11 to COUNTER-13). */
-import type { Call, Data, Operation } from '../client-types.js'
+import type { Call, CreatedTogether, Data, Operation } from '../client-types.js'
 import { orAborted } from '../or-aborted.js'
-import { ZooKeeperError } from '../zookeeper-error.js'
+import { orNull } from '../result-of.js'
+import { hasCode, ZooKeeperError } from '../zookeeper-error.js'
 import { childOf } from './contenders.js'
 import { createFolder } from './create-folder.js'
 import type { RecipeClient } from './recipe-client.js'
+import { ExhaustedFolder, isExhausted, isUnordered } from './sequence.js'
 import { tryDelete } from './try-delete.js'
 
 /** A znode of the session that changes together with each write. */
@@ -73,9 +75,14 @@ export class MarkedWrites {
     return this.inTurn(async () => {
       for (;;) {
         try {
-          if (await this.write(fence === undefined ? [create] : [fence, create], call))
+          if (await this.write(fence === undefined ? [create] : [fence, create], call, true))
             return void this.added++
         } catch (error) {
+          // Only a counter that has stopped repeats a name.
+          if (error instanceof ExhaustedFolder || hasCode(error, 'NodeExists')) {
+            await this.withdraw(prefix)
+            throw error instanceof ExhaustedFolder ? error : new ExhaustedFolder(this.folder)
+          }
           if (!(error instanceof ZooKeeperError) || error.code !== 'NoNode') throw error
           if (fence !== undefined && error.path === fence.check) throw error
           await createFolder(this.client, this.folder, signal)
@@ -84,8 +91,29 @@ export class MarkedWrites {
     }, call)
   }
 
-  /** @returns whether the write took effect; if not, it can be repeated. Throws the server's refusal, or an error with the effect `unknown`. */
-  async write(operations: readonly Operation[], call: Call): Promise<boolean> {
+  /** QUEUE-12, TOPIC-12: deletes the unordered znodes, and the mark, which would keep the folder alive. */
+  private async withdraw(prefix: string): Promise<void> {
+    const { client, folder, mark } = this
+    const { session } = client
+    const isLeftover = (name: string): boolean =>
+      childOf(folder, name) === mark?.path || (name.startsWith(prefix) && isUnordered(name))
+    this.mark = undefined
+    try {
+      for (;;) {
+        const name = (await client.getChildren(folder, { signal: session.signal })).children.find(isLeftover)
+        if (name === undefined) return
+        await tryDelete(client, childOf(folder, name), session)
+      }
+    } catch {
+      // The mark ends with the session. Readers ignore the other znodes, and the next writer deletes them.
+    }
+  }
+
+  /**
+   * @param isNumbered whether the last operation creates a sequential znode, which must be ordered (QUEUE-12, TOPIC-32)
+   * @returns whether the write took effect; if not, it can be repeated. Throws the server's refusal, or an error with the effect `unknown`.
+   */
+  async write(operations: readonly Operation[], call: Call, isNumbered = false): Promise<boolean> {
     // After a pause the session may have ended. Then the write would be lost, and its mark with it.
     if (!this.client.session.lease.isValid) await this.client.sync(this.folder, call)
     const mark = this.markOf(this.client.session.id)
@@ -93,8 +121,10 @@ export class MarkedWrites {
     const change: Operation = mark.exists
       ? { setData: mark.path, data }
       : { create: mark.path, data, options: { ephemeral: true } }
+    let created: CreatedTogether | undefined
     try {
-      await this.client.multi([...operations, change], call)
+      const results = await this.client.multi([...operations, change], call)
+      if (isNumbered) created = results.at(-2) as CreatedTogether
     } catch (error) {
       if (error instanceof ZooKeeperError && error.effect === 'none') {
         if (await this.client.hadNoEffect(error, call)) return false // never sent, and its session has ended
@@ -104,15 +134,16 @@ export class MarkedWrites {
         if (!mark.exists) await createFolder(this.client, this.folder, call.signal)
         return false
       }
-      if (!(await this.tookEffect(mark, error, call))) return false
+      if (!(await this.tookEffect(mark, error, call, isNumbered))) return false
     }
+    if (created !== undefined && isUnordered(created.path)) throw new ExhaustedFolder(this.folder)
     mark.exists = true
     mark.turn = 1n - mark.turn
     return true
   }
 
   /** COUNTER-12, COUNTER-13, COUNTER-15: throws the error if nobody can tell any more. */
-  private async tookEffect(mark: Mark, error: unknown, call: Call): Promise<boolean> {
+  private async tookEffect(mark: Mark, error: unknown, call: Call, isNumbered: boolean): Promise<boolean> {
     const { client } = this
     const { session } = client
     const isLost = error instanceof ZooKeeperError && error.code === 'ConnectionLoss'
@@ -121,10 +152,11 @@ export class MarkedWrites {
       const either = { signal: AbortSignal.any(signals) }
       try {
         await client.sync(mark.path, either) // CLIENT-36
-        const { data } = await client.getData(mark.path, either)
-        return data.readBigInt64BE() === mark.turn
+        const znode = await orNull(client.getData(mark.path, either))
+        if (isNumbered && (await this.hasNoNumbers(either))) throw new ExhaustedFolder(this.folder, 'unknown')
+        return znode?.data.readBigInt64BE() === mark.turn
       } catch (failure) {
-        if (failure instanceof ZooKeeperError && failure.code === 'NoNode') return false
+        if (failure instanceof ExhaustedFolder) throw failure
       }
     }
     if (await client.hadNoEffect(error, call)) return false
@@ -132,6 +164,17 @@ export class MarkedWrites {
     mark.exists = true
     void this.drop()
     throw error
+  }
+
+  private async hasNoNumbers(call: Call): Promise<boolean> {
+    try {
+      const stat = await this.client.exists(this.folder, call)
+      return stat !== null && isExhausted(stat)
+    } catch (error) {
+      // A client may be allowed to add to a folder, and not to read it.
+      if (hasCode(error, 'NoAuth')) return false
+      throw error
+    }
   }
 
   private markOf(session: bigint): Mark {

@@ -4,6 +4,7 @@ import { ZooKeeperError } from '../zookeeper-error.js'
 import { childOf } from './contenders.js'
 import { createFolder } from './create-folder.js'
 import type { RecipeClient } from './recipe-client.js'
+import { ExhaustedFolder, isUnordered } from './sequence.js'
 import { tryDelete } from './try-delete.js'
 
 export class OwnZnode {
@@ -22,6 +23,8 @@ export class OwnZnode {
 
   /** The zxid of its creation, if the answer has come. */
   created: bigint | undefined
+  /** Its path, if `requireOrder` has rejected it. */
+  unordered: string | undefined
 
   /** After a lost answer the znode may exist, and the next read shows whether it does. */
   async create(signal: AbortSignal): Promise<void> {
@@ -42,6 +45,13 @@ export class OwnZnode {
 
   isAt(name: string): boolean {
     return name.startsWith(`_c_${this.id}-`)
+  }
+
+  /** LOCK-16: throws if the znode's number gives it no place among the others. */
+  requireOrder(name: string): void {
+    if (!isUnordered(name)) return
+    this.unordered = childOf(this.folder, name)
+    throw new ExhaustedFolder(this.folder)
   }
 
   /** Deletes the znode if there is one, and gives up only when the session ends. Then it does what else is left to do. */

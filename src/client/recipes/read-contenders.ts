@@ -4,6 +4,7 @@ import { orNull } from '../result-of.js'
 import { childOf, contendersIn, lastAhead } from './contenders.js'
 import { childrenOf } from './lock.js'
 import type { RecipeClient } from './recipe-client.js'
+import { isUnordered } from './sequence.js'
 
 /** A client that holds a lock, or waits for it. */
 export interface Contender {
@@ -29,7 +30,7 @@ export async function readContenders(
   const queue = found.map(({ child }) => child)
   return found.map(({ znode: { data, stat } }, place) => ({
     name: data.toString(),
-    isHolder: lastAhead(queue, place) === undefined,
+    isHolder: lastAhead(queue, place) === undefined && !isUnordered(queue[place]!),
     token: stat.czxid,
   }))
 }
@@ -45,7 +46,7 @@ export async function* watchLeader(
 ): AsyncGenerator<Znode | null, void> {
   let last: string | null | undefined
   for await (const children of client.watchChildren(folder, call)) {
-    const first = contendersIn(children ?? [])[0] ?? null
+    const first = contendersIn(children ?? []).find((name) => !isUnordered(name)) ?? null
     if (first === last) continue
     const znode = first === null ? null : await orNull(client.getData(childOf(folder, first), call))
     if (first !== null && znode === null) continue // Its end is the next change.

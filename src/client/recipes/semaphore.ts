@@ -2,11 +2,12 @@
 import type { Call } from '../client-types.js'
 import { ZooKeeperError } from '../zookeeper-error.js'
 import { contend } from './contend.js'
-import { childOf, bySequence } from './contenders.js'
+import { childOf } from './contenders.js'
 import { Held } from './held.js'
 import { acquireLock } from './lock.js'
 import type { OwnZnode } from './own-znode.js'
 import type { RecipeClient } from './recipe-client.js'
+import { bySequence } from './sequence.js'
 
 /** Waits for a lease. @throws ZooKeeperError unless `leases` is a number from 1 */
 export async function acquireLease(
@@ -59,6 +60,7 @@ async function whenAmongFirst(
     const queue = (children ?? []).toSorted(bySequence)
     const name = queue.find((each) => own.isAt(each))
     if (name === undefined) break
+    own.requireOrder(name) // SEMAPHORE-17
     if (queue.indexOf(name) < leases) return childOf(folder, name)
   }
   return null

@@ -3,11 +3,12 @@ import type { Call, Data, Session } from '../client-types.js'
 import { checkOptions, waitOptions } from '../check-options.js'
 import { onAbort, orAborted } from '../or-aborted.js'
 import { hasCode, ZooKeeperError } from '../zookeeper-error.js'
-import { childOf, bySequence } from './contenders.js'
+import { childOf } from './contenders.js'
 import { createFolder } from './create-folder.js'
 import { type LockedCall, lockedOptions } from './lock.js'
 import type { Marks } from './marks.js'
 import type { RecipeClient } from './recipe-client.js'
+import { bySequence, isUnordered } from './sequence.js'
 import { tryDelete } from './try-delete.js'
 import { untilGone } from './until-gone.js'
 
@@ -16,7 +17,7 @@ const cleanEvery = 100
 /** The place of a reader that has just come. */
 const start = 'start'
 
-const isEvent = (name: string): boolean => name.startsWith('event-')
+const isEvent = (name: string): boolean => name.startsWith('event-') && !isUnordered(name) // TOPIC-12
 const isPlace = (name: string): boolean => name.includes('-at-')
 const eventsIn = (children: readonly string[]): readonly string[] => children.filter(isEvent).sort(bySequence)
 const isSeenAt = (place: string, event: string): boolean =>

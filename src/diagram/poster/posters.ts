@@ -35,8 +35,8 @@ export const posters: Readonly<Record<string, PosterStyle>> = {
   semaphore: { colour: 'client', closed: ['leaving'] },
   membership: { colour: 'client', closed: ['joining', 'changing', 'leaving'] },
   barrier: { colour: 'client', closed: ['entering', 'leaving'] },
-  queue: { colour: 'client', closed: ['putting', 'taking', 'returning'] },
-  topic: { colour: 'client', closed: ['publishing', 'cleaning', 'joining', 'following'] },
+  queue: { colour: 'client', closed: ['putting', 'withdrawing', 'taking', 'returning'] },
+  topic: { colour: 'client', closed: ['publishing', 'withdrawing', 'cleaning', 'joining', 'following'] },
   counter: { colour: 'client' },
   value: { colour: 'client' },
 }

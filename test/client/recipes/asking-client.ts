@@ -29,6 +29,8 @@ export class AskingClient {
   session: Session = this.newSession(1n)
   private readonly waiting: Waiting[] = []
   private writes = 0
+  /** The service's next number at the last answer. */
+  private number = zero
   /** How the spec names the client's own id, and those of others. */
   private readonly names = new Map<string, string>()
 
@@ -95,6 +97,7 @@ export class AskingClient {
       readonly children?: readonly string[]
       readonly znode?: SeenZnode | null
     }
+    this.number = number
     if (type === 'REFUSED') return new ZooKeeperError(code!, 'test')
     if (type === 'LOST' || type === 'RECONNECTED') return unknown()
     if (children !== undefined)
@@ -134,6 +137,9 @@ export class AskingClient {
 
   /** That of a znode with a number is read for its token alone, which the spec has as the number. */
   async exists(path: string, call?: Call) {
+    // The spec reads the folder's counter together with the mark.
+    if (path === '/queue' || path === '/topic')
+      return { cversion: (2 * Number(this.number)) | 0, numChildren: 0 }
     if (/_c_.*\d{10}$/.test(path)) return { czxid: BigInt(path.slice(-10)) }
     return ((await this.read(path, call)) as { stat: unknown } | null)?.stat ?? null
   }
@@ -168,10 +174,13 @@ export class AskingClient {
     return this.ask(this.changeOf({ delete: path, ...options }), { signal })
   }
 
-  multi(operations: readonly Operation[], call?: Call) {
-    return this.ask(
+  async multi(operations: readonly Operation[], call?: Call) {
+    await this.ask(
       operations.map((operation) => this.changeOf(operation)),
       call,
+    )
+    return operations.map(({ create, options }) =>
+      options?.sequential ? { path: `${create}${this.number}` } : null,
     )
   }
 

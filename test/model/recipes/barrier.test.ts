@@ -14,6 +14,7 @@ function barrierProgram(client: AskingClient): Program<BarrierContext> {
       if (name === 'ENTER')
         void enterBarrier(client as unknown as RecipeClient, '/barrier', size, client.newId).then(
           (held) => (place = held),
+          () => {},
         )
       else {
         void place!.release()
@@ -32,6 +33,6 @@ test('BARRIER-10 to BARRIER-34: the code asks for what the machine’s state say
   const rules = await besideSpec(t, barrierRecipe, walks, barrierProgram)
   t.deepEqual(
     rules,
-    [10, 11, 12, 14, 20, 21, 22].map((rule) => `BARRIER-${rule}`),
+    [10, 11, 12, 14, 15, 20, 21, 22].map((rule) => `BARRIER-${rule}`),
   )
 })

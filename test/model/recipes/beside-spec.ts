@@ -9,6 +9,7 @@ import {
   type RecipeStep,
   serve,
   stepsOfClient,
+  stepsOfCounter,
   stepsOfOperator,
 } from '../../../spec/recipes/recipe-world.js'
 import { compilePure } from '../../../src/core/machine/compile-pure.js'
@@ -49,6 +50,7 @@ export async function besideSpec<Context>(
     const programs = code.map(programOf)
     const left = code.map(() => calls)
     let world = firstWorld(clients, first.value, first.context as Context, recipe.znodes)
+    const runsOut = recipe.atLastNumber !== undefined && seed % 3 === 0
     const walk: string[] = []
     for (let count = 0; count < steps; count++) {
       const all = world.clients.flatMap((client, at): RecipeStep[] => {
@@ -60,6 +62,7 @@ export async function besideSpec<Context>(
           ...(mayCall ? taken.map((call) => ({ kind: 'call', client: at, call }) as const) : []),
           ...stepsOfClient(world, at, requests(client), recipe.hasPersistentWatch),
           ...stepsOfOperator(world, at, recipe.watchesOwnIn),
+          ...(runsOut && count > steps / 4 ? stepsOfCounter(world, at, requests(client)) : []),
         ]
       })
       if (all.length === 0) break

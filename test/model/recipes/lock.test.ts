@@ -40,6 +40,6 @@ test('LOCK-10 to LOCK-47: the code asks for what the machine’s state says, and
   const rules = await besideSpec(t, lockRecipe, { seeds: 150, steps: 60, clients: 3 }, lockProgram)
   t.deepEqual(
     rules,
-    [10, 11, 12, 13, 14, 21, 25, 30, 31, 32].map((rule) => `LOCK-${rule}`),
+    [10, 11, 12, 13, 14, 16, 21, 25, 30, 31, 32].map((rule) => `LOCK-${rule}`),
   )
 })

@@ -45,6 +45,6 @@ test('QUEUE-10 to QUEUE-31: the code asks for what the machine’s state says, a
   const rules = await besideSpec(t, queueRecipe, walks, queueProgram)
   t.deepEqual(
     rules,
-    [10, 11, 20, 21, 22, 23, 24].map((rule) => `QUEUE-${rule}`),
+    [10, 11, 12, 20, 21, 22, 23, 24].map((rule) => `QUEUE-${rule}`),
   )
 })

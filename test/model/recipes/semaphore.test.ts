@@ -35,6 +35,6 @@ test('SEMAPHORE-10 to SEMAPHORE-33: the code asks for what the machine’s state
   const rules = await besideSpec(t, semaphoreRecipe, { seeds: 150, steps: 60, clients: 3 }, leaseProgram)
   t.deepEqual(
     rules,
-    [10, 11, 12, 13, 14, 16, 20, 21].map((rule) => `SEMAPHORE-${rule}`),
+    [10, 11, 12, 13, 14, 16, 17, 20, 21].map((rule) => `SEMAPHORE-${rule}`),
   )
 })

@@ -25,6 +25,6 @@ test('TOPIC-10 to TOPIC-30: the code asks for what the machine’s state says, a
   })
   t.deepEqual(
     rules,
-    [10, 11, 20, 21, 22, 23, 24].map((rule) => `TOPIC-${rule}`),
+    [10, 11, 12, 20, 21, 22, 23, 24].map((rule) => `TOPIC-${rule}`),
   )
 })

@@ -161,6 +161,7 @@ function exchangeOf({ before, step, asked }: Taken): Exchange | null {
     case 'expire':
       return only(said('the session has ended', true))
     case 'delete':
+    case 'exhaust':
       return null
     case 'abandon':
     case 'restart':

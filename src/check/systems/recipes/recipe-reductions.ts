@@ -1,5 +1,6 @@
 /** Fewer states for models of recipes: those that differ only in names and numbers are one. */
 import type { RecipeClient, RecipeWorld } from '../../../../spec/recipes/recipe-world.js'
+import { lastNumber } from '../../../../spec/recipes/request.js'
 import { numberText, type Znodes, zero } from '../../../../spec/recipes/znodes.js'
 import { canonical, byKey } from '../../values/canonical.js'
 
@@ -10,9 +11,9 @@ export function within<World extends RecipeWorld>(world: World, lag: number): Wo
   return { ...world, clients, znodes: world.znodes.slice(0, oldest + 1) }
 }
 
-/** The service's numbers in a value, which are part of its texts. */
+/** The service's numbers in a value, which are part of its texts. Zero and the last number are never renumbered. */
 export const numbersIn = (value: unknown): readonly string[] =>
-  (JSON.stringify(value).match(/\d{10}/g) ?? []).filter((number) => number !== zero)
+  (JSON.stringify(value).match(/\d{10}/g) ?? []).filter((number) => number !== zero && number !== lastNumber)
 
 /** The value with other numbers. */
 export const withNumbers = <Value>(value: Value, names: ReadonlyMap<string, string>): Value =>
@@ -24,7 +25,7 @@ export const numbersFromOne = (used: Iterable<string>): ReadonlyMap<string, stri
 
 /** Only the order of the service's numbers matters, so they start from 1 again: there is no limit on the number of znodes. */
 export function renumbered<World extends RecipeWorld>(world: World): World {
-  const names = numbersFromOne([...numbersIn([world.clients, world.znodes]), world.next])
+  const names = numbersFromOne(numbersIn([world.clients, world.znodes, world.next]))
   return [...names].every(([from, to]) => from === to) ? world : withNumbers(world, names)
 }
 

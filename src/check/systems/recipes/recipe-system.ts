@@ -9,6 +9,7 @@ import {
   type RecipeWorld,
   serve,
   stepsOfClient,
+  stepsOfCounter,
   stepsOfOperator,
 } from '../../../../spec/recipes/recipe-world.js'
 import type { Answer, Request } from '../../../../spec/recipes/request.js'
@@ -37,6 +38,8 @@ export interface RecipeBounds {
   readonly abandoned: number
   /** Whether an operator deletes znodes of clients; by default nobody does. */
   readonly deletions?: boolean
+  /** Whether the counter of sequential znodes reaches its end; by default it doesn't. */
+  readonly exhaustion?: boolean
   /** Whether sessions end and answers get lost at all; by default they do. */
   readonly faults?: boolean
   /** Whether states that differ only in the names of clients are one. */
@@ -115,7 +118,12 @@ export function recipeModel<Context>(
       return false // It needs variables that the variant has replaced.
     }
   }
-  const invariants = [...also, ...recipe.invariants] as unknown as readonly RecipeInvariant<unknown>[]
+  const atEnd = bounds.exhaustion === true ? (recipe.atLastNumber ?? []) : []
+  const invariants = [
+    ...also,
+    ...recipe.invariants,
+    ...atEnd,
+  ] as unknown as readonly RecipeInvariant<unknown>[]
   const goal = recipe.goal as Recipe['goal']
   const writes = recipe.writes as Recipe['writes']
 
@@ -142,6 +150,7 @@ export function recipeModel<Context>(
         (step) => !('lag' in step) || step.lag <= lag,
       ),
       ...(bounds.deletions === true ? stepsOfOperator(state, at, recipe.watchesOwnIn) : []),
+      ...(bounds.exhaustion === true ? stepsOfCounter(state, at, requests(client)) : []),
       ...(abandoned > 0 && !client.isOver
         ? (['abandon', 'restart'] as const).map((kind) => ({ kind, client: at }))
         : []),
@@ -254,7 +263,9 @@ export function recipeModel<Context>(
             isFault: (step) =>
               step.kind === 'call'
                 ? !goal.calls?.includes(step.call)
-                : ['expire', 'delete', 'reconnect', 'abandon', 'restart', 'write'].includes(step.kind) ||
+                : ['expire', 'delete', 'exhaust', 'reconnect', 'abandon', 'restart', 'write'].includes(
+                    step.kind,
+                  ) ||
                   (step.kind === 'change' && step.fate !== 'done'),
           },
         }),

@@ -81,6 +81,14 @@ const deletions = {
   demands: true,
 } satisfies BoundOption
 
+const exhaustion = {
+  default: false,
+  about: "the folder's sequence numbers run out (TREE-44)",
+  // A variant may assume that no two znodes have the same number.
+  demands: true,
+  onlyIfGiven: true,
+} satisfies BoundOption
+
 function system<Context>(
   recipe: Recipe<Context>,
   about: string,
@@ -89,7 +97,8 @@ function system<Context>(
 ): RecipeSystem {
   const name = recipe.name as RecipeName
   const common = recipeBoundOptions(own)
-  const options = recipe.watchesOwnIn === undefined ? common : { ...common, deletions }
+  const deleting = recipe.watchesOwnIn === undefined ? common : { ...common, deletions }
+  const options = recipe.atLastNumber === undefined ? deleting : { ...deleting, exhaustion }
   return {
     name,
     about,

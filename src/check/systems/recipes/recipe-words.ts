@@ -49,6 +49,8 @@ export function stepText(
       return `${name} learns that its session has ended`
     case 'delete':
       return `an operator deletes the znode of ${name}, which doesn't know it yet`
+    case 'exhaust':
+      return `the folder's numbers run out, before ${name} creates its znode`
     case 'notice':
       return `${name} learns that its znode is deleted`
     case 'abandon':
