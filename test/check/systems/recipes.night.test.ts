@@ -9,11 +9,13 @@ import { sourceOf } from '../../../src/check/io/requested-space.js'
 import { explore } from './explore-system.js'
 import { modelOf } from './recipe-models.js'
 
+const numbered = recipeSystems.filter(({ bounds }) => 'exhaustion' in bounds).map(({ name }) => name)
 const three = { clients: 3, calls: 1, ends: 1, losses: 1, abandoned: 0 }
 
 for (const [size, names, bounds] of [
   ['its default bounds', recipeNames, {}],
   ['three clients', recipeNames, three],
+  ['the end of the counter', numbered, { exhaustion: true }],
 ] as const)
   for (const name of names)
     test(`${name} holds at ${size}`, async (t) => {

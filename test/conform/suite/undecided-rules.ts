@@ -124,6 +124,7 @@ export const undecided: readonly { readonly because: string; readonly rules: rea
       'SERVICE-23',
       'SERVICE-45',
       'WIRE-31',
+      'WIRE-86',
       'WIRE-91',
       'WATCHER-10',
       'WATCHER-11',
