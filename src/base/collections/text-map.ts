@@ -1,0 +1,132 @@
+/**
+ * A map and a set for texts that clients choose. V8 hashes a string of more than 16,383 characters by its length alone, so a Map
+ * compares such a key with all others of that length (WIRE-85). Here a long text is found piece by piece.
+ */
+
+const longestHashed = 16_383
+
+export class TextMap<Value> implements Iterable<[string, Value]> {
+  private readonly map = new Map<Key, Value>()
+  private long: LongTexts | undefined
+
+  get size(): number {
+    return this.map.size
+  }
+
+  has(text: string): boolean {
+    return this.map.has(findKey(text, this.long))
+  }
+
+  get(text: string): Value | undefined {
+    return this.map.get(findKey(text, this.long))
+  }
+
+  set(text: string, value: Value): void {
+    this.map.set(isLong(text) ? (this.long ??= new LongTexts()).add(text) : text, value)
+  }
+
+  delete(text: string): boolean {
+    return this.map.delete(releaseKey(text, this.long))
+  }
+
+  keys(): IterableIterator<string> {
+    return listTexts(this.map.keys(), this.long)
+  }
+
+  /** In the order of insertion. Nothing may be added meanwhile. */
+  [Symbol.iterator](): Iterator<[string, Value]> {
+    if (this.long === undefined) return (this.map as Map<string, Value>).entries()
+    return Array.from(this.map, ([key, value]): [string, Value] => [textOf(key), value]).values()
+  }
+}
+
+export interface ReadonlyTextSet extends Iterable<string> {
+  readonly size: number
+  has(text: string): boolean
+}
+
+export class TextSet implements ReadonlyTextSet {
+  private readonly set = new Set<Key>()
+  private long: LongTexts | undefined
+
+  get size(): number {
+    return this.set.size
+  }
+
+  has(text: string): boolean {
+    return this.set.has(findKey(text, this.long))
+  }
+
+  add(text: string): void {
+    this.set.add(isLong(text) ? (this.long ??= new LongTexts()).add(text) : text)
+  }
+
+  delete(text: string): boolean {
+    return this.set.delete(releaseKey(text, this.long))
+  }
+
+  /** In the order of insertion. Nothing may be added meanwhile. */
+  [Symbol.iterator](): Iterator<string> {
+    return listTexts(this.set.values(), this.long)
+  }
+}
+
+/** A short text is its own key. */
+type Key = string | LongTexts
+
+/** The long texts that begin with the same pieces. It is also the key of the text that ends here. */
+class LongTexts {
+  text: string | undefined
+  private readonly longer = new Map<string, LongTexts>()
+
+  constructor(
+    private readonly shorter?: LongTexts,
+    private readonly piece = '',
+  ) {}
+
+  find(text: string): LongTexts | undefined {
+    return splitText(text).reduce<LongTexts | undefined>((found, piece) => found?.longer.get(piece), this)
+  }
+
+  add(text: string): LongTexts {
+    const key = splitText(text).reduce<LongTexts>((found, piece) => {
+      if (!found.longer.has(piece)) found.longer.set(piece, new LongTexts(found, piece))
+      return found.longer.get(piece)!
+    }, this)
+    key.text ??= text
+    return key
+  }
+
+  static release(key: LongTexts): void {
+    key.text = undefined
+    for (
+      let at = key;
+      at.shorter !== undefined && at.text === undefined && at.longer.size === 0;
+      at = at.shorter
+    )
+      at.shorter.longer.delete(at.piece)
+  }
+}
+
+const isLong = (text: string): boolean => text.length > longestHashed
+
+const textOf = (key: Key): string => (typeof key === 'string' ? key : key.text!)
+
+const findKey = (text: string, long: LongTexts | undefined): Key =>
+  long !== undefined && isLong(text) ? (long.find(text) ?? text) : text
+
+function releaseKey(text: string, long: LongTexts | undefined): Key {
+  const key = findKey(text, long)
+  if (typeof key !== 'string') LongTexts.release(key)
+  return key
+}
+
+function listTexts(keys: IterableIterator<Key>, long: LongTexts | undefined): IterableIterator<string> {
+  return long === undefined ? (keys as IterableIterator<string>) : Array.from(keys, textOf).values()
+}
+
+function splitText(text: string): string[] {
+  const pieces = []
+  for (let at = 0; at < text.length; at += longestHashed) pieces.push(text.slice(at, at + longestHashed))
+  return pieces
+}
