@@ -7,6 +7,8 @@ import {
   openAcl,
   Perms,
 } from '../../../spec/vocabulary/index.js'
+import { TextSet } from '../../base/collections/text-map.js'
+import { Grants } from './grants.js'
 import { buildSchemes, type Scheme, type SchemeOptions } from './schemes.js'
 
 /** The settings for access control. */
@@ -17,21 +19,30 @@ interface AccessOptions extends SchemeOptions {
   readonly existsNeedsRead?: boolean
 }
 
+/** Up to so many entries and identities, and characters of an id, comparing them all is cheaper than an index. */
+const few = 16
+const shortId = 1024
+
 /** The decisions about access of one server. */
 export class Access {
   readonly schemes: ReadonlyMap<string, Scheme>
+  private readonly grants: Grants
 
   constructor(readonly options: AccessOptions = { skipAcl: false, x509: false }) {
     this.schemes = buildSchemes(options)
+    this.grants = new Grants(this.schemes)
   }
 
   /** Whether one of the identities has one of the permissions (bits of `Perms`, ACL-10). */
   permits(acl: readonly Acl[], perms: number, identities: readonly Id[]): boolean {
     if (this.options.skipAcl || acl.length === 0) return true // ACL-20, ACL-21
+    if (acl.length > few) return this.permitsByIndex(acl, perms, identities)
     // The most frequent ACL, which allows every client.
     for (const { perms: granted, id } of acl) {
       if ((granted & perms) !== 0 && id.scheme === 'world' && id.id === 'anyone') return true
     }
+    if (identities.length > few || acl.some(({ id }) => id.id.length > shortId))
+      return this.permitsByIndex(acl, perms, identities)
     if (identities.some(({ scheme }) => scheme === 'super')) return true // ACL-22
     for (const { perms: granted, id } of acl) {
       if ((granted & perms) === 0) continue
@@ -42,6 +53,10 @@ export class Access {
       }
     }
     return false
+  }
+
+  private permitsByIndex(acl: readonly Acl[], perms: number, identities: readonly Id[]): boolean {
+    return (this.grants.find(acl, identities) & perms) !== 0
   }
 
   /** TREE-72: whether `exists` shows a znode with this ACL. */
@@ -58,15 +73,15 @@ export class Access {
     if (acl === openAcl) return openAcl
     if (acl === null || acl.length === 0) return ErrorCode.InvalidACL // ACL-40, TREE-34, TREE-61
     const fixed: Acl[] = []
-    for (const [i, entry] of acl.entries()) {
-      if (acl.findIndex((other) => isSame(other, entry)) < i) continue
+    let proved: readonly Id[] | undefined
+    for (const entry of dropDuplicates(acl)) {
       const { perms } = entry
       const { scheme, id } = entry.id
       if (scheme === 'auth') {
         // ACL-44
-        const proved = identities.filter((own) => this.schemes.get(own.scheme)?.authenticated)
+        proved ??= identities.filter((own) => this.schemes.get(own.scheme)?.authenticated)
         if (proved.length === 0) return ErrorCode.InvalidACL
-        fixed.push(...proved.map((own) => ({ perms, id: own })))
+        for (const own of proved) fixed.push({ perms, id: own })
       } else if (id === null) {
         // ACL-45
         const isKnown = scheme === 'world' || this.schemes.has(scheme)
@@ -90,6 +105,13 @@ export class Access {
   }
 }
 
-function isSame(a: AskedAcl, b: AskedAcl): boolean {
-  return a.perms === b.perms && a.id.scheme === b.id.scheme && a.id.id === b.id.id
+/** ACL-40: keeps the first of equal entries. */
+function dropDuplicates(acl: readonly AskedAcl[]): readonly AskedAcl[] {
+  if (acl.length === 1) return acl
+  const seen = new TextSet()
+  return acl.filter(({ perms, id: { scheme, id } }) => {
+    const before = seen.size
+    seen.add(`${perms}:${id?.length}:${id}${scheme}`)
+    return seen.size > before
+  })
 }

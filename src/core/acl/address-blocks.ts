@@ -12,19 +12,42 @@ export function isInBlock(addressText: string, blockText: string): boolean {
   const address = parseAddress(addressText)
   const block = parseBlock(blockText)
   if (address === undefined || block?.address.length !== address.length) return false
+  return address.every(
+    (number, at) => (number ^ block.address[at]!) >> countIgnored(address, at, block.bits) === 0,
+  )
+}
+
+/** A text that only equal blocks share; none for an invalid block. */
+export function listBlockKeys(text: string): string[] {
+  const block = parseBlock(text)
+  return block === undefined ? [] : [formatBlock(block.address, block.bits)]
+}
+
+/** The keys of all blocks that contain an address. */
+export function listAddressKeys(text: string): string[] {
+  const address = parseAddress(text)
+  if (address === undefined) return []
+  return Array.from({ length: address.length * widthOf(address) + 1 }, (_, bits) =>
+    formatBlock(address, bits),
+  )
+}
+
+function formatBlock(address: Address, bits: number): string {
+  return String.fromCharCode(bits, ...address.map((number, at) => number >> countIgnored(address, at, bits)))
+}
+
+/** The bits of one of an address's numbers that lie behind the first `bits`. */
+function countIgnored(address: Address, at: number, bits: number): number {
   const width = widthOf(address)
-  return address.every((number, at) => {
-    const ignored = Math.min(width, Math.max(0, (at + 1) * width - block.bits))
-    return (number ^ block.address[at]!) >> ignored === 0
-  })
+  return Math.min(width, Math.max(0, (at + 1) * width - bits))
 }
 
 function parseBlock(text: string): { address: Address; bits: number } | undefined {
-  const [before = '', ...after] = text.split('/')
-  const address = parseAddress(before)
+  const slash = text.indexOf('/')
+  const address = parseAddress(slash < 0 ? text : text.slice(0, slash))
   if (address === undefined) return undefined
   const all = address.length * widthOf(address)
-  const bits = after.length === 0 ? all : numberIn(after.join('/'), all)
+  const bits = slash < 0 ? all : numberIn(text.slice(slash + 1), all)
   return bits === undefined ? undefined : { address, bits }
 }
 

@@ -1,6 +1,6 @@
 /** The authentication schemes (ACL-11): the form of their ids, and when a client's id matches an ACL's. */
 import type { Id } from '../../../spec/vocabulary/index.js'
-import { isBlock, isInBlock } from './address-blocks.js'
+import { isBlock, isInBlock, listAddressKeys, listBlockKeys } from './address-blocks.js'
 import { isDistinguishedName } from './distinguished-name.js'
 
 /** A scheme that ACLs may name. `world` and `auth` are not among them, because no client has such an id. */
@@ -9,21 +9,26 @@ export interface Scheme {
   isValid(id: string): boolean
   /** Whether a client with this id is one that the ACL's id means. */
   matches(clientId: string, aclId: string): boolean
+  /** The same for an index: two ids match if they share a key. */
+  clientKeys(clientId: string): readonly string[]
+  entryKeys(aclId: string): readonly string[]
   /** Whether such an id authenticates a client, so that `auth` includes it. */
   readonly authenticated: boolean
   /** The part of an id that names a user. */
   userOf(id: string): string
 }
 
+const byEquality: Pick<Scheme, 'matches' | 'clientKeys' | 'entryKeys'> = {
+  matches: (clientId, aclId) => clientId === aclId,
+  clientKeys: (id) => [id],
+  entryKeys: (id) => [id],
+}
+
 /** `user:base64(sha1(user:password))`. */
 const digest: Scheme = {
-  isValid: (id) => {
-    // As Java splits: empty parts at the end are dropped.
-    const parts = id.split(':')
-    while (parts.length > 0 && parts.at(-1) === '') parts.pop()
-    return parts.length === 2
-  },
-  matches: (clientId, aclId) => clientId === aclId,
+  // ACL-42: empty parts at the end don't count.
+  isValid: (id) => /^[^:]*:[^:]+:*$/.test(id),
+  ...byEquality,
   authenticated: true,
   userOf: (id) => id.split(':')[0] ?? id,
 }
@@ -32,6 +37,8 @@ const digest: Scheme = {
 const ip: Scheme = {
   isValid: isBlock,
   matches: isInBlock,
+  clientKeys: listAddressKeys,
+  entryKeys: listBlockKeys,
   authenticated: false,
   userOf: (id) => id,
 }
@@ -40,6 +47,8 @@ const ip: Scheme = {
 const sasl = (anyUser: string | null): Scheme => ({
   isValid: (id) => !id.includes('@') || /^[^/@]*(\/[^/@]*)?@[^/@]*$/.test(id), // ACL-46
   matches: (clientId, aclId) => clientId === aclId || clientId === 'super' || aclId === anyUser, // ACL-24
+  clientKeys: (id) => [id === 'super' ? 'super' : `=${id}`, 'any'],
+  entryKeys: (id) => [id === anyUser ? 'any' : `=${id}`, 'super'],
   authenticated: true,
   userOf: (id) => id,
 })
@@ -47,7 +56,7 @@ const sasl = (anyUser: string | null): Scheme => ({
 /** The subject of a certificate (TLS-30). */
 const x509: Scheme = {
   isValid: isDistinguishedName, // ACL-47
-  matches: (clientId, aclId) => clientId === aclId,
+  ...byEquality,
   authenticated: true,
   userOf: (id) => id,
 }

@@ -75,7 +75,7 @@ export const aclMutants: readonly Mutant[] = [
   {
     id: 'auth-scheme-kept-as-it-is',
     file: 'src/core/acl/access.ts',
-    find: 'fixed.push(...proved.map((own) => ({ perms, id: own })));',
+    find: 'for (const own of proved)\n                    fixed.push({ perms, id: own });',
     replace: 'fixed.push(entry);',
     rules: ['ACL-44'],
   },
@@ -125,8 +125,9 @@ export const aclMutants: readonly Mutant[] = [
   {
     id: 'address-block-reversed',
     file: 'src/core/acl/address-blocks.ts',
-    find: '(number ^ block.address[at]) >> ignored === 0',
-    replace: '(((number ^ block.address[at]) << ignored) & (2 ** width - 1)) === 0',
+    find: '(number ^ block.address[at]) >> countIgnored(address, at, block.bits) === 0',
+    replace:
+      '(((number ^ block.address[at]) << countIgnored(address, at, block.bits)) & (2 ** widthOf(address) - 1)) === 0',
     rules: ['ACL-24'],
   },
   {
@@ -147,7 +148,7 @@ export const aclMutants: readonly Mutant[] = [
     id: 'equal-entries-dropped-after-auth',
     file: 'src/core/acl/access.ts',
     find: 'return fixed;',
-    replace: 'return fixed.filter((entry, at) => fixed.findIndex((other) => isSame(other, entry)) === at);',
+    replace: 'return dropDuplicates(fixed);',
     rules: ['ACL-40', 'ACL-44'],
     tests: ['dist/test/conform/suite/cases.test.js'],
   },
