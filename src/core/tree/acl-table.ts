@@ -1,5 +1,6 @@
 /** Stores each distinct ACL once. Records and snapshots refer to ACLs by number. */
 import { type Acl, openAcl, unknownAcl } from '../../../spec/vocabulary/index.js'
+import { TextMap } from '../../base/collections/text-map.js'
 
 interface Entry {
   readonly number: number
@@ -14,7 +15,7 @@ const permanent = [openAcl, unknownAcl]
 
 /** Numbers ACLs: equal lists get the same number. Those that no znode has any more are forgotten. */
 export class AclTable {
-  private readonly byText = new Map<string, Entry>()
+  private readonly byText = new TextMap<Entry>()
   private readonly byList = new Map<readonly Acl[], Entry>()
   private readonly byNumber: (Entry | undefined)[] = []
   private readonly unused: number[] = []
@@ -66,8 +67,7 @@ export class AclTable {
 
 /** A text that only equal lists share: lengths keep ids with separators apart. */
 function encodeKey(acl: readonly Acl[]): string {
-  let text = ''
-  for (const { perms, id } of acl)
-    text += `${perms}:${id.scheme.length}:${id.scheme}:${id.id.length}:${id.id};`
-  return text
+  return acl
+    .map(({ perms, id }) => `${perms}:${id.scheme.length}:${id.scheme}:${id.id.length}:${id.id};`)
+    .join('')
 }

@@ -58,6 +58,7 @@ export class DataTree extends ZnodeTable {
   apply({ header, txn, digest }: Transaction, onChange: OnChange, asked?: Request): Answer {
     if (header.zxid > this.processed) this.processed = this.lastWriteZxid = header.zxid
     const applied = this.applyTxn(header, txn, onChange, asked)
+    this.quotas.flush()
     this.digest?.applied(header.zxid, digest)
     this.nodes.heap.compact()
     return applied
@@ -121,6 +122,7 @@ export class DataTree extends ZnodeTable {
     onChange: OnChange,
   ): MultiResult {
     const { path } = txn
+    this.quotas.writing(path)
     const parentPath = parentOf(path) ?? ''
     const name = nameOf(path)
     const parent = this.nodes.get(parentPath)
@@ -168,6 +170,7 @@ export class DataTree extends ZnodeTable {
   }
 
   private delete(header: TxnHeader, path: string, onChange: OnChange): MultiResult {
+    this.quotas.writing(path)
     const parentPath = parentOf(path) ?? ''
     const name = nameOf(path)
     const parent = this.nodes.get(parentPath)
@@ -193,6 +196,7 @@ export class DataTree extends ZnodeTable {
     version: number,
     onChange: OnChange,
   ): MultiResult {
+    this.quotas.writing(path)
     const node = this.nodes.get(path)
     if (node === undefined) return noNode
     this.changing(path, node)

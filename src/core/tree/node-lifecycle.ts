@@ -3,15 +3,17 @@
  * TREE-87).
  */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
+import { type ReadonlyTextSet, TextSet } from '../../base/collections/text-map.js'
 import { kindOf, type TtlOptions } from './ephemeral-owner.js'
 import type { Znode } from './znode.js'
 
-const noPaths: ReadonlySet<string> = new Set()
+const noPaths: ReadonlyTextSet = new TextSet()
 
 export class NodeLifecycle {
-  readonly owned = new Map<SessionId, Set<string>>()
-  readonly containers = new Set<string>()
-  readonly ttlNodes = new Set<string>()
+  readonly owned = new Map<SessionId, TextSet>()
+  /** These two have ids, so that a search for due znodes looks up no path. */
+  readonly containers = new Set<number>()
+  readonly ttlNodes = new Set<number>()
 
   constructor(private readonly options: TtlOptions) {}
 
@@ -24,10 +26,10 @@ export class NodeLifecycle {
         this.own(path, node)
         return
       case 'container':
-        this.containers.add(path)
+        this.containers.add(node.id)
         return
       case 'ttl':
-        this.ttlNodes.add(path)
+        this.ttlNodes.add(node.id)
     }
   }
 
@@ -40,10 +42,10 @@ export class NodeLifecycle {
         this.disown(path, node)
         return
       case 'container':
-        this.containers.delete(path)
+        this.containers.delete(node.id)
         return
       case 'ttl':
-        this.ttlNodes.delete(path)
+        this.ttlNodes.delete(node.id)
     }
   }
 
@@ -52,14 +54,14 @@ export class NodeLifecycle {
     return kindOf(ephemeralOwner, this.options) === 'ephemeral' ? ephemeralOwner : 0n
   }
 
-  ownedBy(session: SessionId): ReadonlySet<string> {
+  ownedBy(session: SessionId): ReadonlyTextSet {
     return this.owned.get(session) ?? noPaths
   }
 
   private own(path: string, node: Znode): void {
     const owner = node.ephemeralOwner
     let paths = this.owned.get(owner)
-    if (paths === undefined) this.owned.set(owner, (paths = new Set()))
+    if (paths === undefined) this.owned.set(owner, (paths = new TextSet()))
     paths.add(path)
   }
 

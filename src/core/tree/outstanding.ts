@@ -1,5 +1,6 @@
 /** The tree as it will be once all proposed transactions are applied. A leader validates requests against it. */
 import type { Acl, Bytes, SessionId, Zxid } from '../../../spec/vocabulary/index.js'
+import { TextMap, TextSet } from '../../base/collections/text-map.js'
 import type { DataTree } from './data-tree.js'
 import { Sum } from './digest/sum.js'
 import type { TxnDigest } from './digest/tree-digest.js'
@@ -68,10 +69,13 @@ type Mark = number
 
 /** The changes under way, newest per path. */
 export class OutstandingChanges {
-  private readonly latest = new Map<string, ExpectedZnode>()
+  private readonly latest = new TextMap<ExpectedZnode>()
   /** In the order in which they will be applied; `head` is the first that still waits. */
   private queue: (ExpectedZnode | undefined)[] = []
   private head = 0
+  /** The paths of the changes before `indexed`, by owner. Only the end of a session extends it, so other writes don't pay for it. */
+  private byOwner: Map<SessionId, string[]> | undefined
+  private indexed = 0
   /** The earlier version of each change since the mark. */
   private undo: (ExpectedZnode | undefined)[] | undefined
   /** The digest of the tree after all of them, and as it was at the mark. */
@@ -137,6 +141,7 @@ export class OutstandingChanges {
       else this.latest.set(change.path, before)
     }
     this.queue.length = mark
+    this.indexed = Math.min(this.indexed, mark)
     this.undo = undefined
     this.digests.copy(this.digestsAtMark)
   }
@@ -154,24 +159,37 @@ export class OutstandingChanges {
       if (this.latest.get(change.path) === change) this.latest.delete(change.path)
       this.queue[this.head++] = undefined // or it would live long enough to reach the old generation
     }
-    if (this.head === this.queue.length) {
-      this.queue = []
-      this.head = 0
-    } else if (this.head > 4096) {
-      this.queue = this.queue.slice(this.head)
-      this.head = 0
+    // The rest is copied only when it is the smaller part.
+    if (this.size === 0 || this.head > Math.max(this.size, 4096)) {
+      this.queue = this.size === 0 ? [] : this.queue.slice(this.head)
+      this.head = this.indexed = 0
+      this.byOwner = undefined
     }
   }
 
   /** The ephemeral znodes of a session, after all proposed transactions. */
   ephemeralsOf(session: SessionId): string[] {
-    const paths = new Set(this.tree.ephemeralsOf(session))
-    for (let i = this.head; i < this.queue.length; i++) {
-      const change = this.queue[i] as ExpectedZnode
-      if (!change.exists) paths.delete(change.path)
-      else if (change.ephemeralOwner === session) paths.add(change.path)
+    const applied = this.tree.ephemeralsOf(session)
+    const proposed = new TextSet()
+    for (const path of this.indexOwners().get(session) ?? [])
+      if (!applied.has(path) && this.latest.has(path)) proposed.add(path)
+    return [...applied, ...proposed].filter((path) => {
+      const change = this.latest.get(path)
+      return change === undefined || (change.exists && change.ephemeralOwner === session)
+    })
+  }
+
+  /** WIRE-85: sessions that end together read each change once. */
+  private indexOwners(): ReadonlyMap<SessionId, readonly string[]> {
+    const byOwner = (this.byOwner ??= new Map<SessionId, string[]>())
+    for (let i = Math.max(this.head, this.indexed); i < this.queue.length; i++) {
+      const { exists, ephemeralOwner, path } = this.queue[i] as ExpectedZnode
+      if (!exists || ephemeralOwner === 0n) continue
+      if (!byOwner.has(ephemeralOwner)) byOwner.set(ephemeralOwner, [])
+      byOwner.get(ephemeralOwner)!.push(path)
     }
-    return [...paths]
+    this.indexed = this.queue.length
+    return byOwner
   }
 
   private addDigest(next: ExpectedZnode): void {

@@ -1,20 +1,15 @@
 /** Updates the usage counts of quotas (TREE-93 to TREE-95), which are the data of znodes beside the limits. */
-import {
-  formatCounts,
-  holdsQuotas,
-  limitName,
-  parseQuota,
-  QuotaPaths,
-  quotaOwner,
-  statName,
-  statPath,
-} from './quota.js'
+import { formatCounts, holdsQuotas, limitName, parseQuota, quotaOwner, statName, statPath } from './quota.js'
 import { nameOf, parentOf } from './paths.js'
+import { QuotaPaths } from './quota-paths.js'
+import type { SubtreeSize } from './records/subtree-sizes.js'
 import type { ZnodeRecords } from './records/znode-records.js'
 import type { Znode } from './znode.js'
 
 export class QuotaCounts {
   private readonly limited = new QuotaPaths()
+  /** WIRE-85: the changes of the current transaction by quota, so that its counts are written once. */
+  private readonly unwritten = new Map<string, SubtreeSize>()
 
   constructor(
     private readonly nodes: ZnodeRecords,
@@ -44,7 +39,21 @@ export class QuotaCounts {
   /** There are so many znodes and bytes more at a path. */
   changed(path: string, znodes: number, bytes: number): void {
     const covering = this.limited.covering(path)
-    if (covering !== undefined) this.add(covering, znodes, bytes)
+    if (covering === undefined) return
+    const earlier = this.unwritten.get(covering) ?? { count: 0, bytes: 0 }
+    this.unwritten.set(covering, { count: earlier.count + znodes, bytes: earlier.bytes + bytes })
+  }
+
+  /** To be called before a write looks up its znodes: a write to a quota sees the counts of all earlier parts. */
+  writing(path: string): void {
+    if (this.unwritten.size > 0 && holdsQuotas(path)) this.flush()
+  }
+
+  /** Writes the counts. To be called at the end of each transaction. */
+  flush(): void {
+    if (this.unwritten.size === 0) return
+    for (const [path, { count, bytes }] of this.unwritten) this.add(path, count, bytes)
+    this.unwritten.clear()
   }
 
   /** Finds the quotas of a tree that a snapshot has filled. */
@@ -61,11 +70,7 @@ export class QuotaCounts {
   private recount(path: string): void {
     const holder = this.nodes.get(statPath(path))
     if (holder === undefined) return
-    let [count, bytes] = [0, 0]
-    for (const node of this.nodes.subtree(path)) {
-      count++
-      bytes += node.dataLength
-    }
+    const { count, bytes } = this.nodes.measure(path)
     this.write(statPath(path), holder, formatCounts(count, bytes, null))
   }
 

@@ -1,4 +1,5 @@
 /** Quotas: limits and usage, stored as text in znodes under `/zookeeper/quota`. */
+import { isLong } from './znode.js'
 
 const quotaRoot = '/zookeeper/quota'
 export const limitName = 'zookeeper_limits'
@@ -32,55 +33,60 @@ interface QuotaNumbers {
   byteHardLimit: number
 }
 
-/** TREE-95: parses `count=5,bytes=10=;byteHardLimit=20;countHardLimit=6`. Unreadable parts count as absent. */
-export function parseQuota(data: Uint8Array | null): QuotaNumbers {
-  const numbers: QuotaNumbers = { count: -1, bytes: -1, countHardLimit: -1, byteHardLimit: -1 }
-  for (const [key, value] of parsePairs(data)) {
-    if (key in numbers) numbers[key as keyof QuotaNumbers] = value
-  }
-  return numbers
+/** The text of a limit or a usage. */
+interface QuotaText {
+  readonly numbers: Readonly<QuotaNumbers>
+  /** The keys that follow `count` and `bytes`, formatted. */
+  readonly rest: string
 }
 
-function parsePairs(data: Uint8Array | null): [string, number][] {
-  let text = ''
-  for (const unit of data ?? []) text += String.fromCharCode(unit)
-  return text.split(/[,;]+/).flatMap((pair): [string, number][] => {
-    const [key = '', value = ''] = pair.split('=')
-    return key === '' ? [] : [[key, /^-?\d+$/.test(value) ? Number(value) : -1]]
-  })
+/** WIRE-85: each write below a quota reads its texts, so a long one is parsed only once. The tree keeps its buffer. */
+const longTexts = new WeakMap<Uint8Array, QuotaText>()
+
+/** TREE-95: parses `count=5,bytes=10=;byteHardLimit=20;countHardLimit=6`. Unreadable parts count as absent. */
+export function parseQuota(data: Uint8Array | null): Readonly<QuotaNumbers> {
+  return readText(data).numbers
 }
 
 /** Formats a usage. Other keys in `before` are kept, in alphabetical order. */
 export function formatCounts(count: number, bytes: number, before: Uint8Array | null): Uint8Array {
-  const others = new Map(parsePairs(before).filter(([key]) => key !== 'count' && key !== 'bytes'))
-  const rest = [...others].sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, value]) => `;${key}=${value}`)
-  const text = `count=${count},bytes=${bytes}${rest.length === 0 ? '' : `=${rest.join('')}`}`
-  return Uint8Array.from(text, (character) => character.charCodeAt(0))
+  const { numbers, rest } = readText(before)
+  const head = `count=${count},bytes=${bytes}`
+  const data = Buffer.alloc(head.length + rest.length, head + rest, 'latin1')
+  if (isLong(data.length)) {
+    const written = { count: parseNumber(String(count)), bytes: parseNumber(String(bytes)) }
+    longTexts.set(data, { numbers: { ...numbers, ...written }, rest })
+  }
+  return data
 }
 
-/** The paths that have a quota, for finding the one that a path falls under. */
-export class QuotaPaths {
-  private readonly paths = new Set<string>()
+function readText(data: Uint8Array | null): QuotaText {
+  if (data === null) return parseText('')
+  const text = longTexts.get(data) ?? parseText(Buffer.from(data).toString('latin1'))
+  if (isLong(data.length)) longTexts.set(data, text)
+  return text
+}
 
-  add(path: string): void {
-    this.paths.add(path)
+function parseText(text: string): QuotaText {
+  const values = new Map<string, number>()
+  for (const pair of text.split(/[,;]+/)) {
+    const [key = '', value = ''] = pair.split('=', 2)
+    if (key !== '') values.set(key, parseNumber(value))
   }
-
-  delete(path: string): void {
-    this.paths.delete(path)
-  }
-
-  /** TREE-91: the longest path with a quota that is this one or above it; the root doesn't count. */
-  covering(path: string): string | undefined {
-    if (this.paths.size === 0) return undefined
-    let at = path
-    while (at.length > 1) {
-      if (this.paths.has(at)) return at
-      at = at.slice(0, at.lastIndexOf('/'))
-    }
-    return undefined
+  const valueOf = (key: string): number => values.get(key) ?? -1
+  const others = [...values.keys()].filter((key) => key !== 'count' && key !== 'bytes').sort()
+  return {
+    numbers: {
+      count: valueOf('count'),
+      bytes: valueOf('bytes'),
+      countHardLimit: valueOf('countHardLimit'),
+      byteHardLimit: valueOf('byteHardLimit'),
+    },
+    rest: others.length === 0 ? '' : `=${others.map((key) => `;${key}=${valueOf(key)}`).join('')}`,
   }
 }
+
+const parseNumber = (text: string): number => (/^-?\d+$/.test(text) ? Number(text) : -1)
 
 /** TREE-92: whether a change of so many znodes and bytes exceeds a hard limit. Soft limits refuse nothing. */
 export function exceedsHardLimit(

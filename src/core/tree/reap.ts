@@ -1,6 +1,7 @@
 /** Finds containers and TTL nodes that are due for deletion. */
 import type { DataTree } from './data-tree.js'
 import { ttlOf } from './ephemeral-owner.js'
+import type { Znode } from './znode.js'
 
 /** The settings for deleting containers and TTL nodes. */
 export interface ReapOptions {
@@ -8,26 +9,24 @@ export interface ReapOptions {
   readonly maxNeverUsedIntervalMs: number
 }
 
-/** The paths that are due: containers emptied, TTL nodes without children whose time is up. */
-export function reapable(tree: DataTree, now: number, options: ReapOptions): string[] {
-  const due: string[] = []
-  for (const path of tree.containers) {
-    // TREE-86
-    const node = tree.get(path)
-    if (node === undefined || node.childCount > 0) continue
-    const never = node.creations === 0
-    if (
-      never ? options.maxNeverUsedIntervalMs > 0 && now - node.mtime > options.maxNeverUsedIntervalMs : true
-    ) {
-      due.push(path)
-    }
-  }
-  for (const path of tree.ttlNodes) {
-    // TREE-87
-    const node = tree.get(path)
-    if (node === undefined || node.childCount > 0) continue
-    const ttl = ttlOf(node.ephemeralOwner)
-    if (ttl !== 0 && now - node.mtime > ttl) due.push(path)
-  }
-  return due
+/** The first paths that are due: containers emptied, TTL nodes without children whose time is up. */
+export function reapable(tree: DataTree, now: number, options: ReapOptions, most = Infinity): string[] {
+  const containers = tree.findPaths('containers', (node) => isUnused(node, now, options), most)
+  return containers.concat(
+    tree.findPaths('ttlNodes', (node) => isExpired(node, now), most - containers.length),
+  )
+}
+
+// TREE-86
+function isUnused(node: Znode, now: number, { maxNeverUsedIntervalMs }: ReapOptions): boolean {
+  if (node.childCount > 0) return false
+  const never = node.creations === 0
+  return !never || (maxNeverUsedIntervalMs > 0 && now - node.mtime > maxNeverUsedIntervalMs)
+}
+
+// TREE-87
+function isExpired(node: Znode, now: number): boolean {
+  if (node.childCount > 0) return false
+  const ttl = ttlOf(node.ephemeralOwner)
+  return ttl !== 0 && now - node.mtime > ttl
 }

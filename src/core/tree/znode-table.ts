@@ -9,6 +9,7 @@ import {
   type Zxid,
 } from '../../../spec/vocabulary/index.js'
 import { copyBytes, viewOf } from '../../base/collections/copy-bytes.js'
+import type { ReadonlyTextSet } from '../../base/collections/text-map.js'
 import { type DigestCheck, TreeDigest } from './digest/tree-digest.js'
 import { FrozenTree } from './frozen-tree.js'
 import type { TtlOptions } from './ephemeral-owner.js'
@@ -110,20 +111,31 @@ export class ZnodeTable {
   }
 
   /** The sessions that own znodes, with the znodes' paths. */
-  get ephemerals(): ReadonlyMap<SessionId, ReadonlySet<string>> {
+  get ephemerals(): ReadonlyMap<SessionId, ReadonlyTextSet> {
     return this.kinds.owned
   }
 
-  ephemeralsOf(session: SessionId): ReadonlySet<string> {
+  ephemeralsOf(session: SessionId): ReadonlyTextSet {
     return this.kinds.ownedBy(session)
   }
 
   get containers(): ReadonlySet<string> {
-    return this.kinds.containers
+    return new Set(this.findPaths('containers', () => true))
   }
 
   get ttlNodes(): ReadonlySet<string> {
-    return this.kinds.ttlNodes
+    return new Set(this.findPaths('ttlNodes', () => true))
+  }
+
+  /** The first containers or TTL nodes that pass a test. */
+  findPaths(kind: 'containers' | 'ttlNodes', isWanted: (node: Znode) => boolean, most = Infinity): string[] {
+    const paths: string[] = []
+    for (const id of this.kinds[kind]) {
+      if (paths.length >= most) break
+      const node = this.nodes.at(id)
+      if (isWanted(node)) paths.push(node.path)
+    }
+    return paths
   }
 
   /** ACL-25: the znodes whose ACL is missing in the snapshot and in all later transactions. */
@@ -146,7 +158,7 @@ export class ZnodeTable {
     if (path === '/') return this.size - 1
     // As `/`, the root counts itself, as in Apache.
     if (path === '') return this.size
-    return this.nodes.countBelow(path)
+    return Math.max(this.nodes.measure(path).count - 1, 0)
   }
 
   /** To be called before a znode changes or goes. */

@@ -26,8 +26,8 @@ export const ownerMutants: readonly Mutant[] = [
   {
     id: 'ephemerals-under-way-left-behind',
     file: 'src/core/tree/outstanding.ts',
-    find: 'else if (change.ephemeralOwner === session)',
-    replace: 'else if (false)',
+    find: '[...applied, ...proposed]',
+    replace: '[...applied]',
     rules: ['SESSION-33', 'SERVICE-59'],
   },
   {
@@ -47,8 +47,8 @@ export const ownerMutants: readonly Mutant[] = [
   {
     id: 'ttl-node-reaped-early',
     file: 'src/core/tree/reap.ts',
-    find: 'now - node.mtime > ttl)',
-    replace: 'now - node.mtime >= 0)',
+    find: 'now - node.mtime > ttl',
+    replace: 'now - node.mtime >= 0',
     rules: ['TREE-87', 'SERVICE-60'],
   },
   {

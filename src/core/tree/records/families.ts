@@ -40,6 +40,14 @@ export class Families implements Descent {
     return this.parent[id]!
   }
 
+  /** The ids without a parent: the root, and the children of deleted znodes. */
+  findRoots(): number[] {
+    const roots = []
+    for (let id = 0; id < this.end; id++)
+      if (this.parent[id] === none && this.next[id] !== none) roots.push(id)
+    return roots
+  }
+
   /** @param child has no parent */
   adopt(parent: number, child: number): void {
     const { next, previous } = this

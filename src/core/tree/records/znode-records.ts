@@ -7,6 +7,7 @@ import { none } from './column.js'
 import { eachChild, Families, Walk } from './families.js'
 import { HashIndex } from './hash-index.js'
 import { RecordHeap } from './record-heap.js'
+import { type SubtreeSize, SubtreeSizes } from './subtree-sizes.js'
 
 export class ZnodeRecords {
   readonly acls = new AclTable()
@@ -16,6 +17,8 @@ export class ZnodeRecords {
   /** Data that records have no place for, by id. */
   private readonly longData = new Map<number, Bytes>()
   private readonly key: PathKey
+  /** Kept from the first question on. Most trees are never asked, and their writes don't pay for it. */
+  private sizes: SubtreeSizes | undefined
 
   constructor(seed: number) {
     this.key = new PathKey(seed)
@@ -42,6 +45,7 @@ export class ZnodeRecords {
   add(path: string, data: Bytes | null, acl: readonly Acl[]): Znode {
     const key = this.keyOf(path)
     const id = this.families.add()
+    this.sizes?.added(id)
     this.index.add(key.hash, id)
     this.heap.allocate(id, recordSize(key.length, data))
     const chunk = this.heap.chunkOf(id)
@@ -59,6 +63,7 @@ export class ZnodeRecords {
   delete(path: string, node: Znode): void {
     const parent = this.families.parentOf(node.id)
     if (parent !== none) this.at(parent).childCount--
+    this.sizes?.moved(node.id, -1)
     this.families.delete(node.id)
     this.index.delete(this.keyOf(path).hash, node.id)
     this.acls.release(node.aclNumber)
@@ -90,6 +95,7 @@ export class ZnodeRecords {
   /** @param child has no parent */
   adopt(parent: Znode, child: Znode): void {
     this.families.adopt(parent.id, child.id)
+    this.sizes?.moved(child.id, 1)
     parent.childCount++
   }
 
@@ -108,14 +114,19 @@ export class ZnodeRecords {
     for (let id = walk.next(); id !== none; id = walk.next()) yield this.at(id)
   }
 
-  countBelow(path: string): number {
-    const walk = new Walk(this.families, this.get(path)?.id ?? none)
-    let count = 0
-    while (walk.next() !== none) count++
-    return Math.max(count - 1, 0)
+  /** The size of {@link subtree}. */
+  measure(path: string): SubtreeSize {
+    const node = this.get(path)
+    if (node === undefined) return { count: 0, bytes: 0 }
+    const { families, heap } = this
+    this.sizes ??= new SubtreeSizes(families, (id) =>
+      Math.max(heap.chunkOf(id).words.getInt32(heap.offsetOf(id) + Field.dataLength), 0),
+    )
+    return this.sizes.of(node.id)
   }
 
   private writeData(node: Znode, data: Bytes | null): void {
+    this.sizes?.grew(node.id, 0, (data?.length ?? 0) - node.dataLength)
     node.writeData(data)
     if (node.longData !== undefined) this.longData.set(node.id, node.longData)
   }
