@@ -1,5 +1,6 @@
 /** Collects the data for four-letter words from the core and its process. */
 import type { SessionId } from '../../spec/vocabulary/index.js'
+import { mapLazily } from '../base/collections/lazily.js'
 import { sessionTimeouts } from './config/config.js'
 import { type Connection, ConnectionStats } from './connection/connection.js'
 import type { ServerCore } from './core.js'
@@ -69,15 +70,15 @@ export class ServerInspection implements Inspection {
   environment = () => this.outside.process.environment()
   directorySizes = () => folderSizes(this.outside.disk, this.location.folders)
   watchSummary = () => this.state.watches.summary()
-  ephemerals = () => [...this.state.tree.ephemerals].map(([id, paths]) => [id, [...paths]] as const)
+  ephemerals = () => [...this.state.tree.ephemerals]
   membership = () => this.location.member?.membership
   proposalSizes = () => this.location.member?.proposalSizes
   sessionsByExpiry = () => (this.core.context.parts.replication.leads ? this.sessions.byExpiry() : undefined)
   sessionTimeouts = () => this.sessions.entries().sort(([a], [b]) => (a < b ? -1 : 1))
   localSessionsByExpiry = () => this.sessions.local?.byExpiry()
 
-  connections(): ConnectionView[] {
-    return [...this.core.connections.values()].map((connection) => this.view(connection))
+  connections(): Iterable<ConnectionView> {
+    return mapLazily([...this.core.connections.values()], (connection) => this.view(connection))
   }
 
   configuration(): readonly Figure[] {
@@ -132,7 +133,10 @@ export class ServerInspection implements Inspection {
   watchesByPath(): [string, readonly SessionId[]][] {
     const byPath = new Map<string, SessionId[]>()
     for (const [session, paths] of this.watchesBySession()) {
-      for (const path of paths) byPath.set(path, [...(byPath.get(path) ?? []), session])
+      for (const path of paths) {
+        if (!byPath.has(path)) byPath.set(path, [])
+        byPath.get(path)!.push(session)
+      }
     }
     return [...byPath]
   }
@@ -143,7 +147,8 @@ export class ServerInspection implements Inspection {
     for (const connection of this.core.connections.values()) {
       const lifetime = connection.timeout === 0 ? sessionlessCnxnTimeout : connection.timeout
       const due = (Math.floor((this.core.now() + lifetime) / tickTime) + 1) * tickTime
-      byTime.set(due, [...(byTime.get(due) ?? []), this.view(connection)])
+      if (!byTime.has(due)) byTime.set(due, [])
+      byTime.get(due)!.push(this.view(connection))
     }
     return [...byTime].sort(([a], [b]) => a - b)
   }

@@ -20,8 +20,8 @@ export interface AdminResponse {
   readonly status: number
   readonly type: string
   readonly headers?: Readonly<Record<string, string>>
-  /** Text, or the path of a file. */
-  readonly body: string | { readonly file: string }
+  /** Text, the path of a file, or text that is computed while it is sent. */
+  readonly body: string | { readonly file: string } | { readonly pieces: Iterable<string> }
 }
 
 export const plainText = (status: number, body: string): AdminResponse => ({

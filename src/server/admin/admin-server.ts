@@ -5,7 +5,7 @@ import type { ServerCore } from '../core.js'
 import type { Administered } from './administered.js'
 import { type AdminRequest, type AdminResponse, plainText } from './admin-message.js'
 import { backupCommands } from './backup-commands.js'
-import { type Command, type Parameters, result } from './command.js'
+import { type Command, longResult, type Parameters, result } from './command.js'
 import { ensembleCommands } from './ensemble-commands.js'
 import { serverCommands } from './server-commands.js'
 
@@ -56,8 +56,10 @@ export class AdminServer {
     if (command.kind === 'anyTime') return result(name, command.run(server))
     const { core } = server
     if (core === undefined) return result(name, { error: notServing })
-    if (command.kind === 'served')
-      return result(name, command.run(core.context.parts.inspection, server, parameters))
+    if (command.kind === 'served') {
+      const run = () => command.run(core.context.parts.inspection, server, parameters)
+      return command.isLong ? longResult(name, run) : result(name, run())
+    }
     const refused = authorize(request, core)
     if (refused !== undefined) return result(name, { error: refused.error }, refused.status)
     return command.run(server, parameters, request.body)

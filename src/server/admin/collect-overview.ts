@@ -22,6 +22,11 @@ export type AskMembers = (
 ) => Promise<ReadonlyMap<bigint, Reported>>
 
 const mostRows = 10
+/** WIRE-84: the page shows only the beginning of a longer path. */
+const longestPath = 1000
+
+const shorten = (path: string): string =>
+  path.length > longestPath ? `${path.slice(0, longestPath)}…` : path
 
 /** @param since milliseconds since 1970 after which samples are wanted */
 export async function collectOverview(
@@ -41,12 +46,13 @@ export async function collectOverview(
     figures: core === undefined ? null : figuresOf(core),
     samples: history.since(since),
     slowest: history.slowest.map(({ at, ms, type, path, session, peer }) => ({
-      ...{ at, ms, path, client: peer },
+      ...{ at, ms, path: path && shorten(path), client: peer },
       operation: requestNames.get(type) ?? '',
       session: formatHex(session),
     })),
     clients: core === undefined ? [] : busiest(core),
-    watched: core?.state.watches.mostWatched(mostRows) ?? [],
+    watched:
+      core?.state.watches.mostWatched(mostRows).map(([path, count]) => [shorten(path), count] as const) ?? [],
     commandUrl: config.adminCommandUrl,
   }
 }

@@ -1,4 +1,5 @@
 /** A command of the admin server, and the JSON around its result. */
+import { joinToPieces } from '../../base/collections/lazily.js'
 import type { Inspection } from '../four-letter/inspection.js'
 import type { Administered } from './administered.js'
 import type { AdminRequest, AdminResponse } from './admin-message.js'
@@ -20,6 +21,8 @@ interface Named {
 /** A command that works only while the server serves clients. */
 export interface ServedCommand extends Named {
   readonly kind: 'served'
+  /** Whether its result grows with connections, sessions or watches. */
+  readonly isLong?: true
   run(served: Inspection, server: Administered, parameters: Parameters): Fields
 }
 
@@ -38,14 +41,29 @@ export interface GuardedCommand extends Named {
 
 export type Command = ServedCommand | AnyTimeCommand | GuardedCommand
 
-/** The JSON of a result. Apache names the command and the error last, unless the command itself sets the error. */
+/** The JSON of a result. */
 export function result(
   command: string,
   fields: Fields,
   status = 200,
   headers: Readonly<Record<string, string>> = {},
 ): AdminResponse {
-  const body = new Map<string, Json>(Object.entries({ ...fields, command }))
+  return {
+    status,
+    type: 'application/json',
+    headers,
+    body: [...formatResult(command, () => fields)].join(''),
+  }
+}
+
+/** WIRE-84: the command runs when the first piece is asked for, so a response that waits holds nothing. */
+export function longResult(command: string, run: () => Fields): AdminResponse {
+  return { status: 200, type: 'application/json', body: { pieces: joinToPieces(formatResult(command, run)) } }
+}
+
+/** Apache names the command and the error last, unless the command itself sets the error. */
+function* formatResult(command: string, run: () => Fields): Generator<string> {
+  const body = new Map<string, Json>(Object.entries({ ...run(), command }))
   if (!body.has('error')) body.set('error', null)
-  return { status, type: 'application/json', headers, body: formatJson(body) }
+  yield* formatJson(body)
 }

@@ -5,6 +5,16 @@ export interface Digits {
   readonly digits: string
 }
 
+/** An object whose fields are computed while it is formatted. */
+interface LazyObject {
+  readonly fields: Iterable<readonly [string, Json]>
+}
+
+/** An array whose items are computed while it is formatted. */
+interface LazyArray {
+  readonly items: Iterable<Json>
+}
+
 export type Json =
   | string
   | number
@@ -12,6 +22,8 @@ export type Json =
   | boolean
   | null
   | Digits
+  | LazyArray
+  | LazyObject
   | readonly Json[]
   /** An object, in this order. */
   | ReadonlyMap<string, Json>
@@ -21,20 +33,35 @@ export function objectOf(fields: Readonly<Record<string, Json>>): ReadonlyMap<st
   return new Map(Object.entries(fields))
 }
 
-export function formatJson(value: Json, depth = 0): string {
-  if (value === null || typeof value === 'string') return JSON.stringify(value)
-  if (typeof value !== 'object') return String(value)
-  if ('digits' in value) return value.digits
-  if (value instanceof Map) return formatObject(value as ReadonlyMap<string, Json>, depth)
-  const items = value as readonly Json[]
-  return items.length === 0 ? '[ ]' : `[ ${items.map((item) => formatJson(item, depth)).join(', ')} ]`
+/** Yields the text in short parts. */
+export function formatJson(value: Json, depth = 0): Iterable<string> {
+  if (value === null || typeof value === 'string') return [JSON.stringify(value)]
+  if (typeof value !== 'object') return [String(value)]
+  if ('digits' in value) return [value.digits]
+  if ('items' in value) return formatArray(value.items, depth)
+  if ('fields' in value) return formatObject(value.fields, depth)
+  return 'length' in value ? formatArray(value, depth) : formatObject(value, depth)
 }
 
-function formatObject(fields: ReadonlyMap<string, Json>, depth: number): string {
-  if (fields.size === 0) return '{ }'
+function* formatArray(items: LazyArray['items'], depth: number): Generator<string> {
+  let before = '[ '
+  for (const item of items) {
+    for (const part of formatJson(item, depth)) {
+      yield before + part
+      before = ''
+    }
+    before = ', '
+  }
+  yield before === ', ' ? ' ]' : '[ ]'
+}
+
+function* formatObject(fields: LazyObject['fields'], depth: number): Generator<string> {
   const margin = '  '.repeat(depth)
-  const lines = [...fields].map(
-    ([key, value]) => `${margin}  ${JSON.stringify(key)} : ${formatJson(value, depth + 1)}`,
-  )
-  return `{\n${lines.join(',\n')}\n${margin}}`
+  let isEmpty = true
+  for (const [key, value] of fields) {
+    yield `${isEmpty ? '{' : ','}\n${margin}  ${JSON.stringify(key)} : `
+    yield* formatJson(value, depth + 1)
+    isEmpty = false
+  }
+  yield isEmpty ? '{ }' : `\n${margin}}`
 }

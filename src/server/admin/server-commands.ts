@@ -1,4 +1,5 @@
 /** The commands about one server: its figures, clients, watches and files. */
+import { mapLazily } from '../../base/collections/lazily.js'
 import type { ConnectionView, Figure, Inspection } from '../four-letter/inspection.js'
 import { javaDouble, readOnlyMode } from '../four-letter/format-answer.js'
 import type { Sizes } from '../stats.js'
@@ -9,8 +10,11 @@ import { withoutSecrets } from './without-secrets.js'
 const served = (
   names: ServedCommand['names'],
   run: ServedCommand['run'],
-  options: Pick<ServedCommand, 'changes'> = {},
+  options: Pick<ServedCommand, 'changes' | 'isLong'> = {},
 ): ServedCommand => ({ kind: 'served', names, run, ...options })
+
+const listing = (names: ServedCommand['names'], run: ServedCommand['run']): ServedCommand =>
+  served(names, run, { isLong: true })
 
 const reset = (names: ServedCommand['names'], run: (server: Inspection) => void): ServedCommand =>
   served(
@@ -25,12 +29,12 @@ const reset = (names: ServedCommand['names'], run: (server: Inspection) => void)
 export const serverCommands: readonly (ServedCommand | AnyTimeCommand)[] = [
   served(['configuration', 'conf', 'config'], configuration),
   reset(['connection_stat_reset', 'crst'], (server) => server.resetConnectionStats()),
-  served(['connections', 'cons'], (server) => connections(server, false)),
+  listing(['connections', 'cons'], (server) => connections(server, false)),
   served(['dirs'], (server) => {
     const { snapshots, logs } = server.directorySizes()
     return { datadir_size: snapshots, logdir_size: logs }
   }),
-  served(['dump'], (server) => ({
+  listing(['dump'], (server) => ({
     expiry_time_to_session_ids: byKey(server.sessionsByExpiry() ?? []),
     session_id_to_ephemeral_paths: byKey(server.ephemerals()),
   })),
@@ -65,7 +69,7 @@ export const serverCommands: readonly (ServedCommand | AnyTimeCommand)[] = [
   served(['server_stats', 'srvr'], serverStats),
   served(['set_trace_mask', 'stmk'], setTraceMask, { changes: true }),
   reset(['stat_reset', 'srst'], (server) => server.resetServerStats()),
-  served(['stats', 'stat'], (server) => ({ ...serverStats(server), ...connections(server, true) })),
+  listing(['stats', 'stat'], (server) => ({ ...serverStats(server), ...connections(server, true) })),
   {
     kind: 'anyTime',
     names: ['system_properties', 'sysp', 'sys_props'],
@@ -75,10 +79,10 @@ export const serverCommands: readonly (ServedCommand | AnyTimeCommand)[] = [
     const { connections, paths, total } = server.watchSummary()
     return { num_connections: connections, num_paths: paths, num_total_watches: total }
   }),
-  served(['watches', 'wchc'], (server) => ({
+  listing(['watches', 'wchc'], (server) => ({
     session_id_to_watched_paths: byKey(server.watchesBySession()),
   })),
-  served(['watches_by_path', 'wchp'], (server) => ({
+  listing(['watches_by_path', 'wchp'], (server) => ({
     path_to_session_ids: byKey(server.watchesByPath()),
   })),
 ]
@@ -151,12 +155,11 @@ const sizes = ({ last, min, max }: Pick<Sizes, 'last' | 'min' | 'max'>): Json =>
   objectOf({ last_buffer_size: last, min_buffer_size: min, max_buffer_size: max })
 
 function connections(server: Inspection, isBrief: boolean): Fields {
-  const described = (isSecure: boolean) =>
-    server
-      .connections()
-      .filter((connection) => connection.isSecure === isSecure)
-      .map((connection) => describe(connection, isBrief))
-  return { connections: described(false), secure_connections: described(true) }
+  function* list(isSecure: boolean): Generator<Json> {
+    for (const connection of server.connections())
+      if (connection.isSecure === isSecure) yield describe(connection, isBrief)
+  }
+  return { connections: { items: list(false) }, secure_connections: { items: list(true) } }
 }
 
 function describe(connection: ConnectionView, isBrief: boolean): Json {
@@ -194,8 +197,10 @@ function setTraceMask(server: Inspection, _: unknown, parameters: ReadonlyMap<st
   return { tracemask: server.traceMask }
 }
 
-const byKey = (entries: readonly (readonly [string | number | bigint, readonly Json[]])[]): Json =>
-  new Map(entries.map(([key, values]) => [String(key), values]))
+/** The values of a key are copied, because they may change between two pieces. */
+const byKey = (entries: Iterable<readonly [string | number | bigint, Iterable<Json>]>): Json => ({
+  fields: mapLazily(entries, ([key, values]) => [String(key), [...values]] as const),
+})
 
 /** Figures with decimals come as text. */
 function numberIn(value: Figure[1]): Json {

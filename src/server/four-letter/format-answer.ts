@@ -22,17 +22,17 @@ export function javaDouble(value: number): string {
   return Number.isInteger(rounded) ? `${rounded}.0` : String(rounded)
 }
 
-/** The answer to `srvr`, and with the connections to `stat`. */
-export function describeServer(server: Inspection, withConnections: boolean): string {
+/** The lines of `srvr`, and with the connections those of `stat`. */
+export function* describeServer(server: Inspection, withConnections: boolean): Generator<string> {
+  yield `Zookeeper version: ${server.version()}\n`
+  if (server.mode() === readOnlyMode) yield 'READ-ONLY mode; serving only read-only clients\n'
+  if (withConnections) {
+    yield 'Clients:\n'
+    yield* describeConnections(server, true)
+  }
   const { min, mean, max } = server.latency()
-  const clients = withConnections
-    ? ['Clients:', ...server.connections().map((connection) => describeConnection(connection, true)), '']
-    : []
   const sizes = server.proposalSizes()
-  return [
-    `Zookeeper version: ${server.version()}`,
-    ...(server.mode() === readOnlyMode ? ['READ-ONLY mode; serving only read-only clients'] : []),
-    ...clients,
+  yield [
     `Latency min/avg/max: ${min}/${javaDouble(mean)}/${max}`,
     `Received: ${server.received()}`,
     `Sent: ${server.sent()}`,
@@ -46,8 +46,13 @@ export function describeServer(server: Inspection, withConnections: boolean): st
   ].join('\n')
 }
 
-/** A connection in the answer to `cons`, or in brief to `stat`. */
-export function describeConnection(c: ConnectionView, brief: boolean): string {
+/** The lines of `cons`, or in brief those of `stat`. */
+export function* describeConnections(server: Inspection, brief: boolean): Generator<string> {
+  for (const connection of server.connections()) yield `${describeConnection(connection, brief)}\n`
+  yield '\n'
+}
+
+function describeConnection(c: ConnectionView, brief: boolean): string {
   const fields = [`queued=${c.queued}`, `recved=${c.received}`, `sent=${c.sent}`]
   if (!brief && c.sessionId !== 0n) {
     fields.push(

@@ -31,7 +31,10 @@ export interface ConnectionView {
 /** A name and its value, a line each. */
 export type Figure = readonly [string, string | number]
 
-/** The server as the words see it. */
+/** Keys with their values. */
+export type Listing<Key, Value> = Iterable<readonly [Key, readonly Value[]]>
+
+/** The server as the words see it. An iterable has the keys of one moment, and reads each key's values when it gets there (WIRE-85). */
 export interface Inspection {
   /** Apache's mask for its trace log: stored and returned for tools that set it. */
   traceMask: bigint
@@ -44,7 +47,7 @@ export interface Inspection {
   mode(): string
   nodeCount(): number
   connectionCount(): number
-  connections(): readonly ConnectionView[]
+  connections(): Iterable<ConnectionView>
   configuration(): readonly Figure[]
   /** The ensemble's members as text; undefined for a standalone server. */
   membership(): string | undefined
@@ -59,8 +62,8 @@ export interface Inspection {
   /** Sizes of a leader's proposals in bytes; -1 before the first. Undefined for other servers. */
   proposalSizes(): { readonly last: number; readonly min: number; readonly max: number } | undefined
   watchSummary(): { readonly connections: number; readonly paths: number; readonly total: number }
-  watchesBySession(): readonly (readonly [SessionId, readonly string[]])[]
-  watchesByPath(): readonly (readonly [string, readonly SessionId[]])[]
+  watchesBySession(): Listing<SessionId, string>
+  watchesByPath(): Listing<string, SessionId>
   /** Of a server that expires sessions; undefined where its leader does. */
   sessionsByExpiry(): readonly (readonly [number, readonly SessionId[]])[] | undefined
   /** Every session with its timeout in milliseconds, by id. */
@@ -68,7 +71,7 @@ export interface Inspection {
   /** Local sessions; undefined where there are none. */
   localSessionsByExpiry(): readonly (readonly [number, readonly SessionId[]])[] | undefined
   connectionsByExpiry(): readonly (readonly [number, readonly { address: string; sessionId: SessionId }[]])[]
-  ephemerals(): readonly (readonly [SessionId, readonly string[]])[]
+  ephemerals(): readonly (readonly [SessionId, Iterable<string>])[]
   resetConnectionStats(): void
   resetServerStats(): void
 }

@@ -4,6 +4,8 @@ import type { Summary } from './summary.js'
 
 /** Namespaces with a figure of their own; all further ones share one. */
 const most = 100
+/** WIRE-84: so do longer names, since each line of a figure repeats its name. */
+const longestName = 255
 const others = '/'
 const slash = 47
 
@@ -26,8 +28,13 @@ export class NamespaceSizes {
   private enter(path: string): Summary {
     const end = path.indexOf('/', 1)
     this.last = end < 0 ? path : path.slice(0, end)
-    const name = this.last.slice(1)
-    const { sizes } = this
-    return (this.summary = sizes.of(sizes.size < most || sizes.has(name) ? name : others))
+    return (this.summary = this.sizes.of(this.chooseKey(this.last.slice(1))))
+  }
+
+  private chooseKey(name: string): string {
+    if (name.length > longestName) return others
+    if (this.sizes.has(name)) return name
+    // A slice would keep its whole path alive, so the name is copied.
+    return this.sizes.size < most ? name.split('').join('') : others
   }
 }

@@ -3,6 +3,7 @@ import { createServer, get } from 'node:http'
 import { setTimeout as pause } from 'node:timers/promises'
 import test from 'ava'
 import { listenerFor } from '../../../src/server/io/admin/http-messages.js'
+import { LongAnswers } from '../../../src/server/io/admin/long-answers.js'
 import { listenFor } from '../../support/sockets.js'
 
 test('a command that takes long keeps its connection, and shows clients that prefer it that the server works', async (t) => {
@@ -11,7 +12,12 @@ test('a command that takes long keeps its connection, and shows clients that pre
     await pause(3 * idle)
     return { status: 200, type: 'text/plain', body: 'done' }
   }
-  const listener = listenerFor(answer, null, (error) => t.fail(String(error)))
+  const listener = listenerFor(
+    answer,
+    null,
+    (error) => t.fail(String(error)),
+    new LongAnswers(1000, () => {}),
+  )
   const server = createServer((request, response) => {
     request.socket.setTimeout(idle)
     listener(request, response)

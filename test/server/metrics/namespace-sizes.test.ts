@@ -35,3 +35,8 @@ test('of reads that arrive together the first stands for all', (t) => {
   t.deepEqual([a!.count, a!.sum], [3, 300])
   t.deepEqual([b!.count, b!.sum], [1, 7])
 })
+
+test('WIRE-84: a name of more than 255 characters has no figure of its own', (t) => {
+  const name = 'n'.repeat(255)
+  t.deepEqual(sizesOf([`/${name}/a`, `/${name}n/a`]), { [name]: 1, '/': 1 })
+})

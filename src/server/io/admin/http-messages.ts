@@ -7,6 +7,7 @@ import type { AdminRequest, AdminResponse } from '../../admin/admin-message.js'
 import type { Id } from '../../../../spec/vocabulary/index.js'
 import { certifiedIdentities } from '../../../base/tls/certified-identities.js'
 import { javaAddress } from '../java-address.js'
+import type { LongAnswers } from './long-answers.js'
 import { showWork } from './signs-of-work.js'
 
 type Answer = (request: AdminRequest) => Promise<AdminResponse>
@@ -26,9 +27,10 @@ export function listenerFor(
   answer: Answer,
   superUser: string | null,
   failed: (error: unknown) => void,
+  longAnswers: LongAnswers,
 ): RequestListener {
   return (request, response) => {
-    respond(request, response, answer, superUser).catch((error: unknown) => {
+    respond(request, response, answer, superUser, longAnswers).catch((error: unknown) => {
       // A client that has gone is no error.
       if (!response.destroyed) failed(error)
       response.destroy()
@@ -41,14 +43,19 @@ async function respond(
   response: ServerResponse,
   answer: Answer,
   superUser: string | null,
+  longAnswers: LongAnswers,
 ): Promise<void> {
   const endSigns = showWork(request, response)
   const { status, type, headers, body } = await answer(requestOf(request, superUser)).finally(endSigns)
-  const length = typeof body === 'string' ? Buffer.byteLength(body) : statSync(body.file).size
-  response.writeHead(status, { ...safety, ...headers, 'content-type': type, 'content-length': length })
+  response.statusCode = status
+  for (const [name, value] of Object.entries({ ...safety, ...headers, 'content-type': type }))
+    response.setHeader(name, value)
+  if (typeof body === 'string') response.setHeader('content-length', Buffer.byteLength(body))
+  else if ('file' in body) response.setHeader('content-length', statSync(body.file).size)
   if (request.method === 'HEAD') response.end()
   else if (typeof body === 'string') response.end(body)
-  else await pipeline(createReadStream(body.file), response)
+  else if ('file' in body) await pipeline(createReadStream(body.file), response)
+  else await longAnswers.send(response, body.pieces)
   // The rest of a body that nobody wanted.
   request.resume()
 }

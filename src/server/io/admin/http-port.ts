@@ -2,13 +2,13 @@
 import type { RequestListener, Server as HttpServer } from 'node:http'
 import { createServer as createHttps, type Server as HttpsServer } from 'node:https'
 import { type AddressInfo, createServer as createTcp, type Server, type Socket } from 'node:net'
-import { addressText } from '../../../base/platform/connect-first.js'
 import { createHttpServer } from '../http.js'
 import type { TlsContext } from '../tls/tls-context.js'
 import { isTls } from '../../../core/wire/foreign-protocol.js'
 import { subjectName } from '../../../base/tls/subject-name.js'
 import { firstByte } from '../tls/first-byte.js'
 import { handshakeFault, type Refused } from '../tls/handshakes.js'
+import { peerOf } from './one-at-a-time.js'
 
 /** Milliseconds in which a request's headers must arrive. */
 const headersTimeout = 10_000
@@ -78,9 +78,6 @@ export async function openHttpPort(options: HttpOptions, listener: RequestListen
       }),
   }
 }
-
-const peerOf = ({ remoteAddress = 'a closed connection', remotePort = 0 }: Socket): string =>
-  addressText({ host: remoteAddress, port: remotePort })
 
 /** Hands a connection to the server for its protocol. */
 async function sort(socket: Socket, https: HttpsServer, http: HttpServer): Promise<void> {

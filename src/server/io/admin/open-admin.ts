@@ -8,12 +8,15 @@ import { collectOverview, type AskMembers, type Reported } from '../../admin/col
 import { addressText } from '../../../base/platform/connect-first.js'
 import type { Logger } from '../../../base/platform/logger.js'
 import type { ServerConfig } from '../../config/config.js'
+import { deriveLimits } from '../../limits.js'
 import { kindOf, RepeatLimit } from '../../repeat-limit.js'
 import { reasonOf } from '../../storage/errors.js'
 import { TlsContext } from '../tls/tls-context.js'
 import { statusOf } from '../../../base/io/four-letter-words.js'
 import { listenerFor } from './http-messages.js'
 import { type HttpOptions, type HttpPort, openHttpPort } from './http-port.js'
+import { LongAnswers } from './long-answers.js'
+import { oneAtATime, type OnExcess } from './one-at-a-time.js'
 import { administered, namesOf, type OwnServer } from './own-server.js'
 
 /** Where Apache's admin server listens. */
@@ -34,10 +37,13 @@ export async function openAdmin(
   const port = config.adminPort === -1 ? (config.clientPort === 0 ? 0 : usualPort) : config.adminPort
   const history = new History()
   const refusals = new RepeatLimit((fields, message) => logger.warn(fields, message))
+  const onExcess: OnExcess = (peer, reason) =>
+    refusals.write(kindOf(reason), performance.now(), { peer }, `admin server: connection closed: ${reason}`)
   const listener = listenerFor(
     answers(server, config, logger, configurationText, history),
     config.x509SuperUser,
     (error) => logger.error({ err: error }, 'admin server: a request failed'),
+    new LongAnswers(deriveLimits(config).stallMs, onExcess),
   )
   try {
     const tls = await tlsOf(config, logger)
@@ -50,7 +56,7 @@ export async function openAdmin(
         `admin server: connection refused: ${reason}`,
       )
     const options = { port, host, idleTimeout, tls, isUnified: !isSecure, refused }
-    const opened = await openHttpPort(options, listener)
+    const opened = await openHttpPort(options, oneAtATime(listener, onExcess))
     const timer = setInterval(() => {
       history.take(server.core, Date.now())
       refusals.tick(performance.now())

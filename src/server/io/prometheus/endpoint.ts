@@ -6,6 +6,8 @@ import { ConfigError } from '../../config/config-error.js'
 import type { Family } from '../../metrics/family.js'
 import { contentType, prometheusText } from '../../metrics/prometheus-text.js'
 import { RecentQuantiles } from '../../metrics/recent-quantiles.js'
+import { RepeatLimit } from '../../repeat-limit.js'
+import { oneAtATime } from '../admin/one-at-a-time.js'
 import { createHttpServer } from '../http.js'
 import { listenOn, portOf } from '../../../base/io/listening.js'
 import { elapsed } from '../../../base/io/real-time.js'
@@ -28,7 +30,9 @@ export async function openMetricsEndpoint(
   read: () => readonly Family[],
 ): Promise<MetricsEndpoint> {
   const recent = new RecentQuantiles(elapsed)
+  const excesses = new RepeatLimit((fields, message) => logger.warn(fields, message))
   const answer = (request: IncomingMessage, response: ServerResponse): void => {
+    excesses.tick(elapsed())
     const refusal = refusalOf(request)
     if (refusal !== undefined) {
       response.writeHead(refusal.status, { allow: 'GET, HEAD' }).end(`${refusal.text}\n`)
@@ -42,8 +46,11 @@ export async function openMetricsEndpoint(
       response.writeHead(500).end()
     }
   }
+  const listener = oneAtATime(answer, (peer, reason) =>
+    excesses.write('excess', elapsed(), { peer }, `metrics for Prometheus: connection closed: ${reason}`),
+  )
   const make = (): HttpServer => {
-    const server = createHttpServer({ requestTimeout: patience, headersTimeout: patience }, answer)
+    const server = createHttpServer({ requestTimeout: patience, headersTimeout: patience }, listener)
     server.setTimeout(patience)
     server.maxConnections = mostConnections
     return server
