@@ -8,6 +8,8 @@ import { benchClients } from './clients/bench-clients.js'
 import { clientTable } from './clients/client-table.js'
 import { hasApache } from './contenders.js'
 import { benchEnsembles } from './ensemble-rounds.js'
+import { benchGrowth } from './growth/bench-growth.js'
+import { growthTable } from './growth/growth-table.js'
 import { benchLarge } from './large-rounds.js'
 import { ensembleLoads, loads } from './loads.js'
 import { benchProxy } from './proxy-rounds.js'
@@ -16,12 +18,14 @@ import { type Row, rows, table } from './report.js'
 import { type BenchOptions, runRounds } from './rounds.js'
 import { benchTls } from './tls-rounds.js'
 
-const help = `npm run bench -- [ensemble | large | proxy | clients | tls] [options]
+const help = `npm run bench -- [ensemble | large | proxy | clients | tls | growth] [options]
   ensemble          three servers of each in place of one: loads, a killed leader, a follower far behind, memory
   large             a million znodes: start, memory, the longest read during a snapshot
   proxy             what \`zoospec proxy\` adds to a request, and how many get through
   clients           zoospec/client and other clients on one server; npm installs them into a folder for temporary files
   tls               the port for TLS beside the plain one
+  growth            each request, word, command and periodic job at N and 10 N; ends with 1 if one grows by more than 15.
+                    Its options are --only, for rows whose name contains TEXT, and --json
   --quick           one round, short loads, a tenth of the sessions and znodes
   --rounds N        rounds of each contender (5)
   --seconds N       how long each load is measured (3)
@@ -34,7 +38,7 @@ const help = `npm run bench -- [ensemble | large | proxy | clients | tls] [optio
   --json            the rows and every round's values, as JSON on standard output
 `
 
-const subjects = ['ensemble', 'large', 'proxy', 'clients', 'tls']
+const subjects = ['ensemble', 'large', 'proxy', 'clients', 'tls', 'growth']
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -67,7 +71,7 @@ async function main(): Promise<void> {
   const say = (line: string) => process.stderr.write(`${line}\n`)
   const isAlone = values['zoospec-only'] || !hasApache
   const [what, ...more] = positionals
-  if (!hasApache && what !== 'clients')
+  if (!hasApache && what !== 'clients' && what !== 'growth')
     say(`Apache ZooKeeper ${currentRelease} is not installed (.ci/install java): zoospec is measured alone`)
   const { only, quick } = values
   const isAsked = (name: string) => only === undefined || name.includes(only)
@@ -84,8 +88,14 @@ async function main(): Promise<void> {
   }
   if (more.length > 0 || (what !== undefined && !subjects.includes(what)))
     throw new RangeError(
-      `"${positionals.join(' ')}" is nothing to measure; expected "ensemble", "large", "proxy", "clients", "tls" or nothing`,
+      `"${positionals.join(' ')}" is nothing to measure; expected "ensemble", "large", "proxy", "clients", "tls", "growth" or nothing`,
     )
+  if (what === 'growth') {
+    const lines = await benchGrowth(isAsked, say)
+    process.stdout.write(values.json ? `${JSON.stringify(lines, null, 2)}\n` : `\n${growthTable(lines)}`)
+    if (lines.some(({ isMarked }) => isMarked)) process.exitCode = 1
+    return
+  }
   if (what === 'proxy') {
     process.stdout.write(await benchProxy(plan))
     return
