@@ -40,10 +40,11 @@ function problemOfGroups(
 ): string | undefined {
   if (groups.size === 0)
     return weights.size === 0 ? undefined : 'there are weights but no groups; expected a line group.N'
+  const voting = new Set(voters)
   const groupOf = new Map<bigint, bigint>()
   for (const [group, sids] of groups)
     for (const sid of sids) {
-      if (!voters.includes(sid))
+      if (!voting.has(sid))
         return `group.${group} has server ${sid}, an observer or unknown; expected participants`
       const other = groupOf.get(sid)
       if (other !== undefined)

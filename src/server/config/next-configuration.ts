@@ -60,6 +60,13 @@ function changedList(
     if (!isWholeNumber(sid)) return ErrorCode.MarshallingError
     members.delete(BigInt(sid))
   }
+  // WIRE-85: counts the servers at each address, so that a joining one isn't compared with all others.
+  const users = new Map<string, number>()
+  const count = (member: Member | undefined, change: 1 | -1): void => {
+    for (const address of member === undefined ? [] : addressesOf(member))
+      users.set(address, (users.get(address) ?? 0) + change)
+  }
+  for (const member of members.values()) count(member, 1)
   for (const joining of partsOf(joiningServers, ',')) {
     const [name = '', value, ...rest] = partsOf(joining, '=')
     if (value === undefined || rest.length > 0) return ErrorCode.BadArguments
@@ -68,8 +75,9 @@ function changedList(
     const member = parseMember(value)
     if (member === undefined || !hasClientPort(member) || !isSid(number)) return ErrorCode.BadArguments
     const sid = BigInt(number)
-    members.delete(sid)
-    if ([...members.values()].some((other) => sharesAddress(member, other))) return ErrorCode.BadArguments
+    count(members.get(sid), -1)
+    if (addressesOf(member).some((address) => (users.get(address) ?? 0) > 0)) return ErrorCode.BadArguments
+    count(member, 1)
     members.set(sid, member)
   }
   const bySid = new Map([...members].sort(([one], [other]) => Number(one - other)))
@@ -103,11 +111,6 @@ function isSid(text: string): boolean {
 
 function hasClientPort({ client, secureClient }: Member): boolean {
   return client !== undefined || secureClient !== undefined
-}
-
-function sharesAddress(one: Member, other: Member): boolean {
-  const taken = new Set(addressesOf(other))
-  return addressesOf(one).some((address) => taken.has(address))
 }
 
 /** RECONFIGURATION-12: each machine has addresses of its own for clients without a host, or on a loopback address. */

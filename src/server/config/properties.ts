@@ -30,15 +30,15 @@ export function parseProperties(text: string): Property[] {
 function* logicalLines(text: string): Generator<{ content: string; line: number }> {
   const lines = text.split(/\r\n|\n|\r/)
   for (let at = 0; at < lines.length; at++) {
-    let content = trimStart(lines[at]!)
-    if (content === '' || content.startsWith('#') || content.startsWith('!')) continue
+    let last = trimStart(lines[at]!)
+    if (last === '' || last.startsWith('#') || last.startsWith('!')) continue
     const line = at + 1
-    while (continues(content)) {
-      content = content.slice(0, -1)
-      if (at + 1 >= lines.length) break
-      content += trimStart(lines[++at]!)
+    let earlier = ''
+    while (continues(last)) {
+      earlier += last.slice(0, -1)
+      last = trimStart(lines[++at] ?? '')
     }
-    yield { content, line }
+    yield { content: earlier + last, line }
   }
 }
 
@@ -46,8 +46,11 @@ function trimStart(line: string): string {
   return line.replace(/^[ \t\f]+/, '')
 }
 
+/** Counts from the end: a `reconfig` may bring a line of a megabyte (WIRE-85). */
 function continues(line: string): boolean {
-  return (/\\*$/.exec(line)?.[0].length ?? 0) % 2 === 1
+  let backslashes = 0
+  while (line.at(-1 - backslashes) === '\\') backslashes++
+  return backslashes % 2 === 1
 }
 
 /** Where the key ends and the value begins: at the first unescaped blank, `=` or `:`. */
