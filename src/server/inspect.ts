@@ -8,7 +8,7 @@ import type { SessionTracker } from '../core/session/session-tracker.js'
 import { shortName } from './requests/request-kinds.js'
 import type { Outside } from './outside.js'
 import type { Database } from './database.js'
-import type { ConnectionView, Figure, Inspection } from './four-letter/inspection.js'
+import type { ConnectionView, Figure, Inspection, Listing } from './four-letter/inspection.js'
 import type { Family } from './metrics/family.js'
 import { figuresOf } from './metrics/figures.js'
 import { dataGauges, fileGauges, requestGauges, shownSize } from './metrics/gauges.js'
@@ -123,22 +123,17 @@ export class ServerInspection implements Inspection {
     ]
   }
 
-  watchesBySession(): [SessionId, readonly string[]][] {
-    return this.state.watches.byWatcher().flatMap(([id, paths]): [SessionId, readonly string[]][] => {
+  *watchesBySession(): Listing<SessionId, string> {
+    for (const [id, paths] of this.state.watches.byWatcher()) {
       const connection = this.core.connections.get(id)
-      return connection === undefined ? [] : [[connection.sessionId, paths]]
-    })
+      if (connection !== undefined) yield [connection.sessionId, paths]
+    }
   }
 
-  watchesByPath(): [string, readonly SessionId[]][] {
-    const byPath = new Map<string, SessionId[]>()
-    for (const [session, paths] of this.watchesBySession()) {
-      for (const path of paths) {
-        if (!byPath.has(path)) byPath.set(path, [])
-        byPath.get(path)!.push(session)
-      }
-    }
-    return [...byPath]
+  *watchesByPath(): Listing<string, SessionId> {
+    const { connections } = this.core
+    for (const [path, ids] of this.state.watches.byPath())
+      yield [path, ids.map((id) => connections.get(id)?.sessionId).filter((session) => session !== undefined)]
   }
 
   connectionsByExpiry(): [number, ConnectionView[]][] {

@@ -76,7 +76,9 @@ function compareTables(pair: Lockstep): void {
   const [inData, inChild] = [entriesIn('data', 'persistent', 'recursive'), entriesIn('child', 'persistent')]
   const watched = new Set(inData.map((entry) => entry.split(' ')[1]))
   const { watches } = pair.core.state
-  const found = watches.byWatcher().flatMap(([watcher, paths]) => paths.map((path) => `${watcher} ${path}`))
+  const found = [...watches.byWatcher()].flatMap(([watcher, paths]) =>
+    paths.map((path) => `${watcher} ${path}`),
+  )
   pair.mustAgree(
     'the data watches, and the numbers of their paths and of all watches',
     [...inData.sort(), `${watched.size} ${inData.length + inChild.length}`],

@@ -1,7 +1,8 @@
 /** The watches of all connections by path, in four tables (WATCHER-10, WATCHER-11, WATCHER-13, WATCHER-14). Carries the rules of `spec/watcher`. */
 import { EventType } from '../../../spec/vocabulary/index.js'
+import { JointIndex } from './joint-index.js'
 import { PathTable, type Watcher } from './path-table.js'
-import { countOf, type SmallSet, valuesOf } from './small-set.js'
+import { countOf } from './small-set.js'
 import type { WatchEvent } from './watch-machine.js'
 
 export type Table = 'data' | 'child' | 'persistent' | 'recursive'
@@ -103,8 +104,8 @@ export class WatchTable {
   /** How many connections watch how many paths, and the watches in all, without those of children, as Apache's `wchs` counts. */
   summary(): { connections: number; paths: number; total: number } {
     return {
-      connections: pathsByWatcher(this.ofData).size,
-      paths: watchersByPath(this.ofData).size,
+      connections: pathsByWatcher(this.ofData).countKeys(),
+      paths: watchersByPath(this.ofData).countKeys(),
       total: totalIn(this.ofData),
     }
   }
@@ -118,43 +119,30 @@ export class WatchTable {
   mostWatched(most: number): readonly (readonly [string, number])[] {
     let found: [string, number][] = []
     let least = 0
-    for (const [path, watchers] of watchersByPath(this.ofData)) {
-      const count = countOf(watchers)
-      if (count <= least) continue
+    const isWanted = (count: number): boolean => count > least
+    watchersByPath(this.ofData).eachCount((path, count) => {
+      if (!isWanted(count)) return
       found.push([path, count])
-      if (found.length < 2 * most) continue
+      if (found.length < 2 * most) return
       found = found.sort((a, b) => b[1] - a[1]).slice(0, most)
       least = found.at(-1)![1]
-    }
+    }, isWanted)
     return found.sort((a, b) => b[1] - a[1]).slice(0, most)
   }
 
   /** The paths that each connection watches, without those of children. */
-  byWatcher(): [Watcher, string[]][] {
-    return [...pathsByWatcher(this.ofData)].map(([watcher, paths]) => [watcher, valuesOf(paths)])
+  byWatcher(): Iterable<[Watcher, string[]]> {
+    return pathsByWatcher(this.ofData).entries()
+  }
+
+  /** The same watches by path. */
+  byPath(): Iterable<[string, Watcher[]]> {
+    return watchersByPath(this.ofData).entries()
   }
 }
 
-const pathsByWatcher = (tables: readonly PathTable[]) => union(tables.map(({ paths }) => paths))
-const watchersByPath = (tables: readonly PathTable[]) => union(tables.map(({ watchers }) => watchers))
-
-function totalIn(tables: readonly PathTable[]): number {
-  let total = 0
-  for (const paths of pathsByWatcher(tables).values()) total += countOf(paths)
-  return total
-}
-
-/** Copies only the sets whose key is in several maps, and no map if only one has keys. */
-function union<Key, Value extends string | number>(
-  maps: readonly ReadonlyMap<Key, SmallSet<Value>>[],
-): ReadonlyMap<Key, SmallSet<Value>> {
-  const filled = maps.filter(({ size }) => size > 0)
-  if (filled.length === 1) return filled[0]!
-  const all = new Map<Key, SmallSet<Value>>()
-  for (const map of filled)
-    for (const [key, values] of map) {
-      const known = all.get(key)
-      all.set(key, known === undefined ? values : new Set([...valuesOf(known), ...valuesOf(values)]))
-    }
-  return all
-}
+const pathsByWatcher = (tables: readonly PathTable[]) =>
+  new JointIndex<Watcher, string>(tables.map(({ paths }) => paths))
+const watchersByPath = (tables: readonly PathTable[]) =>
+  new JointIndex<string, Watcher>(tables.map(({ watchers }) => watchers))
+const totalIn = (tables: readonly PathTable[]): number => pathsByWatcher(tables).countValues()

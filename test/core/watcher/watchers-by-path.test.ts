@@ -149,3 +149,17 @@ test('the most watched paths are those with the most data watches, in descending
     ),
   )
 })
+
+test('WIRE-85: a list of watches has each path and watcher once, although watches change while it is read', (t) => {
+  const watches = new WatchTable()
+  for (const path of ['/a', '/b', '/c']) watches.add('data', path, 1)
+  for (const table of ['persistent', 'recursive'] as const)
+    for (const path of ['/a', '/d']) watches.add(table, path, 2)
+  const listed = []
+  for (const [path, watchers] of watches.byPath()) {
+    listed.push(`${path} ${watchers.join()}`)
+    for (const gone of ['/a', '/b']) watches.remove('data', gone, 1)
+    watches.add('data', '/a', 1)
+  }
+  t.deepEqual(listed, ['/a 1,2', '/c 1', '/d 2'])
+})

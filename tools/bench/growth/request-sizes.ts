@@ -189,7 +189,6 @@ export const requestSizes: readonly Size[] = [
       request(() => repeat(10, read('getData', '/long')), { detail: 'N entries' }),
       request((n) => [multi(times(n, (at) => check(`/${at}`)))], { detail: 'N ACLs' }),
       request(() => [create('/a', 0, [entry('auth', '')]), remove('/a')], { detail: 'auth' }),
-      //AUTH
       request(logins, { before: anew() }),
     ],
   },

@@ -68,15 +68,16 @@ function restoration(): Row {
   }
 }
 
+const unchanged = {
+  op: 'reconfig',
+  joiningServers: null,
+  leavingServers: null,
+  newMembers: null,
+  curConfigId: -1n,
+} as const
+
 /** The leader checks the list and then refuses the client, so it never connects to these servers. */
 function reconfig(field: 'joiningServers' | 'newMembers'): Row {
-  const unchanged = {
-    op: 'reconfig',
-    joiningServers: null,
-    leavingServers: null,
-    newMembers: null,
-    curConfigId: -1n,
-  } as const
   const member = (at: number): string =>
     `server.${10 + at}=127.0.0.1:${1 + 2 * at}:${2 + 2 * at}:observer;9999`
   const voters = (n: number) => times(2, (at) => member(n + at).replace('observer', 'participant'))
@@ -209,6 +210,10 @@ export const stateSizes: readonly Size[] = [
       request((n) => [multi(times(10 * n, () => setData('/')))], { detail: '10 N parts' }),
       reconfig('joiningServers'),
       reconfig('newMembers'),
+      request((n) => [{ ...unchanged, newMembers: `${'\\'.repeat(100 * n)}x${'x\\,'.repeat(10 * n)}` }], {
+        detail: 'escapes',
+        err: ErrorCode.BadArguments,
+      }),
       request(() => times(20, () => setData('/')), { detail: 'identities', before: anew(logins) }),
     ],
   },

@@ -1,0 +1,85 @@
+/** Counts and lists the watches of several tables as one, in which a watcher has a path once. It copies no table (WIRE-85). */
+import { countOf, hasValue, type SmallSet, valuesOf } from './small-set.js'
+
+/** The watchers by path, or the paths by watcher. */
+interface Index<Key, Value extends string | number> extends Iterable<[Key, SmallSet<Value>]> {
+  readonly size: number
+  has(key: Key): boolean
+  get(key: Key): SmallSet<Value>
+  keys(): Iterable<Key>
+}
+
+export class JointIndex<Key, Value extends string | number> {
+  constructor(private readonly indexes: readonly Index<Key, Value>[]) {}
+
+  countKeys(): number {
+    const { largest, further } = this.split()
+    return largest.size + further.length
+  }
+
+  countValues(): number {
+    let total = 0
+    this.eachCount((_, count) => (total += count))
+    return total
+  }
+
+  /** Visits each key with the number of its values. @param isWanted may spare the visits and look-ups for lesser numbers */
+  eachCount(
+    visit: (key: Key, count: number) => void,
+    isWanted: (count: number) => boolean = () => true,
+  ): void {
+    const { largest, others, shared, further } = this.split()
+    const isShared = (key: Key): boolean => others.some((index) => index.has(key))
+    for (const [key, values] of largest) {
+      const count = countOf(values)
+      if (isWanted(count) && !isShared(key)) visit(key, count)
+    }
+    for (const key of shared.concat(further)) visit(key, this.countAt(key))
+  }
+
+  /** Lists the keys of one moment, each with the values that it has when its turn comes. */
+  *entries(): Generator<[Key, Value[]]> {
+    const { largest, further } = this.split()
+    for (const keys of [[...largest.keys()], further])
+      for (const key of keys) {
+        const sets = this.setsAt(key)
+        if (sets.length > 0) yield [key, valuesOf(sets[0]).concat(listFurther(sets))]
+      }
+  }
+
+  private countAt(key: Key): number {
+    const sets = this.setsAt(key)
+    return countOf(sets[0]) + listFurther(sets).length
+  }
+
+  /** The largest set comes first. */
+  private setsAt(key: Key): SmallSet<Value>[] {
+    const sets = this.indexes.map((index) => index.get(key)).filter((values) => values !== undefined)
+    return sets.length < 2 ? sets : sets.sort((a, b) => countOf(b) - countOf(a))
+  }
+
+  /** Sorts the keys of the other indexes into those that the largest one shares, and further ones. */
+  private split() {
+    const sorted = this.indexes.toSorted((a, b) => b.size - a.size)
+    const largest = sorted[0]!
+    const others = sorted.slice(1).filter(({ size }) => size > 0)
+    const [shared, further]: [Key[], Key[]] = [[], []]
+    for (const [at, index] of others.entries()) {
+      const earlier = others.slice(0, at)
+      for (const key of index.keys())
+        if (!earlier.some((other) => other.has(key))) (largest.has(key) ? shared : further).push(key)
+    }
+    return { largest, others, shared, further }
+  }
+}
+
+/** The values that the first set lacks, each once. */
+function listFurther<Value extends string | number>(sets: readonly SmallSet<Value>[]): Value[] {
+  const further: Value[] = []
+  for (let at = 1; at < sets.length; at++) {
+    const larger = sets.slice(0, at)
+    for (const value of valuesOf(sets[at]))
+      if (!larger.some((set) => hasValue(set, value))) further.push(value)
+  }
+  return further
+}
