@@ -1,6 +1,7 @@
 /** Hosts and ports as `zoo.cfg` writes them. */
 
-const ipv6 = /^[\da-f:]*:[\da-f:.]*:[\da-f:.]*(%\w+)?$/i
+/** Each pattern here matches in one way only, since a `reconfig` may bring a very long address (WIRE-85). */
+const ipv6 = /^[\da-f]*:[\da-f.]*:[\da-f:.]*(%\w+)?$/i
 
 /** A host for sockets: without the brackets of an IPv6 address. Undefined for an invalid one. */
 export function plainHost(text: string): string | undefined {
@@ -12,7 +13,7 @@ export function plainHost(text: string): string | undefined {
 
 /** The parts between colons; an IPv6 address in brackets is one part. */
 export function colonParts(text: string): readonly string[] {
-  return text.match(/\[[^\]]*\]|[^:]+|(?<=^|:)(?=:|$)/g) ?? []
+  return text.match(/\[[^[\]]*\]|[^:]+|(?<=^|:)(?=:|$)/g) ?? []
 }
 
 /** A port of 1 to 65535; undefined when it is none. */

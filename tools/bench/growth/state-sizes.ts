@@ -210,6 +210,10 @@ export const stateSizes: readonly Size[] = [
       request((n) => [multi(times(10 * n, () => setData('/')))], { detail: '10 N parts' }),
       reconfig('joiningServers'),
       reconfig('newMembers'),
+      request((n) => [{ ...unchanged, newMembers: `server.1=[${':'.repeat(n)}x]:${'[:'.repeat(30 * n)}` }], {
+        detail: 'colons',
+        err: ErrorCode.BadArguments,
+      }),
       request((n) => [{ ...unchanged, newMembers: `${'\\'.repeat(100 * n)}x${'x\\,'.repeat(10 * n)}` }], {
         detail: 'escapes',
         err: ErrorCode.BadArguments,
