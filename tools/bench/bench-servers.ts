@@ -12,13 +12,16 @@ import { benchGrowth } from './growth/bench-growth.js'
 import { growthTable } from './growth/growth-table.js'
 import { benchLarge } from './large-rounds.js'
 import { ensembleLoads, loads } from './loads.js'
+import { benchNeighbours } from './overload/bench-neighbours.js'
+import { benchOverload } from './overload/bench-overload.js'
+import { hasHeld, overloadReport } from './overload/overload-report.js'
 import { benchProxy } from './proxy-rounds.js'
 import { fallen, remember, rememberedRatios } from './remembered-ratios.js'
 import { type Row, rows, table } from './report.js'
 import { type BenchOptions, runRounds } from './rounds.js'
 import { benchTls } from './tls-rounds.js'
 
-const help = `npm run bench -- [ensemble | large | proxy | clients | tls | growth] [options]
+const help = `npm run bench -- [ensemble | large | proxy | clients | tls | growth | neighbours | overload] [options]
   ensemble          three servers of each in place of one: loads, a killed leader, a follower far behind, memory
   large             a million znodes: start, memory, the longest read during a snapshot
   proxy             what \`zoospec proxy\` adds to a request, and how many get through
@@ -26,6 +29,8 @@ const help = `npm run bench -- [ensemble | large | proxy | clients | tls | growt
   tls               the port for TLS beside the plain one
   growth            each request, word, command and periodic job at N and 10 N; ends with 1 if one grows by more than 15.
                     Its options are --only, for rows whose name contains TEXT, and --json
+  neighbours        the latency of a quiet client beside each kind of rude client, in one round
+  overload          three servers with 512 MB each take all rude clients for --seconds (600); ends with 1 if they don't hold
   --quick           one round, short loads, a tenth of the sessions and znodes
   --rounds N        rounds of each contender (5)
   --seconds N       how long each load is measured (3)
@@ -38,7 +43,7 @@ const help = `npm run bench -- [ensemble | large | proxy | clients | tls | growt
   --json            the rows and every round's values, as JSON on standard output
 `
 
-const subjects = ['ensemble', 'large', 'proxy', 'clients', 'tls', 'growth']
+const subjects = ['ensemble', 'large', 'proxy', 'clients', 'tls', 'growth', 'neighbours', 'overload']
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -71,7 +76,7 @@ async function main(): Promise<void> {
   const say = (line: string) => process.stderr.write(`${line}\n`)
   const isAlone = values['zoospec-only'] || !hasApache
   const [what, ...more] = positionals
-  if (!hasApache && what !== 'clients' && what !== 'growth')
+  if (!hasApache && what !== 'clients' && what !== 'growth' && what !== 'overload')
     say(`Apache ZooKeeper ${currentRelease} is not installed (.ci/install java): zoospec is measured alone`)
   const { only, quick } = values
   const isAsked = (name: string) => only === undefined || name.includes(only)
@@ -88,11 +93,33 @@ async function main(): Promise<void> {
   }
   if (more.length > 0 || (what !== undefined && !subjects.includes(what)))
     throw new RangeError(
-      `"${positionals.join(' ')}" is nothing to measure; expected "ensemble", "large", "proxy", "clients", "tls", "growth" or nothing`,
+      `"${positionals.join(' ')}" is nothing to measure; expected ${subjects.map((name) => `"${name}"`).join(', ')} or nothing`,
     )
+  return measure(what, plan, isAsked)
+}
+
+function print<Result>(result: Result, format: (result: Result) => string): void {
+  process.stdout.write(values.json ? `${JSON.stringify(result, null, 2)}\n` : `\n${format(result)}`)
+}
+
+const withoutCeiling = (lines: readonly Row[]): string => table(lines, { ceiling: new Map() })
+
+async function measure(
+  what: string | undefined,
+  plan: BenchOptions,
+  isAsked: (name: string) => boolean,
+): Promise<void> {
+  if (what === 'neighbours') return print(await benchNeighbours(plan, isAsked), withoutCeiling)
+  if (what === 'overload') {
+    const measureMs = number(values.seconds, 'seconds', values.quick ? 20 : 600) * 1000
+    const outcome = await benchOverload({ ...plan, measureMs }, isAsked)
+    print(outcome, overloadReport)
+    if (!hasHeld(outcome)) process.exitCode = 1
+    return
+  }
   if (what === 'growth') {
-    const lines = await benchGrowth(isAsked, say)
-    process.stdout.write(values.json ? `${JSON.stringify(lines, null, 2)}\n` : `\n${growthTable(lines)}`)
+    const lines = await benchGrowth(isAsked, plan.progress)
+    print(lines, growthTable)
     if (lines.some(({ isMarked }) => isMarked)) process.exitCode = 1
     return
   }
@@ -104,18 +131,12 @@ async function main(): Promise<void> {
     process.stdout.write(await benchTls(plan))
     return
   }
-  if (what === 'clients') {
-    const lines = await benchClients(plan, isAsked)
-    process.stdout.write(values.json ? `${JSON.stringify(lines, null, 2)}\n` : `\n${clientTable(lines)}`)
-    return
-  }
+  if (what === 'clients') return print(await benchClients(plan, isAsked), clientTable)
   if (what === 'ensemble' || what === 'large') {
     const lines = await (what === 'large'
       ? benchLarge(plan)
       : benchEnsembles({ ...plan, loads: ensembleLoads }, isAsked))
-    process.stdout.write(
-      values.json ? `${JSON.stringify(lines, null, 2)}\n` : `\n${table(lines, { ceiling: new Map() })}`,
-    )
+    print(lines, withoutCeiling)
     return compare(lines)
   }
   const results = await runRounds(plan)

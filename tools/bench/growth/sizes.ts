@@ -48,12 +48,10 @@ export const words = (names: string): Row[] =>
   names.split(' ').map((name) => ({ subject: `word ${name}`, work: (server) => server.word(name) }))
 
 export const commands = (names: string, query = ''): Row[] =>
-  names
-    .split(' ')
-    .map((name) => ({
-      subject: `command ${name}`,
-      work: (server) => server.http('admin', `/commands/${name}${query}`),
-    }))
+  names.split(' ').map((name) => ({
+    subject: `command ${name}`,
+    work: (server) => server.http('admin', `/commands/${name}${query}`),
+  }))
 
 export const job = (
   name: 'tick' | 'expire' | 'reap' | 'snapshot' | 'purge' | 'sample',
