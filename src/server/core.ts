@@ -262,9 +262,7 @@ export class ServerCore {
     if (!pending.order.isClear) return
     const { connection: sender, sessionId } = pending
     const connection = sender.isConnected ? sender : this.clientSessions.connectionOf(sessionId)
-    if (connection?.awaits === undefined) return
-    this.context.waiting.wake(connection, 'writes')
-    if (!this.context.throttle.isFull) this.context.waiting.wake(connection, 'throttle') // WIRE-80
+    if (connection?.backlog !== undefined) this.input.answered(connection)
   }
 
   /** Resumes a connection that has waited for its session. */

@@ -70,10 +70,10 @@ export class Admission {
     return isClear ? weight : this.admitKept(connection, expected)
   }
 
-  /** A request that stays in memory. One short request of each connection has room beyond the limit, so that a flood doesn't delay it. */
+  /** A request that stays in memory. A few short requests of each connection have room beyond the limit, so that a flood doesn't delay them. */
   private admitKept(connection: Client, weight: number): number | Wait {
     const { limits } = this
-    const isModest = connection.outstanding === 0 && weight <= entryOverhead + limits.connectionInput
+    const isModest = connection.outstandingBytes + weight <= entryOverhead + limits.connectionInput
     if (isModest && this.context.throttle.bytes < 2 * limits.requests) return weight
     return this.mustWait(connection, 'requests') ? 'requests' : weight
   }

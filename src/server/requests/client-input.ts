@@ -90,6 +90,15 @@ export class ClientInput {
     if (!connection.isEnding) this.reading.update(connection, false)
   }
 
+  /** All earlier requests of a waiting connection are answered. A long request keeps its place in line. */
+  answered(connection: Client): void {
+    const { throttle, waiting } = this.context
+    const { start = 0, end = 0 } = connection.backlog!.first ?? {}
+    waiting.wake(connection, 'writes')
+    if (!throttle.isFull) waiting.wake(connection, 'throttle') // WIRE-80
+    if (end - start <= this.parts.limits.connectionInput) waiting.wake(connection, 'requests')
+  }
+
   /** Drops the input of a connection that takes no more requests. */
   forget(connection: Client): void {
     connection.backlog = undefined
