@@ -45,34 +45,40 @@ export interface ReadonlyTextSet extends Iterable<string> {
   has(text: string): boolean
 }
 
-export class TextSet implements ReadonlyTextSet {
+/** It also takes numbers, for callers that keep either. */
+export class TextSet<Item extends string | number = string> implements Iterable<Item> {
   private readonly set = new Set<Key>()
   private long: LongTexts | undefined
+
+  constructor(items: Iterable<Item> = []) {
+    for (const item of items) this.add(item)
+  }
 
   get size(): number {
     return this.set.size
   }
 
-  has(text: string): boolean {
-    return this.set.has(findKey(text, this.long))
+  has(item: Item): boolean {
+    return this.set.has(findKey(item, this.long))
   }
 
-  add(text: string): void {
-    this.set.add(isLong(text) ? (this.long ??= new LongTexts()).add(text) : text)
+  add(item: Item): this {
+    this.set.add(isLong(item) ? (this.long ??= new LongTexts()).add(item) : item)
+    return this
   }
 
-  delete(text: string): boolean {
-    return this.set.delete(releaseKey(text, this.long))
+  delete(item: Item): boolean {
+    return this.set.delete(releaseKey(item, this.long))
   }
 
   /** In the order of insertion. Nothing may be added meanwhile. */
-  [Symbol.iterator](): Iterator<string> {
-    return listTexts(this.set.values(), this.long)
+  [Symbol.iterator](): IterableIterator<Item, undefined> {
+    return listTexts(this.set.values(), this.long) as IterableIterator<Item, undefined>
   }
 }
 
 /** A short text is its own key. */
-type Key = string | LongTexts
+type Key = string | number | LongTexts
 
 /** The long texts that begin with the same pieces. It is also the key of the text that ends here. */
 class LongTexts {
@@ -108,16 +114,17 @@ class LongTexts {
   }
 }
 
-const isLong = (text: string): boolean => text.length > longestHashed
+const isLong = (text: string | number): text is string =>
+  typeof text === 'string' && text.length > longestHashed
 
-const textOf = (key: Key): string => (typeof key === 'string' ? key : key.text!)
+const textOf = (key: Key): string => (typeof key === 'object' ? key.text! : (key as string))
 
-const findKey = (text: string, long: LongTexts | undefined): Key =>
+const findKey = (text: string | number, long: LongTexts | undefined): Key =>
   long !== undefined && isLong(text) ? (long.find(text) ?? text) : text
 
-function releaseKey(text: string, long: LongTexts | undefined): Key {
+function releaseKey(text: string | number, long: LongTexts | undefined): Key {
   const key = findKey(text, long)
-  if (typeof key !== 'string') LongTexts.release(key)
+  if (typeof key === 'object') LongTexts.release(key)
   return key
 }
 

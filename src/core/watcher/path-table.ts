@@ -1,4 +1,5 @@
 /** One table of watches: the watchers of each path, and the paths of each watcher. All its watches have the same mode. */
+import { TextMap } from '../../base/collections/text-map.js'
 import { compile, type StateNumber } from '../machine/compile.js'
 import { anyOf, asKnown, hasValue, type SmallSet, valuesOf, withoutValue, withValue } from './small-set.js'
 import { type WatchContext, type WatchEvent, watchMachine } from './watch-machine.js'
@@ -17,7 +18,7 @@ const setting = {
 const REMOVE: WatchEvent = { type: 'REMOVE' }
 
 export class PathTable implements WatchContext {
-  readonly watchers = new Map<string, SmallSet<Watcher>>()
+  readonly watchers = new TextMap<SmallSet<Watcher>>()
   readonly paths = new Map<Watcher, SmallSet<string>>()
   /** How many watched paths have each length. */
   private readonly lengths = new Map<number, number>()
