@@ -181,7 +181,7 @@ export class ServerCore {
       (this.parts.config.containerMaxPerMinute * this.parts.config.containerCheckIntervalMs) / 60_000,
     )
     const { tree, preparer } = this.parts.state
-    for (const path of this.parts.state.reapable(time).slice(0, most)) {
+    for (const path of this.parts.state.reapable(time, most)) {
       // A proposed write can replace the znode, or restart its time to live. The next check judges the result.
       const expected = preparer.outstanding.expected(path)
       if (expected !== undefined && expected.mzxid !== tree.get(path)?.mzxid) continue

@@ -105,8 +105,8 @@ export class Database {
   }
 
   /** Containers that are empty and TTL nodes whose time is up. */
-  reapable(now: number): readonly string[] {
-    return reapable(this.tree, now, this.parts.reaping)
+  reapable(now: number, most?: number): readonly string[] {
+    return reapable(this.tree, now, this.parts.reaping, most)
   }
 
   private plainRead(request: ReadRequest, by: Asker): Outcome {
