@@ -7,6 +7,7 @@ import { ClientSessions } from './requests/client-sessions.js'
 import { ClientInput } from './requests/client-input.js'
 import { RequestDispatch } from './requests/request-dispatch.js'
 import { Turns } from './flow/turns.js'
+import { WordAnswers } from './four-letter/word-answers.js'
 import { Notifications } from './requests/notifications.js'
 import type { Client, Pending, SessionOrder } from './pipeline/session-order.js'
 import { Replies } from './requests/replies.js'
@@ -22,6 +23,7 @@ export class ServerCore {
   readonly context: ServerContext
   readonly connections = new Map<ConnectionNumber, Client>()
   readonly notifications: Notifications
+  private readonly words: WordAnswers
   private readonly turns: Turns
   private readonly parts: ServerParts
   private readonly clientSessions: ClientSessions
@@ -37,7 +39,8 @@ export class ServerCore {
     this.turns = new Turns(parts.clock, parts.limits, () => this.takeTurn())
     this.notifications = new Notifications(this.context, this.connections, this.writes)
     this.replies = new Replies(this.context, this.notifications, (id) => this.clientSessions.endLocal(id))
-    this.clientSessions = new ClientSessions(this.context, this.notifications)
+    this.words = new WordAnswers(this.context)
+    this.clientSessions = new ClientSessions(this.context, this.notifications, this.words)
     const requests = new RequestDispatch(this.context, this.replies, this.settled)
     this.input = new ClientInput(this.context, this.clientSessions, requests, this.notifications, this.turns)
   }
@@ -104,6 +107,7 @@ export class ServerCore {
     if (left === 0) this.perAddress.delete(connection.ip)
     else this.perAddress.set(connection.ip, left)
     this.input.forget(connection)
+    this.words.forget(connection)
     if (!connection.isOver) {
       if (connection.isConnected && !connection.isEvicted)
         this.context.note('gone', connection.about, 'client disconnected without closing its session')
@@ -121,6 +125,11 @@ export class ServerCore {
     this.context.beginInput()
     if (connection.isConnected && !connection.gate.isOpen) this.input.touch(connection) // WIRE-86
     this.context.outlet.drained(connection)
+    this.words.drained(connection)
+  }
+
+  answersWord(id: ConnectionNumber): boolean {
+    return (this.connections.get(id)?.word ?? '') !== ''
   }
 
   awaitsTurn(id: ConnectionNumber): boolean {
@@ -199,6 +208,7 @@ export class ServerCore {
     const { size } = this.connections
     if (size > 0) this.parts.logger.info({ connections: size }, 'closing the connections of all clients')
     for (const connection of this.connections.values()) connection.step({ type: 'END' })
+    this.words.closeAll()
   }
 
   /** Serves the requests that an input has made room for, and sends all output. To be called after every input. */
@@ -281,11 +291,17 @@ export class ServerCore {
     this.notifications.fanOut(turns.hasTime)
     turns.begin()
     context.outlet.sendLater(turns.hasTime)
+    this.words.takeTurn()
     this.flush()
   }
 
   private get needsTurn(): boolean {
-    return this.input.needsTurn || this.notifications.needsTurn || this.context.outlet.needsTurn
+    return (
+      this.input.needsTurn ||
+      this.notifications.needsTurn ||
+      this.context.outlet.needsTurn ||
+      this.words.needsTurn
+    )
   }
 
   /** WIRE-81, WIRE-84: a client that makes no progress keeps its memory only while no other one waits for it. */
@@ -294,6 +310,7 @@ export class ServerCore {
     if (waiting.has('replies') || this.notifications.isBlocked) outlet.evictStalled('replies', now)
     if (waiting.has('hugeReply')) outlet.evictStalled('hugeReply', now)
     this.input.reading.evictStalled(now)
+    this.words.evictStalled(now)
   }
 
   /** A SASL mechanism has answered after a while, which is an input of its own. */

@@ -248,6 +248,7 @@ function flushAfterRecords(inbound: Inbound): void {
 
 /** The client sends no more. The server ends its side too, once the work that lacked only time is done. */
 function endOfInput(this: NumberedSocket): void {
+  if (this.inbound.answersWord?.(this.number) === true) return
   if (this.inbound.awaitsTurn?.(this.number) === true) setImmediate(() => endOfInput.call(this))
   else this.end()
 }

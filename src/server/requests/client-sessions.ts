@@ -12,13 +12,10 @@ import { kindOf } from '../repeat-limit.js'
 import type { ServerContext, ServerParts } from '../server-context.js'
 import { ThrottleError } from '../flow/throttle.js'
 import { JuteReader, readConnectRequest, writeConnectResponse } from '../../core/wire/index.js'
-import { isAllowed, notAllowed, setTraceMask, words } from '../four-letter/commands.js'
+import type { WordAnswers } from '../four-letter/word-answers.js'
 import type { Notifications } from './notifications.js'
 
 const noPassword = new Uint8Array(16)
-const text = new TextEncoder()
-/** Apache sends a word's answer in pieces of so many characters, and counts each as a packet. */
-const wordPacket = 8192
 
 /** A session's connection, and the event that it waits for. */
 interface Attachment {
@@ -33,6 +30,7 @@ export class ClientSessions implements ConnectionHost<Client> {
   constructor(
     private readonly context: ServerContext,
     private readonly notifications: Notifications,
+    private readonly words: WordAnswers,
   ) {
     this.parts = context.parts
   }
@@ -196,20 +194,7 @@ export class ClientSessions implements ConnectionHost<Client> {
   }
 
   answerWord(connection: Client): void {
-    const { word } = connection
-    const answer = isAllowed(word, this.context.config)
-      ? this.answer(word, connection.head!)
-      : notAllowed(word)
-    // WIRE-17: not a frame: the text as it is.
-    this.parts.transport.send(connection.id, text.encode(answer))
-    for (let counted = 0; counted < answer.length; counted += wordPacket) this.context.sent(connection)
-  }
-
-  private answer(word: string, head: Buffer): string {
-    const { inspection } = this.parts
-    if (word !== 'stmk') return words[word]!(inspection)
-    // Without its 8 bytes it has no answer.
-    return head.length < 12 ? '' : setTraceMask(inspection, head.readBigInt64BE(4))
+    this.words.begin(connection)
   }
 
   reportBadInput(connection: Client): void {
@@ -224,7 +209,7 @@ export class ClientSessions implements ConnectionHost<Client> {
   }
 
   end(connection: Client): void {
-    this.context.end(connection)
+    if (!this.words.has(connection)) this.context.end(connection)
   }
 
   detach(connection: Client): void {
