@@ -189,6 +189,16 @@ export const requestSizes: readonly Size[] = [
       request(() => repeat(10, read('getData', '/long')), { detail: 'N entries' }),
       request((n) => [multi(times(n, (at) => check(`/${at}`)))], { detail: 'N ACLs' }),
       request(() => [create('/a', 0, [entry('auth', '')]), remove('/a')], { detail: 'auth' }),
+      request(
+        (n) => [
+          create(
+            '/a',
+            0,
+            times(n, (at) => entry('auth', String(at))),
+          ),
+        ],
+        { detail: 'N times auth', err: ErrorCode.BadArguments },
+      ),
       request(logins, { before: anew() }),
     ],
   },
