@@ -10,7 +10,7 @@ import { authenticator, type Hash } from './requests/authenticate.js'
 import { acceptsTls, behaviourOf, type ServerConfig } from './config/config.js'
 import { ServerCore } from './core.js'
 import { Database } from './database.js'
-import { deriveLimits, type Limits } from './limits.js'
+import { deriveLimits } from './limits.js'
 import type { Outside } from './outside.js'
 import type { ProposerParts } from './replication/proposer.js'
 import type { Replication } from './replication/replication.js'
@@ -42,7 +42,17 @@ export function createCore(parts: CoreParts): ServerCore {
   const { clock, hash, listener, random, sasl } = outside
   const { config, metrics } = given
   const limits = deriveLimits(config, outside.scale)
-  const { state, sessions } = assemble(config, hash, tree, found, begins, ids, hasLocalSessions, limits)
+  const transactionBytes = location.member === undefined ? limits.standaloneTransaction : limits.transaction
+  const { state, sessions } = assemble(
+    config,
+    hash,
+    tree,
+    found,
+    begins,
+    ids,
+    hasLocalSessions,
+    transactionBytes,
+  )
   const wall = (): number => clock.now()
   const core: ServerCore = new ServerCore({
     ...given,
@@ -79,7 +89,7 @@ export function assemble(
   now: number,
   ids: SessionIds,
   hasLocalSessions = false,
-  limits: Limits = deriveLimits(config),
+  transactionBytes = deriveLimits(config).transaction,
 ): { state: Database; sessions: SessionTracker } {
   const local = hasLocalSessions ? new SessionTracker(config.tickTime, ids) : undefined
   const sessions = new SessionTracker(config.tickTime, ids, local)
@@ -99,7 +109,7 @@ export function assemble(
     preparer: new Preparer(tree, access, {
       enforceQuota: config.enforceQuota,
       closeSessionBytes: config.closeSessionTxn ? longestRecord(config) - recordOverhead : -1,
-      transactionBytes: limits.transaction,
+      transactionBytes,
     }),
     watches: new WatchTable(),
     findsAnyWatch,

@@ -38,8 +38,6 @@ interface Found extends Recovered {
   readonly mayBeLost: boolean
 }
 
-const oldVersionsLimit = ({ proposals }: Limits): number => 4 * proposals
-
 export class DataDirectory {
   readonly folders: Folders
   readonly limits: Limits
@@ -72,7 +70,7 @@ export class DataDirectory {
 
   /** Whether unfinished snapshots keep too many earlier versions of znodes. */
   get isSnapshotBehind(): boolean {
-    return this.snapshotMemory.oldVersions >= oldVersionsLimit(this.limits)
+    return this.snapshotMemory.oldVersions >= this.limits.oldVersions
   }
 
   /** Creates the folders and claims them until `release`. @returns the ids of this server's sessions */

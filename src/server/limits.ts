@@ -22,6 +22,24 @@ export const longestReply = 2 ** 31 - 1
 /** File descriptors that no client gets. @param max the limit of open files */
 export const reservedFiles = (max: number): number => Math.min(64, Math.ceil(max / 4))
 
+/** Long answers to four-letter words that are sent at a time, and as many to admin commands. Each holds a list of keys. */
+export const mostListings = 4
+
+/** HTTP requests of one connection that wait for their answers. */
+export const mostPipelined = 32
+
+/** The lines that wait for the reader of the server's log. */
+export interface LogLimits {
+  /** Waiting bytes at which an audit record waits for the reader. */
+  readonly records: number
+  /** Waiting bytes beyond which lines are dropped. It is higher, so that a burst of records displaces no warning. */
+  readonly lines: number
+  /** A reader that takes nothing for this long has stalled. */
+  readonly stallMs: number
+}
+
+export const logLimits: LogLimits = { records: 16 << 20, lines: 17 << 20, stallMs: 1000 }
+
 export interface Limits {
   // One message. Each fits the next.
 
@@ -32,8 +50,12 @@ export interface Limits {
   readonly identities: number
   /** An encoded transaction, with its header and digest. */
   readonly transaction: number
+  /** The same on a standalone server, where it has to fit no packet. */
+  readonly standaloneTransaction: number
   /** The data of a packet that another server sends, and also its identities. */
   readonly packet: number
+  /** BROADCAST-59: the sessions in one PING, with 12 bytes each. */
+  readonly sessionsPerPing: number
 
   // One connection.
 
@@ -71,14 +93,23 @@ export interface Limits {
 
   /** Transactions that are proposed and not applied. Further writes wait for their zxid. */
   readonly proposals: number
+  /** Short writes that have passed the waiting ones, beside `proposals`. */
+  readonly passingProposals: number
+  /** A learner's requests that wait for a zxid, beyond which the leader pauses its connection. */
+  readonly forwardedAhead: number
   /** Records that wait for the disk. */
   readonly unlogged: number
-  /** Packets that wait for one learner, beyond which the leader drops it. */
+  /** Packets that wait for one learner: beyond the first limit writes wait, and beyond the second the leader drops it. */
+  readonly learnerLag: number
   readonly learnerBacklog: number
   /** Committed transactions that stay in memory for learners. */
   readonly committedLog: number
   /** A piece of a snapshot. */
   readonly snapshotPiece: number
+  /** Unsent pieces at which a learner's snapshot pauses. */
+  readonly snapshotAhead: number
+  /** Earlier versions of znodes that unfinished snapshots need. Further writes wait. */
+  readonly oldVersions: number
 
   // Time.
 
@@ -99,13 +130,16 @@ export function deriveLimits(
   // Apache reads records of twice `jute.maxbuffer`.
   const transaction = frame + Math.max(frame, unit - 1)
   const proposals = Math.max(8 * unit, transaction)
+  const requests = Math.max(8 * unit, 2 * frame)
   const replies = Math.max(32 * unit, 4 * frame)
   return {
     frame,
     identityCount: unit / 256,
     identities: unit / 2,
     transaction,
+    standaloneTransaction: 2 * proposals,
     packet: transaction + unit,
+    sessionsPerPing: Math.floor(frame / 12),
 
     connectionInput: unit / 64,
     readAhead: unit,
@@ -115,7 +149,7 @@ export function deriveLimits(
     hugeReply: replies / 2,
 
     input: Math.max(16 * unit, 4 * frame),
-    requests: Math.max(8 * unit, 2 * frame),
+    requests,
     changes: 8 * unit,
     replies,
     notifications: replies + 16 * unit,
@@ -123,10 +157,15 @@ export function deriveLimits(
     lastOutput: 2 * replies,
 
     proposals,
+    passingProposals: Math.ceil(proposals / 8),
+    forwardedAhead: 3 * requests,
     unlogged: 2 * proposals,
+    learnerLag: 2 * proposals,
     learnerBacklog: Math.max(64 * unit, 4 * (proposals + transaction)),
     committedLog: 16 * unit,
     snapshotPiece: unit / 4,
+    snapshotAhead: unit,
+    oldVersions: 4 * proposals,
 
     turnMs,
     pieceMs: 10 * turnMs,

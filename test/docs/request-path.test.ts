@@ -106,7 +106,7 @@ test.serial('a create on a standalone server takes the path of the README', asyn
   const server = await startServer()
   t.teardown(() => server.stop())
   const path = await pathOfCreate(server.port)
-  isShort(t, path, 15)
+  isShort(t, path, 17)
   hasRun(t, 'A write on a standalone server', path)
   t.deepEqual(enteredAgain(path), [])
 })

@@ -31,6 +31,20 @@ const relations: Record<string, (limits: Limits) => boolean> = {
     limits.proposals + limits.transaction <= Math.min(limits.unlogged, limits.learnerBacklog),
   "WIRE-87: the committed log and all proposals fit a new learner's backlog": (limits) =>
     limits.committedLog + limits.proposals + 2 * limits.transaction <= limits.learnerBacklog,
+  'WIRE-87: a PING fits a frame': ({ sessionsPerPing, frame }) => 12 * sessionsPerPing <= frame,
+  "WIRE-87: a learner's requests in progress fit at its leader": ({
+    requests,
+    forwardedAhead,
+    frame,
+    identities,
+    learnerBacklog,
+  }) => 2 * requests + frame + identities <= forwardedAhead && forwardedAhead < learnerBacklog,
+  'WIRE-87: writes wait for a learner long before it is dropped': ({
+    learnerLag,
+    proposals,
+    transaction,
+    learnerBacklog,
+  }) => learnerLag + proposals + 2 * transaction < learnerBacklog,
 }
 
 for (const [title, holds] of Object.entries(relations))

@@ -3,7 +3,7 @@ import { connect } from 'node:net'
 import { text } from 'node:stream/consumers'
 import test from 'ava'
 import { pieceLength } from '../../src/base/collections/lazily.js'
-import { mostListings } from '../../src/server/four-letter/word-answers.js'
+import { mostListings } from '../../src/server/limits.js'
 import { Bench } from '../support/bench.js'
 import { serveFor } from '../support/server.js'
 

@@ -22,7 +22,6 @@ import { addressText, reasonOf, ignoreEvents } from '../../base/platform/connect
 import type { RoleParts } from './role.js'
 import { Pieces } from '../replication/pieces.js'
 import type { RoleBytes } from './held-bytes.js'
-import { sessionsPerPing } from './session-reports.js'
 
 /** Takes what the connection reports. */
 export interface LeaderListener {
@@ -89,7 +88,7 @@ export class LeaderLink {
 
   /** BROADCAST-59: reports active sessions, in as many PINGs as they need. The last one is never full. */
   report(touched: readonly TouchedSession[]): void {
-    const most = sessionsPerPing(this.parts.limits)
+    const most = this.parts.limits.sessionsPerPing
     for (let at = 0; at <= touched.length; at += most)
       this.link?.send(learnerPacket({ type: 'PING', touched: touched.slice(at, at + most) }))
   }

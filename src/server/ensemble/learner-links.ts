@@ -14,18 +14,10 @@ import { leastIdentity, QuorumPacketStream } from '../../core/wire/peer/quorum-p
 import type { AckSample } from '../metrics/ack-sample.js'
 import { LearnerTraffic } from './learner-view.js'
 import type { RoleParts } from './role.js'
-import type { Limits } from '../limits.js'
 import { Pieces } from '../replication/pieces.js'
 import type { RoleBytes } from './held-bytes.js'
 import { RequestBrake } from './request-brake.js'
-import { SessionReports, sessionsPerPing } from './session-reports.js'
-
-/** Unsent bytes of a snapshot above which its stream pauses. */
-const snapshotAhead = ({ snapshotPiece }: Limits): number => 4 * snapshotPiece
-/** Bytes that a learner may be behind before writes wait for it. */
-const learnerLag = ({ proposals }: Limits): number => 2 * proposals
-/** Bytes of a learner's waiting requests above which its connection pauses. A learner with the same limits stays below. */
-const forwardedAhead = ({ requests }: Limits): number => 3 * requests
+import { SessionReports } from './session-reports.js'
 
 interface LinksHost {
   /** Ends an input: sends the replies to clients. */
@@ -68,7 +60,7 @@ export class LearnerLinks {
 
   /** BROADCAST-69: whether writes have to wait for a learner. */
   get isCongested(): boolean {
-    const limit = learnerLag(this.parts.limits)
+    const limit = this.parts.limits.learnerLag
     for (const [id, { link }] of this.links) if (this.leader.waitsFor(id, link.unsent, limit)) return true
     return false
   }
@@ -124,7 +116,7 @@ export class LearnerLinks {
       traffic: new LearnerTraffic(link, clock.now()),
       sid: -1n,
       pieces: new Pieces(clock, limits.pieceMs, () => this.takePackets(id, accepted)),
-      brake: new RequestBrake(forwardedAhead(limits), () => this.host.forwardedBy(accepted.sid)),
+      brake: new RequestBrake(limits.forwardedAhead, () => this.host.forwardedBy(accepted.sid)),
       reports: new SessionReports(config.tickTime, clock.steady()),
       isPaused: false,
       resumeSnapshot: undefined,
@@ -212,7 +204,7 @@ export class LearnerLinks {
       if (learner === undefined) return
       learner.link.send(chunk)
       await nextTurn(this.parts.clock)
-      while (learner.link.unsent > snapshotAhead(this.parts.limits) && this.links.has(id))
+      while (learner.link.unsent > this.parts.limits.snapshotAhead && this.links.has(id))
         await new Promise<void>((resolve) => (learner.resumeSnapshot = resolve))
       learner.resumeSnapshot = undefined
       this.leader.progress(id)
@@ -258,7 +250,7 @@ export class LearnerLinks {
     if ('sid' in message) learner.sid = message.sid
     else if (message.type === 'ACK') this.acks.acknowledged(learner.sid, message.zxid)
     // The rest of a report follows a full PING.
-    else if (message.type === 'PING' && message.touched.length !== sessionsPerPing(limits))
+    else if (message.type === 'PING' && message.touched.length !== limits.sessionsPerPing)
       learner.reports.reported(clock.steady())
     learner.traffic.receives(message)
     this.loop.run(() => this.leader.received(id, message))

@@ -2,10 +2,6 @@
  * WIRE-86, SESSION-56: how far a leader knows the activity of one learner's clients. A report that the leader's pause or a full
  * connection delays is no silence of these clients. All times are `Clock.steady`.
  */
-import type { Limits } from '../limits.js'
-
-/** BROADCAST-59: a session takes 12 bytes of a PING. Every server reads a packet that is as long as a client's frame. */
-export const sessionsPerPing = ({ frame }: Limits): number => Math.max(1, Math.floor(frame / 12))
 
 export class SessionReports {
   private reportedAt: number

@@ -7,8 +7,8 @@ import type { Client } from '../pipeline/session-order.js'
 import type { ServerContext } from '../server-context.js'
 import { answerInPieces, isAllowed, notAllowed, setTraceMask, words } from './commands.js'
 import { listings } from './listings.js'
+import { mostListings } from '../limits.js'
 
-export const mostListings = 4
 /** While no other answer waits, a client may pause so many times `stallMs`. */
 const patience = 5
 /** Apache sends a word's answer in pieces of so many characters, and counts each as a packet. */

@@ -5,8 +5,8 @@ import type { Inbound, Listener, PortKind, Secured } from '../outside.js'
 import { type Logger, silent } from '../../base/platform/logger.js'
 import { defaultConfig } from '../config/config.js'
 import { deriveLimits, type Limits } from '../limits.js'
-import { RepeatLimit } from '../repeat-limit.js'
-import { FileReserve } from './open-files.js'
+import { kindOf, RepeatLimit } from '../repeat-limit.js'
+import { guardFiles } from './open-files.js'
 import { javaAddress } from './java-address.js'
 import type { Resolve } from '../../base/io/listening.js'
 import { MovablePort } from './movable-port.js'
@@ -61,13 +61,13 @@ export class SocketListener implements Listener {
     const { keepAlive, resolve, unifies = false, logger = silent } = options
     this.limits = options.limits ?? deriveLimits(defaultConfig())
     this.refusals = new RepeatLimit((fields, message) => logger.warn(fields, message))
-    const files = new FileReserve(logger)
+    const admits = guardFiles('clients', (peer, why) => this.warn(peer, `connection refused: ${why}`))
     // It bounds both what a paused socket reads ahead, and what waits in a socket before it counts as full.
     const highWaterMark = this.limits.connectionInput
     const portFor = (accept: (socket: Socket) => void): MovablePort => {
       const settings = { noDelay: true, keepAlive, highWaterMark, allowHalfOpen: false }
       return new MovablePort(
-        () => createServer(settings, (socket) => files.admits(socket) && accept(socket)),
+        () => createServer(settings, (socket) => admits(socket) && accept(socket)),
         resolve,
       )
     }
@@ -172,16 +172,18 @@ export class SocketListener implements Listener {
     const { lastOutput } = this.limits
     for (const [socket, size] of this.ending) {
       if (this.endingBytes <= lastOutput || this.ending.size === 1) return
-      this.refusals.tick(elapsed())
-      this.refusals.write(
-        'last-output',
-        elapsed(),
-        { peer: `${socket.remoteAddress}:${socket.remotePort}` },
+      this.warn(
+        `${socket.remoteAddress}:${socket.remotePort}`,
         `connection closed before its client has read the last ${size} bytes (limit "lastOutput": ${lastOutput} bytes)`,
       )
       this.forgetEnding(socket)
       socket.destroy()
     }
+  }
+
+  private warn(peer: string, message: string): void {
+    this.refusals.tick(elapsed())
+    this.refusals.write(kindOf(message), elapsed(), { peer }, message)
   }
 
   private forgetEnding(socket: Socket): void {

@@ -4,17 +4,7 @@
  */
 import { writeSync } from 'node:fs'
 import { Buffer } from 'node:buffer'
-
-export interface LogLimits {
-  /** Waiting bytes at which an audit record waits for the reader. */
-  readonly records: number
-  /** Waiting bytes beyond which lines are dropped. It is higher, so that a burst of records displaces no warning. */
-  readonly lines: number
-  /** A reader that takes nothing for this long has stalled. */
-  readonly stallMs: number
-}
-
-const logLimits: LogLimits = { records: 16 << 20, lines: 17 << 20, stallMs: 1000 }
+import { logLimits } from '../limits.js'
 
 /** Waiting lines are copied into blocks of this size, so that their number costs no memory. */
 const blockSize = 1 << 16

@@ -1,32 +1,25 @@
-/** WIRE-84: keeps clients from using the last file descriptors, which logs, snapshots and other servers need. */
+/** WIRE-84: keeps connections from using the last file descriptors, which logs, snapshots and other servers need. */
 import type { Socket } from 'node:net'
-import { elapsed } from '../../base/io/real-time.js'
-import type { Logger } from '../../base/platform/logger.js'
 import { reservedFiles } from '../limits.js'
-import { RepeatLimit } from '../repeat-limit.js'
 import { processInfo } from './process-info.js'
 
-export class FileReserve {
-  /** The limit of open files; -1 where the system doesn't report it. */
-  private readonly max = processInfo.fileDescriptors().max
-  private readonly refusals: RepeatLimit
-
-  constructor(logger: Logger) {
-    this.refusals = new RepeatLimit((fields, message) => logger.warn(fields, message))
-  }
-
-  /** Closes a new connection whose descriptor is reserved. @returns whether it stays open */
-  admits(socket: Socket): boolean {
-    const { max, refusals } = this
+/**
+ * @param users operators get half of the reserve, so that they can inspect a server that refuses clients
+ * @returns a function that closes a new connection if its descriptor is reserved, and returns whether it stays open
+ */
+export function guardFiles(
+  users: 'clients' | 'operators',
+  onRefusal: (peer: string, why: string) => void,
+): (socket: Socket) => boolean {
+  const { max } = processInfo.fileDescriptors()
+  const firstReserved = max < 0 ? Infinity : max - reservedFiles(max) / (users === 'clients' ? 1 : 2)
+  return (socket) => {
     // The system assigns the lowest free number, so this counts all files of the process.
     const descriptor = (socket as { _handle?: { fd?: number } })._handle?.fd ?? -1
-    if (max < 0 || descriptor < max - reservedFiles(max)) return true
-    refusals.tick(elapsed())
-    refusals.write(
-      'open-files',
-      elapsed(),
-      { peer: `${socket.remoteAddress}:${socket.remotePort}` },
-      `connection refused: the server needs the rest of its ${max} open files; raise that limit (ulimit -n)`,
+    if (descriptor < firstReserved) return true
+    onRefusal(
+      `${socket.remoteAddress}:${socket.remotePort}`,
+      `the server needs the rest of its ${max} open files; raise that limit (ulimit -n)`,
     )
     socket.destroy()
     return false

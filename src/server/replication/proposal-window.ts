@@ -35,9 +35,6 @@ export interface Entry {
   take(): number
 }
 
-/** The share of a window that passing writes may add to it. */
-const passingShare = 1 / 8
-
 export class ProposalWindow {
   /** Bytes of waiting requests, by the learner that has forwarded them. */
   readonly forwarded = new Tally<bigint>()
@@ -124,9 +121,9 @@ export class ProposalWindow {
   private mayPass({ kind, sessionId, size }: Entry): boolean {
     if (kind === 'own' || kind === 'end' || this.holds(sessionId)) return false // SERVICE-23
     if (kind === 'sync') return this.queuedSyncs === 0 // ANSWERS-20
-    const { proposals, connectionInput } = this.pacing!.limits
+    const { proposals, passingProposals, connectionInput } = this.pacing!.limits
     const isShort = this.passing.of(sessionId) + size <= connectionInput
-    return isShort && this.passing.total < proposals * passingShare && this.passed < proposals
+    return isShort && this.passing.total < passingProposals && this.passed < proposals
   }
 
   private take(entry: Entry, passer?: SessionId): void {

@@ -297,7 +297,7 @@ export class SimulatedEnsemble {
   private appended(sid: bigint, transaction: Transaction, after: Zxid): void {
     this.judge(() => {
       this.proof?.appended(this.member(Number(sid)), transaction)
-      this.overload?.appended(this.member(Number(sid)), transaction)
+      this.overload?.weigh(this.member(Number(sid)), transaction)
       this.commits.appended(sid, transaction, after)
     })
   }
@@ -305,6 +305,7 @@ export class SimulatedEnsemble {
   private committed(sid: bigint, transaction: Transaction, after: Zxid): void {
     this.judge(() => {
       this.proof?.committed(this.member(Number(sid)), transaction)
+      this.overload?.weigh(this.member(Number(sid)), transaction)
       const { last } = this.commits
       this.commits.committed(sid, transaction, after)
       if (this.commits.last > last) this.disks.committed(this.commits.last)

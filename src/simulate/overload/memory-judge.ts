@@ -50,13 +50,15 @@ export class MemoryJudge {
   private checkReplication(sid: bigint, held: HeldBytes): void {
     const { limits, heaviest } = this
     const window = 2 * (limits.proposals + heaviest)
-    atMost(sid, 'proposals', held.proposals, window + limits.committedLog)
-    atMost(sid, 'forwarded requests', held.forwarded, this.learners * 3 * limits.requests)
-    atMost(sid, "a learner's backlog", held.backlog, limits.learnerBacklog + window)
+    // A learner keeps all of its synchronization, until it may log and apply it.
+    const synchronization = 2 * limits.committedLog + limits.learnerLag
+    atMost(sid, 'proposals', held.proposals, window + synchronization)
+    atMost(sid, 'forwarded requests', held.forwarded, this.learners * limits.forwardedAhead)
+    atMost(sid, "a learner's backlog", held.backlog, limits.learnerBacklog + window + synchronization)
     atMost(sid, 'unread packets', held.unread, 2 * limits.packet)
-    atMost(sid, 'unlogged records', held.unlogged, limits.unlogged + window)
+    atMost(sid, 'unlogged records', held.unlogged, window + synchronization)
     atMost(sid, 'the committed log', held.committedLog, limits.committedLog + heaviest)
-    atMost(sid, 'old versions of znodes', held.oldVersions, limits.learnerBacklog + window)
+    atMost(sid, 'old versions of znodes', held.oldVersions, this.learners * (limits.oldVersions + window))
     atMost(sid, "a snapshot's piece", held.snapshotPiece, limits.snapshotPiece + limits.transaction)
   }
 }

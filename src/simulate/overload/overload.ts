@@ -80,7 +80,7 @@ export class Overload {
   }
 
   /** Each znode that a transaction changes has entries in the queues, even if the transaction doesn't name it. */
-  appended(member: SimulatedMember, transaction: Transaction): void {
+  weigh(member: SimulatedMember, transaction: Transaction): void {
     const { header, txn } = transaction
     const paths = txn.op === 'closeSession' ? [...member.server!.tree.ephemeralsOf(header.clientId)] : []
     const changes = txn.op === 'multi' ? txn.txns.length : 1 + paths.length
@@ -115,7 +115,7 @@ export class Overload {
   }
 
   private isProtected(client: RudeClient, { member, server }: Connected): boolean {
-    return this.isMild && member.server === server && !client.isLeaving && client.load.mayBeClosed !== true
+    return this.isMild && member.server === server && !client.mayEnd
   }
 }
 

@@ -18,7 +18,9 @@ const slowFrame = 300
 
 export class RudeClient implements LinkListener {
   /** Whether it has asked for the end of its session or its connection. */
-  isLeaving = false
+  private isLeaving = false
+  /** SESSION-27: whether its handshake has used up much of its session's first timeout. */
+  private isLate = false
   private readonly client: Client
   private history: ClientHistory | undefined
   private sent = 0
@@ -28,13 +30,19 @@ export class RudeClient implements LinkListener {
 
   constructor(
     link: Link,
-    readonly load: RudeLoad,
+    private readonly load: RudeLoad,
     private readonly limits: Limits,
     private readonly options: EnsembleClientOptions,
     private readonly onEnd: () => void,
   ) {
     this.client = new Client(link)
     void this.client.greet({ timeOut })
+    options.queue.after(timeOut / 3, () => (this.isLate = this.history === undefined))
+  }
+
+  /** Whether its session may expire, or its connection close, without a fault of the server. */
+  get mayEnd(): boolean {
+    return this.isLeaving || this.isLate || this.load.mayBeClosed === true
   }
 
   get sessionId(): SessionId {

@@ -3,11 +3,12 @@ import { createServer, type ServerResponse } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import test, { type ExecutionContext } from 'ava'
 import { pieceLength } from '../../../src/base/collections/lazily.js'
-import { LongAnswers, mostInProgress } from '../../../src/server/io/admin/long-answers.js'
-import { mostPipelined, oneAtATime } from '../../../src/server/io/admin/one-at-a-time.js'
+import { LongAnswers } from '../../../src/server/io/admin/long-answers.js'
+import { oneAtATime } from '../../../src/server/io/admin/one-at-a-time.js'
 import { ask } from '../../support/admin.js'
 import { listenFor } from '../../support/sockets.js'
 import { waitFor } from '../../support/until.js'
+import { mostListings, mostPipelined } from '../../../src/server/limits.js'
 
 const request = 'GET / HTTP/1.1\r\nHost: localhost\r\n\r\n'
 const piece = 'x'.repeat(pieceLength)
@@ -56,8 +57,8 @@ test('WIRE-84: long answers are computed as they are read, and a stalled reader 
     ({ url }, response) => void answers.send(response, url === '/' ? huge() : [piece, 'end']),
   )
   const port = await listenFor(t, server)
-  for (let at = 0; at < mostInProgress; at++) sendWithoutReading(t, port, 1)
-  await waitFor(() => begun === mostInProgress)
+  for (let at = 0; at < mostListings; at++) sendWithoutReading(t, port, 1)
+  await waitFor(() => begun === mostListings)
   t.deepEqual(reasons, [])
   t.true((await ask(port, '/polite')).text === `${piece}end`)
   t.regex(reasons[0]!, /has not read its answer for 50 ms/)

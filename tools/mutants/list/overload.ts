@@ -116,7 +116,7 @@ const mistakes: readonly OverloadMutant[] = [
   {
     id: 'sessions-exceed-a-ping',
     file: 'src/server/ensemble/leader-link.ts',
-    find: 'sessionsPerPing(this.parts.limits)',
+    find: 'this.parts.limits.sessionsPerPing',
     replace: 'Infinity',
     rules: ['WIRE-87'],
     schedule: schedule(seeds.shortFrames, rude('idle', 450).slice(0, 1)),

@@ -69,7 +69,7 @@ export const ofService: readonly Reason[] = [
     because: 'it concerns time, and the abstract service has no clock',
   },
   {
-    rules: ['SESSION-52', 'SESSION-54'],
+    rules: ['SESSION-52', 'SESSION-54', 'SESSION-56'],
     forms: ['machine'],
     because: 'it concerns sessions that move between servers, and the machines are those of one server',
   },

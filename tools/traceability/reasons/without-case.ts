@@ -20,11 +20,11 @@ export const withoutCase: readonly Reason[] = (
     ],
     [
       "it needs a moment that a client can't cause",
-      'SERVICE-58 SESSION-35 SESSION-64 SESSION-27 SESSION-28 SESSION-30 WIRE-71',
+      'SERVICE-58 SESSION-35 SESSION-64 SESSION-27 SESSION-28 SESSION-30 SESSION-56 WIRE-71',
     ],
     [
       "it leaves the server a choice, or doesn't concern servers",
-      'SERVICE-15 SERVICE-16 SESSION-12 SESSION-14 SESSION-15',
+      'SERVICE-15 SERVICE-16 SESSION-12 SESSION-14 SESSION-15 TREE-89',
     ],
     ['`conform peer` has its cases', 'SERVICE-62'],
     ['it concerns clients', 'SESSION-22'],

@@ -3,6 +3,7 @@ import type { RequestListener, Server as HttpServer } from 'node:http'
 import { createServer as createHttps, type Server as HttpsServer } from 'node:https'
 import { type AddressInfo, createServer as createTcp, type Server, type Socket } from 'node:net'
 import { createHttpServer } from '../http.js'
+import { guardFiles } from '../open-files.js'
 import type { TlsContext } from '../tls/tls-context.js'
 import { isTls } from '../../../core/wire/foreign-protocol.js'
 import { subjectName } from '../../../base/tls/subject-name.js'
@@ -67,6 +68,10 @@ export async function openHttpPort(options: HttpOptions, listener: RequestListen
       if (isTls(head)) refused({ peer }, 'it speaks TLS, and this port takes plain text')
     })
   })
+  port.on(
+    'connection',
+    guardFiles('operators', (peer, why) => refused({ peer }, why)),
+  )
   await listening(port, options)
   port.unref()
   return {

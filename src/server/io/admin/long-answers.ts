@@ -6,8 +6,7 @@ import type { ServerResponse } from 'node:http'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { pieceLength } from '../../../base/collections/lazily.js'
 import { type OnExcess, peerOf } from './one-at-a-time.js'
-
-export const mostInProgress = 4
+import { mostListings } from '../../limits.js'
 
 export class LongAnswers {
   private inProgress = 0
@@ -47,7 +46,7 @@ export class LongAnswers {
         this.inProgress++
         resolve(true)
       }
-      if (this.inProgress < mostInProgress) return begin()
+      if (this.inProgress < mostListings) return begin()
       this.waiting.add(begin)
       response.once('close', () => {
         if (this.waiting.delete(begin)) resolve(false)
@@ -70,7 +69,7 @@ export class LongAnswers {
 
   private stalled(response: ServerResponse): void {
     if (this.waiting.size === 0) return
-    const limit = `only ${mostInProgress} long answers are sent at a time`
+    const limit = `only ${mostListings} long answers are sent at a time`
     this.onExcess(
       peerOf(response.req.socket),
       `it has not read its answer for ${this.stallMs} ms, and ${limit}`,

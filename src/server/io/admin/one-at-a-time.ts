@@ -6,9 +6,7 @@ import type { RequestListener } from 'node:http'
 import type { Socket } from 'node:net'
 import { setImmediate } from '../../../base/io/real-time.js'
 import { addressText } from '../../../base/platform/connect-first.js'
-
-/** Node reads on while requests wait, and each holds up to 16 kB of headers. Usual clients don't pipeline at all. */
-export const mostPipelined = 32
+import { mostPipelined } from '../../limits.js'
 
 /** Called before a connection is closed for exceeding a limit. */
 export type OnExcess = (peer: string, reason: string) => void

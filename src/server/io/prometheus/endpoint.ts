@@ -9,6 +9,7 @@ import { RecentQuantiles } from '../../metrics/recent-quantiles.js'
 import { RepeatLimit } from '../../repeat-limit.js'
 import { oneAtATime } from '../admin/one-at-a-time.js'
 import { createHttpServer } from '../http.js'
+import { guardFiles } from '../open-files.js'
 import { listenOn, portOf } from '../../../base/io/listening.js'
 import { elapsed } from '../../../base/io/real-time.js'
 
@@ -46,14 +47,14 @@ export async function openMetricsEndpoint(
       response.writeHead(500).end()
     }
   }
-  const listener = oneAtATime(answer, (peer, reason) =>
-    excesses.write('excess', elapsed(), { peer }, `metrics for Prometheus: connection closed: ${reason}`),
-  )
+  const closed = (peer: string, reason: string): void =>
+    excesses.write('excess', elapsed(), { peer }, `metrics for Prometheus: connection closed: ${reason}`)
+  const listener = oneAtATime(answer, closed)
   const make = (): HttpServer => {
     const server = createHttpServer({ requestTimeout: patience, headersTimeout: patience }, listener)
     server.setTimeout(patience)
     server.maxConnections = mostConnections
-    return server
+    return server.on('connection', guardFiles('operators', closed))
   }
   try {
     const servers = (await listenOn({ host, port }, make)) as readonly HttpServer[]
