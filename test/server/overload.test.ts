@@ -187,7 +187,7 @@ test('WIRE-85: pipelined requests wait for their turn, and a quiet client does n
   const bench = benchWith({ turnMs: 0 })
   bench.send(1, 1, ...times(100, () => get('/')))
   bench.send(2, 1, get('/'))
-  t.true(bench.xids(1).length < 10 && bench.core.awaitsTurn(1))
+  t.true(bench.xids(1).length < 50 && bench.core.awaitsTurn(1))
   t.deepEqual(bench.xids(2), [1])
   bench.work()
   t.deepEqual(bench.xids(1), numbers(100))
@@ -195,9 +195,9 @@ test('WIRE-85: pipelined requests wait for their turn, and a quiet client does n
 
 test('WIRE-85: an invalid frame closes the connection only after the requests that wait before it', (t) => {
   const bench = benchWith({ turnMs: 0 })
-  receive(bench, 1, Buffer.concat([encode(...times(30, () => get('/'))), Buffer.alloc(4, 0xff)]))
+  receive(bench, 1, Buffer.concat([encode(...times(90, () => get('/'))), Buffer.alloc(4, 0xff)]))
   bench.work()
-  t.deepEqual([bench.xids(1), bench.ended], [numbers(30), [1]])
+  t.deepEqual([bench.xids(1), bench.ended], [numbers(90), [1]])
 })
 
 test('WIRE-85, SERVICE-40: many watchers are notified in turns, and each before its next reply', (t) => {

@@ -10,7 +10,13 @@ export const partHeadSize = 8
 export const transactionWeight = 256
 const itemWeight = 96
 
-const stringSize = (text: string): number => 4 + Buffer.byteLength(text)
+/** For a short text in ASCII, the loop is quicker than the system's call. */
+function stringSize(text: string): number {
+  if (text.length > 64) return 4 + Buffer.byteLength(text)
+  for (let at = 0; at < text.length; at++) if (text.charCodeAt(at) > 0x7f) return 4 + Buffer.byteLength(text)
+  return 4 + text.length
+}
+
 export const aclEntrySize = ({ scheme, id }: Id): number => 4 + stringSize(scheme) + stringSize(id)
 const listSize = (acl: readonly Acl[]): number => acl.reduce((sum, { id }) => sum + aclEntrySize(id), 4)
 const openAclSize = listSize(openAcl)

@@ -119,6 +119,11 @@ export class ZnodeTable {
     return this.kinds.ownedBy(session)
   }
 
+  /** Whether any znode has more than 1 KiB of data. */
+  get hasLongData(): boolean {
+    return this.nodes.hasLongData
+  }
+
   get containers(): ReadonlySet<string> {
     return new Set(this.findPaths('containers', () => true))
   }

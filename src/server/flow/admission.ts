@@ -55,18 +55,25 @@ export class Admission {
     return connection.order!.isClear ? weight : this.admitKept(connection, weight)
   }
 
+  /** Whether a read would be answered at once, however long its reply is. */
+  admitsAnyRead(connection: Client): boolean {
+    return (
+      connection.order!.isClear &&
+      !this.mustWait(connection, 'replies') &&
+      !this.mustWait(connection, 'hugeReply')
+    )
+  }
+
   private admitRead(connection: Client, type: number, frame: Frame, weight: number): number | Wait {
     const { limits } = this
     const { isClear } = connection.order!
-    const waitsIfLong = this.mustWait(connection, 'replies')
-    const waitsIfHuge = this.mustWait(connection, 'hugeReply')
-    if (isClear && !waitsIfLong && !waitsIfHuge) return weight
+    if (this.admitsAnyRead(connection)) return weight
     const reply = this.sizes.estimate(connection, type, frame)
     // A read behind a write is answered with that write, whether its client reads or not. The write may lengthen a list.
     const expected = weight + reply + (readsList(type) ? limits.shortReply / 2 : 0)
     if (!isClear && connection.outstandingBytes + expected > limits.connectionOutput) return 'writes'
-    if (reply > limits.hugeReply && waitsIfHuge) return 'hugeReply'
-    if (reply > limits.shortReply && waitsIfLong) return 'replies'
+    if (reply > limits.hugeReply && this.mustWait(connection, 'hugeReply')) return 'hugeReply'
+    if (reply > limits.shortReply && this.mustWait(connection, 'replies')) return 'replies'
     return isClear ? weight : this.admitKept(connection, expected)
   }
 

@@ -16,6 +16,7 @@ export class ReplySizes {
   /** The bytes that depend on the tree or the connection. An invalid request has none. */
   estimate(connection: Connection, type: number, { bytes, start, end }: Frame): number {
     if (type === OpCode.exists || type === OpCode.ping) return 0
+    if (type === OpCode.getData && !this.tree.hasLongData) return 0
     try {
       return this.of(
         readRequest(requestNames.get(type)!, this.reader.reset(bytes, start + 8, end)),

@@ -12,6 +12,7 @@ import { ReadControl } from '../flow/read-control.js'
 import { ThrottleError } from '../flow/throttle.js'
 import type { Turns } from '../flow/turns.js'
 import { wordOf } from '../four-letter/commands.js'
+import { isHot } from '../pipeline/hot-reads.js'
 import type { Client } from '../pipeline/session-order.js'
 import type { ServerContext, ServerParts } from '../server-context.js'
 import type { ClientSessions } from './client-sessions.js'
@@ -20,7 +21,7 @@ import type { RequestDispatch } from './request-dispatch.js'
 import { readsList } from './request-kinds.js'
 
 /** Short requests that are served between two looks at the clock, and the bytes up to which a request is short. */
-const stride = 8
+const stride = 32
 const shortFrame = 1024
 
 export class ClientInput {
@@ -34,6 +35,8 @@ export class ClientInput {
   /** The work at which the clock is read next. */
   private nextLook = 0
   private isRoundSpent = false
+  /** Whether the last request has left nothing that could delay a read. */
+  private isUnobstructed = false
 
   constructor(
     private readonly context: ServerContext,
@@ -138,6 +141,7 @@ export class ClientInput {
     try {
       splitter.push(bytes)
       while (this.takesRequests(connection) && splitter.next()) {
+        if (this.serveHot(connection, splitter.bytes, splitter.start, splitter.end)) continue
         if (connection.backlog === undefined && this.serve(connection, splitter, this.context.now())) continue
         this.keepRest(connection, bytes)
         break
@@ -198,7 +202,7 @@ export class ClientInput {
     this.work = 0
     this.nextLook = stride
     this.isRoundSpent = isRoundSpent
-    this.isTouched = false
+    this.isTouched = this.isUnobstructed = false
   }
 
   private endServing(connection: Client): void {
@@ -212,15 +216,27 @@ export class ClientInput {
     return !isEnding && !isLeaving && !isEvicted && !this.isStopped
   }
 
+  /** The most frequent reads change nothing that admission looks at, except the output. So a row of them is admitted once. */
+  private serveHot(connection: Client, bytes: Buffer, start: number, end: number): boolean {
+    if (!this.isUnobstructed || connection.queue !== undefined || this.work >= this.nextLook) return false
+    if (end - start < 8 || end - start > shortFrame || !isHot(bytes.readInt32BE(start + 4))) return false
+    if (this.context.throttle.isTooLarge(end - start)) return false
+    this.work++
+    this.context.received(connection)
+    this.requests.dispatch(connection, bytes, start, end, 0)
+    return true
+  }
+
   /** @returns false if the frame has to wait */
   private serve(connection: Client, frame: Frame, arrived: number): boolean {
     const { bytes, start, end } = frame
     const type = typeOf(frame)
+    this.isUnobstructed = false
     const isLong = end - start > shortFrame || readsList(type) || this.notifications.isFarBehind(connection)
-    const work = isLong ? stride : 1
+    const work = isLong ? stride + 1 : 1
     const weight = this.hasTimeFor(work) ? this.admission.admit(connection, type, frame) : 'turn'
     if (typeof weight !== 'number') return this.wait(connection, weight)
-    this.context.waiting.set(connection, undefined)
+    if (connection.awaits !== undefined) this.context.waiting.set(connection, undefined)
     this.work += work
     if (!this.keepsAlive(connection, type)) return true // SESSION-35
     if (this.waitedTooLong(connection, frame, arrived)) return true
@@ -228,11 +244,12 @@ export class ClientInput {
     this.checkLimits(connection, end - start)
     if (connection.isConnected) this.requests.dispatch(connection, bytes, start, end, weight)
     else this.clientSessions.connect(connection, bytes, start, end)
+    this.isUnobstructed = this.isTouched && isHot(type) && this.admission.admitsAnyRead(connection)
     return true
   }
 
   private hasTimeFor(work: number): boolean {
-    if (this.isRoundSpent) return this.work + work < stride
+    if (this.isRoundSpent) return this.work + work <= stride
     if (this.work < this.nextLook) return true
     this.nextLook = this.work + stride
     return this.turns.hasTime()

@@ -28,8 +28,8 @@ const mistakes: readonly OverloadMutant[] = [
   {
     id: 'reads-behind-a-write-unbounded',
     file: 'src/server/flow/admission.ts',
-    find: 'if (isClear && !waitsIfLong && !waitsIfHuge)',
-    replace: 'if (!isClear || (!waitsIfLong && !waitsIfHuge))',
+    find: 'if (this.admitsAnyRead(connection))',
+    replace: 'if (!isClear || this.admitsAnyRead(connection))',
     rules: ['WIRE-84'],
     schedule: schedule(seeds.longFrames, rude('readsBehindWrite')),
   },

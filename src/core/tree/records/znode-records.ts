@@ -28,6 +28,10 @@ export class ZnodeRecords {
     return this.index.size
   }
 
+  get hasLongData(): boolean {
+    return this.longData.size > 0
+  }
+
   get(path: string): Znode | undefined {
     const id = this.index.find(this.keyOf(path).hash, this.hasKey)
     return id === none ? undefined : this.at(id)
