@@ -85,6 +85,7 @@ export class ClientPort implements Listener {
 
   close(id: ConnectionNumber): void {
     this.kept.delete(id)
+    this.resume(id) // to see the client close it
     this.links.get(id)?.end()
   }
 
