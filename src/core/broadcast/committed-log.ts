@@ -28,7 +28,7 @@ export class CommittedLog {
     return this.kept.length
   }
 
-  /** Roughly the memory that its transactions take. */
+  /** Roughly the memory that its transactions take; 0 without a limit in bytes. */
   get bytes(): number {
     return this.weight
   }
@@ -43,7 +43,8 @@ export class CommittedLog {
     const { zxid } = transaction.header
     if (last !== undefined && zxid <= last)
       throw new RangeError(`${formatHex(zxid)} after ${formatHex(last)} in the committed log: must be later`)
-    const weight = weigh(transaction)
+    // Programs that embed the broadcast have transactions of their own kind.
+    const weight = this.limitBytes === Infinity ? 0 : weigh(transaction)
     this.kept.push(transaction)
     this.weights.push(weight)
     this.weight += weight
