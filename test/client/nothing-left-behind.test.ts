@@ -24,9 +24,9 @@ test('no use of the client leaves a signal behind', async (t) => {
   }
   for (const use of Object.values(carelessUses))
     await Promise.all(Array.from({ length: times }, () => useOnce(use)))
-  // What was given up is removed in the background.
-  const end = Date.now() + 10_000
+  // What was given up is removed in the background, which each count of the heap interrupts.
+  const end = Date.now() + 60_000
   let left: number
-  while ((left = signals() - before) > times / 2 && Date.now() < end) await sleep(100)
+  while ((left = signals() - before) > times / 2 && Date.now() < end) await sleep(1000)
   t.true(left <= times / 2, `${left} signals are left after ${times} uses of each kind`)
 })

@@ -5,7 +5,11 @@ import { type Client, connect, type Held } from '../../../src/client/io/connect.
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { Relay } from '../../support/relay.js'
 
-async function deleteChild(operator: Client, folder: string, name = /^_c_.*\d{10}$|^claim-/): Promise<void> {
+async function deleteChild(
+  operator: Client,
+  folder: string,
+  name = /^_c_.{36}-.*\d{10}$|^claim-/,
+): Promise<void> {
   const { children } = await operator.getChildren(folder)
   await operator.delete(`${folder}/${children.find((child) => name.test(child))!}`)
 }
