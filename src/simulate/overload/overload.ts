@@ -6,9 +6,11 @@ import { formatHex } from '../../core/tree/zxid.js'
 import type { EnsembleServer } from '../../server/ensemble/ensemble-server.js'
 import { entryOverhead, type Limits } from '../../server/limits.js'
 import { clientPort } from '../ensemble/config-file.js'
-import type { Fault } from '../ensemble/fault.js'
+import type { EnsembleClientOptions } from '../ensemble/ensemble-client.js'
+import type { EventQueue } from '../ensemble/event-queue.js'
+import type { Fault, Schedule } from '../ensemble/fault.js'
 import { Violation } from '../ensemble/judge/violation.js'
-import type { SimulatedEnsemble } from '../ensemble/simulated-ensemble.js'
+import type { SimulatedNetwork } from '../ensemble/network.js'
 import type { SimulatedMember } from '../ensemble/simulated-member.js'
 import { MemoryJudge } from './memory-judge.js'
 import { RudeClient } from './rude-client.js'
@@ -17,6 +19,15 @@ import { longestPause, slowestDisk } from './small-limits.js'
 
 /** Milliseconds until a rude client connects again. */
 const retry = 500
+
+interface Ensemble {
+  readonly schedule: Schedule
+  readonly queue: EventQueue
+  readonly network: SimulatedNetwork
+  readonly members: readonly SimulatedMember[]
+  newClientOptions(): EnsembleClientOptions
+  judge(work: () => void): void
+}
 
 /** A rude client's place. */
 interface Connected {
@@ -33,7 +44,7 @@ export class Overload {
   private readonly serving = new WeakSet<EnsembleServer>()
 
   constructor(
-    private readonly ensemble: SimulatedEnsemble,
+    private readonly ensemble: Ensemble,
     readonly limits: Limits,
   ) {
     const { faults, servers, observers } = ensemble.schedule
