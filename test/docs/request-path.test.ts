@@ -32,7 +32,7 @@ function rowsOf(heading: string): readonly Row[] {
 
 /** Whether a file defines a function or method of this name. */
 function defines({ file, name }: Row): boolean {
-  const words = '(?:export |async |private |readonly |get |function |const )*'
+  const words = '(?:export |async |private |override |readonly |get |function |const )*'
   const definition = new RegExp(`^ *${words}${name}(?:<.*>)?(?:\\(.*\\{$|\\($|(?:: .*)? = |: \\()`, 'm')
   return definition.test(readFileSync(join(checkout, file), 'utf8'))
 }
@@ -106,7 +106,7 @@ test.serial('a create on a standalone server takes the path of the README', asyn
   const server = await startServer()
   t.teardown(() => server.stop())
   const path = await pathOfCreate(server.port)
-  isShort(t, path, 17)
+  isShort(t, path, 15)
   hasRun(t, 'A write on a standalone server', path)
   t.deepEqual(enteredAgain(path), [])
 })
@@ -121,7 +121,7 @@ test.serial('a create through a follower takes the path of the README', async (t
     return [...members.servers.values()].every(({ core }) => core !== undefined)
   })
   const path = await pathOfCreate(members.servers.get(2n)!.port)
-  isShort(t, path, 30)
+  isShort(t, path, 31)
   hasRun(t, 'A write at the follower', path)
   hasRun(t, 'A write at the leader', path)
 })

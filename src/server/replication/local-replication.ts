@@ -5,6 +5,7 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import type { Journal } from '../effects.js'
+import type { Pending } from '../pipeline/session-order.js'
 import { type Build, OrderingReplication } from './ordering-replication.js'
 import type { Pacing } from './proposal-window.js'
 import type { ProposerParts } from './proposer.js'
@@ -29,6 +30,15 @@ export class LocalReplication extends OrderingReplication implements Replication
     return this.proposals.length + this.window.waiting
   }
 
+  /** Most writes needn't wait, and so need no entry in the window's queue. */
+  override propose(pending: Pending): void {
+    if (!this.window.isOpen) return super.propose(pending)
+    const { proposer, changes } = this
+    const transaction = proposer.write(pending, proposer.admit(pending), ++this.proposed)
+    this.log(transaction, { cause: 'request', pending })
+    this.window.add(this.count(transaction, changes))
+  }
+
   /** SERVICE-33: a standalone server has applied all writes that were final before. */
   sync(): boolean {
     return true
@@ -45,7 +55,10 @@ export class LocalReplication extends OrderingReplication implements Replication
   }
 
   protected enter(origin: Origin, build: Build): Transaction {
-    const transaction = build(++this.proposed)
+    return this.log(build(++this.proposed), origin)
+  }
+
+  private log(transaction: Transaction, origin: Origin): Transaction {
     this.proposals.push({ type: 'COMMITTED', transaction, origin })
     this.journal.append(transaction)
     return transaction

@@ -65,12 +65,20 @@ export abstract class OrderingReplication {
 
   /** Proposes a write whose turn has come. @returns as {@link Entry.take} */
   protected order(origin: Origin, build: Build): number {
-    const { outstanding } = this.parts.state.preparer
-    const before = outstanding.size
+    const { changes } = this
     const transaction = this.enter(origin, build)
-    if (transaction === undefined) return 0
+    return transaction === undefined ? 0 : this.count(transaction, changes)
+  }
+
+  /** The changes of znodes that are proposed and not applied. */
+  protected get changes(): number {
+    return this.parts.state.preparer.outstanding.size
+  }
+
+  /** Counts a new proposal. @returns its weight */
+  protected count(transaction: Transaction, changesBefore: number): number {
     this.proposedCount++
-    return weigh(transaction) + changeWeight * (outstanding.size - before)
+    return weigh(transaction) + changeWeight * (this.changes - changesBefore)
   }
 
   /** SERVICE-60: while a reaping waits, a write can replace its znode or restart the time to live. The next check judges the result. */

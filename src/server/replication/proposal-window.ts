@@ -65,6 +65,11 @@ export class ProposalWindow {
     return this.queue.length
   }
 
+  /** Whether a client's write would be proposed at once. */
+  get isOpen(): boolean {
+    return this.queue.length === 0 && this.hasRoomFor('write')
+  }
+
   /** Whether an entry of a session waits. */
   holds(sessionId: SessionId): boolean {
     return this.queuedBySession.of(sessionId) > 0
@@ -72,9 +77,9 @@ export class ProposalWindow {
 
   /** Takes an entry now or later. It takes no other entry during the call. */
   offer(entry: Entry): void {
-    const isNext = this.queue.length === 0 && this.hasRoomFor(entry)
-    if (isNext && (entry.kind !== 'own' || this.mayStep())) this.take(entry)
-    else if (this.mayPass(entry)) this.take(entry, entry.sessionId)
+    const isNext = this.queue.length === 0 && this.hasRoomFor(entry.kind)
+    if (isNext && (entry.kind !== 'own' || this.mayStep())) this.add(entry.take())
+    else if (this.mayPass(entry)) this.add(entry.take(), entry.sessionId)
     else {
       this.queue.push(entry)
       this.count(entry, 1)
@@ -100,19 +105,19 @@ export class ProposalWindow {
     while (this.canAdvance && this.mayStep()) {
       const entry = this.queue.shift()!
       this.count(entry, -1)
-      this.take(entry)
+      this.add(entry.take())
     }
   }
 
   private get canAdvance(): boolean {
-    return this.queue.length > 0 && this.hasRoomFor(this.queue.peek()!)
+    return this.queue.length > 0 && this.hasRoomFor(this.queue.peek()!.kind)
   }
 
   private mayStep(): boolean {
     return this.pieces?.mayStep() ?? true
   }
 
-  private hasRoomFor({ kind }: Entry): boolean {
+  private hasRoomFor(kind: Entry['kind']): boolean {
     const { pacing } = this
     if (pacing === undefined || kind === 'sync' || kind === 'end') return true
     return this.regular < pacing.limits.proposals && !pacing.isCongested()
@@ -126,8 +131,8 @@ export class ProposalWindow {
     return isShort && this.passing.total < passingProposals && this.passed < proposals
   }
 
-  private take(entry: Entry, passer?: SessionId): void {
-    const weight = entry.take()
+  /** Counts the weight of a new proposal. */
+  add(weight: number, passer?: SessionId): void {
     if (weight === 0) return
     this.proposals.push({ weight, passer })
     if (passer === undefined) {

@@ -14,8 +14,8 @@ export const lostOrderMutants: readonly Mutant[] = [
   {
     id: 'standalone-write-does-not-count',
     file: 'src/server/replication/local-replication.ts',
-    find: 'build(++this.proposed)',
-    replace: "build(origin.cause === 'request' ? this.proposed + 1n : ++this.proposed)",
+    find: 'admit(pending), ++this.proposed)',
+    replace: 'admit(pending), this.proposed + 1n)',
     rules: ['SERVICE-20'],
   },
   {

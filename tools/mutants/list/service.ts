@@ -20,9 +20,9 @@ export const serviceMutants: readonly Mutant[] = [
   {
     id: 'failed-write-takes-no-zxid',
     file: 'src/server/replication/local-replication.ts',
-    find: 'build(++this.proposed);',
+    find: 'admit(pending), ++this.proposed);',
     replace:
-      "build(++this.proposed);\n        if (transaction.txn.op === 'error')\n            this.proposed--;",
+      "admit(pending), ++this.proposed);\n        if (transaction.txn.op === 'error')\n            this.proposed--;",
     rules: ['SERVICE-20'],
   },
   {
