@@ -18,8 +18,8 @@ test('WIRE-81: a client that never reads costs bounded memory, and gets everythi
     const connectionOf = () =>
       [...scene.core.connections.values()].find(({ sessionId }) => sessionId === client.sessionId)
     let waited = 0
-    while (connectionOf()?.gate.isOpen !== false && waited++ < 5000) await moment()
-    t.is(connectionOf()?.gate.isOpen, false, 'the server no longer reads from it')
+    while (connectionOf()?.awaits !== 'client' && waited++ < 5000) await moment()
+    t.is(connectionOf()?.awaits, 'client', 'the server takes no more requests from it')
     t.true(process.memoryUsage().arrayBuffers - before < (size * count) / 4)
     client.startReading()
     const replies = await client.until('reply', count + 1)

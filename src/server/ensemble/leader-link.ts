@@ -37,6 +37,7 @@ export class LeaderLink {
   private link: Link | undefined
   /** A snapshot that is coming in. */
   private intake: SnapshotIntake | undefined
+  private hasReceived = false
   /** The role has ended. */
   isOver = false
 
@@ -93,6 +94,13 @@ export class LeaderLink {
       this.link?.send(learnerPacket({ type: 'PING', touched: touched.slice(at, at + most) }))
   }
 
+  /** Whether packets wait here, or bytes have arrived since the last call. Otherwise no PING is stuck behind them. */
+  takeIsBusy(): boolean {
+    const { hasReceived } = this
+    this.hasReceived = false
+    return hasReceived || this.stream.incomplete > 0
+  }
+
   /** Processes the bytes that have arrived, as far as the disk and the time allow. */
   readOn(): void {
     this.proceed(() => {})
@@ -138,6 +146,7 @@ export class LeaderLink {
     this.link = link
     return {
       received: (bytes) => {
+        this.hasReceived = true
         this.stream.push(bytes)
         this.readOn()
       },

@@ -81,7 +81,7 @@ export class LearnerService implements Role, LeaderListener {
   tick(now: number): void {
     if (this.learner.isServing) {
       // WIRE-86: the leader's PING may wait behind other packets, or behind this server's own snapshot.
-      if (now >= this.reportDue) this.report(0.5)
+      if (this.link.takeIsBusy() && now >= this.reportDue) this.report(0.5)
       if (this.parts.data.directory.isSnapshotBehind) this.learner.progress()
       this.link.readOn()
     }
