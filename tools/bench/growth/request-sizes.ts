@@ -194,10 +194,10 @@ export const requestSizes: readonly Size[] = [
           create(
             '/a',
             0,
-            times(n, (at) => entry('auth', String(at))),
+            times(5 * n, (at) => entry('auth', String(at))),
           ),
         ],
-        { detail: 'N times auth', err: ErrorCode.BadArguments },
+        { detail: '5 N times auth', err: ErrorCode.BadArguments },
       ),
       request(logins, { before: anew() }),
     ],
