@@ -14,9 +14,7 @@ const mistakes: Readonly<Record<string, () => void>> = {
     Reflect.set(LearnerReplication.prototype, 'revalidate', undefined)
   },
   ping() {
-    LeaderLink.prototype.send = function (message) {
-      if (message.type !== 'PING') send.call(this, message)
-    }
+    LeaderLink.prototype.report = () => {}
   },
   identities() {
     LeaderLink.prototype.send = function (message) {
