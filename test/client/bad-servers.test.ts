@@ -1,7 +1,7 @@
 /** Servers that answer badly, or not at all: the client says what is wrong and where, and its process lives. */
-import { once } from 'node:events'
 import { createServer, type Socket } from 'node:net'
 import test from 'ava'
+import { freePort } from '../../src/base/io/free-ports.js'
 import { connect, ZooKeeperError } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
 import { Relay } from '../support/relay.js'
@@ -47,10 +47,7 @@ for (const [does, [answer, message]] of Object.entries(servers))
   })
 
 test('a server that isn’t there', async (t) => {
-  const listener = createServer()
-  const port = await listen(listener)
-  listener.close()
-  await once(listener, 'close')
+  const port = await freePort()
   const message = new RegExp(`; 127\\.0\\.0\\.1:${port}: connect ECONNREFUSED`)
   const options = { signal: AbortSignal.timeout(1500) }
   await t.throwsAsync(connect(`127.0.0.1:${port}`, options), { any: true, name: 'TimeoutError', message })

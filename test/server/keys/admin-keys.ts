@@ -37,7 +37,7 @@ export const adminKeys: Effects = {
     t.is(await adminOf(t, [`admin.serverPort=${port}`]), port)
   },
   async 'admin.serverAddress'(t) {
-    const port = await adminOf(t, ['admin.serverAddress=127.0.0.2'])
+    const port = await adminOf(t, ['admin.serverAddress=127.0.0.2', `admin.serverPort=${await freePort()}`])
     await t.throwsAsync(ask(port, '/commands/ruok'), { code: 'ECONNREFUSED' })
   },
   async 'admin.commandURL'(t) {

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { ExecutionContext } from 'ava'
 import { ErrorCode, openAcl } from '../../../spec/vocabulary/index.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
+import { freePort } from '../../../src/base/io/free-ports.js'
 import { startServer } from '../../../src/server/io/server.js'
 import { Bench } from '../../support/bench.js'
 import { temporaryFolder } from '../../support/folders.js'
@@ -20,9 +21,7 @@ function isHeld(lines: readonly string[]): boolean {
 
 export const connectionKeys: Effects = {
   async clientPort(t) {
-    const first = await run(t, [])
-    const { port } = first.server
-    await first.server.stop()
+    const port = await freePort()
     const config = configOf([`clientPort=${port}`, 'clientPortAddress=127.0.0.1'])
     const server = await startServer({ config, dataDir: temporaryFolder(t) })
     t.teardown(() => server.kill())
@@ -30,7 +29,8 @@ export const connectionKeys: Effects = {
   },
   async clientPortAddress(t) {
     const config = configOf(['clientPortAddress=127.0.0.2'])
-    const server = await startServer({ config, dataDir: temporaryFolder(t), port: 0 })
+    // A port that the system picks for one address may be another test's on the other address.
+    const server = await startServer({ config, dataDir: temporaryFolder(t), port: await freePort() })
     t.teardown(() => server.kill())
     t.true(await isReached(server.port, '127.0.0.2'))
     t.false(await isReached(server.port, '127.0.0.1'))

@@ -48,7 +48,8 @@ export const metricsKeys: Effects = {
     t.regex(error.message, /metricsProvider.httpPort/)
   },
   'metricsProvider.httpHost': async (t) => {
-    const port = portOf(await run(t, [provider, anyPort, 'metricsProvider.httpHost=127.0.0.2']))
+    const port = await freePort()
+    await run(t, [provider, `metricsProvider.httpPort=${port}`, 'metricsProvider.httpHost=127.0.0.2'])
     t.regex(await scraped(port, '127.0.0.2'), /^znode_count/m)
     await t.throwsAsync(scraped(port))
   },

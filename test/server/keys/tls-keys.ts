@@ -4,6 +4,7 @@ import { copyFileSync, writeFileSync } from 'node:fs'
 import { createConnection } from 'node:net'
 import { join } from 'node:path'
 import type { ExecutionContext } from 'ava'
+import { freePort } from '../../../src/base/io/free-ports.js'
 import { connect } from '../../../src/client/io/connect.js'
 import { startServer } from '../../../src/server/io/server.js'
 import { temporaryFolder } from '../../support/folders.js'
@@ -49,7 +50,7 @@ export const tlsKeys: Effects = {
     t.is(server.port, -1)
   },
   async secureClientPortAddress(t) {
-    const port = await portOf(t, 'secureClientPortAddress=127.0.0.2')
+    const port = await portOf(t, 'secureClientPortAddress=127.0.0.2', `secureClientPort=${await freePort()}`)
     t.true(await isServed(port, ann, '127.0.0.2'))
     t.false(await isServed(port, ann, '127.0.0.1'))
   },
