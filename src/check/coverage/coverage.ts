@@ -41,9 +41,9 @@ export class Coverage {
       const was = usual.get(placeOf(each))
       usual.delete(placeOf(each))
       const change = was === undefined ? 'new' : doTheSame(was, each) ? undefined : 'changed'
-const number = this.count(machine.id, each, change)
-if (was !== undefined) this.numbers.set(was.definition, number)
-}
+      const number = this.count(machine.id, each, change)
+      if (was !== undefined) this.numbers.set(was.definition, number)
+    }
     for (const gone of usual.values()) this.count(machine.id, gone, 'gone')
     if (made !== machine) this.expectDifference()
   }
@@ -94,7 +94,7 @@ if (was !== undefined) this.numbers.set(was.definition, number)
     const named = guard === undefined ? {} : { guard }
     this.numbers.set(definition, this.counts.length)
     const count = { machine, source, event, turn, ...named, actions, rules, taken: 0 }
-return this.counts.push(change === undefined ? count : { ...count, change }) - 1
+    return this.counts.push(change === undefined ? count : { ...count, change }) - 1
   }
 }
 
@@ -114,4 +114,3 @@ export function coveredByAll(parts: readonly Covered[]): Covered {
   const transitions = [...sums.values()]
   return known.length === 0 ? { transitions } : { transitions, exercised: known.includes(true) }
 }
-

@@ -89,7 +89,8 @@ function comparedWithSpec<Machine extends AnyStateMachine>(
           compiled.initial(frozen(firstContext(made, frozen(input))), input),
         )
       const first = start()
-      if (!isSameValue(first, start())) throw new MachineFailure(`machine ${machine.id}, at the start: ${impure}`)
+      if (!isSameValue(first, start()))
+        throw new MachineFailure(`machine ${machine.id}, at the start: ${impure}`)
       if (sample.isDue()) sample.compareStart(input, first)
       const usual = spec.initial(firstContext(machine, input), input)
       refuseLostVariables(machine.id, usual.context, first.context)
@@ -112,15 +113,21 @@ function comparedWithSpec<Machine extends AnyStateMachine>(
       return outcome
     },
     can(value, context, event) {
-      const can = failingIn(machine.id, value, event, () => compiled.can(value, frozen(context), frozen(event)))
+      const can = failingIn(machine.id, value, event, () =>
+        compiled.can(value, frozen(context), frozen(event)),
+      )
       pure.checkGuards(value, context, event, can)
       // A model never takes a step that `can` denies, so only this compares it.
-      if (!can && sample.isDue()) sample.compareStep({ value, context }, event, variant.step(value, context, event))
+      if (!can && sample.isDue())
+        sample.compareStep({ value, context }, event, variant.step(value, context, event))
       const expected = bySpec(value, () => spec.can(value, context, event)) ?? false
       // A `'*'` that ignores an event is exercised by it, although no model takes that step.
       if (!can && !expected && hasWildcard) {
         transitions.length = 0
-        if (variant.step(value, context, event) !== null && bySpec(value, () => spec.step(value, context, event)) === null) {
+        if (
+          variant.step(value, context, event) !== null &&
+          bySpec(value, () => spec.step(value, context, event)) === null
+        ) {
           for (const each of transitions) coverage.take(each)
           coverage.differ(transitions)
         }
@@ -148,7 +155,8 @@ function orNull<Result>(step: () => Result): Result | null {
  * The value itself, frozen with all that it holds. What is frozen already is taken for frozen throughout.
  */
 function frozen<Value>(value: Value): Value {
-  if (typeof value !== 'object' || value === null || Object.isFrozen(value) || ArrayBuffer.isView(value)) return value
+  if (typeof value !== 'object' || value === null || Object.isFrozen(value) || ArrayBuffer.isView(value))
+    return value
   Object.freeze(value)
   for (const inner of Object.values(value)) frozen(inner)
   return value

@@ -53,7 +53,8 @@ export class PureSteps<Machine extends AnyStateMachine> {
   /** The same for guards alone. */
   checkGuards(value: string, context: ContextFrom<Machine>, event: EventFrom<Machine>, can: boolean): void {
     for (let left = timesFor(++this.steps); left > 0; left--)
-      if (this.machine.can(value, context, event) !== can) throw failureIn(this.machine.id, value, event, impure)
+      if (this.machine.can(value, context, event) !== can)
+        throw failureIn(this.machine.id, value, event, impure)
   }
 
   private repeat({ value, context, event, outcome }: TakenStep<Machine>): void {

@@ -34,7 +34,12 @@ export function transitionsOf(machine: AnyStateMachine): readonly DefinedTransit
           guard,
           actions: names,
           rules: rulesOf(definition.meta),
-          does: [target, definition.reenter, meaningOf(machine.implementations.guards, definition.guard), actionsIn(machine, definition.actions)],
+          does: [
+            target,
+            definition.reenter,
+            meaningOf(machine.implementations.guards, definition.guard),
+            actionsIn(machine, definition.actions),
+          ],
         }
       }),
     ),
@@ -44,8 +49,11 @@ export function transitionsOf(machine: AnyStateMachine): readonly DefinedTransit
 }
 
 /** Identifies a transition in two versions of a machine. */
-export const placeOf = ({ source, event, turn }: Pick<DefinedTransition, 'source' | 'event' | 'turn'>): string =>
-  `${source} ${event} ${turn}`
+export const placeOf = ({
+  source,
+  event,
+  turn,
+}: Pick<DefinedTransition, 'source' | 'event' | 'turn'>): string => `${source} ${event} ${turn}`
 
 export const doTheSame = ({ does: a }: DefinedTransition, { does: b }: DefinedTransition): boolean =>
   isSameValue(a, b)
@@ -63,7 +71,11 @@ const actionsIn = ({ implementations }: AnyStateMachine, actions: readonly unkno
   actions.map((action) => meaningOf(implementations.actions, action))
 
 /** A guard or an action as it is written, with all functions that it names, also through aliases, `and`, `or` and `not`. */
-function meaningOf(named: Readonly<Record<string, unknown>>, written: unknown, seen: readonly string[] = []): unknown {
+function meaningOf(
+  named: Readonly<Record<string, unknown>>,
+  written: unknown,
+  seen: readonly string[] = [],
+): unknown {
   if (typeof written === 'function') {
     const { guards = [] } = written as { readonly guards?: readonly unknown[] }
     return [written, ...guards.map((guard) => meaningOf(named, guard, seen))]

@@ -10,7 +10,10 @@ const machineWith = (mistake: object) =>
       id: 'm',
       context: { n: 0 },
       initial: 'a',
-      states: { a: { on: { E: { guard: and([() => true]), target: 'b', actions: ['set', 'ring'], ...mistake } } }, b: {} },
+      states: {
+        a: { on: { E: { guard: and([() => true]), target: 'b', actions: ['set', 'ring'], ...mistake } } },
+        b: {},
+      },
     },
     { actions: { set: assign({ n: 1 }), ring: () => {} } },
   )
