@@ -4,8 +4,6 @@
  */
 import { renameSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
-import { isDeepStrictEqual } from 'node:util'
 import test, { type ExecutionContext } from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
 import { logVerify } from '../../src/cli/log/verify-verb.js'
@@ -40,15 +38,11 @@ const settings = [
   'enableEagerACLCheck=true group.1=1:2:3 weight.1=2 weight.2=2 weight.3=2',
 ]
 
-/** Waits until the servers have the same tree, and returns it. */
+/** Checks that the servers have the same tree, and returns it. */
 async function agreedTree(t: ExecutionContext, ensemble: MixedEnsemble, sids = ensemble.sids) {
-  for (let left = 50; ; left--, await sleep(200)) {
-    const trees = await Promise.all(sids.map((sid) => wholeTree(ensemble.clientPort(sid))))
-    for (const tree of trees) delete tree['/zookeeper/config']
-    if (left > 0 && !trees.every((tree) => isDeepStrictEqual(tree, trees[0]))) continue
-    for (const [at, sid] of sids.entries()) t.deepEqual(trees[at], trees[0], `server ${sid}`)
-    return trees[0]!
-  }
+  const trees = await ensemble.trees(sids)
+  for (const [at, sid] of sids.entries()) t.deepEqual(trees[at], trees[0], `server ${sid}`)
+  return trees[0]!
 }
 
 /** Writes through each server, with data near the limit. */

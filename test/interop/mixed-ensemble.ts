@@ -3,9 +3,10 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { freeMembers, type Member, memberLine } from '../../src/base/io/ensemble-processes.js'
 import { execCommand, ServerProcess } from '../../src/base/io/server-process.js'
+import { connectClient } from '../../src/client/io/client-socket.js'
 import type { ApacheRelease } from '../../tools/install/apache-releases.js'
 import { cliPath } from '../support/cli.js'
-import { apacheRelease, releaseCommand } from './apache.js'
+import { apacheRelease, releaseCommand, wholeTree } from './apache.js'
 import { ProcessEnsemble } from './process-ensemble.js'
 
 /** `apache` is the release under test. */
@@ -92,6 +93,22 @@ export class MixedEnsemble extends ProcessEnsemble {
 
   startAll(): void {
     for (const sid of this.sids) this.start(sid)
+  }
+
+  /** Each server's tree with all writes so far, without the znode of its own configuration. */
+  trees(sids = this.sids): Promise<Record<string, unknown>[]> {
+    return Promise.all(
+      sids.map(async (sid) => {
+        const port = this.clientPort(sid)
+        const client = await connectClient({ port })
+        // A failing write waits for all earlier ones. Apache's leader may answer a sync before it has applied them.
+        await client.request({ op: 'delete', path: '/absent', version: -1 })
+        await client.close()
+        const tree = await wholeTree(port)
+        delete tree['/zookeeper/config']
+        return tree
+      }),
+    )
   }
 
   /** Deletes the data of a stopped server. */

@@ -1,13 +1,13 @@
 /** Ensembles of zoospec's and Apache's servers: whichever leads or crashes, all have the same data in the end. */
-import assert from 'node:assert/strict'
-import test from 'ava'
+import test, { type ExecutionContext } from 'ava'
 import { CreateMode, type Request } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
 import type { Client } from '../../src/client/recording-client.js'
 import { create, createWithData } from '../support/requests.js'
-import { isApacheInstalled, wholeTree } from './apache.js'
+import { isApacheInstalled } from './apache.js'
 import { type Kind, MixedEnsemble } from './mixed-ensemble.js'
 import { skipMissing } from '../support/skips.js'
+import { eventually } from '../support/until.js'
 
 /** A client of one server, as soon as that accepts one. */
 async function clientOf(ensemble: MixedEnsemble, sid: number): Promise<Client> {
@@ -43,30 +43,12 @@ async function work(ensemble: MixedEnsemble, name: string, sids: readonly number
     await must(client, { op: 'sync', path: base })
     // Apache's leader may answer a sync before it has applied its own commits.
     const isTold = () => client.events.some(({ type }) => type === 'notification')
-    for (let left = 300; left > 0 && !isTold(); left--)
-      await new Promise((resolve) => setTimeout(resolve, 100))
-    if (!isTold()) problems.push(`${name}: the watch on ${sid} was not told`)
+    if (!(await eventually(isTold, 30_000))) problems.push(`${name}: the watch on ${sid} was not told`)
     await must(client, { op: 'delete', path: `${base}/m`, version: -1 })
     await other.close()
     await client.close()
   }
   return problems
-}
-
-/** Each server's tree, without the znodes of its own configuration. */
-async function trees(ensemble: MixedEnsemble): Promise<Record<string, unknown>[]> {
-  const all: Record<string, unknown>[] = []
-  for (const sid of ensemble.sids) {
-    const client = await clientOf(ensemble, sid)
-    await client.request({ op: 'sync', path: '/' })
-    await client.close()
-  }
-  for (const sid of ensemble.sids) {
-    const tree = await wholeTree(ensemble.clientPort(sid))
-    delete tree['/zookeeper/config']
-    all.push(tree)
-  }
-  return all
 }
 
 const ensembles: Record<string, Kind[]> = {
@@ -82,48 +64,31 @@ for (const [about, kinds] of Object.entries(ensembles)) {
   }
   test.serial(title, async (t) => {
     t.timeout(600_000)
-    // On a busy machine servers may lose contact. A real error of zoospec's server occurs every time.
-    for (let left = 2; ; left--) {
-      try {
-        await trial(kinds)
-        break
-      } catch (error) {
-        t.log(error)
-        if (left === 0) throw error
-      }
-    }
-    t.pass()
+    const ensemble = await MixedEnsemble.of(kinds)
+    t.teardown(() => ensemble.stop())
+    await killEach(t, ensemble)
   })
 }
 
-async function trial(kinds: readonly Kind[]): Promise<void> {
-  const ensemble = await MixedEnsemble.of(kinds)
-  try {
-    await killEach(ensemble)
-  } finally {
-    await ensemble.stop()
-  }
-}
-
-async function killEach(ensemble: MixedEnsemble): Promise<void> {
+async function killEach(t: ExecutionContext, ensemble: MixedEnsemble): Promise<void> {
   ensemble.startAll()
   await ensemble.untilServing(...ensemble.sids)
-  assert.deepEqual(await work(ensemble, 'first', ensemble.sids), [])
+  t.deepEqual(await work(ensemble, 'first', ensemble.sids), [])
   for (const victim of [...ensemble.sids].reverse()) {
     await ensemble.kill(victim)
     const rest = ensemble.sids.filter((sid) => sid !== victim)
     await ensemble.untilServing(...rest)
-    assert.deepEqual(await work(ensemble, `without-${victim}`, rest), [])
+    t.deepEqual(await work(ensemble, `without-${victim}`, rest), [])
     if (victim === 2) ensemble.wipe(victim)
     ensemble.start(victim)
     await ensemble.untilServing(...ensemble.sids)
-    assert.deepEqual(await work(ensemble, `with-${victim}`, ensemble.sids), [])
+    t.deepEqual(await work(ensemble, `with-${victim}`, ensemble.sids), [])
   }
-  const [first, ...others] = await trees(ensemble)
-  for (const other of others) assert.deepEqual(other, first)
+  const [first, ...others] = await ensemble.trees()
+  for (const other of others) t.deepEqual(other, first)
   // The same is on disk.
   for (const sid of ensemble.sids) await ensemble.kill(sid)
   ensemble.startAll()
   await ensemble.untilServing(...ensemble.sids)
-  for (const tree of await trees(ensemble)) assert.deepEqual(Object.keys(tree), Object.keys(first!))
+  for (const tree of await ensemble.trees()) t.deepEqual(Object.keys(tree), Object.keys(first!))
 }

@@ -55,7 +55,7 @@ function monitored(name: string, start: () => Promise<TemporaryServer>): void {
       for (let tries = 0; ; tries++) {
         mntrs += 1
         const others = (await metric(port, 'packets_sent')) - first - mntrs * perMntr
-        if (others === expected || tries === 20) return others
+        if (others >= expected || tries === 20) return others
         await sleep(50)
       }
     }

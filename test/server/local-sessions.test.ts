@@ -7,6 +7,7 @@ import { passwordOf } from '../../spec/session/password.js'
 import { CreateMode, ErrorCode, type MultiOp, type Request } from '../../spec/vocabulary/index.js'
 import { Replicas } from '../support/replicas.js'
 import { create, exists } from '../support/requests.js'
+import { errOf, run } from './keys/keyed-server.js'
 
 const kept = { localSessionsEnabled: true, tickTime: 1000 }
 const upgraded = { ...kept, localSessionsUpgradingEnabled: true }
@@ -205,10 +206,10 @@ test('SESSION-95: a leader accepts writes of sessions that may be local to their
   t.deepEqual([check(1, 1), check(1, 2), check(2, 3), check(2, 1)], Array(4).fill(ErrorCode.SessionExpired))
 })
 
-test('SESSION-71: a standalone server has no local sessions', (t) => {
-  const replicas = new Replicas(1, {})
-  t.is(sessions(replicas, 1).local, undefined)
-  t.is(sessions(replicas, 1).check(2n << 56n, 2n), ErrorCode.SessionExpired)
+test('SESSION-71: a standalone server has no local sessions, whatever its configuration says', async (t) => {
+  const { client, server } = await run(t, ['localSessionsEnabled=true'])
+  t.is(await errOf(client, ephemeral('/e')), ErrorCode.Ok)
+  t.is(server.core.state.tree.get('/e')?.ephemeralOwner, client.sessionId)
 })
 
 type Step = 'ASK_TO_OWN' | 'RENEW_HERE' | 'RENEW_ELSEWHERE' | 'CREATED' | 'CLOSE'

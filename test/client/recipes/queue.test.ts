@@ -7,21 +7,31 @@ import { startServer } from '../../../src/server/io/embedded-server.js'
 test('QUEUE-20, QUEUE-22: each item is handled once, in its order', async (t) => {
   await using server = await startServer()
   const [producer, one, two] = await Promise.all([1, 2, 3].map(() => connect(server.address)))
-  const handled: string[] = []
+  const jobs = Array.from({ length: 30 }, (_, at) => at)
+  let untaken = jobs.length
   const consuming = [one!, two!].map(async (client) => {
     const queue = client.queue('/jobs')
-    for (;;) {
+    const handled: number[] = []
+    while (untaken-- > 0) {
       const item = await queue.take()
-      handled.push(item.data.toString())
+      handled.push(Number(item.data.toString()))
       await item.finish()
-      if (handled.length >= 30) return
     }
+    return handled
   })
   const queue = producer!.queue('/jobs')
-  const jobs = Array.from({ length: 31 }, (_, at) => `job ${at}`)
-  await Promise.all(jobs.map((job) => queue.put(job)))
-  await Promise.all(consuming)
-  t.deepEqual(handled.toSorted(), jobs.slice(0, handled.length).toSorted())
+  await Promise.all(jobs.map((job) => queue.put(String(job))))
+  const shares = await Promise.all(consuming)
+  // Two connections deliver in any order, so only each consumer's own share has one.
+  for (const share of shares)
+    t.deepEqual(
+      share,
+      jobs.filter((job) => share.includes(job)),
+    )
+  t.deepEqual(
+    shares.flat().toSorted((a, b) => a - b),
+    jobs,
+  )
   await Promise.all([producer!, one!, two!].map((client) => client.close()))
 })
 
