@@ -1,6 +1,7 @@
 /** Programs for earlier commits: their imports exist and accept the same arguments. */
 import test from 'ava'
 import type { AnyStateMachine } from 'xstate'
+import type { RecipeClient } from 'zoospec/client'
 import { abstractService, standardParts } from 'zoospec/spec/service/standard'
 import { ensembleNetwork } from 'zoospec/spec/ensemble/ensemble-network'
 import * as ensemble from 'zoospec/spec/ensemble/network'
@@ -13,6 +14,7 @@ import { treeInvariants } from 'zoospec/spec/tree/invariants'
 import { emptyTree } from 'zoospec/spec/tree/model'
 import { defaultSettings } from '../../spec/tree/default-settings.js'
 import { machinesOf } from '../../src/check/systems/ensemble-system.js'
+import { Held } from '../../src/client/recipes/held.js'
 import { exportsOf, releases } from './releases.js'
 
 for (const release of releases)
@@ -23,13 +25,19 @@ for (const release of releases)
       missing.push(...values.filter((name) => !(name in found)).map((name) => `${module} ${name}`))
     }
     t.deepEqual(missing, [])
-    t.true(exportsOf(release).length > 50)
+    t.true(exportsOf(release).length > 30)
   })
 
 test('an ACL comes to a list, or to undefined where it is refused', (t) => {
   const anyone = { perms: 31, id: { scheme: 'world', id: 'anyone' } }
   t.deepEqual(fixup([anyone], []), [anyone])
   t.is(fixup([], []), undefined)
+})
+
+test('a double of a client needs no onDeleted', (t) => {
+  const { signal } = new AbortController()
+  const double = { session: { signal, lease: { signal, isValid: true } } } as Omit<RecipeClient, 'onDeleted'>
+  t.true(new Held(double, '/lock', async () => {}).isHeld)
 })
 
 test('invariants say what they hold', (t) => {

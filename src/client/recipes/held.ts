@@ -27,12 +27,13 @@ export class Held {
     this.session = client.session
     this.lease = this.session.lease
     // LOCK-25, LOCK-47, SEMAPHORE-16, QUEUE-25
-    this.stopWatching = client.onDeleted(znode, () => {
-      this.isDeleted = true
-      this.releasing.abort(
-        new ZooKeeperError('NoNode', 'hold', { path: znode, hint: 'somebody has deleted the znode' }),
-      )
-    })
+    this.stopWatching =
+      client.onDeleted?.(znode, () => {
+        this.isDeleted = true
+        this.releasing.abort(
+          new ZooKeeperError('NoNode', 'hold', { path: znode, hint: 'somebody has deleted the znode' }),
+        )
+      }) ?? (() => {})
   }
 
   /** Aborts before another client can have it: when it is released, and before the session can end (CLIENT-22). It also aborts when somebody deletes its znode. */

@@ -50,9 +50,9 @@ export class Member {
         // MEMBERSHIP-13, MEMBERSHIP-15
         const stops = [
           onAbort(session.signal, () => this.enterAgain()),
-          client.onDeleted(this.path, () => this.enterAgain()),
+          client.onDeleted?.(this.path, () => this.enterAgain()),
         ]
-        this.stopListening = () => stops.forEach((stop) => stop())
+        this.stopListening = () => stops.forEach((stop) => stop?.())
         // `leave` may have been called since the last answer.
         if (leaving.signal.aborted) this.stopListening()
         return

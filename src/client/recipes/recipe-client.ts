@@ -35,8 +35,8 @@ export interface RecipeClient {
   multi(operations: readonly Operation[], call?: Call): Promise<readonly (CreatedTogether | Stat | null)[]>
   /** CLIENT-39: whether it is certain that a write which failed with its connection had no effect, and never will. */
   hadNoEffect(error: unknown, call?: Call): Promise<boolean>
-  /** LOCK-25: calls once if an ephemeral znode of the present session is deleted. It doesn't keep the process alive. @returns what ends the watch */
-  onDeleted(path: string, action: () => void): () => void
+  /** LOCK-25: calls once if an ephemeral znode of the present session is deleted. It doesn't keep the process alive. A test double may leave it out. @returns what ends the watch */
+  onDeleted?(path: string, action: () => void): () => void
   watchChildren(path: string, call?: Call): AsyncGenerator<readonly string[] | null, void>
   watchData(path: string, call?: Call): AsyncGenerator<Znode | null, void>
 }
