@@ -41,7 +41,7 @@ export class PackedProject {
     mkdirSync(this.installed, { recursive: true })
     execFileSync('tar', ['-xzf', npmPackage().archive, '-C', this.installed, '--strip-components=1'])
     const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as Manifest
-    for (const name of [...Object.keys(dependencies), 'ava', 'vitest', '@types/node']) {
+    for (const name of [...Object.keys(dependencies), 'ava', 'jest', 'vitest', 'z3-solver', '@types/node']) {
       const link = join(this.folder, 'node_modules', name)
       mkdirSync(dirname(link), { recursive: true })
       symlinkSync(resolve('node_modules', name), link)

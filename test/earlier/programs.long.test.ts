@@ -19,6 +19,7 @@ function projectOf(t: ExecutionContext, release: string): PackedProject {
 }
 
 const tsc = resolve('node_modules/typescript-7/bin/tsc')
+const successes = ['^holds: ', '^proved: ']
 
 for (const release of releases) {
   test.serial(`the programs of ${release} compile, and each of its modules and names is packed`, (t) => {
@@ -39,7 +40,7 @@ for (const release of releases) {
   })
 
   const programs = programsOf(release)
-  const isSlow = ({ printed }: (typeof programs)[number]) => printed === '^holds: '
+  const isSlow = ({ printed }: (typeof programs)[number]) => successes.includes(printed)
   for (const [declare, { file, command, printed }] of [
     ...rotate(
       test.serial,
@@ -65,6 +66,6 @@ for (const release of releases) {
         ),
       )
       t.regex(output, new RegExp(printed, program === 'node' && !file.includes('.test.') ? '' : 'm'))
-      t.is(code, program === 'node' || printed === '^holds: ' ? 0 : 1, output)
+      t.is(code, program === 'node' || successes.includes(printed) ? 0 : 1, output)
     })
 }

@@ -1,7 +1,7 @@
 /** What each release offered. A folder of `files/` has only what its release added or changed. */
 import { readFileSync } from 'node:fs'
 
-export const releases = ['8060f58', '985c210', 'b6a383d2', '5cb54634']
+export const releases = ['8060f58', '985c210', 'b6a383d2', '5cb54634', 'fecbd58d']
 
 const read = (release: string, file: string) => readFileSync(`test/earlier/files/${release}/${file}`, 'utf8')
 
