@@ -58,7 +58,8 @@ function covered<Machine extends AnyStateMachine>(
   coverage: Coverage,
 ): Covered<Machine> {
   coverage.add(machine, made)
-  const compiled = compilePure(made, (taken) => coverage.take(taken))
+  // The plain actions of a recipe are its application's work. Those of a variant may assert something.
+  const compiled = compilePure(made, (taken) => coverage.take(taken), made === machine ? 'named' : 'called')
   if (made !== machine) return comparedWithSpec(machine, made, compiled, coverage)
   return { ...compiled, initial: (input) => compiled.initial(firstContext(made, input), input) }
 }

@@ -11,7 +11,7 @@ import type { WalkedSteps } from '../../base/shards/walked-steps.js'
 import { systems } from '../systems/systems-table.js'
 import { makeSharedCounters } from '../engine/shared-counters.js'
 import { procedures } from '../systems/lists/procedure-space.js'
-import { ownBoundOptions } from '../systems/recipes/own-recipe.js'
+import { ownRecipes } from '../systems/recipes/own-recipe.js'
 import { isModelFile, isProcedureFile } from './counterexample-files.js'
 import { check } from './explore-space.js'
 import { checkMutant } from './check-mutant.js'
@@ -218,7 +218,5 @@ async function optionsOfFile(model: string): Promise<ModelOption | undefined> {
   if (!isModelFile(model)) return undefined
   if (isProcedureFile(model)) return { ...procedures, name: model }
   const { recipe } = await importFile(model, 'model')
-  return recipe === undefined
-    ? undefined
-    : { name: model, about: 'a recipe of your own', machines: [], bounds: ownBoundOptions }
+  return recipe === undefined ? undefined : { ...ownRecipes, name: model }
 }

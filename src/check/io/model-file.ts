@@ -1,12 +1,14 @@
 /** Loads a model of one's own: a module that exports `model`, a function from bounds to a model, or a `recipe`. */
 import { existsSync, readFileSync, statSync } from 'node:fs'
+import type { AnyStateMachine } from 'xstate'
 import type { ModelRequest } from '../model/counterexample.js'
 import { InputError } from '../model/input-error.js'
 import type { Model } from '../model/model.js'
-import { ownRecipeModel } from '../systems/recipes/own-recipe.js'
+import { type OwnRecipe, ownRecipeModel } from '../systems/recipes/own-recipe.js'
 import type { Space } from '../model/space.js'
 import { procedureSpace } from '../systems/lists/procedure-space.js'
 import { decodeText } from '../../base/text/decode-text.js'
+import { isModelFile, isProcedureFile } from './counterexample-files.js'
 import { importFile } from './source-file.js'
 
 const parts = ['name', 'processes', 'initial', 'actions', 'next', 'invariants', 'tell', 'show'] as const
@@ -27,6 +29,18 @@ export async function loadModel({ model: path, bounds }: ModelRequest): Promise<
     if (typeof made !== 'object' || made === null || !(part in made))
       throw new InputError(`${path}: the model has no ${part}; it needs ${parts.join(', ')}`)
   return made as Model<unknown, unknown>
+}
+
+/** Undefined unless the request is for a recipe of one's own. Throws an {@link InputError} for an invalid file. */
+export async function loadRecipeMachine({
+  model: path,
+  bounds,
+}: ModelRequest): Promise<AnyStateMachine | undefined> {
+  if (!isModelFile(path) || isProcedureFile(path)) return undefined
+  const { recipe } = await importFile(path, 'model')
+  if (recipe === undefined) return undefined
+  ownRecipeModel(path, recipe, bounds)
+  return (recipe as OwnRecipe).machine
 }
 
 /**

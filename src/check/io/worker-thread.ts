@@ -1,4 +1,5 @@
 /** The program of a worker thread: makes its space, and answers for its worker or takes walks. */
+import { Console } from 'node:console'
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
 import { type Answer, answerOf, type Order, type PoolWorkerStart } from './worker-pool.js'
 import { thisThread } from './memory.js'
@@ -11,6 +12,8 @@ if (parentPort !== null) await main(parentPort, workerData as Start)
 type Start = { readonly task: 'explore' } | WalkStart | BoundedWalksStart
 
 async function main(port: MessagePort, start: Start): Promise<void> {
+  // What a user's file logs must not land in the result.
+  globalThis.console = new Console(process.stderr)
   if (start.task === 'explore') return answerOrders(port)
   if (start.task === 'walk each') return walkEach(port, start)
   const space = await makeSpace(start.source)

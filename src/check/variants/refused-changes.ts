@@ -6,13 +6,25 @@ import { isSameValue } from '../../core/machine/same-value.js'
 import { CompileError, leavesOf } from '../../core/machine/structure.js'
 import { refuseActorFeatures } from '../../core/machine/vocabulary.js'
 import { makesRequests, misplacedRequest } from '../systems/recipes/misplaced-requests.js'
+import { findIgnoredKeys, formatIgnoredKey } from './ignored-keys.js'
 
 /** The states of a server (ENSEMBLE-20 to 31). The models elect, connect, crash and start servers by them. */
 const states = ['down', 'looking', 'following', 'leading']
 
 /** An error message; null for a machine that the models can run. @param machine the spec's */
 export function refusalOf(made: AnyStateMachine, machine = made): string | null {
-  return misplacedPart(made, machine) ?? unsupportedPart(made, machine) ?? changedStart(made, machine)
+  return (
+    misplacedPart(made, machine) ??
+    unsupportedPart(made, machine) ??
+    misspelledKey(made) ??
+    changedStart(made, machine)
+  )
+}
+
+/** Without the key that was meant, the verdict would be about another change. */
+function misspelledKey({ root }: AnyStateMachine): string | null {
+  const key = findIgnoredKeys(root).find(({ meant }) => meant !== undefined)
+  return key === undefined ? null : `machine ${formatIgnoredKey(key)}`
 }
 
 /** xstate itself steps a machine that has parallel states in the spec; all others are compiled. */

@@ -2,6 +2,7 @@
 import { alignColumns } from '../../base/text/wrap-lines.js'
 import { boundsOf, type ModelOption } from '../../check/model/model-options.js'
 import { procedures } from '../../check/systems/lists/procedure-space.js'
+import { ownRecipes } from '../../check/systems/recipes/own-recipe.js'
 import { systems } from '../../check/systems/systems-table.js'
 import { partFlags } from '../part/part-flags.js'
 import { formatHelp, type Flag } from '../usage.js'
@@ -62,7 +63,7 @@ const own = {
 
 /** Every flag of `zoospec check`. */
 export function checkFlags(models: readonly ModelOption[]): Readonly<Record<string, Flag>> {
-  return { ...boundFlags([...models, procedures]), ...own }
+  return { ...boundFlags([...models, procedures, ownRecipes]), ...own }
 }
 
 export function boundFlags(models: readonly ModelOption[]): Readonly<Record<string, Flag>> {

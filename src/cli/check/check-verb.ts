@@ -1,4 +1,5 @@
 /** `zoospec check`: explores models one after the other, and prints verdicts and counterexamples. */
+import { Console } from 'node:console'
 import { join } from 'node:path'
 import { besideSpec } from '../../check/io/beside-spec.js'
 import type { Variant } from '../../../spec/variants/variant.js'
@@ -26,11 +27,14 @@ import { untilInterrupted } from '../terminal/interrupt.js'
 import { terminal, type Output } from '../terminal/output.js'
 import { proofCodeOf, proofOf } from './check-proof.js'
 import { ShownRuns } from './shown-runs.js'
+import { warnOfKeys } from './warn-of-keys.js'
 import type { PlanReport } from './write-report.js'
 import { partOf } from '../part/part-flags.js'
 import { parseArguments } from '../usage.js'
 
 export function checkVerb(args: readonly string[]): Promise<number> {
+  // What a user's file logs must not land in the JSON.
+  if (args.includes('--json')) globalThis.console = new Console(process.stderr)
   return untilInterrupted((signal) => checkWith(engine, args, terminal(), signal), ['SIGINT', 'SIGTERM'])
 }
 
@@ -48,6 +52,7 @@ export async function checkWith(
   const reports: PlanReport[] = []
   const written = new Set<string>()
   const run = async (plan: CheckPlan, by = on): Promise<CheckedPlan> => {
+    await warnOfKeys(plan, output)
     const shown = new ShownRuns(by, plan, written, output)
     const { verdict, missing, ...checked } = await checkPlan(by, plan, shown, output, signal)
     reports.push({ plan, verdict, missing, runs: shown.runs })

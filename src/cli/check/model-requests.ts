@@ -14,6 +14,7 @@ import {
   runs,
 } from '../../check/model/model-options.js'
 import { procedures } from '../../check/systems/lists/procedure-space.js'
+import { ownRecipes } from '../../check/systems/recipes/own-recipe.js'
 import { neverTests, faultsFor } from '../../check/variants/changed-events.js'
 import { isModelFile } from '../../check/io/counterexample-files.js'
 import { loadVariant } from '../../check/io/variant-file.js'
@@ -36,7 +37,7 @@ export function modelRequests(
   }
   const variantFile = text('variant')
   const chosen = chosenModels(text('model'), variant, models, help)
-  const given = givenBounds(flags, [...models, procedures], help)
+  const given = givenBounds(flags, [...models, procedures, ownRecipes], help)
   if (typeof chosen === 'string') return [{ model: chosen, bounds: freeBounds(text('bounds'), given, help) }]
   if (flags.has('bounds'))
     throw new UsageError(

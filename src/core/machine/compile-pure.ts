@@ -1,6 +1,6 @@
 /**
  * Compiles an xstate machine with `assign` actions to a pure function (state, context, event) to (state, context), for programs
- * that take millions of steps. Plain actions are called too. `test/core/machine` holds it equal to xstate's `transition`.
+ * that take millions of steps. `test/core/machine` holds it equal to xstate's `transition`.
  */
 import type { AnyStateMachine, AnyStateNode, ContextFrom, EventFrom } from 'xstate'
 import { actionsOf, type Call, formatResult, guardOf, type ResolvedAction, verdictOf } from './functions.js'
@@ -110,10 +110,12 @@ export function firstContext<Machine extends AnyStateMachine>(
 /**
  * Compiles a machine. Throws a {@link CompileError} that names an unsupported feature. @param watch called for each
  * transition, as the machine defines it
+ * @param plainActions whether actions other than `assign` are called, or only named in a step
  */
 export function compilePure<Machine extends AnyStateMachine>(
   machine: Machine,
   watch = (taken: Transition): void => transitionWatch.observer?.(taken),
+  plainActions: 'called' | 'named' = 'called',
 ): PureMachine<ContextFrom<Machine>, EventFrom<Machine>> {
   type Context = ContextFrom<Machine>
   type Event = EventFrom<Machine>
@@ -124,6 +126,7 @@ export function compilePure<Machine extends AnyStateMachine>(
   const leaves = new Map(nodes.map((node) => [pathOf(node), compileLeaf(machine, node)]))
   const first = descend(machine.root)
   const entering = running(machine, entryActionsOf(first), first)
+  const callsPlain = plainActions === 'called'
 
   function leafAt(value: string): Leaf {
     const leaf = leaves.get(value)
@@ -152,12 +155,12 @@ export function compilePure<Machine extends AnyStateMachine>(
     initial(context, input) {
       const event = { type: 'xstate.init', input }
       let value = pathOf(first)
-      let after: unknown = assigned(entering.run, context, event)
+      let after: unknown = assigned(entering.run, context, event, callsPlain)
       for (let turns = 0; ; turns++) {
         const row = enabled(leafAt(value).always, after, event)
         if (row === undefined) break
         if (turns === mostAlways) throw new CompileError(`${machine.id}: \`always\` goes round at ${value}`)
-        after = assigned(row.run, after, event)
+        after = assigned(row.run, after, event, callsPlain)
         value = row.to
         if (row.stays) break
       }
@@ -167,7 +170,7 @@ export function compilePure<Machine extends AnyStateMachine>(
       const row = select(value, context, event)
       if (row === undefined) return null
       watch(row.definition)
-      let after: unknown = assigned(row.run, context, event)
+      let after: unknown = assigned(row.run, context, event, callsPlain)
       let transition: PureTransition = row
       for (let turns = 0, last = row; last.eventType !== '' || !last.stays; turns++) {
         const next = enabled(leafAt(transition.to).always, after, event)
@@ -175,7 +178,7 @@ export function compilePure<Machine extends AnyStateMachine>(
         if (turns === mostAlways)
           throw new CompileError(`${machine.id}: \`always\` goes round at ${next.from}`)
         watch(next.definition)
-        after = assigned(next.run, after, event)
+        after = assigned(next.run, after, event, callsPlain)
         transition = followedBy(transition, next)
         last = next
       }
@@ -203,9 +206,10 @@ function enabled(rows: readonly Row[], context: unknown, event: unknown): Row | 
 }
 
 /** The context after some actions. Each sees the result of the assignments before it. */
-function assigned(run: Row['run'], context: unknown, event: unknown): unknown {
+function assigned(run: Row['run'], context: unknown, event: unknown, callsPlain: boolean): unknown {
   let after = context
   for (const { type, call, params, assigns } of run) {
+    if (!assigns && !callsPlain) continue
     latest.name = type
     latest.calls++
     const fields = call(new ActionArgs(after, event), params)

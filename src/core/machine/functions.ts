@@ -1,6 +1,6 @@
 /** Resolves guards and actions to functions as xstate does, for both compilers. Other forms are refused. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
-import { CompileError, type Params, refuseOtherKeys, stateValueOf, type Transition } from './structure.js'
+import { CompileError, type Params, stateValueOf, type Transition } from './structure.js'
 
 export interface Args {
   readonly context: unknown
@@ -139,6 +139,5 @@ function reference(value: unknown, what: string): { readonly type: string; reado
   if (typeof value === 'string' && value !== '') return { type: value }
   if (typeof value !== 'object' || value === null || !('type' in value) || typeof value.type !== 'string')
     throw new CompileError(`${what} is ${formatResult(value)}; write a name, { type, params } or a function`)
-  refuseOtherKeys(`${what}, ${value.type},`, value, ['type', 'params'])
   return value as { readonly type: string }
 }

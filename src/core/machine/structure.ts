@@ -14,20 +14,6 @@ export const transitionWatch: { observer: ((taken: Transition) => void) | undefi
   observer: undefined,
 }
 
-/** Throws a {@link CompileError} for a key that isn't known. @param instead advice by key */
-export function refuseOtherKeys(
-  what: string,
-  fields: object,
-  known: readonly string[],
-  instead: Readonly<Record<string, string>> = {},
-): void {
-  for (const [key, value] of Object.entries(fields)) {
-    if (value === undefined || known.includes(key)) continue
-    const advice = instead[key] ?? `the keys are ${known.join(', ')}`
-    throw new CompileError(`${what} has \`${key}\`, which is not supported; ${advice}`)
-  }
-}
-
 /** A leaf state's path as xstate's nested value. */
 export const stateValueOf = ([outer = '', ...inner]: readonly string[]): StateValue =>
   inner.length === 0 ? outer : { [outer]: stateValueOf(inner) }

@@ -1,10 +1,6 @@
-/** The keys that a compiled machine may have. Any other key is refused with its place and with what to write instead. */
+/** The parts of xstate that a compiled machine can't have. Each is refused with its place and with what to write instead. */
 import type { AnyStateNode } from 'xstate'
-import { CompileError, isEnd, lineage, refuseOtherKeys, type Transition } from './structure.js'
-
-const stateKeys = 'id type initial states on always entry exit description meta tags'.split(' ')
-const machineKeys = [...stateKeys, 'context', 'version', 'types', 'schemas']
-const transitionKeys = 'target guard actions reenter description meta'.split(' ')
+import { CompileError, isEnd, lineage } from './structure.js'
 
 /** Keys of xstate that nothing here runs. */
 const instead: Readonly<Record<string, string>> = {
@@ -12,7 +8,6 @@ const instead: Readonly<Record<string, string>> = {
   invoke: "write the actor's states into this machine",
   onDone: 'give its target and actions to the transition that enters the final state',
   history: 'keep the last state in the context, and return to it by guards',
-  output: 'assign the result to the context',
   route: 'write a transition on an event',
 }
 
@@ -23,18 +18,11 @@ export function refuseActorFeatures(node: AnyStateNode): void {
   if (node.after.length > 0) refuse(node, '`after` is not supported', instead['after']!)
 }
 
-/** Refuses a state, unless the compilers know all of its keys and forms. */
+/** Refuses a state, unless the compilers take the same steps there as xstate. */
 export function refuseUncompiled(node: AnyStateNode, mayHaveAlways = false): void {
   refuseActorFeatures(node)
-  // A constant output and empty lists of timers and actors do nothing.
-  const { output } = node.config
-  const keys = {
-    ...node.config,
-    after: undefined,
-    invoke: undefined,
-    output: typeof output === 'function' ? output : undefined,
-  }
-  refuseOtherKeys(`${node.id}: the state`, keys, node.parent === undefined ? machineKeys : stateKeys, instead)
+  for (const key of ['onDone', 'route'] as const)
+    if (node.config[key] !== undefined) refuse(node, `\`${key}\` is not supported`, instead[key]!)
   refuseShape(node)
   if (!mayHaveAlways && hasAlways(node))
     refuse(node, '`always` transitions are not supported', 'give their guards to the transitions before them')
@@ -44,8 +32,6 @@ export function refuseUncompiled(node: AnyStateNode, mayHaveAlways = false): voi
     if (type.endsWith('.*'))
       refuse(node, `partial wildcards such as ${type} are not supported`, "name each event, or write '*'")
   }
-  for (const transition of [...node.transitions.values(), node.always ?? []].flat())
-    refuseTransition(node, transition)
 }
 
 function refuseShape(node: AnyStateNode): void {
@@ -64,10 +50,8 @@ function refuseShape(node: AnyStateNode): void {
     refuse(node, 'the name of the state reads as a path or an id', 'use letters and digits')
   const initial: unknown = config.initial
   const isObject = typeof initial === 'object' && initial !== null
-  if (isObject)
-    refuseOtherKeys(`${node.id}: \`initial\``, initial, ['target', 'description', 'meta'], {
-      actions: 'use entry actions',
-    })
+  if (isObject && 'actions' in initial && initial.actions !== undefined)
+    refuse(node, '`actions` of `initial` are not supported', 'use entry actions')
   const first = isObject ? (initial as { readonly target?: unknown }).target : initial
   if (initial !== undefined && !Object.hasOwn(node.states, String(first)))
     refuse(
@@ -82,17 +66,6 @@ function refuseShape(node: AnyStateNode): void {
     lineage(node).some((at) => at.transitions.has('*') || hasAlways(at))
   )
     refuse(node, "an inner final state is not supported under `'*'` or `always`", "remove `type: 'final'`")
-}
-
-function refuseTransition(node: AnyStateNode, transition: Transition): void {
-  const { eventType } = transition
-  // xstate adds these keys to the written ones.
-  const written = { ...transition, source: undefined, eventType: undefined, toJSON: undefined }
-  refuseOtherKeys(`${node.id}: the transition on ${eventType || 'always'}`, written, transitionKeys, {
-    cond: 'write `guard`',
-    in: 'write `guard: stateIn(…)`',
-    internal: 'write `reenter`',
-  })
 }
 
 const hasAlways = ({ always = [] }: AnyStateNode): boolean => always.length > 0

@@ -10,6 +10,8 @@ import { engine } from '../../../src/check/io/engine.js'
 import { loadModel } from '../../../src/check/io/model-file.js'
 import { ownRecipeModel } from '../../../src/check/systems/recipes/own-recipe.js'
 import { asks } from '../../../spec/recipes/request.js'
+import { runCli } from '../../support/cli.js'
+import { temporaryFile } from '../../support/folders.js'
 import { kept } from '../../support/output.js'
 import { explore } from './explore-system.js'
 
@@ -93,4 +95,30 @@ test('a request where nothing makes it is refused', (t) => {
   refused({ more: { on: { DONE: { meta: asks } } } }, /more asks in its transition on DONE/)
   const follower = add({ states: { more: { meta: asks } } } as never)(followerMachine)
   t.regex(refusalOf(follower, followerMachine)!, /machine follower: a state has a request/)
+})
+
+test('plain actions are not called, keys without an effect get a warning, and --no-faults leaves faults out', (t) => {
+  const file = temporaryFile(
+    t,
+    'reader.mjs',
+    `import { createMachine } from 'xstate'
+console.log('loaded')
+const work = () => { throw new Error('the application does this') }
+const machine = createMachine({
+  id: 'reader', initial: 'idle', entry: work, output: () => 1,
+  states: {
+    idle: { title: 'at rest', on: { GO: { target: 'reading', actions: { type: 'work', params: work }, gaurd: 'never' } } },
+    reading: { meta: { asks: { getData: '/' } }, exit: 'work', on: { ZNODE: 'idle' } },
+  },
+}, { actions: { work } })
+export const recipe = { machine, calls: { GO: 'begins' } }`,
+  )
+  const { status, stdout, stderr } = runCli(['check', '--model', file, '--no-faults', '--json'])
+  t.is(status, 0, stderr)
+  t.like(JSON.parse(stdout), { verdict: 'holds', request: { bounds: { faults: false } } })
+  t.deepEqual(stderr.match(/(?<=^warning: .*reader\.mjs: ).*/gm), [
+    'reader: the state has `output`, which changes no step',
+    'reader.idle: the state has `title`, which changes no step',
+    'reader.idle: the transition on GO has `gaurd`, which changes no step; did you mean guard?',
+  ])
 })

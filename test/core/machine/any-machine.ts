@@ -111,18 +111,13 @@ const others: readonly (readonly [name: string, keys: Fields])[] = [
   ['parallel', { type: 'parallel', states: { y: {}, z: {} } }],
   ['history', { initial: 'z', states: { z: {}, past: { type: 'history' } } }],
   ['history', { initial: 'z', states: { z: {}, past: { history: 'deep' } } }],
-  ['output', { type: 'final', output: () => 1 }],
   ['route', { route: {} }],
-  ['context', { context: { n: 1 } }],
-  ['entyr', { entyr: 'ring' }],
   ['actions', { initial: { target: 'z', actions: 'ring' }, states: { z: {} } }],
   ['atomic', { type: 'atomic', states: { z: {} } }],
   ['G.*', { on: { 'G.*': 'a' } }],
   ['xstate.error', { on: { 'xstate.error.actor.child': 'a' } }],
   ['several targets', onE({ target: ['a', 'b'] })],
   ['whole machine', onE('#m')],
-  ['gaurd', onE({ gaurd: 'isEven' })],
-  ['parms', onE({ guard: { type: 'isEven', parms: {} } })],
   ['missing', onE({ guard: not('missing') })],
   ['missing', onE({ actions: 'missing' })],
   ['circle', onE({ guard: 'circle' })],
@@ -166,9 +161,10 @@ export const anyMachine = fc
       const own = {
         on: Object.fromEntries(Object.entries(on).map(([type, list]) => [type, aimed(list)])),
         ...{ always: always && aimed(always), entry, exit, tags: ['tag'], meta: { rule: 'M-1' } },
+        title: 'a key that xstate ignores',
       }
       if (path === 'c' && other !== undefined) return other[1]
-      if (names.length === 0) return isFinal ? { ...own, type: 'final' } : own
+      if (names.length === 0) return isFinal ? { ...own, type: 'final', output: () => 1 } : own
       const within = inner(path).map((each) => [each.at(-1), config(each)])
       return { ...own, initial: names[initial % names.length], states: Object.fromEntries(within) }
     }

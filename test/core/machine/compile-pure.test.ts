@@ -165,7 +165,6 @@ test('a feature that pure machines don’t support is rejected by name and place
   }
   refused({ states: { s: { type: 'parallel', states: { a: {}, b: {} } } } }, /m\.s: parallel/)
   refused({ states: { s: { on: { E: { actions: raise({ type: 'F' }) } } } } }, /m\.s: .*raise.*`always`/)
-  refused({ states: { s: { on: { E: { gaurd: 'g' } } } } }, /m\.s: the transition on E has `gaurd`.*guard/)
   refused({ states: { s: { on: { E: { actions: 'missing' } } } } }, /m\.s: no action is named missing/)
   refused({ states: { s: { always: 't' }, t: { always: 's' } } }, /m: `always` goes round/)
   t.throws(() => compilePure(turnstile).step('ajar', { coins: 0, passed: 0 }, { type: 'push' }), {

@@ -4,7 +4,7 @@ import { statement } from '../../../../spec/notation/invariant.js'
 import type { Recipe } from '../../../../spec/recipes/recipe.js'
 import type { RecipeWorld } from '../../../../spec/recipes/recipe-world.js'
 import type { Data } from '../../../../spec/recipes/request.js'
-import { givenBounds, type BoundOptions } from '../../model/model-options.js'
+import { givenBounds, type BoundOptions, type ModelOption } from '../../model/model-options.js'
 import { didYouMean, InputError } from '../../model/input-error.js'
 import type { Model } from '../../model/model.js'
 import { recipeBoundOptions } from './recipe-systems.js'
@@ -32,6 +32,13 @@ export const ownBoundOptions = {
   ...recipeBoundOptions({ calls: 2, ends: 1, losses: 1 }),
   faults: { default: true, about: 'sessions end and answers get lost', fault: true },
 } satisfies BoundOptions
+
+export const ownRecipes: ModelOption = {
+  name: 'own recipe',
+  about: 'a recipe of your own',
+  machines: [],
+  bounds: ownBoundOptions,
+}
 
 const fields = ['name', 'machine', 'calls', 'znodes', 'always', 'reachable']
 

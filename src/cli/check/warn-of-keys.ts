@@ -1,0 +1,22 @@
+/** Warns of keys without an effect in a variant's machines, or in a recipe of one's own. */
+import type { AnyStateMachine } from 'xstate'
+import { varied } from '../../../spec/variants/variant.js'
+import { loadRecipeMachine } from '../../check/io/model-file.js'
+import { findIgnoredKeys, formatIgnoredKey } from '../../check/variants/ignored-keys.js'
+import { specMachines } from '../../check/variants/spec-machines.js'
+import type { Output } from '../terminal/output.js'
+import type { CheckPlan } from './check-plan.js'
+
+const warningsOf = ({ root }: AnyStateMachine): readonly string[] =>
+  findIgnoredKeys(root).map(formatIgnoredKey)
+
+export async function warnOfKeys({ requests, variant }: CheckPlan, { aside }: Output): Promise<void> {
+  const request = requests[0]!
+  const recipe = await loadRecipeMachine(request)
+  const warnings = recipe
+    ? warningsOf(recipe)
+    : specMachines
+        .filter(({ id }) => variant?.machines[id] !== undefined)
+        .flatMap((machine) => warningsOf(varied(machine, variant)))
+  for (const warning of warnings) aside.write(`warning: ${request.variant ?? request.model}: ${warning}\n`)
+}
