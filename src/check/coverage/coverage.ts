@@ -26,6 +26,9 @@ type Counted = { -readonly [Field in keyof TransitionCount]: TransitionCount[Fie
 /** Transitions that one step took, by their numbers. */
 export type Taken = readonly number[]
 
+/** In {@link Taken}, it follows transitions whose outcome differs from the spec's. */
+export const differenceMark = -1
+
 /** Counts for all machines of a model, in one thread. */
 export class Coverage {
   private readonly counts: Counted[] = []
@@ -62,6 +65,7 @@ export class Coverage {
   /** To be called for a step that differs from the spec's. @param taken its transitions */
   differ(taken: readonly Transition[]): void {
     this.exercised = true
+    this.keeping?.push(differenceMark)
     for (const transition of taken) {
       const count = this.counts[this.numbers.get(transition)!]!
       if (count.change !== undefined) count.differs = true
@@ -80,7 +84,7 @@ export class Coverage {
   }
 
   use(taken: Taken, times: number): void {
-    for (const number of taken) this.counts[number]!.taken += times
+    for (const number of taken) if (number !== differenceMark) this.counts[number]!.taken += times
   }
 
   /** The counts so far. */

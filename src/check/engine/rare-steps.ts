@@ -10,6 +10,7 @@ import {
   type WalkedStep,
   type WalkedSteps,
 } from '../../base/shards/walked-steps.js'
+import { differenceMark } from '../coverage/coverage.js'
 import { formatTransition } from '../coverage/format-transition.js'
 import type { Space } from '../model/space.js'
 
@@ -97,7 +98,7 @@ export class RareSteps {
 
   /** The numbers of a step's transitions, or of its kind if it has none. */
   private numbers(): readonly number[] {
-    const taken = this.space.taken()
+    const taken = this.space.taken().filter((number) => number !== differenceMark)
     return taken.length > 0 ? taken : [this.transitions.length + this.space.kind]
   }
 

@@ -1,5 +1,4 @@
 /** The functions of the checker that the command line uses. Tests pass another {@link Engine}. */
-import { once } from 'node:events'
 import type { ModelRequest } from '../model/counterexample.js'
 import type { CheckMutant } from '../mutate/run-mutants.js'
 import type { ModelOption } from '../model/model-options.js'
@@ -9,7 +8,6 @@ import type { Space } from '../model/space.js'
 import type { Shard } from '../../base/shards/shard.js'
 import type { WalkedSteps } from '../../base/shards/walked-steps.js'
 import { systems } from '../systems/systems-table.js'
-import { makeSharedCounters } from '../engine/shared-counters.js'
 import { procedures } from '../systems/lists/procedure-space.js'
 import { ownRecipes } from '../systems/recipes/own-recipe.js'
 import { isModelFile, isProcedureFile } from './counterexample-files.js'
@@ -17,59 +15,16 @@ import { check } from './explore-space.js'
 import { checkMutant } from './check-mutant.js'
 import { sourceOf, spaceOf } from './requested-space.js'
 import { memoryTaken } from './memory.js'
-import { type ThreadWalks, walk, type BoundedWalksStart } from './walk-space.js'
-import { startThread } from './worker-pool.js'
+import { type ThreadWalks, usualDepth, walk } from './walk-space.js'
+import { type BoundedWalkOptions, boundedWalks } from './bounded-walks.js'
 import { importFile } from './source-file.js'
-
-/** The heap limit in megabytes. */
-const heap = 1500
-/** Milliseconds for the walks at one of the bounds. Only a function that never returns takes as long. */
-const patience = 300_000
-
-interface BoundedWalkOptions {
-  /** The number of walks at each bounds. They are the first that `--walk` takes. */
-  readonly walks: readonly number[]
-  readonly signal: AbortSignal
-}
-
-/**
- * Takes random walks at several bounds within a memory limit, in a thread that can be terminated.
- * Yields the result for each request in order. There are fewer if memory runs out, or a function never returns.
- */
-async function* boundedWalks(
-  requests: readonly ModelRequest[],
-  { walks, signal }: BoundedWalkOptions,
-): AsyncGenerator<ThreadWalks> {
-  if (requests.length === 0) return
-  const thread = startThread(
-    {
-      task: 'walk each',
-      tries: requests.map((request, at) => ({ source: sourceOf(request), request, walks: walks[at]! })),
-      options: { seed: 1, depth: usualDepth },
-      shared: makeSharedCounters(1),
-    } satisfies BoundedWalksStart,
-    heap,
-  )
-  const received: ThreadWalks[] = []
-  thread.on('message', (walks: ThreadWalks) => received.push(walks))
-  try {
-    for (let at = 0; at < requests.length; at++) {
-      const ends = AbortSignal.any([signal, AbortSignal.timeout(patience)])
-      while (received.length <= at) await once(thread, 'message', { signal: ends })
-      yield received[at]!
-    }
-  } catch (error) {
-    const { code = '' } = error as { readonly code?: string }
-    if (!['ABORT_ERR', 'ERR_WORKER_OUT_OF_MEMORY'].includes(code)) throw error
-  } finally {
-    await thread.terminate()
-  }
-}
 
 /** The options of a run. */
 export interface CheckOptions {
   /** Seeded random walks instead of every state. */
   readonly walk: boolean
+  /** One guided walk in their place. */
+  readonly guided?: boolean
   readonly seed: number
   /** Takes only a part of the walks. */
   readonly shard?: Shard
@@ -114,12 +69,12 @@ export interface Engine {
   readonly checkMutant: CheckMutant
 }
 
-/** The default length of a walk. */
-const usualDepth = 200
 /** Other threads join after this many distinct states. Most runs end before they would be ready. */
 const aloneUntil = 300_000
 /** The default number of steps in all walks. */
 const usualSteps = 2_000_000
+/** A guided walk keeps its states, so it is shorter. */
+const usualGuidedSteps = 400_000
 
 /** The engine of this package. */
 export const engine: Engine = {
@@ -173,12 +128,14 @@ async function walks(
   onProgress: (progress: Progress) => void,
   signal: AbortSignal,
 ): Promise<CheckResult> {
-  const { workers, seed, shard, earlier, onWalked, maxViolations } = options
-  const { depth = usualDepth, states = usualSteps } = options
+  const { guided = false, seed, shard, earlier, onWalked, maxViolations } = options
+  const { depth = usualDepth, states = guided ? usualGuidedSteps : usualSteps } = options
+  const workers = guided ? 1 : options.workers
   const isCounted = earlier !== undefined || onWalked !== undefined
   const result = await walk(workers > 1 ? sourceOf(request) : space, {
     request,
     seed,
+    guided,
     shard,
     ...(isCounted ? { earlier: earlier?.[request.model] ?? {} } : {}),
     walks: Math.ceil(states / depth),
@@ -198,7 +155,11 @@ async function walks(
     depth,
     seconds: result.seconds,
     exhausted: false,
-    bounds: [`${result.walks} random walks of ${depth} steps, seed ${seed}`],
+    bounds: [
+      guided
+        ? `a guided walk of up to ${result.walks * depth} steps, seed ${seed}`
+        : `${result.walks} random walks of ${depth} steps, seed ${seed}`,
+    ],
     stopped: result.verdict === 'unfinished' ? 'interrupted' : null,
     reductions: [],
     collision: 0,

@@ -13,6 +13,8 @@ export interface Probe {
   /** Distinct states, or random walks; the other is 0. */
   readonly states: number
   readonly walks: number
+  /** Whether the walks are the pieces of a guided one. */
+  readonly guided?: boolean
   readonly complete: boolean
   readonly covered: Covered
   readonly broken: Counterexample | null
@@ -25,7 +27,7 @@ export const firstWalks = 100
 /** The most distinct states of one probe. Symmetry compares 24 renamings of each state of four servers. */
 const mostStates = ({ servers }: Bounds): number => (Number(servers) > 3 ? 40_000 : 100_000)
 /** With more servers, symmetry makes each state too slow for a probe. */
-const mostServers = 4
+export const mostServers = 4
 
 export function probeOf(bounds: Bounds, result: CheckResult): Probe {
   const { distinct, exhausted, covered, violations, inSpec } = result
@@ -43,10 +45,10 @@ export class Prober {
   ) {}
 
   /** Explores the states of some bounds, up to the limit. */
-  async explore(bounds: Bounds): Promise<Probe> {
+  async explore(bounds: Bounds, stop = this.signal): Promise<Probe> {
+    const signal = AbortSignal.any([this.signal, stop])
     const options = { ...oneThread, states: mostStates(bounds) }
-    const run = (at: Bounds) =>
-      this.on.runCheck({ ...this.request, bounds: at }, options, () => {}, this.signal)
+    const run = (at: Bounds) => this.on.runCheck({ ...this.request, bounds: at }, options, () => {}, signal)
     // A variant may tell servers apart only in larger ensembles. Symmetry fails or is refused there, and the variant isn't to blame.
     const plain = this.withoutReductions(bounds)
     if (flagsBeyond(plain, bounds) === '') return probeOf(bounds, await run(bounds))
@@ -57,17 +59,29 @@ export class Prober {
   }
 
   /** Takes the first walks of `--walk` at each bounds in turn, until one finds a violation. */
-  async walk(all: readonly Bounds[], usual: number, stop = this.signal): Promise<readonly Probe[]> {
+  async walk(
+    all: readonly Bounds[],
+    usual: number,
+    { stop = this.signal, guided = false } = {},
+  ): Promise<readonly Probe[]> {
     const signal = AbortSignal.any([this.signal, stop])
     const requests = all.map((bounds) => ({ ...this.request, bounds: this.withoutReductions(bounds) }))
     // Walks of more than five servers seldom meet a known state, and take five times as long.
     const walks = all.map(({ servers }) => (Number(servers) > 5 ? Math.ceil(usual / 5) : usual))
     const probes: Probe[] = []
-    for await (const { met, covered } of this.on.walkEach(requests, { walks, signal })) {
+    for await (const { met, covered } of this.on.walkEach(requests, { walks, guided, signal })) {
       const [first] = met
       const taken = first === undefined ? walks[probes.length]! : first.walk + 1
       const broken = first?.counterexample ?? null
-      probes.push({ bounds: all[probes.length]!, states: 0, walks: taken, complete: false, covered, broken })
+      probes.push({
+        bounds: all[probes.length]!,
+        states: 0,
+        walks: taken,
+        guided,
+        complete: false,
+        covered,
+        broken,
+      })
       if (broken !== null) break
     }
     return probes
@@ -93,8 +107,8 @@ export class Prober {
   }
 
   /** The flags that repeat a violation, when they are added to the command. */
-  flagsFor({ broken, walks }: Probe): string {
-    return `${flagsBeyond(broken!.request.bounds, this.request.bounds)}${walks > 0 ? ' --walk' : ''}`
+  flagsFor({ broken, walks, guided }: Probe): string {
+    return `${flagsBeyond(broken!.request.bounds, this.request.bounds)}${walks > 0 ? ' --walk' : ''}${guided ? ' --guided' : ''}`
   }
 
   /** Moves one bound after the other as near to the variant's own as the same kind of probe still shows it. */
@@ -105,7 +119,7 @@ export class Prober {
       const candidates = valuesBefore(from, least.bounds[name]!)
         .map((value) => ({ ...least.bounds, [name]: value }))
         .filter((bounds) => flagsBeyond(bounds, own) !== '')
-      least = (await this.firstThat(shows, candidates, found.walks)) ?? least
+      least = (await this.firstThat(shows, candidates, found)) ?? least
     }
     return least
   }
@@ -113,9 +127,10 @@ export class Prober {
   private async firstThat(
     shows: (probe: Probe) => boolean,
     all: readonly Bounds[],
-    walks: number,
+    { walks, guided = false }: Probe,
   ): Promise<Probe | undefined> {
-    if (walks > 0) return (await this.walk(all, Math.max(firstWalks, 2 * walks))).find(shows)
+    if (walks > 0)
+      return (await this.walk(all, Math.max(guided ? 0 : firstWalks, 2 * walks), { guided })).find(shows)
     for (const bounds of all) {
       if (this.signal.aborted) break
       const probe = await this.explore(bounds)

@@ -10,7 +10,8 @@ import { formatStates, refinementName, refinementRule, type WithinProof } from '
 import { replay } from '../replay/replay-counterexample.js'
 import type { CheckOptions, Engine } from './engine.js'
 import { firstWalks, oneThread, Prober } from './prober.js'
-import { type CompleteRun, searchBeyond } from './search-larger-bounds.js'
+import type { CompleteRun } from './search-larger-bounds.js'
+import { searchBeyond } from './variant-search.js'
 
 export interface DepartureSearch {
   /** Every state within the bounds, however many, and the corners as far as for violations. */

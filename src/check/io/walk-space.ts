@@ -18,8 +18,12 @@ import {
 import type { Space, SpaceSource } from '../model/space.js'
 import type { Shard } from '../../base/shards/shard.js'
 import { addWalked, type WalkedSteps } from '../../base/shards/walked-steps.js'
+import { GuidedWalker } from '../engine/guided-walker.js'
 import { RareSteps } from '../engine/rare-steps.js'
 import { Walker } from '../engine/walker.js'
+
+/** The default length of a walk. */
+export const usualDepth = 200
 
 /** What walks are asked for. */
 interface WalkOptions {
@@ -30,6 +34,8 @@ interface WalkOptions {
   readonly walks: number
   /** Steps of a walk. */
   readonly depth: number
+  /** Whether the walks are the pieces of one guided walk. It takes one thread. */
+  readonly guided?: boolean
   /** Threads (1). More than one need a `SpaceSource`. */
   readonly workers?: number
   /** The number of the first walk (0): to go on, or to take one again. */
@@ -98,17 +104,8 @@ export interface WalkStart {
 
 type PlainWalkOptions = Omit<WalkOptions, 'signal' | 'progress'>
 
-/** What a thread is started with that takes some walks through one space after the other. */
-export interface BoundedWalksStart {
-  readonly task: 'walk each'
-  readonly tries: readonly {
-    readonly source: SpaceSource
-    readonly request: ModelRequest
-    readonly walks: number
-  }[]
-  readonly options: Omit<PlainWalkOptions, 'request' | 'walks'>
-  readonly shared: SharedCounters
-}
+/** The next walks of a thread that walks through one space after the other. */
+export type WalkOrder = Pick<WalkStart, 'source' | 'options'>
 
 /** Takes walks until they are done, enough is met, or the signal says so. What the model throws is a violation. */
 export async function walk(given: Space | SpaceSource, options: WalkOptions): Promise<WalkResult> {
@@ -182,7 +179,9 @@ export async function takeWalks(
   const { options, shared, stride, thread } = start
   const { walks, first = 0, maxViolations = 1 } = options
   const rare = options.earlier && new RareSteps(space, options.earlier)
-  const walker = new Walker(space, options.seed, rare)
+  const walker = options.guided
+    ? new GuidedWalker(space, options.seed)
+    : new Walker(space, options.seed, rare)
   const met = new Map<string, MetByWalk>()
   let turnEnds = performance.now() + turn
   for (let number = start.first; number < first + walks && shared.stop[0] === 0; number += stride) {
@@ -210,7 +209,7 @@ function differentOf(met: readonly MetByWalk[]): MetByWalk[] {
 /** Takes a walk, and keeps what it met unless the same was met before. */
 function walkOnce(
   space: Space,
-  walker: Walker,
+  walker: Walker | GuidedWalker,
   number: number,
   { depth, request }: PlainWalkOptions,
   met: Map<string, MetByWalk>,

@@ -1,30 +1,31 @@
 /** The program of a worker thread: makes its space, and answers for its worker or takes walks. */
 import { Console } from 'node:console'
+import { on } from 'node:events'
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
 import { type Answer, answerOf, type Order, type PoolWorkerStart } from './worker-pool.js'
 import { thisThread } from './memory.js'
 import { makeSpace } from './make-space.js'
+import { makeSharedCounters } from '../engine/shared-counters.js'
 import { ExplorerWorker } from '../engine/worker.js'
-import { type BoundedWalksStart, takeWalks, type WalkStart } from './walk-space.js'
+import { takeWalks, type WalkOrder, type WalkStart } from './walk-space.js'
 
 if (parentPort !== null) await main(parentPort, workerData as Start)
 
-type Start = { readonly task: 'explore' } | WalkStart | BoundedWalksStart
+type Start = { readonly task: 'explore' } | { readonly task: 'walk each' } | WalkStart
 
 async function main(port: MessagePort, start: Start): Promise<void> {
   // What a user's file logs must not land in the result.
   globalThis.console = new Console(process.stderr)
   if (start.task === 'explore') return answerOrders(port)
-  if (start.task === 'walk each') return walkEach(port, start)
+  if (start.task === 'walk each') return walkEach(port)
   const space = await makeSpace(start.source)
   port.postMessage(await takeWalks(space, start))
 }
 
-async function walkEach(port: MessagePort, { tries, options, shared }: BoundedWalksStart): Promise<void> {
-  for (const { source, ...own } of tries) {
-    const walks = { options: { ...options, ...own }, shared, first: 0, stride: 1, thread: 0 }
+async function walkEach(port: MessagePort): Promise<void> {
+  for await (const [{ source, options }] of on(port, 'message') as AsyncIterable<[WalkOrder]>) {
+    const walks = { options, shared: makeSharedCounters(1), first: 0, stride: 1, thread: 0 }
     port.postMessage(await takeWalks(await makeSpace(source), walks))
-    shared.stop[0] = 0
   }
 }
 

@@ -5,12 +5,15 @@ import { type Bounds, isWithin, keyOfBounds } from './raise-bounds.js'
 export interface Corner {
   /** The bounds that it doesn't name stay as they are. */
   readonly bounds: Bounds
-  /** Whether seconds suffice for all its states, or for those of its short paths. The other corners get only random walks. */
+  /** Whether seconds suffice for all its states, or for those of its short paths. The other corners get only walks. */
   readonly isSmall: boolean
+  /** Whether it has histories that only several faults bring about. It gets a long guided walk. */
+  readonly isDeep?: true
 }
 
 const small = (bounds: Bounds): Corner => ({ bounds, isSmall: true })
 const large = (bounds: Bounds): Corner => ({ bounds, isSmall: false })
+const deep = (bounds: Bounds): Corner => ({ ...large(bounds), isDeep: true })
 const manyServers = [5, 6, 7]
 
 /** The corners of each model: many servers, many epochs, many writes, then some of each. */
@@ -25,12 +28,14 @@ export const corners: Readonly<Record<string, readonly Corner[]>> = {
     small({ servers: 2, epochs: 3, transactions: 1, crashes: 3 }),
     small({ servers: 2, epochs: 4, transactions: 1, crashes: 3 }),
     small({ servers: 3, epochs: 3, transactions: 0, crashes: 2 }),
+    deep({ servers: 3, epochs: 3, transactions: 1, crashes: 3 }),
     large({ servers: 3, epochs: 4, transactions: 1, crashes: 3 }),
     small({ servers: 2, epochs: 1, transactions: 9, crashes: 0 }),
     small({ servers: 2, epochs: 2, transactions: 5, crashes: 1 }),
     small({ servers: 2, epochs: 1, transactions: 0, crashes: 0, forwarded: 5 }),
     small({ servers: 2, epochs: 3, transactions: 3, crashes: 2 }),
     large({ servers: 3, epochs: 2, transactions: 5, crashes: 1 }),
+    deep({ servers: 3, epochs: 4, transactions: 2, crashes: 3 }),
     large({ servers: 5, epochs: 3, transactions: 2, crashes: 2 }),
   ],
   broadcast: [
@@ -42,26 +47,27 @@ export const corners: Readonly<Record<string, readonly Corner[]>> = {
   election: [
     ...[4, ...manyServers].map((servers) => large({ servers, rounds: 1, crashes: 0, epochs: 1 })),
     small({ servers: 2, rounds: 4, crashes: 2, epochs: 2, lapses: 1 }),
-    large({ servers: 3, rounds: 4, crashes: 3, epochs: 3, lapses: 1 }),
+    deep({ servers: 3, rounds: 4, crashes: 3, epochs: 3, lapses: 1 }),
     large({ servers: 5, rounds: 2, crashes: 1, epochs: 2, unequal: true }),
   ],
   composed: [
     ...[4, 5].map((servers) => large({ servers, rounds: 1, transactions: 1, crashes: 0 })),
-    large({ servers: 2, rounds: 5, transactions: 1, crashes: 3 }),
+    deep({ servers: 2, rounds: 5, transactions: 1, crashes: 3 }),
     large({ servers: 2, rounds: 1, transactions: 5, crashes: 0 }),
   ],
   answers: [
     small({ servers: 3, clients: 2, requests: 2, crashes: 0 }),
     large({ servers: 5, clients: 2, requests: 2, crashes: 0 }),
     large({ servers: 2, clients: 2, requests: 6, crashes: 0 }),
+    deep({ servers: 3, clients: 2, requests: 3, crashes: 1, epochs: 1 }),
   ],
   reconfiguration: [
-    ...[4, 5].map((servers) => large({ servers, epochs: 1, transactions: 1, crashes: 0 })),
-    large({ servers: 2, epochs: 3, transactions: 0, crashes: 3 }),
+    ...[3, 4, 5].map((servers) => large({ servers, epochs: 1, transactions: 1, crashes: 0 })),
+    deep({ servers: 2, epochs: 3, transactions: 0, crashes: 3 }),
   ],
   restoration: [
-    ...[4, 5].map((servers) => large({ servers, epochs: 1, transactions: 1, crashes: 0 })),
-    large({ servers: 2, epochs: 4, transactions: 1, crashes: 3 }),
+    ...[3, 4, 5].map((servers) => large({ servers, epochs: 1, transactions: 1, crashes: 0 })),
+    deep({ servers: 2, epochs: 4, transactions: 1, crashes: 3 }),
   ],
 }
 
@@ -73,7 +79,7 @@ export function cornersAround(own: Bounds, model: Pick<ModelOption, 'name' | 'bo
   }
   const filled = (corners[model.name] ?? []).map((corner) => {
     const bounds = { ...own, ...Object.fromEntries(Object.entries(corner.bounds).map(limited)) }
-    return { bounds, isSmall: corner.isSmall && bounds['servers']! <= corner.bounds['servers']! }
+    return { ...corner, bounds, isSmall: corner.isSmall && bounds['servers']! <= corner.bounds['servers']! }
   })
   const keys = filled.map(({ bounds }) => keyOfBounds(bounds))
   // A larger ensemble doesn't include a smaller one: its quorums are others.

@@ -1,5 +1,6 @@
 /** Orders larger bounds by a variant's changes: a new reaction to a disk error is tested by disk errors. */
-import type { Covered } from '../coverage/coverage.js'
+import type { Covered, TransitionCount } from '../coverage/coverage.js'
+import { placeOf } from '../coverage/transitions-of.js'
 import type { ModelOption } from '../model/model-options.js'
 import { type Bounds, boundsAbove, type RaisedBounds } from './raise-bounds.js'
 
@@ -35,6 +36,34 @@ export function shareOfChange({ transitions }: Covered): number {
     Math.max(1, sum(transitions))
   )
 }
+
+/**
+ * Whether a part of a change is untested in every model: a changed transition was never taken, or a changed machine never differed.
+ * @param elsewhere the runs of the other models
+ */
+export function hasUnexercisedPart(own: Covered, elsewhere: readonly Covered[]): boolean {
+  const changed = own.transitions.filter(({ change }) => change !== undefined)
+  if (changed.length === 0) return own.exercised === false
+  const all = [own, ...elsewhere].flatMap(({ transitions }) => transitions)
+  return changed.some(
+    (each) =>
+      !all.some(({ machine, differs }) => differs && machine === each.machine) ||
+      (each.change !== 'gone' && !all.some((other) => other.taken > 0 && isSameTransition(other, each))),
+  )
+}
+
+/** Whether a run has a changed machine that the others lack, or shows a difference in a transition where they show none. */
+export function testsMoreThan({ transitions }: Covered, others: readonly Covered[]): boolean {
+  const known = others.flatMap((other) => other.transitions)
+  return transitions.some(
+    (each) =>
+      (each.change !== undefined && known.every(({ machine }) => machine !== each.machine)) ||
+      (each.differs && !known.some((other) => other.differs && isSameTransition(other, each))),
+  )
+}
+
+const isSameTransition = (a: TransitionCount, b: TransitionCount): boolean =>
+  a.machine === b.machine && placeOf(a) === placeOf(b)
 
 /** Bounds for random walks: each bound raised alone, in the order above; all raised once, and all raised twice. */
 export function boundsToWalk(bounds: Bounds, model: Model, covered: Covered): readonly Bounds[] {

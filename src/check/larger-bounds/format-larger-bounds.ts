@@ -71,11 +71,12 @@ export function cornerTable(
   return [[...names, 'explored'], ...rows]
 }
 
-function formatCorner({ complete, states, walks, differs, violates }: ExploredCorner): string {
+function formatCorner({ complete, states, walks, guidedSteps, differs, violates }: ExploredCorner): string {
   if (violates !== null) return `violates ${violates}`
   const parts = [
     ...(states === 0 ? [] : [`${complete ? 'all' : 'first'} ${amount(states)} states`]),
     ...(walks === 0 || complete ? [] : [`${amount(walks)} walks`]),
+    ...(guidedSteps === 0 || complete ? [] : [`${amount(guidedSteps)} guided steps`]),
   ]
   return [...parts, ...(differs ? [] : ['no difference'])].join(', ')
 }

@@ -19,6 +19,8 @@ export interface ExploredCorner {
   /** Distinct states, and random walks. */
   readonly states: number
   readonly walks: number
+  /** The limit of its longest guided walk. */
+  readonly guidedSteps: number
   /** Whether the variant differed from the spec there. */
   readonly differs: boolean
   /** The rule that is violated there. */

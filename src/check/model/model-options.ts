@@ -63,6 +63,10 @@ export interface ModelOption {
 export const runs = ({ machines, alsoRuns = [] }: ModelOption, machine: string): boolean =>
   machines.includes(machine) || alsoRuns.includes(machine)
 
+/** Whether `--model` accepts a model for a variant. */
+export const runsAllOf = (model: ModelOption, { machines }: VariantParts): boolean =>
+  Object.keys(machines).every((machine) => runs(model, machine))
+
 /** Whether a model checks variants of these machines by default. */
 export function runsChanged({ machines, onlyByName }: ModelOption, changed: readonly string[]): boolean {
   return onlyByName !== true && machines.some((machine) => changed.includes(machine))

@@ -1,6 +1,7 @@
 /** Formats the result of a run, as a summary or as JSON. */
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { CheckResult, ClusterEffort } from '../engine/check-result.js'
+import type { Verdict } from '../engine/verdict.js'
 import { formatRequest } from './format-counterexample.js'
 import { formatCovered } from './format-covered.js'
 import {
@@ -36,6 +37,10 @@ export interface Beside extends LargerBounds {
 /** A line of the summary. A row without a name continues the one before. The row `corners` is a table of several lines. */
 export type SummaryRow = readonly [name: string, value: string]
 
+/** The colour of a verdict. */
+export const paintVerdict = (verdict: Verdict, paint: Look['paint']): ((text: string) => string) =>
+  verdict === 'holds' ? paint.good : verdict === 'violated' || verdict === 'failed' ? paint.bad : paint.old
+
 /** The summary, without the counterexamples. */
 export function formatResult(
   request: ModelRequest,
@@ -43,14 +48,7 @@ export function formatResult(
   { width, paint }: Look,
   beside: Beside = {},
 ): string {
-  const dye = {
-    holds: paint.good,
-    'not exercised': paint.old,
-    failed: paint.bad,
-    'found nothing': paint.old,
-    violated: paint.bad,
-    unfinished: paint.old,
-  }[result.verdict]
+  const dye = paintVerdict(result.verdict, paint)
   const repeat = beside.ahead?.repeat
   const isOutside = beside.proof?.verdict === 'leaves' && result.violations.length === 0
   const head = repeat === undefined ? formatRequest(request) : `${request.model} with ${repeat}`

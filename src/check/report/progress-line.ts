@@ -35,38 +35,35 @@ export interface ProgressSink {
   write(text: string): unknown
 }
 
-interface ProgressLine {
-  show(progress: Progress): void
-  /** Shows another activity, on a terminal only. */
-  say(doing: string): void
+/** `name` is what is checked. */
+export interface ProgressLine {
+  show(name: string, progress: Progress): void
+  /** Shows another activity, in a file every half minute. */
+  say(name: string, doing: string): void
   /** Clears the line before other output. */
   clear(): void
 }
 
 /** Milliseconds between two lines in a file. */
-const seldom = 10_000
+const countsEveryMs = 10_000
+const activityEveryMs = 30_000
 
-/** Shows progress; `name` is what is checked. */
-export function progressLine(name: string, sink: ProgressSink, now: () => number): ProgressLine {
+export function progressLine(sink: ProgressSink, now: () => number): ProgressLine {
   const terminal = sink.isTTY === true
   let last = now()
   let shown = false
-  const put = (text: string) => {
-    sink.write(`\r\u001b[2K${cutTo(text, (sink.columns ?? 80) - 1)}`)
-    shown = true
+  const put = (name: string, text: string, everyMs: number) => {
+    if (terminal) {
+      sink.write(`\r\u001b[2K${cutTo(`${name}: ${text}`, (sink.columns ?? 80) - 1)}`)
+      shown = true
+    } else if (now() - last >= everyMs) {
+      last = now()
+      sink.write(`${name}: ${text}\n`)
+    }
   }
   return {
-    say(doing) {
-      if (terminal) put(`${name}: ${doing}`)
-    },
-    show(progress) {
-      const text = `${name}: ${formatProgress(progress)}`
-      if (terminal) put(text)
-      else if (now() - last >= seldom) {
-        last = now()
-        sink.write(`${text}\n`)
-      }
-    },
+    say: (name, doing) => put(name, doing, activityEveryMs),
+    show: (name, progress) => put(name, formatProgress(progress), countsEveryMs),
     clear() {
       if (shown) sink.write('\r\u001b[2K')
       shown = false

@@ -88,6 +88,11 @@ export class TupleTable {
     return number
   }
 
+  /** A tuple, as a view of the table. */
+  tuple(number: number): Int32Array {
+    return this.keys.subarray(number * this.width, (number + 1) * this.width)
+  }
+
   /** An int of a tuple. */
   at(number: number, index: number): number {
     return this.keys[number * this.width + index]!

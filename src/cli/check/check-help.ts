@@ -20,6 +20,7 @@ const own = {
   },
   bounds: { value: 'LIST', about: 'bounds for a model of your own: name=value,name=value' },
   walk: { about: 'take random walks instead of exploring every state: may find a violation, proves nothing' },
+  guided: { about: 'with --walk: always continue from the rarest state so far, to reach deep histories' },
   seed: { value: 'N', about: 'seed of --walk (default 1, or the next one with --after)' },
   workers: { value: 'N', about: 'worker threads (default: one for each processor)' },
   depth: { value: 'N', about: 'stop at paths of N steps (default: no limit)' },

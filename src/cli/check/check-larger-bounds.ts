@@ -2,51 +2,95 @@
 import { type CheckResult, type Progress, violationsIn } from '../../check/engine/check-result.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { formatLargest, formatRaisedBounds } from '../../check/larger-bounds/format-larger-bounds.js'
-import { leftOut } from '../../check/larger-bounds/raise-bounds.js'
-import type { LargerBounds } from '../../check/larger-bounds/reached-bounds.js'
-import {
-  type CompleteRun,
-  exploreLargerBounds,
-  searchAbove,
-  searchBeyond,
-} from '../../check/io/search-larger-bounds.js'
+import { testsMoreThan } from '../../check/larger-bounds/demanded-bounds.js'
+import { type Bounds, flagsBeyond, leftOut } from '../../check/larger-bounds/raise-bounds.js'
+import type { Ahead, Beyond, LargerBounds } from '../../check/larger-bounds/reached-bounds.js'
+import { type CompleteRun, exploreLargerBounds, searchAbove } from '../../check/io/search-larger-bounds.js'
 import type { Engine } from '../../check/io/engine.js'
+import { passes, VariantSearch } from '../../check/io/variant-search.js'
+import { type ModelOption, runsAllOf } from '../../check/model/model-options.js'
+import { unflaggedBounds } from './model-requests.js'
 import type { CheckPlan } from './check-plan.js'
 import type { Output } from '../terminal/output.js'
 
-/** The rows of the summary. With `--raise-bounds`, the search comes after it. */
-export async function largerBoundsOf(
+/** What a complete run didn't cover. @param ranked the larger bounds that test a variant most */
+export function beyondOf(run: CompleteRun, plan: CheckPlan, ranked?: readonly Bounds[]): Beyond {
+  return {
+    leftOut: leftOut(run.request.bounds, run.model),
+    next: searchAbove(withinOwnFaults(run, plan), ranked).next(),
+  }
+}
+
+/** Whether a variant for other models is also checked by this one, within small bounds. */
+export const isFurtherModel = (
+  { request, model }: { readonly request: ModelRequest; readonly model: ModelOption | undefined },
+  { requests, variant }: CheckPlan,
+): boolean => variant !== undefined && model?.small !== undefined && requests[0]!.model !== request.model
+
+/** Searches beyond a variant's runs. Every model has its cheap passes before any has the dear ones, and a violation ends all. */
+export async function searchModels(
   on: Engine,
-  complete: CompleteRun,
+  runs: readonly CompleteRun[],
   plan: CheckPlan,
   signal: AbortSignal,
-): Promise<LargerBounds> {
-  const { request, model, result } = complete
-  const { variant, minutes } = plan
-  const run = withinOwnFaults(complete, plan)
-  const beyond = { leftOut: leftOut(request.bounds, model), next: searchAbove(run).next() }
-  if (variant === undefined || minutes !== undefined || !plan.beyond) return { beyond }
-  const began = performance.now()
-  // Quorums count servers, so they are meant for one size. If they are majorities at this size, it must be another.
-  const isOneSize = variant.quorums !== undefined && 'servers' in model.bounds && result.verdict === 'holds'
-  const searched = isOneSize ? withFixedServers(run) : run
-  const { ahead, ...difference } = await searchBeyond(on, searched, plan.options.workers, signal)
-  // Other models may lack these bounds, or never end at them.
-  const isAlone = plan.requests.every((other) => other.model === request.model)
-  return {
-    beyond: { ...beyond, next: searchAbove(searched, ahead.ranked).next() },
-    ahead:
-      ahead.repeat === undefined || isAlone
-        ? ahead
-        : { ...ahead, repeat: `--model ${request.model} ${ahead.repeat}` },
-    ...difference,
-    ...(isOneSize
-      ? {
-          fixed: `${request.bounds['servers']} servers, since the variant's quorums are for one size; --servers checks another`,
-        }
-      : {}),
-    secondsBeyond: (performance.now() - began) / 1000,
+  say: (model: string, doing: string) => void,
+): Promise<ReadonlyMap<ModelRequest, LargerBounds>> {
+  const coveredBy = (some: readonly CompleteRun[]) => some.map(({ result }) => result.covered)
+  const main = runs.filter((run) => !isFurtherModel(run, plan))
+  const searches = runs.map((complete) => {
+    const { request, model, result } = complete
+    const isMain = main.includes(complete)
+    // Quorums count servers, so they are meant for one size. If they are majorities at this size, it must be another.
+    const isOneSize =
+      plan.variant?.quorums !== undefined &&
+      'servers' in model.bounds &&
+      (result.verdict === 'holds' || !isMain)
+    const run = withinOwnFaults(isOneSize ? withFixedServers(complete) : complete, plan)
+    const isBrief = !isMain && !testsMoreThan(result.covered, coveredBy(main))
+    const search = new VariantSearch(on, run, {
+      workers: plan.options.workers,
+      signal,
+      isBrief,
+      elsewhere: coveredBy(runs.filter((other) => other !== complete)),
+      onProbe: (doing) => say(request.model, doing),
+    })
+    // Models in which the variant differs come first.
+    return { run, search, isOneSize, rank: isBrief ? 2 : Number(result.verdict !== 'holds'), seconds: 0 }
+  })
+  const violated = () => searches.filter(({ search }) => search.hasViolation)
+  for (const pass of passes)
+    for (const each of searches.toSorted((a, b) => a.rank - b.rank)) {
+      const began = performance.now()
+      if (violated().length === 0) await each.search.take(pass)
+      each.seconds += (performance.now() - began) / 1000
+    }
+  const found = new Map<ModelRequest, LargerBounds>()
+  for (const { run, search, isOneSize, seconds } of violated().length > 0 ? violated() : searches) {
+    const began = performance.now()
+    const { ahead, ...difference } = await search.finish()
+    const fixed = `${run.request.bounds['servers']} servers, since the variant's quorums are for one size; --servers checks another`
+    found.set(run.request, {
+      beyond: beyondOf(run, plan, ahead.ranked),
+      ahead: withModelNamed(ahead, run, plan),
+      ...difference,
+      ...(isOneSize ? { fixed } : {}),
+      secondsBeyond: seconds + (performance.now() - began) / 1000,
+    })
   }
+  return found
+}
+
+/** Other models may lack the bounds that repeat a violation, or never end at them. */
+function withModelNamed(ahead: Ahead, run: CompleteRun, plan: CheckPlan): Ahead {
+  const { request, model } = run
+  const isAlone = plan.requests.every((other) => other.model === request.model)
+  if (ahead.broken === null || isAlone || !runsAllOf(model, plan.variant!)) return ahead
+  // By its name, a further model has the variant's bounds and not its small ones.
+  const unchanged = Object.entries(ahead.broken.request.bounds).filter(
+    ([name, value]) => isFurtherModel(run, plan) && name in model.bounds && value === request.bounds[name],
+  )
+  const small = flagsBeyond(Object.fromEntries(unchanged), unflaggedBounds(model, plan.variant))
+  return { ...ahead, repeat: [`--model ${request.model}`, small, ahead.repeat].filter(Boolean).join(' ') }
 }
 
 export function withFixedServers(run: CompleteRun): CompleteRun {

@@ -21,6 +21,8 @@ export interface Checked {
   readonly request: ModelRequest
   readonly result: CheckResult
   readonly kept: readonly string[]
+  /** The flags that repeat a violation beyond the variant's bounds. */
+  readonly repeat?: string | undefined
   readonly proof?: WithinProof | undefined
 }
 

@@ -70,6 +70,14 @@ async function planCheck(flags: Flags, models: readonly ModelOption[]): Promise<
     throw new UsageError('--resume needs --checkpoint DIR', help)
   if (flags.has('seed') && !flags.has('walk'))
     throw new UsageError('--seed needs --walk: nothing else is random', help)
+  if (
+    flags.has('guided') &&
+    (!flags.has('walk') || ['shard', 'report', 'after', 'depth'].some((name) => flags.has(name)))
+  )
+    throw new UsageError(
+      "--guided needs --walk. It takes one walk, so it can't be combined with --shard, --report, --after or --depth",
+      help,
+    )
   const raisesBounds = flags.has('raise-bounds') || flags.has('rungs')
   if (flags.has('minutes') && !raisesBounds) throw new UsageError('--minutes needs --raise-bounds', help)
   for (const other of ['walk', 'depth', 'states', 'checkpoint'])
@@ -89,6 +97,7 @@ async function planCheck(flags: Flags, models: readonly ModelOption[]): Promise<
     ...(variant === undefined ? {} : { variant }),
     options: {
       walk: flags.has('walk'),
+      ...(flags.has('guided') ? { guided: true } : {}),
       seed: whole('seed', 0) ?? earlier?.next ?? 1,
       ...(earlier === undefined ? {} : { earlier: earlier.walked }),
       workers: whole('workers', 1) ?? availableParallelism(),

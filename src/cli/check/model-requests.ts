@@ -203,23 +203,25 @@ function requestsFor(
       )
     }
   return chosen.flatMap((option) => {
-    const { name: model, bounds } = option
-    const own = (values: Bounds) =>
-      Object.fromEntries(Object.entries(values).filter(([name]) => Object.hasOwn(bounds, name)))
     const request = {
-      model,
-      bounds: {
-        ...defaultsOf(option),
-        ...faultsFor(variant, option),
-        ...own(Object.fromEntries(shown)),
-        ...own(given),
-      },
+      model: option.name,
+      bounds: { ...unflaggedBounds(option, variant), ...knownTo(option, given) },
       ...(variantFile === undefined ? {} : { variant: variantFile }),
     }
     const goals = (variant?.goals ?? []).filter((goal) => checksStatesOf(option, goal.model))
     return [request, ...goals.map(({ rule }) => ({ ...request, bounds: { ...request.bounds, goal: rule } }))]
   })
 }
+
+/** The bounds of a model that is named by `--model`, if no flag changes them. */
+export const unflaggedBounds = (option: ModelOption, variant: Variant | undefined): Bounds => ({
+  ...defaultsOf(option),
+  ...faultsFor(variant, option),
+  ...knownTo(option, variant?.bounds ?? {}),
+})
+
+const knownTo = ({ bounds }: ModelOption, values: Bounds): Bounds =>
+  Object.fromEntries(Object.entries(values).filter(([name]) => Object.hasOwn(bounds, name)))
 
 /** Bounds of a model from a file, which may have any name. */
 function freeBounds(list: string | undefined, given: Bounds, help: string): Bounds {

@@ -54,13 +54,13 @@ export async function diffWith(
     ? [...new Set([...differing, 'leader'])]
     : differing
   const options = { walk: false, seed: 1, workers: availableParallelism(), resume: false, maxViolations: 1 }
-  const line = progressLine('diff', output.aside, () => performance.now())
+  const line = progressLine(output.aside, () => performance.now())
   const judgements = await compareVersions(
     on,
     versions,
     changed,
     options,
-    (progress) => line.show(progress),
+    (progress) => line.show('diff', progress),
     signal,
   )
   line.clear()

@@ -6,7 +6,7 @@ import { corners, cornersAround } from '../../../src/check/larger-bounds/corners
 import { boundsAbove, type Bounds } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
 import { engine, type Engine } from '../../../src/check/io/engine.js'
-import { searchBeyond } from '../../../src/check/io/search-larger-bounds.js'
+import { searchBeyond } from '../../../src/check/io/variant-search.js'
 import { oneThread } from '../../../src/check/io/prober.js'
 import { smallEngine } from '../../support/small-engine.js'
 

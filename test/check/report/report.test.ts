@@ -122,12 +122,8 @@ const progress = {
 
 test('progress is one line that is written over on a terminal', (t) => {
   const written: string[] = []
-  const line = progressLine(
-    'ensemble',
-    { isTTY: true, columns: 200, write: (text) => written.push(text) },
-    () => 0,
-  )
-  line.show(progress)
+  const line = progressLine({ isTTY: true, columns: 200, write: (text) => written.push(text) }, () => 0)
+  line.show('ensemble', progress)
   line.clear()
   t.deepEqual(written, [
     '\r\u001b[2Kensemble: 1,234,567 states, 456,789 distinct, 12,345 queued, depth 23, 210,000/s, 812 MiB, about 30,000 to come',
@@ -138,11 +134,19 @@ test('progress is one line that is written over on a terminal', (t) => {
 test('progress is a line every ten seconds where it is kept', (t) => {
   const written: string[] = []
   let now = 0
-  const line = progressLine('ensemble', { write: (text) => written.push(text) }, () => now)
-  for (now = 1000; now <= 25_000; now += 1000) line.show(progress)
+  const line = progressLine({ write: (text) => written.push(text) }, () => now)
+  for (now = 1000; now <= 25_000; now += 1000) line.show('ensemble', progress)
   line.clear()
   t.is(written.length, 2)
   t.true(written.every((text) => text.endsWith('to come\n')))
+})
+
+test('an activity is a line every half minute where it is kept', (t) => {
+  const written: string[] = []
+  let now = 0
+  const line = progressLine({ write: (text) => written.push(text) }, () => now)
+  for (now = 1000; now <= 70_000; now += 1000) line.say('ensemble', `second ${now / 1000}`)
+  t.deepEqual(written, ['ensemble: second 30\n', 'ensemble: second 60\n'])
 })
 
 const request = { model: 'ensemble', bounds: { servers: 3, observers: false }, variant: './late.ts' }

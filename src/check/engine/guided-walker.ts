@@ -1,0 +1,134 @@
+/**
+ * A walk that always continues from a state with a rare component, and visits no state twice (count-based novelty search).
+ * A guard reads only its own process, so reaching many states of processes matters more than reaching all their combinations.
+ */
+import { Random } from '../../base/random/random.js'
+import { differenceMark } from '../coverage/coverage.js'
+import type { Violation } from '../model/counterexample.js'
+import { brokenIn, type BrokenPath, deadlock, thrown } from '../model/findings.js'
+import type { Space } from '../model/space.js'
+import { Column, Pool, TupleTable } from '../values/int-tables.js'
+
+const noParent = -1
+
+/**
+ * The states whose paths have the same rarest difference from the spec. Each group counts its components anew, so the walk
+ * follows a new difference to its consequences.
+ */
+interface Group {
+  /** The steps with this difference. */
+  steps: number
+  /** For each slot, the states with each component. */
+  readonly counts: readonly Column[]
+}
+
+export class GuidedWalker {
+  /** States generated, over all walks. */
+  generated = 0
+  private readonly random: Random
+  private readonly rows: TupleTable
+  /** For each state: its parent, the step from there, and its group. */
+  private readonly parents = new Pool()
+  private readonly codes = new Pool()
+  private readonly groups: Group[] = []
+  private readonly asInSpec: Group
+  private readonly byTransition: Group[] = []
+  /** The states to expand, by the logarithm of the count of their rarest component. */
+  private readonly waiting = Array.from({ length: 33 }, (): number[] => [])
+  private expanded = noParent
+  private broken: BrokenPath | null = null
+
+  constructor(
+    private readonly space: Space,
+    seed: number,
+  ) {
+    this.random = new Random(seed)
+    this.rows = new TupleTable(space.slots)
+    this.asInSpec = this.newGroup(Infinity)
+  }
+
+  /** Continues for some steps, or until a violation; null if it found none. */
+  walk(_number: number, steps: number): BrokenPath | null {
+    this.broken = null
+    this.space.hasFingerprints = false
+    try {
+      if (this.rows.count === 0) this.space.initial(this.keep)
+      for (let left = steps; left > 0 && this.broken === null && this.chooseRarest(); left--) this.expand()
+      return this.broken
+    } finally {
+      this.space.hasFingerprints = true
+    }
+  }
+
+  /** @returns whether a state was left */
+  private chooseRarest(): boolean {
+    const rarest = this.waiting.find(({ length }) => length > 0)
+    if (rarest === undefined) return false
+    const at = this.random.below(rarest.length)
+    this.expanded = rarest[at]!
+    rarest[at] = rarest.at(-1)!
+    rarest.pop()
+    return true
+  }
+
+  private expand(): void {
+    const { space, expanded, generated } = this
+    space.load(this.rows.tuple(expanded), 0)
+    try {
+      space.expand(this.keep)
+    } catch (error) {
+      return this.report(expanded, thrown(error))
+    }
+    if (space.refused) this.report(expanded, brokenIn(space.plain, space.decode(space.current))[0])
+    else if (this.generated === generated && !space.mayEnd())
+      this.report(expanded, deadlock(space.plain, space.decode(space.current)))
+  }
+
+  private readonly keep = (): void => {
+    const { space, rows, expanded } = this
+    this.generated++
+    const state = rows.count
+    if (rows.intern(space.next) !== state) return
+    const group = expanded === noParent ? this.asInSpec : this.groupAfterStep()
+    this.parents.push(expanded)
+    this.codes.push(expanded === noParent ? -1 : space.code())
+    this.groups.push(group)
+    const [violation] = space.broken() ? brokenIn(space.plain, space.decode(space.next)) : []
+    if (violation !== undefined) this.report(state, violation)
+    else this.waiting[32 - Math.clz32(this.countComponents(group))]!.push(state)
+  }
+
+  private groupAfterStep(): Group {
+    const before = this.groups[this.expanded]!
+    const taken = this.space.taken()
+    const mark = taken.indexOf(differenceMark)
+    if (mark === -1) return before
+    const own = (this.byTransition[taken[mark - 1] ?? 0] ??= this.newGroup(0))
+    return ++own.steps < before.steps ? own : before
+  }
+
+  /** Counts the components of the new state. @returns how often its rarest one was seen before */
+  private countComponents({ counts }: Group): number {
+    const { next } = this.space
+    let least = Infinity
+    for (let slot = 0; slot < next.length; slot++) {
+      const seen = counts[slot]!.get(next[slot]!) + 1
+      counts[slot]!.set(next[slot]!, seen)
+      least = Math.min(least, seen)
+    }
+    return least
+  }
+
+  private newGroup(steps: number): Group {
+    return { steps, counts: Array.from({ length: this.space.slots }, () => new Column()) }
+  }
+
+  private report(state: number, violation: Violation | undefined): void {
+    if (violation === undefined || this.broken !== null) return
+    const codes: number[] = []
+    let at = state
+    for (; this.parents.words[at] !== noParent; at = this.parents.words[at]!)
+      codes.push(this.codes.words[at]!)
+    this.broken = { start: this.rows.tuple(at).slice(), codes: codes.reverse(), violation }
+  }
+}

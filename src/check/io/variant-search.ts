@@ -1,0 +1,280 @@
+/**
+ * Looks for a violation of a variant beyond its bounds, in passes of growing cost.
+ *
+ * | pass | where | how |
+ * | --- | --- | --- |
+ * | `glance` | every corner, and the next bounds | a few random walks, which show where the variant differs |
+ * | `walk` | the same, first where it differs | a guided walk; more random walks where it differs |
+ * | `reach` | deep corners | a guided walk, which is long while a part of the change is not exercised |
+ * | `explore` | the next bounds, and small corners where it differs | their states, which also checks the goals |
+ */
+import { type Covered, coveredByAll } from '../coverage/coverage.js'
+import { type Corner, cornersAround } from '../larger-bounds/corners.js'
+import {
+  boundsToWalk,
+  byDemand,
+  hasUnexercisedPart,
+  shareOfChange,
+} from '../larger-bounds/demanded-bounds.js'
+import { type Bounds, boundsAbove, flagsBeyond, keyOfBounds } from '../larger-bounds/raise-bounds.js'
+import type { Ahead, Difference, ExploredCorner } from '../larger-bounds/reached-bounds.js'
+import type { Engine } from './engine.js'
+import { firstWalks, mostServers, oneThread, type Probe, probeOf, Prober } from './prober.js'
+import { type CompleteRun, exploreLargerBounds, searchAbove } from './search-larger-bounds.js'
+import { usualDepth } from './walk-space.js'
+
+export const passes = ['glance', 'walk', 'reach', 'explore'] as const
+type Pass = (typeof passes)[number]
+
+export interface SearchOptions {
+  /** With more than one, two probes run at once; the result is the same. */
+  readonly workers: number
+  readonly signal: AbortSignal
+  /** Only walks in the corners, since another model's search tests the same change. */
+  readonly isBrief?: boolean
+  /** What the other models' runs have exercised. */
+  readonly elsewhere?: readonly Covered[]
+  /** Called with what is searched now, and how much is left. */
+  readonly onProbe?: (doing: string) => void
+}
+
+/** A probe that is still to be taken. */
+interface Task {
+  readonly place: string
+  run(stop: AbortSignal): Promise<readonly Probe[]>
+}
+
+/** The random walks in a corner in which the variant differs, unless it is explored completely. */
+const cornerWalks = 600
+/** The steps of guided walks. */
+const guidedSteps = { brief: 4000, deep: 40_000, unexercised: 200_000 }
+
+/** All passes of one search. */
+export async function searchBeyond(
+  on: Engine,
+  run: CompleteRun,
+  workers: number,
+  signal: AbortSignal,
+): ReturnType<VariantSearch['finish']> {
+  const search = new VariantSearch(on, run, { workers, signal })
+  for (const pass of passes) await search.take(pass)
+  return search.finish()
+}
+
+export class VariantSearch {
+  private readonly probes: Probe[] = []
+  private readonly prober: Prober
+  private readonly corners: readonly Corner[]
+  private readonly next: readonly Bounds[]
+
+  constructor(
+    private readonly on: Engine,
+    private readonly run: CompleteRun,
+    private readonly options: SearchOptions,
+  ) {
+    const { request, model, result } = run
+    this.prober = new Prober(on, request, model, options.signal)
+    // Walks can't check a goal, and a goal may need the writes or servers that a corner leaves out.
+    this.corners = 'goal' in request.bounds ? [] : cornersAround(request.bounds, model)
+    this.next = options.isBrief ? [] : boundsToWalk(request.bounds, model, result.covered)
+  }
+
+  get hasViolation(): boolean {
+    return this.probes.some(isBroken)
+  }
+
+  /** Takes the probes of a pass in their order, up to the first violation. */
+  async take(pass: Pass): Promise<void> {
+    const { workers, signal, onProbe } = this.options
+    const tasks = this[pass]()
+    const stop = new AbortController()
+    const started: Promise<readonly Probe[]>[] = []
+    const startNext = (): void => {
+      const running = stop.signal.aborted ? undefined : tasks[started.length]?.run(stop.signal)
+      if (running === undefined) return
+      started.push(running)
+      // A failure is thrown below, if that result is needed.
+      running.then(
+        (probes) => probes.some(isBroken) || signal.aborted || startNext(),
+        () => {},
+      )
+    }
+    if (this.hasViolation || signal.aborted) return
+    startNext()
+    if (workers > 1) startNext()
+    try {
+      for (let at = 0; at < started.length && !this.hasViolation; at++) {
+        const left = `${tasks.length - at - 1} left in pass ${passes.indexOf(pass) + 1} of ${passes.length}`
+        onProbe?.(`${left}, at ${tasks[at]!.place}`)
+        this.probes.push(...(await started[at]!))
+      }
+    } finally {
+      stop.abort()
+      await Promise.allSettled(started)
+    }
+  }
+
+  /** What was searched, the fewest flags for a violation, and where the variant differs if its own run showed no difference. */
+  async finish(): Promise<{ readonly ahead: Ahead } & Partial<Difference>> {
+    const { prober, probes } = this
+    const found = probes.find(isBroken)
+    if (found)
+      this.options.onProbe?.(`${found.broken!.violation.rule} is violated; looking for smaller bounds`)
+    const least = found && (await prober.fewestFlags(found))
+    const searched = probes.filter(
+      (each) => each.walks === 0 && !this.isCorner(each.bounds) && !isBroken(each),
+    )
+    const ahead: Ahead = {
+      tried: this.everywhere.filter((bounds) => this.probesAt(bounds).length > 0),
+      ranked: this.rankNext(),
+      explored: searched.flatMap(({ bounds, complete }) => (complete ? [bounds] : [])),
+      begun: searched.flatMap(({ bounds, complete }) => (complete ? [] : [bounds])),
+      corners: this.rankCorners().flatMap(({ bounds }) => summarize(bounds, this.probesAt(bounds))),
+      broken: least?.broken ?? null,
+      ...(least === undefined ? {} : { repeat: prober.flagsFor(least) }),
+    }
+    if (this.run.result.verdict !== 'not exercised' || this.options.isBrief) return { ahead }
+    if (least?.broken)
+      return { ahead, exercise: { bounds: least.bounds, breaks: least.broken.violation.rule }, tried: [] }
+    const differing = probes.filter(({ covered }) => covered.exercised)
+    const nearest = differing.find(({ bounds }) => !this.isCorner(bounds)) ?? differing[0]
+    if (nearest === undefined)
+      return { ahead, exercise: null, tried: ahead.tried.filter((each) => !this.isCorner(each)) }
+    const difference = await prober.nearestDifference(nearest)
+    if (!isBroken(difference)) return { ahead, exercise: { bounds: difference.bounds }, tried: [] }
+    const late = await prober.fewestFlags(difference)
+    return { ahead: { ...ahead, broken: late.broken, repeat: prober.flagsFor(late) } }
+  }
+
+  private glance(): readonly Task[] {
+    return this.everywhere.map((bounds) => this.randomWalks(bounds, firstWalks))
+  }
+
+  private walk(): readonly Task[] {
+    const corners = this.rankCorners().map(({ bounds }) => bounds)
+    const differing = corners.filter((bounds) => this.differs(bounds))
+    const guided = (all: readonly Bounds[]) =>
+      all.filter(hasFewServers).map((bounds) => this.guidedWalk(bounds, guidedSteps.brief))
+    if (this.options.isBrief) return guided(differing)
+    return [
+      ...guided([...this.next.filter((bounds) => this.differs(bounds)), ...differing]),
+      ...differing.map((bounds) => this.randomWalks(bounds, cornerWalks)),
+      ...guided(corners.filter((bounds) => !differing.includes(bounds))),
+    ]
+  }
+
+  private reach(): readonly Task[] {
+    if (this.options.isBrief) return []
+    const isOpen = this.hasUnexercisedPart()
+    return this.rankCorners()
+      .filter(({ bounds, isDeep }) => isDeep && (isOpen || this.differs(bounds)))
+      .map(({ bounds }) => this.guidedWalk(bounds, isOpen ? guidedSteps.unexercised : guidedSteps.deep))
+  }
+
+  private explore(): readonly Task[] {
+    if (this.options.isBrief) return []
+    const isOpen = this.hasUnexercisedPart()
+    const corners = this.rankCorners().filter(({ bounds }) => isOpen || this.differs(bounds))
+    const hasWalks = ({ bounds }: Corner) => this.probesAt(bounds).filter(({ guided }) => !guided).length > 1
+    return [
+      { place: 'the next bounds', run: (stop) => this.exploreNext(stop) },
+      ...corners.filter(({ isSmall }) => isSmall).map(({ bounds }) => this.states(bounds)),
+      ...corners
+        .filter((corner) => !hasWalks(corner))
+        .map(({ bounds }) => this.randomWalks(bounds, cornerWalks)),
+    ]
+  }
+
+  private randomWalks(bounds: Bounds, walks: number): Task {
+    return { place: this.placeOf(bounds), run: (stop) => this.prober.walk([bounds], walks, { stop }) }
+  }
+
+  private guidedWalk(bounds: Bounds, steps: number): Task {
+    const run = (stop: AbortSignal) => this.prober.walk([bounds], steps / usualDepth, { stop, guided: true })
+    return { place: this.placeOf(bounds), run }
+  }
+
+  private states(bounds: Bounds): Task {
+    return { place: this.placeOf(bounds), run: async (stop) => [await this.prober.explore(bounds, stop)] }
+  }
+
+  private async exploreNext(stop: AbortSignal): Promise<readonly Probe[]> {
+    const { on, run } = this
+    const probes: Probe[] = []
+    // As many states at all next bounds together as the run had, within limits.
+    const deadline = { states: Math.min(400_000, Math.max(50_000, run.result.distinct)) }
+    const search = searchAbove(run, this.rankNext())
+    const signal = AbortSignal.any([this.options.signal, stop])
+    const explored = exploreLargerBounds(on, run.request, search, deadline, oneThread, signal)
+    for await (const { request, result } of explored) {
+      if (result.inSpec === undefined || result.violations.length > 0)
+        probes.push(probeOf(request.bounds, result))
+      if (result.violations.length > 0) break
+    }
+    return probes
+  }
+
+  /** A mistake just beyond the variant's bounds must not wait for the slow states of larger ensembles. */
+  private rankCorners(): readonly Corner[] {
+    const hasOwnSize = (bounds: Bounds) => bounds['servers'] === this.run.request.bounds['servers']
+    const rank = ({ bounds }: Corner) => 2 * Number(this.differs(bounds)) + Number(hasOwnSize(bounds))
+    return this.corners.toSorted((a, b) => rank(b) - rank(a))
+  }
+
+  /** The bounds with one of them raised, in the order in which they test the variant. */
+  private rankNext(): readonly Bounds[] {
+    const { request, model, result } = this.run
+    const shareAt = (bounds: Bounds) =>
+      shareOfChange(this.probesAt(bounds)[0]?.covered ?? { transitions: [] })
+    const byShare = boundsAbove(request.bounds, model).toSorted(
+      (a, b) => shareAt(b.bounds) - shareAt(a.bounds),
+    )
+    return byDemand(byShare, model, result.covered).map(({ bounds }) => bounds)
+  }
+
+  /** Also where that is unknown: the walks there failed, or the variant changes no machine. */
+  private differs(bounds: Bounds): boolean {
+    return coveredByAll(this.probesAt(bounds).map(({ covered }) => covered)).exercised !== false
+  }
+
+  private hasUnexercisedPart(): boolean {
+    const own = coveredByAll([this.run.result, ...this.probes].map(({ covered }) => covered))
+    return hasUnexercisedPart(own, this.options.elsewhere ?? [])
+  }
+
+  private get everywhere(): readonly Bounds[] {
+    return [...this.corners.map(({ bounds }) => bounds), ...this.next]
+  }
+
+  private isCorner(bounds: Bounds): boolean {
+    return this.corners.some((corner) => keyOfBounds(corner.bounds) === keyOfBounds(bounds))
+  }
+
+  private probesAt(bounds: Bounds): readonly Probe[] {
+    return this.probes.filter((each) => keyOfBounds(each.bounds) === keyOfBounds(bounds))
+  }
+
+  private placeOf(bounds: Bounds): string {
+    return `${this.isCorner(bounds) ? 'the corner ' : ''}${flagsBeyond(bounds, this.run.request.bounds)}`
+  }
+}
+
+const isBroken = ({ broken }: Probe): boolean => broken !== null
+
+/** A leader of many learners has so many states that a guided walk never gets far. */
+const hasFewServers = ({ servers = 0 }: Bounds): boolean => Number(servers) <= mostServers
+
+/** Empty if the search ended before the corner. */
+function summarize(bounds: Bounds, probes: readonly Probe[]): readonly ExploredCorner[] {
+  if (probes.length === 0) return []
+  const corner = {
+    bounds,
+    complete: probes.some(({ complete }) => complete),
+    states: Math.max(...probes.map(({ states }) => states)),
+    walks: Math.max(...probes.map(({ walks, guided }) => (guided ? 0 : walks))),
+    guidedSteps: Math.max(...probes.map(({ walks, guided }) => (guided ? walks * usualDepth : 0))),
+    differs: probes.some(({ covered }) => covered.exercised),
+    violates: probes.find(isBroken)?.broken?.violation.rule ?? null,
+  }
+  return [corner]
+}

@@ -1,0 +1,76 @@
+/** The last lines of `zoospec check`: the count of the models' verdicts, and the verdict of the whole check. */
+import type { Look } from '../../base/text/colors.js'
+import { duration } from '../../base/text/format-numbers.js'
+import { shellWord } from '../../base/text/shell-word.js'
+import type { CheckResult } from '../../check/engine/check-result.js'
+import type { Verdict } from '../../check/engine/verdict.js'
+import { flagsBeyond } from '../../check/larger-bounds/raise-bounds.js'
+import { type ModelOption, runsAllOf } from '../../check/model/model-options.js'
+import { paintVerdict } from '../../check/report/format-result.js'
+import type { Output } from '../terminal/output.js'
+import type { Checked, CheckedPlan } from './check-part.js'
+import type { CheckPlan } from './check-plan.js'
+import { unflaggedBounds } from './model-requests.js'
+
+/** Prints a summary of all models. */
+export function showTotal(
+  { requests, options }: CheckPlan,
+  results: readonly CheckResult[],
+  seconds: number,
+  { write, look }: Output,
+): void {
+  const missing = requests.slice(results.length).map(({ model }) => model)
+  if (missing.length > 0) write(`${look.paint.old('not checked:')} ${missing.join(', ')}\n`)
+  if (requests.length < 2) return
+  const count = (verdict: Verdict) => results.filter((result) => result.verdict === verdict).length
+  const counts = [
+    options.walk ? `${count('found nothing')} found nothing` : `${count('holds')} hold`,
+    ...(['violated', 'failed', 'not exercised', 'unfinished'] as const)
+      .filter((verdict) => count(verdict) > 0)
+      .map((verdict) => `${count(verdict)} ${verdict}`),
+  ]
+  write(`${requests.length} models: ${counts.join(', ')}; ${duration(seconds)}\n`)
+}
+
+/** The verdict on a variant, or that of a check with a violation; otherwise empty. @param args those of this check */
+export function formatVerdict(
+  { plan, verdict, checked, code }: CheckedPlan & { readonly plan: CheckPlan; readonly verdict: Verdict },
+  args: readonly string[],
+  models: readonly ModelOption[],
+  { paint }: Look,
+): string {
+  const broken = checked.find(({ result }) => result.verdict === verdict && result.violations.length > 0)
+  const head = `verdict${plan.variant ? ` on ${plan.variant.id}` : ''}: ${paintVerdict(verdict, paint)(verdict)}`
+  if (broken === undefined) {
+    const leaves = checked.some(({ proof }) => proof?.verdict === 'leaves')
+    const unproved = leaves
+      ? '; it leaves the proof'
+      : verdict === 'holds' && code !== 0
+        ? '; it is not proved'
+        : ''
+    return plan.variant === undefined ? '' : `${head}${unproved}\n`
+  }
+  const { rule, name } = broken.result.violations[0]!.violation
+  const command = shortestCommand(broken, plan, models) ?? ['check', ...args]
+  return `${head}, ${rule}: ${name}\n  npx zoospec ${command.map(shellWord).join(' ')}\n`
+}
+
+/** The words of a command that shows only this violation; undefined if it takes the whole command. */
+function shortestCommand(
+  { result, kept, repeat = '' }: Checked,
+  { variant, options }: CheckPlan,
+  models: readonly ModelOption[],
+): readonly string[] | undefined {
+  const { request, violation } = result.violations[0]!
+  if (kept.length === 1 && violation.kind !== 'error') return ['replay', ...kept]
+  const model = models.find(({ name }) => name === request.model)
+  if (model === undefined || options.walk || (variant && !runsAllOf(model, variant))) return undefined
+  const { goal = '' } = request.bounds
+  const bounds = flagsBeyond(request.bounds, { ...unflaggedBounds(model, variant), goal })
+  return [
+    'check',
+    ...(request.variant === undefined ? [] : ['--variant', request.variant]),
+    ...`--model ${model.name} ${bounds}`.trim().split(' '),
+    ...repeat.split(' ').filter((flag) => flag === '--walk' || flag === '--guided'),
+  ]
+}

@@ -1,0 +1,197 @@
+/** Checks the models of one plan: each within its bounds, then a variant beyond them. Results are printed in the plan's order. */
+import { join } from 'node:path'
+import type { Variant } from '../../../spec/variants/variant.js'
+import { amount } from '../../base/text/format-numbers.js'
+import { type CheckResult, type Progress, violationsIn } from '../../check/engine/check-result.js'
+import { verdictOf } from '../../check/engine/verdict.js'
+import { besideSpec } from '../../check/io/beside-spec.js'
+import type { Engine } from '../../check/io/engine.js'
+import type { CompleteRun } from '../../check/io/search-larger-bounds.js'
+import type { LargerBounds } from '../../check/larger-bounds/reached-bounds.js'
+import type { ModelRequest } from '../../check/model/counterexample.js'
+import { alsoRunning, defaultsOf, elsewhere, type ModelOption } from '../../check/model/model-options.js'
+import type { Beside } from '../../check/report/format-result.js'
+import { type ProgressLine, progressLine } from '../../check/report/progress-line.js'
+import { neverTests } from '../../check/variants/changed-events.js'
+import { halfQuorums } from '../../check/variants/half-quorums.js'
+import type { Output } from '../terminal/output.js'
+import { beyondOf, checkLargerBounds, isFurtherModel, searchModels } from './check-larger-bounds.js'
+import type { Checked } from './check-part.js'
+import type { CheckPlan } from './check-plan.js'
+import { proofOf } from './check-proof.js'
+import type { ShownRuns } from './shown-runs.js'
+
+/** A model's run within its own bounds. */
+interface OwnRun extends Omit<CompleteRun, 'model'> {
+  /** Undefined if only a file knows the bounds. */
+  readonly model: ModelOption | undefined
+  readonly before: Pick<Beside, 'withoutFaults'>
+}
+
+const isComplete = (run: OwnRun): run is OwnRun & CompleteRun =>
+  run.model !== undefined && run.result.exhausted && violationsIn(run.result).length === 0
+
+export class ModelChecks {
+  private readonly on: Engine
+  private readonly checked: Checked[] = []
+  /** Larger bounds can't change the verdict of a variant that is violated. */
+  private isViolated = false
+  private readonly line: ProgressLine
+  /** Repeats the line of a long activity. */
+  private ticker: NodeJS.Timeout | undefined
+
+  constructor(
+    private readonly given: Engine,
+    private readonly plan: CheckPlan,
+    private readonly shown: ShownRuns,
+    private readonly output: Output,
+    private readonly signal: AbortSignal,
+  ) {
+    this.on = besideSpec(given)
+    this.line = progressLine(output.aside, () => performance.now())
+  }
+
+  async checkAll(): Promise<readonly Checked[]> {
+    const { plan, signal } = this
+    const searches = plan.variant !== undefined && plan.beyond && plan.minutes === undefined
+    /** The runs whose verdict waits for the search, and those behind them. */
+    const waiting: OwnRun[] = []
+    try {
+      for (const request of plan.requests) {
+        if (signal.aborted) break
+        const run = await this.explore(request)
+        waiting.push(run)
+        this.isViolated ||= run.result.verdict === 'violated'
+        if (searches && !this.isViolated && waiting.some(isComplete)) this.showProvisional(run)
+        else for (const each of waiting.splice(0)) await this.conclude(each)
+      }
+      const searched = await searchModels(this.on, waiting.filter(isComplete), plan, signal, this.say)
+      this.isViolated ||= [...searched.values()].some(({ ahead }) => ahead?.broken)
+      for (const run of waiting) await this.conclude(run, searched.get(run.request))
+      return this.checked
+    } finally {
+      this.clearLine()
+    }
+  }
+
+  private async explore(asked: ModelRequest): Promise<OwnRun> {
+    const { on } = this
+    const { checkpoint, ...options } = this.plan.options
+    const model = on.models.find(({ name }) => name === asked.model) ?? (await on.optionsOfFile(asked.model))
+    const request =
+      model === undefined ? asked : { ...asked, bounds: { ...defaultsOf(model), ...asked.bounds } }
+    // Each model keeps a checkpoint of its own.
+    const own =
+      checkpoint === undefined ? options : { ...options, checkpoint: join(checkpoint, request.model) }
+    const run = (each: ModelRequest) => on.runCheck(each, own, this.progressOf(request), this.signal)
+    const plain = model === undefined || on.models.includes(model) ? undefined : withoutFaults(request, model)
+    if (plain === undefined || options.walk || checkpoint !== undefined)
+      return { request, model, result: await run(request), before: {} }
+    const first = await run(plain)
+    const before = { withoutFaults: { verdict: first.verdict, distinct: first.distinct } }
+    return violationsIn(first).length > 0
+      ? { request: plain, model: undefined, result: first, before }
+      : { request, model, result: await run(request), before }
+  }
+
+  private showProvisional({ request, result }: OwnRun): void {
+    this.clearLine()
+    this.output.aside.write(
+      `provisional: ${result.verdict} within the bounds of ${request.model}, ${amount(result.distinct)} states; larger bounds follow\n`,
+    )
+  }
+
+  /** Compares a run with the proof, prints it, and raises its bounds if that is asked for. */
+  private async conclude(run: OwnRun, searched?: LargerBounds): Promise<void> {
+    const { request, model } = run
+    const { output, signal, shown } = this
+    const plan = { ...this.plan, beyond: this.plan.beyond && !this.isViolated }
+    const onProgress = this.progressOf(request)
+    const main = isComplete(run) && !isFurtherModel(run, plan) ? run : undefined
+    const result = searched === undefined ? run.result : this.afterSearch(run.result, searched)
+    if (request.model === 'ensemble') this.say(request.model, 'comparing with the proof')
+    // A step of the unchanged spec that leaves the proof is no excuse, so this engine doesn't compare with the spec.
+    const proof =
+      model && (await proofOf(this.given, { request, model, result }, plan, output, signal, onProgress))
+    this.clearLine()
+    const larger = searched ?? (main && { beyond: beyondOf(main, plan) })
+    const kept = [
+      ...(await shown.show(request, result, { ...larger, ...this.limitsOf(run), ...(proof && { proof }) })),
+    ]
+    const { broken, repeat } = searched?.ahead ?? {}
+    const checked = { request: broken?.request ?? request, result, kept, proof, repeat }
+    if (main === undefined || plan.minutes === undefined) return void this.checked.push(checked)
+    const onBroken = async (above: ModelRequest, result: CheckResult) => {
+      this.clearLine()
+      kept.push(...(await shown.show(above, result, {})))
+    }
+    const onExplored = (above: ModelRequest, result: CheckResult) => shown.add(above, result)
+    const raising = { plan, minutes: plan.minutes, signal, onProgress, onExplored, onBroken }
+    this.checked.push({ ...checked, result: await checkLargerBounds(this.on, main, raising, output) })
+  }
+
+  private afterSearch(result: CheckResult, { ahead }: LargerBounds): CheckResult {
+    if (ahead?.broken)
+      return { ...result, verdict: verdictOf([ahead.broken], false), violations: [ahead.broken] }
+    // The corners may hide a violation, so a search of them that is interrupted is no all-clear.
+    return this.signal.aborted
+      ? { ...result, verdict: 'unfinished', exhausted: false, stopped: 'it was interrupted' }
+      : result
+  }
+
+  /** What a run's verdict doesn't cover. */
+  private limitsOf(run: OwnRun): Beside {
+    const { plan, on } = this
+    const { variant } = plan
+    const { model, before } = run
+    const isMain = variant !== undefined && !isFurtherModel(run, plan)
+    const notRun = isMain ? uncheckedIn(plan, variant, on.models, 'not chosen') : []
+    const untested = isMain ? uncheckedIn(plan, variant, on.models, 'no event') : []
+    const left = model && variant && elsewhere(variant, model, on.models)
+    const half = variant && halfQuorums(variant)
+    return {
+      ...(left ? { elsewhere: left } : {}),
+      ...(half ? { halfQuorums: half } : {}),
+      ...(notRun.length === 0 ? {} : { notRun }),
+      ...(untested.length === 0 ? {} : { untested }),
+      ...(model?.assumes === undefined ? {} : { assumes: model.assumes }),
+      ...before,
+    }
+  }
+
+  private progressOf({ model }: ModelRequest): (progress: Progress) => void {
+    return (progress) => this.line.show(model, progress)
+  }
+
+  private readonly say = (model: string, doing: string): void => {
+    clearInterval(this.ticker)
+    this.line.say(model, doing)
+    if (this.output.aside.isTTY !== true) this.ticker = setInterval(() => this.line.say(model, doing), 1000)
+  }
+
+  private clearLine(): void {
+    clearInterval(this.ticker)
+    this.line.clear()
+  }
+}
+
+/** The same check without faults, so that a plain mistake gets a plain counterexample; undefined if there are none. */
+function withoutFaults(request: ModelRequest, { bounds }: ModelOption): ModelRequest | undefined {
+  const faults = Object.entries(bounds).filter(([name, { fault }]) => fault && request.bounds[name])
+  if (faults.length === 0) return undefined
+  const none = faults.map(([name, bound]) => [name, typeof bound.default === 'boolean' ? false : 0])
+  return { ...request, bounds: { ...request.bounds, ...Object.fromEntries(none) } }
+}
+
+/** Models that run the variant's machines too and don't check it: those that could, or those in which no changed event occurs. */
+const uncheckedIn = (
+  { requests }: CheckPlan,
+  variant: Variant,
+  models: readonly ModelOption[],
+  because: 'not chosen' | 'no event',
+): readonly string[] =>
+  alsoRunning(
+    variant,
+    requests.map(({ model }) => model),
+    models.filter((model) => neverTests(model, variant) === (because === 'no event')),
+  ).map(({ name }) => name)
