@@ -14,7 +14,7 @@ import { freePort } from '../../src/base/io/free-ports.js'
 import { runCli } from '../support/cli.js'
 import { create } from '../support/requests.js'
 import { atNight, ifInstalled, rotate } from '../support/skips.js'
-import { isApacheInstalled, populate, wholeTree } from './apache.js'
+import { isApacheInstalled, populate } from './apache.js'
 import { MixedEnsemble } from './mixed-ensemble.js'
 
 const withApache = ifInstalled(isApacheInstalled, 'zookeeper', test.serial)
