@@ -26,7 +26,24 @@ export function coveredMachine<Machine extends AnyStateMachine>(
   return covered(machine, varied(machine, variant), coverage)
 }
 
-/** The same for a machine with one state (`compile-steady.ts`). If a variant adds states, xstate runs it, and nothing is counted. */
+/** A variant's machine without counts and repetitions, for steps that are compared with those of {@link coveredMachine}. */
+export function uncountedMachine<Machine extends AnyStateMachine>(
+  machine: Machine,
+  variant: Variant,
+): Covered<Machine> {
+  const made = varied(machine, variant)
+  const compiled = compilePure(made)
+  return {
+    ...compiled,
+    initial: (input) => compiled.initial(firstContext(made, input), input),
+    step: (value, context, event) =>
+      failingIn(machine.id, value, event, () => compiled.step(value, context, event)),
+    can: (value, context, event) =>
+      failingIn(machine.id, value, event, () => compiled.can(value, context, event)),
+  }
+}
+
+/** {@link coveredMachine} for a machine with one state (`compile-steady.ts`). If a variant adds states, xstate runs it, and nothing is counted. */
 export function coveredSteady<Machine extends AnyStateMachine>(
   machine: Machine,
   variant: Variant | undefined,

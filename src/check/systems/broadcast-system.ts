@@ -14,7 +14,7 @@ import { Coverage } from '../coverage/coverage.js'
 import type { Network } from '../model/network.js'
 import type { BudgetedWorld } from './ensemble-bounds.js'
 import { withSymmetryCheck } from './symmetry-check.js'
-import { machinesOf } from './ensemble-system.js'
+import { machinesOf, uncountedMachines } from './ensemble-system.js'
 import { variedQuorums } from './varied-quorums.js'
 
 type BroadcastNetwork = Network<Server, BroadcastEvent, Packet, BudgetedWorld, Seen, View>
@@ -27,5 +27,5 @@ export function broadcast(bounds: Partial<BroadcastBounds> = {}, variant?: Varia
   const network = { ...broadcastNetwork(machinesOf(variant, coverage), all), coverage }
   return variant === undefined
     ? network
-    : withSymmetryCheck(network, broadcastNetwork(machinesOf(variant), all))
+    : withSymmetryCheck(network, broadcastNetwork(uncountedMachines(variant), all))
 }

@@ -98,10 +98,14 @@ export const symmetryOf = <Known extends World>({
 
 /** The same for some renamings, each of which leaves every list of members as it is. */
 export function renamingBy<Known extends World>(permutations: readonly (readonly number[])[]) {
+  // A server is renamed in several ways, and finding its added fields takes longer than renaming it.
+  const added = new WeakMap<Server, Fields>()
+  const addedTo = (server: Server) =>
+    added.get(server) ?? added.set(server, addedToServer(server)).get(server)!
   return {
     permutations: () => permutations,
     local: (server: Server, to: readonly number[]): Server =>
-      marked(permuteServer(server, to), addedToServer(server), to),
+      marked(permuteServer(server, to), addedTo(server), to),
     message: (packet: Packet, to: readonly number[]): Packet => marked(packet, addedToPacket(packet), to),
     world: permuteWorld<Known>,
   }

@@ -9,7 +9,7 @@ import type { View, World } from '../../../spec/ensemble/ensemble-world.js'
 import { inParts, type InParts } from '../model/in-parts.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { Coverage } from '../coverage/coverage.js'
-import { coveredMachine } from '../coverage/covered-steps.js'
+import { coveredMachine, uncountedMachine } from '../coverage/covered-steps.js'
 import type { Network } from '../model/network.js'
 import { withSymmetryCheck } from './symmetry-check.js'
 import { withinBudget } from './budget.js'
@@ -44,7 +44,9 @@ export function ensemble(bounds: Partial<Bounds & CounterLimit> = {}, variant?: 
   const all = { ...defaultBounds, ...bounds }
   const setup = { ...all, ...variedQuorums(variant, all, coverage) }
   const network = { ...ensembleOf(machinesOf(variant, coverage), setup), coverage }
-  return variant === undefined ? network : withSymmetryCheck(network, ensembleOf(machinesOf(variant), setup))
+  return variant === undefined
+    ? network
+    : withSymmetryCheck(network, ensembleOf(uncountedMachines(variant), setup))
 }
 
 /** An ensemble with other machines. */
@@ -88,3 +90,10 @@ export function machinesOf(variant?: Variant, coverage = new Coverage()): Machin
     leader: coveredMachine(leaderMachine, variant, coverage),
   }
 }
+
+/** The machines with which the check of symmetry repeats a variant's steps. */
+export const uncountedMachines = (variant: Variant): Machines => ({
+  server: uncountedMachine(serverMachine, variant),
+  follower: uncountedMachine(followerMachine, variant),
+  leader: uncountedMachine(leaderMachine, variant),
+})
