@@ -1,7 +1,7 @@
 /** Tries a variant at other bounds than its own, and finds the fewest flags that repeat what it saw. All limits count states or walks. */
 import type { Covered } from '../coverage/coverage.js'
 import type { CheckResult } from '../engine/check-result.js'
-import { type Bounds, flagsBeyond } from '../larger-bounds/raise-bounds.js'
+import { type Bounds, flagsBeyond, isIncluded } from '../larger-bounds/raise-bounds.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import { InputError } from '../model/input-error.js'
 import type { ModelOption } from '../model/model-options.js'
@@ -26,6 +26,8 @@ export const oneThread = { workers: 1, seed: 1, walk: false, resume: false, maxV
 export const firstWalks = 100
 /** The most distinct states of one probe. Symmetry compares 24 renamings of each state of four servers. */
 const mostStates = ({ servers }: Bounds): number => (Number(servers) > 3 ? 40_000 : 100_000)
+/** Fewer flags are not worth a much longer run than this. */
+const quickStates = 25_000
 /** With more servers, symmetry makes each state too slow for a probe. */
 export const mostServers = 4
 
@@ -45,9 +47,9 @@ export class Prober {
   ) {}
 
   /** Explores the states of some bounds, up to the limit. */
-  async explore(bounds: Bounds, stop = this.signal): Promise<Probe> {
+  async explore(bounds: Bounds, { stop = this.signal, states = Infinity } = {}): Promise<Probe> {
     const signal = AbortSignal.any([this.signal, stop])
-    const options = { ...oneThread, states: mostStates(bounds) }
+    const options = { ...oneThread, states: Math.min(states, mostStates(bounds)) }
     const run = (at: Bounds) => this.on.runCheck({ ...this.request, bounds: at }, options, () => {}, signal)
     // A variant may tell servers apart only in larger ensembles. Symmetry fails or is refused there, and the variant isn't to blame.
     const plain = this.withoutReductions(bounds)
@@ -93,7 +95,7 @@ export class Prober {
     const shows = (probe: Probe) => probe.broken !== null && isError(probe) === isError(found)
     const byStates = async (probe: Probe) => {
       if (probe.walks === 0 || Number(probe.bounds['servers'] ?? 0) > mostServers) return probe
-      const explored = await this.explore(probe.bounds)
+      const explored = await this.explore(probe.bounds, { states: quickStates })
       return shows(explored) ? explored : probe
     }
     const start = await byStates(found)
@@ -111,14 +113,23 @@ export class Prober {
     return `${flagsBeyond(broken!.request.bounds, this.request.bounds)}${walks > 0 ? ' --walk' : ''}${guided ? ' --guided' : ''}`
   }
 
-  /** Moves one bound after the other as near to the variant's own as the same kind of probe still shows it. */
+  /** Moves the bounds as near to the variant's own as the same kind of probe still shows it. Lowering comes first: it makes the rest cheap. */
   private async withOwnBounds(found: Probe, shows: (probe: Probe) => boolean): Promise<Probe> {
     const own = this.request.bounds
+    const all = Object.entries(own)
+    const below = all.filter(([name, value]) => found.bounds[name]! < value)
+    const moves: readonly (readonly Bounds[])[] = [
+      ...all.map(([name, from]) =>
+        valuesBefore(from, found.bounds[name]!).map((value) => ({ [name]: value })),
+      ),
+      [Object.fromEntries(below.filter(([name]) => name !== 'servers'))],
+      [Object.fromEntries(below.filter(([name]) => name === 'servers'))],
+    ]
     let least = found
-    for (const [name, from] of Object.entries(own)) {
-      const candidates = valuesBefore(from, least.bounds[name]!)
-        .map((value) => ({ ...least.bounds, [name]: value }))
-        .filter((bounds) => flagsBeyond(bounds, own) !== '')
+    for (const changes of moves) {
+      const candidates = changes
+        .map((change) => ({ ...least.bounds, ...change }))
+        .filter((bounds) => flagsBeyond(bounds, least.bounds) !== '' && !isIncluded(bounds, own))
       least = (await this.firstThat(shows, candidates, found)) ?? least
     }
     return least
@@ -127,13 +138,13 @@ export class Prober {
   private async firstThat(
     shows: (probe: Probe) => boolean,
     all: readonly Bounds[],
-    { walks, guided = false }: Probe,
+    { states, walks, guided = false }: Probe,
   ): Promise<Probe | undefined> {
     if (walks > 0)
       return (await this.walk(all, Math.max(guided ? 0 : firstWalks, 2 * walks), { guided })).find(shows)
     for (const bounds of all) {
       if (this.signal.aborted) break
-      const probe = await this.explore(bounds)
+      const probe = await this.explore(bounds, { states: Math.max(quickStates, 2 * states) })
       if (shows(probe)) return probe
     }
     return undefined
@@ -149,7 +160,7 @@ export class Prober {
 
 /** The own value of a bound, and those between it and a higher one. */
 function valuesBefore(own: Bounds[string], found: Bounds[string]): readonly Bounds[string][] {
-  if (own === found) return []
-  if (typeof own !== 'number' || Number(found) < own) return [own]
+  if (found <= own) return []
+  if (typeof own !== 'number') return [own]
   return Array.from({ length: Number(found) - own }, (_, more) => own + more)
 }

@@ -3,10 +3,13 @@
  *
  * | pass | where | how |
  * | --- | --- | --- |
- * | `glance` | every corner, and the next bounds | a few random walks, which show where the variant differs |
- * | `walk` | the same, first where it differs | a guided walk; more random walks where it differs |
- * | `reach` | deep corners | a guided walk, which is long while a part of the change is not exercised |
- * | `explore` | the next bounds, and small corners where it differs | their states, which also checks the goals |
+ * | `glance` | the next bounds, and every corner | a few random walks, which show where the variant differs |
+ * | `near` | those where it differs | more walks, and their states, which also checks the goals |
+ * | `wide` | everywhere | short guided walks, and random ones |
+ * | `deep` | deep corners | a guided walk, which is long while a part of the change is not exercised |
+ * | `rest` | where it differs by now, or everywhere while a part is not exercised | as in `near` |
+ *
+ * The order follows the costs at which the corpus's unsafe changes are found (`test/check/verdicts/corpus`).
  */
 import { type Covered, coveredByAll } from '../coverage/coverage.js'
 import { type Corner, cornersAround } from '../larger-bounds/corners.js'
@@ -23,7 +26,7 @@ import { firstWalks, mostServers, oneThread, type Probe, probeOf, Prober } from 
 import { type CompleteRun, exploreLargerBounds, searchAbove } from './search-larger-bounds.js'
 import { usualDepth } from './walk-space.js'
 
-export const passes = ['glance', 'walk', 'reach', 'explore'] as const
+export const passes = ['glance', 'near', 'wide', 'deep', 'rest'] as const
 type Pass = (typeof passes)[number]
 
 export interface SearchOptions {
@@ -41,13 +44,14 @@ export interface SearchOptions {
 /** A probe that is still to be taken. */
 interface Task {
   readonly place: string
+  /** Tells the probes of one place apart. */
+  readonly method: string
   run(stop: AbortSignal): Promise<readonly Probe[]>
 }
 
-/** The random walks in a corner in which the variant differs, unless it is explored completely. */
-const cornerWalks = 600
-/** The steps of guided walks. */
-const guidedSteps = { brief: 4000, deep: 40_000, unexercised: 200_000 }
+const randomWalks = { glance: 20, wide: firstWalks, near: 600 }
+/** With two servers, steps are so cheap that `wide` takes more. */
+const guidedSteps = { wide: 4000, twoServers: 20_000, deep: 40_000, unexercised: 200_000 }
 
 /** All passes of one search. */
 export async function searchBeyond(
@@ -63,6 +67,7 @@ export async function searchBeyond(
 
 export class VariantSearch {
   private readonly probes: Probe[] = []
+  private readonly taken = new Set<string>()
   private readonly prober: Prober
   private readonly corners: readonly Corner[]
   private readonly next: readonly Bounds[]
@@ -86,7 +91,9 @@ export class VariantSearch {
   /** Takes the probes of a pass in their order, up to the first violation. */
   async take(pass: Pass): Promise<void> {
     const { workers, signal, onProbe } = this.options
-    const tasks = this[pass]()
+    const planned = !this.options.isBrief ? this[pass]() : pass === 'wide' ? this.brief() : []
+    const tasks = planned.filter((task) => !this.taken.has(keyOf(task)))
+    for (const task of tasks) this.taken.add(keyOf(task))
     const stop = new AbortController()
     const started: Promise<readonly Probe[]>[] = []
     const startNext = (): void => {
@@ -147,55 +154,82 @@ export class VariantSearch {
   }
 
   private glance(): readonly Task[] {
-    return this.everywhere.map((bounds) => this.randomWalks(bounds, firstWalks))
+    const corners = this.corners.map(({ bounds }) => this.randomWalks(bounds, randomWalks.glance))
+    const isOneFlag = (bounds: Bounds) =>
+      flagsBeyond(bounds, this.run.request.bounds).split('--').length === 2
+    const next = this.next.filter(isOneFlag).map((bounds) => this.randomWalks(bounds, randomWalks.glance))
+    return this.run.result.verdict === 'holds' ? [...next, ...corners] : [...corners, ...next]
   }
 
-  private walk(): readonly Task[] {
-    const corners = this.rankCorners().map(({ bounds }) => bounds)
-    const differing = corners.filter((bounds) => this.differs(bounds))
-    const guided = (all: readonly Bounds[]) =>
-      all.filter(hasFewServers).map((bounds) => this.guidedWalk(bounds, guidedSteps.brief))
-    if (this.options.isBrief) return guided(differing)
+  private near(): readonly Task[] {
+    const differsNext =
+      this.run.result.verdict === 'holds' ||
+      this.next.some((bounds) => this.probesAt(bounds).length > 0 && this.differs(bounds))
+    return this.thorough(
+      differsNext,
+      this.rankCorners().filter(({ bounds }) => this.differs(bounds)),
+    )
+  }
+
+  private wide(): readonly Task[] {
+    const all = this.everywhere.toSorted((a, b) => serversIn(a) - serversIn(b))
+    const open = all.filter((bounds) => !this.probesAt(bounds).some(({ complete }) => complete))
+    const unwalked = open.filter((bounds) => this.probesAt(bounds).every(({ walks }) => walks < firstWalks))
     return [
-      ...guided([...this.next.filter((bounds) => this.differs(bounds)), ...differing]),
-      ...differing.map((bounds) => this.randomWalks(bounds, cornerWalks)),
-      ...guided(corners.filter((bounds) => !differing.includes(bounds))),
+      // A leader of many learners has so many states that a guided walk never gets far.
+      ...open
+        .filter((bounds) => serversIn(bounds) <= mostServers)
+        .map((bounds) =>
+          this.guidedWalk(
+            bounds,
+            serversIn(bounds) === 2 && this.isCorner(bounds) ? guidedSteps.twoServers : guidedSteps.wide,
+          ),
+        ),
+      ...unwalked.map((bounds) => this.randomWalks(bounds, randomWalks.wide)),
     ]
   }
 
-  private reach(): readonly Task[] {
-    if (this.options.isBrief) return []
+  private deep(): readonly Task[] {
     const isOpen = this.hasUnexercisedPart()
     return this.rankCorners()
       .filter(({ bounds, isDeep }) => isDeep && (isOpen || this.differs(bounds)))
       .map(({ bounds }) => this.guidedWalk(bounds, isOpen ? guidedSteps.unexercised : guidedSteps.deep))
   }
 
-  private explore(): readonly Task[] {
-    if (this.options.isBrief) return []
+  private rest(): readonly Task[] {
     const isOpen = this.hasUnexercisedPart()
-    const corners = this.rankCorners().filter(({ bounds }) => isOpen || this.differs(bounds))
-    const hasWalks = ({ bounds }: Corner) => this.probesAt(bounds).filter(({ guided }) => !guided).length > 1
+    return this.thorough(
+      true,
+      this.rankCorners().filter(({ bounds }) => isOpen || this.differs(bounds)),
+    )
+  }
+
+  private brief(): readonly Task[] {
+    return this.corners.map(({ bounds }) => this.randomWalks(bounds, randomWalks.wide))
+  }
+
+  private thorough(withNext: boolean, corners: readonly Corner[]): readonly Task[] {
+    const next: Task = { place: 'the next bounds', method: 'states', run: (stop) => this.exploreNext(stop) }
     return [
-      { place: 'the next bounds', run: (stop) => this.exploreNext(stop) },
+      ...(withNext ? [next] : []),
+      ...corners.map(({ bounds }) => this.randomWalks(bounds, randomWalks.near)),
       ...corners.filter(({ isSmall }) => isSmall).map(({ bounds }) => this.states(bounds)),
-      ...corners
-        .filter((corner) => !hasWalks(corner))
-        .map(({ bounds }) => this.randomWalks(bounds, cornerWalks)),
     ]
   }
 
   private randomWalks(bounds: Bounds, walks: number): Task {
-    return { place: this.placeOf(bounds), run: (stop) => this.prober.walk([bounds], walks, { stop }) }
+    const run = (stop: AbortSignal) => this.prober.walk([bounds], walks, { stop })
+    return { place: this.placeOf(bounds), method: `${walks} walks`, run }
   }
 
   private guidedWalk(bounds: Bounds, steps: number): Task {
     const run = (stop: AbortSignal) => this.prober.walk([bounds], steps / usualDepth, { stop, guided: true })
-    return { place: this.placeOf(bounds), run }
+    return { place: this.placeOf(bounds), method: `${steps} guided steps`, run }
   }
 
   private states(bounds: Bounds): Task {
-    return { place: this.placeOf(bounds), run: async (stop) => [await this.prober.explore(bounds, stop)] }
+    const run = async (stop: AbortSignal) => [await this.prober.explore(bounds, { stop })]
+    return { place: this.placeOf(bounds), method: 'states', run }
   }
 
   private async exploreNext(stop: AbortSignal): Promise<readonly Probe[]> {
@@ -259,10 +293,11 @@ export class VariantSearch {
   }
 }
 
+const keyOf = ({ place, method }: Task): string => `${method} at ${place}`
+
 const isBroken = ({ broken }: Probe): boolean => broken !== null
 
-/** A leader of many learners has so many states that a guided walk never gets far. */
-const hasFewServers = ({ servers = 0 }: Bounds): boolean => Number(servers) <= mostServers
+const serversIn = ({ servers = 0 }: Bounds): number => Number(servers)
 
 /** Empty if the search ended before the corner. */
 function summarize(bounds: Bounds, probes: readonly Probe[]): readonly ExploredCorner[] {

@@ -1,6 +1,6 @@
 /** Corners: bounds that are large in one direction and tiny in the others, and therefore cheap. */
 import type { ModelOption } from '../model/model-options.js'
-import { type Bounds, isWithin, keyOfBounds } from './raise-bounds.js'
+import { type Bounds, isIncluded, keyOfBounds } from './raise-bounds.js'
 
 export interface Corner {
   /** The bounds that it doesn't name stay as they are. */
@@ -16,27 +16,27 @@ const large = (bounds: Bounds): Corner => ({ bounds, isSmall: false })
 const deep = (bounds: Bounds): Corner => ({ ...large(bounds), isDeep: true })
 const manyServers = [5, 6, 7]
 
-/** The corners of each model: many servers, many epochs, many writes, then some of each. */
+/** The corners of each model. Those that find most of the corpus's mistakes for their cost come first. */
 export const corners: Readonly<Record<string, readonly Corner[]>> = {
   ensemble: [
     small({ servers: 4, epochs: 1, transactions: 1, crashes: 0 }),
-    small({ servers: 4, epochs: 1, transactions: 0, crashes: 1 }),
-    ...manyServers.map((servers) => large({ servers, epochs: 1, transactions: 1, crashes: 0 })),
-    small({ servers: 4, epochs: 2, transactions: 0, crashes: 2 }),
-    ...manyServers.map((servers) => large({ servers, epochs: 2, transactions: 0, crashes: 1 })),
+    small({ servers: 2, epochs: 1, transactions: 9, crashes: 0 }),
     small({ servers: 2, epochs: 4, transactions: 0, crashes: 3 }),
     small({ servers: 2, epochs: 3, transactions: 1, crashes: 3 }),
     small({ servers: 2, epochs: 4, transactions: 1, crashes: 3 }),
+    small({ servers: 2, epochs: 2, transactions: 5, crashes: 1 }),
+    small({ servers: 2, epochs: 3, transactions: 3, crashes: 2 }),
+    small({ servers: 2, epochs: 1, transactions: 0, crashes: 0, forwarded: 5 }),
+    ...manyServers.map((servers) => large({ servers, epochs: 1, transactions: 1, crashes: 0 })),
+    small({ servers: 4, epochs: 2, transactions: 0, crashes: 2 }),
+    small({ servers: 4, epochs: 1, transactions: 0, crashes: 1 }),
+    ...manyServers.map((servers) => large({ servers, epochs: 2, transactions: 0, crashes: 1 })),
+    large({ servers: 5, epochs: 3, transactions: 2, crashes: 2 }),
     small({ servers: 3, epochs: 3, transactions: 0, crashes: 2 }),
     deep({ servers: 3, epochs: 3, transactions: 1, crashes: 3 }),
     large({ servers: 3, epochs: 4, transactions: 1, crashes: 3 }),
-    small({ servers: 2, epochs: 1, transactions: 9, crashes: 0 }),
-    small({ servers: 2, epochs: 2, transactions: 5, crashes: 1 }),
-    small({ servers: 2, epochs: 1, transactions: 0, crashes: 0, forwarded: 5 }),
-    small({ servers: 2, epochs: 3, transactions: 3, crashes: 2 }),
     large({ servers: 3, epochs: 2, transactions: 5, crashes: 1 }),
     deep({ servers: 3, epochs: 4, transactions: 2, crashes: 3 }),
-    large({ servers: 5, epochs: 3, transactions: 2, crashes: 2 }),
   ],
   broadcast: [
     ...[4, 5].map((servers) => large({ servers, committed: 1, uncommitted: 0, transactions: 1 })),
@@ -82,7 +82,5 @@ export function cornersAround(own: Bounds, model: Pick<ModelOption, 'name' | 'bo
     return { ...corner, bounds, isSmall: corner.isSmall && bounds['servers']! <= corner.bounds['servers']! }
   })
   const keys = filled.map(({ bounds }) => keyOfBounds(bounds))
-  // A larger ensemble doesn't include a smaller one: its quorums are others.
-  const isIncluded = (bounds: Bounds) => bounds['servers'] === own['servers'] && isWithin(bounds, own)
-  return filled.filter(({ bounds }, at) => keys.indexOf(keys[at]!) === at && !isIncluded(bounds))
+  return filled.filter(({ bounds }, at) => keys.indexOf(keys[at]!) === at && !isIncluded(bounds, own))
 }

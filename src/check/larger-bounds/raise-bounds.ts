@@ -58,3 +58,7 @@ export function flagsBeyond(bounds: Bounds, usual: Bounds): string {
 /** Equal bounds have equal keys. */
 export const keyOfBounds = (bounds: Bounds): string =>
   JSON.stringify(Object.entries(bounds).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+
+/** Whether a run at `own` has all behaviours of `bounds`. A larger ensemble doesn't include a smaller one: its quorums are others. */
+export const isIncluded = (bounds: Bounds, own: Bounds): boolean =>
+  bounds['servers'] === own['servers'] && isWithin(bounds, own)
