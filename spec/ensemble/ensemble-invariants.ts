@@ -4,7 +4,7 @@
  */
 import type { Invariant } from '../notation/invariant.js'
 import { isQuorum } from '../broadcast/ensemble-quorums.js'
-import { lastLogged } from '../broadcast/store.js'
+import { isSame, lastLogged } from '../broadcast/store.js'
 import type { Disk, Ensemble, Note, Txn } from '../broadcast/broadcast-types.js'
 import { counterOf, epochOf, follows, formatZxid, lastCounter } from '../broadcast/zxid.js'
 import type { Server } from './ensemble-server.js'
@@ -194,6 +194,11 @@ export interface Known<Local = Server> extends Each<Local> {
   readonly world: World
 }
 
+const agreement = {
+  rule: 'BROADCAST-74',
+  name: 'agreement and total order: what is served is a beginning of what was committed',
+}
+
 /** Of each server and the history. */
 export const ofKnown: readonly Invariant<[Known]>[] = [
   {
@@ -209,14 +214,15 @@ export const ofKnown: readonly Invariant<[Known]>[] = [
     },
   },
   {
-    rule: 'BROADCAST-74',
-    name: 'agreement and total order: what is served is a beginning of what was committed',
+    ...agreement,
     broken({ local, world }) {
       if (!isServing(local)) return null
       const { txns } = local.peer.database
-      return isPrefix(txns, world.committed)
-        ? null
-        : `it serves ${showTxns(txns)}; committed is ${showTxns(world.committed)}`
+      if (isPrefix(txns, world.committed)) return null
+      const found = `it serves ${showTxns(txns)}; committed is ${showTxns(world.committed)}`
+      return world.established.some(({ epoch }) => epoch === local.peer.disk.currentEpoch)
+        ? found
+        : `${found}. Its epoch has no established leader, so only a step that notes a write of an earlier epoch as committed commits it`
     },
   },
 ]
@@ -231,19 +237,36 @@ export const ofViews = (members: Ensemble | ((world: World) => Ensemble)): reado
   {
     rule: 'BROADCAST-77',
     name: 'durability: what is committed is on the disks of a quorum',
-    broken({ views, world }) {
-      const ensemble = typeof members === 'function' ? members(world) : members
-      for (const { request, zxid } of world.committed) {
-        const sids = sidsWhere(views, ({ onDisk }) => onDisk.includes(request))
-        if (isQuorum(ensemble, sids, 'write')) continue
-        const names = sids.map((sid) => serverName(sid, ensemble))
-        const who = names.length === 0 ? 'nobody' : `only ${names.join(' and ')}`
-        return `${formatZxid(zxid)} (write ${request}) was committed, and ${who} ${names.length > 1 ? 'have' : 'has'} it on disk`
-      }
-      return null
+    broken(seen) {
+      const { committed, servedFirst = [] } = seen.world
+      const byLeaders = committed.filter((txn) => !servedFirst.some((other) => isSame(other, txn)))
+      return findUndurable(byLeaders, 'was committed', seen, members)
     },
   },
+  {
+    ...agreement,
+    broken: (seen) =>
+      findUndurable(seen.world.servedFirst ?? [], 'was served before a leader committed it', seen, members),
+  },
 ]
+
+/** Describes the first transaction that is not on the disks of a quorum. */
+function findUndurable(
+  txns: readonly Txn[],
+  happened: string,
+  { views, world }: Views,
+  members: Ensemble | ((world: World) => Ensemble),
+): string | null {
+  const ensemble = typeof members === 'function' ? members(world) : members
+  for (const txn of txns) {
+    const sids = sidsWhere(views, ({ onDisk }) => onDisk.includes(txn.request))
+    if (isQuorum(ensemble, sids, 'write')) continue
+    const names = sids.map((sid) => serverName(sid, ensemble))
+    const who = names.length === 0 ? 'nobody' : `only ${names.join(' and ')}`
+    return `${showTxns([txn])} ${happened}, and ${who} ${names.length > 1 ? 'have' : 'has'} it on disk`
+  }
+  return null
+}
 
 /** BROADCAST-79: how a step may not change a server's epochs. */
 export function epochsWentBack(before: Disk, after: Disk): string | null {

@@ -20,11 +20,13 @@ import {
 import { formatPacket } from './format-ensemble.js'
 import { livenessOf } from './liveness.js'
 import {
+  commitServed,
   ignore,
   isSilent,
   learn,
   newWorld,
   reaches,
+  type Served,
   type View,
   violated,
   type World,
@@ -32,7 +34,7 @@ import {
 import type { QuorumRules } from '../quorum/quorum.js'
 import { serverName } from '../quorum/server-name.js'
 import { showServer, showWorld } from './show-ensemble.js'
-import { proposalsOf, shownNotes } from './shown-notes.js'
+import { proposalsOf, servedNotes, shownNotes } from './shown-notes.js'
 import { tellEvent } from './tell-event.js'
 import { worldSteps } from './world-steps.js'
 import { subsets } from '../notation/subsets.js'
@@ -56,9 +58,10 @@ export interface EnsembleSetup {
   readonly quorums?: QuorumRules
 }
 
-/** What a step reports to the world: the machines' notes, requests that a leader ignores, and violations that no state shows. */
+/** What a step reports to the world: the machines' notes, served writes, requests that a leader ignores, and violations that no state shows. */
 export type Seen =
   | Note
+  | Served
   | { readonly type: 'ignored'; readonly request: number }
   | { readonly type: 'broken'; readonly rule: string; readonly found: string }
 
@@ -131,6 +134,7 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
       const beyond = shown.flatMap((said) => invariants.beyondEpoch(said, ensemble) ?? [])
       const notes: readonly Seen[] = [
         ...shown,
+        ...servedNotes(server, taken.server),
         ...(isIgnored ? [{ type: 'ignored' as const, request: event.request }] : []),
         ...(wrong === null ? [] : [{ type: 'broken' as const, rule: 'BROADCAST-79', found: wrong }]),
         ...early.map((found) => ({ type: 'broken' as const, rule: 'BROADCAST-39', found })),
@@ -186,6 +190,7 @@ export function ensembleNetwork(machines: Machines, setup: EnsembleSetup) {
 
     learn(world: World, _process: number, seen: Seen): World {
       if (seen.type === 'ignored') return ignore(world, seen.request)
+      if (seen.type === 'served') return commitServed(world, seen)
       if (seen.type !== 'broken') return learn(world, seen)
       return violated(world, seen.rule, seen.found)
     },

@@ -26,10 +26,20 @@ export interface World {
   readonly proposed: readonly Txn[]
   /** Committed transactions, in the order of their commits. The whole history of an established leader is committed. */
   readonly committed: readonly Txn[]
+  /** The committed writes that a server has served before any leader committed them (BROADCAST-74). */
+  readonly servedFirst?: readonly Txn[]
   /** New members that leaders have made active, where members change. */
   readonly activations?: readonly Extract<Note, { readonly type: 'activated' }>[]
   /** Violations that no state shows. */
   readonly broken: { readonly rule: string; readonly found: string } | null
+}
+
+/** A server of an epoch has begun to serve these transactions, or the last ones of them. */
+export interface Served {
+  readonly type: 'served'
+  readonly rule: 'BROADCAST-74'
+  readonly epoch: number
+  readonly txns: readonly Txn[]
 }
 
 /** What the world can see of a server: elections, clients and failures depend on nothing else of it. */
@@ -188,8 +198,30 @@ export function learn(world: World, note: Note): World {
   }
 }
 
+/**
+ * BROADCAST-74: the first server that serves a proposal commits it. That excludes proposals of earlier epochs, which a later leader
+ * may drop although they are on the disks of a quorum.
+ */
+export function commitServed(world: World, { epoch, txns }: Served): World {
+  const { committed, proposed, servedFirst = [] } = world
+  const ahead = txns.slice(committed.length)
+  const isProposal = (txn: Txn): boolean =>
+    epochOf(txn.zxid) === epoch && proposed.some((other) => isSame(other, txn))
+  if (ahead.length === 0 || !ahead.every(isProposal)) return world
+  if (!committed.every((txn, at) => isSame(txn, txns[at]!))) return world
+  return { ...ahead.reduce(commit, world), servedFirst: [...servedFirst, ...ahead] }
+}
+
+/** Once a leader has committed a write too, states don't differ by who was first. */
+function commitAgain(world: World, txn: Txn): World {
+  if (world.servedFirst === undefined) return world
+  const { servedFirst, ...rest } = world
+  const left = servedFirst.filter((other) => !isSame(other, txn))
+  return left.length === 0 ? rest : { ...rest, servedFirst: left }
+}
+
 function commit(world: World, txn: Txn): World {
-  if (world.committed.some((other) => isSame(other, txn))) return world
+  if (world.committed.some((other) => isSame(other, txn))) return commitAgain(world, txn)
   const last = world.committed.at(-1)
   const { asked, isOvertaken } = withoutCommitted(world, txn)
   const committed: World = { ...world, ...asked, committed: [...world.committed, txn] }

@@ -1,9 +1,10 @@
-/** What a leader's step shows, whether or not its actions note it: a variant's own actions are judged by their effects. */
+/** What a server's step shows, whether or not its actions note it: a variant's own actions are judged by their effects. */
 import type { Note, Txn } from '../broadcast/broadcast-types.js'
 import type { LeaderContext } from '../broadcast/leader-context.js'
 import { isSame } from '../broadcast/store.js'
 import { isServing } from './ensemble-invariants.js'
 import type { Event, Server, ServerStep } from './ensemble-server.js'
+import type { Served } from './ensemble-world.js'
 
 /** The notes of a step, and those that its effects imply. */
 export function shownNotes(before: Server, event: Event, { server, notes }: ServerStep): readonly Note[] {
@@ -24,6 +25,14 @@ export function shownNotes(before: Server, event: Event, { server, notes }: Serv
     ...committed.map((txn): Note => ({ type: 'committed', txn })),
     ...established,
   ]
+}
+
+/** The transactions that a server serves after a step, if clients can read more than before. */
+export function servedNotes(before: Server, after: Server): readonly Served[] {
+  const { database, disk } = after.peer
+  const known = isServing(before) ? before.peer.database.txns.length : 0
+  if (!isServing(after) || database.txns.length <= known) return []
+  return [{ type: 'served', rule: 'BROADCAST-74', epoch: disk.currentEpoch, txns: database.txns }]
 }
 
 const has = (txns: readonly Txn[], txn: Txn): boolean => txns.some((other) => isSame(other, txn))

@@ -72,7 +72,7 @@ export function operatedNetwork(machines: Machines, procedure: Procedure) {
     worldSteps: possibleSteps,
 
     learn(world: OperatedWorld, process: number, seen: Seen): OperatedWorld {
-      if (seen.type === 'broken' || seen.type === 'ignored') return world
+      if (seen.type === 'broken' || seen.type === 'ignored' || seen.type === 'served') return world
       const found = lostBy(world, seen)
       const broken = world.broken ?? (found === null ? null : { rule: 'BROADCAST-71', found })
       // Who led when, and what was only proposed, decides nothing.

@@ -101,5 +101,5 @@ export function learnOfServer(
 }
 
 export const isOfServer = (
-  said: Note | OfServer | { readonly type: 'broken' | 'ignored' },
+  said: Note | OfServer | { readonly type: 'broken' | 'ignored' | 'served' },
 ): said is OfServer => said.type === 'serves' || said.type === 'ended'
