@@ -6,7 +6,9 @@ import type { Sid, Zxid } from '../broadcast/zxid.js'
 import { isServing } from '../ensemble/ensemble-invariants.js'
 import { isBehind, type Seen } from '../ensemble/ensemble-network.js'
 import type { Event, Machines, Server, Stepper } from '../ensemble/ensemble-server.js'
-import type { Packet, Txn } from '../broadcast/broadcast-types.js'
+import type { Packet, Send, Txn } from '../broadcast/broadcast-types.js'
+import { isOfSpec } from '../ensemble/added-to-servers.js'
+import { type AddedEvents, type ClientSync, type Role, sentBy } from './added-events.js'
 import {
   type Answer,
   type AnswersContext,
@@ -31,7 +33,10 @@ export type AnsweringEvent =
 /** What the world learns: a client gets an answer, or all clients of a server lose their connections. */
 export type ToClients = ({ readonly type: 'answered' } & Answer) | { readonly type: 'gone' }
 
-export type AnsweringMachines = Machines & { readonly answers: Stepper<AnswersContext, AnswersEvent> }
+export type AnsweringMachines = Machines & {
+  readonly answers: Stepper<AnswersContext, AnswersEvent>
+  readonly added?: AddedEvents
+}
 
 /** A server's step in the ensemble's network. */
 export interface ServerStep {
@@ -84,16 +89,31 @@ export function stepAnswering(
 ): AnsweringStep | null {
   if (event.type === 'ANSWER') return answered(parts, local, event.client)
   if (event.type === 'ASK') return asked(parts, local, event)
-  const taken = parts.stepServer(local.server, event)
+  const taken = parts.stepServer(local.server, event) ?? passedByRole(parts, local, event)
   if (taken === null) return null
   // ENSEMBLE-55: a process that ends closes all connections.
   if (taken.local.life === 'down')
     return { ...taken, local: withoutClients(parts, taken.local), notes: [...taken.notes, { type: 'gone' }] }
-  return followedBy(parts, local, taken, consequences(local.server, event, taken.local))
+  return followedBy(parts, local, taken, [
+    ...consequences(local.server, event, taken.local),
+    ...(isForAnswers(parts, event) ? [event as AnswersEvent] : []),
+  ])
+}
+
+/** Whether an event is the arrival of a packet for which a variant has given `answers` a transition. */
+const isForAnswers = ({ machines }: Parts, event: { readonly type: string }): boolean =>
+  'from' in event && machines.added?.answers.includes(event.type) === true
+
+/** A new packet needs no transition in the role's machine if `answers` takes it. */
+function passedByRole(parts: Parts, local: AnsweringServer, event: Event): ServerStep | null {
+  const { server, answering, clients } = local
+  if (!isForAnswers(parts, event) || isOfSpec(event as Packet)) return null
+  const taken = parts.machines.answers.step(answering, clients, withRole(server, event as AnswersEvent))
+  return taken === null ? null : unchanged(server)
 }
 
 function answered(parts: Parts, local: AnsweringServer, client: number): AnsweringStep | null {
-  const event = { type: 'ANSWER', client, tree: treeOf(local.server) } as const
+  const event = withRole(local.server, { type: 'ANSWER', client, tree: treeOf(local.server) })
   if (!parts.machines.answers.can(local.answering, local.clients, event)) return null
   return followedBy(parts, local, unchanged(local.server), [event])
 }
@@ -110,15 +130,25 @@ function asked(
   const { server, answering, clients } = local
   if (!isServing(server) || answering === 'away') return null
   const event = { ...request, leader: leaderOf(server), proposed: lastProposed(server), tree: treeOf(server) }
-  const canTake = parts.machines.answers.can(answering, clients, event)
-  const taken =
-    request.kind === 'write'
-      ? parts.stepServer(server, { type: 'CLIENT', request: request.request })
-      : unchanged(server)
+  const canTake = parts.machines.answers.can(answering, clients, withRole(server, event))
+  const taken = askRole(parts, server, request)
   if (canTake && taken !== null)
-    return followedBy(parts, local, taken, [event, ...written(server, taken.local)])
+    return followedBy(parts, local, taken, [
+      event,
+      ...written(server, taken.local),
+      ...left(server, taken.local),
+    ])
   const isBusy = clients.waiting.length > 0 || isBehind(server)
   return isBusy ? null : followedBy(parts, local, unchanged(server), canTake ? [event] : [])
+}
+
+function askRole(parts: Parts, server: Server, { kind, request }: Asked): ServerStep | null {
+  if (kind === 'write') return parts.stepServer(server, { type: 'CLIENT', request })
+  const sync: ClientSync = { type: 'CLIENT_SYNC', request }
+  const added = parts.machines.added?.[server.life === 'leading' ? 'leader' : 'follower'] ?? []
+  if (kind === 'read' || !added.includes(sync.type)) return unchanged(server)
+  // Machines accept any event; only the types list them all.
+  return parts.stepServer(server, sync as unknown as Event) ?? unchanged(server)
 }
 
 const unchanged = (server: Server): ServerStep => ({
@@ -131,7 +161,7 @@ const unchanged = (server: Server): ServerStep => ({
 
 /** What a step of the server's other machines means for its clients. */
 function consequences(before: Server, event: Event, after: Server): readonly AnswersEvent[] {
-  if (!isServing(after)) return isServing(before) ? [{ type: 'LEFT' }] : []
+  if (!isServing(after)) return left(before, after)
   if (!isServing(before)) return [begins(after)]
   return [
     ...written(before, after),
@@ -139,6 +169,9 @@ function consequences(before: Server, event: Event, after: Server): readonly Ans
     ...(event.type === 'CLOSED' ? [event] : []),
   ]
 }
+
+const left = (before: Server, after: Server): readonly AnswersEvent[] =>
+  isServing(before) && !isServing(after) ? [{ type: 'LEFT' }] : []
 
 /** The writes that have reached a stage in a step. */
 function written(before: Server, after: Server): readonly AnswersEvent[] {
@@ -167,15 +200,21 @@ function followedBy(
   taken: ServerStep,
   events: readonly AnswersEvent[],
 ): AnsweringStep {
-  const told = tell(parts, { ...before, server: taken.local }, events)
+  const from = taken.local.peer.sid
+  // A role reports to `answers` by a packet to its own server.
+  const own = taken.sends.filter(
+    ({ to, message }) => to === from - 1 && parts.machines.added?.answers.includes(message.type) === true,
+  )
+  const reports = own.map(({ message }) => ({ ...message, from }) as AnswersEvent)
+  const told = tell(parts, { ...before, server: taken.local }, [...events, ...reports])
   const connected = parts.connections(taken.local)
-  const syncs = told.syncsTo.filter((sid) => connected.includes(sid - 1))
+  const sent = told.sends.filter(({ to }) => connected.includes(to - 1))
   return {
     ...taken,
     local: told.local,
     sends: [
-      ...taken.sends,
-      ...syncs.map((sid) => ({ to: sid - 1, lane: 0, message: { type: 'SYNC' as const } })),
+      ...taken.sends.filter((each) => !own.includes(each)),
+      ...sent.map(({ to, packet }) => ({ to: to - 1, lane: 0, message: packet })),
     ],
     notes: [
       ...taken.notes,
@@ -189,7 +228,7 @@ function followedBy(
 interface Told {
   readonly local: AnsweringServer
   readonly answers: readonly Answer[]
-  readonly syncsTo: readonly Sid[]
+  readonly sends: readonly Send[]
   readonly rules: readonly string[]
 }
 
@@ -198,22 +237,39 @@ function tell({ machines }: Parts, local: AnsweringServer, events: readonly Answ
   return events.reduce<Told>(
     (told, event) => {
       const { answering, clients } = told.local
-      const taken = machines.answers.step(answering, clients, event)
+      const taken = machines.answers.step(answering, clients, withRole(local.server, event))
       if (taken === null) return told
-      const { answers, syncsTo } = taken.context
+      const { sends = [], ...context } = taken.context
+      for (const sent of sends) refuseUnconnected(local.server, sent)
       return {
         local: {
           ...told.local,
           answering: taken.value,
-          clients: { ...taken.context, answers: [], syncsTo: [] },
+          clients: { ...context, answers: [], syncsTo: [] },
         },
-        answers: [...told.answers, ...answers],
-        syncsTo: [...told.syncsTo, ...syncsTo],
+        answers: [...told.answers, ...context.answers],
+        sends: [...told.sends, ...sentBy(taken.context)],
         rules: [...told.rules, ...taken.transition.rules],
       }
     },
-    { local, answers: [], syncsTo: [], rules: [] },
+    { local, answers: [], sends: [], rules: [] },
   )
+}
+
+/** A packet for which there can be no connection would be lost silently. */
+function refuseUnconnected(server: Server, { to, packet }: Send): void {
+  const { sid } = server.peer
+  if (to === sid || (server.life === 'following' && to !== server.peer.leader))
+    throw new Error(
+      `machine answers: server ${sid} can't send ${packet.type} to server ${to}; its packets travel only between a leader and a learner. Send others from the machine follower or leader`,
+    )
+}
+
+function withRole(server: Server, event: AnswersEvent): AnswersEvent & { readonly role: Role } {
+  const all = server.life === 'leading' ? server.peer.learners : []
+  const learners = all.filter(({ stage }) => stage === 'uptodate').map(({ sid }) => sid)
+  const { ensemble } = server.peer
+  return { ...event, role: { ensemble, leader: leaderOf(server), learners, proposed: lastProposed(server) } }
 }
 
 /** The last transaction that a server has applied. */

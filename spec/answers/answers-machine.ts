@@ -3,6 +3,7 @@
  * The machines of `broadcast` propose, forward and commit writes; this one learns from them what its server has applied.
  */
 import { setup } from 'xstate'
+import type { Send } from '../broadcast/broadcast-types.js'
 import type { Sid, Zxid } from '../broadcast/zxid.js'
 import { named } from '../notation/named.js'
 
@@ -44,6 +45,8 @@ export interface AnswersContext {
   /** Effects of a step: answers, and the servers that get a SYNC. Emptied before each step. */
   readonly answers: readonly Answer[]
   readonly syncsTo: readonly Sid[]
+  /** The packets that a variant sends in a step, before those SYNCs (`added-events.ts`). */
+  readonly sends?: readonly Send[]
 }
 
 /** How far a write has come on one server: its leader has proposed it, it is on this server's disk, or in its tree. */

@@ -3,6 +3,7 @@ import { ensembleNetwork, type EnsembleSetup, type Seen } from '../ensemble/ense
 import type { Server } from '../ensemble/ensemble-server.js'
 import { type PossibleSteps, type View, viewOf, type World } from '../ensemble/ensemble-world.js'
 import { ofTheirServers } from '../ensemble/server-invariants.js'
+import { addedFields, showFields } from '../notation/added-fields.js'
 import { serverName } from '../quorum/server-name.js'
 import {
   type AnsweringEvent,
@@ -14,6 +15,7 @@ import {
   type ToClients,
   withClients,
 } from './answering-server.js'
+import { newAnswers } from './answers-machine.js'
 import {
   type AnswersStep,
   type AnswersWorld,
@@ -28,6 +30,8 @@ import {
 
 export interface AnswersSetup extends Pick<EnsembleSetup, 'servers' | 'observers' | 'quorums'> {
   readonly clients: number
+  /** See {@link AnswersWorld.recordsMissed}. */
+  readonly recordsMissed?: boolean
 }
 
 /** An ensemble in which one server leads and all others follow it. */
@@ -39,7 +43,7 @@ interface AtRest {
 /** @param start brings the ensemble to rest */
 export function answersNetwork(
   machines: AnsweringMachines,
-  { clients, ...setup }: AnswersSetup,
+  { clients, recordsMissed = false, ...setup }: AnswersSetup,
   start: (network: ReturnType<typeof ensembleNetwork>) => AtRest,
 ) {
   const network = ensembleNetwork(machines, { ...setup, history: 0, snap: false, anyTie: true })
@@ -66,7 +70,11 @@ export function answersNetwork(
 
     initial() {
       const { locals, world } = start(network)
-      const known: AnswersWorld = { ...world, clients: newClients(clients) }
+      const known: AnswersWorld = {
+        ...world,
+        clients: newClients(clients),
+        ...(recordsMissed ? { recordsMissed } : {}),
+      }
       return { locals: locals.map((server, process) => withClients(parts[process]!, server)), world: known }
     },
 
@@ -132,6 +140,7 @@ export function answersNetwork(
       ...(known.syncs.length === 0
         ? {}
         : { 'syncs that wait': known.syncs.map(({ from }) => serverName(from, ensemble)) }),
+      ...showFields(addedFields(known, Object.keys(newAnswers(known.sid)))),
     }),
     showWorld: (world: AnswersWorld) => ({ ...network.showWorld(world), ...showClients(world) }),
   }

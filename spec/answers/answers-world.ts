@@ -15,6 +15,8 @@ export interface Client {
   readonly waiting: readonly Unanswered[]
   /** The newest write that it knows of. */
   readonly seen: Zxid
+  /** A write that was committed before the client sent a `sync`, and that its server lacked when it answered. */
+  readonly missed?: Zxid
 }
 
 interface Unanswered {
@@ -22,12 +24,16 @@ interface Unanswered {
   readonly kind: Kind
   /** For a `sync`: the newest write that was committed when it was sent. */
   readonly committed: Zxid
+  /** For a `sync` under a deposed leader: the newest write that a later leader had committed. */
+  readonly newer?: Zxid
 }
 
 const lost = -1
 
 export interface AnswersWorld extends World {
   readonly clients: readonly Client[]
+  /** Whether clients record `missed` under a deposed leader. It adds states, and SERVICE-33 doesn't need it. */
+  readonly recordsMissed?: true
 }
 
 export type AskAction = {
@@ -72,7 +78,14 @@ function askFor(world: AnswersWorld, action: AskAction, epoch: number, ensemble:
   const request = world.requests + 1
   // SERVICE-33: a leader doesn't know of its successors' writes.
   const committed = world.committed.findLast(({ zxid }) => epochOf(zxid) <= epoch)?.zxid ?? 0
-  const sent: Unanswered = { request, kind, committed: kind === 'sync' ? committed : 0 }
+  const newer = world.committed.at(-1)?.zxid ?? 0
+  const mayMiss = world.recordsMissed === true && kind === 'sync' && newer > committed
+  const sent: Unanswered = {
+    request,
+    kind,
+    committed: kind === 'sync' ? committed : 0,
+    ...(mayMiss ? { newer } : {}),
+  }
   const after = kind === 'write' ? ask(world, client) : { ...world, requests: request }
   return {
     ...none,
@@ -116,8 +129,14 @@ export function learnOfClients(world: AnswersWorld, server: Sid, said: ToClients
       ...known,
       waiting: known.waiting.slice(1),
       seen: Math.max(known.seen, said.tree, zxid),
+      ...findMissed(known, said),
     })),
   }
+}
+
+function findMissed({ waiting: [next] }: Client, { tree }: Answer): Pick<Client, 'missed'> {
+  const due = next?.newer ?? next?.committed ?? 0
+  return tree < due ? { missed: due } : {}
 }
 
 /** The promise that an answer breaks. */

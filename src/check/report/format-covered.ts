@@ -22,6 +22,26 @@ export function formatCovered({ transitions, exercised }: Covered): readonly str
   ]
 }
 
+const serverMachines = ['server', 'leader', 'follower', 'answers']
+
+/** Real servers send these packets because of timers and sessions, which the models of ensembles lack. */
+const neverSent = ['PING', 'REVALIDATE']
+
+/** Names the events that a variant may have waited for in vain, because no model causes them. */
+export function formatMissingEvents({ transitions }: Covered): string | undefined {
+  const ofServers = transitions.filter(
+    ({ machine, event }) => serverMachines.includes(machine) && /^\w/.test(event),
+  )
+  const changed = ofServers.filter(({ change }) => change === 'new' || change === 'changed')
+  const missing = [...new Set(changed.map(({ event }) => event))].filter((event) =>
+    ofServers
+      .filter((each) => each.event === event)
+      .every(({ taken, change }) => taken === 0 && (change === 'new' || neverSent.includes(event))),
+  )
+  if (missing.length === 0) return undefined
+  return `no server took ${missing.join(' or ')}. The model has no timer for a periodic PING or a new event, and sends no REVALIDATE. If the variant waits for one, this limit may cause the violation: send the packet in the step that needs it`
+}
+
 function formatChange(transition: TransitionCount): string {
   const { change, taken, differs } = transition
   const times = taken === 0 ? 'never taken' : taken === 1 ? 'taken once' : `taken ${amount(taken)} times`

@@ -3,7 +3,7 @@ import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { CheckResult, ClusterEffort } from '../engine/check-result.js'
 import type { Verdict } from '../engine/verdict.js'
 import { formatRequest } from './format-counterexample.js'
-import { formatCovered } from './format-covered.js'
+import { formatCovered, formatMissingEvents } from './format-covered.js'
 import {
   cornerTable,
   formatAhead,
@@ -103,6 +103,7 @@ export function summaryRows(
   const corners = alignColumns(cornerTable(ahead?.corners ?? [], request)).join('\n')
   const repeat = ahead?.repeat
   const isOwn = repeat === undefined
+  const isStuck = result.violations.some(({ violation }) => violation.kind === 'goal')
   const rows: readonly (readonly [name: string, value: string | false | undefined])[] = [
     ['repeat', !isOwn && `add ${repeat} to the command`],
     ['states', `${amount(generated)} generated${counted}`],
@@ -124,6 +125,7 @@ export function summaryRows(
     ...((isOwn ? formatCovered(result.covered) : undefined) ?? []).map(
       (line, at) => [at === 0 ? 'transitions' : '', line] as const,
     ),
+    ['limit', isOwn && isStuck && formatMissingEvents(result.covered)],
     ['quorums', halfQuorums && formatHalfQuorums(halfQuorums)],
     ['spec', inSpec.length > 0 && formatInSpec(inSpec)],
     ['skipped', replaced.length > 0 && `${replaced.join(', ')}: replaced by the variant`],

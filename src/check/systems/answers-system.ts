@@ -1,6 +1,9 @@
 /** The model `answers`: an ensemble at rest whose clients ask, with compiled machines. */
+import type { AnyStateMachine } from 'xstate'
 import type { Packet } from '../../../spec/broadcast/broadcast-types.js'
 import { mayLead } from '../../../spec/broadcast/ensemble-quorums.js'
+import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
+import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
 import type { AnsweringEvent, AnsweringServer, ToClients } from '../../../spec/answers/answering-server.js'
 import { answersMachine } from '../../../spec/answers/answers-machine.js'
 import { answersNetwork } from '../../../spec/answers/answers-network.js'
@@ -8,9 +11,10 @@ import { type AnswersStep, type AnswersWorld, areAnswered } from '../../../spec/
 import { isServing } from '../../../spec/ensemble/ensemble-invariants.js'
 import type { Seen } from '../../../spec/ensemble/ensemble-network.js'
 import type { View } from '../../../spec/ensemble/ensemble-world.js'
-import type { Variant } from '../../../spec/variants/variant.js'
+import { varied, type Variant } from '../../../spec/variants/variant.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
+import { transitionsOf } from '../coverage/transitions-of.js'
 import type { Network } from '../model/network.js'
 import { type Budgeted, withinBudget } from './budget.js'
 import { type Cost, costOf, excuseWithoutElections, budgetOf } from './ensemble-bounds.js'
@@ -43,8 +47,15 @@ export function answers(given: Partial<AnswersBounds> = {}, variant?: Variant): 
   const machines = {
     ...machinesOf(variant, coverage),
     answers: coveredMachine(answersMachine, variant, coverage),
+    added: {
+      answers: addedEvents(answersMachine, variant),
+      leader: addedEvents(leaderMachine, variant),
+      follower: addedEvents(followerMachine, variant),
+    },
   }
-  const setup = { servers, observers, clients, ...variedQuorums(variant, bounds, coverage) }
+  const own = [...(variant?.invariants ?? []), ...(variant?.goals ?? [])]
+  const recordsMissed = own.some(({ model }) => model === 'answers')
+  const setup = { servers, observers, clients, recordsMissed, ...variedQuorums(variant, bounds, coverage) }
   const network = answersNetwork(machines, setup, (ensemble) => {
     const { participants } = ensemble.ensemble
     const leader = participants.find((sid) => mayLead(ensemble.ensemble, sid)) ?? 1
@@ -69,6 +80,13 @@ export function answers(given: Partial<AnswersBounds> = {}, variant?: Variant): 
     },
     stages: { ...ensembleStages, ask: 'story', ANSWER: 'story' },
   }
+}
+
+/** The events that a variant's machine names, and the spec's doesn't. */
+function addedEvents(machine: AnyStateMachine, variant: Variant | undefined): readonly string[] {
+  const eventsOf = (each: AnyStateMachine) => new Set(transitionsOf(each).map(({ event }) => event))
+  const known = eventsOf(machine)
+  return [...eventsOf(varied(machine, variant))].filter((event) => !known.has(event))
 }
 
 /** Whether all requests that the bounds allow were answered, a write among them. */
