@@ -52,9 +52,11 @@ const cases: readonly CrashCase[] = [
   {
     rules: 'SERVICE-70, SERVICE-21, FILES-12',
     title: 'a crash loses no answered write while the server begins new logs, takes snapshots and purges',
-    after: [40, 60, 90],
+    // A crash tests only the last change of logs, and a write meets that by chance.
+    after: [40, 20, 60, 30, 90, 50],
     settings: [...rolling, ...purging],
     needsSnapshot: true,
+    isSteady: true,
     writes: (client, nth) => {
       const [path, data] = [`/${client}/${nth}`, `${client}${nth}`]
       return [`create ${path} data=${data}`, `multi create ${path}/one; create ${path}/two`]

@@ -10,6 +10,8 @@ export interface Crashes {
   readonly after: readonly number[]
   /** Of an ensemble all servers but one are killed, and no quorum is left; else one is killed. */
   readonly leavesOne?: boolean
+  /** Whether writes trickle in. Bursts fall into step with a group commit, and then none arrives during a sync of the log. */
+  readonly isSteady?: boolean
   /** Additional lines of zoo.cfg during the writes. */
   readonly settings?: readonly string[]
   /** Whether a crash waits for a snapshot of the writes before it, so that the next start has to use one. */

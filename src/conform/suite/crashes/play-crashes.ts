@@ -36,7 +36,7 @@ export class CrashPlay {
     private readonly options: PlayOptions,
   ) {
     this.comparison = new OutputComparison(spec, [], options.isEnsemble)
-    this.writers = new Writers(crashes.writes, options)
+    this.writers = new Writers(crashes, options)
   }
 
   async play(): Promise<Played> {

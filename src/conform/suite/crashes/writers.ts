@@ -16,6 +16,11 @@ const burst = 8
 const mostWrites = 300
 /** The pause between two bursts while a command kills a server, in milliseconds. */
 const burstPause = 10
+/**
+ * A steady client pauses for a millisecond after each list of writes, and leaves a window of them unanswered. While the crash
+ * waits for a snapshot, it rests after as many writes as a burst has, so that its writes outlast a slow one.
+ */
+const steady = { pause: 1, rest: 100, window: 48 }
 /** How long a server that has lost its quorum is watched, in milliseconds. */
 const noQuorumTime = 3000
 
@@ -26,7 +31,7 @@ export class Writers {
   private readonly counts = new Map<string, number>()
 
   constructor(
-    private readonly writes: Crashes['writes'],
+    private readonly crashes: Pick<Crashes, 'writes' | 'isSteady'>,
     private readonly options: Pick<PlayOptions, 'root' | 'patience' | 'areServing'>,
   ) {}
 
@@ -39,6 +44,7 @@ export class Writers {
     after: number,
     kill: () => Promise<void>,
   ): Promise<readonly (readonly Written[])[]> {
+    const { isSteady = false } = this.crashes
     let replies = 0
     let isKilling = false
     let isDone = false
@@ -50,11 +56,12 @@ export class Writers {
     const writing = clients.map(async (from) => {
       const sent: Sent[] = []
       while (!from.client.isClosed && !isDone && sent.length < mostWrites) {
-        const next = this.send(from)
+        const next = this.send(from, isSteady ? 1 : burst)
         for (const { reply } of next) void reply.then(heard)
         sent.push(...next)
-        await next[burst / 2]!.reply
-        if (isKilling) await sleep(burstPause)
+        await (isSteady ? sent.at(-steady.window) : next[burst / 2])?.reply
+        if (isSteady) await sleep(isKilling && sent.length % burst < next.length ? steady.rest : steady.pause)
+        else if (isKilling) await sleep(burstPause)
       }
       return sent
     })
@@ -92,12 +99,12 @@ export class Writers {
     return late
   }
 
-  private send(from: CaseClient): readonly Sent[] {
+  private send(from: CaseClient, least = burst): readonly Sent[] {
     const texts: string[] = []
-    while (texts.length < burst) {
+    while (texts.length < least) {
       const nth = (this.counts.get(from.name) ?? 0) + 1
       this.counts.set(from.name, nth)
-      texts.push(...this.writes(from.name, nth))
+      texts.push(...this.crashes.writes(from.name, nth))
     }
     const { root } = this.options
     return texts.map((text) => ({ from, text, ...from.send(placedRequest(parseRequest(text), root)) }))
