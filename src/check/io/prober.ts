@@ -5,6 +5,7 @@ import { type Bounds, flagsBeyond, isIncluded } from '../larger-bounds/raise-bou
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import { InputError } from '../model/input-error.js'
 import type { ModelOption } from '../model/model-options.js'
+import { replay } from '../replay/replay-counterexample.js'
 import type { Engine } from './engine.js'
 
 /** What was seen at some bounds. */
@@ -95,7 +96,7 @@ export class Prober {
     const shows = (probe: Probe) => probe.broken !== null && isError(probe) === isError(found)
     const byStates = async (probe: Probe) => {
       if (probe.walks === 0 || Number(probe.bounds['servers'] ?? 0) > mostServers) return probe
-      const explored = await this.explore(probe.bounds, { states: quickStates })
+      const explored = await this.explore(await this.boundsOfPath(probe), { states: quickStates })
       return shows(explored) ? explored : probe
     }
     const start = await byStates(found)
@@ -111,6 +112,23 @@ export class Prober {
   /** The flags that repeat a violation, when they are added to the command. */
   flagsFor({ broken, walks, guided }: Probe): string {
     return `${flagsBeyond(broken!.request.bounds, this.request.bounds)}${walks > 0 ? ' --walk' : ''}${guided ? ' --guided' : ''}`
+  }
+
+  /** The lowest bounds, down to the variant's own, in which a violation's path can be taken. */
+  private async boundsOfPath({ bounds, broken }: Probe): Promise<Bounds> {
+    if (broken === null || broken.violation.kind !== 'invariant') return bounds
+    const fits = async (lower: Bounds) => {
+      const walk = await this.on.replayable({ ...this.request, bounds: this.withoutReductions(lower) })
+      return replay(broken, walk, false).violation?.rule === broken.violation.rule
+    }
+    let least = bounds
+    for (const [name, own] of Object.entries(this.request.bounds).filter(([name]) => name !== 'servers'))
+      for (const value of valuesBefore(own, least[name]!)) {
+        if (!(await fits({ ...least, [name]: value }))) continue
+        least = { ...least, [name]: value }
+        break
+      }
+    return least
   }
 
   /** Moves the bounds as near to the variant's own as the same kind of probe still shows it. Lowering comes first: it makes the rest cheap. */

@@ -62,3 +62,19 @@ test('walks prefer and avoid each kind of fault by itself', async (t) => {
   space.expand(() => {})
   t.true(space.kinds.includes('crash') && space.kinds.includes('cut'), space.kinds.join())
 })
+
+test('a guided walk finds violations and deadlocks, and its seed repeats it', async (t) => {
+  const guided = { ...options, guided: true }
+  const bounds = { processes: 3, messages: 4, crashes: 2, cuts: 2, opens: 3, forbidden: 6 }
+  const { violations } = await walk(networkSpace(links(bounds)), guided)
+  t.is(violations[0]?.counterexample.violation.rule, 'LINKS-2')
+  t.deepEqual((await walk(networkSpace(links(bounds)), guided)).violations, violations)
+  const starving = await walk(modelSpace(philosophers(4, false)), guided)
+  t.is(starving.violations[0]?.counterexample.violation.kind, 'deadlock')
+})
+
+test('a guided walk expands no state twice', async (t) => {
+  const walked = await walk(modelSpace(philosophers(4, true)), { ...options, guided: true })
+  const explored = await check(modelSpace(philosophers(4, true)), { request: options.request })
+  t.like(walked, { verdict: 'found nothing', generated: explored.generated })
+})

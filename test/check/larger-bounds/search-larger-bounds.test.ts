@@ -1,4 +1,5 @@
 /** The search beyond the bounds of a variant that holds: its order, and its limits. */
+import { isDeepStrictEqual } from 'node:util'
 import test from 'ava'
 import type { Covered } from '../../../src/check/coverage/coverage.js'
 import { boundsToWalk, byDemand } from '../../../src/check/larger-bounds/demanded-bounds.js'
@@ -77,23 +78,37 @@ async function search(differsAt: (bounds: Bounds) => boolean, workers = 1) {
   return { asked, ...(await searchBeyond(on, run, workers, never)) }
 }
 
-test('corners in which the variant differs are explored first', async (t) => {
+const isCorner = (bounds: Bounds) =>
+  cornersAround(usual, ensemble).some((corner) => isDeepStrictEqual(corner.bounds, bounds))
+
+test('only corners in which the variant differs are explored', async (t) => {
   const { asked, ahead } = await search(({ transactions }) => Number(transactions) > 5)
-  t.like(asked[0]?.bounds, { servers: 2, transactions: 9 })
+  t.deepEqual(
+    asked.filter(({ bounds }) => isCorner(bounds)).map(({ bounds }) => bounds['transactions']),
+    [9],
+  )
   t.like(ahead.corners[0], { differs: true, complete: false, walks: 600 })
-  t.false(ahead.corners.at(-1)?.differs)
+  t.like(ahead.corners.at(-1), { differs: false, states: 0, walks: 100, guidedSteps: 0 })
 })
 
-test("among those, corners with the variant's number of servers come first", async (t) => {
+test('a variant that differs nowhere gets every small corner, and long guided walks', async (t) => {
+  const { asked, ahead } = await search(() => false)
+  const small = cornersAround(usual, ensemble).filter(({ isSmall }) => isSmall)
+  t.is(asked.filter(({ bounds }) => isCorner(bounds)).length, small.length)
+  t.is(ahead.corners.filter(({ guidedSteps }) => guidedSteps === 200_000).length, 2)
+})
+
+test("the next bounds are explored first, then corners with the variant's number of servers", async (t) => {
   const { asked } = await search(() => true)
-  t.is(asked[0]?.bounds['servers'], usual['servers'])
+  t.deepEqual(asked[0]?.bounds, { ...usual, crashes: 2 })
+  t.is(asked.find(({ bounds }) => isCorner(bounds))?.bounds['servers'], usual['servers'])
 })
 
 test('limits count states, so that a busy machine and more workers reach the same verdict', async (t) => {
   const alone = await search(() => true)
   t.true(alone.asked.every(({ states, workers }) => states! <= 100_000 && workers === 1))
   t.deepEqual(
-    alone.asked.slice(-3).map(({ states }) => states),
+    alone.asked.slice(0, 3).map(({ states }) => states),
     [25_000, 12_500, 6250],
   )
   t.deepEqual(await search(() => true, 2), alone)
