@@ -1,5 +1,6 @@
 /** The form of an abstract protocol with its proof, and of a variant's changes to it. */
 import type { Assignment, Formula, Sort, Term } from './logic.js'
+import { checkEffects, checkFormula, type Vocabulary } from './well-formed.js'
 
 /** An axiom, a lemma or a guarantee. */
 export interface Statement {
@@ -55,21 +56,53 @@ export interface ProtocolChange {
   readonly lemmas?: ByName<Statement | null>
 }
 
-/** Throws an Error for a key or a name that the protocol lacks. */
+/** Throws an Error that names a malformed part of the change (PROOF-60). */
 export function changedProtocol(protocol: Protocol, change: ProtocolChange = {}): Protocol {
+  const { relations } = protocol
   refuseOthers(change, ['axioms', 'steps', 'lemmas'], 'key')
-  refuseOthers(change.steps ?? {}, Object.keys(protocol.steps), 'step')
+  if (change.steps !== undefined) refuseOthers(change.steps, Object.keys(protocol.steps), 'step')
   const steps = Object.entries(protocol.steps).map(([name, step]): [string, Step] => {
-    const changed = change.steps?.[name] ?? {}
+    const changed = change.steps?.[name]
+    if (changed === undefined) return [name, step]
+    if (changed === null)
+      throw new Error(`proof: the step ${name} can't be removed; change its guards or effects`)
     refuseOthers(changed, ['guards', 'effects'], `key of the step ${name}`)
-    const guards = merged(step.guards, changed.guards, `guard of the step ${name}`)
-    return [name, { ...step, guards, effects: changed.effects ?? step.effects }]
+    const vocabulary = { relations, terms: step.parameters }
+    const guards = merged(step.guards, changed.guards, `guard of the step ${name}`, vocabulary)
+    const { effects = step.effects } = changed
+    checkPart(`effects of the step ${name}`, () => checkEffects(effects, vocabulary))
+    return [name, { ...step, guards, effects }]
   })
   return {
     ...protocol,
-    axioms: merged(protocol.axioms, change.axioms, 'axiom'),
+    axioms: merged(protocol.axioms, change.axioms, 'axiom', { relations, terms: [] }),
     steps: Object.fromEntries(steps),
-    lemmas: merged(protocol.lemmas, change.lemmas, 'lemma'),
+    lemmas: merged(protocol.lemmas, change.lemmas, 'lemma', { relations, terms: [] }),
+  }
+}
+
+/** PROOF-68: phrases such as `removes the guard copy.isNew`. */
+export function listChanges(from: Protocol, to: Protocol): readonly string[] {
+  const compare = (what: string, old: ByName<object>, now: ByName<object>) =>
+    Object.keys({ ...old, ...now })
+      .filter((name) => old[name] !== now[name])
+      .map((name) => `${name in old ? (name in now ? 'replaces' : 'removes') : 'adds'} the ${what}${name}`)
+  const effectsOf = ({ effects }: Step) => Object.fromEntries(effects.map((each) => [each.relation, each]))
+  return [
+    ...compare('axiom ', from.axioms, to.axioms),
+    ...Object.entries(from.steps).flatMap(([name, step]) => [
+      ...compare(`guard ${name}.`, step.guards, to.steps[name]!.guards),
+      ...compare(`effect of ${name} on `, effectsOf(step), effectsOf(to.steps[name]!)),
+    ]),
+    ...compare('lemma ', from.lemmas, to.lemmas),
+  ]
+}
+
+function checkPart(part: string, check: () => void): void {
+  try {
+    check()
+  } catch (error) {
+    throw new Error(`proof: the ${part}: ${(error as Error).message}`, { cause: error })
   }
 }
 
@@ -77,7 +110,10 @@ function merged<Value extends Guard | Statement>(
   known: ByName<Value>,
   change: ByName<Value | null> = {},
   what: string,
+  vocabulary: Vocabulary,
 ): ByName<Value> {
+  if (typeof change !== 'object' || change === null)
+    throw new Error(`proof: expected an object that names each changed ${what}`)
   const made = { ...known }
   for (const [name, value] of Object.entries(change)) {
     if (value === null) {
@@ -87,9 +123,12 @@ function merged<Value extends Guard | Statement>(
       throw new Error(
         `proof: the name of the ${what} ${JSON.stringify(name)} may have only letters and digits`,
       )
-    } else if (typeof value.says !== 'string' || typeof value.holds?.is !== 'string') {
+    } else if (typeof value?.says !== 'string' || typeof value.holds?.is !== 'string') {
       throw new Error(`proof: the ${what} ${name} needs a sentence in says, and a formula in holds`)
-    } else made[name] = value
+    } else {
+      checkPart(`formula of ${name} (${what})`, () => checkFormula(value.holds, vocabulary))
+      made[name] = value
+    }
   }
   return made
 }

@@ -5,40 +5,17 @@
 import { epochOf, formatZxid, type Sid, type Zxid } from '../broadcast/zxid.js'
 import { subsets } from '../notation/subsets.js'
 import { isQuorum, type Decision, type QuorumSystem } from '../quorum/quorum.js'
+import { auditStart, auditStep, elementsInUse, isInQuorum, isRecorded } from './audit.js'
 import { after, type Arguments, factsOf, holds, lackedGuard, type State, type Universe } from './evaluate.js'
-import type { Protocol } from './protocol.js'
+import { Departure, type Observed } from './observed.js'
+import { listChanges, type Protocol } from './protocol.js'
+import { zab } from './zab-lemmas.js'
 
-/** What the mapping sees of a server. Lists are ascending. */
-export interface Observed {
-  readonly acceptedEpoch: number
-  readonly currentEpoch: number
-  /** Snapshot and log. */
-  readonly disk: readonly Zxid[]
-  /** The server that it follows; itself if it leads, and 0 without a role. */
-  readonly leader: Sid
-  /** The epoch that it leads, if it has ended discovery; else 0. */
-  readonly leads: number
-  /** What it has proposed in this step. */
-  readonly proposed: readonly Zxid[]
-  /** What it has committed in this step. */
-  readonly committed: readonly Zxid[]
-  /** The writes that its clients can read; null if it doesn't serve. */
-  readonly served: readonly Zxid[] | null
-}
-
-/** A step of a server that the abstract protocol doesn't have. */
-export class Departure {
-  constructor(
-    /** What happens, and the condition that it lacks. */
-    readonly found: string,
-    /** The name of the lemma that needs the condition; none for an axiom. */
-    readonly lemma?: string,
-  ) {}
-}
+export { Departure, type Observed }
 
 /** The mapping for one ensemble. */
 export interface Refinement {
-  /** A departure if the quorums don't meet an axiom. */
+  /** A departure if the quorums don't meet an axiom, or if a changed protocol is refused. */
   readonly initial: State | Departure
   /** The abstract state after a step of a server. */
   follow(state: State, sid: Sid, seen: Observed): State | Departure
@@ -54,36 +31,50 @@ export function refinementOf(
     EpochQuorum: smallestQuorums(servers, systems.epoch),
     WriteQuorum: smallestQuorums(servers, systems.write),
   }
-  const universeOf = (state: State, epoch: number, proposed: readonly Zxid[]): Universe => {
-    const last = Math.max(epoch, ...servers.map((sid) => factsOf(state, 'accepted', sid).length))
-    const zxids = factsOf(state, 'started').flatMap((each) => factsOf(state, 'history', each))
-    return {
-      elements: {
-        Server: servers,
-        Epoch: Array.from({ length: last }, (_, at) => at + 1),
-        Zxid: [...new Set([...zxids, ...proposed])].sort((a, b) => a - b),
-        EpochQuorum: [...quorums.EpochQuorum.keys()],
-        WriteQuorum: [...quorums.WriteQuorum.keys()],
-      },
-      isMember: (sid, sort, quorum) => quorums[sort as keyof typeof quorums][quorum]!.includes(sid),
-      epochOf,
-    }
-  }
-  const unmet = Object.values(protocol.axioms).find((axiom) => !holds(axiom.holds, universeOf({}, 0, []), {}))
+  const isChanged = listChanges(zab, protocol).length > 0
+  const universeOf = (state: State, seen?: Observed): Universe => ({
+    elements: {
+      Server: servers,
+      ...(isChanged ? elementsInUse(protocol, state, seen) : elementsOfZab(servers, state, seen)),
+      EpochQuorum: [...quorums.EpochQuorum.keys()],
+      WriteQuorum: [...quorums.WriteQuorum.keys()],
+    },
+    isMember: (sid, sort, quorum) => quorums[sort as keyof typeof quorums][quorum]!.includes(sid),
+    epochOf,
+  })
+  const empty = universeOf({})
   return {
-    initial:
-      unmet === undefined
-        ? {}
-        : new Departure(`the proof assumes that ${unmet.says} (${unmet.rule}), and these quorums don't`),
+    initial: (isChanged ? auditStart(protocol, empty) : undefined) ?? unmetAxiom(protocol, empty) ?? {},
     follow(state, sid, seen) {
-      const run = new Run(protocol, universeOf(state, seen.acceptedEpoch, seen.proposed), state)
+      const run = new Run(protocol, universeOf(state, seen), state)
       for (const part of parts) {
         const departure = part(run, sid, seen)
         if (departure !== undefined) return departure
       }
-      return run.state
+      const next = run.state
+      return isChanged ? (auditStep(protocol, run.universe, { state, next, sid, seen }) ?? next) : next
     },
   }
+}
+
+/** In the unchanged protocol, a server has accepted each epoch of the state, and a history has each zxid. */
+function elementsOfZab(servers: readonly Sid[], state: State, seen?: Observed) {
+  const last = Math.max(
+    seen?.acceptedEpoch ?? 0,
+    ...servers.map((sid) => factsOf(state, 'accepted', sid).length),
+  )
+  const zxids = factsOf(state, 'started').flatMap((each) => factsOf(state, 'history', each))
+  return {
+    Epoch: Array.from({ length: last }, (_, at) => at + 1),
+    Zxid: [...new Set([...zxids, ...(seen?.proposed ?? [])])].sort((a, b) => a - b),
+  }
+}
+
+function unmetAxiom({ axioms }: Protocol, universe: Universe): Departure | undefined {
+  const unmet = Object.values(axioms).find((axiom) => !holds(axiom.holds, universe, {}))
+  return (
+    unmet && new Departure(`the proof assumes that ${unmet.says} (${unmet.rule}), and these quorums don't`)
+  )
 }
 
 const smallestQuorums = (servers: readonly Sid[], system: QuorumSystem): readonly (readonly Sid[])[] =>
@@ -102,7 +93,7 @@ const smallestQuorums = (servers: readonly Sid[], system: QuorumSystem): readonl
 class Run {
   constructor(
     private readonly protocol: Protocol,
-    private readonly universe: Universe,
+    readonly universe: Universe,
     public state: State,
   ) {}
 
@@ -110,31 +101,30 @@ class Run {
     return factsOf(this.state, relation, ...first)
   }
 
-  isInQuorum(sid: Sid): boolean {
-    return (['EpochQuorum', 'WriteQuorum'] as const).some((sort) =>
-      this.universe.elements[sort].some((quorum) => this.universe.isMember(sid, sort, quorum)),
-    )
-  }
-
-  /** Takes a step if its guards allow it, with any quorum. */
+  /** Takes a step if its guards allow it and its effects record it, with any quorum. */
   tries(name: string, given: Arguments): boolean {
     const step = this.protocol.steps[name]!
-    const allowed = this.choices(name, given).find(
-      (each) => lackedGuard(step, this.universe, this.state, each) === undefined,
-    )
-    if (allowed !== undefined) this.state = after(step, this.universe, this.state, allowed)
-    return allowed !== undefined
+    for (const each of this.choices(name, given)) {
+      if (lackedGuard(step, this.universe, this.state, each) !== undefined) continue
+      const next = after(step, this.universe, this.state, each)
+      if (!isRecorded(name, this.universe, next, each)) continue
+      this.state = next
+      return true
+    }
+    return false
   }
 
   /** Takes a step that a server has taken. */
   takes(name: string, given: Arguments): Departure | undefined {
     if (this.tries(name, given)) return undefined
     const step = this.protocol.steps[name]!
-    const { says, neededBy } = lackedGuard(step, this.universe, this.state, this.choices(name, given)[0]!)!
-    return new Departure(
-      `${inWords(step.says, given)} (${step.rule}). This condition is false: ${inWords(says, given)}`,
-      neededBy,
-    )
+    const taken = `${inWords(step.says, given)} (${step.rule})`
+    const lacked = this.choices(name, given).map((each) => lackedGuard(step, this.universe, this.state, each))
+    if (lacked.length === 0) return new Departure(`${taken}, but there is no quorum`)
+    if (lacked.includes(undefined))
+      return new Departure(`${taken}, but the effects of the step ${name} don't record that (PROOF-65)`)
+    const { says, neededBy } = lacked[0]!
+    return new Departure(`${taken}. This condition is false: ${inWords(says, given)}`, neededBy)
   }
 
   private choices(name: string, given: Arguments): readonly Arguments[] {
@@ -149,7 +139,8 @@ class Run {
 
 const inWords = (says: string, given: Arguments): string =>
   says.replaceAll(/\b[NLECZ]\b/g, (name) => {
-    const value = given[name]!
+    const value = given[name]
+    if (value === undefined) return name
     return name === 'Z' ? formatZxid(value) : `${'NL'.includes(name) ? 'server' : 'epoch'} ${value}`
   })
 
@@ -173,7 +164,7 @@ const discovery: Part = (run, N, { acceptedEpoch: E, leader: L, leads }) => {
       if (departure !== undefined) return departure
     }
   }
-  return leads === 0 || run.facts('leads', N).includes(leads)
+  return leads === 0 || isRecorded('endDiscovery', run.universe, run.state, { L: N, E: leads })
     ? undefined
     : run.takes('endDiscovery', { L: N, E: leads })
 }
@@ -209,7 +200,7 @@ const writes: Part = (run, N, { acceptedEpoch: E, disk }) => {
 
 /** PROOF-52: an observer writes its currentEpoch before its log (BROADCAST-46), and no quorum relies on it. */
 const epochs: Part = (run, N, { currentEpoch: E }) => {
-  if (!run.isInQuorum(N)) return undefined
+  if (!isInQuorum(run.universe, N)) return undefined
   const known = run.facts('current', N).at(-1) ?? 0
   if (E < known)
     return new Departure(`the currentEpoch of server ${N} falls from ${known} to ${E}`, 'acksStay')

@@ -181,4 +181,7 @@ export const guarantees: Readonly<Record<string, Statement>> = {
   },
 }
 
+/** PROOF-63: a step that removed one of these facts would make a guarantee true by forgetting. */
+export const records: Protocol['relations'] = [leads, started, history, committed]
+
 export const zab: Protocol = { relations, axioms, steps, lemmas, guarantees }

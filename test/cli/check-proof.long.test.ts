@@ -26,6 +26,7 @@ const variantFile = (t: ExecutionContext, fields: string): string =>
     'change.ts',
     `import { joined } from 'zoospec/spec/broadcast/leader-context'
 import { named } from 'zoospec/spec/notation/named'
+import { lemmas } from 'zoospec/spec/proof/zab-lemmas'
 import { defineVariant, provide } from 'zoospec/variant'
 const { does } = named()
 const withoutEpoch = provide({ actions: { writeCurrentEpoch: does((leader) => ({ synced: joined(leader, leader.synced, leader.sid) })) } })
@@ -90,13 +91,13 @@ test.serial('with --proof, a variant that never differs from the spec exits with
 test.serial(
   'a change that is allowed by a protocol of its own, which is refuted, exits with 3',
   async (t) => {
-    const proof = `proof: { steps: { acknowledge: { guards: { isCurrent: null } } } }`
+    const proof = `proof: { steps: { acknowledge: { guards: { isCurrent: null } } }, lemmas: { acksStay: null } }`
     const file = variantFile(t, `machines: { leader: withoutEpoch }, ${proof}`)
     const { code, text } = await check(t, small, '--variant', file, '--proof')
     t.is(code, 3)
     t.regex(
       text,
-      /not known: it stays within its own abstract protocol .* not proved: the step PROOF-26 breaks PROOF-38/,
+      /not known: it stays within its own abstract protocol .* not proved: the step PROOF-\d+ breaks/,
     )
   },
 )
@@ -111,6 +112,30 @@ test.serial(
     t.regex(output.text(), /^unfinished: [^]*proof {8}not known/)
   },
 )
+
+test.serial(
+  'PROOF-66, PROOF-68: a false lemma is found without a solver, and the changes are listed',
+  async (t) => {
+    const proof = `proof: { steps: { acknowledge: { guards: { isCurrent: null } } } }`
+    const [file, out] = [variantFile(t, `machines: { leader: withoutEpoch }, ${proof}`), temporaryFolder(t)]
+    const { text } = await check(t, small, '--variant', file, '--out', out)
+    for (const page of [text, readFileSync(join(out, 'report.md'), 'utf8')])
+      t.regex(
+        page,
+        /leaves the proof: .*the lemma acksStay .* is false.* The variant removes the guard acknowledge.isCurrent/,
+      )
+  },
+)
+
+test.serial('PROOF-61: a proof with an axiom about the state exits with 3', async (t) => {
+  const file = variantFile(
+    t,
+    'machines: { leader: withoutEpoch }, proof: { axioms: { moved: lemmas.acksStay } }',
+  )
+  const { code, text } = await check(t, small, '--variant', file, '--proof')
+  t.is(code, 3)
+  t.regex(text, /not known: its own proof is refused: the axiom moved/)
+})
 
 test('--proof refuses runs that are partial or of another model', async (t) => {
   await t.throwsAsync(check(t, '--proof --walk'), { message: /can't be combined with --walk/ })

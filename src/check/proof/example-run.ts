@@ -1,78 +1,49 @@
 /** Contradictory axioms or guards would prove anything. So the protocol must run: on a few servers, take each step, and commit. */
-import { subsets } from '../../../spec/notation/subsets.js'
-import {
-  after,
-  type Arguments,
-  factsOf,
-  holds,
-  lackedGuard,
-  type State,
-  type Universe,
-} from '../../../spec/proof/evaluate.js'
+import { after, lackedGuard, type State, type Universe } from '../../../spec/proof/evaluate.js'
 import type { Protocol, Step } from '../../../spec/proof/protocol.js'
 import { Random } from '../../base/random/random.js'
 import { canonical } from '../values/canonical.js'
-import { elements } from './smt-lib.js'
+import { findWorld, listArguments, smallEnsembles } from './example-worlds.js'
+import { findLimit, runEpoch, runEpochs } from './long-runs.js'
 
-/** Servers, and the sizes of their quorums for an epoch and for a write. */
-const ensembles = [
-  [3, 2, 2],
-  [4, 3, 2],
-  [3, 3, 1],
-  [1, 1, 1],
-] as const
-const [walks, longestWalk] = [50, 100]
+const [walks, longestWalk] = [20, 30]
 
 /** What the protocol can't do; undefined if it does all. */
-export function contradictionIn({ axioms, steps }: Protocol): string | undefined {
-  const universe = ensembles
-    .map(universeOf)
-    .find((each) => Object.values(axioms).every((axiom) => holds(axiom.holds, each, {})))
-  if (universe === undefined) return 'the axioms hold in none of the examples, which have 1, 3 and 4 servers'
+export function contradictionIn(protocol: Protocol): string | undefined {
+  const { steps } = protocol
+  const universe = findWorld(protocol, smallEnsembles, [2, 2])
+  if (universe === undefined) return 'the axioms hold in none of the examples, which have 2 to 5 servers'
   const random = new Random(1)
-  const untaken = new Set(Object.values(steps))
-  let hasCommitted = false
-  for (let walk = 0; walk < walks && (untaken.size > 0 || !hasCommitted); walk++) {
-    let state: State = {}
+  const { states } = runEpochs(protocol, universe)
+  const isTakenIn = (step: Step, run: readonly State[]) =>
+    run.some((state) => successors(step, universe, state).length > 0)
+  // A step may need a fault. So server 2 takes over in each state of the run, and then random walks branch off it.
+  const untaken = new Set(
+    Object.values(steps).filter(
+      (step) =>
+        !isTakenIn(step, states) &&
+        !states.some((state) => isTakenIn(step, runEpoch(protocol, universe, state, 2, 2))),
+    ),
+  )
+  for (let walk = 0; walk < walks && untaken.size > 0; walk++) {
+    let state = random.pick(states)
     for (let length = 0; length < longestWalk; length++) {
       const possible = Object.values(steps)
         .map((step) => ({ step, states: successors(step, universe, state) }))
         .filter(({ states }) => states.length > 0)
       if (possible.length === 0) break
-      const { step, states } = random.pick(possible)
-      state = random.pick(states)
-      untaken.delete(step)
-      hasCommitted ||= universe.elements.Epoch.some((epoch) => factsOf(state, 'committed', epoch).length > 0)
+      for (const { step } of possible) untaken.delete(step)
+      state = random.pick(random.pick(possible).states)
     }
   }
   const [step] = untaken
-  if (step !== undefined) return `none of ${walks} runs takes the step ${step.rule}: ${step.says}`
-  return hasCommitted ? undefined : `none of ${walks} runs commits a write`
-}
-
-/** Two epochs, with two zxids each. */
-function universeOf([count, forEpoch, forWrite]: (typeof ensembles)[number]): Universe {
-  const ofSize = (size: number) => subsets(elements(count)).filter((sids) => sids.length === size)
-  const quorums = { EpochQuorum: ofSize(forEpoch), WriteQuorum: ofSize(forWrite) }
-  return {
-    elements: {
-      ...{ Server: elements(count), Epoch: elements(2), Zxid: elements(4) },
-      ...{ EpochQuorum: [...quorums.EpochQuorum.keys()], WriteQuorum: [...quorums.WriteQuorum.keys()] },
-    },
-    isMember: (sid, sort, quorum) => quorums[sort as keyof typeof quorums][quorum]!.includes(sid),
-    epochOf: (zxid) => Math.ceil(zxid / 2),
-  }
+  return step === undefined ? findLimit(protocol) : `no example takes the step ${step.rule}: ${step.says}`
 }
 
 /** The other states that a step can lead to. */
 function successors(step: Step, universe: Universe, state: State): readonly State[] {
   const known = canonical(state)
-  return step.parameters
-    .reduce<Arguments[]>(
-      (all, { name, sort }) =>
-        all.flatMap((given) => universe.elements[sort].map((value) => ({ ...given, [name]: value }))),
-      [{}],
-    )
+  return listArguments(step, universe)
     .filter((given) => lackedGuard(step, universe, state, given) === undefined)
     .map((given) => after(step, universe, state, given))
     .filter((next) => canonical(next) !== known)

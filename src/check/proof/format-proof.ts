@@ -1,5 +1,7 @@
 /** The verdict of `prove`, for people. */
-import type { Protocol } from '../../../spec/proof/protocol.js'
+import { listChanges, type Protocol } from '../../../spec/proof/protocol.js'
+import { zab } from '../../../spec/proof/zab-lemmas.js'
+import { exampleLength } from './long-runs.js'
 import type { Obligation } from './obligations.js'
 import type { Proof } from './prove.js'
 
@@ -7,7 +9,9 @@ import type { Proof } from './prove.js'
 export function headlineOf(proof: Proof): string {
   switch (proof.verdict) {
     case 'proved':
-      return 'the abstract protocol has its guarantees, for any number of servers, epochs and writes'
+      return proof.hasOwnAxioms
+        ? 'the abstract protocol has its guarantees, for any number of epochs and writes, in ensembles that meet its own axioms'
+        : 'the abstract protocol has its guarantees, for any number of servers, epochs and writes'
     case 'vacuous':
       return proof.found
     case 'unknown':
@@ -25,10 +29,16 @@ function claimOf({ kind, step, goal }: Obligation, isTrue: boolean): string {
 }
 
 /** The lines below the headline. */
-export function detailsOf(proof: Proof, { axioms, steps, lemmas, guarantees }: Protocol): readonly string[] {
+export const detailsOf = (proof: Proof, protocol: Protocol): readonly string[] => [
+  ...rows('the variant', listChanges(zab, protocol)), // PROOF-68
+  ...explain(proof, protocol),
+]
+
+const rows = (title: string, lines: readonly string[]) =>
+  lines.map((line, at) => `  ${(at === 0 ? title : '').padEnd(12)}${line}`)
+
+function explain(proof: Proof, { axioms, steps, lemmas, guarantees }: Protocol): readonly string[] {
   const count = (all: object) => Object.keys(all).length
-  const rows = (title: string, lines: readonly string[]) =>
-    lines.map((line, at) => `  ${(at === 0 ? title : '').padEnd(12)}${line}`)
   switch (proof.verdict) {
     case 'proved':
       return [
@@ -42,7 +52,7 @@ export function detailsOf(proof: Proof, { axioms, steps, lemmas, guarantees }: P
         ]),
         ...rows('shown', [
           `${proof.obligations} obligations: the start has ${count(lemmas)} lemmas, ${count(steps)} steps keep them, and they imply the guarantees`,
-          'no contradiction: an example meets the axioms, takes each step, and commits a write',
+          `no contradiction: examples meet the axioms, take each step, and commit in ${exampleLength} epochs under changing leaders`,
         ]),
         ...rows('not proved', [
           'liveness, and that the machines follow this protocol: check --proof explores that within bounds',
@@ -50,7 +60,7 @@ export function detailsOf(proof: Proof, { axioms, steps, lemmas, guarantees }: P
       ]
     case 'vacuous':
       return [
-        'Each obligation holds, but of a protocol that does nothing. Look for axioms or guards that contradict each other.',
+        'Each obligation holds, but of a protocol that does too little (PROOF-64). Look for axioms, guards or effects that stop it.',
       ]
     case 'unknown':
       return [

@@ -1,6 +1,9 @@
 /** The obligations of a proof by induction: the start has each lemma, each step keeps it, and the lemmas imply the guarantees. */
 import { all, type Formula, not } from '../../../spec/proof/logic.js'
+import { refusedAxiom } from '../../../spec/proof/meaning.js'
 import type { Protocol, Statement, Step } from '../../../spec/proof/protocol.js'
+import { records } from '../../../spec/proof/zab-lemmas.js'
+import { InputError } from '../model/input-error.js'
 
 /** It holds if no state has the premises and, after the step if there is one, lacks the goal. */
 export interface Obligation {
@@ -12,13 +15,11 @@ export interface Obligation {
   readonly goal: Statement
 }
 
-export function obligationsOf({
-  relations,
-  axioms,
-  steps,
-  lemmas,
-  guarantees,
-}: Protocol): readonly Obligation[] {
+/** Throws an {@link InputError} for an axiom that must not be assumed (PROOF-61). */
+export function obligationsOf(protocol: Protocol): readonly Obligation[] {
+  const refusal = refusedAxiom(protocol)
+  if (refusal !== undefined) throw new InputError(`proof: ${refusal}`)
+  const { relations, axioms, steps, lemmas, guarantees } = protocol
   const assumed = Object.values(axioms).map(({ holds }) => holds)
   const known = [...assumed, ...Object.values(lemmas).map(({ holds }) => holds)]
   const nothingHolds = relations.map(({ id, sorts }) =>
@@ -39,7 +40,10 @@ export function obligationsOf({
       premises: [...assumed, ...nothingHolds],
       goal,
     })),
-    ...Object.entries(steps).flatMap(([name, step]) => ofStep(name, step)),
+    ...Object.entries(steps).flatMap(([name, step]) => [
+      ...ofStep(name, step),
+      ...ofRecords(name, step, known),
+    ]),
     ...Object.entries(guarantees).map(([name, goal]): Obligation => ({
       name: `lemmas-imply-${name}`,
       kind: 'guarantee',
@@ -48,6 +52,22 @@ export function obligationsOf({
     })),
   ]
 }
+
+/** PROOF-63: further parameters stand for any fact that holds before the step. */
+const ofRecords = (name: string, step: Step, known: readonly Formula[]): readonly Obligation[] =>
+  records
+    .filter(({ id }) => step.effects.some(({ relation }) => relation === id))
+    .map(({ id, sorts }) => {
+      const terms = sorts.map((sort, at) => ({ sort, name: `kept${at}` }))
+      const fact: Formula = { is: 'fact', relation: id, terms }
+      return {
+        name: `${name}-keeps-all-${id}`,
+        kind: 'step',
+        premises: [...known, ...Object.values(step.guards).map(({ holds }) => holds), fact],
+        step: { ...step, parameters: [...step.parameters, ...terms] },
+        goal: { rule: 'PROOF-63', says: `no fact is ever removed from ${id}`, holds: fact },
+      }
+    })
 
 function reads(formula: Formula, relation: string): boolean {
   if (formula.is === 'fact') return formula.relation === relation

@@ -1,12 +1,13 @@
 /** Proves an abstract protocol with a solver. Only `unsat` for every obligation, of a protocol that can commit, is a proof. */
 import type { Protocol } from '../../../spec/proof/protocol.js'
+import { zab } from '../../../spec/proof/zab-lemmas.js'
 import { contradictionIn } from './example-run.js'
 import { type Obligation, obligationsOf } from './obligations.js'
 import { formatSmallState, smallCounterexample } from './small-state.js'
 import { scriptOf, type Solver } from './smt-lib.js'
 
 export type Proof =
-  | { readonly verdict: 'proved'; readonly obligations: number }
+  | { readonly verdict: 'proved'; readonly obligations: number; readonly hasOwnAxioms?: true }
   /** The lemmas would hold for no good reason. */
   | { readonly verdict: 'vacuous'; readonly found: string }
   | { readonly verdict: 'unknown'; readonly obligation: Obligation }
@@ -40,8 +41,9 @@ export async function prove(
   const [first] = Object.values(open)
   if (first !== undefined) return first
   const found = contradictionIn(protocol)
+  const hasOwnAxioms = Object.entries(protocol.axioms).some(([name, axiom]) => axiom !== zab.axioms[name])
   return found === undefined
-    ? { verdict: 'proved', obligations: obligations.length }
+    ? { verdict: 'proved', obligations: obligations.length, ...(hasOwnAxioms && { hasOwnAxioms }) }
     : { verdict: 'vacuous', found }
 }
 

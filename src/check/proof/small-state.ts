@@ -104,7 +104,7 @@ async function readState(
 
 const refutes = ({ premises, step, goal }: Obligation, { universe, state, given }: SmallState): boolean =>
   premises.every((premise) => holds(premise, universe, state, given)) &&
-  !holds(goal.holds, universe, step === undefined ? state : after(step, universe, state, given))
+  !holds(goal.holds, universe, step === undefined ? state : after(step, universe, state, given), given)
 
 /** Leaves out each fact that the counterexample doesn't need. */
 function withFewestFacts(obligation: Obligation, found: SmallState): SmallState {

@@ -12,11 +12,14 @@ export interface WithinProof {
   readonly says: string
   /** A path to a step that leaves the proof. */
   readonly departure?: Counterexample
+  /** What the variant changes in the abstract protocol and its proof (PROOF-68). */
+  readonly changes?: readonly string[]
 }
 
 /** The rows of the summary. */
-export const formatWithinProof = ({ verdict, says }: WithinProof): string =>
-  `${{ within: 'stays within the proof', leaves: 'leaves the proof', open: 'not known' }[verdict]}: ${says}`
+export const formatWithinProof = ({ verdict, says, changes = [] }: WithinProof): string =>
+  `${{ within: 'stays within the proof', leaves: 'leaves the proof', open: 'not known' }[verdict]}: ${says}` +
+  (changes.length === 0 ? '' : `. The variant ${changes.join(', ')}`)
 
 export const formatStates = (distinct: number, isAll: boolean): string =>
   isAll

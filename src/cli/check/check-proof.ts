@@ -1,5 +1,6 @@
 /** The line `proof` of a verdict, and the exit code of `check --proof`. */
-import { changedProtocol } from '../../../spec/proof/protocol.js'
+import { refusedAxiom, refusedStep } from '../../../spec/proof/meaning.js'
+import { changedProtocol, listChanges } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import type { Progress } from '../../check/engine/check-result.js'
@@ -26,9 +27,24 @@ export async function proofOf(
   signal: AbortSignal,
   onProgress: (progress: Progress) => void,
 ): Promise<WithinProof | undefined> {
+  const found = await compareWithProof(on, run, plan, output, signal, onProgress)
+  const changes = listChanges(zab, changedProtocol(zab, plan.variant?.proof))
+  return found && changes.length > 0 ? { ...found, changes } : found
+}
+
+async function compareWithProof(
+  on: Engine,
+  run: CompleteRun,
+  plan: CheckPlan,
+  output: Output,
+  signal: AbortSignal,
+  onProgress: (progress: Progress) => void,
+): Promise<WithinProof | undefined> {
   const { request, result } = run
   const { variant, proof: isThorough, beyond, options } = plan
-  const isChanged = variant !== undefined && changedMachines(variant).some((id) => mapped.includes(id))
+  const isChanged =
+    variant !== undefined &&
+    (variant.proof !== undefined || changedMachines(variant).some((id) => mapped.includes(id)))
   if (request.model !== 'ensemble') {
     const isUnchecked =
       isChanged &&
@@ -39,6 +55,9 @@ export async function proofOf(
       : undefined
   }
   if ('goal' in request.bounds || (variant !== undefined && !isChanged && !isThorough)) return undefined
+  const protocol = changedProtocol(zab, variant?.proof)
+  const refusal = refusedAxiom(protocol) ?? refusedStep(protocol)
+  if (refusal !== undefined) return { verdict: 'open', says: `its own proof is refused: ${refusal}` }
   const [violation] = result.violations
   if (result.verdict === 'failed' || plan.isShared || (violation === undefined && !result.exhausted))
     return isChanged || isThorough

@@ -18,6 +18,6 @@ export const proveHelp = formatHelp(
   'prove [--variant FILE] [--solver NAME] [--out DIR] [--json]',
   `Proves that the abstract protocol of spec/proof loses no committed write, for any number of servers, epochs and writes.
 That the machines follow this protocol is checked within bounds, by zoospec check --proof.
-Exit codes: 0: proved; 1: refuted, or true only by a contradiction; 2: wrong input, or no solver; 3: unknown, or interrupted.`,
+Exit codes: 0: proved; 1: refuted, or vacuous; 2: wrong input, or no solver; 3: unknown, or interrupted.`,
   proveFlags,
 )

@@ -1,7 +1,7 @@
 /** `zoospec prove`: discharges the obligations of the abstract protocol, and prints the verdict. */
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { changedProtocol, type Protocol } from '../../../spec/proof/protocol.js'
+import { changedProtocol, listChanges, type Protocol } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
 import { duration } from '../../base/text/format-numbers.js'
 import { openSolver, type SolverName, solverNames } from '../../check/io/solver/solvers.js'
@@ -48,9 +48,10 @@ export async function proveWith(
   const { proof, solver } = result
   const seconds = (performance.now() - began) / 1000
   if (flags.has('json')) {
+    const changes = file && listChanges(zab, protocol)
     const obligation = 'obligation' in proof ? proof.obligation.name : undefined
     output.write(
-      `${JSON.stringify({ ...proof, obligation, found: headlineOf(proof), variant: file, solver, seconds })}\n`,
+      `${JSON.stringify({ ...proof, obligation, found: headlineOf(proof), variant: file, changes, solver, seconds })}\n`,
     )
   } else {
     const paint = output.look.paint[proof.verdict === 'proved' ? 'good' : 'bad']
@@ -105,10 +106,10 @@ async function protocolOf(file: string): Promise<Protocol> {
 
 /** Obligations of an earlier protocol would be solved with these, so they are removed. @returns their number */
 function writeObligations(protocol: Protocol, folder: string): number {
+  const obligations = obligationsOf(protocol)
   mkdirSync(folder, { recursive: true })
   for (const name of readdirSync(folder))
-    if (/^(start-has|\w+-keeps|lemmas-imply)-\w+\.smt2$/.test(name)) rmSync(join(folder, name))
-  const obligations = obligationsOf(protocol)
+    if (/^(start-has|\w+-keeps(-all)?|lemmas-imply)-\w+\.smt2$/.test(name)) rmSync(join(folder, name))
   for (const obligation of obligations)
     writeFileSync(join(folder, `${obligation.name}.smt2`), scriptOf(protocol, obligation))
   return obligations.length

@@ -1,7 +1,7 @@
 /** Mistakes in the abstract protocol, each with the lemma that it breaks first. */
-import { add, and, assign, before, not } from '../../../spec/proof/logic.js'
+import { add, and, assign, before, no, not } from '../../../spec/proof/logic.js'
 import type { ProtocolChange } from '../../../spec/proof/protocol.js'
-import { disk, E, left, N, Z } from '../../../spec/proof/zab-steps.js'
+import { committed, disk, E, left, N, steps, Z } from '../../../spec/proof/zab-steps.js'
 
 const without = (step: string, guard: string): ProtocolChange => ({
   steps: { [step]: { guards: { [guard]: null } } },
@@ -24,6 +24,17 @@ export const mistakes: Readonly<Record<string, readonly [change: ProtocolChange,
   'a log gets a hole': [{ steps: { copy: { effects: [add(disk, N, Z)] } } }, 'PROOF-36'],
   'TRUNC cuts too much': [without('truncate', 'keepsBeginning'), 'PROOF-37'],
   'TRUNC cuts a commit': [without('truncate', 'keepsCommits'), 'PROOF-41'],
+  'TRUNC cuts a commit, and the epoch forgets its commits': [
+    {
+      steps: {
+        truncate: {
+          guards: { keepsCommits: null },
+          effects: [assign(committed, [E], () => no), ...steps['truncate']!.effects],
+        },
+      },
+    },
+    'PROOF-63',
+  ],
   'acknowledgements outlive their connection': [
     { steps: { truncate: { effects: [assign(disk, [N], (z) => and(disk(N, z), before(z, Z)))] } } },
     'PROOF-38',

@@ -4,14 +4,17 @@ import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import test, { type ExecutionContext } from 'ava'
+import { assign, no } from '../../../spec/proof/logic.js'
 import { changedProtocol, type ProtocolChange } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
+import { committed, E, history, leads, N, started } from '../../../spec/proof/zab-steps.js'
 import { openSolver, type SolverName } from '../../../src/check/io/solver/solvers.js'
 import { obligationsOf } from '../../../src/check/proof/obligations.js'
 import { discharge, type Proof, prove } from '../../../src/check/proof/prove.js'
-import { cliPath } from '../../support/cli.js'
+import { cliPath, runCli } from '../../support/cli.js'
 import { temporaryFolder } from '../../support/folders.js'
-import { atNight, ifInstalled, rotate } from '../../support/skips.js'
+import { atNight, ifInstalled, onPosix, rotate } from '../../support/skips.js'
+import { withFakeZ3 } from './fake-z3.js'
 import { mistakes } from './mistakes.js'
 
 const has = (program: string) => spawnSync(program, ['--version']).status === 0
@@ -126,4 +129,29 @@ withZ3('the example of a changed abstract protocol is proved', async (t) => {
 atNight(test.serial)('the package proves the example too', async (t) => {
   t.timeout(600_000)
   t.is((await zoospec('prove', '--variant', 'docs/examples/witness-proved.ts')).code, 0)
+})
+
+withZ3('PROOF-63: a step that erases a record is refuted', async (t) => {
+  const never = () => no
+  for (const effect of [
+    assign(leads, [N], never),
+    assign(started, [], never),
+    assign(history, [E], never),
+    assign(committed, [E], never),
+  ])
+    t.true(
+      isRefuted(await failureOf(t, { steps: { accept: { effects: [effect] } } }, /^accept.*PROOF-63/)),
+      effect.relation,
+    )
+})
+
+onPosix(test.serial)('PROOF-67: unsat from a solver that then fails is no answer', (t) => {
+  for (const [end, named] of [
+    ['exit 7', 'exit code 7'],
+    ['kill -9 $$', 'signal SIGKILL'],
+  ]) {
+    const { status, stderr } = runCli(['prove', '--solver', 'z3'], withFakeZ3(t, `echo unsat; ${end}`))
+    t.is(status, 2)
+    t.regex(stderr, new RegExp(`^z3 ended with ${named}, so its answer doesn't count`, 'm'))
+  }
 })

@@ -1,8 +1,10 @@
 /** What is no proof, whatever a solver answers. */
 import test from 'ava'
-import { all, EpochQuorum, member, no, not, Server } from '../../../spec/proof/logic.js'
+import { all, and, Epoch, EpochQuorum, member, no, not, Server, some } from '../../../spec/proof/logic.js'
 import { changedProtocol, type ProtocolChange } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
+import { disk, E, history, N, started, Z } from '../../../spec/proof/zab-steps.js'
+import { headlineOf } from '../../../src/check/proof/format-proof.js'
 import { contradictionIn } from '../../../src/check/proof/example-run.js'
 import { prove } from '../../../src/check/proof/prove.js'
 import type { Solver } from '../../../src/check/proof/smt-lib.js'
@@ -43,6 +45,10 @@ test('a protocol that meets no axiom, or that can never take a step or commit, i
     ],
     [{ steps: { truncate: { guards: { never } } } }, /takes the step PROOF-23/],
     [{ steps: { commit: { effects: [] } } }, /takes the step PROOF-28/],
+    [
+      { steps: { endDiscovery: { guards: { once: { ...never, holds: not(some([Epoch], started)) } } } } },
+      /two leaders/,
+    ],
   ]
   for (const [change, found] of changes) {
     const proof = await prove(changedProtocol(zab, change), answering('unsat\n'))
@@ -60,4 +66,21 @@ test('a change with a wrong name is refused, with the names that exist', (t) => 
   ]
   for (const [change, message] of wrong)
     t.throws(() => changedProtocol(zab, change as ProtocolChange), { message })
+})
+
+test('PROOF-61: an axiom about the state is refused, and one about quorums narrows the claim', async (t) => {
+  const moved = zab.lemmas['acksStay']!
+  await t.throwsAsync(prove(changedProtocol(zab, { axioms: { moved } }), answering('unsat')), {
+    message: /the axiom moved is about the state/,
+  })
+  const unanimous = { ...moved, holds: all([Server, EpochQuorum], member) }
+  t.regex(
+    headlineOf(await prove(changedProtocol(zab, { axioms: { unanimous } }), answering('unsat'))),
+    /in ensembles that meet its own axioms$/,
+  )
+})
+
+test('PROOF-64: a step that needs a fault is not vacuous', (t) => {
+  const mine = { says: 'N has diverged', holds: and(disk(N, Z), not(history(E, Z))), neededBy: 'acksStay' }
+  t.is(contradictionIn(changedProtocol(zab, { steps: { truncate: { guards: { mine } } } })), undefined)
 })

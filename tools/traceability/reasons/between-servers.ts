@@ -5,11 +5,16 @@ export const betweenServers: readonly Reason[] = [
   {
     rules: [
       10, 11, 12, 20, 21, 22, 23, 24, 25, 26, 27, 28, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 50, 51,
-      52, 53, 54, 55,
+      52, 53, 54, 55, 60, 61, 62, 63, 65, 66, 68,
     ].map((number) => `PROOF-${number}`),
     forms: ['code'],
     because:
       'it belongs to the abstract protocol or its mapping, which judge the server and are no part of it',
+  },
+  {
+    rules: ['PROOF-64', 'PROOF-67'],
+    forms: ['machine', 'code'],
+    because: 'it binds the prover, which is no part of the machines or the server',
   },
   {
     rules: ['ENSEMBLE-24'],

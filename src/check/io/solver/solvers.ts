@@ -40,17 +40,27 @@ export async function openSolver(wanted?: SolverName): Promise<OpenSolver> {
 async function fromProgram(program: 'z3' | 'cvc5'): Promise<OpenSolver | undefined> {
   const ended = new AbortController()
   const run = (args: readonly string[], input: string) =>
-    new Promise<string>((resolve) => {
+    new Promise<string>((resolve, reject) => {
       const child = execFile(
         program,
         args,
         { signal: ended.signal, maxBuffer: 2 ** 26 },
-        (_, output, errors) => resolve(output || errors),
+        (error, output, errors) => {
+          if (error === null) return resolve(output || errors)
+          // PROOF-67: a solver that fails may have printed unsat before.
+          const end = error.signal ? `signal ${error.signal}` : `exit code ${error.code}`
+          const printed = (errors || output).trim().split('\n')[0] || 'nothing'
+          reject(
+            new InputError(
+              `${program} ended with ${end}, so its answer doesn't count; it printed ${printed}`,
+            ),
+          )
+        },
       )
       // A solver that ends early has printed why.
       child.stdin!.on('error', () => {}).end(input)
     })
-  const version = /\d+\.\d+\.\d+/.exec(await run(['--version'], ''))?.[0]
+  const version = /\d+\.\d+\.\d+/.exec(await run(['--version'], '').catch(() => ''))?.[0]
   if (version === undefined) return undefined
   return {
     name: `${program} ${version}`,

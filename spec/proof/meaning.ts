@@ -1,0 +1,82 @@
+/**
+ * Finds formulas that would mean one thing to the solver and another to the mapping (PROOF-61, PROOF-62). The solver ranges over
+ * all epochs and zxids. The mapping ranges over those in use: the zxids of the state and the step, and all epochs up to their latest.
+ */
+import { Epoch, type Formula, some, type Term, Zxid } from './logic.js'
+import type { Protocol } from './protocol.js'
+
+type Quantified = Extract<Formula, { readonly is: 'all' | 'some' }>
+
+/** PROOF-61: the reason to refuse an axiom, if there is one. */
+export function refusedAxiom({ axioms }: Protocol): string | undefined {
+  // Each relation has an epoch or a zxid, so a formula without them reads no state.
+  const [name] =
+    Object.entries(axioms).find(([, { holds }]) =>
+      hasQuantifier(holds, (each) => variablesOf(each).some(isOrdered)),
+    ) ?? []
+  return (
+    name &&
+    `the axiom ${name} is about the state, epochs or zxids. Axioms may describe only servers and quorums (PROOF-61); make it a lemma or a guard`
+  )
+}
+
+/** PROOF-62: the reason why the mapping can't compute a step, if there is one. */
+export function refusedStep({ steps }: Protocol): string | undefined {
+  for (const [step, { guards, effects }] of Object.entries(steps)) {
+    const formulas = [
+      ...Object.entries(guards).map(([name, { holds }]) => [`guard ${name}`, holds] as const),
+      ...effects.map(({ relation, sort, holds }) => [`effect on ${relation}`, some([sort], holds)] as const),
+    ]
+    for (const [name, formula] of formulas)
+      if (hasQuantifier(formula, (each) => open(each, []).unlimited.length > 0))
+        return `the ${name} of the step ${step} may depend on epochs or zxids that are not in use (PROOF-62); limit its variables by a fact, such as started(e) or history(E, z)`
+  }
+  return undefined
+}
+
+const isOrdered = ({ sort }: Term): boolean => sort === Epoch || sort === Zxid
+
+/** Variables are compared by identity, so they need no names. */
+const variablesOf = ({ sorts }: Quantified): readonly Term[] => sorts.map((sort) => ({ sort, name: '' }))
+
+function hasQuantifier(formula: Formula, test: (quantified: Quantified) => boolean): boolean {
+  if ('parts' in formula) return formula.parts.some((part) => hasQuantifier(part, test))
+  return 'body' in formula && (test(formula) || hasQuantifier(formula.body(...variablesOf(formula)), test))
+}
+
+/**
+ * A quantifier's body, and the variables whose unused values may decide it.
+ * @param outer the variables around it that may have unused values
+ */
+function open(formula: Quantified, outer: readonly Term[]): { body: Formula; unlimited: readonly Term[] } {
+  const variables = variablesOf(formula)
+  const body = formula.body(...variables)
+  // A limited variable can limit another one, as in "a is before b, and b has started".
+  const narrow = (left: readonly Term[]): readonly Term[] => {
+    const fewer = left.filter((each) => truthWith(each, body, [...outer, ...left]) !== (formula.is === 'all'))
+    return fewer.length < left.length ? narrow(fewer) : left
+  }
+  return { body, unlimited: narrow(variables.filter(isOrdered)) }
+}
+
+/** A formula's truth if one variable has an unused value; undefined if that doesn't decide it. */
+function truthWith(unused: Term, formula: Formula, unlimited: readonly Term[]): boolean | undefined {
+  if (formula.is === 'fact') return formula.terms.includes(unused) ? false : undefined
+  if ('terms' in formula) {
+    const [a, b] = formula.terms
+    const other = a === unused ? b : a
+    if (!formula.terms.includes(unused) || unlimited.includes(other.epochOf ?? other)) return undefined
+    if (formula.is === 'same') return false
+    // An unused epoch is later than all used ones. An unused zxid may lie anywhere.
+    return unused.sort === Epoch ? b === unused : undefined
+  }
+  if ('parts' in formula) {
+    const parts = formula.parts.map((part) => truthWith(unused, part, unlimited))
+    if (formula.is === 'not') return parts[0] === undefined ? undefined : !parts[0]
+    const deciding = formula.is === 'or'
+    if (parts.includes(deciding)) return deciding
+    return parts.includes(undefined) ? undefined : !deciding
+  }
+  const inner = open(formula, unlimited)
+  return truthWith(unused, inner.body, [...unlimited, ...inner.unlimited])
+}

@@ -1,0 +1,30 @@
+/** The input of the mapping, and its result for a step that leaves the proof. */
+import type { Sid, Zxid } from '../broadcast/zxid.js'
+
+/** What the mapping sees of a server. Lists are ascending. */
+export interface Observed {
+  readonly acceptedEpoch: number
+  readonly currentEpoch: number
+  /** Snapshot and log. */
+  readonly disk: readonly Zxid[]
+  /** The server that it follows; itself if it leads, and 0 without a role. */
+  readonly leader: Sid
+  /** The epoch that it leads, if it has ended discovery; else 0. */
+  readonly leads: number
+  /** What it has proposed in this step. */
+  readonly proposed: readonly Zxid[]
+  /** What it has committed in this step. */
+  readonly committed: readonly Zxid[]
+  /** The writes that its clients can read; null if it doesn't serve. */
+  readonly served: readonly Zxid[] | null
+}
+
+/** A step of a server that the abstract protocol doesn't have. */
+export class Departure {
+  constructor(
+    /** What happens, and the condition that it lacks. */
+    readonly found: string,
+    /** The name of the lemma that needs the condition; none for an axiom. */
+    readonly lemma?: string,
+  ) {}
+}
