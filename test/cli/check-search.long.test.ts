@@ -30,12 +30,11 @@ test.serial(
   },
 )
 
-test.serial('a guided walk reaches a transition that as many random steps miss', async (t) => {
+test.serial('--guided takes a guided walk', async (t) => {
   const flags = '--model ensemble --epochs 3 --crashes 3 --no-symmetry --walk --states 60000'
-  t.not((await check(t, 'far-behind', flags)).code, 1)
   const { code, text } = await check(t, 'far-behind', `${flags} --guided`)
   t.is(code, 1)
-  t.regex(text(), /\nverdict on far-behind: violated, BROADCAST-74/)
+  t.regex(text(), /\nverdict on far-behind: violated, BROADCAST-74.*\n.* --guided\n$/)
 })
 
 atNight(test.serial)(

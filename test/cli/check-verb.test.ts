@@ -195,7 +195,7 @@ test('what is broken exits with 1, is shown, kept in files, and replays', async 
   ])
   t.regex(
     output.text(),
-    /\nsaved: npx zoospec replay .*lease-lease-9\.txt\n {7}npx zoospec explore .*lease-9\.txt\nreport: .*report\.md\n$/,
+    /\nsaved: npx zoospec replay .*lease-lease-9\.txt\n {7}npx zoospec explore .*lease-9\.txt\nreport: .*report\.md\nverdict: violated, LEASE-9: .*\n {2}npx zoospec replay .*lease-9\.txt\n$/,
   )
   const { vars, states } = JSON.parse(readFileSync(join(out, 'lease-lease-9.itf.json'), 'utf8')) as {
     vars: string[]

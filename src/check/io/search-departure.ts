@@ -62,7 +62,9 @@ async function inCorners(
   run: CompleteRun,
   { options, signal }: DepartureSearch,
 ): Promise<WithinProof | string> {
-  const { broken, repeat, corners } = (await searchBeyond(on, run, options.workers, signal)).ahead
+  const { broken, repeat, corners } = (
+    await searchBeyond(on, run, { workers: options.workers, signal, isThorough: true })
+  ).ahead
   if (broken !== null) return departed(broken, ` with ${repeat}`)
   return `in ${corners.length} corners, ${corners.filter(({ complete }) => complete).length} of them explored completely`
 }

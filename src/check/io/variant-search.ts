@@ -35,6 +35,8 @@ export interface SearchOptions {
   readonly signal: AbortSignal
   /** Only walks in the corners, since another model's search tests the same change. */
   readonly isBrief?: boolean
+  /** Also explores the corners without a difference: the spec's own steps may violate an added invariant, or leave a proof. */
+  readonly isThorough?: boolean
   /** What the other models' runs have exercised. */
   readonly elsewhere?: readonly Covered[]
   /** Called with what is searched now, and how much is left. */
@@ -57,10 +59,9 @@ const guidedSteps = { wide: 4000, twoServers: 20_000, deep: 40_000, unexercised:
 export async function searchBeyond(
   on: Engine,
   run: CompleteRun,
-  workers: number,
-  signal: AbortSignal,
+  options: SearchOptions,
 ): ReturnType<VariantSearch['finish']> {
-  const search = new VariantSearch(on, run, { workers, signal })
+  const search = new VariantSearch(on, run, options)
   for (const pass of passes) await search.take(pass)
   return search.finish()
 }
@@ -197,7 +198,7 @@ export class VariantSearch {
   }
 
   private rest(): readonly Task[] {
-    const isOpen = this.hasUnexercisedPart()
+    const isOpen = this.options.isThorough === true || this.hasUnexercisedPart()
     return this.thorough(
       true,
       this.rankCorners().filter(({ bounds }) => isOpen || this.differs(bounds)),

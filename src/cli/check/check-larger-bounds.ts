@@ -51,6 +51,7 @@ export async function searchModels(
       workers: plan.options.workers,
       signal,
       isBrief,
+      isThorough: plan.variant?.invariants !== undefined,
       elsewhere: coveredBy(runs.filter((other) => other !== complete)),
       onProbe: (doing) => say(request.model, doing),
     })

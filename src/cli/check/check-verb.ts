@@ -40,7 +40,7 @@ export async function checkWith(
   const verdicts: string[] = []
   const written = new Set<string>()
   const run = async (plan: CheckPlan, by = on): Promise<CheckedPlan> => {
-    await warnOfKeys(plan, output)
+    await warnOfKeys(on, plan, output)
     const shown = new ShownRuns(by, plan, written, output)
     const { verdict, missing, ...checked } = await checkPlan(by, plan, shown, output, signal)
     reports.push({ plan, verdict, missing, runs: shown.runs })

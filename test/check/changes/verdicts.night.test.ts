@@ -93,7 +93,10 @@ test.serial('where a change makes no difference, larger bounds are found at whic
   ]
   for (const { least, ...tried } of wanted) {
     const request = requestOf(tried)
-    const { exercise: found } = await searchBeyond(engine, await unexercised(request), 1, never)
+    const { exercise: found } = await searchBeyond(engine, await unexercised(request), {
+      workers: 1,
+      signal: never,
+    })
     t.not(found, null)
     t.true(isWithin(least, found!.bounds))
     const raised = Object.entries(found!.bounds).filter(([name, value]) => value !== request.bounds[name])
@@ -107,7 +110,10 @@ test.serial('where a change makes no difference, larger bounds are found at whic
 test.serial('the search for such bounds ends when it is told to, whatever they would take', async (t) => {
   const request = requestOf({ change: 'changes-nothing', model: 'broadcast', bounds: {} })
   const started = performance.now()
-  const { exercise } = await searchBeyond(engine, await unexercised(request), 1, AbortSignal.timeout(3000))
+  const { exercise } = await searchBeyond(engine, await unexercised(request), {
+    workers: 1,
+    signal: AbortSignal.timeout(3000),
+  })
   t.is(exercise, null)
   t.true(performance.now() - started < 30_000)
 })

@@ -11,6 +11,9 @@ import { walk } from '../../../src/check/io/walk-space.js'
 import { alternatingBit } from '../systems/alternating-bit.js'
 import { dieHard } from '../systems/die-hard.js'
 import { philosophers } from '../systems/philosophers.js'
+import { ensemble } from '../../../src/check/systems/ensemble-system.js'
+import { variantOf } from '../verdicts/corpus/case.js'
+import { largerWorlds } from '../verdicts/corpus/larger-worlds.js'
 
 const options = { request: requestOf('test'), seed: 7, walks: 200, depth: 200 }
 
@@ -77,4 +80,12 @@ test('a guided walk expands no state twice', async (t) => {
   const walked = await walk(modelSpace(philosophers(4, true)), { ...options, guided: true })
   const explored = await check(modelSpace(philosophers(4, true)), { request: options.request })
   t.like(walked, { verdict: 'found nothing', generated: explored.generated })
+})
+
+test('a guided walk reaches a mistake that as many random steps miss', async (t) => {
+  const deep = largerWorlds.find(({ change }) => change.includes('keeps two log files'))!
+  const space = () => networkSpace(ensemble({ ...deep.bounds, symmetry: false }, variantOf(deep)))
+  const steps = { ...options, seed: 1, walks: 100 }
+  t.is((await walk(space(), steps)).verdict, 'found nothing')
+  t.is((await walk(space(), { ...steps, guided: true })).verdict, 'violated')
 })

@@ -58,7 +58,7 @@ test("corners keep the variant's other bounds, and leave out what its bounds inc
 })
 
 /** Searches with an engine that explores nothing. @param differsAt where the variant differs from the spec */
-async function search(differsAt: (bounds: Bounds) => boolean, workers = 1) {
+async function search(differsAt: (bounds: Bounds) => boolean, { workers = 1, isThorough = false } = {}) {
   const asked: { readonly bounds: Bounds; readonly states?: number | undefined; readonly workers: number }[] =
     []
   const never = new AbortController().signal
@@ -75,7 +75,7 @@ async function search(differsAt: (bounds: Bounds) => boolean, workers = 1) {
     },
   }
   const run = { request: { model: 'ensemble', bounds: usual }, model: ensemble, result }
-  return { asked, ...(await searchBeyond(on, run, workers, never)) }
+  return { asked, ...(await searchBeyond(on, run, { workers, isThorough, signal: never })) }
 }
 
 const isCorner = (bounds: Bounds) =>
@@ -89,6 +89,11 @@ test('only corners in which the variant differs are explored', async (t) => {
   )
   t.like(ahead.corners[0], { differs: true, complete: false, walks: 600 })
   t.like(ahead.corners.at(-1), { differs: false, states: 0, walks: 100, guidedSteps: 0 })
+})
+
+test('a thorough search also explores the corners without a difference', async (t) => {
+  const { ahead } = await search(({ transactions }) => Number(transactions) > 5, { isThorough: true })
+  t.true(ahead.corners.some(({ differs, states }) => !differs && states > 0))
 })
 
 test('a variant that differs nowhere gets every small corner, and long guided walks', async (t) => {
@@ -111,5 +116,5 @@ test('limits count states, so that a busy machine and more workers reach the sam
     alone.asked.slice(0, 3).map(({ states }) => states),
     [25_000, 12_500, 6250],
   )
-  t.deepEqual(await search(() => true, 2), alone)
+  t.deepEqual(await search(() => true, { workers: 2 }), alone)
 })
