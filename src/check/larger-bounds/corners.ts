@@ -37,6 +37,7 @@ export const corners: Readonly<Record<string, readonly Corner[]>> = {
     large({ servers: 3, epochs: 4, transactions: 1, crashes: 3 }),
     large({ servers: 3, epochs: 2, transactions: 5, crashes: 1 }),
     deep({ servers: 3, epochs: 4, transactions: 2, crashes: 3 }),
+    deep({ servers: 2, epochs: 4, transactions: 3, crashes: 4 }),
   ],
   broadcast: [
     ...[4, 5].map((servers) => large({ servers, committed: 1, uncommitted: 0, transactions: 1 })),
