@@ -174,18 +174,19 @@ export class VariantSearch {
 
   private wide(): readonly Task[] {
     const all = this.everywhere.toSorted((a, b) => serversIn(a) - serversIn(b))
-    const open = all.filter((bounds) => !this.probesAt(bounds).some(({ complete }) => complete))
-    const unwalked = open.filter((bounds) => this.probesAt(bounds).every(({ walks }) => walks < firstWalks))
+    const unfinished = all.filter((bounds) => !this.probesAt(bounds).some(({ complete }) => complete))
+    const unwalked = unfinished.filter((bounds) =>
+      this.probesAt(bounds).every(({ walks }) => walks < firstWalks),
+    )
+    const isOpen = this.hasUnexercisedPart()
+    // A leader of many learners has so many states that a guided walk never gets far.
+    const guided = unfinished.filter(
+      (bounds) => serversIn(bounds) <= mostServers && (isOpen || this.isCorner(bounds)),
+    )
+    const stepsAt = (bounds: Bounds) =>
+      serversIn(bounds) === 2 && this.isCorner(bounds) ? guidedSteps.twoServers : guidedSteps.wide
     return [
-      // A leader of many learners has so many states that a guided walk never gets far.
-      ...open
-        .filter((bounds) => serversIn(bounds) <= mostServers)
-        .map((bounds) =>
-          this.guidedWalk(
-            bounds,
-            serversIn(bounds) === 2 && this.isCorner(bounds) ? guidedSteps.twoServers : guidedSteps.wide,
-          ),
-        ),
+      ...guided.map((bounds) => this.guidedWalk(bounds, stepsAt(bounds))),
       ...unwalked.map((bounds) => this.randomWalks(bounds, randomWalks.wide)),
     ]
   }
