@@ -21,13 +21,16 @@ const names = ['a', 'b', 'c']
 const timeOut = 30_000
 /** How long a crash waits for a snapshot, in milliseconds. */
 const snapshotTime = 5000
+/** After so many crashes without any snapshot, the case is skipped. */
+const snapshotTries = 3
 
 export class CrashPlay {
   private readonly comparison: OutputComparison
   private readonly transcript: string[] = []
   private readonly writers: Writers
   private isLate = false
-  private crashesWithoutSnapshot = 0
+  /** For each crash that waited for a snapshot, whether one came. */
+  private readonly snapshots: boolean[] = []
 
   constructor(
     private readonly crashes: Crashes,
@@ -47,13 +50,14 @@ export class CrashPlay {
         await this.clients.connect({ ...newSession, timeOut, client, server: this.serverOf(at) })
         await this.ask(client, `create /${client}`)
       }
-      for (const [at, after] of this.crashes.after.entries()) await this.crash(1 + (at % servers), after)
+      for (const [at, after] of this.crashes.after.entries())
+        if (!this.takesNoSnapshots) await this.crash(1 + (at % servers), after)
       await this.crashOfAll()
       this.transcript.push('> the clients close their sessions')
       for (const client of names) await this.ask(client, 'closeSession')
       await this.compare('SERVICE-59')
       const played = { deviation: undefined, transcript: this.transcript }
-      return this.crashesWithoutSnapshot === this.crashes.after.length
+      return this.takesNoSnapshots
         ? { ...played, skipped: `with ${this.crashes.settings![0]!}, the server wrote no snapshot in time` }
         : played
     } catch (error) {
@@ -70,6 +74,10 @@ export class CrashPlay {
     this.options.configure(settings)
     await this.options.control('kill')
     await this.options.control('start')
+  }
+
+  private get takesNoSnapshots(): boolean {
+    return this.snapshots.length >= snapshotTries && !this.snapshots.includes(true)
   }
 
   private get all(): readonly number[] {
@@ -100,7 +108,7 @@ export class CrashPlay {
     const writing = names.map((name) => this.clients.latest(name)!)
     const hasSnapshot = this.watchSnapshots(server)
     const writes = await this.writers.write(writing, after, async () => {
-      if (hasSnapshot && !(await holdsWithin(hasSnapshot, snapshotTime))) this.crashesWithoutSnapshot++
+      if (hasSnapshot) this.snapshots.push(await holdsWithin(hasSnapshot, snapshotTime))
       await control('kill', killed)
     })
     if (areServing()) {

@@ -20,7 +20,7 @@ const burstPause = 10
  * A steady client pauses for a millisecond after each list of writes, and leaves a window of them unanswered. While the crash
  * waits for a snapshot, it rests after as many writes as a burst has, so that its writes outlast a slow one.
  */
-const steady = { pause: 1, rest: 100, window: 48 }
+const steady = { pause: 1, rest: 200, window: 48 }
 /** How long a server that has lost its quorum is watched, in milliseconds. */
 const noQuorumTime = 3000
 
