@@ -98,14 +98,18 @@ const widthsTried: readonly Widths[] = [
 ]
 
 /** Lays a view out. */
-export async function place(view: View, level: Level = reference): Promise<Drawing> {
+export async function place(view: View, level: Level = reference, tried = widthsTried): Promise<Drawing> {
   const drawings: Drawing[] = []
-  for (const widths of widthsTried) {
+  for (const widths of tried) {
     for (const way of ways) drawings.push(await placeOnce(view, { way, widths, level }))
     if (drawings.some(({ width }) => width <= page.width)) break
   }
   return drawings.reduce((best, next) => (cost(next) < cost(best) ? next : best))
 }
+
+/** The last resort for a view that is too wide, and can't be split. */
+export const placeTightly = (view: View): Promise<Drawing> =>
+  place(view, reference, [{ label: 120, box: 160 }])
 
 /** Whether a drawing is legible at a page's width. */
 export function fits({ width, height }: Drawing): boolean {

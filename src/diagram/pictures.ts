@@ -1,6 +1,6 @@
 /** Splits a machine into pictures: one, or if that is too large, one with closed states and one for each of these. */
 import { allStates, type Chart, type ChartState } from './chart.js'
-import { fits, place, type Drawing } from './layout.js'
+import { fits, page, place, placeTightly, type Drawing } from './layout.js'
 import { closable, isWithin, viewOf } from './view.js'
 
 export interface Picture {
@@ -22,7 +22,8 @@ export async function picturesOf(chart: Chart, focus: ChartState = chart.root): 
       continue
     }
     const inOrder = allStates(focus).filter((state) => closed.includes(state))
-    const pictures: Picture[] = [{ part: focus.path, drawing }]
+    const narrow = drawing.width > page.width ? await placeTightly(view) : drawing
+    const pictures: Picture[] = [{ part: focus.path, drawing: narrow }]
     for (const state of inOrder) pictures.push(...(await picturesOf(chart, state)))
     return pictures
   }

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { draw, picturesOfMachine } from '../../src/diagram/draw.js'
+import { diagramName, draw, picturesOfMachine } from '../../src/diagram/draw.js'
 import { page } from '../../src/diagram/layout.js'
 import { machines } from '../../src/diagram/machines.js'
 import { committedFiles } from '../../tools/generate/committed-diagrams.js'
@@ -31,11 +31,12 @@ test('no two labels, and no label and state, overlap', async (t) => {
   }
 })
 
-test("every picture is legible at a page's width", async (t) => {
-  for (const { machine } of drawn) {
-    for (const { part, drawing } of await picturesOfMachine(machine)) {
-      t.true(drawing.width <= page.width, `${machine.id} ${part}: ${drawing.width} px wide`)
-    }
+test("every picture is legible at a page's width", (t) => {
+  const prefixes = machines.map((each) => `${diagramName(each)}.`)
+  const names = readdirSync(join(docs, 'diagrams')).filter((name) => name.endsWith('.svg'))
+  for (const name of names.filter((name) => prefixes.some((prefix) => name.startsWith(prefix)))) {
+    const width = Number(/ width="(\d+)"/.exec(readFileSync(join(docs, 'diagrams', name), 'utf8'))?.[1])
+    t.true(width <= page.width, `${name}: ${width} px wide`)
   }
 })
 
