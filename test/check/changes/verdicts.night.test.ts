@@ -99,7 +99,7 @@ test.serial('where a change makes no difference, larger bounds are found at whic
     })
     t.not(found, null)
     t.true(isWithin(least, found!.bounds))
-    const raised = Object.entries(found!.bounds).filter(([name, value]) => value !== request.bounds[name])
+    const raised = Object.entries(found!.bounds).filter(([name, value]) => value > request.bounds[name]!)
     t.deepEqual(
       raised.map(([name]) => name),
       Object.keys(least),
