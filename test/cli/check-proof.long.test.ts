@@ -1,4 +1,5 @@
 /** The line `proof` of `zoospec check`, and the exit codes of `--proof`. */
+// runner: alone
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'

@@ -1,4 +1,5 @@
 /** `zoospec check --out`: the report, on the real engine. */
+// runner: alone
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

@@ -1,4 +1,5 @@
 /** `zoospec check` searches a change where it acts, and says early what it knows. */
+// runner: alone
 import { fileURLToPath } from 'node:url'
 import test, { type ExecutionContext } from 'ava'
 import { engine } from '../../src/check/io/engine.js'

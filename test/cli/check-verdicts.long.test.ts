@@ -1,4 +1,5 @@
 /** `zoospec check` on changes that fail, have no effect, or never end: each gets its own verdict. Serial runs share a thread. */
+// runner: alone
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'

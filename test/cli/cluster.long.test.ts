@@ -1,4 +1,5 @@
 /** `zoospec check --cluster`: processes that share the states, with a broker and a process that are lost on the way. */
+// runner: alone
 import { type ChildProcess, spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,5 @@
 /** `zoospec diff`: versions by name, file and folder; pictures; the checker's verdicts. */
+// runner: alone
 import { readdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'

@@ -1,4 +1,5 @@
 /** `zoospec ensemble` as a process: it serves and reports its leader, and a client keeps its session when the leader is killed. */
+// runner: alone
 import test from 'ava'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'

@@ -1,4 +1,5 @@
 /** `zoospec serve` comes from one file where that is as new as its modules. */
+// runner: computes
 import { utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

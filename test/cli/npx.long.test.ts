@@ -1,4 +1,5 @@
 /** `npx zoospec` in a fresh clone starts without building again. */
+// runner: alone
 import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, statSync, symlinkSync } from 'node:fs'
 import { join, resolve } from 'node:path'

@@ -1,4 +1,5 @@
 /** The progress of a long run if the output is not a terminal. */
+// runner: computes
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { withProgressLines } from '../../src/cli/terminal/progress-lines.js'

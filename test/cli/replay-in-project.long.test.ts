@@ -1,4 +1,5 @@
 /** `zoospec replay` in another project: exit codes, both file formats, and the generated test, which fails and then passes. */
+// runner: alone
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'

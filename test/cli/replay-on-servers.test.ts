@@ -1,4 +1,5 @@
 /** `zoospec replay --on-servers`: its JSON, and the input that it refuses. */
+// runner: computes
 import test from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'
 import { replayWith } from '../../src/cli/replay/replay-verb.js'

@@ -1,4 +1,5 @@
 /** `zoospec replay`: mistakes in a file are reported with their lines, and which steps are shown. */
+// runner: computes
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

@@ -1,4 +1,5 @@
 /** Loops over changes without a server: what they cost while they wait, and how they end. */
+// runner: computes, alone
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import test from 'ava'

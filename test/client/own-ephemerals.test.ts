@@ -1,4 +1,5 @@
 /** CLIENT-38: no client has more ephemeral znodes than its servers can delete in one transaction. */
+// runner: alone
 import test from 'ava'
 import { OwnEphemerals } from '../../src/client/session/own-ephemerals.js'
 import { connect, ZooKeeperError } from '../../src/client/io/connect.js'

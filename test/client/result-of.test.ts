@@ -1,4 +1,5 @@
 /** The errors that requests reject with. */
+// runner: computes
 import test from 'ava'
 import { resultOf } from '../../src/client/result-of.js'
 import { ScriptedServer } from './scripted-server.js'

@@ -1,4 +1,5 @@
 /** The rules of the client, one by one, against a server that does as the test says. */
+// runner: computes
 import test from 'ava'
 import type { Request } from '../../spec/vocabulary/index.js'
 import { ScriptedServer } from './scripted-server.js'

@@ -1,4 +1,5 @@
 /** Generators by hand beside those of the language: the same calls get the same answers, in the same order. */
+// runner: computes
 import test from 'ava'
 import { SmallGenerator } from '../../src/client/watches/small-generator.js'
 import { Waits } from '../../src/client/waits.js'

@@ -1,4 +1,5 @@
 /** The table of a client's watches, and what it asks the server for. */
+// runner: computes
 import test from 'ava'
 import { EventType, type Request } from '../../spec/vocabulary/index.js'
 import { WatchedPaths } from '../../src/client/watches/watched-paths.js'

@@ -1,4 +1,5 @@
 /** The suites find each mutant of `tools/mutants/list/outside.ts` by a case of their default runs, and name its rule. */
+// runner: alone
 import test from 'ava'
 import { outsideMutants } from '../../tools/mutants/list/outside.js'
 import { rotate } from '../support/skips.js'

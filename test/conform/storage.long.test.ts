@@ -1,4 +1,5 @@
 /** The cases about logs and snapshots accuse no correct server: zoospec's, or one whose files have another format. */
+// runner: alone
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { gzipSync } from 'node:zlib'

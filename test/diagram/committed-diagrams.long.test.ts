@@ -1,4 +1,5 @@
 /** Lays out machines again: their pictures are legible and equal to the committed ones. */
+// runner: computes
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

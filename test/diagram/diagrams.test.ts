@@ -1,4 +1,5 @@
 /** Diagrams are drawn from the machines: legible, complete, reproducible, and equal to the committed ones. */
+// runner: computes
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'

@@ -1,4 +1,5 @@
 /** Kept drawings are used only for the machines that they show. */
+// runner: computes
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

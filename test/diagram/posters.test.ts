@@ -1,4 +1,5 @@
 /** Posters say what the machines do: each arrow has a phrase, and each phrase and message belongs to a transition that exists. */
+// runner: computes
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

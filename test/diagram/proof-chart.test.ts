@@ -1,4 +1,5 @@
 /** The poster of the abstract protocol says what its steps say. */
+// runner: computes
 import test from 'ava'
 import type { Formula } from '../../spec/proof/logic.js'
 import { steps } from '../../spec/proof/zab-steps.js'

@@ -1,4 +1,5 @@
 /** Counterexamples as sequence diagrams: messages go from the sending step to the receiving one, or are lost. */
+// runner: computes
 import test from 'ava'
 import { noPaint } from '../../src/base/text/colors.js'
 import { widthOf } from '../../src/base/text/wrap-lines.js'

@@ -1,4 +1,5 @@
 /** `docs/architecture.md` and the READMEs of `src` show the current layers, and name only paths that exist. */
+// runner: computes
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'

@@ -1,4 +1,5 @@
 /** The verdicts of docs/changing-members.md are those of the checker. */
+// runner: computes
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { shipped, verdictOf } from '../support/procedures.js'

@@ -1,4 +1,5 @@
 /** The tutorial and the reference of the checker: each command prints what the page shows. */
+// runner: alone
 import test from 'ava'
 import { checkPageCommands } from './page-commands.js'
 import { atNight } from '../support/skips.js'

@@ -1,4 +1,5 @@
 /** The examples of `docs/examples`: they compile for outsiders, and the checker reports what the reference says. */
+// runner: alone
 import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'

@@ -1,4 +1,5 @@
 /** The examples of `docs/examples`: the reference lists each, and the small ones behave as their comments say. */
+// runner: computes
 import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import type { Model } from '../../src/check/model/model.js'

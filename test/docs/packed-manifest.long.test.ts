@@ -1,4 +1,5 @@
 /** The package that `npm run pack` writes runs nothing when it is installed. */
+// runner: alone
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'

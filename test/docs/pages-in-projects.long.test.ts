@@ -1,4 +1,5 @@
 /** The pages in npm's package: it has all files that they name, and their examples run in an empty project that has installed it. */
+// runner: alone
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join, normalize, resolve } from 'node:path'
 import test, { type ExecutionContext } from 'ava'

@@ -1,4 +1,5 @@
 /** The Slurm examples of docs/several-machines.md run as they stand, but for fewer parts and less work. */
+// runner: alone
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'

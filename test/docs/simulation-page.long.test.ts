@@ -1,4 +1,5 @@
 /** The page on simulations shows a replay on servers as it is printed, but for what it leaves out. */
+// runner: alone
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import test from 'ava'

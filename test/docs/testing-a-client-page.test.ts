@@ -1,4 +1,5 @@
 /** The adapter in `docs/testing-a-client.md` is the one that ships. */
+// runner: computes
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 

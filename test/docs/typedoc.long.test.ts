@@ -1,4 +1,5 @@
 /** The API's pages build without a warning: every link has a target, and each module is documented under its import name. */
+// runner: computes
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

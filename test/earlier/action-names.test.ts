@@ -1,4 +1,5 @@
 /** Variants of earlier versions name actions that have another name today. */
+// runner: computes
 import test from 'ava'
 import { assign, initialTransition, transition } from 'xstate'
 import type { Case } from '../../spec/tree/checks.js'

@@ -1,4 +1,5 @@
 /** Programs for earlier commits: their imports exist and accept the same arguments. */
+// runner: computes
 import test from 'ava'
 import type { AnyStateMachine } from 'xstate'
 import type { RecipeClient } from 'zoospec/client'

@@ -1,4 +1,5 @@
 /** The examples of each release's docs compile against the packed package, and print what they printed. */
+// runner: alone
 import { execFile } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'

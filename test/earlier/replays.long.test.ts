@@ -1,4 +1,5 @@
 /** Slow counterexamples of an earlier version: each covers a whole epoch with every initial disk. */
+// runner: computes
 import { join } from 'node:path'
 import test from 'ava'
 import { replayWith } from '../../src/cli/replay/replay-verb.js'

@@ -1,4 +1,5 @@
 /** Watches as Apache's releases from 3.9.0 on keep them: what differs from `watcher-model.ts`, and nothing else. */
+// runner: computes
 import test from 'ava'
 import { AddWatchMode, ErrorCode, type Request, WatcherType } from '../../spec/vocabulary/index.js'
 import {

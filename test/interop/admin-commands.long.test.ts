@@ -1,4 +1,5 @@
 /** The admin server's JSON has the fields and the kinds of values of Apache's, for a standalone server and for members. */
+// runner: alone
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { connectClient } from '../../src/client/io/client-socket.js'

@@ -2,6 +2,7 @@
  * Clients that are used carelessly leave nothing behind, and Apache's servers at work. `CARELESS_SECONDS=n` takes another time,
  * `SEED=n` the seed of an earlier run.
  */
+// runner: alone
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 import test from 'ava'

@@ -1,4 +1,5 @@
 /** `reconfig` changes the members of an ensemble while clients write. No acknowledged write is lost or out of order. */
+// runner: alone
 import test, { type ExecutionContext } from 'ava'
 import { isApacheInstalled } from './apache.js'
 import { ChangingEnsemble } from './changing-ensemble.js'

@@ -1,4 +1,5 @@
 /** A leader proposes other members to nobody, because the network fails. The others elect another leader, and it has to follow that one. */
+// runner: alone
 import { setTimeout as sleep } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import { PacketType } from '../../src/core/wire/peer/quorum-packet.js'

@@ -1,4 +1,5 @@
 /** Which certificates Java accepts: `test/server/io/tls/judged-chains.test.ts` holds this server to the same table. */
+// runner: alone
 import { existsSync } from 'node:fs'
 import test from 'ava'
 import { temporaryFolder } from '../support/folders.js'

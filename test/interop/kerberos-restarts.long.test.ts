@@ -1,4 +1,5 @@
 /** An ensemble whose servers authenticate by Kerberos, while they restart one after the other. */
+// runner: alone
 import { setTimeout as sleep } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'
 import { ensembleProcesses, freeMembers } from '../../src/base/io/ensemble-processes.js'

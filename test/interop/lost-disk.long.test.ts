@@ -1,4 +1,5 @@
 /** ELECTION-22 among Apache's servers: who has lost its disk votes for nobody, and is sent the data, whichever server leads. */
+// runner: alone
 import test from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'

@@ -1,4 +1,5 @@
 /** Requests as no client's library sends them, on Apache ZooKeeper and on this server: both answer the same, byte for byte. */
+// runner: alone
 import test from 'ava'
 import { OpCode } from '../../spec/vocabulary/index.js'
 import { Random } from '../../src/base/random/random.js'

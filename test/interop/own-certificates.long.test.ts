@@ -1,4 +1,5 @@
 /** Of the certificates in a key store that Java has made, this server shows the same as Java. */
+// runner: alone
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

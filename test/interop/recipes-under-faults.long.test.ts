@@ -1,4 +1,5 @@
 /** Locks, leaders, members, semaphores and counters of several processes hold while servers, connections and processes fail. */
+// runner: alone
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { isApacheInstalled } from './apache.js'

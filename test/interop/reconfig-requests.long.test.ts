@@ -1,4 +1,5 @@
 /** The answers of whole ensembles, Apache's and ours, to good and bad `reconfig` requests. */
+// runner: alone
 import { networkInterfaces } from 'node:os'
 import test, { type ExecutionContext } from 'ava'
 import { ErrorCode } from '../../spec/vocabulary/index.js'

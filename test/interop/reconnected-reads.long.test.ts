@@ -1,4 +1,5 @@
 /** In ensembles: a session moves to another server before its unanswered write is committed (SERVICE-55, CLIENT-37). */
+// runner: alone
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { ErrorCode, openAcl } from '../../spec/vocabulary/index.js'

@@ -1,4 +1,5 @@
 /** Backups in ensembles with Apache's servers: refused while they run, and restored in all folders while they are stopped. */
+// runner: alone
 import { createReadStream } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

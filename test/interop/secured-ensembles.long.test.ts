@@ -1,4 +1,5 @@
 /** Ensembles of zoospec's and Apache's servers that encrypt and authenticate their connections. */
+// runner: alone
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'

@@ -1,4 +1,5 @@
 /** Stock clients change the members of three servers and follow the changes: kazoo's own tests, zkCli and Curator. */
+// runner: alone
 import { spawn } from 'node:child_process'
 import { resolve } from 'node:path'
 import { createInterface } from 'node:readline'

@@ -1,4 +1,5 @@
 /** The server's requests beside the spec's machine: the same steps must answer the same requests at the same moment. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import {

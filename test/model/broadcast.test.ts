@@ -2,6 +2,7 @@
  * The model test of broadcast. A leader and a learner run beside the spec's machines, on all paths through small scopes and on
  * generated commands. Then whole servers run, and the spec's machines validate their traces. The cheapest tests come first.
  */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { followerMachine as specFollower } from '../../spec/broadcast/follower-machine.js'

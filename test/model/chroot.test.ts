@@ -1,4 +1,5 @@
 /** `zoospec/client` translates paths as the spec's model of the chroot does. */
+// runner: computes
 import test from 'ava'
 import { toApplication, toServer } from '../../spec/client/chroot-model.js'
 import { absolute, relative } from '../../src/client/requests-of-api.js'

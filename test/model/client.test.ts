@@ -1,4 +1,5 @@
 /** The client and the spec's, on random walks: the same states, sessions, requests and reports. */
+// runner: computes
 import test from 'ava'
 import { clientMachine, type ClientEvents, newClient } from '../../spec/client/client-machine.js'
 import { ErrorCode } from '../../spec/vocabulary/index.js'

@@ -3,6 +3,7 @@
  * the spec's machine take every transition; generated commands reach the combinations. Rules that the machine leaves to prose have
  * small models in `election/`. The cheapest tests come first, because a mutant's run ends at the first failure.
  */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { electionMachine as specMachine } from '../../spec/election/election-machine.js'

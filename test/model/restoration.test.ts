@@ -1,4 +1,5 @@
 /** What a member reports of a restoration is what the spec's machine says, however the wait for a leader ends. */
+// runner: computes
 import test from 'ava'
 import { initialTransition, transition } from 'xstate'
 import { restorationMachine, type RestorationEvent } from '../../spec/restoration/restoration-machine.js'

@@ -2,6 +2,7 @@
  * Compares the implementation's tree with the spec's: pending writes, reads and ended sessions must have the same errors, results, changes
  * and Stats.
  */
+// runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'
 import fc from 'fast-check'

@@ -2,6 +2,7 @@
  * The model test of watches. A server and the spec's watcher machine get the same requests: first along paths through the machine,
  * then from random programs. After each step their replies, notifications and tables must be equal.
  */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { defaultSettings, releaseSettings } from '../../spec/tree/default-settings.js'

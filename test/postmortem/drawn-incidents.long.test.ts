@@ -2,6 +2,7 @@
  * Incidents that nobody chose. 1: lost writes are reported and saved. 2: the advice leads to one ensemble, and loses nothing.
  * 3: without an operator nothing is a fault. `INCIDENTS=n` takes n seeds, from `INCIDENT_SEED` on.
  */
+// runner: computes
 import test from 'ava'
 import { firstSeed, isNight } from '../support/runs.js'
 import { judgeIncident } from './judge-incident.js'

@@ -1,4 +1,5 @@
 /** Ensembles with faults and without bugs are never called faulty, whenever they are copied. `CLEAN_ENSEMBLES=n` takes n seeds. */
+// runner: computes
 import test from 'ava'
 import { postmortem } from '../../src/postmortem/postmortem.js'
 import { drawSchedule, faultTypes, type Size } from '../../src/simulate/ensemble/draw-schedule.js'

@@ -1,4 +1,5 @@
 /** `docs/postmortem.md`, followed from servers that disagree to an ensemble that agrees. */
+// runner: alone
 import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, readFileSync, renameSync, symlinkSync } from 'node:fs'
 import { join, resolve } from 'node:path'

@@ -1,4 +1,5 @@
 /** Parsing `zoo.cfg`: the syntax of Java properties, invalid values and warnings. */
+// runner: computes
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { defaultConfig } from '../../src/server/config/config.js'

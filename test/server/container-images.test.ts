@@ -1,4 +1,5 @@
 /** Variables of the official image, of Bitnami's and of Confluent's. */
+// runner: computes
 import test from 'ava'
 import { demandedSchemes } from '../../src/server/config/check-access.js'
 import { ConfigError } from '../../src/server/config/config-error.js'

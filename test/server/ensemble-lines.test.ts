@@ -1,4 +1,5 @@
 /** Parsing the lines of `zoo.cfg` that define an ensemble. */
+// runner: computes
 import { configText, verifierOf } from '../../src/server/config/ensemble-config.js'
 import test from 'ava'
 import { ConfigError, readConfig } from '../../src/server/config/read-config.js'

@@ -1,4 +1,5 @@
 /** Overload over sockets: replies that nobody reads, and a thousand connections at once. */
+// runner: alone
 import test from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
 import type { Client } from '../../src/client/recording-client.js'

@@ -1,4 +1,5 @@
 /** The four-letter words have Apache's fields and format. */
+// runner: computes
 import test from 'ava'
 import type { ConnectionView, Inspection } from '../../src/server/four-letter/inspection.js'
 import { javaDate, javaDouble } from '../../src/server/four-letter/format-answer.js'

@@ -1,4 +1,5 @@
 /** What a line of `zoo.cfg` with an invalid value does: the server starts where it restricts nothing, as Apache's does. */
+// runner: computes
 import test from 'ava'
 import type { ServerConfig } from '../../src/server/config/config.js'
 import { ConfigError, readConfig } from '../../src/server/config/read-config.js'

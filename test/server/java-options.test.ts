@@ -1,4 +1,5 @@
 /** Settings in `SERVER_JVMFLAGS`, `JVMFLAGS` and the scripts `java.env` and `zookeeper-env.sh`, as Apache's scripts pass them on. */
+// runner: computes
 import test from 'ava'
 import { ConfigError } from '../../src/server/config/config-error.js'
 import {

@@ -1,3 +1,4 @@
+// runner: computes
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

@@ -1,4 +1,5 @@
 /** The syntax of `zoo.cfg` in later releases: times with units, and TLS client ports in `server.N`. */
+// runner: computes
 import test from 'ava'
 import { configText } from '../../src/server/config/ensemble-config.js'
 import { ConfigError, readConfig } from '../../src/server/config/read-config.js'

@@ -1,3 +1,4 @@
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { defaultConfig } from '../../src/server/config/config.js'

@@ -1,4 +1,5 @@
 /** Lists of servers in variables and in odd lines: each is understood, or refused by name. No server starts alone by mistake. */
+// runner: computes
 import test from 'ava'
 import { ConfigError } from '../../src/server/config/config-error.js'
 import {

@@ -1,4 +1,5 @@
 /** Rude clients of a core with small limits. The test controls disk, time, turns, and which clients read. */
+// runner: computes
 import { isDeepStrictEqual } from 'node:util'
 import test from 'ava'
 import { AddWatchMode, openAcl, type Request } from '../../spec/vocabulary/index.js'

@@ -1,4 +1,5 @@
 /** The core with a log and a transport that the test controls. */
+// runner: computes
 import test from 'ava'
 import { OpCode, openAcl, type Request } from '../../spec/vocabulary/index.js'
 import { JuteWriter, writeRequest } from '../../src/core/wire/index.js'

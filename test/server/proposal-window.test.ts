@@ -1,4 +1,5 @@
 /** The writes of a standalone server that wait for their zxid. */
+// runner: computes
 import test from 'ava'
 import { CreateMode, type Request } from '../../spec/vocabulary/index.js'
 import { defaultConfig } from '../../src/server/config/config.js'

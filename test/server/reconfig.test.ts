@@ -1,4 +1,5 @@
 /** What a leader answers to `reconfig`, and the transaction that it proposes. */
+// runner: computes
 import test from 'ava'
 import { createHash } from 'node:crypto'
 import { ErrorCode, EventType, OpCode, Xid } from '../../spec/vocabulary/index.js'

@@ -1,4 +1,5 @@
 /** Writes, sessions and watches of a leader's and its learners' clients. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { passwordOf } from '../../spec/session/password.js'

@@ -1,4 +1,5 @@
 /** The zxid of a backup in the folders of stopped servers: that of the spec, and the same in all folders. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { epochStride, restoredZxid as specified } from '../../spec/restoration/stopped-servers.js'

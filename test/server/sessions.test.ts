@@ -1,4 +1,5 @@
 /** Session rules that need a controlled clock, disk and connections. */
+// runner: computes
 import test from 'ava'
 import { ErrorCode, type Request } from '../../spec/vocabulary/index.js'
 import { passwordOf } from '../../spec/session/password.js'

@@ -1,4 +1,5 @@
 /** As `changing-members.test.ts`, with more seeds. */
+// runner: computes
 import test from 'ava'
 import { walk } from '../support/changing-walk.js'
 

@@ -1,4 +1,5 @@
 /** The checks of one client's history detect violations. */
+// runner: computes
 import test, { type ExecutionContext } from 'ava'
 import { ErrorCode, EventType, KeeperState, type Request } from '../../spec/vocabulary/index.js'
 import { ClientHistory, type Shared } from '../../src/simulate/ensemble/judge/client-history.js'

@@ -1,4 +1,5 @@
 /** The checks of the disks: unsynced and truncated data is not durable. */
+// runner: computes
 import test from 'ava'
 import { OpCode } from '../../spec/vocabulary/index.js'
 import { DurableQuorum } from '../../src/simulate/ensemble/judge/durable-quorum.js'

@@ -1,4 +1,5 @@
 /** A machine's clock continues from its current time when its rate changes. */
+// runner: computes
 import test from 'ava'
 import { EventQueue } from '../../src/simulate/ensemble/event-queue.js'
 import { MachineClock, setRate } from '../../src/simulate/ensemble/machine-clock.js'

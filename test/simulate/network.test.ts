@@ -1,4 +1,5 @@
 /** The simulated network reports the end of every connection. */
+// runner: computes
 import test from 'ava'
 import { Random } from '../../src/base/random/random.js'
 import { EventQueue } from '../../src/simulate/ensemble/event-queue.js'

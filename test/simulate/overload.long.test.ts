@@ -1,4 +1,5 @@
 /** A simulated ensemble holds under overload, and the simulation finds each mistake in the server's limits. */
+// runner: computes
 import test from 'ava'
 import { drawSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'

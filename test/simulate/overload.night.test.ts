@@ -1,4 +1,5 @@
 /** The schedules that find the mistakes of `tools/mutants/list/overload.ts` break no rule without them. */
+// runner: computes
 import test from 'ava'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 import { overloadMutants } from '../../tools/mutants/list/overload.js'

@@ -1,4 +1,5 @@
 /** A simulated ensemble without a quorum shows the spec's state. */
+// runner: computes
 import test from 'ava'
 import type { Fault, Schedule } from '../../src/simulate/ensemble/fault.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'

@@ -1,4 +1,5 @@
 /** `recipes.test.ts` with other seeds. */
+// runner: computes
 import test from 'ava'
 import { recipesKeepRules } from '../support/simulation/simulated-recipes.js'
 

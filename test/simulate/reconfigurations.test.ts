@@ -1,4 +1,5 @@
 /** Members that change in the simulation, and a server whose leader ignores the pending configuration. */
+// runner: computes
 import test from 'ava'
 import { Configuration } from '../../src/server/ensemble/configuration.js'
 import type { Schedule } from '../../src/simulate/ensemble/fault.js'

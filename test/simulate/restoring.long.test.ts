@@ -1,4 +1,5 @@
 /** Restorations with drawn faults. */
+// runner: computes
 import test from 'ava'
 import { Random } from '../../src/base/random/random.js'
 import type { Fault, Timed } from '../../src/simulate/ensemble/fault.js'

@@ -1,4 +1,5 @@
 /** Schedules are reproducible, survive their file, and invalid ones are rejected. */
+// runner: computes
 import test from 'ava'
 import { drawSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
 import { type RunResult, runSchedule } from '../../src/simulate/ensemble/run-schedule.js'

@@ -1,4 +1,5 @@
 /** An ensemble whose packets, syncs and elections the test triggers. */
+// runner: computes
 import test from 'ava'
 import { SteeredEnsemble } from '../../src/simulate/steered/steered-ensemble.js'
 

@@ -1,4 +1,5 @@
 /** The site's files by themselves: each rule has its anchor, and no link leads nowhere. */
+// runner: computes
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { runInNewContext } from 'node:vm'
 import test from 'ava'

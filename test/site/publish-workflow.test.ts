@@ -1,4 +1,5 @@
 /** The workflows that publish the site and run the quick tests, as far as they can be tested without GitHub. */
+// runner: computes
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import test from 'ava'

@@ -1,4 +1,5 @@
 /** Samples follow the seed, and give each item its turn. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { sampleBy, seed } from './runs.js'

@@ -1,4 +1,5 @@
 /** Maps and sets of long texts behave as Map and Set do. */
+// runner: computes
 import { isDeepStrictEqual } from 'node:util'
 import test from 'ava'
 import fc from 'fast-check'

@@ -1,4 +1,5 @@
 /** Listening on a name with several addresses. */
+// runner: alone
 import { createServer } from 'node:net'
 import test from 'ava'
 import { systemResolve } from '../../../src/base/io/listening.js'

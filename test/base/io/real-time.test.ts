@@ -1,4 +1,5 @@
 /** The embedded server and the client under fake timers. `test/docs/pages-in-projects.long.test.ts` has Jest and Vitest. */
+// runner: alone
 import test from 'ava'
 import { printedBy } from '../../support/cli.js'
 

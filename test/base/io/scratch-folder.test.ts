@@ -1,4 +1,5 @@
 /** Embedded servers leave no files. */
+// runner: alone
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'

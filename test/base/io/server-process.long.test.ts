@@ -1,3 +1,4 @@
+// runner: alone
 import test from 'ava'
 import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'

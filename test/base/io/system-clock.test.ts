@@ -1,4 +1,5 @@
 /** Timers of any length: Node's fire at once above 2^31 - 1 ms, which is less than 25 days. */
+// runner: alone
 import { mock } from 'node:test'
 import test from 'ava'
 import type { Timers } from '../../../src/base/io/real-time.js'

@@ -1,4 +1,5 @@
 /** A server with several addresses is reached although some don't answer. */
+// runner: computes
 import test from 'ava'
 import { connectFirst, Unreachable } from '../../../src/base/platform/connect-first.js'
 import type { Link, PeerNetwork } from '../../../src/base/platform/peer-network.js'

@@ -1,4 +1,5 @@
 /** Seeded random numbers: equal everywhere, different by seed and stream, and uniform. */
+// runner: computes
 import test from 'ava'
 import { Random } from '../../../src/base/random/random.js'
 

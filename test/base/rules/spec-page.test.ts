@@ -1,4 +1,5 @@
 /** The reader of the spec's prose: each rule whole, and all users of it read alike. */
+// runner: computes
 import test from 'ava'
 import { formatRule } from '../../../src/compare/traces/format-rejection.js'
 import { readRules, rules } from '../../../src/base/io/read-rules.js'

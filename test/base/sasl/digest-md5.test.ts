@@ -1,3 +1,4 @@
+// runner: computes
 import test from 'ava'
 import { nodeDigestTools } from '../../../src/base/io/digest-tools.js'
 import { clientService, DigestMd5Client, DigestMd5Server } from '../../../src/base/sasl/digest-md5.js'

@@ -1,4 +1,5 @@
 /** GSSAPI over contexts that only mark what they protect. `test/interop/sasl.test.ts` has real ones. */
+// runner: computes
 import test from 'ava'
 import { type GssContext, GssapiClient, GssapiServer } from '../../../src/base/sasl/gssapi.js'
 

@@ -1,3 +1,4 @@
+// runner: computes
 import test from 'ava'
 import { readLogin } from '../../../src/base/sasl/jaas.js'
 

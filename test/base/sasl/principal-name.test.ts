@@ -1,3 +1,4 @@
+// runner: computes
 import test from 'ava'
 import { areRules, nameOf } from '../../../src/base/sasl/principal-name.js'
 

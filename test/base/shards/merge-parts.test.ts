@@ -1,4 +1,5 @@
 /** One verdict of several parts. */
+// runner: computes
 import test from 'ava'
 import { formatMerged } from '../../../src/base/shards/format-merged.js'
 import { differenceOf, mergeParts } from '../../../src/base/shards/merge-parts.js'

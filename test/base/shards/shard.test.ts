@@ -1,4 +1,5 @@
 /** Parts of a run: which pieces each has, and how its number is read. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { isOwn, ownOf, readShard } from '../../../src/base/shards/shard.js'

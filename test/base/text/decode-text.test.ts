@@ -1,4 +1,5 @@
 /** Files as people, Windows and spreadsheets save them come to the same text. */
+// runner: computes
 import test from 'ava'
 import {
   decodePieces,

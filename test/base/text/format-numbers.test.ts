@@ -1,4 +1,5 @@
 /** Figures as people read them. */
+// runner: computes
 import test from 'ava'
 import { duration } from '../../../src/base/text/format-numbers.js'
 

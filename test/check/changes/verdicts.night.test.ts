@@ -1,4 +1,5 @@
 /** Plausible protocol changes with their expected verdicts: never `holds` for a variant that was not tested. */
+// runner: computes
 import test from 'ava'
 import { fileURLToPath } from 'node:url'
 import { isWithin } from '../../../src/check/larger-bounds/raise-bounds.js'

@@ -1,4 +1,5 @@
 /** A process that would explore something else learns which flag or file differs. */
+// runner: computes
 import test from 'ava'
 import { whyOtherStart } from '../../../src/check/cluster/other-run.js'
 

@@ -1,4 +1,5 @@
 /** A Redis server that can't be used is an error that names what to do, before and during a run. */
+// runner: alone
 import { setTimeout as sleep } from 'node:timers/promises'
 import { serialize } from 'node:v8'
 import { Redis } from 'ioredis'

@@ -1,4 +1,5 @@
 /** What `--cluster` accepts, and what it answers to the rest. */
+// runner: computes
 import test from 'ava'
 import { parseRedisUrl } from '../../../src/check/io/cluster/redis-connection.js'
 

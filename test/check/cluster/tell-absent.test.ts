@@ -1,4 +1,5 @@
 /** People learn once what a run waits for, and again when it changes. */
+// runner: computes
 import { setTimeout as sleep } from 'node:timers/promises'
 import test from 'ava'
 import { tellAbsent } from '../../../src/check/io/cluster/check-in-cluster.js'

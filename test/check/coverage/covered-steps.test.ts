@@ -1,4 +1,5 @@
 /** Which of a variant's changes make a difference. */
+// runner: computes
 import test from 'ava'
 import { sessionMachine } from '../../../spec/session/session-machine.js'
 import { patch } from '../../../spec/variants/patch.js'

@@ -1,4 +1,5 @@
 /** The comparison with xstate notices a compiler's mistakes. A compiled machine that differs from its definition plants them. */
+// runner: computes
 import test from 'ava'
 import { and, assign, createMachine } from 'xstate'
 import { XstateSample } from '../../../src/check/coverage/xstate-sample.js'

@@ -1,4 +1,5 @@
 /** Compares two versions of a machine: the text for each kind of difference, and the merged diagram. */
+// runner: computes
 import test from 'ava'
 import { assign, setup, type AnyStateMachine } from 'xstate'
 import {

@@ -1,4 +1,5 @@
 /** Checkpoints: a killed run continues, and damaged or foreign checkpoints are refused. */
+// runner: alone
 import test from 'ava'
 import { fork } from 'node:child_process'
 import * as fs from 'node:fs'

@@ -1,4 +1,5 @@
 /** Runs: limits, aborts, memory and progress. */
+// runner: computes
 import test from 'ava'
 import { links, type LinksBounds } from '../../../tools/bench/links.js'
 import { transfersOf } from '../../../src/check/engine/balance-workers.js'

@@ -1,4 +1,5 @@
 /** The exploration in one thread, as the browser uses it. */
+// runner: computes
 import test from 'ava'
 import { patch, provide } from 'zoospec/variant'
 import { type AloneResult, exploreAlone } from '../../../src/check/engine/explore-alone.js'

@@ -1,4 +1,5 @@
 /** States that can't reach the goal. */
+// runner: computes
 import test from 'ava'
 import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'

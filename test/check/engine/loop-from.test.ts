@@ -1,4 +1,5 @@
 /** An unreachable goal in a system that never stops: the counterexample ends with the loop, in every format. */
+// runner: computes
 import test from 'ava'
 import { readJson, writeJson } from '../../../src/check/files/counterexample-json.js'
 import { readScenario, writeScenario } from '../../../src/check/files/counterexample-scenario.js'

@@ -1,4 +1,5 @@
 /** Random walks that continue from what earlier ones took. */
+// runner: computes
 import test from 'ava'
 import { links } from '../../../tools/bench/links.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'

@@ -1,4 +1,5 @@
 /** The estimate of the states left. */
+// runner: computes
 import test from 'ava'
 import { statesLeft } from '../../../src/check/engine/check-result.js'
 

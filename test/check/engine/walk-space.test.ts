@@ -1,4 +1,5 @@
 /** Random walks: seeds, limits and shortened violations. */
+// runner: computes
 import test from 'ava'
 import { links } from '../../../tools/bench/links.js'
 import { check, requestOf } from '../../../src/check/io/explore-space.js'

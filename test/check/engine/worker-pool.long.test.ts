@@ -1,4 +1,5 @@
 /** Several workers find the same as one. */
+// runner: computes, alone
 import test from 'ava'
 import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { walk } from '../../../src/check/io/walk-space.js'

@@ -1,4 +1,5 @@
 /** Counterexample files: written and read again, with errors that name the place. */
+// runner: computes, alone
 import { writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { isAbsolute, join } from 'node:path'

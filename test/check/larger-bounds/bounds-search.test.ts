@@ -1,4 +1,5 @@
 /** The choice of the next larger bounds. */
+// runner: computes
 import test from 'ava'
 import { BoundsSearch } from '../../../src/check/larger-bounds/bounds-search.js'
 import { smallestFirst } from '../../../src/check/larger-bounds/state-growth.js'

@@ -1,4 +1,5 @@
 /** `zoospec check` with its default search, on the corpus's changes that fail only in larger worlds, and on safe changes. */
+// runner: alone
 import { readFileSync } from 'node:fs'
 import { getPriority, setPriority } from 'node:os'
 import { dirname, join } from 'node:path'

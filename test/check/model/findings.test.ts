@@ -1,4 +1,5 @@
 /** The violation for a state without a next step. */
+// runner: computes
 import test from 'ava'
 import type { AnyModel } from '../../../src/check/model/space.js'
 import { tellState } from '../../../src/check/model/findings.js'

@@ -1,4 +1,5 @@
 /** Mutants: which exist, what each changes, which are killed, and the list of survivors. */
+// runner: computes
 import test from 'ava'
 import { setup } from 'xstate'
 import { type Survivor, survivors } from '../../../src/check/mutate/survivors.js'

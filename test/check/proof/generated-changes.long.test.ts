@@ -1,4 +1,5 @@
 /** No generated change of the abstract protocol is both proved and unsafe, and the search that says so can find a loss. */
+// runner: alone
 import { execFile, spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'

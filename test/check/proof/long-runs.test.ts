@@ -1,4 +1,5 @@
 /** Guards that stop the abstract protocol early are noticed, and guards that only slow it down are not. */
+// runner: computes
 import test from 'ava'
 import {
   all,

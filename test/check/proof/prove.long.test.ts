@@ -1,4 +1,5 @@
 /** The proof with real solvers: it holds, nothing in it is superfluous, and mistakes are refuted with a small state. */
+// runner: alone
 import { execFile, spawnSync } from 'node:child_process'
 import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

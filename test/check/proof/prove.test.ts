@@ -1,4 +1,5 @@
 /** What is no proof, whatever a solver answers. */
+// runner: computes
 import test from 'ava'
 import { all, and, Epoch, EpochQuorum, member, no, not, Server, some } from '../../../spec/proof/logic.js'
 import { changedProtocol, type ProtocolChange } from '../../../spec/proof/protocol.js'

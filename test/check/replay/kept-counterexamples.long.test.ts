@@ -1,4 +1,5 @@
 /** The saved counterexamples: their texts are current, and their openings hide nothing important. */
+// runner: computes
 import test from 'ava'
 import type { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import { replay } from '../../../src/check/replay/replay-counterexample.js'

@@ -1,4 +1,5 @@
 /** A walk by given actions describes the same steps and violations as the checker, and reports refused actions. */
+// runner: computes
 import test from 'ava'
 import type { Model } from '../../../src/check/model/model.js'
 import { networkModel } from '../../../src/check/spaces/network-model.js'

@@ -1,4 +1,5 @@
 /** Which steps of a path are shown as one. */
+// runner: computes
 import test from 'ava'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'
 import { openingOf } from '../../../src/check/replay/opening.js'

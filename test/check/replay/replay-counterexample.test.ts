@@ -1,4 +1,5 @@
 /** Replays on a changed spec: refused steps, different steps, and the violation at the end. */
+// runner: computes
 import test from 'ava'
 import type { Model } from '../../../src/check/model/model.js'
 import { noPaint } from '../../../src/base/text/colors.js'

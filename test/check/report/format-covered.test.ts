@@ -1,4 +1,5 @@
 /** The summary's lines about transitions. */
+// runner: computes
 import test from 'ava'
 import type { TransitionCount } from '../../../src/check/coverage/coverage.js'
 import { formatCovered } from '../../../src/check/report/format-covered.js'

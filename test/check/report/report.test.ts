@@ -1,4 +1,5 @@
 /** The output of a run: counterexample, summary and progress. */
+// runner: computes
 import test from 'ava'
 import { formatChange } from '../../../src/base/text/changed-part.js'
 import { formatCounterexample } from '../../../src/check/report/format-counterexample.js'

@@ -1,4 +1,5 @@
 /** The numbered contents of channels. */
+// runner: computes
 import test, { type ExecutionContext } from 'ava'
 import fc from 'fast-check'
 import { canonical } from '../../../src/check/values/canonical.js'

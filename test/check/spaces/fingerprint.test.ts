@@ -1,4 +1,5 @@
 /** Fingerprints and the table of visited states. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { links, type LinksBounds } from '../../../tools/bench/links.js'

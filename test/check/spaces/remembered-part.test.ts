@@ -1,4 +1,5 @@
 /** Steps of the world that are remembered by what they have read. */
+// runner: computes
 import test from 'ava'
 import { type AnyNetwork, NetworkValues } from '../../../src/check/spaces/network-values.js'
 import { type AnyPart, RememberedPart } from '../../../src/check/spaces/world-steps.js'

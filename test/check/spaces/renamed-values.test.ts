@@ -1,4 +1,5 @@
 /** Values under renamings. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { RenamedValues, Renamings } from '../../../src/check/spaces/network-symmetry.js'

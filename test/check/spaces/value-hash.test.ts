@@ -1,4 +1,5 @@
 /** Equal values have equal hashes. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { canonical } from '../../../src/check/values/canonical.js'

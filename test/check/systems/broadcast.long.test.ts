@@ -1,4 +1,5 @@
 /** The model `broadcast`, explored completely at small bounds. */
+// runner: computes
 import test from 'ava'
 import { specEnsemble } from '../../spec/broadcast/store-of.js'
 import { initialDisksOf } from '../../../src/check/systems/broadcast/initial-disks.js'

@@ -1,4 +1,5 @@
 /** The texts of steps: the right server, and the data that it writes. */
+// runner: computes
 import test from 'ava'
 import { majority } from '../../../spec/quorum/quorum.js'
 import { formatPart } from '../../../src/check/model/changes.js'

@@ -1,4 +1,5 @@
 /** The model `lock`: every state of two clients, and detected mistakes. */
+// runner: computes
 import test from 'ava'
 import type { LockContext } from '../../../spec/recipes/lock/lock-machine.js'
 import { lockRecipe } from '../../../spec/recipes/lock/lock-recipe.js'

@@ -1,4 +1,5 @@
 /** Prompt steps hide no mistake: random small procedures have the same verdict message by message. */
+// runner: computes
 import test from 'ava'
 import { verdictOf } from '../../support/procedures.js'
 import { Random } from '../../../src/base/random/random.js'

@@ -1,4 +1,5 @@
 /** What `--no-messages` costs: it reports no false violation, and misses the known bugs that need a slow server. */
+// runner: computes
 import test from 'ava'
 import { shippedVariants } from '../../../src/check/variants/shipped-variants.js'
 import { exploreReconfiguration } from './explore-reconfiguration.js'

@@ -2,6 +2,7 @@
  * The spec holds when a default bound is raised by one: variants are often checked there. `npm run check:bounds -- --pairs 20000`
  * goes deeper, and raises two at a time as well.
  */
+// runner: computes
 import test from 'ava'
 import { defaultsOf } from '../../../src/check/model/model-options.js'
 import { systems } from '../../../src/check/systems/systems-table.js'

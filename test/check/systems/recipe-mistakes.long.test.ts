@@ -1,4 +1,5 @@
 /** The models of recipes detect mistakes: each rule that holds is broken by one. Those of members have a file of their own. */
+// runner: computes
 import test from 'ava'
 import { named } from '../../../spec/notation/named.js'
 import type { ValueContext, ValueEvents } from '../../../spec/recipes/value/value-machine.js'

@@ -1,4 +1,5 @@
 /** Pictures of recipes: each recipe has them, new ones too. */
+// runner: computes
 import test from 'ava'
 import type { RecipeStep } from '../../../spec/recipes/recipe-world.js'
 import type { RecipePicture } from '../../../src/check/model/recipe-picture.js'

@@ -1,4 +1,5 @@
 /** The fast space of recipes has the states, steps and violations of their plain models. */
+// runner: computes
 import test from 'ava'
 import { lockRecipe } from '../../../spec/recipes/lock/lock-recipe.js'
 import { recipeNames } from '../../../spec/recipes/recipe.js'

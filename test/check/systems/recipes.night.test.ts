@@ -1,4 +1,5 @@
 /** Every state of each recipe at its default bounds, and of three clients with a lost answer and an ended session. */
+// runner: computes
 import test from 'ava'
 import { recipeNames } from '../../../spec/recipes/recipe.js'
 import { defaultsOf } from '../../../src/check/model/model-options.js'

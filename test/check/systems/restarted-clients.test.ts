@@ -1,4 +1,5 @@
 /** Recipes whose invariants count results, with a client whose process starts anew while its session lives. */
+// runner: computes
 import test from 'ava'
 import { explore } from './explore-system.js'
 import { modelOf } from './recipe-models.js'

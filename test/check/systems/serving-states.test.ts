@@ -1,4 +1,5 @@
 /** How invariants recognize a serving server and a closing session, whatever a variant changes. */
+// runner: computes
 import test from 'ava'
 import { add, provide, type Variant } from 'zoospec/variant'
 import type { LeaderContext, LeaderEvent } from '../../../spec/broadcast/leader-context.js'

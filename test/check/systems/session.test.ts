@@ -1,4 +1,5 @@
 /** The model `session`: number of states, and detected mistakes. */
+// runner: computes, alone
 import test from 'ava'
 import type { sessionMachine } from '../../../spec/session/session-machine.js'
 import { patch } from '../../../spec/variants/patch.js'

@@ -1,4 +1,5 @@
 /** The larger subsystems, explored completely. */
+// runner: computes
 import test from 'ava'
 import { recipeNames } from '../../../spec/recipes/recipe.js'
 import { subsystems } from '../../../src/check/systems/subsystems.js'

@@ -1,4 +1,5 @@
 /** Symmetry refuses variants that depend on the names of servers. */
+// runner: computes
 import test from 'ava'
 import { defineVariant, patch, provide, type Variant } from 'zoospec/variant'
 import { send } from '../../../spec/broadcast/effects.js'

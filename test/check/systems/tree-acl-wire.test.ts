@@ -1,4 +1,5 @@
 /** The models `tree`, `acl` and `wire`: number of states, and detected mistakes. */
+// runner: computes
 import test from 'ava'
 import type { TreeContext, TreeEvent } from '../../../spec/tree/tree-machine.js'
 import { Perms } from '../../../spec/vocabulary/index.js'

@@ -1,4 +1,5 @@
 /** The model of a shared value notices a client that ignores a lost connection. */
+// runner: computes
 import test from 'ava'
 import type { valueMachine } from '../../../spec/recipes/value/value-machine.js'
 import { patch } from '../../../spec/variants/patch.js'

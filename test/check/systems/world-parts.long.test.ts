@@ -1,4 +1,5 @@
 /** The checker remembers the world's steps by what they have read: it finds the same ones as a model that computes each again. */
+// runner: computes
 import test from 'ava'
 import type { Network } from '../../../src/check/model/network.js'
 import { networkModel } from '../../../src/check/spaces/network-model.js'

@@ -1,4 +1,5 @@
 /** `zoospec traces`: the walks take every kind of step, and the same seed gives the same file. */
+// runner: computes
 import test from 'ava'
 import { UsageError } from '../../../src/cli/usage.js'
 import { traces } from '../../../src/cli/traces/traces-verb.js'

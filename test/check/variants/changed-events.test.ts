@@ -1,4 +1,5 @@
 /** A variant is checked only by models in which the events occur that it handles differently. */
+// runner: computes
 import test from 'ava'
 import { provide } from '../../../spec/variants/provide.js'
 import { variant as twoPending } from '../../../spec/variants/two-changes-pending.js'

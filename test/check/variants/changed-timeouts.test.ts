@@ -1,4 +1,5 @@
 /** Variants that change timeouts meet silent servers by default. */
+// runner: computes
 import test from 'ava'
 import { patch } from '../../../spec/variants/patch.js'
 import { defineVariant, type Variant } from '../../../spec/variants/variant.js'

@@ -1,4 +1,5 @@
 /** Keys that change no step, in the machines of a variant. */
+// runner: computes
 import test from 'ava'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { add } from '../../../spec/variants/patch.js'

@@ -1,4 +1,5 @@
 /** A variant's own invariants and its replaced rules, in every model, with several workers, in `replay` and in `diff --check`. */
+// runner: alone
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { recipeNames } from '../../../spec/recipes/recipe.js'

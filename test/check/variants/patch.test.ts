@@ -1,4 +1,5 @@
 /** `patch`, `add` and `provide`: what they change and keep, and their errors. */
+// runner: computes
 import test from 'ava'
 import { createActor, setup } from 'xstate'
 import {

@@ -2,6 +2,7 @@
  * Variants that must not compile: `@ts-expect-error` fails the build if they do. Most also fail when they are applied; an
  * action at the wrong event does not.
  */
+// runner: computes
 import test from 'ava'
 import type { FollowerContext, FollowerEvent } from '../../../spec/broadcast/follower-actions.js'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'

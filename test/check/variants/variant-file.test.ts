@@ -1,4 +1,5 @@
 /** Loading a variant's file, on the main thread and in a worker, and the errors for invalid files. */
+// runner: computes
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import test from 'ava'

@@ -1,4 +1,5 @@
 /** The checker and the simple explorer agree on mutants, on the known bugs, and on the spec at larger bounds. */
+// runner: computes
 import test from 'ava'
 import { recipeNames } from '../../../spec/recipes/recipe.js'
 import { mutantsOf } from '../../../src/check/mutate/mutants.js'

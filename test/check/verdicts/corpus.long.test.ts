@@ -1,4 +1,5 @@
 /** Protocol changes with their expected verdicts, apart from the sample in `corpus.test.ts`. */
+// runner: computes, alone
 import test from 'ava'
 import { corpus, testCase, sample } from './test-corpus.js'
 

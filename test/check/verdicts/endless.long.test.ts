@@ -1,4 +1,5 @@
 /** Variants that would run for ever: a function that never returns, and variables that grow without end. */
+// runner: computes
 import test from 'ava'
 import { fileURLToPath } from 'node:url'
 import { check } from '../../../src/check/io/explore-space.js'

@@ -1,4 +1,5 @@
 /** Each change that fails only in a larger world gets its verdict at the bounds that its case names. */
+// runner: computes, alone
 import { isNight, sampleOf } from '../../support/runs.js'
 import { largerWorlds } from './corpus/larger-worlds.js'
 import { testCase } from './test-corpus.js'

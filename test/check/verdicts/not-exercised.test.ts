@@ -1,4 +1,5 @@
 /** The checker never says `holds` of a change that no step within the bounds shows. */
+// runner: computes
 import test from 'ava'
 import { bring, chain, patch, provide } from '../../../spec/variants/index.js'
 import type { Variant } from '../../../spec/variants/variant.js'

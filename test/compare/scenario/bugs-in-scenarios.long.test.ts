@@ -1,4 +1,5 @@
 /** Each known bug of servers changes the output of some scenario of the ensemble. */
+// runner: computes
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

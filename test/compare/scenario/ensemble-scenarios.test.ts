@@ -1,4 +1,5 @@
 /** Compares every scenario of the ensemble with the spec's machines. `--update` or UPDATE=1 rewrites the recorded output. */
+// runner: computes
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

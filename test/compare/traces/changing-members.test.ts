@@ -1,4 +1,5 @@
 /** The traces of servers whose ensemble changes are steps of the spec's machines. */
+// runner: computes
 import test from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { membersAtFirst } from '../../../src/compare/traces/spec-leader.js'

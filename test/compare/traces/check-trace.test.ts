@@ -1,4 +1,5 @@
 /** Lines of a trace can be written and read back; invalid ones are rejected with a reason. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { service } from '../../../spec/service/standard-service.js'

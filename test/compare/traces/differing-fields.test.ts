@@ -1,4 +1,5 @@
 /** Differences between two outputs are named by their path, except those that clients can't see. */
+// runner: computes
 import test from 'ava'
 import type { ServiceOutput } from '../../../spec/service/service-events.js'
 import { differingFields } from '../../../src/compare/traces/differing-fields.js'

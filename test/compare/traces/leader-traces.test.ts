@@ -1,4 +1,5 @@
 /** A leader's traces: packets of the spec's leader are accepted, and others are rejected with their rule. */
+// runner: computes
 import test from 'ava'
 import { service } from '../../../spec/service/standard-service.js'
 import { validateTrace } from '../../../src/compare/traces/validate-trace.js'

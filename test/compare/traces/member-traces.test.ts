@@ -1,4 +1,5 @@
 /** A member's traces: turns that the spec allows are accepted, and others are rejected with their rule. */
+// runner: computes
 import test from 'ava'
 import { service } from '../../../spec/service/standard-service.js'
 import { validateTrace } from '../../../src/compare/traces/validate-trace.js'

@@ -1,4 +1,5 @@
 /** Traces of an ensemble member's clients: accepted, or rejected with the violated rule. */
+// runner: computes
 import test from 'ava'
 import { service } from '../../../spec/service/standard-service.js'
 import { passwordOf } from '../../../spec/session/password.js'

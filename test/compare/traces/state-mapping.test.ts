@@ -1,4 +1,5 @@
 /** Compares the recorded transitions of a server's machines with the spec's. */
+// runner: computes
 import test from 'ava'
 import type { TraceEvent } from '../../../src/server/trace/trace-event.js'
 import { checkTransition } from '../../../src/compare/traces/member-validator.js'

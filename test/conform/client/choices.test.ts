@@ -1,4 +1,5 @@
 /** Where a rule with MAY leaves the choice, the report lists what the client does. */
+// runner: computes
 import test from 'ava'
 import { choicesOf, type Result, skipped } from '../../../src/conform/suite/result.js'
 import { formatReport } from '../../../src/conform/suite/report/terminal-report.js'

@@ -1,4 +1,5 @@
 /** `conform client` on released libraries: it finds their known faults, and no others. */
+// runner: alone
 import { existsSync } from 'node:fs'
 import test from 'ava'
 import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'

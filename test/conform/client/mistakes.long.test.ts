@@ -1,4 +1,5 @@
 /** Each case of `conform client` finds the mistake that it is for, and names its rule. */
+// runner: alone
 import test from 'ava'
 import { allClientCases } from '../../../src/conform/client/cases/index.js'
 import { playClientCase } from '../../../src/conform/client/play-client-case.js'

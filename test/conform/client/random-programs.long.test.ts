@@ -1,4 +1,5 @@
 /** Random programs find mistakes that take several steps, and accept a correct client. */
+// runner: alone
 import test from 'ava'
 import { playProgram } from '../../../src/conform/client/random/play-program.js'
 import { type Fault, faults, type Step } from '../../../src/conform/client/random/program.js'

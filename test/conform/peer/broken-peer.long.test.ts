@@ -1,4 +1,5 @@
 /** `conform peer` finds the mistakes of faulty servers and names their rules. */
+// runner: alone
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'

@@ -1,4 +1,5 @@
 /** Tests the generator of schedules, without a server. */
+// runner: computes
 import test from 'ava'
 import { ScheduleGenerator } from '../../../src/conform/peer/schedules/generate-schedule.js'
 import { type ScheduledEnsemble, replaySchedule } from '../../../src/conform/peer/schedules/schedule.js'

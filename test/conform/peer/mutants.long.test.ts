@@ -1,4 +1,5 @@
 /** `conform peer` finds the mistakes of mutants of zoospec's server, and names their rules. */
+// runner: alone
 import test from 'ava'
 import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-verb.js'
 import { peerMutants } from '../../../tools/mutants/list/peers.js'

@@ -1,4 +1,5 @@
 /** `conform peer` on zoospec's own server. */
+// runner: alone
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

@@ -1,3 +1,4 @@
+// runner: computes
 import test from 'ava'
 import type { WalkedStep } from '../../../src/simulate/on-servers/walked-path.js'
 import { chooseSids } from '../../../src/conform/real/choose-sids.js'

@@ -1,4 +1,5 @@
 /** `conform peer --real` on processes of zoospec's own server. */
+// runner: alone
 import test from 'ava'
 import { InputError } from '../../../src/check/model/input-error.js'
 import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-verb.js'

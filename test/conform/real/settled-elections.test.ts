@@ -1,3 +1,4 @@
+// runner: computes
 import test from 'ava'
 import { type EnsembleWalk, type WalkedStep, walkPath } from '../../../src/simulate/on-servers/walked-path.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'

@@ -1,4 +1,5 @@
 /** The suites as a gate, on processes of zoospec's server: red for a planted mistake, whatever is waived or known. */
+// runner: alone
 import { join } from 'node:path'
 import test from 'ava'
 import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-verb.js'

@@ -1,4 +1,5 @@
 /** The suite on a faulty server: every report format contains the mistake and its rule. */
+// runner: alone
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

@@ -1,4 +1,5 @@
 /** Crash cases on an ensemble. */
+// runner: alone
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'

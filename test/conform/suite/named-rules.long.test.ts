@@ -1,4 +1,5 @@
 /** The suite on zoospec's server with single mistakes in its code: the report names the rule that each violates. */
+// runner: alone
 import test from 'ava'
 import { causesOf } from '../../../src/conform/suite/causes.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'

@@ -1,4 +1,5 @@
 /** The suite finds the case that ended the target when several were running. */
+// runner: computes
 import test from 'ava'
 import { UnusableTarget } from '../../../src/conform/io/unusable-target.js'
 import { Outages } from '../../../src/conform/suite/target/outages.js'

@@ -1,4 +1,5 @@
 /** Crashes and pauses on servers that the suite may stop, one of which loses data. */
+// runner: alone
 import { execSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

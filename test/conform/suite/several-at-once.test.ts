@@ -1,4 +1,5 @@
 /** Cases and schedules are played several at once. */
+// runner: computes
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import test from 'ava'
 import { severalAtOnce } from '../../../src/conform/suite/played-cases.js'

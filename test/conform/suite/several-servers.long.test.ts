@@ -1,4 +1,5 @@
 /** The suite on an ensemble: it accepts the differences between servers that the rules allow, and finds the others. */
+// runner: alone
 import test from 'ava'
 import { serverActionsOf, serversOf } from '../../../src/conform/suite/case.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'

@@ -1,4 +1,5 @@
 /** Servers that don't answer: each gets a report within a minute, and its headline names the cause. */
+// runner: alone
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'

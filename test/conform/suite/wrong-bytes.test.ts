@@ -1,4 +1,5 @@
 /** Bytes of a server that readers pass over. */
+// runner: computes
 import test from 'ava'
 import { buffer, int, long } from '../../../src/conform/suite/bytes/by-hand.js'
 import { wrongBytes } from '../../../src/conform/suite/judge/wrong-bytes.js'

@@ -1,4 +1,5 @@
 /** The identities that a connection proves are never revoked. */
+// runner: computes
 import test from 'ava'
 import { Credentials } from '../../../src/core/acl/credentials.js'
 

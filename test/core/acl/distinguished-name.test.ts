@@ -1,4 +1,5 @@
 /** The ids of `x509` entries: what Apache 3.8.0 takes, the spec and the server take too. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { isDistinguishedName as isNameBySpec } from '../../../spec/acl/distinguished-name.js'

@@ -1,4 +1,5 @@
 /** Long ACLs and many identities get the decisions of short ones, for work that grows with their sum. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { type Acl, type Id, Perms } from '../../../spec/vocabulary/index.js'

@@ -1,4 +1,5 @@
 /** Ids of SASL users in ACLs, by the spec and by the server. */
+// runner: computes
 import test from 'ava'
 import { isValidId, matches } from '../../../spec/acl/acl-model.js'
 import { buildSchemes } from '../../../src/core/acl/schemes.js'

@@ -1,4 +1,5 @@
 /** BROADCAST-36: servers that don't say that they are zoospec's get nothing between NEWLEADER and UPTODATE. */
+// runner: computes
 import test from 'ava'
 import { makeZxid } from '../../../src/core/tree/zxid.js'
 import { ensemble } from '../../spec/broadcast/store-of.js'

@@ -1,4 +1,5 @@
 /** When a learner is reported as lagging, and when as caught up. */
+// runner: computes
 import test from 'ava'
 import { LagWatch } from '../../../src/core/broadcast/lag-watch.js'
 

@@ -1,4 +1,5 @@
 /** The timeouts and limits of a leader. */
+// runner: computes
 import test from 'ava'
 import { emptyDisk as nothing } from '../../../spec/broadcast/store.js'
 import { makeZxid } from '../../../src/core/tree/zxid.js'

@@ -1,4 +1,5 @@
 /** A leader's steps return what is to be done, in the order that all durability rests on. */
+// runner: computes
 import test from 'ava'
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import { CommittedLog } from '../../../src/core/broadcast/committed-log.js'

@@ -1,4 +1,5 @@
 /** A leader's behaviour beyond the spec's machine: which learners it rejects, and when it answers. */
+// runner: computes
 import test from 'ava'
 import { emptyDisk as nothing } from '../../../spec/broadcast/store.js'
 import { OpCode } from '../../../spec/vocabulary/index.js'

@@ -1,4 +1,5 @@
 /** A learner's behaviour beyond the spec's machine: timeouts, failed truncation, forwarded answers. */
+// runner: computes
 import test from 'ava'
 import type { Disk } from '../../../spec/broadcast/broadcast-types.js'
 import { emptyDisk as nothing } from '../../../spec/broadcast/store.js'

@@ -1,4 +1,5 @@
 /** BROADCAST-67: each message of a learner in each state of a leader, and how it rejects unexpected ones. */
+// runner: computes
 import test from 'ava'
 import { emptyDisk as nothing } from '../../../spec/broadcast/store.js'
 import type { LearnerMessage } from '../../../src/core/wire/peer/quorum-message.js'

@@ -1,4 +1,5 @@
 /** BROADCAST-67: each message of a leader in each state of a learner, and how it rejects unexpected ones. */
+// runner: computes
 import test from 'ava'
 import { emptyDisk as nothing } from '../../../spec/broadcast/store.js'
 import type { DatabaseAfter } from '../../../src/core/broadcast/leaving.js'

@@ -1,4 +1,5 @@
 /** The choice of DIFF, TRUNC or SNAP is the spec's; and the committed log. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { choose as chooseInSpec } from '../../../spec/broadcast/synchronize.js'

@@ -1,4 +1,5 @@
 /** A leader with an earlier write that only a learner without UPTODATE could acknowledge. */
+// runner: computes
 import test from 'ava'
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import type { Transaction } from '../../../src/core/tree/txn.js'

@@ -1,4 +1,5 @@
 /** A leader whose voters elect a better one before its epoch is established. */
+// runner: computes
 import test from 'ava'
 import { Election } from '../../../src/core/election/election.js'
 import type { ElectionInput } from '../../../src/core/election/election-steps.js'

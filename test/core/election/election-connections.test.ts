@@ -1,4 +1,5 @@
 /** Election connections over pipes in memory: which of two stays, what is resent, and which are rejected. */
+// runner: computes
 import test from 'ava'
 import type {
   Link,

@@ -1,4 +1,5 @@
 /** An error of the election itself is no fault of the connection that brought the notification. */
+// runner: computes
 import test from 'ava'
 import { ElectionConnections } from '../../../src/core/election/election-connections.js'
 import { silent } from '../../../src/base/platform/logger.js'

@@ -1,4 +1,5 @@
 /** ELECTION-62, ELECTION-35: an observer's notifications don't keep a voter from resending its own. */
+// runner: computes
 import test from 'ava'
 import { Election } from '../../../src/core/election/election.js'
 import type { ElectionInput } from '../../../src/core/election/election-steps.js'

@@ -1,3 +1,4 @@
+// runner: computes
 import test from 'ava'
 import { ofOneLine, seenFrom } from '../../../src/core/election/known-addresses.js'
 import { reachPeer } from '../../../src/core/election/election-connections.js'

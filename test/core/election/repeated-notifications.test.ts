@@ -1,4 +1,5 @@
 /** ELECTION-63: a repeated notification is dropped, a new one is sent at once. */
+// runner: computes
 import test from 'ava'
 import { Repeated } from '../../../src/core/election/repeated-notifications.js'
 

@@ -1,4 +1,5 @@
 /** A machine is refused by name, or takes the same steps as xstate. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import {

@@ -1,4 +1,5 @@
 /** The compiled step is xstate's own: on every reachable pair, on random machines, on random walks. */
+// runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'
 import fc from 'fast-check'

@@ -1,3 +1,4 @@
+// runner: computes
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import test from 'ava'

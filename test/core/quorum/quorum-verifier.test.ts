@@ -1,4 +1,5 @@
 /** The server's quorums are the spec's, for every set of small ensembles. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { hierarchical, isQuorum, majority, weightOf } from '../../../spec/quorum/quorum.js'

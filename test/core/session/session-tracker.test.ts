@@ -1,4 +1,5 @@
 /** The session tracker: ids, expiry and closing. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { check, claim, type Session } from '../../../spec/session/session-model.js'

@@ -1,4 +1,5 @@
 /** Replaying a log over a fuzzy snapshot or over itself gives the same tree, and its counts are right. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { ErrorCode, OpCode, type Acl } from '../../../spec/vocabulary/index.js'

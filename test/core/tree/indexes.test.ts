@@ -1,4 +1,5 @@
 /** The tree's indexes give the answers that a scan would give. */
+// runner: computes
 import { isDeepStrictEqual } from 'node:util'
 import test from 'ava'
 import fc from 'fast-check'

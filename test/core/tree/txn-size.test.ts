@@ -1,4 +1,5 @@
 /** The size of a transaction is known before it is encoded. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { envelopeSize, txnSize } from '../../../src/core/tree/txn-size.js'

@@ -1,4 +1,5 @@
 /** The records of znodes behave like a map of objects, wherever their bytes move, and take little more memory than their content. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { type Acl, openAcl } from '../../../spec/vocabulary/index.js'

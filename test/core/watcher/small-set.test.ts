@@ -1,4 +1,5 @@
 /** The small set behaves like a Set. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import {

@@ -1,4 +1,5 @@
 /** The table of watches behaves like a plain list. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { EventType } from '../../../spec/vocabulary/index.js'

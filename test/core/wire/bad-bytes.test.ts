@@ -1,4 +1,5 @@
 /** Invalid bytes throw a MarshallingError with the offset, and are never read past the end. */
+// runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'
 import fc from 'fast-check'

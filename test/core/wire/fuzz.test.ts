@@ -1,4 +1,5 @@
 /** Fuzzing the decoders. `npm run fuzz` does the same with a million frames. */
+// runner: computes
 import test from 'ava'
 import { fuzz, FuzzFailure } from '../../../tools/bench/fuzz.js'
 import { JuteReader } from '../../../src/core/wire/index.js'

@@ -1,4 +1,5 @@
 /** Records survive encoding and decoding. */
+// runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'
 import fc from 'fast-check'

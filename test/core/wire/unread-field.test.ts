@@ -1,4 +1,5 @@
 /** An error names the field at which a record ends. */
+// runner: computes
 import test from 'ava'
 import type { Result, Stat } from '../../../spec/vocabulary/index.js'
 import {

@@ -1,4 +1,5 @@
 /** Records of Apache ZooKeeper's own classes are read, and written as the same bytes. `Vectors.java` prints `vectors.txt`. */
+// runner: computes
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import type { Request } from '../../../spec/vocabulary/index.js'

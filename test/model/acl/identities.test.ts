@@ -1,4 +1,5 @@
 /** The machine of a connection's identities, compared with the server after every sequence of three proofs. */
+// runner: computes
 import test from 'ava'
 import { type IdentitiesEvent, identitiesMachine } from '../../../spec/acl/identities-machine.js'
 import { ErrorCode, type Id } from '../../../spec/vocabulary/index.js'

@@ -1,4 +1,5 @@
 /** Ids are parsed as Apache does, by the spec and by the server. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { isBlock, isInBlock } from '../../../spec/acl/addresses.js'

@@ -1,4 +1,5 @@
 /** The machine of a request's permission, compared with the tree's model and with the server. */
+// runner: computes
 import test from 'ava'
 import { permissionMachine } from '../../../spec/acl/permission-machine.js'
 import { apacheSettings, defaultSettings } from '../../../spec/tree/default-settings.js'

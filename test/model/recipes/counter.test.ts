@@ -1,3 +1,4 @@
+// runner: computes
 import test from 'ava'
 import { counterRecipe } from '../../../spec/recipes/counter/counter-recipe.js'
 import { Counter } from '../../../src/client/recipes/counter.js'

@@ -1,3 +1,4 @@
+// runner: computes
 import test from 'ava'
 import type { LockContext } from '../../../spec/recipes/lock/lock-machine.js'
 import { lockRecipe } from '../../../spec/recipes/lock/lock-recipe.js'

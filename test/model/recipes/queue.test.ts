@@ -1,3 +1,4 @@
+// runner: computes
 import test from 'ava'
 import type { QueueContext } from '../../../spec/recipes/queue/queue-machine.js'
 import { queueRecipe } from '../../../spec/recipes/queue/queue-recipe.js'

@@ -1,3 +1,4 @@
+// runner: computes
 import test from 'ava'
 import { type SemaphoreContext, leases } from '../../../spec/recipes/semaphore/semaphore-machine.js'
 import { semaphoreRecipe } from '../../../spec/recipes/semaphore/semaphore-recipe.js'

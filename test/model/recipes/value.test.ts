@@ -1,3 +1,4 @@
+// runner: computes
 import test from 'ava'
 import type { ValueContext } from '../../../spec/recipes/value/value-machine.js'
 import { valueRecipe } from '../../../spec/recipes/value/value-recipe.js'

@@ -1,4 +1,5 @@
 /** Members of an ensemble change while it serves clients. */
+// runner: computes
 import test from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { StorageError } from '../../../src/server/storage/errors.js'

@@ -1,4 +1,5 @@
 /** Which client address a member has when its ensemble's configuration changes. */
+// runner: computes
 import test from 'ava'
 import { silent } from '../../../src/base/platform/logger.js'
 import { readConfigText } from '../../../src/server/config/dynamic-config.js'

@@ -1,4 +1,5 @@
 /** A server that needs no other vote, and can't write the epoch that it would lead. */
+// runner: computes
 import test from 'ava'
 import { ChangingMembers } from '../../support/changing-members.js'
 

@@ -1,4 +1,5 @@
 /** Client connections while a member doesn't serve. */
+// runner: computes
 import test from 'ava'
 import { silent } from '../../../src/base/platform/logger.js'
 import { defaultConfig } from '../../../src/server/config/config.js'

@@ -1,3 +1,4 @@
+// runner: computes
 import test, { type ExecutionContext } from 'ava'
 import { clientSasl, warningsOfNames } from '../../../src/server/io/client-sasl.js'
 import { nodeDigestTools } from '../../../src/base/io/digest-tools.js'

@@ -1,4 +1,5 @@
 /** A server's process keeps V8's young generation small. */
+// runner: alone
 import { execFileSync } from 'node:child_process'
 import test from 'ava'
 

@@ -1,4 +1,5 @@
 /** One proposal a second is followed to each server's acknowledgement. */
+// runner: computes
 import test from 'ava'
 import { AckSample } from '../../../src/server/metrics/ack-sample.js'
 

@@ -1,4 +1,5 @@
 /** Bytes by the first part of a path. */
+// runner: computes
 import test from 'ava'
 import { Keyed } from '../../../src/server/metrics/metric-group.js'
 import { NamespaceSizes } from '../../../src/server/metrics/namespace-sizes.js'

@@ -1,4 +1,5 @@
 /** The text that Prometheus reads, and the lines of `mntr`. */
+// runner: computes
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { absentFamilies } from '../../../src/server/metrics/absent-metrics.js'

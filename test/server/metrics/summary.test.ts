@@ -1,4 +1,5 @@
 /** Summaries: their quantiles are those of the sorted values, nearly. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { Summary } from '../../../src/server/metrics/summary.js'

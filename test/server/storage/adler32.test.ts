@@ -1,4 +1,5 @@
 /** The checksum of logs and snapshots is the one that zlib appends to its streams. */
+// runner: computes
 import { deflateSync } from 'node:zlib'
 import test from 'ava'
 import fc from 'fast-check'

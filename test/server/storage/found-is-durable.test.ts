@@ -1,4 +1,5 @@
 /** SERVICE-70, BROADCAST-13: a start syncs what it finds before it uses it. */
+// runner: computes
 import test from 'ava'
 import { openAcl } from '../../../spec/vocabulary/index.js'
 import { silent } from '../../../src/base/platform/logger.js'

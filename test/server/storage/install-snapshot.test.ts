@@ -1,4 +1,5 @@
 /** BROADCAST-45: a snapshot replaces all files, or none. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { installSnapshot } from '../../../src/server/storage/snapshot/install-snapshot.js'

@@ -1,4 +1,5 @@
 /** Logs of more than 2 GiB, read completely. */
+// runner: alone
 import { closeSync, ftruncateSync, openSync, readFileSync, statSync, writeSync } from 'node:fs'
 import test from 'ava'
 import { filesOf, fill, pathsOf, refused, start } from '../../support/data-directory.js'

@@ -1,4 +1,5 @@
 /** BROADCAST-34: the log on disk extends the committed log. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { CommittedLog } from '../../../src/core/broadcast/committed-log.js'

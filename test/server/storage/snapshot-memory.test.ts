@@ -1,4 +1,5 @@
 /** The memory of a snapshot that is being written. */
+// runner: computes
 import test from 'ava'
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import { DataTree } from '../../../src/core/tree/data-tree.js'

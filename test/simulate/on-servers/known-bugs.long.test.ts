@@ -2,6 +2,7 @@
  * zoospec's servers follow the scenarios of the known bugs and of Apache's deviations without violating a rule. `npm run
  * mutants -- --only same-as-` adds each bug to the server and runs its scenario.
  */
+// runner: computes
 import { basename } from 'node:path'
 import test from 'ava'
 import { recipeNames } from '../../../spec/recipes/recipe.js'

@@ -1,4 +1,5 @@
 /** A message on a link that is cut stays on its sender's side. */
+// runner: computes
 import test from 'ava'
 import { isBlocked, layoutOf, positionOf } from '../../../src/site/film/layout.js'
 import type { Flight } from '../../../src/site/film/picture.js'

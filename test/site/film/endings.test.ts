@@ -1,4 +1,5 @@
 /** The ending of a counterexample's film predicts only what happens when a reader tries it. */
+// runner: computes
 import test from 'ava'
 import { variant as ackEarly } from '../../../docs/examples/ack-early.js'
 import { servingEnsemble } from '../../../src/site/film/chapters/ensembles.js'

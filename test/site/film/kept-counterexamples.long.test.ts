@@ -1,4 +1,5 @@
 /** Every kept counterexample plays as a film whose captions say what its pictures show. */
+// runner: computes
 import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { Player } from '../../../src/site/film/player.js'

@@ -1,4 +1,5 @@
 /** Every scenario of ensembles is a film of the steps that the spec takes. */
+// runner: computes
 import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { tellScenario } from '../../../src/check/scenario/told-scenario.js'

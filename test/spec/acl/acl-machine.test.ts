@@ -1,4 +1,5 @@
 /** The decisions about access: an example for each line, which the machine and the functions answer alike. */
+// runner: computes
 import test from 'ava'
 import { initialTransition } from 'xstate'
 import { aclMachine, type AclEvent, decide } from '../../../spec/acl/acl-machine.js'

@@ -1,4 +1,5 @@
 /** What clients of an ensemble are answered, within small bounds: every state, with and without a crash. */
+// runner: computes
 import test from 'ava'
 import { type AnswersContext, answersMachine, newAnswers } from '../../../spec/answers/answers-machine.js'
 import { defineVariant, patch } from '../../../spec/variants/index.js'

@@ -1,4 +1,5 @@
 /** The machine of a connection's authentication: its answers, its invariants, and the function that the service uses. */
+// runner: computes
 import test from 'ava'
 import { assign, initialTransition, transition } from 'xstate'
 import { getShortestPaths } from 'xstate/graph'

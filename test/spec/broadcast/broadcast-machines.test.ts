@@ -1,4 +1,5 @@
 /** Turns of the leader's and the learner's machine that the ensemble's network never takes: pings, syncs, forwarded requests. */
+// runner: computes
 import test from 'ava'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
 import { followerOf, type FollowerContext } from '../../../spec/broadcast/follower-actions.js'

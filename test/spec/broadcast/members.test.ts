@@ -1,4 +1,5 @@
 /** Each configuration has its own groups and weights (QUORUM-30). */
+// runner: computes
 import test from 'ava'
 import type { Configuration, Ensemble } from '../../../spec/broadcast/broadcast-types.js'
 import { alsoNeeding, isAcked, mayReconfigure } from '../../../spec/broadcast/leader-members.js'

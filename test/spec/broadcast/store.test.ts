@@ -1,4 +1,5 @@
 /** What a server finds on its disk, and what it leaves there. */
+// runner: computes
 import test from 'ava'
 import {
   apply,

@@ -1,4 +1,5 @@
 /** What a leader picks to bring a learner up to date: by the learner's last zxid and the leader's committed log. */
+// runner: computes
 import test from 'ava'
 import { choose, type Choice } from '../../../spec/broadcast/synchronize.js'
 import type { Database, Txn } from '../../../spec/broadcast/broadcast-types.js'

@@ -1,4 +1,5 @@
 /** Zxids: an epoch and a counter, their order, and what may follow what. */
+// runner: computes
 import test from 'ava'
 import { counterOf, epochOf, follows, makeZxid, formatZxid } from '../../../spec/broadcast/zxid.js'
 

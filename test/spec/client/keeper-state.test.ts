@@ -1,4 +1,5 @@
 /** The states that an application sees, compared with the client's machine on each of its transitions. */
+// runner: computes
 import test from 'ava'
 import { getShortestPaths } from 'xstate/graph'
 import { type ClientEvents, clientMachine } from '../../../spec/client/client-machine.js'

@@ -1,4 +1,5 @@
 /** One server: what it is told, what it does. */
+// runner: computes
 import test, { type ExecutionContext } from 'ava'
 import { majority } from '../../../spec/quorum/quorum.js'
 import { type ElectionState, stepElection, stopped } from '../../../spec/election/step-election.js'

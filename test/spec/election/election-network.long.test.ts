@@ -1,4 +1,5 @@
 /** Several servers: every state that small ensembles can reach, and what holds in all of them. */
+// runner: computes
 import test from 'ava'
 import { majority, weighted } from '../../../spec/quorum/quorum.js'
 import { electionMachine } from '../../../spec/election/election-machine.js'

@@ -1,4 +1,5 @@
 /** The compiled step of the election is xstate's own, on random walks; and it is the faster one. */
+// runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'
 import fc from 'fast-check'

@@ -1,4 +1,5 @@
 /** Votes: their order, and those that a round begins with. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { hierarchical, majority, weighted } from '../../../spec/quorum/quorum.js'

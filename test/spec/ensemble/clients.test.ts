@@ -1,4 +1,5 @@
 /** What clients are promised about the order of their writes. */
+// runner: computes
 import test from 'ava'
 import type { Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { makeZxid } from '../../../spec/broadcast/zxid.js'

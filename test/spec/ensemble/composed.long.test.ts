@@ -1,4 +1,5 @@
 /** The ensemble with its elections message by message: what holds, that it can fail, and that elections as one step leave nothing out. */
+// runner: computes
 import test from 'ava'
 import { makeZxid } from '../../../spec/broadcast/zxid.js'
 import type { electionMachine } from '../../../spec/election/election-machine.js'

@@ -1,4 +1,5 @@
 /** What of a step's effects reaches others, in which order, and what a server's machine decides when a role ends. */
+// runner: computes
 import test from 'ava'
 import { add, bring, chain, patch, type Variant } from 'zoospec/variant'
 import { close, send } from '../../../spec/broadcast/effects.js'

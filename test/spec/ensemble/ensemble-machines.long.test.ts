@@ -1,4 +1,5 @@
 /** The machines of leader, learner and server: what is compiled is what xstate runs, and walks take every transition. */
+// runner: computes
 import test from 'ava'
 import { transition, type AnyStateMachine } from 'xstate'
 import { followerMachine } from '../../../spec/broadcast/follower-machine.js'

@@ -1,4 +1,5 @@
 /** BROADCAST-85: what must stay possible, and who may be away on the way there. */
+// runner: computes
 import test from 'ava'
 import { newWorld, type View, type World } from '../../../spec/ensemble/ensemble-world.js'
 import { livenessOf } from '../../../spec/ensemble/liveness.js'

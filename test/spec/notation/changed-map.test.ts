@@ -1,4 +1,5 @@
 /** Maps made of one another are what plain copies would be, whichever version is read, and in whatever order. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { changedMap } from '../../../spec/notation/changed-map.js'

@@ -1,4 +1,5 @@
 /** The mapping with a changed abstract protocol: what it refuses, and what it verifies. */
+// runner: computes
 import test from 'ava'
 import { makeZxid, type Sid } from '../../../spec/broadcast/zxid.js'
 import {

@@ -1,4 +1,5 @@
 /** Which changes of the corpus leave the proof. `docs/prove.md` has the sums. */
+// runner: computes, alone
 import test from 'ava'
 import { check } from '../../../src/check/io/explore-space.js'
 import { refinementName, refinementRule } from '../../../src/check/proof/within-proof.js'

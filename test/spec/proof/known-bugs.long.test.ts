@@ -1,4 +1,5 @@
 /** The known bugs of `ensemble` leave the proof where `docs/why-writes-are-safe.md` says, and the others don't. */
+// runner: computes, alone
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { lemmas } from '../../../spec/proof/zab-lemmas.js'

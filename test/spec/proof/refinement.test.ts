@@ -1,4 +1,5 @@
 /** The mapping on observations that are written by hand: a way that stays within the proof, and each kind of departure. */
+// runner: computes
 import test from 'ava'
 import { makeZxid, type Sid } from '../../../spec/broadcast/zxid.js'
 import { factsOf, type State } from '../../../spec/proof/evaluate.js'

@@ -1,4 +1,5 @@
 /** Quorums by majority, weight and group; and every subset of small ensembles against the invariants. */
+// runner: computes
 import test from 'ava'
 import {
   hierarchical,

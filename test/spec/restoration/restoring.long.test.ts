@@ -1,4 +1,5 @@
 /** A backup that is restored by three servers: every state within larger bounds. */
+// runner: computes
 import test from 'ava'
 import { provide } from '../../../spec/variants/provide.js'
 import { variant as byLeader } from '../../../spec/variants/result-by-leader.js'

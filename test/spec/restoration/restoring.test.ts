@@ -1,4 +1,5 @@
 /** A backup that is restored, within small bounds: every state, whichever servers crash. */
+// runner: computes
 import test from 'ava'
 import { provide } from '../../../spec/variants/provide.js'
 import { defineVariant } from '../../../spec/variants/variant.js'

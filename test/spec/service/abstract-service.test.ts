@@ -1,4 +1,5 @@
 /** The service's step: what it refuses, what it may do next; and that every invariant can fail. */
+// runner: computes
 import test from 'ava'
 import { invariants, stepInvariants } from '../../../spec/service/service-invariants.js'
 import type { ServiceEvent, ServiceOutput } from '../../../spec/service/service-events.js'

@@ -1,4 +1,5 @@
 /** The service as Apache 3.9 and as 3.8: what one client sees of the difference. */
+// runner: computes
 import test from 'ava'
 import { service } from '../../../spec/service/standard-service.js'
 import type { ServiceEvent } from '../../../spec/service/service-events.js'

@@ -1,4 +1,5 @@
 /** SESSION-14's password, which takes no more than the id to know (SESSION-15), against what Java's generator and a running Apache ZooKeeper 3.8.0 gave. */
+// runner: computes
 import test from 'ava'
 import { passwordOf } from '../../../spec/session/password.js'
 

@@ -1,4 +1,5 @@
 /** Sessions: the rules, and the invariants with what breaks them, on random walks. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import { transition } from 'xstate'

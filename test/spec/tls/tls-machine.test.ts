@@ -1,4 +1,5 @@
 /** The way of a connection by TLS: its invariants, and what breaks them. */
+// runner: computes
 import test from 'ava'
 import { getShortestPaths } from 'xstate/graph'
 import { tlsInvariants } from '../../../spec/tls/tls-invariants.js'

@@ -1,4 +1,5 @@
 /** A tree of many znodes says what a small one says: children are found by another way there. */
+// runner: computes
 import test from 'ava'
 import { defaultSettings } from '../../../spec/tree/default-settings.js'
 import { emptyTree, evaluate } from '../../../spec/tree/tree-model.js'

@@ -1,4 +1,5 @@
 /** The tree's machine and its model decide alike, every check is reached, and the invariants hold and can fail. */
+// runner: computes
 import assert from 'node:assert/strict'
 import test from 'ava'
 import fc from 'fast-check'

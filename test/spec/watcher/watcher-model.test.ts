@@ -1,4 +1,5 @@
 /** The rules of watches, one by one, and the invariants: that they hold on every walk, and that each can fail. */
+// runner: computes
 import test from 'ava'
 import fc from 'fast-check'
 import type { Change } from '../../../spec/tree/tree-types.js'

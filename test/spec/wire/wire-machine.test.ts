@@ -1,4 +1,5 @@
 /** The connection's machine: its rules, and its invariants with what breaks them. */
+// runner: computes
 import test from 'ava'
 import { transition, initialTransition } from 'xstate'
 import { getShortestPaths } from 'xstate/graph'

@@ -1,4 +1,5 @@
 /** The benchmark of growth on a real server. */
+// runner: alone
 import test from 'ava'
 import { benchGrowth } from '../../../tools/bench/growth/bench-growth.js'
 import { create, inMultis, read, request, type Row, send, times } from '../../../tools/bench/growth/sizes.js'

@@ -1,4 +1,5 @@
 /** The small election is the same for the checker and for Spin: else their speeds would not compare. */
+// runner: alone
 import test from 'ava'
 import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { makeElection } from '../../../tools/bench/checker-systems.js'

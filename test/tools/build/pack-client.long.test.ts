@@ -1,4 +1,5 @@
 /** The client's own package in an empty project: what is installed, and what works there. */
+// runner: alone
 import { execFileSync, spawnSync } from 'node:child_process'
 import {
   mkdirSync,

@@ -1,4 +1,5 @@
 /** A build removes the outputs of deleted sources. */
+// runner: computes
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import test from 'ava'

@@ -1,4 +1,5 @@
 /** The checker finds each known bug again. */
+// runner: computes, alone
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

@@ -1,4 +1,5 @@
 /** The kept counterexample of each known bug still violates its invariant, and the spec doesn't allow it. */
+// runner: computes, alone
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

@@ -1,4 +1,5 @@
 /** The ensemble's message flow is drawn from its scenarios: a picture for each phase, with complete exchanges. */
+// runner: computes
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

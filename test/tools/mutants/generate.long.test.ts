@@ -1,4 +1,5 @@
 /** Generated mutants: each is a valid program that differs from the build, and the seed chooses the sample. */
+// runner: computes
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { transformSync } from 'esbuild'

@@ -1,4 +1,5 @@
 /** The list of mutants: each patch still matches the build, and the result is a valid program. */
+// runner: computes
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

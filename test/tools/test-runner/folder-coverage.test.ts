@@ -1,4 +1,5 @@
 /** The verdict of `npm run coverage`. */
+// runner: computes
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { coreFolders, floors, judgeCoverage, pathOfCore } from '../../../tools/test-runner/folder-coverage.js'

@@ -1,4 +1,5 @@
 /** The runner on planted test files, in a copy of a checkout that has no other tests. */
+// runner: alone
 import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'

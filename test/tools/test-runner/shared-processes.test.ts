@@ -1,4 +1,5 @@
 /** Which test files `npm test` runs in one process. */
+// runner: computes, alone
 import test from 'ava'
 import { canShare, evenParts, onlyComputes } from '../../../tools/test-runner/shared-processes.js'
 

@@ -1,4 +1,5 @@
 /** The output of `npm test`: failures like ava's, a count of passed tests, and the slowest files of a slow run. */
+// runner: computes
 import test from 'ava'
 import {
   parseFileTimes,

@@ -1,4 +1,5 @@
 /** Rule ids connect the forms of a rule: each id is defined exactly once, and the page is up to date. */
+// runner: computes
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

@@ -1,4 +1,5 @@
 /** The default realm as the system's library finds it. A process of its own asks, because the variables are those of a process. */
+// runner: alone
 import { execFile } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'

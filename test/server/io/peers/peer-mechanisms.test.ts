@@ -1,3 +1,4 @@
+// runner: computes
 import test from 'ava'
 import { ofEnsemble, principalsOf } from '../../../../src/server/io/peers/peer-mechanisms.js'
 

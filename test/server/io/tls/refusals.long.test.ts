@@ -1,4 +1,5 @@
 /** Refused TLS connections are counted while they are not logged one by one. */
+// runner: alone
 import test from 'ava'
 import { run } from '../../keys/keyed-server.js'
 import { isServed, secured, stranger } from '../../../support/secured-server.js'
