@@ -1,7 +1,9 @@
 /** The pages in npm's package: it has all files that they name, and their examples run in an empty project that has installed it. */
 // runner: alone
+import { spawn } from 'node:child_process'
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join, normalize, resolve } from 'node:path'
+import { createInterface } from 'node:readline'
 import test, { type ExecutionContext } from 'ava'
 import { verbs } from '../../src/cli/verbs.js'
 import { type Manifest, npmPackage, PackedProject } from './packed-project.js'
@@ -107,6 +109,21 @@ test('docs/spec-traces.md: its example finds the mistake, and passes without it'
   t.is(project.run('may.test.mjs'), 'passed')
 })
 
+// Serial, because the other tests block the process for longer than an idle connection lives.
+test.serial('an installed package serves each file of the built site', async (t) => {
+  const main = join(projectOf(t, '').installed, 'dist/src/cli/main.js')
+  const explore = spawn(process.execPath, [main, 'explore', '--no-open'], { stdio: ['ignore', 'pipe', 'inherit'] })
+  t.teardown(() => explore.kill())
+  const address = String((await createInterface(explore.stdout)[Symbol.asyncIterator]().next()).value)
+  const paths = readdirSync('dist/site', { recursive: true, encoding: 'utf8' })
+  t.true(paths.length > 1000)
+  for (const path of paths) {
+    const response = await fetch(address + path)
+    const [served, built] = [Buffer.from(await response.arrayBuffer()), join('dist/site', path)]
+    t.true(statSync(built).isFile() ? served.equals(readFileSync(built)) : response.status === 404, path)
+  }
+})
+
 test('the command runs, and what is installed is small and needs no script', (t) => {
   const project = projectOf(t, '')
   t.is(project.run(join(project.installed, 'dist/src/cli/main.js'), '--help'), 'passed')
@@ -116,5 +133,5 @@ test('the command runs, and what is installed is small and needs no script', (t)
     statSync(path).isDirectory()
       ? readdirSync(path).reduce((sum, name) => sum + sizeOf(join(path, name)), 0)
       : statSync(path).size
-  t.true(sizeOf(project.installed) < 30_000_000, `${sizeOf(project.installed)} bytes`)
+  t.true(sizeOf(project.installed) < 20_000_000, `${sizeOf(project.installed)} bytes`)
 })

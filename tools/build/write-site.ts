@@ -16,6 +16,7 @@ import { basename, dirname, join } from 'node:path'
 import { build } from 'esbuild'
 import type { SpecIndex } from '../../src/base/rules/spec-index.js'
 import { buildSite } from '../../src/site/build-site.js'
+import { writeSiteArchive } from '../../src/site/io/site-archive.js'
 import { root } from '../checkout.js'
 
 const out = join(root, process.argv[2] ?? 'dist/site')
@@ -78,6 +79,7 @@ await build({
     },
   ],
 })
+if (process.argv[2] === undefined) writeSiteArchive(out)
 const programs = readdirSync(out)
   .filter((name) => name.endsWith('.js'))
   .map((name) => `${name} ${Math.round(statSync(join(out, name)).size / 1000)} kB`)

@@ -10,6 +10,7 @@ import { importFile } from '../../check/io/source-file.js'
 import { loadVariant } from '../../check/io/variant-file.js'
 import { apiPages } from '../../site/io/api-pages.js'
 import { serveSite } from '../../site/io/serve-site.js'
+import { isSiteBuilt } from '../../site/io/site-archive.js'
 import { procedureModule, variantModules } from '../../site/io/variant-modules.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
 import { parseArguments, UsageError } from '../usage.js'
@@ -36,7 +37,7 @@ export async function exploreUntil(
   const [model, variantFile] = [flags.get('model'), flags.get('variant')] as (string | undefined)[]
   if ([file, model, variantFile].filter((each) => each !== undefined).length > 1)
     throw new UsageError('a file, --model and --variant say the same: give one of them', exploreHelp)
-  if (!existsSync(site)) throw new InputError(`${site} is missing: npm run build writes it`)
+  if (!isSiteBuilt(site)) throw new InputError(`${site} is missing: npm run build writes it`)
   const port = wholeNumber(flags, 'port', exploreHelp, { usual: 0, least: 0, most: 65_535 })
   const opened =
     file !== undefined

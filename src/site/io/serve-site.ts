@@ -1,9 +1,9 @@
 /** Serves the built site on this machine alone. */
-import { readFile } from 'node:fs/promises'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { extname, join, posix } from 'node:path'
+import { extname, posix } from 'node:path'
 import { InputError } from '../../check/model/input-error.js'
+import { siteReader } from './site-archive.js'
 
 export interface ServedSite {
   /** With a slash at its end. */
@@ -29,6 +29,7 @@ export async function serveSite(
   port: number,
   more: (path: string) => string | Buffer | null,
 ): Promise<ServedSite> {
+  const read = siteReader(folder)
   const server = createServer((request, response) => {
     // Another site's name that leads here would let that site read what is served.
     if (!/^(127\.0\.0\.1|localhost)(:\d+)?$/.test(request.headers.host ?? '')) {
@@ -36,7 +37,7 @@ export async function serveSite(
       return
     }
     const path = pathOf(request.url ?? '/')
-    const answer = async () => more(path) ?? (await readFile(join(folder, path)))
+    const answer = async () => more(path) ?? (await read(path))
     answer().then(
       (content) => {
         response.writeHead(200, {
