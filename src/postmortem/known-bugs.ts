@@ -1,4 +1,4 @@
-/** The bugs of Apache ZooKeeper that leave traces in files. `docs/postmortem.md` has their traces. */
+/** The bugs of Apache ZooKeeper that leave traces in files. `README.md` has their traces. */
 
 export interface KnownBug {
   /** The ticket; without one, the name of its variant in `spec/variants`, or of its scenario. */

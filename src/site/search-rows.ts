@@ -63,10 +63,10 @@ const playedRows = (): readonly SearchRow[] => [
   })),
 ]
 
-/** Guides and findings, and their sections. */
+/** Guides, findings and references, and their sections. */
 const guideRows = (read: (path: string) => string): readonly SearchRow[] =>
   sitePages
-    .filter(({ group }) => group !== 'rules')
+    .filter(({ group, name }) => group !== 'rules' || name === 'variants.html')
     .flatMap(({ name, title, source }) => {
       const [beginning = '', ...sections] = read(source)
         .replaceAll(/^```[^]*?^```$|^\|.*$/gm, '')

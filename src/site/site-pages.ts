@@ -8,7 +8,8 @@ export interface SitePage {
   readonly title: string
   /** Markdown, relative to the checkout. */
   readonly source: string
-  readonly group: 'diagrams' | 'rules' | 'guides' | 'findings'
+  /** Its menu. Internals have none: guides link to them. */
+  readonly group: 'diagrams' | 'rules' | 'guides' | 'findings' | 'internals'
   /** The subsystem in `src/diagram/machines.ts` whose machines are shown beside the page. */
   readonly subsystem?: string
 }
@@ -79,6 +80,15 @@ const findings: readonly (readonly [name: string, title: string])[] = [
   ['tla', 'Apache’s TLA+'],
 ]
 
+/** Folders of `src` whose READMEs have the details behind a guide. */
+const internals: readonly (readonly [folder: string, title: string])[] = [
+  ['check', 'Inside the checker'],
+  ['conform', 'Inside the conformance suites'],
+  ['postmortem', 'Inside the post-mortem'],
+  ['server', 'Inside the server'],
+  ['simulate', 'Inside the simulation'],
+]
+
 export const sitePages: readonly SitePage[] = [
   ...subsystems.map((name): SitePage => ({
     name: `${name}.html`,
@@ -110,6 +120,12 @@ export const sitePages: readonly SitePage[] = [
     title,
     source: `docs/${name}.md`,
     group: 'findings',
+  })),
+  ...internals.map(([folder, title]): SitePage => ({
+    name: `inside-${folder}.html`,
+    title,
+    source: `src/${folder}/README.md`,
+    group: 'internals',
   })),
   { name: 'diagrams.html', title: 'Diagrams', source: 'docs/diagrams.md', group: 'diagrams' },
   { name: 'spec.html', title: 'How to read', source: 'spec/README.md', group: 'rules' },

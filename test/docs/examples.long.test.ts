@@ -33,7 +33,7 @@ test("they and the tutorial's files compile with TypeScript's default options in
   t.is(tsc('--noEmit').stdout, '')
 })
 
-const rows = readFileSync('docs/check.md', 'utf8').matchAll(/\]\(examples\/(.*)\.ts\) \| .* \| (?:(holds)|violates ([A-Z]+-\d+))/g)
+const rows = readFileSync('spec/variants/README.md', 'utf8').matchAll(/\]\(\S*examples\/(.*)\.ts\) \| .* \| (?:(holds)|violates ([A-Z]+-\d+))/g)
 for (const [declare, [, name = '', holds, rule]] of rotate(test.serial, [...rows], 16))
   declare(`${name}: ${holds ?? `violates ${rule}`}`, async (t) => {
     t.timeout(300_000)

@@ -9,11 +9,12 @@ import { explore, firstBroken } from '../check/systems/explore-system.js'
 import { exampleFile } from '../support/example-variant.js'
 import { defaultsOf } from '../../src/check/model/model-options.js'
 
-test('the tables of docs/check.md list every example for the checker, and other pages link the rest', (t) => {
-  const listed = readFileSync('docs/check.md', 'utf8').matchAll(/^\| \[.*?\]\(examples\/(.*?)\)/gm)
-  const linked = readFileSync('docs/client.md', 'utf8').matchAll(/\]\(examples\/(.*?)\)/g)
-  const workflows = readFileSync('docs/testing-a-server.md', 'utf8').matchAll(/\]\(examples\/(.*?)\)/g)
-  const files = Array.from([...listed, ...linked, ...workflows], ([, file]) => file)
+test('the reference of variants lists every example for the checker, and guides link the rest', (t) => {
+  const listed = readFileSync('spec/variants/README.md', 'utf8').matchAll(/^\| \[.*?\]\(\S*examples\/(.*?)\)/gm)
+  const linked = ['client', 'testing-a-server', 'writing-a-client'].flatMap((guide) => [
+    ...readFileSync(`docs/${guide}.md`, 'utf8').matchAll(/\]\(examples\/(.*?)\)/g),
+  ])
+  const files = Array.from([...listed, ...linked], ([, file]) => file)
   t.deepEqual(files.toSorted(), readdirSync('docs/examples').toSorted())
 })
 

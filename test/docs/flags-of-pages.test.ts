@@ -1,5 +1,5 @@
 /** Pages name only flags and npm scripts that exist. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { checkHelp } from '../../src/cli/check/check-help.js'
 import { conformHelp } from '../../src/cli/conform/conform-help.js'
@@ -15,20 +15,21 @@ const checkerHelps = [checkHelp, replayHelp, diffHelp, mutateHelp].join('')
 
 /** A page, the helps of its verbs, and the flags of other programs that it names. */
 const pages = [
-  { page: 'check', helps: checkerHelps, others: ['--pairs'] },
-  { page: 'changing-the-protocol', helps: checkerHelps + conformPeerHelp, others: ['--init', '--no'] },
-  { page: 'spec-traces', helps: tracesHelp, others: [] as string[] },
+  { page: 'docs/check', helps: checkerHelps, others: ['--pairs'] },
+  { page: 'spec/variants/README', helps: checkerHelps, others: [] },
+  { page: 'docs/changing-the-protocol', helps: checkerHelps + conformPeerHelp, others: ['--init', '--no'] },
+  { page: 'docs/spec-traces', helps: tracesHelp, others: [] as string[] },
   {
-    page: 'testing-a-server',
+    page: 'docs/testing-a-server',
     helps: [conformHelp, conformPeerHelp, proxyHelp, checkHelp].join(''),
-    others: ['--port', '--config', '--conform'],
+    others: ['--port', '--config'],
   },
-  { page: 'testing-a-client', helps: conformClientHelp, others: [] },
+  { page: 'docs/testing-a-client', helps: conformClientHelp, others: [] },
 ]
 
 for (const { page, helps, others } of pages)
-  test(`every flag that docs/${page}.md names exists`, (t) => {
-    const text = readFileSync(`docs/${page}.md`, 'utf8')
+  test(`every flag that ${page}.md names exists`, (t) => {
+    const text = readFileSync(`${page}.md`, 'utf8')
     const flags = new Set([...text.matchAll(/(?<=[`\s])--[a-z][a-z-]+/g)].map(([flag]) => flag))
     t.true(flags.size > 2)
     for (const flag of flags) t.true(others.includes(flag) || helps.includes(`${flag} `), flag)
@@ -42,7 +43,10 @@ test('every npm script that a page names exists, and CONTRIBUTING.md gives a rea
   const texts = readdirSync('docs')
     .filter((name) => name.endsWith('.md'))
     .map((name) => readFileSync(`docs/${name}`, 'utf8'))
-  const named = [...texts, contributing].flatMap((text) => [...text.matchAll(/npm run ([\w:-]+)/g)])
+  const readmes = readdirSync('src')
+    .filter((folder) => existsSync(`src/${folder}/README.md`))
+    .map((folder) => readFileSync(`src/${folder}/README.md`, 'utf8'))
+  const named = [...texts, ...readmes, contributing].flatMap((text) => [...text.matchAll(/npm run ([\w:-]+)/g)])
   t.true(named.length > 20)
   for (const [, script = ''] of named) t.true(script in scripts!, script)
   for (const name of Object.keys({ ...dependencies, ...devDependencies }))

@@ -1,4 +1,4 @@
-/** The client at the end of `docs/writing-a-client.md` does what the page says, on zoospec and on Apache ZooKeeper. */
+/** The example client of `docs/writing-a-client.md` does what the page says, on zoospec and on Apache ZooKeeper. */
 // runner: alone
 import { setTimeout as sleep } from 'node:timers/promises'
 import test, { type ExecutionContext } from 'ava'

@@ -353,6 +353,6 @@ test('bugs that all releases of the logs have fixed are left out, and the page n
     [1, 1, 1, 1, 1],
   )
   t.deepEqual([possible('3.8.5'), possible('3.9.2'), possible('3.10.0')], [0, 0, 0])
-  const page = readFileSync('docs/postmortem.md', 'utf8')
+  const page = readFileSync('src/postmortem/README.md', 'utf8')
   for (const { id } of Object.values(knownBugs)) t.true(page.includes(id), id)
 })

@@ -28,7 +28,7 @@ const searches: readonly Searched[] = [
   { servers: 3, observers: 0, clients: 6, duration, only: ['setClock', 'isolate', 'reset', 'loseClient'] },
   { servers: 3, observers: 1, clients: 4, duration, localSessions: true },
 ]
-/** The checks of a run in short; docs/simulation.md has them all. */
+/** The checks of a run in short; src/simulate/README.md has them all. */
 const rules =
   'SERVICE-20, SERVICE-22, SERVICE-23, SERVICE-24, SERVICE-26, SERVICE-33, SERVICE-40, SERVICE-42, SERVICE-47, SERVICE-55, SERVICE-56, ' +
   'SESSION-11, SESSION-34, SESSION-50, SESSION-51, BROADCAST-70, BROADCAST-71, BROADCAST-74, BROADCAST-85'

@@ -16,6 +16,8 @@ export function indexSpec(
 ): SpecIndex {
   const pages = files
     .filter(({ path }) => /^spec\/.*README\.md$/.test(path))
+    // The page of variants has no rules, and its tables describe the checker.
+    .filter(({ path }) => path !== 'spec/variants/README.md')
     .toSorted(inPageOrder)
     .map(({ path, text }) => ({ path, ...readSpecPage(text) }))
   const texts = new Map(

@@ -1,4 +1,4 @@
-/** An adapter for the client of `docs/writing-a-client.md`, whose source it takes from the page. */
+/** An adapter for the client of `docs/writing-a-client.md`, which is `docs/examples/client.mjs`. */
 import { readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { ErrorCode, EventType, OpCode, type Result } from '../../../spec/vocabulary/index.js'
@@ -46,8 +46,7 @@ interface Page {
 
 /** Throws if the source lacks a piece: an edit that changes nothing would pass for a conformant client. */
 export function loadPageClient(edits: readonly Edit[] = []): Promise<Page> {
-  const page = readFileSync(new URL('../../../../docs/writing-a-client.md', import.meta.url), 'utf8')
-  let source = /^```js file=client\.mjs\n([^]*?)^```$/m.exec(page)![1]!
+  let source = readFileSync(new URL('../../../../docs/examples/client.mjs', import.meta.url), 'utf8')
   for (const [right, wrong] of edits) {
     if (!source.includes(right)) throw new Error(`the page's client has no ${right}`)
     source = source.replace(right, wrong)

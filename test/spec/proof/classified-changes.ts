@@ -9,7 +9,7 @@ export const changes: readonly Case[] = [...corpus, ...largerWorlds].filter(
   ({ model, verdict }) => model === 'ensemble' && verdict !== 'failed',
 )
 
-/** Why an unsafe change stays within the proof. The names are the rows of the table in `docs/prove.md`. */
+/** Why an unsafe change stays within the proof. The names are the rows of the table in `src/check/README.md`. */
 export const reasons = {
   liveness: 'stays within: a liveness bug',
   packet: 'stays within: a packet has no rule',

@@ -1,4 +1,4 @@
-/** Which changes of the corpus leave the proof. `docs/prove.md` has the sums. */
+/** Which changes of the corpus leave the proof. `src/check/README.md` has the sums. */
 // runner: computes, alone
 import test from 'ava'
 import { check } from '../../../src/check/io/explore-space.js'
@@ -35,7 +35,7 @@ for (const [declare, each] of declared)
     if (!isLeaving) t.is(exhausted, !(each.change in stateLimits))
   })
 
-test('PROOF-55: docs/prove.md counts the changes as they are classified', (t) => {
+test('PROOF-55: src/check/README.md counts the changes as they are classified', (t) => {
   t.deepEqual(figuresOf('unsafe changes'), sumsOf(changes.filter(isUnsafe).map(outcomeOf)))
   t.deepEqual(figuresOf('safe changes'), sumsOf(changes.filter((each) => !isUnsafe(each)).map(outcomeOf)))
 })

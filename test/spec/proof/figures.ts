@@ -1,11 +1,11 @@
-/** The table of `docs/prove.md` that counts changes and bugs by their outcome. */
+/** The table of `src/check/README.md` that counts changes and bugs by their outcome. */
 import { readFileSync } from 'node:fs'
 
 type Sums = Readonly<Record<string, number>>
 
 /** A column of the table, without its zeros. */
 export function figuresOf(column: string): Sums {
-  const table = /^\| outcome \|[^]*?\n\n/m.exec(readFileSync('docs/prove.md', 'utf8'))![0]
+  const table = /^\| outcome \|[^]*?\n\n/m.exec(readFileSync('src/check/README.md', 'utf8'))![0]
   const [head, , ...rows] = table
     .trim()
     .split('\n')

@@ -62,6 +62,6 @@ test('the page has each lemma in its own words, and exactly the bugs that leave 
   t.deepEqual(listed.map(({ file }) => file).toSorted(), leaving.map(({ file }) => file).toSorted())
 })
 
-test('docs/prove.md counts the known bugs as they are classified', (t) => {
+test('src/check/README.md counts the known bugs as they are classified', (t) => {
   t.deepEqual(figuresOf('known bugs'), sumsOf(bugs.map(({ outcome }) => outcome)))
 })
