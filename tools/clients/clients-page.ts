@@ -11,77 +11,106 @@ export interface ClientReport {
   readonly choices: readonly { readonly rule: string; readonly text: string }[]
 }
 
+/** One library's run. It has passed the cases that are not named. */
 export interface Tested {
   readonly name: string
   readonly version: string
-  readonly report: ClientReport
+  /** The violated rule of each failed case. */
+  readonly failed: Readonly<Record<string, string>>
+  readonly skipped: readonly string[]
+  readonly choices: readonly string[]
 }
 
-const introduction = `# Client libraries compared
-
-\`npm run clients-page\` writes this page: it runs [\`npx zoospec conform client\`](testing-a-client.md) on each library, without the random programs. A cell names the rule that a library violates; an empty cell is a passed case. A case is skipped if the library or its adapter lacks the feature.
-[Findings](findings.md#client-libraries) explains the failures, with links to known reports. \`npx zoospec explain RULE\` prints a rule.
-`
-
-export function clientsPage(tested: readonly Tested[]): string {
-  const names = tested[0]!.report.results.map(({ name }) => name)
-  const cases = names.map((name) => {
-    const cells = tested.map(({ report }) => {
-      const result = report.results.find((each) => each.name === name)
-      return result?.outcome === 'broken'
-        ? `**${result.rule!}**`
-        : result?.outcome === 'kept'
-          ? ''
-          : 'skipped'
-    })
-    return row([name, ...cells])
-  })
-  const failed = tested.map(
-    ({ report }) => `${report.results.filter(({ outcome }) => outcome === 'broken').length}`,
-  )
-  const libraries = tested.map(({ name, version }) => `${name} ${version}`.trim())
-  const choices = new Map(
-    tested.flatMap(({ report }) => report.choices.map((each) => [each.text, each.rule])),
-  )
-  const chosen = [...choices].toSorted().map(([text, rule]) => {
-    const cells = tested.map(({ report }) => (report.choices.some((each) => each.text === text) ? 'yes' : ''))
-    return row([`${rule}: ${text}`, ...cells])
-  })
-  return [
-    introduction,
-    ...table(['case', ...libraries], [...cases, row(['failed cases', ...failed])]),
-    '\nSome rules leave a choice to the library:\n',
-    ...table(['choice', ...libraries], chosen),
-    '',
-  ].join('\n')
+export interface ClientResults {
+  readonly cases: readonly string[]
+  readonly libraries: readonly Tested[]
 }
 
-/** Reads a library's column from the page, for machines that can't test this library. */
-export function testedOn(page: string, library: string): Tested | undefined {
-  const rows = page
-    .split('\n')
-    .filter((line) => line.startsWith('| '))
-    .map((line) => line.slice(2, -2).split(' | '))
-  const column = rows[0]!.findIndex((cell) => `${cell} `.startsWith(`${library} `))
-  if (column === -1) return undefined
-  const results: ClientReport['results'][number][] = []
-  const choices: ClientReport['choices'][number][] = []
-  for (const cells of rows) {
-    const [name, cell] = [cells[0]!, cells[column]!]
-    const [, rule, text] = /^([A-Z]+-\d+).*?: (.*)/.exec(name) ?? []
-    if (rule === undefined) continue
-    if (rows.indexOf(cells) > rows.findIndex(([first]) => first === 'choice')) {
-      if (cell === 'yes') choices.push({ rule, text: text! })
-    } else if (cell.startsWith('**')) results.push({ name, outcome: 'broken', rule: cell.slice(2, -2) })
-    else results.push({ name, outcome: cell === 'skipped' ? 'skipped' : 'kept' })
+/** The page's data, from which a library that isn't installed keeps its results. */
+export const resultsFile = 'docs/client-libraries.json'
+
+/** A case that the report lacks counts as skipped. */
+export function summarize(
+  name: string,
+  version: string,
+  { results, choices }: ClientReport,
+  cases: readonly string[],
+): Tested {
+  const broken = results.filter(({ outcome }) => outcome === 'broken')
+  return {
+    name,
+    version,
+    failed: Object.fromEntries(broken.map((result) => [result.name, result.rule!])),
+    skipped: cases.filter(
+      (each) => !results.some((result) => result.name === each && result.outcome !== 'skipped'),
+    ),
+    choices: choices.map(({ rule, text }) => `${rule}: ${text}`),
   }
-  return { name: library, version: rows[0]![column]!.slice(library.length + 1), report: { results, choices } }
 }
 
-const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
+/** A library's earlier results for the current cases. It has skipped those that are new. */
+export function carryOver(
+  earlier: ClientResults,
+  name: string,
+  cases: readonly string[],
+): Tested | undefined {
+  const tested = earlier.libraries.find((each) => each.name === name)
+  if (tested === undefined) return undefined
+  return {
+    ...tested,
+    failed: Object.fromEntries(Object.entries(tested.failed).filter(([each]) => cases.includes(each))),
+    skipped: cases.filter((each) => tested.skipped.includes(each) || !earlier.cases.includes(each)),
+  }
+}
 
-const table = (head: readonly string[], rows: readonly string[]): readonly string[] => [
-  row(head),
-  row(head.map(() => '---')),
-  ...rows,
-]
+export function clientsPage({ cases, libraries }: ClientResults): string {
+  const counts = libraries.map(({ name, version, failed, skipped }) => {
+    const failures = Object.keys(failed).length
+    return [`${name} ${version}`.trim(), cases.length - failures - skipped.length, failures, skipped.length]
+  })
+  const choices = [...new Set(libraries.flatMap((each) => each.choices))].toSorted()
+  const chosen = choices.map((choice) => [
+    choice,
+    listNames(libraries.filter((each) => each.choices.includes(choice))),
+  ])
+  return `# Client libraries compared
+
+\`npm run clients-page\` writes this page: it runs [\`npx zoospec conform client\`](testing-a-client.md) on each library, without the random programs.
+A case is skipped if the library or its adapter lacks the feature. [The results](client-libraries.json) name all cases, and the skipped ones.
+
+${table(['library', 'passed', 'failed', 'skipped'], counts)}
+
+## Failures
+
+[Findings](findings.md#client-libraries) explains them, with links to known reports. \`npx zoospec explain RULE\` prints a rule.
+
+${table(
+  ['case', 'violated rule', 'libraries'],
+  cases.flatMap((name) => failureRows(name, libraries)),
+)}
+
+## Choices
+
+Some rules leave a choice to the library:
+
+${table(['choice', 'libraries'], chosen)}
+`
+}
+
+type Row = readonly (string | number)[]
+
+/** A row for each rule that libraries violate in one case. */
+function failureRows(name: string, libraries: readonly Tested[]): readonly Row[] {
+  const title = name.replace(/^.*?: /, '')
+  const rules = new Set(libraries.flatMap(({ failed }) => failed[name] ?? []))
+  return [...rules].map((rule) => [
+    title,
+    rule,
+    listNames(libraries.filter(({ failed }) => failed[name] === rule)),
+  ])
+}
+
+const listNames = (libraries: readonly Tested[]): string => libraries.map(({ name }) => name).join(', ')
+
+const table = (head: Row, rows: readonly Row[]): string =>
+  [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n')

@@ -2,47 +2,52 @@
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { allClientCases } from '../../../src/conform/client/cases/index.js'
-import { type ClientReport, clientsPage, testedOn } from '../../../tools/clients/clients-page.js'
+import {
+  carryOver,
+  type ClientResults,
+  clientsPage,
+  resultsFile,
+  summarize,
+} from '../../../tools/clients/clients-page.js'
 
-const reportOf = (outcome: 'kept' | 'broken', choices: ClientReport['choices']): ClientReport => ({
-  results: [
-    { name: 'CLIENT-10: one', outcome: 'kept' },
-    { name: 'CLIENT-11: two', outcome, ...(outcome === 'broken' ? { rule: 'CLIENT-12' } : {}) },
-  ],
-  choices,
-})
-
-test('a cell names the broken rule, and choices have a table of their own', (t) => {
-  const page = clientsPage([
-    { name: 'good', version: '', report: reportOf('kept', []) },
-    { name: 'bad', version: '1.2', report: reportOf('broken', [{ rule: 'CLIENT-80', text: 'it ends' }]) },
-  ])
-  t.deepEqual(
-    page.split('\n').filter((line) => line.startsWith('|')),
-    [
-      '| case | good | bad 1.2 |',
-      '| --- | --- | --- |',
-      '| CLIENT-10: one |  |  |',
-      '| CLIENT-11: two |  | **CLIENT-12** |',
-      '| failed cases | 0 | 1 |',
-      '| choice | good | bad 1.2 |',
-      '| --- | --- | --- |',
-      '| CLIENT-80: it ends |  | yes |',
+const cases = ['CLIENT-10: one', 'CLIENT-11: two', 'CLIENT-11: three'] as const
+const good = summarize('good', '', { results: [{ name: cases[0], outcome: 'kept' }], choices: [] }, cases)
+const bad = summarize(
+  'bad',
+  '1.2',
+  {
+    results: [
+      { name: cases[0], outcome: 'kept' },
+      { name: cases[1], outcome: 'broken', rule: 'CLIENT-12' },
+      { name: cases[2], outcome: 'skipped' },
     ],
-  )
+    choices: [{ rule: 'CLIENT-80', text: 'it ends' }],
+  },
+  cases,
+)
+const results = { cases, libraries: [good, bad] }
+
+test('the page counts the cases of each library, and lists only failures and choices', (t) => {
+  t.deepEqual(clientsPage(results).match(/^\| \w.*/gm), [
+    '| library | passed | failed | skipped |',
+    '| good | 1 | 0 | 2 |',
+    '| bad 1.2 | 1 | 1 | 1 |',
+    '| case | violated rule | libraries |',
+    '| two | CLIENT-12 | bad |',
+    '| choice | libraries |',
+    '| CLIENT-80: it ends | bad |',
+  ])
 })
 
-test('a library that cannot be tested keeps its column', (t) => {
-  const page = readFileSync('docs/client-libraries.md', 'utf8')
-  const [, ...names] = /^\| case \| (.*) \|$/m.exec(page)![0].slice(2, -2).split(' | ')
-  const known = names.map((name) => testedOn(page, name.replace(/ \d\S*$/, ''))!)
-  t.is(clientsPage(known), page)
-  t.is(testedOn(page, 'another'), undefined)
+test('a library that cannot be tested keeps its results, and passes no new case', (t) => {
+  t.deepEqual(carryOver(results, 'bad', cases), bad)
+  t.deepEqual(carryOver(results, 'bad', [cases[0], 'new']), { ...bad, failed: {}, skipped: ['new'] })
+  t.is(carryOver(results, 'another', cases), undefined)
 })
 
-test('docs/client-libraries.md has every case: `npm run clients-page` renews it', (t) => {
-  const page = readFileSync('docs/client-libraries.md', 'utf8')
-  const cases = [...page.matchAll(/^\| ([A-Z]+-\d+.*?: .*?) \|/gm)].map(([, name]) => name!)
+test('docs/client-libraries.md has the results of every case: `npm run clients-page` renews it', (t) => {
+  const kept = JSON.parse(readFileSync(resultsFile, 'utf8')) as ClientResults
   const names = allClientCases.filter(({ rules }) => rules.length > 0).map(({ name }) => name)
-  t.deepEqual(cases.slice(0, names.length), names)
+  t.deepEqual(kept.cases, names)
+  t.is(readFileSync('docs/client-libraries.md', 'utf8'), clientsPage(kept))
 })
