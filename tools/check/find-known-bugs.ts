@@ -2,7 +2,6 @@
  * `npm run bugs`: finds each known bug with the checker, and writes the counterexamples to `docs/bugs` and the table of
  * `docs/known-bugs.md`. `npm run bugs -- ID ...` does this for some bugs, without the table.
  */
-import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { requestFrom } from '../../src/check/io/counterexample-files.js'
@@ -61,6 +60,5 @@ for (const id of asked.length > 0 ? asked : knownBugs()) {
   )
 }
 if (asked.length === 0) {
-  const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { encoding: 'utf8' }).trim()
-  writeFileSync(table, bugPage(existsSync(table) ? readFileSync(table, 'utf8') : undefined, bugs, commit))
+  writeFileSync(table, bugPage(existsSync(table) ? readFileSync(table, 'utf8') : undefined, bugs))
 }

@@ -16,7 +16,7 @@ export interface FoundBug {
 const mark = '<!-- Written by `npm run bugs`; written by hand only above this line. -->'
 
 /** The page with a new table; the text above the table stays. */
-export function bugPage(before: string | undefined, bugs: readonly FoundBug[], commit: string): string {
+export function bugPage(before: string | undefined, bugs: readonly FoundBug[]): string {
   const head = before?.split(mark)[0]?.trimEnd() ?? '# Known bugs'
   const rows = bugs.map((bug) => {
     const { violation, steps } = bug.counterexample
@@ -46,7 +46,7 @@ export function bugPage(before: string | undefined, bugs: readonly FoundBug[], c
     'seconds',
   ]
   const lines = [header, header.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`)
-  const made = `Measured at commit ${commit} with one worker, on a machine shared with other work.`
+  const made = 'Measured with one worker, on a machine shared with other work.'
   return `${head}\n\n${mark}\n\n${made}\n\n${lines.join('\n')}\n`
 }
 
