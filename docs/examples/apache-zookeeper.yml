@@ -13,7 +13,9 @@ permissions:
   contents: read
 
 env:
-  ZOOSPEC: zoospec@0.1.0
+  # zoospec is not on npm. Name the repository that you cloned it from, and pin one of its commits or tags.
+  ZOOSPEC_REPOSITORY: OWNER/zoospec
+  ZOOSPEC_REF: main
   BASE: ${{ github.event.pull_request.base.sha || github.sha }}
 
 jobs:
@@ -21,11 +23,17 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
+      - uses: actions/checkout@v4
+        id: zoospec
+        with:
+          path: zoospec
+          repository: ${{ env.ZOOSPEC_REPOSITORY }}
+          ref: ${{ env.ZOOSPEC_REF }}
       - uses: actions/cache/restore@v4
         id: baseline
         with:
           path: baseline.json
-          key: baseline-${{ env.ZOOSPEC }}-${{ env.BASE }}
+          key: baseline-${{ steps.zoospec.outputs.commit }}-${{ env.BASE }}
       - uses: actions/checkout@v4
         with:
           path: change
@@ -42,6 +50,9 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 22
+      - name: Build zoospec
+        run: npm ci
+        working-directory: zoospec
       - name: Write the command that builds and tests a server
         run: |
           cat > conform.sh <<'END'
@@ -49,7 +60,7 @@ jobs:
           mvn -B -ntp -f "$tree/pom.xml" -pl zookeeper-server -am package -DskipTests >&2 || exit 2
           classes="$tree/conf:$tree/zookeeper-server/target/classes:$tree/zookeeper-server/target/lib/*"
           java="java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '$classes'"
-          exec npx --yes "$ZOOSPEC" conform --all --patience 30 --launch "exec $java org.apache.zookeeper.server.quorum.QuorumPeerMain {config}" "$@"
+          exec node zoospec/dist/src/cli/main.js conform --all --patience 30 --launch "exec $java org.apache.zookeeper.server.quorum.QuorumPeerMain {config}" "$@"
           END
       - name: Take the baseline
         if: steps.baseline.outputs.cache-hit != 'true'

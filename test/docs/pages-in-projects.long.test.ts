@@ -2,7 +2,7 @@
 // runner: alone
 import { spawn } from 'node:child_process'
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { dirname, join, normalize, resolve } from 'node:path'
+import { basename, dirname, join, normalize, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import test, { type ExecutionContext } from 'ava'
 import { verbs } from '../../src/cli/verbs.js'
@@ -36,6 +36,12 @@ test('every file that a command on a packed page or in a help names is packed', 
     named.filter((path) => !packed.has(path) && !path.includes('/NAME.')),
     [],
   )
+})
+
+test('pages install zoospec from a clone or from the current archive, and never by its name', (t) => {
+  const commands = pages.flatMap((page) => readFileSync(page, 'utf8').match(/npm install [^`\n]*/g) ?? [])
+  const sources = new Set(commands.flatMap((command) => command.match(/\S*zoospec\S*/g) ?? []))
+  t.deepEqual([...sources].toSorted(), ['../zoospec', `./${basename(npmPackage().archive)}`])
 })
 
 /** An empty project with the files of a page. */

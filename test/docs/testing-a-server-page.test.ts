@@ -36,24 +36,24 @@ test('the sample report is real output', async (t) => {
 
 const workflow = readFileSync('docs/examples/apache-zookeeper.yml', 'utf8')
 
-test('GitHub Actions accepts the workflow for Apache’s repository, which names this release', (t) => {
+test('GitHub Actions accepts the workflow for Apache’s repository, which runs the command of a clone', (t) => {
   const { validateWorkflow } = createRequire(import.meta.url)('@action-validator/core') as {
     validateWorkflow(text: string): { readonly errors: readonly unknown[] }
   }
   t.deepEqual(validateWorkflow(workflow).errors, [])
-  const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string }
-  t.true(workflow.includes(`zoospec@${version}\n`))
+  const { bin } = JSON.parse(readFileSync('package.json', 'utf8')) as { bin: { zoospec: string } }
+  t.true(workflow.includes(`node zoospec/${bin.zoospec} conform`))
 })
 
 onPosix(test)('the workflow takes a baseline of the base, and tests the change against it', (t) => {
   const { jobs } = parse(workflow) as { jobs: { conformance: { steps: { run?: string }[] } } }
   const cwd = temporaryFolder(t)
-  writeFileSync(join(cwd, 'mvn'), '#!/bin/sh\n', { mode: 0o755 })
-  writeFileSync(join(cwd, 'npx'), '#!/bin/sh\nshift 3; printf "%s\\n" "$@"; exit 1\n', { mode: 0o755 })
+  for (const name of ['mvn', 'npm']) writeFileSync(join(cwd, name), '#!/bin/sh\n', { mode: 0o755 })
+  writeFileSync(join(cwd, 'node'), '#!/bin/sh\nshift 2; printf "%s\\n" "$@"; exit 1\n', { mode: 0o755 })
   const env = { ...process.env, PATH: `${cwd}:${process.env['PATH']}` }
   const scripts = jobs.conformance.steps.flatMap(({ run }) => run ?? [])
   const ran = scripts.map((script) => spawnSync('sh', ['-ec', script], { cwd, env, encoding: 'utf8' }))
-  t.deepEqual(ran.map(({ status }) => status), [0, 0, 1])
+  t.deepEqual(ran.map(({ status }) => status), [0, 0, 0, 1])
   const printed = [readFileSync(join(cwd, 'baseline.json'), 'utf8'), ran.at(-1)!.stdout]
   const [base, change] = printed.map((text) => conformArguments(text.trimEnd().split('\n')))
   t.regex(base!.launch!, /\/base\/zookeeper-server\/target\/classes:/)
