@@ -15,7 +15,7 @@ const checkerHelps = [checkHelp, replayHelp, diffHelp, mutateHelp].join('')
 
 /** A page, the helps of its verbs, and the flags of other programs that it names. */
 const pages = [
-  { page: 'docs/check', helps: checkerHelps, others: ['--pairs'] },
+  { page: 'docs/check', helps: checkerHelps, others: [] },
   { page: 'spec/variants/README', helps: checkerHelps, others: [] },
   { page: 'docs/changing-the-protocol', helps: checkerHelps + conformPeerHelp, others: ['--init', '--no'] },
   { page: 'docs/spec-traces', helps: tracesHelp, others: [] as string[] },
