@@ -36,6 +36,7 @@ import { wireMachine } from '../../spec/wire/wire-machine.js'
 import { leaderMachine as leaderMachineHere } from '../core/broadcast/leader-machine.js'
 import { learnerHandlerMachine as learnerHandlerMachineHere } from '../core/broadcast/learner-handler-machine.js'
 import { learnerMachine } from '../core/broadcast/learner-machine.js'
+import { permissionMachine as permissionMachineHere } from '../core/acl/permission-machine.js'
 import { credentialsMachine } from '../core/acl/credentials-machine.js'
 import { sessionLifeMachine } from '../core/session/session-life-machine.js'
 import { watchMachine } from '../core/watcher/watch-machine.js'
@@ -105,6 +106,7 @@ export const machines: readonly RegisteredMachine[] = [
   machineOf('src/core/broadcast/leader-machine.ts', leaderMachineHere),
   machineOf('src/core/broadcast/learner-handler-machine.ts', learnerHandlerMachineHere),
   machineOf('src/core/broadcast/learner-machine.ts', learnerMachine),
+  machineOf('src/core/acl/permission-machine.ts', permissionMachineHere),
   machineOf('src/core/acl/credentials-machine.ts', credentialsMachine),
   machineOf('src/core/session/session-life-machine.ts', sessionLifeMachine),
   machineOf('src/core/watcher/watch-machine.ts', watchMachine),

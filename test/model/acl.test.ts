@@ -6,14 +6,18 @@ import test from 'ava'
 import fc from 'fast-check'
 import { type AclEvent, aclMachine } from '../../spec/acl/acl-machine.js'
 import { permits } from '../../spec/acl/acl-model.js'
+import { permissionMachine as specPermission } from '../../spec/acl/permission-machine.js'
 import { service } from '../../spec/service/standard-service.js'
 import { defaultSettings } from '../../spec/tree/default-settings.js'
-import { type Id, unknownAcl } from '../../spec/vocabulary/index.js'
+import { type Acl, type Id, openAcl, unknownAcl } from '../../spec/vocabulary/index.js'
+import { transitionsOf } from '../../src/check/coverage/transitions-of.js'
 import { credentialsMachine } from '../../src/core/acl/credentials-machine.js'
+import { permissionMachine } from '../../src/core/acl/permission-machine.js'
 import { SnapshotIntake } from '../../src/server/storage/snapshot/snapshot-stream.js'
 import { buffer } from '../interop/bytes.js'
 import { Bench } from '../support/bench.js'
 import { contentOf, snapshotZxid, unlisted } from '../support/fuzzy-snapshot.js'
+import { grants } from '../support/permissions.js'
 import { runs } from '../support/runs.js'
 import { Decisions } from './acl/decisions.js'
 import { permissionMatrix, programs, proofSequences } from './acl/programs.js'
@@ -28,6 +32,8 @@ import {
   usersIn,
   withTls,
 } from './acl/samples.js'
+import { askServer, situations } from './acl/situations.js'
+import { follow } from './support/followed-machine.js'
 import { type Action, Lockstep } from './support/lockstep.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
 
@@ -48,6 +54,56 @@ function play({ settings, config }: Setup, actions: readonly Action[]): void {
   const pair = new Lockstep(service, { ...defaultSettings, ...settings }, config)
   for (const action of actions) pair.perform(action)
 }
+
+test.serial(
+  'the server’s permission machine has the spec’s transitions, in their order and with their rules',
+  (t) => {
+    const [own, spec] = [permissionMachine, specPermission].map((machine) =>
+      transitionsOf(machine).map(({ source, guard, definition, rules }) => [
+        source,
+        guard,
+        definition.target![0]!.key,
+        rules,
+      ]),
+    )
+    t.deepEqual(own, spec)
+  },
+)
+
+test.serial(
+  'ACL-20 to ACL-23, ACL-50: both permission machines decide alike, on every transition',
+  async (t) => {
+    const coverage = new TransitionCoverage()
+    await coverage.during(() => {
+      for (const situation of situations) {
+        const { question, identities, options } = situation
+        const spec = follow(specPermission, coverage, {
+          settings: { ...defaultSettings, ...options },
+          identities,
+        })
+        spec.send({ ...question, type: 'REQUEST', op: question.op === 'read' ? 'getData' : question.op })
+        t.is(askServer(situation), spec.state === 'permitted', JSON.stringify(situation))
+      }
+    })
+    t.deepEqual(coverage.missed(permissionMachine, specPermission), [])
+  },
+)
+
+test.serial('ACL-23: the shortcut for the open ACL decides as the machine does for a copy of it', (t) => {
+  for (const {
+    question: { op },
+    identities,
+    options,
+  } of situations) {
+    const ask = (acl: readonly Acl[]) =>
+      askServer({
+        question: op === 'create' || op === 'delete' ? { op, parent: acl } : { op, znode: acl },
+        identities,
+        options,
+      })
+    t.is(ask(openAcl), ask([...openAcl]))
+  }
+})
 
 test.serial('ACL-50, ACL-51: each request needs the spec’s permission, on the spec’s znode', (t) => {
   for (const actions of permissionMatrix) play(withTls, actions)
@@ -84,7 +140,7 @@ test.serial(
       const { access } = new Bench(setup.config).core.state
       for (const identities of clientsIn(setup))
         t.deepEqual(
-          permissionBits.map((bit) => access.permits(acl, bit, identities)),
+          permissionBits.map((bit) => grants(access, acl, bit, identities)),
           permissionBits.map((bit) => permits(unknownAcl, bit, identities, setup.settings)),
         )
     }

@@ -1,27 +1,24 @@
 /** Decides whether a client may access a znode, and validates the ACLs that clients set. */
-import {
-  type Acl,
-  type AskedAcl,
-  ErrorCode,
-  type Id,
-  openAcl,
-  Perms,
-} from '../../../spec/vocabulary/index.js'
+import { type Acl, type AskedAcl, ErrorCode, type Id, openAcl } from '../../../spec/vocabulary/index.js'
 import { TextSet } from '../../base/collections/text-map.js'
+import { compile } from '../machine/compile.js'
 import { Grants } from './grants.js'
+import {
+  PermissionCheck,
+  type PermissionEvent,
+  type PermissionOptions,
+  type Question,
+} from './permission-check.js'
+import { permissionMachine } from './permission-machine.js'
 import { buildSchemes, type Scheme, type SchemeOptions } from './schemes.js'
 
 /** The settings for access control. */
-interface AccessOptions extends SchemeOptions {
-  /** `skipACL`: all clients may do everything. */
-  readonly skipAcl: boolean
-  /** TREE-72 */
-  readonly existsNeedsRead?: boolean
-}
+type AccessOptions = SchemeOptions & PermissionOptions
 
-/** Up to so many entries and identities, and characters of an id, comparing them all is cheaper than an index. */
-const few = 16
-const shortId = 1024
+const machine = compile(permissionMachine)
+const permitted = machine.stateOf('permitted')
+const REQUEST: PermissionEvent = { type: 'REQUEST' }
+const NEXT: PermissionEvent = { type: 'NEXT' }
 
 /** The decisions about access of one server. */
 export class Access {
@@ -33,35 +30,19 @@ export class Access {
     this.grants = new Grants(this.schemes)
   }
 
-  /** Whether one of the identities has one of the permissions (bits of `Perms`, ACL-10). */
-  permits(acl: readonly Acl[], perms: number, identities: readonly Id[]): boolean {
-    if (this.options.skipAcl || acl.length === 0) return true // ACL-20, ACL-21
-    if (acl.length > few) return this.permitsByIndex(acl, perms, identities)
-    // The most frequent ACL, which allows every client.
-    for (const { perms: granted, id } of acl) {
-      if ((granted & perms) !== 0 && id.scheme === 'world' && id.id === 'anyone') return true
+  /** The decision of {@link permissionMachine}. */
+  permits(question: Question, identities: readonly Id[]): boolean {
+    // The machine permits everything under the open ACL. Most znodes have it, and the steps would slow their reads.
+    const { znode = question.parent, parent = znode } = question
+    if (znode === openAcl && parent === openAcl) return true
+    const check = new PermissionCheck(question, identities, this.options, this.grants)
+    let state = machine.step(machine.initial, check, REQUEST)
+    while (!machine.isFinal(state)) {
+      const next = machine.step(state, check, NEXT)
+      if (next === state) throw new Error(`no decision about ${question.op} in ${machine.stateName(state)}`)
+      state = next
     }
-    if (identities.length > few || acl.some(({ id }) => id.id.length > shortId))
-      return this.permitsByIndex(acl, perms, identities)
-    if (identities.some(({ scheme }) => scheme === 'super')) return true // ACL-22
-    for (const { perms: granted, id } of acl) {
-      if ((granted & perms) === 0) continue
-      const scheme = this.schemes.get(id.scheme)
-      if (scheme === undefined) continue
-      for (const own of identities) {
-        if (own.scheme === id.scheme && scheme.matches(own.id, id.id)) return true // ACL-23
-      }
-    }
-    return false
-  }
-
-  private permitsByIndex(acl: readonly Acl[], perms: number, identities: readonly Id[]): boolean {
-    return (this.grants.find(acl, identities) & perms) !== 0
-  }
-
-  /** TREE-72: whether `exists` shows a znode with this ACL. */
-  showsStat(acl: readonly Acl[], identities: readonly Id[]): boolean {
-    return this.options.existsNeedsRead !== true || this.permits(acl, Perms.READ, identities)
+    return state === permitted
   }
 
   /**

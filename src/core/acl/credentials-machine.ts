@@ -1,4 +1,4 @@
-/** The identities that a connection has proved, as a machine. Identities are never revoked (ACL-12). */
+/** The identities that a connection has proved, as a machine. Its state decides which of them count. Identities are never revoked (ACL-12). */
 import { setup } from 'xstate'
 import { methodsOf } from '../machine/methods-of.js'
 

@@ -2,8 +2,11 @@
 import type { Id } from '../../../spec/vocabulary/index.js'
 import { compile } from '../machine/compile.js'
 import { type CredentialsContext, credentialsMachine } from './credentials-machine.js'
+import { isSuper } from './grants.js'
 
 const machine = compile(credentialsMachine)
+const addressOnly = machine.stateOf('addressOnly')
+const superUser = machine.stateOf('superUser')
 const refused = machine.stateOf('refused')
 const nothing: readonly Id[] = []
 
@@ -18,13 +21,13 @@ export class Credentials implements CredentialsContext {
   private keys: Set<string> | undefined
 
   constructor(ip: string) {
-    this.snapshot = addressOnly(ip)
+    this.snapshot = shareAddress(ip)
     this.bytes = sizeOf(this.snapshot[0]!)
   }
 
   /** Never changed: pending requests keep the identities that they arrived with. */
   get identities(): readonly Id[] {
-    return (this.snapshot ??= [...this.list!])
+    return (this.snapshot ??= this.listGranted())
   }
 
   /** The identities without a copy. They change with the next proof. */
@@ -39,10 +42,13 @@ export class Credentials implements CredentialsContext {
   /** Adds the identities that a certificate or an `auth` request proves; false when there are none, and the connection must be closed. */
   take(proved: readonly Id[] | undefined): boolean {
     this.proved = proved ?? nothing
-    const isSuper = this.proved.some(({ scheme }) => scheme === 'super')
-    const type = proved === undefined ? 'PROVED_NOTHING' : isSuper ? 'PROVED_SUPER' : 'PROVED'
-    this.state = machine.step(this.state, this, { type })
-    return this.state !== refused
+    const type =
+      proved === undefined ? 'PROVED_NOTHING' : this.proved.some(isSuper) ? 'PROVED_SUPER' : 'PROVED'
+    const next = machine.step(this.state, this, { type })
+    // A refused connection keeps its rights until it is closed.
+    if (next !== this.state) this.snapshot = next === refused ? this.identities : undefined
+    this.state = next
+    return next !== refused
   }
 
   /** For {@link credentialsMachine}. */
@@ -57,6 +63,13 @@ export class Credentials implements CredentialsContext {
       this.snapshot = undefined
     }
   }
+
+  /** The machine's state decides which identities count. A list carries that decision, because it travels with requests to the leader. */
+  private listGranted(): readonly Id[] {
+    const list = this.list!
+    if (this.state === addressOnly) return list.slice(0, 1)
+    return this.state === superUser ? [...list] : list.filter((id) => !isSuper(id))
+  }
 }
 
 const keyOf = ({ scheme, id }: Id): string => `${scheme}:${id}`
@@ -65,7 +78,7 @@ const sizeOf = ({ scheme, id }: Id): number => 8 + scheme.length + Buffer.byteLe
 let latest: readonly Id[] = nothing
 
 /** The first identities of a connection, which consecutive connections from one address share. */
-function addressOnly(ip: string): readonly Id[] {
+function shareAddress(ip: string): readonly Id[] {
   if (latest[0]?.id !== ip) latest = [{ scheme: 'ip', id: ip }]
   return latest
 }

@@ -1,6 +1,6 @@
 /**
- * WIRE-85: decides ACL-22 and ACL-23 for long ACLs and many identities, without comparing each entry with each identity. Each list
- * is indexed once. Its index lives as long as the list, which never changes.
+ * Matches identities with the entries of an ACL (ACL-22, ACL-23). WIRE-85: long ACLs and many identities are not compared each with
+ * each. Such a list is indexed once. Its index lives as long as the list, which never changes.
  */
 import type { Acl, Id } from '../../../spec/vocabulary/index.js'
 import { TextMap } from '../../base/collections/text-map.js'
@@ -11,6 +11,7 @@ type Keys = TextMap<number>
 
 interface IdentityIndex {
   readonly keys: Keys
+  readonly hasSuper: boolean
   /** An ACL remembers this number, since the index itself would outlive its connection there. */
   readonly number: number
 }
@@ -22,9 +23,15 @@ interface AclIndex {
   granted: number
 }
 
+/** Up to so many entries and identities, and characters of an id, comparing them all is cheaper than an index. */
+const shortList = 16
+const shortId = 1024
+
 const everything = -1
 const anyone = 'world'
-const superUser = 'super'
+
+export const isSuper = ({ scheme }: Id): boolean => scheme === 'super'
+const isAnyone = ({ scheme, id }: Id): boolean => scheme === 'world' && id === 'anyone'
 
 export class Grants {
   private readonly acls = new WeakMap<readonly Acl[], AclIndex>()
@@ -33,8 +40,33 @@ export class Grants {
 
   constructor(private readonly schemes: ReadonlyMap<string, Scheme>) {}
 
+  hasSuper(identities: readonly Id[]): boolean {
+    if (identities.length <= shortList) return identities.some(isSuper)
+    return (this.clients.get(identities) ?? this.indexIdentities(identities)).hasSuper
+  }
+
+  /** Whether an entry grants one of the permissions to anyone, or to one of the identities. */
+  hasEntry(acl: readonly Acl[], perms: number, identities: readonly Id[]): boolean {
+    if (
+      acl.length > shortList ||
+      identities.length > shortList ||
+      acl.some(({ id }) => id.id.length > shortId)
+    )
+      return (this.find(acl, identities) & perms) !== 0
+    for (const { perms: granted, id } of acl) {
+      if ((granted & perms) === 0) continue
+      if (isAnyone(id)) return true
+      const scheme = this.schemes.get(id.scheme)
+      if (scheme === undefined) continue
+      for (const own of identities) {
+        if (own.scheme === id.scheme && scheme.matches(own.id, id.id)) return true
+      }
+    }
+    return false
+  }
+
   /** The bits of all permissions that an ACL grants to these identities. */
-  find(acl: readonly Acl[], identities: readonly Id[]): number {
+  private find(acl: readonly Acl[], identities: readonly Id[]): number {
     const client = this.clients.get(identities) ?? this.indexIdentities(identities)
     const entries = this.acls.get(acl) ?? this.indexAcl(acl)
     if (entries.client !== client.number) {
@@ -47,9 +79,8 @@ export class Grants {
   private indexAcl(acl: readonly Acl[]): AclIndex {
     const keys: Keys = new TextMap()
     const grant = (key: string, perms: number): void => keys.set(key, (keys.get(key) ?? 0) | perms)
-    grant(superUser, everything)
     for (const { perms, id } of acl) {
-      if (id.scheme === 'world' && id.id === 'anyone') grant(anyone, perms)
+      if (isAnyone(id)) grant(anyone, perms)
       for (const key of this.schemes.get(id.scheme)?.entryKeys(id.id) ?? [])
         grant(`${id.scheme}:${key}`, perms)
     }
@@ -62,11 +93,10 @@ export class Grants {
     const keys: Keys = new TextMap()
     keys.set(anyone, everything)
     for (const { scheme, id } of identities) {
-      if (scheme === 'super') keys.set(superUser, everything)
       for (const key of this.schemes.get(scheme)?.clientKeys(id) ?? [])
         keys.set(`${scheme}:${key}`, everything)
     }
-    const index = { keys, number: ++this.lastNumber }
+    const index = { keys, hasSuper: identities.some(isSuper), number: ++this.lastNumber }
     this.clients.set(identities, index)
     return index
   }

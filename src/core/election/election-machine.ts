@@ -4,15 +4,16 @@ import { methodsOf } from '../machine/methods-of.js'
 import type { ElectionEvent } from './election-event.js'
 import type { Voting } from './voting.js'
 
-const settled = {
-  NOTIFICATION: [
-    { guard: 'isFromNonVoter', actions: 'answer', meta: { rule: 'ELECTION-62' } },
-    { guard: 'isFromLooking', actions: 'answer', meta: { rule: 'ELECTION-36' } },
-    { meta: { rule: 'ELECTION-37' } },
-  ],
-  ESTABLISHED: { actions: 'updateEpoch', meta: { rule: 'ELECTION-58' } },
-  LOOK: { target: 'looking', actions: 'beginRound', meta: { rule: 'ELECTION-24' } },
-} as const
+const settled = <const Answer extends string>(answer: Answer) =>
+  ({
+    NOTIFICATION: [
+      { guard: 'isFromNonVoter', actions: answer, meta: { rule: 'ELECTION-62' } },
+      { guard: 'isFromLooking', actions: answer, meta: { rule: 'ELECTION-36' } },
+      { meta: { rule: 'ELECTION-37' } },
+    ],
+    ESTABLISHED: { actions: 'updateEpoch', meta: { rule: 'ELECTION-58' } },
+    LOOK: { target: 'looking', actions: 'beginRound', meta: { rule: 'ELECTION-24' } },
+  }) as const
 
 export const electionMachine = setup({
   types: { context: {} as Voting, events: {} as ElectionEvent },
@@ -107,8 +108,8 @@ export const electionMachine = setup({
         },
       },
     },
-    following: { on: settled },
-    leading: { on: settled },
-    observing: { on: settled },
+    following: { on: settled('answerAsLearner') },
+    leading: { on: settled('answerAsLeader') },
+    observing: { on: settled('answerAsLearner') },
   },
 })

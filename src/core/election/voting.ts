@@ -169,9 +169,13 @@ export class Voting {
   }
 
   /** ELECTION-36: the answer has the state of the server's role (ELECTION-15). */
-  answer({ heard }: Notified): void {
-    const state = this.isElected() ? 'LEADING' : this.isVoter() ? 'FOLLOWING' : 'OBSERVING'
-    this.send(heard.from, this.notification(state, this.vote!))
+  answerAsLeader({ heard }: Notified): void {
+    this.send(heard.from, this.notification('LEADING', this.vote!))
+  }
+
+  /** ELECTION-36: a reconfiguration can give a learner a vote, or take it away, after the election. */
+  answerAsLearner({ heard }: Notified): void {
+    this.send(heard.from, this.notification(this.isVoter() ? 'FOLLOWING' : 'OBSERVING', this.vote!))
   }
 
   /** ELECTION-62: a looking server answers an observer with the vote for its previous leader. */

@@ -54,6 +54,9 @@ interface Row {
   readonly target: StateNumber
 }
 
+/** The latest compilation of each machine. A test replaces its steps, to check that every target matters. */
+export const compiledMachines = new WeakMap<AnyStateMachine, object>()
+
 /** Compiles a machine. Throws a {@link CompileError} that names an unsupported feature. */
 export function compile<Machine extends AnyStateMachine>(
   machine: Machine,
@@ -92,7 +95,7 @@ export function compile<Machine extends AnyStateMachine>(
     return undefined
   }
 
-  return {
+  const compiled: CompiledMachine<ContextFrom<Machine>, EventFrom<Machine>> = {
     id: machine.id,
     initial,
     start(context, event) {
@@ -125,6 +128,8 @@ export function compile<Machine extends AnyStateMachine>(
     },
     isFinal: (state) => finals[state] === true,
   }
+  compiledMachines.set(machine, compiled)
+  return compiled
 }
 
 function compileTransition(

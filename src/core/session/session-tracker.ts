@@ -101,9 +101,7 @@ export class SessionTracker implements LifeContext {
 
   remove(id: SessionId): void {
     const session = this.sessions.get(id)
-    if (session === undefined) return
-    this.step(session, REMOVE)
-    if (life.isFinal(session.state)) this.sessions.delete(id)
+    if (session !== undefined) this.step(session, REMOVE)
   }
 
   has(id: SessionId): boolean {
@@ -222,6 +220,7 @@ export class SessionTracker implements LifeContext {
   private step(session: Session, event: LifeEvent): void {
     this.current = session
     session.state = life.step(session.state, this, event)
+    if (life.isFinal(session.state)) this.sessions.delete(session.id)
   }
 
   private enter(id: SessionId, timeout: number, now: number): Session {

@@ -1,7 +1,6 @@
 /** Answers reads from the tree, and returns whether to set a watch. */
 import {
   ErrorCode,
-  Perms,
   type Id,
   type MultiReadOp,
   type MultiResult,
@@ -35,7 +34,9 @@ export function read(tree: DataTree, access: Access, request: ReadRequest, by: A
     case 'exists':
       if (request.path.includes('\0')) return badArguments // TREE-70
       return withNode(tree, request.path, (node) =>
-        access.showsStat(node.acl, by.identities) ? { op: 'exists', stat: tree.stat(node) } : noAuth,
+        access.permits({ op: 'exists', znode: node.acl }, by.identities)
+          ? { op: 'exists', stat: tree.stat(node) }
+          : noAuth,
       )
     case 'getData': // TREE-73
       return readable(tree, access, request.path, by, (node) => ({
@@ -82,15 +83,15 @@ function readable(
   answer: (node: Znode) => Answer,
 ): Answer {
   return withNode(tree, path, (node) =>
-    access.permits(node.acl, Perms.READ, by.identities) ? answer(node) : noAuth,
+    access.permits({ op: 'read', znode: node.acl }, by.identities) ? answer(node) : noAuth,
   )
 }
 
 // TREE-72, TREE-75, ACL-51: READ or ADMIN; without ADMIN, digests are masked.
 function getAcl(tree: DataTree, access: Access, path: string, by: Asker): Answer {
   return withNode(tree, path, (node) => {
-    if (!access.permits(node.acl, Perms.READ | Perms.ADMIN, by.identities)) return noAuth
-    const mayChange = access.permits(node.acl, Perms.ADMIN, by.identities)
+    if (!access.permits({ op: 'getACL', znode: node.acl }, by.identities)) return noAuth
+    const mayChange = access.permits({ op: 'setACL', znode: node.acl }, by.identities)
     return { op: 'getACL', acl: mayChange ? node.acl : access.masked(node.acl), stat: tree.stat(node) }
   })
 }

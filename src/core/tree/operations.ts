@@ -3,7 +3,6 @@
  */
 import {
   ErrorCode,
-  Perms,
   type Acl,
   type AskedAcl,
   type Bytes,
@@ -14,6 +13,7 @@ import {
   type Zxid,
 } from '../../../spec/vocabulary/index.js'
 import type { Access } from '../acl/access.js'
+import type { Question } from '../acl/permission-check.js'
 import type { DataTree } from './data-tree.js'
 import { successor, type ExpectedZnode, type OutstandingChanges } from './outstanding.js'
 import { containerOwner, isValidTtl, kindOf, ownerOfTtl } from './ephemeral-owner.js'
@@ -98,7 +98,7 @@ export class Operations {
     if (parentPath === undefined || op.path.includes('\0')) refuse(ErrorCode.BadArguments) // TREE-33
     const acl = this.effectiveAcl(op.acl, by)
     const parent = this.existing(parentPath) // TREE-35
-    this.permit(parent.acl, Perms.CREATE, by) // TREE-36, ACL-50
+    this.permit({ op: 'create', parent: parent.acl }, by) // TREE-36, ACL-50
     const path = isSequential(flags) ? op.path + sequenceSuffix(parent.creations) : op.path
     if (pathProblem(path) !== undefined) refuse(ErrorCode.BadArguments) // TREE-37
     if (this.outstanding.expected(path) !== undefined) refuse(ErrorCode.NodeExists) // TREE-38
@@ -145,7 +145,7 @@ export class Operations {
     this.checkSession(by)
     const parentPath = this.deletableParent(path)
     const parent = this.existing(parentPath) // TREE-46
-    this.permit(parent.acl, Perms.DELETE, by) // TREE-47, ACL-50
+    this.permit({ op: 'delete', parent: parent.acl }, by) // TREE-47, ACL-50
     const node = this.existing(path) // TREE-48
     if (version !== -1 && version !== node.version) refuse(ErrorCode.BadVersion) // TREE-49
     if (node.childCount > 0) refuse(ErrorCode.NotEmpty) // TREE-51
@@ -185,7 +185,7 @@ export class Operations {
     this.checkSession(by)
     if (pathProblem(op.path) !== undefined) refuse(ErrorCode.BadArguments) // TREE-55
     const node = this.existing(op.path) // TREE-56
-    this.permit(node.acl, Perms.WRITE, by) // TREE-57, ACL-50
+    this.permit({ op: 'setData', znode: node.acl }, by) // TREE-57, ACL-50
     this.checkQuota(op.path, 0, lengthOf(op.data) - node.dataLength)
     const version = nextVersion(node.version, op.version) // TREE-58
     const txn: Txn = { op: 'setData', path: op.path, data: op.data, version } // TREE-59
@@ -204,7 +204,7 @@ export class Operations {
     const data = configure()
     if (typeof data === 'number') refuse(data) // RECONFIGURATION-11
     const node = this.existing(configPath)
-    this.permit(node.acl, Perms.WRITE, by)
+    this.permit({ op: 'setData', znode: node.acl }, by)
     const err = propose()
     if (err !== ErrorCode.Ok) refuse(err)
     const next = successor(node, place.zxid)
@@ -218,7 +218,7 @@ export class Operations {
     if (pathProblem(request.path) !== undefined) refuse(ErrorCode.BadArguments) // TREE-60
     const acl = this.effectiveAcl(request.acl, by)
     const node = this.existing(request.path) // TREE-62
-    this.permit(node.acl, Perms.ADMIN, by) // TREE-63, ACL-50
+    this.permit({ op: 'setACL', znode: node.acl }, by) // TREE-63, ACL-50
     const version = nextVersion(node.aversion, request.version) // TREE-64
     const txn: Txn = { op: 'setACL', path: request.path, acl, version } // TREE-65
     this.checkSize(txnSize(txn))
@@ -233,7 +233,7 @@ export class Operations {
     this.checkSession(by)
     if (pathProblem(path) !== undefined) refuse(ErrorCode.BadArguments) // TREE-66
     const node = this.existing(path) // TREE-67
-    this.permit(node.acl, Perms.READ, by) // TREE-68, ACL-50
+    this.permit({ op: 'read', znode: node.acl }, by) // TREE-68, ACL-50
     return { op: 'check', path, version: nextVersion(node.version, version) } // TREE-69
   }
 
@@ -255,8 +255,8 @@ export class Operations {
 
   /** Apache can't read a log with a larger record. Without the paths a reader finds the ephemerals by their owner. */
   private fits(paths: readonly string[]): boolean {
-    const most = this.options.closeSessionBytes ?? Infinity
-    return paths.reduce((sum, path) => sum + 4 + Buffer.byteLength(path), 0) <= most
+    const maxBytes = this.options.closeSessionBytes ?? Infinity
+    return paths.reduce((sum, path) => sum + 4 + Buffer.byteLength(path), 0) <= maxBytes
   }
 
   private checkSession(by: Requester): void {
@@ -285,8 +285,8 @@ export class Operations {
   }
 
   // ACL-61: the ACL that the znode will have after all earlier writes.
-  private permit(acl: readonly Acl[], perms: number, by: Requester): void {
-    if (!this.access.permits(acl, perms, by.identities)) refuse(ErrorCode.NoAuth)
+  private permit(question: Question, by: Requester): void {
+    if (!this.access.permits(question, by.identities)) refuse(ErrorCode.NoAuth)
   }
 
   private isEphemeral(node: ExpectedZnode): boolean {

@@ -22,8 +22,8 @@ export class PathTable implements WatchContext {
   readonly paths = new Map<Watcher, SmallSet<string>>()
   /** How many watched paths have each length. */
   private readonly lengths = new Map<number, number>()
-  /** The state of each watch that is there. */
-  private readonly present: StateNumber
+  /** The state of each watch that is there: the one to which setting a watch leads. */
+  private present = absent
   private readonly setting: WatchEvent
   /** The watch that takes a step, and the watchers to notify, for the machine's actions. */
   private path = ''
@@ -31,7 +31,6 @@ export class PathTable implements WatchContext {
   private found: Set<Watcher> | undefined
 
   constructor(mode: keyof typeof setting) {
-    this.present = watch.stateOf(mode)
     this.setting = setting[mode]
   }
 
@@ -44,7 +43,7 @@ export class PathTable implements WatchContext {
   }
 
   set(path: string, watcher: Watcher): void {
-    this.step(this.has(path, watcher) ? this.present : absent, path, watcher, this.setting) // WATCHER-12
+    this.present = this.step(this.has(path, watcher) ? this.present : absent, path, watcher, this.setting) // WATCHER-12
   }
 
   /** Removes a watch; false if there was none. */
@@ -109,9 +108,9 @@ export class PathTable implements WatchContext {
     else this.lengths.set(length, count)
   }
 
-  private step(from: StateNumber, path: string, watcher: Watcher, event: WatchEvent): void {
+  private step(from: StateNumber, path: string, watcher: Watcher, event: WatchEvent): StateNumber {
     this.path = path
     this.watcher = watcher
-    watch.step(from, this, event)
+    return watch.step(from, this, event)
   }
 }

@@ -34,31 +34,37 @@ export const watchMachine = setup({
   states: {
     absent: {
       on: {
-        SET_STANDARD: { target: 'standard', actions: 'enter', meta: { rule: 'WATCHER-20' } },
-        SET_PERSISTENT: { target: 'persistent', actions: 'enter', meta: { rule: 'WATCHER-25' } },
-        SET_RECURSIVE: { target: 'recursive', actions: 'enter', meta: { rule: 'WATCHER-25' } },
+        SET_STANDARD: { target: 'standard', meta: { rule: 'WATCHER-20' } },
+        SET_PERSISTENT: { target: 'persistent', meta: { rule: 'WATCHER-25' } },
+        SET_RECURSIVE: { target: 'recursive', meta: { rule: 'WATCHER-25' } },
       },
     },
     standard: {
+      entry: 'enter',
+      exit: 'leave',
       on: {
-        CHANGED: { target: 'absent', actions: ['hit', 'leave'], meta: { rule: 'WATCHER-36' } },
-        CHILDREN_CHANGED: { target: 'absent', actions: ['hit', 'leave'], meta: { rule: 'WATCHER-36' } },
-        REMOVE: { target: 'absent', actions: 'leave', meta: { rule: ['WATCHER-51', 'WATCHER-70'] } },
+        CHANGED: { target: 'absent', actions: 'hit', meta: { rule: 'WATCHER-36' } },
+        CHILDREN_CHANGED: { target: 'absent', actions: 'hit', meta: { rule: 'WATCHER-36' } },
+        REMOVE: { target: 'absent', meta: { rule: ['WATCHER-51', 'WATCHER-70'] } },
       },
     },
     persistent: {
+      entry: 'enter',
+      exit: 'leave',
       on: {
         CHANGED: { actions: 'hit', meta: { rule: 'WATCHER-34' } },
         CHILDREN_CHANGED: { actions: 'hit', meta: { rule: 'WATCHER-33' } },
-        REMOVE: { target: 'absent', actions: 'leave', meta: { rule: ['WATCHER-51', 'WATCHER-70'] } },
+        REMOVE: { target: 'absent', meta: { rule: ['WATCHER-51', 'WATCHER-70'] } },
       },
     },
     // CHILDREN_CHANGED is not for it: it fires for the child itself (WATCHER-34).
     recursive: {
+      entry: 'enter',
+      exit: 'leave',
       on: {
         CHANGED: { actions: 'hit', meta: { rule: 'WATCHER-34' } },
         CHANGED_BELOW: { actions: 'hit', meta: { rule: 'WATCHER-34' } },
-        REMOVE: { target: 'absent', actions: 'leave', meta: { rule: ['WATCHER-51', 'WATCHER-70'] } },
+        REMOVE: { target: 'absent', meta: { rule: ['WATCHER-51', 'WATCHER-70'] } },
       },
     },
   },

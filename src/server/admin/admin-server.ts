@@ -1,5 +1,5 @@
 /** Answers HTTP requests: Apache's commands, and the status page. */
-import { type Id, Perms } from '../../../spec/vocabulary/index.js'
+import { type Id } from '../../../spec/vocabulary/index.js'
 import type { Logger } from '../../base/platform/logger.js'
 import type { ServerCore } from '../core.js'
 import type { Administered } from './administered.js'
@@ -114,8 +114,8 @@ function authorize(request: AdminRequest, { state }: Pick<ServerCore, 'state'>):
   const identities = identitiesOf(authorization, request, state)
   if (identities.length === 0) return { status: 401, error: 'Not authenticated' }
   const { acl } = state.tree.get('/')!
-  const all = [Perms.READ, Perms.WRITE, Perms.CREATE, Perms.DELETE, Perms.ADMIN]
-  return all.every((perm) => state.access.permits(acl, perm, identities))
+  const all = ['read', 'setData', 'create', 'delete', 'setACL'] as const
+  return all.every((op) => state.access.permits({ op, znode: acl, parent: acl }, identities))
     ? undefined
     : { status: 403, error: 'Not authorized' }
 }

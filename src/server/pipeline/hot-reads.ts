@@ -2,7 +2,7 @@
  * Answers `getData` and `exists` straight from the request's bytes to the reply's, for speed. The results are those of
  * `Database.read`.
  */
-import { ErrorCode, OpCode, Perms, type Id } from '../../../spec/vocabulary/index.js'
+import { ErrorCode, OpCode, type Id } from '../../../spec/vocabulary/index.js'
 import type { Znode } from '../../core/tree/znode.js'
 import type { JuteReader, JuteWriter } from '../../core/wire/index.js'
 import { writeDataOf, writeStatOf } from '../../core/wire/znode-bytes.js'
@@ -53,9 +53,6 @@ function errorOf(
 ): number {
   if (type === OpCode.exists && path.includes('\0')) return ErrorCode.BadArguments
   if (node === undefined) return ErrorCode.NoNode
-  const isPermitted =
-    type === OpCode.exists
-      ? state.access.showsStat(node.acl, identities)
-      : state.access.permits(node.acl, Perms.READ, identities)
-  return isPermitted ? ErrorCode.Ok : ErrorCode.NoAuth
+  const op = type === OpCode.exists ? 'exists' : 'read'
+  return state.access.permits({ op, znode: node.acl }, identities) ? ErrorCode.Ok : ErrorCode.NoAuth
 }

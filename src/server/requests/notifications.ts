@@ -2,13 +2,7 @@
  * Notifies the watchers of changes. A few are notified at once. For more, the changes wait in one queue, which is worked off in turns
  * (WIRE-85). A connection catches up with that queue before each request and reply, so no client can tell (SERVICE-40).
  */
-import {
-  type Acl,
-  type Notification,
-  Perms,
-  type WatcherEvent,
-  type Zxid,
-} from '../../../spec/vocabulary/index.js'
+import { type Acl, type Notification, type WatcherEvent, type Zxid } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
 import type { OnChange } from '../../core/tree/data-tree.js'
 import type { WatchTable } from '../../core/watcher/watchers-by-path.js'
@@ -175,7 +169,7 @@ export class Notifications {
     if (connection === undefined || connection.isOver) return
     const { context } = this
     const { access } = context.parts.state
-    if (acl !== undefined && !access.permits(acl, Perms.READ, connection.identities)) return
+    if (acl !== undefined && !access.permits({ op: 'read', znode: acl }, connection.identities)) return
     context.outlet.of(connection).raw(frame)
     context.outlet.wrote(connection, frame.length, isUrgent)
     context.metrics.watchBytes.value += frame.length

@@ -4,6 +4,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import { type Acl, type Id, Perms } from '../../../spec/vocabulary/index.js'
 import { Access } from '../../../src/core/acl/access.js'
+import { grants } from '../../support/permissions.js'
 
 const access = new Access({ skipAcl: false, x509: true, sasl: { anyUser: 'all' } })
 
@@ -31,7 +32,7 @@ test('ACL-23, ACL-24: entries that match nobody change no decision, however many
     (acl, clients) => {
       const long = [...filler, ...acl]
       return clients.every((own) =>
-        [1, 2, 17].every((perms) => access.permits(long, perms, own) === access.permits(acl, perms, own)),
+        [1, 2, 17].every((perms) => grants(access, long, perms, own) === grants(access, acl, perms, own)),
       )
     },
   )
@@ -54,7 +55,7 @@ test('WIRE-85: validating a long ACL and asking it many times reads each id a fe
   t.is((access.fixup([...acl, ...acl], identities) as Acl[]).length, count)
   t.false(
     acl.some(
-      (one) => access.permits(acl, Perms.READ, identities) || access.permits([one], Perms.READ, identities),
+      (one) => grants(access, acl, Perms.READ, identities) || grants(access, [one], Perms.READ, identities),
     ),
   )
   t.true(reads < 20 * count, `${reads} reads`)

@@ -8,6 +8,7 @@ import type { AskedAcl, Id } from '../../../spec/vocabulary/index.js'
 import { Credentials } from '../../../src/core/acl/credentials.js'
 import type { Database } from '../../../src/server/database.js'
 import { Bench } from '../../support/bench.js'
+import { grants } from '../../support/permissions.js'
 import type { TransitionCoverage } from '../support/transition-coverage.js'
 import { askedIds, digest, proofs, type Setup, validIds } from './samples.js'
 
@@ -79,7 +80,7 @@ export class Decisions {
     const { access } = this.server
     if (event.type === 'JUDGE')
       return [
-        access.permits(event.acl, event.perms, identities) ? 'permitted' : 'refused',
+        grants(access, event.acl, event.perms, identities) ? 'permitted' : 'refused',
         access.masked(event.acl),
       ]
     if (event.type === 'GIVE') {

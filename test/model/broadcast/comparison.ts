@@ -20,6 +20,8 @@ export interface Subject<Input> {
   feed(input: Input): void
   /** The counterpart of {@link Model.expected}. */
   observe(): object
+  /** What the last input made it send, close and report, and its disk afterwards. */
+  effects(): object
 }
 
 export interface Role<Setup, Command, Input, State extends Model<Input, State>> {
@@ -54,8 +56,25 @@ export function compareCommands<Setup, Command, Input, State extends Model<Input
 /** Takes the shortest path to each state of a scope, and from there each command. @returns the number of paths */
 export function comparePaths<Setup, Command, Input, State extends Model<Input, State>>(
   role: Role<Setup, Command, Input, State>,
-  { setup, prefix, commands, suffix, kind }: Scope<Setup, Command, State>,
+  scope: Scope<Setup, Command, State>,
 ): number {
+  const { setup, suffix } = scope
+  const ends = listPaths(role, scope)
+  for (const model of ends) {
+    const subject = role.subject(setup)
+    // The earlier steps are the last steps of shorter paths, and were compared there.
+    for (const input of model.inputs) subject.feed(input)
+    compare(subject, model)
+    continueWith(role, subject, model, suffix)
+  }
+  return ends.length
+}
+
+/** @returns the model at the end of each path */
+export function listPaths<Setup, Command, Input, State extends Model<Input, State>>(
+  role: Role<Setup, Command, Input, State>,
+  { setup, prefix, commands, kind }: Scope<Setup, Command, State>,
+): readonly State[] {
   const logic = fromTransition(
     (model: State, { input }: { readonly type: string; readonly input: Input }) => model.after(input),
     compareCommands(role, setup, prefix),
@@ -70,15 +89,7 @@ export function comparePaths<Setup, Command, Input, State extends Model<Input, S
       context.value === 'left' ? 'left' : `${context.value} ${kind(context)}`,
     stopWhen: ({ context }) => context.value === 'left',
   })
-  const ends = adjacencyMapToArray(graph).map(({ nextState }) => (nextState as { context: State }).context)
-  for (const model of ends) {
-    const subject = role.subject(setup)
-    // The earlier steps are the last steps of shorter paths, and were compared there.
-    for (const input of model.inputs) subject.feed(input)
-    compare(subject, model)
-    continueWith(role, subject, model, suffix)
-  }
-  return ends.length
+  return adjacencyMapToArray(graph).map(({ nextState }) => (nextState as { context: State }).context)
 }
 
 function continueWith<Command, Input, State extends Model<Input, State>>(

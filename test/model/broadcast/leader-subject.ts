@@ -113,6 +113,10 @@ export class LeaderSubject extends LeaderRig implements Subject<LeaderInput> {
     }
   }
 
+  effects(): object {
+    return { trace: this.trace, disk: this.server.diskNow(), ends: this.whys.length }
+  }
+
   observe(): object {
     const { leader, nextLeader } = this
     const { version, pending } = this.members.ensemble

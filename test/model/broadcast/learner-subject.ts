@@ -45,6 +45,10 @@ export class LearnerSubject extends LearnerRig implements Subject<LearnerInput> 
     }
   }
 
+  effects(): object {
+    return { trace: this.trace, disk: this.server.diskNow() }
+  }
+
   observe(): object {
     const { learner, leaving, members } = this
     // BROADCAST-67

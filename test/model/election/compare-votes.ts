@@ -44,7 +44,7 @@ export function assertSameTrace(
   )
 }
 
-class RealServer {
+export class RealServer {
   private now = 0
   private options: ElectionOptions
   private election: Election

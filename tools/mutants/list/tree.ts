@@ -69,8 +69,9 @@ export const treeMutants: readonly Mutant[] = [
   {
     id: 'no-node-before-no-auth',
     file: 'src/core/tree/operations.ts',
-    find: 'this.permit(parent.acl, Perms.DELETE, by);\n        const node = this.existing(path);',
-    replace: 'const node = this.existing(path);\n        this.permit(parent.acl, Perms.DELETE, by);',
+    find: "this.permit({ op: 'delete', parent: parent.acl }, by);\n        const node = this.existing(path);",
+    replace:
+      "const node = this.existing(path);\n        this.permit({ op: 'delete', parent: parent.acl }, by);",
     rules: ['TREE-47', 'TREE-48', 'TREE-49', 'TREE-51'],
   },
   {

@@ -5,8 +5,8 @@ export const watcherMutants: readonly Mutant[] = [
   {
     id: 'watch-fires-twice',
     file: 'src/core/watcher/watch-machine.ts',
-    find: "on: {\n                CHANGED: { target: 'absent', actions: ['hit', 'leave'],",
-    replace: "on: {\n                CHANGED: { actions: ['hit'],",
+    find: "on: {\n                CHANGED: { target: 'absent', actions: 'hit',",
+    replace: "on: {\n                CHANGED: { actions: 'hit',",
     rules: ['WATCHER-36', 'WATCHER-80', 'SERVICE-47'],
   },
   {
@@ -14,7 +14,7 @@ export const watcherMutants: readonly Mutant[] = [
     file: 'src/core/watcher/watch-machine.ts',
     find: "CHANGED: { actions: 'hit', meta: { rule: 'WATCHER-34' } },\n                CHILDREN_CHANGED:",
     replace:
-      "CHANGED: { target: 'absent', actions: ['hit', 'leave'], meta: { rule: 'WATCHER-34' } },\n                CHILDREN_CHANGED:",
+      "CHANGED: { target: 'absent', actions: 'hit', meta: { rule: 'WATCHER-34' } },\n                CHILDREN_CHANGED:",
     rules: ['WATCHER-11'],
   },
   {
@@ -177,7 +177,7 @@ export const watcherMutants: readonly Mutant[] = [
   {
     id: 'told-of-what-it-may-not-read',
     file: 'src/server/requests/notifications.ts',
-    find: 'if (acl !== undefined && !access.permits(acl, Perms.READ, connection.identities))\n            return;',
+    find: "if (acl !== undefined && !access.permits({ op: 'read', znode: acl }, connection.identities))\n            return;",
     replace: '',
     rules: ['WATCHER-39'],
     // Its fault is a known one: the suite must not take it for the target's way.

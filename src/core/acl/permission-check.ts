@@ -1,0 +1,117 @@
+/** The guards and actions of `permission-machine.ts`, for one decision. */
+import { type Acl, type Id, Perms, unknownAcl } from '../../../spec/vocabulary/index.js'
+import type { Grants } from './grants.js'
+
+/**
+ * What a client wants to do, with the ACLs that the server has looked up. `read` stands for all that needs READ in every release.
+ * Requests that never need a permission don't ask.
+ */
+export type Question =
+  | { readonly op: 'create' | 'delete'; readonly parent: readonly Acl[]; readonly znode?: readonly Acl[] }
+  | {
+      readonly op: 'setData' | 'read' | 'exists' | 'getACL' | 'setACL'
+      readonly znode: readonly Acl[]
+      readonly parent?: readonly Acl[]
+    }
+
+export type PermissionEvent = { readonly type: 'REQUEST' } | { readonly type: 'NEXT' }
+
+export interface PermissionOptions {
+  /** `skipACL`: all clients may do everything. */
+  readonly skipAcl: boolean
+  /** TREE-72 */
+  readonly existsNeedsRead?: boolean
+}
+
+export class PermissionCheck {
+  /** The ACL that decides, and the bits of `Perms` of which the client needs one. The unknown ACL grants nothing. */
+  private acl = unknownAcl
+  private perms = 0
+
+  constructor(
+    private readonly question: Question,
+    private readonly identities: readonly Id[],
+    private readonly options: PermissionOptions,
+    private readonly grants: Grants,
+  ) {}
+
+  isCreate(): boolean {
+    return this.question.op === 'create'
+  }
+
+  isDelete(): boolean {
+    return this.question.op === 'delete'
+  }
+
+  isSetData(): boolean {
+    return this.question.op === 'setData'
+  }
+
+  isRead(): boolean {
+    return this.question.op === 'read'
+  }
+
+  isExists(): boolean {
+    return this.question.op === 'exists' && this.options.existsNeedsRead === true
+  }
+
+  isGetAcl(): boolean {
+    return this.question.op === 'getACL'
+  }
+
+  isSetAcl(): boolean {
+    return this.question.op === 'setACL'
+  }
+
+  needsNone(): boolean {
+    return this.question.op === 'exists'
+  }
+
+  needCreate(): void {
+    this.perms = Perms.CREATE
+  }
+
+  needDelete(): void {
+    this.perms = Perms.DELETE
+  }
+
+  needWrite(): void {
+    this.perms = Perms.WRITE
+  }
+
+  needRead(): void {
+    this.perms = Perms.READ
+  }
+
+  needReadOrAdmin(): void {
+    this.perms = Perms.READ | Perms.ADMIN
+  }
+
+  needAdmin(): void {
+    this.perms = Perms.ADMIN
+  }
+
+  useParentAcl(): void {
+    this.acl = this.question.parent ?? unknownAcl
+  }
+
+  useZnodeAcl(): void {
+    this.acl = this.question.znode ?? unknownAcl
+  }
+
+  aclIsSkipped(): boolean {
+    return this.options.skipAcl
+  }
+
+  listIsEmpty(): boolean {
+    return this.acl.length === 0
+  }
+
+  clientIsSuper(): boolean {
+    return this.grants.hasSuper(this.identities)
+  }
+
+  someEntryPermits(): boolean {
+    return this.grants.hasEntry(this.acl, this.perms, this.identities)
+  }
+}

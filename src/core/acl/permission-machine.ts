@@ -1,0 +1,67 @@
+/**
+ * Decides whether a client may access a znode. It has the states and transitions of the spec's permission machine, in their order.
+ * NEXT stands where the spec has `always`.
+ */
+import { setup } from 'xstate'
+import { methodsOf } from '../machine/methods-of.js'
+import type { PermissionCheck, PermissionEvent } from './permission-check.js'
+
+const rule = 'ACL-50'
+
+export const permissionMachine = setup({
+  types: { context: {} as PermissionCheck, events: {} as PermissionEvent },
+  ...methodsOf<PermissionCheck, PermissionEvent>(),
+}).createMachine({
+  id: 'permission',
+  initial: 'request',
+  context: {} as PermissionCheck,
+  states: {
+    request: {
+      on: {
+        REQUEST: [
+          { guard: 'isCreate', target: 'onTheParent', actions: 'needCreate', meta: { rule } },
+          { guard: 'isDelete', target: 'onTheParent', actions: 'needDelete', meta: { rule } },
+          { guard: 'isSetData', target: 'onTheZnode', actions: 'needWrite', meta: { rule } },
+          { guard: 'isRead', target: 'onTheZnode', actions: 'needRead', meta: { rule } },
+          { guard: 'isExists', target: 'onTheZnode', actions: 'needRead', meta: { rule: [rule, 'TREE-72'] } },
+          { guard: 'isGetAcl', target: 'onTheZnode', actions: 'needReadOrAdmin', meta: { rule } },
+          { guard: 'isSetAcl', target: 'onTheZnode', actions: 'needAdmin', meta: { rule } },
+          { guard: 'needsNone', target: 'permitted', meta: { rule } },
+        ],
+      },
+    },
+    onTheParent: {
+      on: { NEXT: { target: 'firstCheck', actions: 'useParentAcl', meta: { rule: 'ACL-10' } } },
+    },
+    onTheZnode: {
+      on: { NEXT: { target: 'firstCheck', actions: 'useZnodeAcl', meta: { rule: 'ACL-10' } } },
+    },
+    firstCheck: {
+      on: {
+        NEXT: [
+          { guard: 'aclIsSkipped', target: 'permitted', meta: { rule: 'ACL-20' } },
+          { guard: 'listIsEmpty', target: 'permitted', meta: { rule: 'ACL-21' } },
+          { target: 'secondCheck', meta: { rule: 'ACL-21' } },
+        ],
+      },
+    },
+    secondCheck: {
+      on: {
+        NEXT: [
+          { guard: 'clientIsSuper', target: 'permitted', meta: { rule: 'ACL-22' } },
+          { target: 'thirdCheck', meta: { rule: 'ACL-22' } },
+        ],
+      },
+    },
+    thirdCheck: {
+      on: {
+        NEXT: [
+          { guard: 'someEntryPermits', target: 'permitted', meta: { rule: ['ACL-23', 'ACL-24'] } },
+          { target: 'NoAuth', meta: { rule: 'ACL-23' } },
+        ],
+      },
+    },
+    permitted: { type: 'final' },
+    NoAuth: { type: 'final' },
+  },
+})

@@ -1,0 +1,137 @@
+/**
+ * The states of the server's machines decide. Each transition with a target is redirected to every other state, and the server must then
+ * behave differently on the paths of its model test. A state's name in a trace doesn't count. Each test lists the redirects that are harmless.
+ */
+import test from 'ava'
+import { majority } from '../../spec/quorum/quorum.js'
+import { service } from '../../spec/service/standard-service.js'
+import { defaultSettings } from '../../spec/tree/default-settings.js'
+import { ErrorCode } from '../../spec/vocabulary/index.js'
+import { credentialsMachine } from '../../src/core/acl/credentials-machine.js'
+import { permissionMachine } from '../../src/core/acl/permission-machine.js'
+import { leaderMachine } from '../../src/core/broadcast/leader-machine.js'
+import { learnerHandlerMachine } from '../../src/core/broadcast/learner-handler-machine.js'
+import { learnerMachine } from '../../src/core/broadcast/learner-machine.js'
+import { electionMachine } from '../../src/core/election/election-machine.js'
+import { SessionIds } from '../../src/core/session/session-ids.js'
+import { sessionLifeMachine } from '../../src/core/session/session-life-machine.js'
+import { SessionTracker } from '../../src/core/session/session-tracker.js'
+import { watchMachine } from '../../src/core/watcher/watch-machine.js'
+import { proofSequences } from './acl/programs.js'
+import { askServer, situations } from './acl/situations.js'
+import { withTls } from './acl/samples.js'
+import { listPaths, type Model, type Role, type Scope } from './broadcast/comparison.js'
+import { leaderRole } from './broadcast/leader-commands.js'
+import { leaderScopes } from './broadcast/leader-programs.js'
+import { learnerRole } from './broadcast/learner-commands.js'
+import { learnerScopes } from './broadcast/learner-programs.js'
+import { fresh, hear, look, type Program, three, tick } from './election/commands.js'
+import { RealServer } from './election/compare-votes.js'
+import { findPaths } from './election/spec-paths.js'
+import { compare } from './session/comparison.js'
+import { localSessionPaths } from './session/paths.js'
+import { plainPrograms } from './session/programs.js'
+import { type Action, connect, Lockstep } from './support/lockstep.js'
+import { findUnnoticed, type Probe } from './support/redirects.js'
+import { TransitionCoverage } from './support/transition-coverage.js'
+import { watcherPaths } from './watcher/paths.js'
+
+test.serial('election: a redirect changes notifications or decisions', async (t) => {
+  // The answer to a looking server shows the role, and the tick shows the timer.
+  const suffix = [hear(1, 'looking', { leader: 1, ...fresh }, 0), tick(60_000)]
+  const named = (leader: number) => ({ type: 'NAMED', leader }) as const
+  // Only a server that is a quorum by itself decides without hearing a vote.
+  const shrink = { type: 'RECONFIGURE', ensemble: { quorums: [majority([4])], observers: [] } } as const
+  const join = { type: 'RECONFIGURE', ensemble: { quorums: [majority([3, 4])], observers: [] } } as const
+  const alone = [[], [look(), named(3)], [join, look(), named(3)], [join, look(), named(4)]].map(
+    (before): Program => ({ ensemble: three, sid: 4, commands: [...before, shrink, look()] }),
+  )
+  const probes = [...alone, ...findPaths(2).steps, ...findPaths(4).steps].map((program) => () => {
+    const server = new RealServer(program)
+    return [...program.commands, ...suffix].map((command) =>
+      server.run(command).filter(({ type }) => type !== 'STEPPED'),
+    )
+  })
+  // Traces must tell these two states apart (ELECTION-15), and the model test compares them. The answer follows the configuration.
+  t.deepEqual(await findUnnoticed([electionMachine], probes), [
+    'election.looking.decided: DECIDE #2 to observing',
+    'election.looking.decided: DECIDE #3 to following',
+  ])
+})
+
+test.serial('broadcast: a redirect changes what a leader sends, writes or reports', async (t) => {
+  const probes = Object.values(leaderScopes).flatMap((scope) =>
+    probeRole(leaderRole, scope, { type: 'GIVE_UP' }),
+  )
+  t.deepEqual(await findUnnoticed([leaderMachine, learnerHandlerMachine], probes), [])
+})
+
+test.serial('broadcast: a redirect changes what a learner sends, writes or reports', async (t) => {
+  const probes = Object.values(learnerScopes).flatMap((scope) =>
+    probeRole(learnerRole, scope, { type: 'GIVE_UP' }),
+  )
+  t.deepEqual(await findUnnoticed([learnerMachine], probes), [])
+})
+
+test.serial('session: a redirect changes transactions, replies or sessions', async (t) => {
+  const probes = [...plainPrograms, ...localSessionPaths()].map(
+    (program) => () => compare(program, new TransitionCoverage()),
+  )
+  // The paths commit the creation and the end of such a session together.
+  const closeBeforeCreation = () => {
+    const tracker = new SessionTracker(1000, new SessionIds(1, 0))
+    tracker.admit(7n, 4000, 0)
+    tracker.close(7n)
+    tracker.add(7n, 4000, 0)
+    return tracker.check(7n, 1n)
+  }
+  t.is(closeBeforeCreation(), ErrorCode.SessionExpired)
+  t.deepEqual(await findUnnoticed([sessionLifeMachine], [closeBeforeCreation, ...probes]), [])
+})
+
+test.serial('watcher: a redirect changes notifications or replies', async (t) => {
+  const probes = [...watcherPaths()].map(({ approach, rest }) =>
+    probeService([connect('a'), connect('b'), ...approach, ...rest]),
+  )
+  t.deepEqual(await findUnnoticed([watchMachine], probes), [])
+})
+
+test.serial('ACL: a redirect changes a decision', async (t) => {
+  const probes = situations.map((situation) => () => askServer(situation))
+  t.deepEqual(await findUnnoticed([permissionMachine], probes), [])
+})
+
+test.serial('ACL: a redirect changes what a client may do after its proofs', async (t) => {
+  // The state admits a super identity that a proof has brought. It never invents one.
+  t.deepEqual(await findUnnoticed([credentialsMachine], proofSequences.map(probeService)), [
+    'credentials.addressOnly: PROVED #1 to superUser',
+  ])
+})
+
+function probeService(actions: readonly Action[]): Probe {
+  return () => {
+    const pair = new Lockstep(service, { ...defaultSettings, ...withTls.settings }, withTls.config)
+    for (const action of actions) pair.perform(action)
+  }
+}
+
+/** @param stop ends each path. A role that has left must ignore it */
+function probeRole<Setup, Command, Input, State extends Model<Input, State>>(
+  role: Role<Setup, Command, Input, State>,
+  scope: Scope<Setup, Command, State>,
+  stop: NoInfer<Input>,
+): readonly Probe[] {
+  return listPaths(role, scope).map((end) => {
+    const { inputs } = scope.suffix.reduce((model, command) => {
+      const input = model.value === 'left' ? undefined : role.resolve(model, command)
+      return input === undefined ? model : model.after(input)
+    }, end)
+    return () => {
+      const subject = role.subject(scope.setup)
+      return [...inputs, stop].map((input) => {
+        subject.feed(input)
+        return subject.effects()
+      })
+    }
+  })
+}
