@@ -1,39 +1,50 @@
 /** `zoospec completion`: a shell script that completes verbs, their flags, and files. */
-import { formatHelp, parseArguments, UsageError } from './usage.js'
-import type { Run, Verb } from './verb.js'
+import { readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { defineSyntax, parseArguments, allFlags } from './arguments/syntax.js'
+import { isCurrent } from './serve/load-serve.js'
+import { UsageError } from './usage.js'
+import type { Verb, VerbModule } from './verb.js'
 
-export const completionHelp = formatHelp(
-  'completion bash|zsh',
-  `Prints a script with which your shell completes verbs, flags and files of zoospec. To load it in the current shell:
+const syntax = defineSyntax({
+  usage: 'completion bash|zsh',
+  about: `Prints a script with which your shell completes verbs, flags and files of zoospec. To load it in the current shell:
   source <(zoospec completion bash)
 To load it in every shell, add that line to ~/.bashrc. For zsh, use ~/.zshrc and \`zoospec completion zsh\`.`,
-  {},
-)
+  positional: { max: 1 },
+  flags: {},
+})
 
-export const completionOf =
-  (verbs: readonly Verb[]): Run =>
-  async (args) => {
-    const { positional } = parseArguments(args, {}, 1, completionHelp)
+/** The build writes the script here: loading all verbs would delay each new shell by seconds. */
+export const builtScript = fileURLToPath(new URL('./completion.bash', import.meta.url))
+
+export const completionOf = (verbs: readonly Verb[]): VerbModule => ({
+  syntax,
+  async main(args) {
+    const { positional } = parseArguments(syntax, args)
     const [shell] = positional
     if (shell !== 'bash' && shell !== 'zsh')
-      throw new UsageError(
-        `completion needs bash or zsh${shell === undefined ? '' : `, found "${shell}"`}`,
-        completionHelp,
-      )
+      throw new UsageError(`completion needs bash or zsh${shell === undefined ? '' : `, found "${shell}"`}`)
     process.stdout.write(await completionScript(shell, verbs))
     return 0
-  }
+  },
+})
 
 export async function completionScript(shell: 'bash' | 'zsh', verbs: readonly Verb[]): Promise<string> {
+  const script = isCurrent(builtScript) ? readFileSync(builtScript, 'utf8') : await bashScript(verbs)
+  return shell === 'zsh' ? `autoload -U +X bashcompinit && bashcompinit\n${script}` : script
+}
+
+export async function bashScript(verbs: readonly Verb[]): Promise<string> {
   const cases: string[] = []
-  for (const { name, help } of verbs) {
-    const flags = [...(await help()).matchAll(/^ {2}(--[\w-]+)/gm)].map(([, flag]) => flag)
+  for (const { name, load } of verbs) {
+    const flags = Object.keys(allFlags((await load()).syntax)).map((flag) => `--${flag}`)
     cases.push(`    '${name} '*) words='${flags.join(' ')}' ;;`)
   }
   // The second words of verbs such as `trace check`.
   const seconds = verbs.filter(({ name }) => name.includes(' ')).map(({ name }) => name.split(' '))
   const first = [...new Set(verbs.map(({ name }) => name.split(' ')[0]))].join(' ')
-  return `${shell === 'zsh' ? 'autoload -U +X bashcompinit && bashcompinit\n' : ''}_zoospec() {
+  return `_zoospec() {
   local words='' written="\${COMP_WORDS[*]:1:COMP_CWORD-1} " current="\${COMP_WORDS[COMP_CWORD]}"
   case "$written" in
     ' ') words='${first}' ;;

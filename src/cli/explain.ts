@@ -1,18 +1,18 @@
 /** `zoospec explain`: looks up a rule, an error, an operation or a message. */
 import { existsSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { InputError } from '../check/model/input-error.js'
 import { findRules, suggestionFor } from '../base/rules/find-rules.js'
 import { formatFound } from '../base/rules/format-rules.js'
 import type { SpecIndex } from '../base/rules/spec-index.js'
+import { InputError } from '../check/model/input-error.js'
+import * as flag from './arguments/flag.js'
+import { defineSyntax, parseArguments } from './arguments/syntax.js'
 import { terminal, type Output } from './terminal/output.js'
-import { formatHelp, parseArguments, UsageError } from './usage.js'
+import { UsageError } from './usage.js'
 
-const flags = { json: { about: 'print the result as JSON' } }
-
-export const explainHelp = formatHelp(
-  'explain WHAT',
-  `Looks up one of these in the spec:
+export const syntax = defineSyntax({
+  usage: 'explain WHAT',
+  about: `Looks up one of these in the spec:
   SESSION-12         a rule: its text, its transitions, and the machines, code, tests and cases that implement it
   NodeExists, -110   an error
   createTTL          an operation
@@ -21,10 +21,11 @@ export const explainHelp = formatHelp(
   ZOOKEEPER-4643     a known bug, also by its number alone
   "ephemeral quota"  other words: the rules that contain all of them, or else the rarest
 Exit code 0: found; 1: nothing found.`,
-  flags,
-)
+  positional: { max: 20 },
+  flags: { json: flag.toggle('print the result as JSON') },
+})
 
-export async function explain(args: readonly string[]): Promise<number> {
+export async function main(args: readonly string[]): Promise<number> {
   return explainFrom(readIndex(), args, terminal())
 }
 
@@ -39,13 +40,12 @@ export function explainFrom(index: SpecIndex, args: readonly string[], { write, 
   // An error's number looks like a flag.
   const isNumber = (argument: string): boolean => /^-\d+$/.test(argument)
   const rest = args.filter((argument) => !isNumber(argument))
-  const { positional, flags: given } = parseArguments(rest, flags, 20, explainHelp)
+  const { positional, flags } = parseArguments(syntax, rest)
   const asked = [...args.filter(isNumber), ...positional].join(' ')
-  if (asked === '')
-    throw new UsageError('explain needs a rule, an error, an operation or a message', explainHelp)
+  if (asked === '') throw new UsageError('explain needs a rule, an error, an operation or a message')
   const found = findRules(index, asked)
   const isFound = found.rows.length + found.rules.length > 0
-  if (given.has('json')) write(`${JSON.stringify(found)}\n`)
+  if (flags.json) write(`${JSON.stringify(found)}\n`)
   else if (isFound) {
     if (found.only !== undefined) write(`No rule contains all of "${asked}". Rules with ${found.only}:\n\n`)
     write(formatFound(found, look))

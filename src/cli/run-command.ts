@@ -1,6 +1,7 @@
 /** Runs a command line: finds the verb, or prints help. */
 import { readFileSync } from 'node:fs'
 import { nearest } from '../base/text/nearest-name.js'
+import { formatHelp } from './arguments/syntax.js'
 import { UsageError } from './usage.js'
 import { findVerb, overview, verbs } from './verbs.js'
 
@@ -20,25 +21,28 @@ export async function runCommand(args: readonly string[], write: (text: string) 
   const isHelp = first === 'help'
   const named = isHelp ? others : args
   const found = findVerb(named)
-  if (found === undefined) throw unknownVerb(named)
+  if (found === undefined) throw Object.assign(unknownVerb(named), { help: overview() })
   const { verb, rest } = found
+  const { syntax, main } = await verb.load()
   if (isHelp || rest.some(asksForHelp)) {
-    write(await verb.help())
+    write(formatHelp(syntax))
     return 0
   }
-  return (await verb.load())(rest)
+  try {
+    return await main(rest)
+  } catch (error) {
+    if (error instanceof UsageError) error.help = formatHelp(syntax)
+    throw error
+  }
 }
 
 function unknownVerb(args: readonly string[]): UsageError {
   const [first = ''] = args
-  if (first.startsWith('-')) return new UsageError(`unknown flag ${first}; flags follow the verb`, overview())
+  if (first.startsWith('-')) return new UsageError(`unknown flag ${first}; flags follow the verb`)
   const names = verbs.map(({ name }) => name)
   const begun = names.find((name) => name.startsWith(`${first} `))
   const meant = begun ?? nearest(first, names)
-  return new UsageError(
-    `unknown verb ${first}${meant === undefined ? '' : `; did you mean ${meant}?`}`,
-    overview(),
-  )
+  return new UsageError(`unknown verb ${first}${meant === undefined ? '' : `; did you mean ${meant}?`}`)
 }
 
 function version(): string {

@@ -1,12 +1,16 @@
 /** A verb of the command. */
+import type { Syntax } from './arguments/syntax.js'
 
-/** Runs a verb with the arguments after it, and returns the exit code. */
-export type Run = (args: readonly string[]) => Promise<number>
+/** The exports of a verb's module. */
+export interface VerbModule {
+  readonly syntax: Syntax
+  /** Runs the verb with the arguments after its name, and returns the exit code. */
+  readonly main: (args: readonly string[]) => Promise<number>
+}
 
 export interface Verb {
   /** One or more words. */
   readonly name: string
   readonly about: string
-  readonly help: () => Promise<string>
-  readonly load: () => Promise<Run>
+  readonly load: () => Promise<VerbModule>
 }

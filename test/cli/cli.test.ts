@@ -5,7 +5,6 @@ import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
-import { parseArguments, UsageError } from '../../src/cli/usage.js'
 import { cliPath, runCli, runNode } from '../support/cli.js'
 import { temporaryFolder } from '../support/folders.js'
 import { create } from '../support/requests.js'
@@ -77,21 +76,6 @@ test('an unknown verb or flag is rejected with a suggestion', (t) => {
   t.regex(flag.stderr, /^unknown flag --datadir; did you mean --data-dir\?\n\nusage: zoospec serve/)
   t.regex(zoospec('serve', '--client-port').stderr, /^--client-port needs a value: N/)
   t.regex(zoospec('serve', 'a.cfg', 'b.cfg').stderr, /^unexpected argument "b.cfg"/)
-})
-
-test('flags: --flag value, --flag=value, and other arguments', (t) => {
-  const flags = { port: { value: 'N', about: '' }, json: { about: '' } }
-  const { positional, flags: given } = parseArguments(['--port', '1', 'file', '--json'], flags, 1, '')
-  t.deepEqual(positional, ['file'])
-  t.deepEqual(
-    [...given],
-    [
-      ['port', '1'],
-      ['json', true],
-    ],
-  )
-  t.is(parseArguments(['--port=0'], flags, 0, '').flags.get('port'), '0')
-  t.throws(() => parseArguments(['--json=1'], flags, 0, ''), { instanceOf: UsageError })
 })
 
 onPosix(test)(

@@ -1,7 +1,7 @@
 /** `zoospec completion`: bash's suggestions. */
 import { execFileSync } from 'node:child_process'
 import test from 'ava'
-import { completionOf, completionScript } from '../../src/cli/completion.js'
+import { bashScript, completionOf, completionScript } from '../../src/cli/completion.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { verbs } from '../../src/cli/verbs.js'
 import { onPosix } from '../support/skips.js'
@@ -28,7 +28,11 @@ onPosix(test)("behind a verb come its own flags, a model's bounds too; else file
   t.deepEqual(await offered('replay', 'docs/'), [''])
 })
 
+test('the printed script is that of the declared flags', async (t) => {
+  t.is(await completionScript('bash', verbs), await bashScript(verbs))
+})
+
 test('zsh runs the same, and other shells are refused', async (t) => {
   t.regex(await completionScript('zsh', verbs), /^autoload -U \+X bashcompinit && bashcompinit\n_zoospec\(\)/)
-  await t.throwsAsync(completionOf(verbs)(['fish']), { instanceOf: UsageError, message: /found "fish"/ })
+  await t.throwsAsync(completionOf(verbs).main(['fish']), { instanceOf: UsageError, message: /found "fish"/ })
 })

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { configuration } from '../../src/cli/configuration/configuration-verb.js'
+import { main as configuration } from '../../src/cli/configuration/configuration-verb.js'
 import { temporaryFolder } from '../support/folders.js'
 import { secured } from '../support/secured-server.js'
 import { withSlashes } from '../support/with-slashes.js'

@@ -6,11 +6,11 @@ import { InputError } from '../../src/check/model/input-error.js'
 import { checkWith } from '../../src/cli/check/check-verb.js'
 import { conformPeerWith } from '../../src/cli/conform-peer/conform-peer-verb.js'
 import { conformWith } from '../../src/cli/conform/conform-verb.js'
-import { diagrams } from '../../src/cli/diagrams.js'
+import { main as diagrams } from '../../src/cli/diagrams.js'
 import { diffWith } from '../../src/cli/diff/diff-verb.js'
 import { checkWritable, writeOrReport } from '../../src/cli/arguments/output-files.js'
-import { simulate } from '../../src/cli/simulate/simulate-verb.js'
-import { traces } from '../../src/cli/traces/traces-verb.js'
+import { main as simulate } from '../../src/cli/simulate/simulate-verb.js'
+import { main as traces } from '../../src/cli/traces/traces-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { temporaryFile, temporaryFolder } from '../support/folders.js'
 import { kept } from '../support/output.js'
@@ -35,10 +35,10 @@ onPosix(test)('a file that can’t be written is refused before the run', async 
     const error = await t.throwsAsync(run, { instanceOf: UsageError })
     t.regex(error!.message, new RegExp(`^--${name}: .*missing/out can't be written: ENOENT`))
   }
-  t.throws(() => checkWritable(new Map([['html', there]]), ['html'], ''), {
+  t.throws(() => checkWritable(there, '--html'), {
     message: /is a folder; expected/,
   })
-  checkWritable(new Map([['html', join(there, 'new')]]), ['html'], '')
+  checkWritable(join(there, 'new'), '--html')
   t.deepEqual(readdirSync(there), [])
 })
 

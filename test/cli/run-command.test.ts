@@ -5,10 +5,12 @@ import { createServer } from 'node:net'
 import { join, resolve } from 'node:path'
 import test from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'
-import { explainFrom, explainHelp, readIndex } from '../../src/cli/explain.js'
+import { explainFrom, readIndex, syntax as explainSyntax } from '../../src/cli/explain.js'
 import { exploreUntil } from '../../src/cli/explore/explore-verb.js'
 import { runCommand } from '../../src/cli/run-command.js'
-import { parseArguments, UsageError } from '../../src/cli/usage.js'
+import * as flag from '../../src/cli/arguments/flag.js'
+import { parseArguments } from '../../src/cli/arguments/syntax.js'
+import { UsageError } from '../../src/cli/usage.js'
 import { verbs } from '../../src/cli/verbs.js'
 import { runNode } from '../support/cli.js'
 import { newFolder } from '../support/folders.js'
@@ -59,9 +61,9 @@ test('what is no file is named, with what was expected', async (t) => {
 })
 
 test('explain finds each example of its own help', (t) => {
-  const examples = [...explainHelp.matchAll(/^ {2}(\S.*?) {2}/gm)]
-    .flatMap(([, column = '']) => column.split(', '))
-    .filter((example) => !example.startsWith('--'))
+  const examples = [...explainSyntax.about.matchAll(/^ {2}(\S.*?) {2}/gm)].flatMap(([, column = '']) =>
+    column.split(', '),
+  )
   t.true(examples.includes('"ephemeral quota"'))
   for (const example of examples) {
     const output = kept()
@@ -85,13 +87,14 @@ test.serial('files that pages name are found from any folder', (t) => {
     process.chdir(checkout)
     rmSync(folder, { recursive: true })
   })
-  const flags = { variant: { value: 'FILE', about: '' }, out: { value: 'FILE', about: '' } }
+  const flags = { variant: flag.inputFile('FILE', ''), out: flag.text('FILE', '') }
+  const syntax = { usage: '', about: '', positional: { max: 1 }, flags }
   const bug = 'docs/bugs/zookeeper-4643.txt'
   const variant = 'spec/variants/zookeeper-4643.ts'
-  const read = parseArguments([bug, '--variant', variant, '--out', bug], flags, 1, '')
+  const read = parseArguments(syntax, [bug, '--variant', variant, '--out', bug])
   t.is(resolve(read.positional[0]!), join(checkout, bug))
-  t.is(resolve(String(read.flags.get('variant'))), join(checkout, variant))
-  t.is(read.flags.get('out'), bug)
+  t.is(resolve(read.flags.variant!), join(checkout, variant))
+  t.is(read.flags.out, bug)
 })
 
 test('the log of a terminal has colours, and none with NO_COLOR', (t) => {

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { simulate } from '../../src/cli/simulate/simulate-verb.js'
+import { main as simulate } from '../../src/cli/simulate/simulate-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { drawSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
 import { scheduleText } from '../../src/simulate/ensemble/schedule-file.js'

@@ -1,34 +1,27 @@
 /** Pages name only flags and npm scripts that exist. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
-import { checkHelp } from '../../src/cli/check/check-help.js'
-import { conformHelp } from '../../src/cli/conform/conform-help.js'
-import { conformClientHelp } from '../../src/cli/conform-client/conform-client-help.js'
-import { conformPeerHelp } from '../../src/cli/conform-peer/conform-peer-help.js'
-import { diffHelp } from '../../src/cli/diff/diff-help.js'
-import { mutateHelp } from '../../src/cli/mutate/mutate-help.js'
-import { proxyHelp } from '../../src/cli/proxy/proxy-help.js'
-import { replayHelp } from '../../src/cli/replay/replay-help.js'
-import { tracesHelp } from '../../src/cli/traces/traces-help.js'
+import { helpOf } from '../support/help.js'
 
-const checkerHelps = [checkHelp, replayHelp, diffHelp, mutateHelp].join('')
+const checkerVerbs = ['check', 'replay', 'diff', 'mutate']
 
-/** A page, the helps of its verbs, and the flags of other programs that it names. */
+/** A page, its verbs, and the flags of other programs that it names. */
 const pages = [
-  { page: 'docs/check', helps: checkerHelps, others: [] },
-  { page: 'spec/variants/README', helps: checkerHelps, others: [] },
-  { page: 'docs/changing-the-protocol', helps: checkerHelps + conformPeerHelp, others: ['--init', '--no'] },
-  { page: 'docs/spec-traces', helps: tracesHelp, others: [] as string[] },
+  { page: 'docs/check', verbs: checkerVerbs, others: [] },
+  { page: 'spec/variants/README', verbs: checkerVerbs, others: [] },
+  { page: 'docs/changing-the-protocol', verbs: [...checkerVerbs, 'conform peer'], others: ['--init', '--no'] },
+  { page: 'docs/spec-traces', verbs: ['traces'], others: [] as string[] },
   {
     page: 'docs/testing-a-server',
-    helps: [conformHelp, conformPeerHelp, proxyHelp, checkHelp].join(''),
+    verbs: ['conform', 'conform peer', 'proxy', 'check'],
     others: ['--port', '--config'],
   },
-  { page: 'docs/testing-a-client', helps: conformClientHelp, others: [] },
+  { page: 'docs/testing-a-client', verbs: ['conform client'], others: [] },
 ]
 
-for (const { page, helps, others } of pages)
-  test(`every flag that ${page}.md names exists`, (t) => {
+for (const { page, verbs, others } of pages)
+  test(`every flag that ${page}.md names exists`, async (t) => {
+    const helps = (await Promise.all(verbs.map(helpOf))).join('')
     const text = readFileSync(`${page}.md`, 'utf8')
     const flags = new Set([...text.matchAll(/(?<=[`\s])--[a-z][a-z-]+/g)].map(([flag]) => flag))
     t.true(flags.size > 2)

@@ -6,6 +6,7 @@ import { basename, dirname, join, normalize, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import test, { type ExecutionContext } from 'ava'
 import { verbs } from '../../src/cli/verbs.js'
+import { helpOf } from '../support/help.js'
 import { type Manifest, npmPackage, PackedProject } from './packed-project.js'
 
 const { files } = npmPackage()
@@ -27,7 +28,7 @@ test('every relative link of a packed page leads to a packed file', (t) => {
 })
 
 test('every file that a command on a packed page or in a help names is packed', async (t) => {
-  const help = await Promise.all(verbs.map(({ help }) => help()))
+  const help = await Promise.all(verbs.map(({ name }) => helpOf(name)))
   const texts = [...pages.map((page) => readFileSync(page, 'utf8')), ...help]
   const commands = texts.flatMap((text) => text.match(/zoospec [a-z][^`\n]*/g) ?? [])
   const named = commands.flatMap((command) => command.match(/\b(?:docs|spec)\/[\w./-]+\.\w+/g) ?? [])

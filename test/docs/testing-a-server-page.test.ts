@@ -56,10 +56,10 @@ onPosix(test)('the workflow takes a baseline of the base, and tests the change a
   t.deepEqual(ran.map(({ status }) => status), [0, 0, 0, 1])
   const printed = [readFileSync(join(cwd, 'baseline.json'), 'utf8'), ran.at(-1)!.stdout]
   const [base, change] = printed.map((text) => conformArguments(text.trimEnd().split('\n')))
-  t.regex(base!.launch!, /\/base\/zookeeper-server\/target\/classes:/)
-  t.regex(change!.launch!, /\/change\/zookeeper-server\/target\/classes:/)
-  t.true(base!.flags.has('json'))
-  t.is(change!.flags.get('baseline'), 'baseline.json')
+  t.regex(base!.flags.launch!, /\/base\/zookeeper-server\/target\/classes:/)
+  t.regex(change!.flags.launch!, /\/change\/zookeeper-server\/target\/classes:/)
+  t.true(base!.flags.json)
+  t.deepEqual(change!.flags.baseline, ['baseline.json'])
 })
 
 test('the workflow saves its baseline before the change can fail, and waives no bug that 3.9.6 has fixed', (t) => {

@@ -1,6 +1,7 @@
 /** Command lines for earlier versions: each verb still accepts its flags, with or without a value. */
+import { readFileSync } from 'node:fs'
 import test from 'ava'
-import { verbs } from '../../src/cli/verbs.js'
+import { helpOf } from '../support/help.js'
 
 /** What 8060f58 and 985c210 took, as their helps have it. */
 const taken: Readonly<Record<string, string>> = {
@@ -30,11 +31,21 @@ const taken: Readonly<Record<string, string>> = {
 
 for (const [name, flags] of Object.entries(taken))
   test(`${name} takes its earlier flags`, async (t) => {
-    const { help } = verbs.find((verb) => verb.name === name)!
-    const text = await help()
+    const text = await helpOf(name)
     const known = [...text.matchAll(/^ {2}--([\w-]+(?: [A-Z:]+)?)/gm)].map(([, flag]) => flag)
     t.deepEqual(
       flags.split(', ').filter((flag) => flag !== '' && !known.includes(flag)),
       [],
     )
   })
+
+for (const line of readFileSync('test/earlier/files/fecbd58d/flags.txt', 'utf8').trim().split(/\r?\n/)) {
+  const [verb = '', ...flags] = line.split(/[:,](?: |$)/).filter((part) => part !== '')
+  test(`${verb} --help lists the flags of fecbd58d`, async (t) => {
+    const listed = [...(await helpOf(verb)).matchAll(/^ {2}--(\S+(?: \S+)?)/gm)].map(([, flag]) => flag)
+    t.deepEqual(
+      flags.filter((flag) => !listed.includes(flag)),
+      [],
+    )
+  })
+}

@@ -1,5 +1,5 @@
 /** Runs `zoospec postmortem` in this process. */
-import { postmortemVerb } from '../../src/cli/postmortem/postmortem-verb.js'
+import { main as postmortemVerb } from '../../src/cli/postmortem/postmortem-verb.js'
 import type { Report } from '../../src/postmortem/report.js'
 import { runVerb } from '../support/output.js'
 

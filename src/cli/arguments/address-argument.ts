@@ -6,9 +6,9 @@ export interface AddressArgument {
   readonly port: number
 }
 
-export function addressOf(text: string | undefined, help: string): AddressArgument {
-  const [, host, port] = /^(?:(.+):)?(\d{1,5})$/.exec(text ?? '') ?? []
+export function addressOf(text: string): AddressArgument {
+  const [, host, port] = /^(?:(.+):)?(\d{1,5})$/.exec(text) ?? []
   if (port === undefined || Number(port) > 65535 || Number(port) === 0)
-    throw new UsageError(`expected HOST:PORT, such as 127.0.0.1:2181, found "${text ?? ''}"`, help)
+    throw new UsageError(`expected HOST:PORT, such as 127.0.0.1:2181, found "${text}"`)
   return { host: host?.replace(/^\[(.*)\]$/, '$1') ?? '127.0.0.1', port: Number(port) }
 }

@@ -14,41 +14,37 @@ import {
 } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import type { Output } from '../terminal/output.js'
-import { type Flags, UsageError } from '../usage.js'
+import { UsageError } from '../usage.js'
 
 /** Throws a {@link UsageError} with the flag's name if its file can't be written. Doesn't change existing files. */
-export function checkWritable(flags: Flags, names: readonly string[], help: string): void {
-  for (const name of names) {
-    const file = flags.get(name)
-    if (typeof file !== 'string') continue
-    const found = statSync(file, { throwIfNoEntry: false })
-    if (found?.isDirectory() === true)
-      throw new UsageError(`--${name}: ${file} is a folder; expected the name of a file`, help)
-    // Opening a pipe may wait for its reader.
-    if (found !== undefined && !found.isFile()) continue
-    try {
-      closeSync(openSync(file, 'a'))
-      if (found === undefined) rmSync(file)
-    } catch (error) {
-      throw new UsageError(`--${name}: ${file} can't be written: ${(error as Error).message}`, help)
-    }
+export function checkWritable(file: string, name: string): string {
+  const found = statSync(file, { throwIfNoEntry: false })
+  if (found?.isDirectory() === true)
+    throw new UsageError(`${name}: ${file} is a folder; expected the name of a file`)
+  // Opening a pipe may wait for its reader.
+  if (found !== undefined && !found.isFile()) return file
+  try {
+    closeSync(openSync(file, 'a'))
+    if (found === undefined) rmSync(file)
+  } catch (error) {
+    throw new UsageError(`${name}: ${file} can't be written: ${(error as Error).message}`)
   }
+  return file
 }
 
 /** The same for a folder, which is created later if it is missing. */
-export function checkWritableFolder(flags: Flags, name: string, help: string): void {
-  const folder = flags.get(name)
-  if (typeof folder !== 'string') return
+export function checkWritableFolder(folder: string, name: string): string {
   let there = resolve(folder)
   // On Windows the root may be missing too: a drive that doesn't exist.
   while (!existsSync(there) && there !== dirname(there)) there = dirname(there)
   if (statSync(there, { throwIfNoEntry: false })?.isDirectory() === false)
-    throw new UsageError(`--${name}: ${there} is a file; expected a folder, or a new name for one`, help)
+    throw new UsageError(`${name}: ${there} is a file; expected a folder, or a new name for one`)
   try {
     accessSync(there, constants.W_OK)
   } catch (error) {
-    throw new UsageError(`--${name}: ${folder} can't be written: ${(error as Error).message}`, help)
+    throw new UsageError(`${name}: ${folder} can't be written: ${(error as Error).message}`)
   }
+  return folder
 }
 
 /** Writes a file, or reports the failure on standard error. */

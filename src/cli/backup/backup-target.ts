@@ -2,71 +2,79 @@
 import { realpathSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { ConnectionOptions } from 'node:tls'
+import { TlsError } from '../../base/tls/tls-settings.js'
 import { InputError } from '../../check/model/input-error.js'
 import type { AdminAddress } from '../../server/io/admin-client/admin-client.js'
 import { adminTls } from '../../server/io/admin-client/admin-tls.js'
 import type { StoppedData } from '../../server/io/disk/stopped-data.js'
-import { TlsError } from '../../base/tls/tls-settings.js'
-import { type Flags, UsageError } from '../usage.js'
+import * as flag from '../arguments/flag.js'
+import type { Values } from '../arguments/syntax.js'
+import { UsageError } from '../usage.js'
+
+export const targetFlags = {
+  auth: flag.text(
+    'USER:PASSWORD',
+    "a user with all permissions on / (default: $ZOOSPEC_AUTH, or else this machine's address)",
+  ),
+  cacert: flag.text('FILE', "for https: the CA that signed the admin server's certificate"),
+  cert: flag.text('FILE', 'for https: the client certificate, in PEM, PKCS12 or JKS'),
+  key: flag.text('FILE', "the certificate's private key, if --cert doesn't contain it"),
+  pass: flag.text('PASSWORD', 'the password of these files (default: $ZOOSPEC_PASS)'),
+  'log-dir': flag.text('DIR', 'dataLogDir, for a folder whose logs are elsewhere'),
+}
+
+type Flags = Values<typeof targetFlags>
 
 export type BackupTarget =
   | { readonly kind: 'running'; readonly address: AdminAddress }
   | { readonly kind: 'stopped'; readonly data: StoppedData }
 
-export async function backupTarget(
-  named: string | undefined,
-  flags: Flags,
-  help: string,
-): Promise<BackupTarget> {
-  const certified = ['cacert', 'cert', 'key', 'pass'].find((name) => flags.has(name))
+export async function backupTarget(named: string | undefined, flags: Flags): Promise<BackupTarget> {
+  const certified = ['cacert', 'cert', 'key', 'pass'].find((name) => flags.given.has(name))
   const scheme = certified === undefined ? 'http://' : 'https://'
   const target = named ?? `${scheme}127.0.0.1:8080`
   const found = statSync(target, { throwIfNoEntry: false })
   const isAddress = /^https?:\/\/|^[^/]+:\d+\/?$/.test(target)
   if (found?.isDirectory() === true || (found === undefined && !isAddress)) {
     if (certified !== undefined)
-      throw new UsageError(`--${certified} is for an admin server, and ${target} is a folder`, help)
-    const logs = flags.get('log-dir')
+      throw new UsageError(`--${certified} is for an admin server, and ${target} is a folder`)
+    const logs = flags['log-dir']
     // A link can lead to a folder version-2.
     const dataDir = found === undefined ? resolve(target) : realpathSync(target)
     const logger = { debug() {}, info() {}, warn: report, error: report }
-    const dataLogDir = typeof logs === 'string' ? resolve(logs) : null
+    const dataLogDir = logs !== undefined ? resolve(logs) : null
     return { kind: 'stopped', data: { dataDir, dataLogDir, logger } }
   }
-  const wrong = ['log-dir', 'no-log-dir', 'new', 'zxid', 'before'].find((name) => flags.has(name))
+  const wrong = ['log-dir', 'no-log-dir', 'new', 'zxid', 'before'].find((name) => flags.given.has(name))
   if (wrong !== undefined)
-    throw new UsageError(
-      `--${wrong} is for the folder of a stopped server, and ${target} is an address`,
-      help,
-    )
+    throw new UsageError(`--${wrong} is for the folder of a stopped server, and ${target} is an address`)
   const url = /^https?:\/\//.test(target) ? target : `${scheme}${target}`
   if (!isAddress || !URL.canParse(url))
     throw new InputError(
       `${target}: expected an admin server, such as http://127.0.0.1:8080, or a data directory`,
     )
   if (certified !== undefined && !url.startsWith('https:'))
-    throw new UsageError(`--${certified} is for HTTPS; expected https://… instead of ${target}`, help)
+    throw new UsageError(`--${certified} is for HTTPS; expected https://… instead of ${target}`)
   return {
     kind: 'running',
-    address: { url, authorization: authorizationOf(flags, help), tls: await tlsOf(flags, help) },
+    address: { url, authorization: authorizationOf(flags), tls: await tlsOf(flags) },
   }
 }
 
-async function tlsOf(flags: Flags, help: string): Promise<ConnectionOptions> {
-  const [ca, cert, key, given] = ['cacert', 'cert', 'key', 'pass'].map((name) => flags.get(name)?.toString())
-  if (key !== undefined && cert === undefined) throw new UsageError('--key needs --cert', help)
+async function tlsOf({ cacert: ca, cert, key, pass }: Flags): Promise<ConnectionOptions> {
+  if (key !== undefined && cert === undefined) throw new UsageError('--key needs --cert')
   try {
-    return await adminTls({ ca, cert, key, password: given ?? process.env['ZOOSPEC_PASS'] })
+    return await adminTls({ ca, cert, key, password: pass ?? process.env['ZOOSPEC_PASS'] })
   } catch (error) {
     if (error instanceof TlsError) throw new InputError(error.message)
     throw error
   }
 }
 
-function authorizationOf(flags: Flags, help: string): string {
-  const given = flags.get('auth') ?? process.env['ZOOSPEC_AUTH']
+function authorizationOf(flags: Flags): string {
+  const given = flags.auth ?? process.env['ZOOSPEC_AUTH']
   if (given === undefined) return 'ip'
-  if (!/^[^:\s]+:\S+$/.test(String(given))) throw new UsageError('--auth needs USER:PASSWORD', help)
+  if (!/^[^:\s]+:\S+$/.test(given)) throw new UsageError('--auth needs USER:PASSWORD')
   return `digest ${given}`
 }
 

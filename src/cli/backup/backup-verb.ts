@@ -1,44 +1,61 @@
 /** `zoospec backup`: saves all data of a server to a file, and checks it. */
 import { appendFileSync, createWriteStream, existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
+import { numbered } from '../../base/text/format-numbers.js'
 import { InputError } from '../../check/model/input-error.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import { AdminError, downloadSnapshot } from '../../server/io/admin-client/admin-client.js'
 import { backUpStopped } from '../../server/io/disk/stopped-data.js'
 import { StorageError } from '../../server/storage/errors.js'
-import { writeSnapshot } from '../../server/storage/snapshot/snapshot-format.js'
 import { fileName } from '../../server/storage/names.js'
-import { numbered } from '../../base/text/format-numbers.js'
-import { formatHex } from '../../core/tree/zxid.js'
+import { writeSnapshot } from '../../server/storage/snapshot/snapshot-format.js'
+import * as flag from '../arguments/flag.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { verifySnapshot } from '../snapshot/verify-snapshot.js'
 import { type Output, terminal } from '../terminal/output.js'
-import { parseArguments } from '../usage.js'
-import { backupFlags, backupHelp } from './backup-help.js'
-import { type BackupTarget, backupTarget } from './backup-target.js'
+import { type BackupTarget, backupTarget, targetFlags } from './backup-target.js'
 import { shownTransfer } from './shown-transfer.js'
-import { type Before, buildTreeBefore, parseBefore } from './tree-before.js'
+import { type Before, buildTreeBefore, readBefore } from './tree-before.js'
 
-export async function backup(
+export const syntax = defineSyntax({
+  usage: 'backup [SERVER|DIR] [--out FILE]',
+  about: `Saves all data of a server to a file, and verifies it. SERVER is the address of its admin server, such as http://127.0.0.1:8080
+(default). If the server is stopped, name its dataDir instead.
+Exit codes: 0: saved; 2: not saved.`,
+  positional: { max: 1 },
+  flags: {
+    out: flag.text('FILE', 'the new file (default snapshot.ZXID in this folder); it must not exist'),
+    before: flag.custom(
+      'ZXID|TIME',
+      'with DIR: save the tree as it was before a transaction, or before a time such as "2026-12-22 14:44:20" (UTC)',
+      readBefore,
+    ),
+    ...targetFlags,
+    'no-log-dir': flag.toggle('accept a folder with a snapshot and no log: the server has no dataLogDir'),
+  },
+})
+
+export async function main(
   args: readonly string[],
   output: Pick<Output, 'write'> & Partial<Output> = terminal(),
 ): Promise<number> {
-  const { positional, flags } = parseArguments(args, backupFlags, 1, backupHelp)
-  const target = await backupTarget(positional[0], flags, backupHelp)
-  const before = parseBefore(flags, backupHelp)
-  const out = flags.get('out')
-  if (typeof out === 'string' && existsSync(out)) throw new InputError(`${out} exists already`)
+  const { positional, flags } = parseArguments(syntax, args)
+  const target = await backupTarget(positional[0], flags)
+  const { before, out } = flags
+  if (out !== undefined && existsSync(out)) throw new InputError(`${out} exists already`)
   // Beside its place, so that the file appears as a whole.
-  const draft = mkdtempSync(join(typeof out === 'string' ? dirname(resolve(out)) : '.', '.backup-'))
+  const draft = mkdtempSync(join(out !== undefined ? dirname(resolve(out)) : '.', '.backup-'))
   try {
     const file = await save(
       target,
       draft,
-      { isAll: flags.has('no-log-dir'), before },
+      { isAll: flags['no-log-dir'], before },
       { aside: process.stderr, ...output },
     )
     const { znodes, scanned, problems } = await verifySnapshot(file)
     if (problems.length > 0) throw new InputError(`the backup is damaged: ${problems.join('; ')}`)
     const zxid = formatHex(scanned.zxid ?? 0n)
-    const path = typeof out === 'string' ? out : `snapshot.${zxid.slice(2)}`
+    const path = out ?? `snapshot.${zxid.slice(2)}`
     if (existsSync(path)) throw new InputError(`${path} exists already`)
     renameSync(file, path)
     output.write(`${path}: ${numbered(znodes, 'znode')} at zxid ${zxid}\n`)

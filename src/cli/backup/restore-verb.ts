@@ -1,36 +1,58 @@
 /** `zoospec restore`: replaces all data of a server by a backup. */
 import { createReadStream } from 'node:fs'
-import { InputError } from '../../check/model/input-error.js'
-import { AdminError, uploadSnapshot } from '../../server/io/admin-client/admin-client.js'
-import { restoreStopped } from '../../server/io/disk/stopped-data.js'
-import { BackupError } from '../../server/backup/backup.js'
-import { StorageError } from '../../server/storage/errors.js'
 import { numbered } from '../../base/text/format-numbers.js'
+import { InputError } from '../../check/model/input-error.js'
 import { formatHex } from '../../core/tree/zxid.js'
-import { idOf } from '../arguments/stored-values.js'
+import { BackupError } from '../../server/backup/backup.js'
+import {
+  AdminError,
+  uploadSnapshot,
+  type AdminAddress,
+  readVersion,
+} from '../../server/io/admin-client/admin-client.js'
+import { restoreStopped } from '../../server/io/disk/stopped-data.js'
+import { StorageError } from '../../server/storage/errors.js'
+import * as flag from '../arguments/flag.js'
 import { requireFile } from '../arguments/input-file.js'
+import { readId } from '../arguments/stored-values.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { verifySnapshot } from '../snapshot/verify-snapshot.js'
 import { type Output, terminal } from '../terminal/output.js'
-import { parseArguments, UsageError } from '../usage.js'
-import { restoreFlags, restoreHelp } from './backup-help.js'
-import { backupTarget } from './backup-target.js'
-import { refuseApache } from './refuse-apache.js'
+import { backupTarget, targetFlags } from './backup-target.js'
 import { shownTransfer } from './shown-transfer.js'
 
-export async function restore(
+export const syntax = defineSyntax({
+  usage: 'restore FILE [SERVER|DIR]',
+  about: `Replaces all data of a server with a backup. Every session ends. SERVER is the address of its admin server, such as
+http://127.0.0.1:8080 (default); in an ensemble, the leader's. If the server is stopped, name its dataDir instead.
+A running server of Apache ZooKeeper is refused, with its own procedure.
+The earlier files stay in a folder replaced.ZXID beside the new ones.
+Exit codes: 0: restored; 2: not restored, or unknown because the leader has changed.`,
+  positional: { min: 1, max: 2, missing: 'zoospec restore needs a FILE' },
+  flags: {
+    ...targetFlags,
+    new: flag.toggle('DIR belongs to a new server: it may be missing, or contain other files'),
+    zxid: flag.custom(
+      'ZXID',
+      'the zxid that zoospec restore printed for another server of the ensemble',
+      readId,
+    ),
+  },
+})
+
+export async function main(
   args: readonly string[],
   output: Pick<Output, 'write'> & Partial<Output> = terminal(),
 ): Promise<number> {
-  const { positional, flags } = parseArguments(args, restoreFlags, 2, restoreHelp)
+  const { positional, flags } = parseArguments(syntax, args)
   const [file, server] = positional
-  if (file === undefined) throw new UsageError('zoospec restore needs a FILE', restoreHelp)
   requireFile(file, 'a backup, as zoospec backup writes it')
-  const target = await backupTarget(server, flags, restoreHelp)
+  const target = await backupTarget(server, flags)
   const { znodes, problems } = await verifySnapshot(file)
   if (problems.length > 0) throw new InputError(`${file} is damaged: ${problems.join('; ')}`)
   try {
     if (target.kind === 'stopped') {
-      const options = { isNew: flags.has('new'), zxid: idOf(flags, 'zxid', restoreHelp) }
+      const options = { isNew: flags.new, zxid: flags.zxid }
       const restored = await restoreStopped(target.data, piecesOf(file), options)
       const zxid = formatHex(restored.zxid)
       output.write(`restored ${numbered(restored.znodes, 'znode')}; the server starts at zxid ${zxid}\n`)
@@ -52,4 +74,23 @@ export async function restore(
 /** Opens the file when its first piece is due: the folder may be refused before. */
 async function* piecesOf(file: string): AsyncGenerator<Uint8Array> {
   yield* createReadStream(file) as AsyncIterable<Uint8Array>
+}
+
+const apacheProcedure = `Its command restore, since 3.9, changes only the server that is asked, and a restart can undo it. Apache's own procedure is:
+  1. Block the client ports of all servers, and save the current data if you may need it.
+  2. On each server, move the files of dataDir and dataLogDir elsewhere. Then post the same backup to it:
+     curl -H 'Authorization: digest USER:PASSWORD' -H 'Content-Type: application/octet-stream' --data-binary @FILE http://HOST:8080/commands/restore
+  3. Open the client ports when all servers have the backup.
+Or stop all servers, and run for each one: zoospec restore FILE DATADIR`
+
+/** Throws unless the server is zoospec's. Apache's servers report success, but restore only the one that is asked. */
+async function refuseApache(address: AdminAddress): Promise<void> {
+  const version = await readVersion(address).catch((error: unknown) => {
+    throw error instanceof AdminError ? new InputError(`nothing is restored: ${error.message}`) : error
+  })
+  if (version.includes('zoospec')) return
+  const { origin } = new URL(address.url)
+  throw new InputError(
+    `nothing is restored: ${origin} is Apache ZooKeeper ${version.split('-')[0]!}.\n${apacheProcedure}`,
+  )
 }

@@ -16,26 +16,22 @@ import { FileDisk } from '../../server/io/disk/file-disk.js'
 import { nodeCompression } from '../../server/io/disk/node-compression.js'
 import type { StoppedData } from '../../server/io/disk/stopped-data.js'
 import { foldersToBackUp } from '../../server/storage/stopped-folders.js'
-import { idOf } from '../arguments/stored-values.js'
-import { type Flags, UsageError } from '../usage.js'
+import { readId } from '../arguments/stored-values.js'
+import { unexpected } from '../usage.js'
 
 /** A zxid, or milliseconds since 1970. */
 export type Before = Zxid | number
 
 const reading: Reading = { compression: nodeCompression, progress() {} }
 
-export function parseBefore(flags: Flags, help: string): Before | undefined {
-  const text = flags.get('before')?.toString()
-  if (text === undefined || /^(0x[\da-f]+|\d+)$/i.test(text)) return idOf(flags, 'before', help)
+export function readBefore(text: string, name: string): Before {
+  if (/^(0x[\da-f]+|\d+)$/i.test(text)) return readId(text, name)
   const [, day, clock, zone = 'Z'] =
     /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?)(Z|[+-]\d\d:\d\d)?$/.exec(text) ?? []
   const time = day === undefined ? NaN : Date.parse(`${day}T${clock}${zone}`)
   // The parser would take February 30 for a day in March.
   if (!Number.isNaN(time) && utcTime(Date.parse(day!)).startsWith(day!)) return time
-  throw new UsageError(
-    `--before is "${text}"; expected a zxid such as 0x500000012, or a time such as "2026-12-22 14:44:20" (UTC)`,
-    help,
-  )
+  return unexpected(name, text, 'a zxid such as 0x500000012, or a time such as "2026-12-22 14:44:20" (UTC)')
 }
 
 /** Throws an {@link InputError} or a StorageError if the files don't have that tree. */

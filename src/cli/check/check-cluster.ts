@@ -1,38 +1,29 @@
 /** `zoospec check --cluster URL`: explores one model together with other processes. */
 import { join } from 'node:path'
-import type { ModelRequest } from '../../check/model/counterexample.js'
 import { amount } from '../../base/text/format-numbers.js'
+import { exitCodeOf } from '../../check/engine/verdict.js'
 import type * as ClusterModule from '../../check/io/cluster/check-in-cluster.js'
 import type { Engine } from '../../check/io/engine.js'
+import type { ModelRequest } from '../../check/model/counterexample.js'
 import type { Part } from '../part/part-flags.js'
 import { type Output, progress } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
-import { type Flags, UsageError } from '../usage.js'
+import { UsageError } from '../usage.js'
 import type { CheckPlan } from './check-plan.js'
-import { exitCodeOf } from '../../check/engine/verdict.js'
-
-/** Flags of explorations by one process. */
-const others = ['walk', 'workers', 'raise-bounds', 'rungs', 'resume', 'report']
 
 /** Loaded on demand: other explorations need no Redis client. */
 const cluster = (): Promise<typeof ClusterModule> => import('../../check/io/cluster/check-in-cluster.js')
 
-/** The only plan, its only request, and this process's part. Throws a {@link UsageError} if the flags don't go together. */
-export function clusterPlan(
-  plans: readonly CheckPlan[],
-  part: Part | undefined,
-  flags: Flags,
-  help: string,
-): { readonly plan: CheckPlan; readonly request: ModelRequest; readonly part: Part } {
-  const apart = others.find((name) => flags.has(name))
-  if (apart !== undefined) throw new UsageError(`--${apart} can't be combined with --cluster`, help)
-  if (part === undefined || !flags.has('shard'))
-    throw new UsageError('--cluster needs --shard I/N: this process, and how many there are', help)
-  const asked = plans.flatMap((plan) => plan.requests.map((request) => ({ plan, request, part })))
+/** The only plan and its only request. Throws a {@link UsageError} if there are several. */
+export function clusterPlan(plans: readonly CheckPlan[]): {
+  readonly plan: CheckPlan
+  readonly request: ModelRequest
+} {
+  const asked = plans.flatMap((plan) => plan.requests.map((request) => ({ plan, request })))
   const [only, other] = asked
   if (only !== undefined && other === undefined) return only
   const names = asked.map(({ request }) => request.model)
-  throw new UsageError(`--cluster explores one model; expected --model with one of ${names.join(', ')}`, help)
+  throw new UsageError(`--cluster explores one model; expected --model with one of ${names.join(', ')}`)
 }
 
 /** Part 1 has the result; its engine explores with the others. */
@@ -81,7 +72,11 @@ export async function helpCluster(
         ...limitsOf(options),
         // Each model has a folder of its own, as in part 1.
         ...(options.checkpoint === undefined ? {} : { checkpoint: join(options.checkpoint, request.model) }),
-        ...{ url, ...part, signal, tell, tellOwn },
+        url,
+        ...part,
+        signal,
+        tell,
+        tellOwn,
       }),
   ).finally(() => progress(output, ''))
   if (!('heard' in run)) throw new Error('only part 1 has a result')

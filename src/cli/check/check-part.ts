@@ -1,20 +1,20 @@
 /** `zoospec check --shard I/N`: takes a part of the random walks, or checks a part of the models or variants. */
 import { join, relative } from 'node:path'
-import { formatTransition } from '../../check/coverage/format-transition.js'
-import type { CheckResult } from '../../check/engine/check-result.js'
-import type { ModelRequest } from '../../check/model/counterexample.js'
-import { keyOf } from '../../check/model/findings.js'
-import type { WithinProof } from '../../check/proof/within-proof.js'
-import { digestOfFiles, digestsOf } from '../../check/io/source-digest.js'
 import type { PartFinding } from '../../base/shards/part-report.js'
 import { formatShard, ownOf } from '../../base/shards/shard.js'
 import { addWalked, type WalkedSteps } from '../../base/shards/walked-steps.js'
+import { formatTransition } from '../../check/coverage/format-transition.js'
+import type { CheckResult } from '../../check/engine/check-result.js'
+import { worstOf } from '../../check/engine/verdict.js'
+import { digestOfFiles, digestsOf } from '../../check/io/source-digest.js'
+import type { ModelRequest } from '../../check/model/counterexample.js'
+import { keyOf } from '../../check/model/findings.js'
+import type { WithinProof } from '../../check/proof/within-proof.js'
 import type { Part } from '../part/part-flags.js'
 import { PartRecord, sharedRun } from '../part/part-record.js'
 import type { Output } from '../terminal/output.js'
-import type { Flags } from '../usage.js'
 import type { CheckPlan } from './check-plan.js'
-import { worstOf } from '../../check/engine/verdict.js'
+import type { CheckFlags } from './check-syntax.js'
 
 /** The result for a model, and the scenarios of its counterexamples. */
 export interface Checked {
@@ -35,22 +35,21 @@ export interface CheckedPlan {
 export async function checkPart(
   plans: readonly CheckPlan[],
   part: Part,
-  flags: Flags,
+  flags: CheckFlags,
   output: Output,
   run: (plan: CheckPlan) => Promise<CheckedPlan>,
 ): Promise<number> {
   const { shard, folder } = part
-  const isWalk = flags.has('walk')
+  const isWalk = flags.walk
   const pieces = isWalk ? plans : ownOf(shard, plans.flatMap(piecesOf))
-  const named = isWalk ? 'shares of random walks' : flags.has('variant') ? 'variants' : 'models'
+  const named = isWalk ? 'shares of random walks' : flags.variant !== undefined ? 'variants' : 'models'
   const files = Object.assign({}, ...plans.flatMap(({ requests }) => requests.map(digestsOf))) as Record<
     string,
     string
   >
   const { seed, earlier } = plans[0]!.options
-  const after = flags.get('after')
-  if (typeof after === 'string') Object.assign(files, digestOfFiles([after]))
-  const shared = sharedRun('check', flags, files, isWalk ? { seed: String(seed) } : {})
+  if (flags.after !== undefined) Object.assign(files, digestOfFiles([flags.after]))
+  const shared = sharedRun('check', flags.given, files, isWalk ? { seed: String(seed) } : {})
   const record = new PartRecord(part, shared, pieces.length, named)
   // One part hands the earlier counts on, so that they are added once.
   const walked = new Map(Object.entries((shard.number === 1 && earlier) || {}))
@@ -86,7 +85,7 @@ export async function checkPart(
     else record.found(findings)
   }
   const file = record.end()
-  if (flags.has('json')) return worstOf(codes)
+  if (flags.json) return worstOf(codes)
   const idle = pieces.length === 0 ? `: it has none of the ${plans.flatMap(piecesOf).length} ${named}` : ''
   output.write(`part ${formatShard(shard)}${idle}: wrote ${file}\n`)
   return worstOf(codes)

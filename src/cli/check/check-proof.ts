@@ -2,7 +2,6 @@
 import { refusedAxiom, refusedStep } from '../../../spec/proof/meaning.js'
 import { changedProtocol, listChanges } from '../../../spec/proof/protocol.js'
 import { zab } from '../../../spec/proof/zab-lemmas.js'
-import type { Variant } from '../../../spec/variants/variant.js'
 import type { Progress } from '../../check/engine/check-result.js'
 import type { Engine } from '../../check/io/engine.js'
 import { departureOnPath, searchDeparture } from '../../check/io/search-departure.js'
@@ -18,28 +17,23 @@ import type { CheckPlan } from './check-plan.js'
 
 const mapped = ['server', 'leader', 'follower']
 
+interface Comparing {
+  readonly on: Engine
+  readonly plan: CheckPlan
+  readonly output: Output
+  readonly signal: AbortSignal
+  readonly onProgress: (progress: Progress) => void
+}
+
 /** Undefined for a run that says nothing about the proof. @param run with the verdict of its larger bounds */
-export async function proofOf(
-  on: Engine,
-  run: CompleteRun,
-  plan: CheckPlan,
-  output: Output,
-  signal: AbortSignal,
-  onProgress: (progress: Progress) => void,
-): Promise<WithinProof | undefined> {
-  const found = await compareWithProof(on, run, plan, output, signal, onProgress)
-  const changes = listChanges(zab, changedProtocol(zab, plan.variant?.proof))
+export async function proofOf(run: CompleteRun, comparing: Comparing): Promise<WithinProof | undefined> {
+  const found = await compareWithProof(run, comparing)
+  const changes = listChanges(zab, changedProtocol(zab, comparing.plan.variant?.proof))
   return found && changes.length > 0 ? { ...found, changes } : found
 }
 
-async function compareWithProof(
-  on: Engine,
-  run: CompleteRun,
-  plan: CheckPlan,
-  output: Output,
-  signal: AbortSignal,
-  onProgress: (progress: Progress) => void,
-): Promise<WithinProof | undefined> {
+async function compareWithProof(run: CompleteRun, comparing: Comparing): Promise<WithinProof | undefined> {
+  const { on, plan, output, signal, onProgress } = comparing
   const { request, result } = run
   const { variant, proof: isThorough, beyond, options } = plan
   const isChanged =
@@ -72,23 +66,13 @@ async function compareWithProof(
     return shortest?.verdict === 'leaves' ? shortest : departureOnPath(on, violation)
   }
   const found = await searchDeparture(on, searched, search)
-  return found.verdict === 'within' && variant?.proof !== undefined
-    ? withOwnProtocol(found, variant, plan, output, signal)
-    : found
-}
+  if (found.verdict !== 'within' || variant?.proof === undefined) return found
 
-/** Staying within a protocol of one's own means nothing until that is proved. */
-async function withOwnProtocol(
-  { says }: WithinProof,
-  variant: Variant,
-  plan: CheckPlan,
-  output: Output,
-  signal: AbortSignal,
-): Promise<WithinProof> {
+  // Staying within a protocol of one's own means nothing until that is proved.
+  const { says } = found
   const within = `it stays within its own abstract protocol ${says}`
   if (!plan.proof) return { verdict: 'open', says: `${within}. --proof also proves that protocol` }
-  const { proof, solver } =
-    (await proveWithProgress(changedProtocol(zab, variant.proof), undefined, output, signal)) ?? {}
+  const { proof, solver } = (await proveWithProgress(protocol, undefined, output, signal)) ?? {}
   if (proof?.verdict === 'proved')
     return { verdict: 'within', says: `${says}. ${solver} has proved its own abstract protocol` }
   return {

@@ -1,25 +1,31 @@
 /** `zoospec check`: explores models one after the other, and prints verdicts and counterexamples. */
 import { Console } from 'node:console'
 import { join } from 'node:path'
-import { engine, type Engine } from '../../check/io/engine.js'
-import { changedMachines, type ModelOption } from '../../check/model/model-options.js'
+import type { AnyStateMachine } from 'xstate'
+import { varied } from '../../../spec/variants/variant.js'
 import { exitCodeOf, type Verdict, worstOf } from '../../check/engine/verdict.js'
-import { checkFlags, checkHelpFor } from './check-help.js'
-import { type CheckedPlan, checkPart } from './check-part.js'
-import { formatVerdict, showTotal } from './last-lines.js'
-import { ModelChecks } from './model-checks.js'
-import { clusterEngine, clusterPlan, helpCluster } from './check-cluster.js'
-import { planChecks, type CheckPlan } from './check-plan.js'
+import { engine, type Engine } from '../../check/io/engine.js'
+import { loadRecipeMachine } from '../../check/io/model-file.js'
+import { changedMachines, type ModelOption } from '../../check/model/model-options.js'
+import { findIgnoredKeys, formatIgnoredKey } from '../../check/variants/ignored-keys.js'
+import { specMachines } from '../../check/variants/spec-machines.js'
+import { parseArguments } from '../arguments/syntax.js'
+import { partOf } from '../part/part-flags.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
 import { terminal, type Output } from '../terminal/output.js'
+import { clusterEngine, clusterPlan, helpCluster } from './check-cluster.js'
+import { type CheckedPlan, checkPart } from './check-part.js'
+import { planChecks, type CheckPlan } from './check-plan.js'
 import { proofCodeOf } from './check-proof.js'
+import { checkSyntax } from './check-syntax.js'
+import { formatVerdict, showTotal } from './last-lines.js'
+import { ModelChecks } from './model-checks.js'
 import { ShownRuns } from './shown-runs.js'
-import { warnOfKeys } from './warn-of-keys.js'
 import type { PlanReport } from './write-report.js'
-import { partOf } from '../part/part-flags.js'
-import { parseArguments } from '../usage.js'
 
-export function checkVerb(args: readonly string[]): Promise<number> {
+export const syntax = checkSyntax(engine.models)
+
+export function main(args: readonly string[]): Promise<number> {
   // What a user's file logs must not land in the JSON.
   if (args.includes('--json')) globalThis.console = new Console(process.stderr)
   return untilInterrupted((signal) => checkWith(engine, args, terminal(), signal), ['SIGINT', 'SIGTERM'])
@@ -31,11 +37,10 @@ export async function checkWith(
   output: Output,
   signal: AbortSignal,
 ): Promise<number> {
-  const help = checkHelpFor(on.models)
-  const { flags } = parseArguments(args, checkFlags(on.models), 0, help)
+  const { flags } = parseArguments(checkSyntax(on.models), args)
   const plans = await planChecks(flags, on.models)
-  const part = partOf(flags, help)
-  const cluster = flags.get('cluster')
+  const part = partOf(flags)
+  const { cluster, out } = flags
   const reports: PlanReport[] = []
   const verdicts: string[] = []
   const written = new Set<string>()
@@ -48,8 +53,7 @@ export async function checkWith(
     return checked
   }
   const report = async (code: number, name = 'report.md'): Promise<number> => {
-    const out = flags.get('out')
-    if (typeof out === 'string' && reports.length > 0) {
+    if (out !== undefined && reports.length > 0) {
       // Loaded on demand: it imports every machine.
       const { writeReport } = await import('./write-report.js')
       writeReport(join(out, name), reports, output)
@@ -58,10 +62,10 @@ export async function checkWith(
     if (name === 'report.md') output.write(verdicts.join(''))
     return code
   }
-  if (typeof cluster === 'string') {
-    const { plan, request, part: own } = clusterPlan(plans, part, flags, help)
-    if (own.shard.number > 1) return helpCluster(request, plan, cluster, own, output, signal)
-    return report((await run(plan, clusterEngine(on, cluster, own, output))).code)
+  if (cluster !== undefined && part !== undefined) {
+    const { plan, request } = clusterPlan(plans)
+    if (part.shard.number > 1) return helpCluster(request, plan, cluster, part, output, signal)
+    return report((await run(plan, clusterEngine(on, cluster, part, output))).code)
   }
   // Parts may share the folder, and none has the whole verdict.
   if (part !== undefined)
@@ -69,12 +73,8 @@ export async function checkWith(
   const codes: number[] = []
   for (const plan of plans) {
     if (signal.aborted) {
-      reports.push({
-        plan,
-        verdict: 'unfinished',
-        runs: [],
-        missing: plan.requests.map(({ model }) => model),
-      })
+      const missing = plan.requests.map(({ model }) => model)
+      reports.push({ plan, verdict: 'unfinished', runs: [], missing })
       codes.push(exitCodeOf(['unfinished']))
       continue
     }
@@ -109,4 +109,19 @@ function changedBy({ requests, variant }: CheckPlan, models: readonly ModelOptio
     const machines = models.find(({ name }) => name === model)?.machines ?? []
     return changed.filter((id) => machines.includes(id))
   })
+}
+
+const warningsOf = ({ root }: AnyStateMachine): readonly string[] =>
+  findIgnoredKeys(root).map(formatIgnoredKey)
+
+/** Warns of keys without an effect in a variant's machines, or in a recipe of one's own. */
+async function warnOfKeys(on: Engine, { requests, variant }: CheckPlan, { aside }: Output): Promise<void> {
+  const request = requests[0]!
+  const recipe = (await on.optionsOfFile(request.model)) && (await loadRecipeMachine(request))
+  const warnings = recipe
+    ? warningsOf(recipe)
+    : specMachines
+        .filter(({ id }) => variant?.machines[id] !== undefined)
+        .flatMap((machine) => warningsOf(varied(machine, variant)))
+  for (const warning of warnings) aside.write(`warning: ${request.variant ?? request.model}: ${warning}\n`)
 }

@@ -111,8 +111,8 @@ export class ModelChecks {
     const result = searched === undefined ? run.result : this.afterSearch(run.result, searched)
     if (request.model === 'ensemble') this.say(request.model, 'comparing with the proof')
     // A step of the unchanged spec that leaves the proof is no excuse, so this engine doesn't compare with the spec.
-    const proof =
-      model && (await proofOf(this.given, { request, model, result }, plan, output, signal, onProgress))
+    const comparing = { on: this.given, plan, output, signal, onProgress }
+    const proof = model && (await proofOf({ request, model, result }, comparing))
     this.clearLine()
     const larger = searched ?? (main && { beyond: beyondOf(main, plan) })
     const kept = [

@@ -1,5 +1,7 @@
 /** Chooses models and bounds from `--model`, `--variant`, `--bounds` and the flag of each bound. */
 import type { Variant } from '../../../spec/variants/variant.js'
+import { isModelFile } from '../../check/io/counterexample-files.js'
+import { loadVariant } from '../../check/io/variant-file.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { didYouMean } from '../../check/model/input-error.js'
 import {
@@ -16,40 +18,39 @@ import {
 import { procedures } from '../../check/systems/lists/procedure-space.js'
 import { ownRecipes } from '../../check/systems/recipes/own-recipe.js'
 import { neverTests, faultsFor } from '../../check/variants/changed-events.js'
-import { isModelFile } from '../../check/io/counterexample-files.js'
-import { loadVariant } from '../../check/io/variant-file.js'
-import { type Flags, UsageError } from '../usage.js'
-import { readWhole } from '../arguments/whole-number.js'
+import type { Given } from '../arguments/syntax.js'
+import { UsageError } from '../usage.js'
 
 type Bound = number | boolean | string
 type Bounds = Readonly<Record<string, Bound>>
 
+/** The flags that `check` and `traces` share. Those of the bounds depend on the models, and are in `given`. */
+interface ModelFlags {
+  readonly model?: string | undefined
+  readonly variant: string | undefined
+  readonly bounds?: string | undefined
+  readonly given: Given
+}
+
 /** Throws a {@link UsageError}. @param variant what `--variant` names */
 export function modelRequests(
-  flags: Flags,
+  flags: ModelFlags,
   models: readonly ModelOption[],
   variant: Variant | undefined,
-  help: string,
 ): readonly ModelRequest[] {
-  const text = (name: string): string | undefined => {
-    const value = flags.get(name)
-    return typeof value === 'string' ? value : undefined
-  }
-  const variantFile = text('variant')
-  const chosen = chosenModels(text('model'), variant, models, help)
-  const given = givenBounds(flags, [...models, procedures, ownRecipes], help)
-  if (typeof chosen === 'string') return [{ model: chosen, bounds: freeBounds(text('bounds'), given, help) }]
-  if (flags.has('bounds'))
+  const chosen = chosenModels(flags.model, variant, models)
+  const given = givenBounds(flags, [...models, procedures, ownRecipes])
+  if (typeof chosen === 'string') return [{ model: chosen, bounds: freeBounds(flags.bounds, given) }]
+  if (flags.bounds !== undefined)
     throw new UsageError(
       "--bounds is only for models of your own; the spec's models have a flag for each bound, such as --servers 3",
-      help,
     )
-  const requests = requestsFor(chosen, models, given, variant, variantFile, help)
-  const isNamed = text('model') !== undefined || variant?.bounds['model'] !== undefined
-  const isWhole = !longRuns.some((name) => flags.has(name))
+  const requests = requestsFor(chosen, models, given, variant, flags.variant)
+  const isNamed = flags.model !== undefined || variant?.bounds['model'] !== undefined
+  const isWhole = !longRuns.some((name) => flags.given.has(name))
   return variant === undefined || isNamed || !isWhole
     ? requests
-    : [...requests, ...smallRequests(variant, variantFile!, requests, models)]
+    : [...requests, ...smallRequests(variant, flags.variant!, requests, models)]
 }
 
 /** Flags of runs that are meant for the variant's own models only. */
@@ -73,9 +74,8 @@ function smallRequests(
 }
 
 /** The variant of `--variant`. Throws errors about its file. */
-export async function givenVariant(flags: Flags): Promise<Variant | undefined> {
-  const file = flags.get('variant')
-  return typeof file === 'string' ? loadVariant(file) : undefined
+export async function givenVariant({ variant }: ModelFlags): Promise<Variant | undefined> {
+  return variant === undefined ? undefined : loadVariant(variant)
 }
 
 /** The models to check, or the path of a model file. */
@@ -83,7 +83,6 @@ function chosenModels(
   named: string | undefined,
   variant: Variant | undefined,
   models: readonly ModelOption[],
-  help: string,
 ): readonly ModelOption[] | string {
   if (
     variant !== undefined &&
@@ -92,26 +91,19 @@ function chosenModels(
   )
     throw new UsageError(
       `the variant ${variant.id} changes no machine and has no quorums, invariants or goals: there is nothing to check`,
-      help,
     )
   // A variant may say which model shows it, beside the bounds.
   const name = named ?? (typeof variant?.bounds['model'] === 'string' ? variant.bounds['model'] : undefined)
   if (name !== undefined) {
     if (isModelFile(name)) {
       if (variant !== undefined)
-        throw new UsageError(
-          '--variant changes machines of the spec, which a model of your own does not run',
-          help,
-        )
+        throw new UsageError('--variant changes machines of the spec, which a model of your own does not run')
       return name
     }
     const found = models.find((model) => model.name === name)
-    if (found !== undefined) return [runningAll(found, variant, models, help)]
+    if (found !== undefined) return [runningAll(found, variant, models)]
     const names = models.map((model) => model.name)
-    throw new UsageError(
-      `there is no model ${name}; there are ${names.join(', ')}${didYouMean(name, names)}`,
-      help,
-    )
+    throw new UsageError(`there is no model ${name}; there are ${names.join(', ')}${didYouMean(name, names)}`)
   }
   if (variant === undefined) return models
   const changed = changedMachines(variant)
@@ -122,14 +114,12 @@ function chosenModels(
     throw new UsageError(
       `no model runs the machine ${missing.join(', ')}, which the variant ${variant.id} changes` +
         (missing.includes('learner-handler') ? '; change the actions of the machine leader instead' : ''),
-      help,
     )
   const unasked = ownChecks(variant).find((own) => !shown.some((model) => checksStatesOf(model, own.model)))
   if (unasked !== undefined)
     throw new UsageError(
       `the variant ${variant.id} has ${unasked.rule} for the model ${unasked.model}, but would be checked by ` +
         `${shown.map((model) => model.name).join(', ')}; choose a model with --model, or with model in the variant's bounds`,
-      help,
     )
   return shown
 }
@@ -142,16 +132,12 @@ function runningAll(
   model: ModelOption,
   variant: Variant | undefined,
   models: readonly ModelOption[],
-  help: string,
 ): ModelOption {
   const changed = Object.keys(variant?.machines ?? {})
   const missing = changed.filter((machine) => !runs(model, machine))
   const counts = model.machines.some((machine) => machine === 'leader' || machine === 'election')
   if (variant?.quorums !== undefined && !counts)
-    throw new UsageError(
-      `the model ${model.name} has no quorums, which the variant ${variant.id} changes`,
-      help,
-    )
+    throw new UsageError(`the model ${model.name} has no quorums, which the variant ${variant.id} changes`)
   if (missing.length === 0) return model
   const others = models.filter(({ machines }) => changed.every((machine) => machines.includes(machine)))
   throw new UsageError(
@@ -159,19 +145,16 @@ function runningAll(
       (others.length === 0
         ? 'no model runs all of its machines'
         : `use ${others.map(({ name }) => name).join(' or ')}`),
-    help,
   )
 }
 
 /** Bounds given by flags, for any model. */
-function givenBounds(flags: Flags, models: readonly ModelOption[], help: string): Bounds {
+function givenBounds(flags: ModelFlags, models: readonly ModelOption[]): Bounds {
   const given: Record<string, Bound> = {}
-  for (const [name, { default: usual, min, max }] of Object.entries(boundsOf(models))) {
-    const value = flags.get(name)
-    if (typeof value === 'string')
-      given[name] = readWhole(value, `--${name}`, help, { least: min ?? 0, most: max })
-    else if (value === true) given[name] = true
-    if (typeof usual === 'boolean' && flags.has(`no-${name}`)) given[name] = false
+  for (const [name, { default: usual }] of Object.entries(boundsOf(models))) {
+    const value = flags.given.get(name)
+    if (value !== undefined) given[name] = value === true ? value : Number(value)
+    if (typeof usual === 'boolean' && flags.given.has(`no-${name}`)) given[name] = false
   }
   return given
 }
@@ -182,13 +165,12 @@ function requestsFor(
   given: Bounds,
   variant: Variant | undefined,
   variantFile: string | undefined,
-  help: string,
 ): ModelRequest[] {
   const known = boundsOf(chosen)
   for (const name of Object.keys(given)) {
     if (Object.hasOwn(known, name)) continue
     const models = chosen.map((model) => model.name).join(', ')
-    throw new UsageError(`${models} has no bound ${name}; there are ${Object.keys(known).join(', ')}`, help)
+    throw new UsageError(`${models} has no bound ${name}; there are ${Object.keys(known).join(', ')}`)
   }
   const shown = Object.entries(variant?.bounds ?? {}).filter(([name]) => name !== 'model')
   // A model that is asked for by name may have other bounds than the one that the variant thinks of.
@@ -199,7 +181,6 @@ function requestsFor(
       const names = Object.keys(meant)
       throw new UsageError(
         `the variant ${variant?.id} names the bound ${name}; there are ${names.join(', ')}${didYouMean(name, names)}`,
-        help,
       )
     }
   return chosen.flatMap((option) => {
@@ -224,12 +205,12 @@ const knownTo = ({ bounds }: ModelOption, values: Bounds): Bounds =>
   Object.fromEntries(Object.entries(values).filter(([name]) => Object.hasOwn(bounds, name)))
 
 /** Bounds of a model from a file, which may have any name. */
-function freeBounds(list: string | undefined, given: Bounds, help: string): Bounds {
+function freeBounds(list: string | undefined, given: Bounds): Bounds {
   const pairs = (list ?? '').split(',').filter((pair) => pair !== '')
   const free = pairs.map((pair): [string, Bound] => {
     const [, name, value] = /^([\w-]+)=(.+)$/.exec(pair) ?? []
     if (name === undefined || value === undefined)
-      throw new UsageError(`--bounds takes name=value,name=value; found "${pair}"`, help)
+      throw new UsageError(`--bounds takes name=value,name=value; found "${pair}"`)
     if (value === 'true' || value === 'false') return [name, value === 'true']
     return [name, Number.isFinite(Number(value)) ? Number(value) : value]
   })

@@ -1,18 +1,26 @@
 /** Prints the runs of one plan, saves their counterexamples, and keeps them for the report. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { type CheckResult, violationsIn } from '../../check/engine/check-result.js'
+import { counterexampleFiles, counterexampleName } from '../../check/io/counterexample-files.js'
 import type { Engine } from '../../check/io/engine.js'
+import { retrace, type Retraced } from '../../check/io/retrace.js'
 import { cornerTable } from '../../check/larger-bounds/format-larger-bounds.js'
 import type { Counterexample, ModelRequest } from '../../check/model/counterexample.js'
+import { keyOf } from '../../check/model/findings.js'
+import { withEveryStep } from '../../check/replay/opening.js'
+import { formatCounterexample, formatHead } from '../../check/report/format-counterexample.js'
 import { type Beside, formatResult, summaryJson, summaryRows } from '../../check/report/format-result.js'
 import type { ReportedRun, ReportedViolation } from '../../check/report/report-page.js'
+import { formatSequence } from '../../diagram/sequence/sequence-text.js'
+import { sequenceOf } from '../../diagram/sequence/sequence.js'
 import type { Output } from '../terminal/output.js'
 import type { CheckPlan } from './check-plan.js'
-import { printViolations, saveViolations } from './write-violations.js'
 
 export class ShownRuns {
   readonly runs: ReportedRun[] = []
 
-  /** @param written the counterexamples' files that the command has written so far */
+  /** @param written the counterexamples' files that the command has written so far: a later variant must not overwrite them */
   constructor(
     private readonly on: Engine,
     private readonly plan: CheckPlan,
@@ -24,7 +32,8 @@ export class ShownRuns {
   async show(request: ModelRequest, result: CheckResult, beside: Beside): Promise<readonly string[]> {
     const { output } = this
     const departure = beside.proof?.departure
-    const saved = await this.save([...violationsIn(result), ...(departure ? [departure] : [])])
+    const counterexamples = [...violationsIn(result), ...(departure ? [departure] : [])]
+    const saved = await saveViolations(this.on, counterexamples, this.plan, this.written)
     if (this.plan.json) output.write(`${summaryJson(request, result, beside)}\n`)
     else {
       output.write(`${formatResult(request, result, output.look, beside)}\n`)
@@ -60,8 +69,75 @@ export class ShownRuns {
   private get violations(): readonly ReportedViolation[] {
     return this.runs.flatMap(({ violations }) => violations).filter(({ isInSpec }) => !isInSpec)
   }
+}
 
-  private save(counterexamples: readonly Counterexample[]) {
-    return saveViolations(this.on, counterexamples, { ...this.plan, written: this.written })
+interface SavedViolations {
+  readonly violations: readonly ReportedViolation[]
+  /** The scenario files. */
+  readonly kept: readonly string[]
+  /** Why they could not be written. */
+  readonly lost?: string
+}
+
+/** More lifelines than this are illegible. */
+const mostLifelines = 9
+
+/** Replays and saves counterexamples, before anything is printed, since the terminal may be gone. */
+async function saveViolations(
+  on: Engine,
+  counterexamples: readonly Counterexample[],
+  { all, out }: CheckPlan,
+  written: Set<string>,
+): Promise<SavedViolations> {
+  const found = await Promise.all(counterexamples.map((each) => retrace(on, each)))
+  const violations = found.map((each) =>
+    all ? { ...each, counterexample: withEveryStep(each.counterexample) } : each,
+  )
+  if (out === undefined || violations.length === 0) return { violations, kept: [] }
+  try {
+    const kept = violations.map((each) => keep(each, out, written))
+    return { violations: violations.map((each, at) => ({ ...each, file: basename(kept[at]!) })), kept }
+  } catch (error) {
+    const lost = `the counterexamples could not be written to ${out}: ${(error as Error).message}`
+    return { violations, kept: [], lost }
+  }
+}
+
+/** @param earlier violations that were printed for other models or bounds; they get one line */
+function printViolations(
+  { violations, kept, lost }: SavedViolations,
+  earlier: readonly ReportedViolation[],
+  output: Output,
+): void {
+  const printed = earlier.map(({ counterexample }) => keyOf(counterexample.violation))
+  for (const { counterexample } of violations) {
+    if (!printed.includes(keyOf(counterexample.violation))) write(counterexample, output)
+    else
+      output.write(
+        `${formatHead(counterexample)}, as above${kept.length === 0 ? '; --out saves these steps' : ''}\n\n`,
+      )
+  }
+  for (const scenario of kept)
+    output.write(`saved: npx zoospec replay ${scenario}\n       npx zoospec explore ${scenario}\n`)
+  if (lost !== undefined) output.aside.write(`${lost}\n`)
+}
+
+function write(counterexample: Counterexample, output: Output): void {
+  output.write(`${formatCounterexample(counterexample, output.look)}\n`)
+  const { processes } = counterexample
+  if (processes.length === 0 || processes.length > mostLifelines) return
+  output.write(`${formatSequence(sequenceOf(counterexample), output.look)}\n`)
+}
+
+/** Writes the files, with the first number that is free. @returns the scenario's name */
+function keep({ counterexample, trace }: Retraced, folder: string, written: Set<string>): string {
+  mkdirSync(folder, { recursive: true })
+  for (let number = 1; ; number++) {
+    const path = join(folder, counterexampleName(counterexample, number))
+    if (written.has(path)) continue
+    written.add(path)
+    for (const { name, text } of counterexampleFiles(counterexample, { folder, number, trace }))
+      writeFileSync(join(folder, name), text)
+    return `${path}.txt`
   }
 }

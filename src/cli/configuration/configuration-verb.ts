@@ -1,26 +1,34 @@
 /** `zoospec configuration`: prints the keys of `zoo.cfg`, from the table that reads them, or checks a file. */
 import { resolve } from 'node:path'
-import { configurationPage } from '../../server/config/configuration-page.js'
-import { parseArguments } from '../usage.js'
-import { clientSasl } from '../../server/io/client-sasl.js'
-import { readSid } from '../../server/io/member.js'
-import { TlsContext } from '../../server/io/tls/tls-context.js'
+import { TlsError } from '../../base/tls/tls-settings.js'
 import { checkTls, takeClientAddress } from '../../server/config/client-addresses.js'
-import { acceptsTls, type ServerConfig } from '../../server/config/config.js'
 import { ConfigError } from '../../server/config/config-error.js'
+import { acceptsTls, type ServerConfig } from '../../server/config/config.js'
+import { configurationPage } from '../../server/config/configuration-page.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
 import type { Environment } from '../../server/config/environment/environment.js'
 import type { ReadConfig } from '../../server/config/read-config.js'
+import { clientSasl } from '../../server/io/client-sasl.js'
+import { readSid } from '../../server/io/member.js'
+import { TlsContext } from '../../server/io/tls/tls-context.js'
 import { reportOpenAccess } from '../../server/report-open-access.js'
-import { TlsError } from '../../base/tls/tls-settings.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { serverSettings } from '../serve/server-settings.js'
-import { configurationHelp } from './configuration-help.js'
 
-export async function configuration(
+export const syntax = defineSyntax({
+  usage: 'configuration [zoo.cfg]',
+  about: `Prints the reference of zoo.cfg, docs/configuration.md. With a file, it validates the file, its certificates and its JAAS file
+without starting a server, and prints the warnings and errors.
+Exit codes: 0: a server would start with it; 1: it would not; 2: wrong arguments.`,
+  positional: { max: 1 },
+  flags: {},
+})
+
+export async function main(
   args: readonly string[],
   output: { write(text: string): unknown } = process.stdout,
 ): Promise<number> {
-  const [file] = parseArguments(args, {}, 1, configurationHelp).positional
+  const [file] = parseArguments(syntax, args).positional
   if (file === undefined) {
     output.write(configurationPage())
     return 0

@@ -1,49 +1,68 @@
 /** `zoospec conform client`: reports which rules a client library violates. */
 import { fileURLToPath } from 'node:url'
-import { AdapterFault } from '../../conform/client/io/adapter.js'
 import { allClientCases } from '../../conform/client/cases/index.js'
+import { AdapterFault } from '../../conform/client/io/adapter.js'
 import { runClientPrograms } from '../../conform/client/random/run-programs.js'
 import { runClientSuite } from '../../conform/client/run-client-suite.js'
-import { wholeNumber } from '../arguments/whole-number.js'
+import * as flag from '../arguments/flag.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { baselineOf } from '../conform/baseline-argument.js'
 import { waiversOf } from '../conform/waivers-argument.js'
-import { printReport, tryReportFiles } from '../conform/write-report.js'
+import { printReport, reportFlags } from '../conform/write-report.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
-import { parseArguments, requireShell, UsageError } from '../usage.js'
-import { conformClientFlags, conformClientHelp } from './conform-client-help.js'
+import { requireShell, UsageError } from '../usage.js'
+
+const needsLaunch = "conform client needs --launch 'COMMAND {servers}', which starts your client's adapter"
+
+export const syntax = defineSyntax({
+  usage: "conform client --launch 'COMMAND {servers}' [--only TEXT] [--minutes M] [--waive FILE] [--json]",
+  about: `Tests a ZooKeeper client library. The suite acts as the server, and delays, drops, truncates and corrupts replies.
+An adapter drives the client through lines of JSON (docs/testing-a-client.md).
+Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the baseline; 2: the adapter doesn't work, or no case ran.`,
+  flags: {
+    launch: flag.required(
+      flag.text(
+        'COMMAND',
+        "starts your client's adapter; {servers} is HOST:PORT[,HOST:PORT...], {adapters} the folder of the bundled adapters",
+      ),
+      needsLaunch,
+    ),
+    only: flag.text('TEXT', 'run only cases with this text in their name, for example CLIENT-33'),
+    minutes: flag.whole('M', 'after the cases, run more random programs with random faults for M minutes', {
+      max: 999,
+    }),
+    seed: flag.whole('N', 'the seed of those programs', { max: 1e9 }),
+    patience: flag.whole('S', 'seconds to wait for a reply or a connection', { max: 999, default: 15 }),
+    'at-once': flag.whole('N', 'concurrent cases, each with its own client and servers', {
+      max: 999,
+      default: 4,
+    }),
+    ...reportFlags,
+  },
+  constraints: [
+    { flag: 'seed', needs: 'minutes', message: '--seed is for random programs: add --minutes M' },
+  ],
+})
 
 const adapters = fileURLToPath(new URL('../../../../adapters', import.meta.url))
 
-export function conformClient(args: readonly string[]): Promise<number> {
+export function main(args: readonly string[]): Promise<number> {
   // Without a listener Ctrl-C would skip the cleanup at exit. The clients end with this process.
   process.once('SIGINT', () => process.exit(130))
   return conformClientWith(args, terminal())
 }
 
 export async function conformClientWith(args: readonly string[], output: Output): Promise<number> {
-  const { flags } = parseArguments(args, conformClientFlags, 0, conformClientHelp)
-  tryReportFiles(flags, conformClientHelp)
-  const given = flags.get('launch')
-  if (typeof given !== 'string' || !given.includes('{servers}'))
-    throw new UsageError(
-      "conform client needs --launch 'COMMAND {servers}', which starts your client's adapter",
-      conformClientHelp,
-    )
-  const command = given.replaceAll('{adapters}', adapters)
-  const only = flags.get('only')
-  const cases = allClientCases.filter(({ name }) => typeof only !== 'string' || name.includes(only))
-  if (cases.length === 0) throw new UsageError(`no case has "${String(only)}" in its name`, conformClientHelp)
-  const whole = (name: string, usual: number, most = 999) =>
-    wholeNumber(flags, name, conformClientHelp, { usual, most })
-  const random = {
-    seed: whole('seed', Math.floor(Math.random() * 1e6), 1e9),
-    milliseconds: 60_000 * whole('minutes', 0),
-  }
-  if (flags.has('seed') && random.milliseconds === 0)
-    throw new UsageError('--seed is for random programs: add --minutes M', conformClientHelp)
-  const waivers = waiversOf(flags, conformClientHelp)
-  const baseline = baselineOf(flags, ['client'], conformClientHelp)
+  const { flags } = parseArguments(syntax, args)
+  const { launch, only, minutes = 0, seed = Math.floor(Math.random() * 1e6) } = flags
+  if (!launch.includes('{servers}')) throw new UsageError(needsLaunch)
+  const command = launch.replaceAll('{adapters}', adapters)
+  const cases = allClientCases.filter(({ name }) => only === undefined || name.includes(only))
+  if (cases.length === 0) throw new UsageError(`no case has "${only}" in its name`)
+  const random = { seed, milliseconds: 60_000 * minutes }
+  const waivers = waiversOf(flags.waive)
+  const baseline = baselineOf(flags.baseline, ['client'])
   requireShell('conform client')
   let done = 0
   let programs = 0
@@ -55,7 +74,7 @@ export async function conformClientWith(args: readonly string[], output: Output)
     done++
     progress(output, count())
   }
-  const options = { command, patience: 1000 * whole('patience', 15), atOnce: whole('at-once', 4), ended }
+  const options = { command, patience: 1000 * flags.patience, atOnce: flags['at-once'], ended }
   const warn = (text: string): void => void output.aside.write(`${text}\n`)
   const began = performance.now()
   try {
@@ -71,7 +90,7 @@ export async function conformClientWith(args: readonly string[], output: Output)
     progress(output, '')
     const seconds = (performance.now() - began) / 1000
     return printReport(
-      { subject: given, target: { command: given }, suite: 'client', results, waivers, baseline, seconds },
+      { subject: launch, target: { command: launch }, suite: 'client', results, waivers, baseline, seconds },
       flags,
       output,
     )

@@ -2,8 +2,9 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { locateRequest, readCounterexampleFile } from '../../check/io/counterexample-files.js'
+import { spaceOf } from '../../check/io/requested-space.js'
 import type { Counterexample } from '../../check/model/counterexample.js'
-import { followedJson, formatFollowed } from '../../simulate/on-servers/format-followed.js'
 import { onOtherPorts } from '../../conform/io/retried-process.js'
 import { type Played, playScenario } from '../../conform/real/io/play-scenario.js'
 import { scenarioResult } from '../../conform/real/io/scenario-result.js'
@@ -11,35 +12,15 @@ import { findNotTested } from '../../conform/suite/report/not-tested.js'
 import { formatSummary } from '../../conform/suite/report/terminal-report.js'
 import type { Result } from '../../conform/suite/result.js'
 import { failsRun, waiverOf } from '../../conform/suite/verdict.js'
-import { locateRequest, readCounterexampleFile } from '../../check/io/counterexample-files.js'
-import { spaceOf } from '../../check/io/requested-space.js'
-import { type Output, progress } from '../terminal/output.js'
-import { type Flags, UsageError } from '../usage.js'
-import { checkWritableFolder } from '../arguments/output-files.js'
-import { wholeNumber } from '../arguments/whole-number.js'
+import { followedJson, formatFollowed } from '../../simulate/on-servers/format-followed.js'
 import { baselineOf } from '../conform/baseline-argument.js'
 import { waiversOf } from '../conform/waivers-argument.js'
 import { compared, exitCodeOf, judgeRun, writeReportFiles } from '../conform/write-report.js'
-
-/** Flags that `--real` excludes. */
-const caseFlags = [
-  'level',
-  'only',
-  'walks',
-  'walk',
-  'ports',
-  'seed',
-  'shorten',
-  'tick-time',
-  'patience',
-  'at-once',
-  'shard',
-  'report',
-  'after',
-]
+import { type Output, progress } from '../terminal/output.js'
+import { UsageError } from '../usage.js'
+import type { PeerFlags } from './conform-peer-syntax.js'
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url))
-const mostServers = 7
 
 interface ScenarioFile {
   readonly file: string
@@ -47,21 +28,13 @@ interface ScenarioFile {
 }
 
 /** @returns the exit code: 1 if the servers violate a rule that is neither waived nor known, else 0. Throws `UnusableTarget` if they can't be started */
-export async function conformReal(
-  launch: string,
-  flags: Flags,
-  output: Output,
-  help: string,
-): Promise<number> {
-  if (!flags.has('real')) throw new UsageError('--scenario, --tries and --keep need --real N', help)
-  const servers = wholeNumber(flags, 'real', help, { usual: 3, most: mostServers })
-  const tries = wholeNumber(flags, 'tries', help, { usual: 1, most: 100 })
-  const conflicting = caseFlags.find((name) => flags.has(name))
-  if (conflicting !== undefined) throw new UsageError(`--${conflicting} can't be combined with --real`, help)
-  const scenarios = scenariosFor(servers, flags.get('scenario'), help)
-  const keep = folderToKeep(flags, help)
-  const waivers = waiversOf(flags, help)
-  const judging = { suite: 'real' as const, waivers, baseline: baselineOf(flags, ['real'], help) }
+export async function conformReal(servers: number, flags: PeerFlags, output: Output): Promise<number> {
+  const { launch, tries, keep } = flags
+  const scenarios = scenariosFor(servers, flags.scenario)
+  if (keep !== undefined && existsSync(keep) && readdirSync(keep).length > 0)
+    throw new UsageError(`--keep: ${keep} has files; expected an empty or a new folder`)
+  const waivers = waiversOf(flags.waive)
+  const judging = { suite: 'real' as const, waivers, baseline: baselineOf(flags.baseline, ['real']) }
   const began = performance.now()
   const results: Result[] = []
   for (const each of scenarios) {
@@ -72,13 +45,13 @@ export async function conformReal(
     results.push(result)
     progress(output, '')
     const { name } = result.case
-    if (flags.has('json')) {
+    if (flags.json) {
       const { sids, epochsAhead } = played
       const waived = result.deviation && waiverOf(result, waivers)
       const judged = { waived, baseline: result.baseline, notTested: findNotTested(results) }
       const scenariosLeft = scenarios.length - results.length
       output.write(followedJson(scenario, played, { sids, epochsAhead, name, scenariosLeft, ...judged }))
-    } else if (failsRun(result, waivers) || flags.has('scenario') || flags.has('details'))
+    } else if (failsRun(result, waivers) || flags.scenario !== undefined || flags.details)
       printPlayed(each, played, result, output)
     else if (played.broken === null)
       output.write(
@@ -88,7 +61,7 @@ export async function conformReal(
   const seconds = (performance.now() - began) / 1000
   const report = judgeRun({ subject: launch, target: { command: launch }, results, seconds, ...judging })
   writeReportFiles(report, flags, output)
-  if (!flags.has('json')) output.write(formatSummary(report, output.look))
+  if (!flags.json) output.write(formatSummary(report, output.look))
   return exitCodeOf(report)
 }
 
@@ -109,26 +82,16 @@ export async function playUntilBroken(
   return { played, result: scenarioResult(file, played, (performance.now() - began) / 1000) }
 }
 
-function folderToKeep(flags: Flags, help: string): string | undefined {
-  const folder = flags.get('keep')
-  if (typeof folder !== 'string') return undefined
-  if (!flags.has('scenario')) throw new UsageError('--keep needs --scenario FILE', help)
-  checkWritableFolder(flags, 'keep', help)
-  if (existsSync(folder) && readdirSync(folder).length > 0)
-    throw new UsageError(`--keep: ${folder} has files; expected an empty or a new folder`, help)
-  return folder
-}
-
-function scenariosFor(servers: number, file: string | true | undefined, help: string): ScenarioFile[] {
-  if (typeof file !== 'string') return shippedScenarios(servers, help)
+function scenariosFor(servers: number, file: string | undefined): ScenarioFile[] {
+  if (file === undefined) return shippedScenarios(servers)
   const scenario = located(file)
   const needed = scenario.processes.length
   if (needed === servers) return [{ file, scenario }]
-  throw new UsageError(`${file} is a scenario of ${needed} servers; expected --real ${needed}`, help)
+  throw new UsageError(`${file} is a scenario of ${needed} servers; expected --real ${needed}`)
 }
 
 /** The scenarios that are played without `--scenario`. */
-export function shippedScenarios(servers: number, help: string): ScenarioFile[] {
+export function shippedScenarios(servers: number): ScenarioFile[] {
   const folder = join(root, 'docs/findings')
   const paths = readdirSync(folder).map((name) => join(folder, name))
   const all = paths.map((path) => ({ file: relative(root, path), scenario: located(path) }))
@@ -138,7 +101,6 @@ export function shippedScenarios(servers: number, help: string): ScenarioFile[] 
   const sizes = [...new Set(playable.map(({ scenario }) => scenario.processes.length))].sort()
   throw new UsageError(
     `docs/findings/ has no scenario for ${servers} servers; expected --real ${sizes.join(' or ')}, or --scenario FILE`,
-    help,
   )
 }
 

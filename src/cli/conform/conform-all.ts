@@ -1,21 +1,19 @@
 /** `zoospec conform --launch COMMAND --all`: plays all suites for servers, with one report. */
 import { basename } from 'node:path'
+import { UnusableTarget } from '../../conform/io/unusable-target.js'
 import { allPeerCases } from '../../conform/peer/cases/index.js'
 import { runPeerSuite } from '../../conform/peer/run-peer-suite.js'
-import { usualPatience } from '../../conform/suite/ask-within.js'
 import { type Case, serverActionsOf, serversOf } from '../../conform/suite/case.js'
 import { readCases } from '../../conform/suite/io/read-cases.js'
 import type { Behaviours } from '../../conform/suite/report/behaviours.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
-import { UnusableTarget } from '../../conform/io/unusable-target.js'
 import { Interrupted } from '../../conform/suite/visit-target.js'
-import { usualAtOnce, usualTickTime } from '../conform-peer/conform-peer-help.js'
+import { syntax as peer } from '../conform-peer/conform-peer-syntax.js'
 import { playUntilBroken, shippedScenarios } from '../conform-peer/conform-real.js'
 import { type Output, progress } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
 import { baselineOf } from './baseline-argument.js'
 import { type ConformArguments, selected } from './conform-arguments.js'
-import { conformHelp } from './conform-help.js'
 import { failurePrinter, playTarget, withLaunched } from './play-target.js'
 import { printReport } from './write-report.js'
 
@@ -39,7 +37,7 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
   const signal = AbortSignal.any([unusable.signal, ...(options.signal === undefined ? [] : [options.signal])])
   const planned = planSuites({ ...parsed, options: { ...options, signal } }, command, signal)
   const suites = planned.map(({ suite }) => suite)
-  const baseline = baselineOf(flags, suites, conformHelp)
+  const baseline = baselineOf(flags.baseline, suites)
   const found = new Map<Suite, readonly Result[]>(suites.map((suite) => [suite, []]))
   const count = () =>
     planned.map(({ suite, size }) => `${suite} ${found.get(suite)!.length}/${size}`).join(', ')
@@ -88,13 +86,13 @@ export async function conformAll(parsed: ConformArguments, command: string, outp
 
 /** The suites that `--only` and `--except` leave a case. */
 function planSuites(parsed: ConformArguments, command: string, signal: AbortSignal): readonly Planned[] {
-  const scenarios = shippedScenarios(ensembleSize, conformHelp).map((each) => ({
+  const scenarios = shippedScenarios(ensembleSize).map((each) => ({
     ...each,
     name: basename(each.file),
     rules: [],
   }))
   const cases = readCases()
-  const chosen = new Set(selected([...cases, ...allPeerCases, ...scenarios], parsed.flags, conformHelp))
+  const chosen = new Set(selected([...cases, ...allPeerCases, ...scenarios], parsed.flags))
   const isChosen = (each: Case | (typeof allPeerCases | typeof scenarios)[number]) => chosen.has(each)
   const stopIfAborted = (): void => {
     if (signal.aborted) throw new Interrupted('interrupted', [])
@@ -109,15 +107,12 @@ function planSuites(parsed: ConformArguments, command: string, signal: AbortSign
       ),
   })
   const peerCases = allPeerCases.filter(isChosen)
-  const patience = parsed.options.patience ?? usualPatience
   const playPeer: Planned['play'] = async (ended) => ({
     results: await runPeerSuite(peerCases, {
-      ...{
-        command,
-        tickTime: usualTickTime,
-        patience,
-        atOnce: Math.min(usualAtOnce, parsed.options.atOnce!),
-      },
+      command,
+      tickTime: peer.flags['tick-time'].default!,
+      patience: 1000 * parsed.flags.patience,
+      atOnce: Math.min(peer.flags['at-once'].default!, parsed.flags['at-once']),
       ended: (result) => {
         stopIfAborted()
         ended(result)

@@ -1,33 +1,127 @@
-/** The parsed command line of `zoospec conform`. Throws `UsageError`. */
+/** The command line of `zoospec conform`. Throws `UsageError`. */
 import { readFileSync } from 'node:fs'
-import type { Case } from '../../conform/suite/case.js'
-import type { SuiteOptions } from '../../conform/suite/run-suite.js'
-import { type Address, type Feature, features, serverActions } from '../../conform/suite/target/target.js'
-import type { Waivers } from '../../conform/suite/verdict.js'
-import { releases } from '../../conform/suite/target/releases.js'
+import { decodeText } from '../../base/text/decode-text.js'
 import { commandedTarget, namesServer } from '../../conform/io/commanded-target.js'
-import { addressOf } from '../arguments/address-argument.js'
-import { type Flags, parseArguments, requireShell, UsageError } from '../usage.js'
-import { wholeNumber } from '../arguments/whole-number.js'
+import { usualPatience } from '../../conform/suite/ask-within.js'
 import { CaseFileError, parseProgram } from '../../conform/suite/case-file.js'
+import type { Case } from '../../conform/suite/case.js'
 import { isCore } from '../../conform/suite/core-cases.js'
 import { readCases } from '../../conform/suite/io/read-cases.js'
-import { decodeText } from '../../base/text/decode-text.js'
+import type { SuiteOptions } from '../../conform/suite/run-suite.js'
 import { type Configured, configuredKeys } from '../../conform/suite/target/configured.js'
-import { conformFlags, conformHelp } from './conform-help.js'
+import { releases } from '../../conform/suite/target/releases.js'
+import { type Address, type Feature, features, serverActions } from '../../conform/suite/target/target.js'
+import type { Waivers } from '../../conform/suite/verdict.js'
+import { addressOf } from '../arguments/address-argument.js'
+import * as flag from '../arguments/flag.js'
+import { defineSyntax, parseArguments, type Values } from '../arguments/syntax.js'
+import { requireShell, UsageError } from '../usage.js'
 import { waiversOf } from './waivers-argument.js'
+import { reportFlags } from './write-report.js'
+
+const execFlags = serverActions.map((action) => `exec-${action}` as const)
+const launchesItself = '--launch starts the server itself: omit HOST:PORT and --compare'
+const inPairs = '--exec-kill needs --exec-start, and --exec-pause needs --exec-resume'
+
+export const syntax = defineSyntax({
+  usage:
+    'conform HOST:PORT[,HOST:PORT...]|--launch COMMAND [--servers N|--all] [--only TEXT] [--without NAMES] [--waive FILE] [--baseline FILE] [--minutes M] [--compare HOST:PORT] [--json] [--html FILE]',
+  about: `Tests a ZooKeeper server against the rules of spec/, through its client port. Several addresses name the servers of one ensemble.
+The suite works below a znode of its own and deletes it at the end.
+Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the baseline; 2: the server can't be reached, or no case ran.`,
+  positional: { max: 1 },
+  flags: {
+    level: flag.choice(
+      'core',
+      'run only the basic cases: handshake, ping, and creating, reading, changing and deleting znodes',
+      ['core'],
+      { expected: 'core, or no --level for all cases' },
+    ),
+    only: flag.text('TEXT', 'run only cases with this text in their name, for example TREE-49'),
+    except: flag.text('RULE|TEXT', 'skip cases of this rule, or with this text in their name'),
+    case: flag.inputFile('FILE', 'run your own cases, or one copied from a report'),
+    without: flag.custom(
+      'NAMES',
+      `features that the server lacks: ${Object.keys(features).join(', ')}`,
+      readFeatures,
+    ),
+    release: flag.choice(
+      releases.join('|'),
+      'require the behaviour of this Apache release (default: detected)',
+      releases,
+    ),
+    configured: flag.custom(
+      'KEY=VALUE,...',
+      `the server's configuration, where the suite can't detect it: ${Object.keys(configuredKeys).join(', ')}`,
+      readConfigured,
+    ),
+    minutes: flag.whole('M', 'after the cases, run random programs of several clients for M minutes', {
+      max: 9999,
+    }),
+    seed: flag.whole('N', 'the seed of the random programs', { max: 1e9 }),
+    compare: flag.custom('HOST:PORT', 'print only the differences to this second server', readAddresses),
+    patience: flag.whole('S', 'seconds to wait for a reply', { max: 9999, default: usualPatience / 1000 }),
+    'at-once': flag.whole('N', 'concurrent cases, each with up to three connections', {
+      max: 9999,
+      default: 12,
+    }),
+    destructive: flag.toggle('also run cases that may stop the server or corrupt its data'),
+    launch: flag.text(
+      'COMMAND',
+      'start the server with this command, with {config}, {dir}, {port} and {sid}; also tests crashes and pauses, and runs destructive cases',
+    ),
+    // Cases name servers by one digit.
+    servers: flag.whole('N', 'with --launch: start an ensemble of N servers', { max: 9, default: 1 }),
+    all: flag.toggle(
+      'with --launch: test a single server, an ensemble of 3, one member (conform peer) and its --real 3, in one report',
+    ),
+    'exec-kill': flag.text(
+      'COMMAND',
+      'kills a running server, with {server} (1, 2, ... in the order of the addresses), {host} and {port}',
+    ),
+    'exec-start': flag.text(
+      'COMMAND',
+      'restarts it in the background on the same data; it must serve within a minute',
+    ),
+    'exec-pause': flag.text('COMMAND', 'pauses a single server, like SIGSTOP'),
+    'exec-resume': flag.text('COMMAND', 'resumes it'),
+    ...reportFlags,
+  },
+  constraints: [
+    { flag: 'launch', excludes: ['compare'], message: launchesItself },
+    {
+      flag: 'all',
+      needs: 'launch',
+      message: "--all needs --launch 'COMMAND', because it starts servers and ensembles",
+    },
+    { flag: 'all', excludes: ['servers', 'case', 'level', ...execFlags] },
+    { flag: 'compare', excludes: ['baseline'] },
+    {
+      flag: 'servers',
+      needs: 'launch',
+      message: '--servers needs --launch; for a running ensemble, name all addresses instead',
+    },
+    { flag: 'exec-kill', needs: 'exec-start', message: inPairs },
+    { flag: 'exec-start', needs: 'exec-kill', message: inPairs },
+    { flag: 'exec-pause', needs: 'exec-resume', message: inPairs },
+    { flag: 'exec-resume', needs: 'exec-pause', message: inPairs },
+    {
+      flag: 'exec-pause',
+      needs: 'exec-kill',
+      message: '--exec-pause also needs --exec-kill and --exec-start',
+    },
+  ],
+})
+
+type Flags = Values<typeof syntax.flags>
 
 export interface ConformArguments {
   /** Several addresses are one ensemble; empty where `launch` starts the servers. */
   readonly addresses: readonly Address[]
-  /** The user's command that starts a server. */
-  readonly launch: string | undefined
   /** Lines of zoo.cfg for the started servers. */
   readonly lines: readonly string[]
   /** How many servers `launch` starts. */
   readonly servers: number
-  /** The addresses of `--compare`. */
-  readonly other: readonly Address[] | undefined
   /** Empty with `--all`, which selects among the cases of all suites. */
   readonly cases: readonly Case[]
   readonly options: SuiteOptions
@@ -38,134 +132,78 @@ export interface ConformArguments {
 }
 
 export function conformArguments(args: readonly string[]): ConformArguments {
-  const { positional, flags } = parseArguments(args, conformFlags, 1, conformHelp)
-  const other = flags.get('compare')
-  const launch = textFlag(flags, 'launch')
-  if (launch !== undefined && (positional.length > 0 || other !== undefined))
-    throw new UsageError('--launch starts the server itself: omit HOST:PORT and --compare', conformHelp)
-  if (launch === undefined && flags.has('all'))
-    throw new UsageError(
-      "--all needs --launch 'COMMAND', because it starts servers and ensembles",
-      conformHelp,
-    )
-  for (const [flag, others] of Object.entries(excluding)) {
-    const conflicting = flags.has(flag) ? others.find((name) => flags.has(name)) : undefined
-    if (conflicting !== undefined)
-      throw new UsageError(`--${conflicting} can't be combined with --${flag}`, conformHelp)
-  }
-  if (launch === undefined && flags.has('servers'))
-    throw new UsageError(
-      '--servers needs --launch; for a running ensemble, name all addresses instead',
-      conformHelp,
-    )
+  const { positional, flags } = parseArguments(syntax, args)
+  const { launch, release, minutes = 0, seed = Math.floor(Math.random() * 1e6) } = flags
+  if (launch !== undefined && positional.length > 0) throw new UsageError(launchesItself)
   if (launch === undefined && positional.length === 0)
-    throw new UsageError(
-      "zoospec conform needs a server: HOST:PORT, or --launch 'COMMAND' to start one",
-      conformHelp,
-    )
+    throw new UsageError("zoospec conform needs a server: HOST:PORT, or --launch 'COMMAND' to start one")
   if (launch !== undefined) requireShell('conform --launch')
-  const whole = (name: string, usual: number, most = 9999) =>
-    wholeNumber(flags, name, conformHelp, { usual, most })
-  const seed = whole('seed', Math.floor(Math.random() * 1e6), 1e9)
-  const addresses = launch === undefined ? addressesOf(positional[0]) : []
-  const { configured, lines } = configuredOf(flags, conformHelp)
+  const addresses = positional.flatMap(readAddresses)
+  const { configured = {}, lines = [] } = flags.configured ?? {}
   return {
     addresses,
-    launch,
     lines,
-    servers: whole('servers', 1, mostServers),
-    other: typeof other === 'string' ? addressesOf(other) : undefined,
-    cases: flags.has('all') ? [] : chosenCases(flags, conformHelp),
+    servers: flags.servers,
+    cases: flags.all ? [] : chosenCases(flags),
     options: {
-      without: missing(flags),
+      without: flags.without ?? [],
       configured,
-      ...releaseOf(flags),
-      ...(flags.has('destructive') ? { destructive: true } : {}),
+      ...(release === undefined ? {} : { release }),
+      ...(flags.destructive ? { destructive: true } : {}),
       ...controlOf(flags, addresses),
-      patience: 1000 * whole('patience', 10),
-      atOnce: whole('at-once', 12),
+      patience: 1000 * flags.patience,
+      atOnce: flags['at-once'],
     },
-    waivers: waiversOf(flags, conformHelp),
-    random: { seed, milliseconds: 60_000 * whole('minutes', 0) },
+    waivers: waiversOf(flags.waive),
+    random: { seed, milliseconds: 60_000 * minutes },
     flags,
   }
 }
 
-const excluding = {
-  all: ['servers', 'case', 'level', ...serverActions.map((action) => `exec-${action}`)],
-  compare: ['baseline'],
-}
-
-/** Cases name servers by one digit. */
-const mostServers = 9
-
-function releaseOf(flags: Flags): Pick<SuiteOptions, 'release'> {
-  const given = textFlag(flags, 'release')
-  const release = releases.find((each) => each === given)
-  if (release !== undefined) return { release }
-  if (given === undefined) return {}
-  throw new UsageError(`--release is "${given}"; expected ${releases.join(' or ')}`, conformHelp)
-}
-
 /** The `--exec-...` commands. */
 function controlOf(flags: Flags, addresses: readonly Address[]): Pick<SuiteOptions, 'control'> {
-  const [kill, start, pause, resume] = serverActions.map((action) => textFlag(flags, `exec-${action}`))
-  if ((kill === undefined) !== (start === undefined) || (pause === undefined) !== (resume === undefined))
-    throw new UsageError('--exec-kill needs --exec-start, and --exec-pause needs --exec-resume', conformHelp)
-  if (kill === undefined || start === undefined) {
-    if (pause === undefined) return {}
-    throw new UsageError('--exec-pause also needs --exec-kill and --exec-start', conformHelp)
-  }
+  const [kill, start, pause, resume] = execFlags.map((name) => flags[name])
+  if (kill === undefined || start === undefined) return {}
   const commands = { kill, start, ...(pause && resume ? { pause, resume } : {}) }
   const vague = Object.entries(commands).find(([, command]) => !namesServer(command))
   if (addresses.length > 1 && vague !== undefined)
     throw new UsageError(
       `--exec-${vague[0]} has to name the server: expected {server}, {host} or {port} in "${vague[1]}"`,
-      conformHelp,
     )
   requireShell('conform --exec-kill')
   return { control: commandedTarget(commands, addresses) }
 }
 
-const addressesOf = (text: string | undefined): readonly Address[] =>
-  (text ?? '').split(',').map((each) => addressOf(each, conformHelp))
+function readAddresses(text: string): readonly Address[] {
+  return text.split(',').map(addressOf)
+}
 
-function missing(flags: Flags): readonly Feature[] {
-  const given = flags.get('without')
-  if (typeof given !== 'string') return []
+function readFeatures(given: string): readonly Feature[] {
   const names = given.split(',')
   const wrong = names.find((name) => !Object.hasOwn(features, name))
   if (wrong === undefined) return names as Feature[]
   throw new UsageError(
     `--without has "${wrong}"; expected one or more of ${Object.keys(features).join(', ')}`,
-    conformHelp,
   )
 }
 
 /** The cases that `--case`, `--level`, `--only` and `--except` select. Throws `UsageError`. */
-export function chosenCases(flags: Flags, help: string): readonly Case[] {
-  const [file, level] = ['case', 'level'].map((name) => textFlag(flags, name))
-  if (level !== undefined && level !== 'core')
-    throw new UsageError(`--level is "${level}"; expected core, or no --level for all cases`, help)
-  const all = file === undefined ? readCases() : ownCases(file, help)
-  return selected(level === undefined ? all : all.filter(isCore), flags, help)
+function chosenCases(flags: Flags): readonly Case[] {
+  const { case: file, level } = flags
+  const all = file === undefined ? readCases() : ownCases(file)
+  return selected(level === undefined ? all : all.filter(isCore), flags)
 }
 
 type Named = Pick<Case, 'name' | 'rules'>
 
 /** Applies `--only` and `--except`. Throws `UsageError`. */
-export function selected<Each extends Named>(
-  all: readonly Each[],
-  flags: Flags,
-  help: string,
-): readonly Each[] {
-  const [only, except] = ['only', 'except'].map((name) => textFlag(flags, name))
+export function selected<Each extends Named>(all: readonly Each[], { only, except }: Flags): readonly Each[] {
   const named = all.filter(({ name }) => only === undefined || name.includes(only))
-  if (named.length === 0) throw new UsageError(`no case has "${String(only)}" in its name`, help)
+  if (named.length === 0) throw new UsageError(`no case has "${only}" in its name`)
   if (except === undefined) return named
   const remaining = named.filter((each) => !isNamed(each, except))
-  if (remaining.length === named.length) throw new UsageError(`--except "${except}" matches no case`, help)
-  if (remaining.length === 0) throw new UsageError(`--except "${except}" excludes all cases`, help)
+  if (remaining.length === named.length) throw new UsageError(`--except "${except}" matches no case`)
+  if (remaining.length === 0) throw new UsageError(`--except "${except}" excludes all cases`)
   return remaining
 }
 
@@ -174,15 +212,15 @@ function isNamed({ name, rules }: Named, text: string): boolean {
   return /^[A-Z]+-\d+$/.test(text) ? rules.includes(text) : name.includes(text)
 }
 
-function ownCases(file: string, help: string): readonly Case[] {
+function ownCases(file: string): readonly Case[] {
   try {
     const cases = parseProgram(decodeText(readFileSync(file)), file)
     if (cases.length > 0) return cases
   } catch (error) {
-    if (error instanceof CaseFileError) throw new UsageError(error.message, help)
-    throw new UsageError(`--case: ${(error as Error).message}`, help)
+    if (error instanceof CaseFileError) throw new UsageError(error.message)
+    throw new UsageError(`--case: ${(error as Error).message}`)
   }
-  throw new UsageError(`--case: ${file} has no case; expected lines such as "a: create /x"`, help)
+  throw new UsageError(`--case: ${file} has no case; expected lines such as "a: create /x"`)
 }
 
 interface ConfiguredArgument {
@@ -192,9 +230,8 @@ interface ConfiguredArgument {
 }
 
 /** Reads `--configured KEY=VALUE,...`, the server's configuration. Throws `UsageError`. */
-function configuredOf(flags: Flags, help: string): ConfiguredArgument {
-  const given = flags.get('configured')
-  const lines = typeof given === 'string' ? given.split(',') : []
+function readConfigured(given: string): ConfiguredArgument {
+  const lines = given.split(',')
   const configured = Object.fromEntries(
     lines.map((line) => {
       const [, key = '', text = ''] = /^([^=]*)=?(.*)$/.exec(line)!
@@ -202,10 +239,7 @@ function configuredOf(flags: Flags, help: string): ConfiguredArgument {
       const value = name === undefined ? undefined : valueOf(name, text)
       if (name !== undefined && value !== undefined) return [name, value]
       const keys = Object.keys(configuredKeys).join(', ')
-      throw new UsageError(
-        `--configured has "${line}"; expected KEY=VALUE, where KEY is one of ${keys}`,
-        help,
-      )
+      throw new UsageError(`--configured has "${line}"; expected KEY=VALUE, where KEY is one of ${keys}`)
     }),
   )
   return { configured, lines }
@@ -221,13 +255,4 @@ function valueOf(name: keyof Configured, text: string): string | number | boolea
 const numbers: Partial<Record<keyof Configured, RegExp>> = {
   maxClientCnxns: /^\d{1,9}$/,
   maxBuffer: /^([1-9]\d{1,8}|0x[\da-f]{2,7})$/i,
-}
-
-/**
- * Reads a flag with a value.
- * Undefined without the flag.
- */
-function textFlag(flags: Flags, name: string): string | undefined {
-  const value = flags.get(name)
-  return typeof value === 'string' ? value : undefined
 }

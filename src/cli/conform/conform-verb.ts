@@ -1,9 +1,9 @@
 /** `zoospec conform`: reports which rules a server violates. */
+import { UnusableTarget } from '../../conform/io/unusable-target.js'
 import { compareRuns, describeResult } from '../../conform/suite/compare-targets.js'
 import type { Baseline } from '../../conform/suite/report/baseline.js'
-import { UnusableTarget } from '../../conform/io/unusable-target.js'
-import { runSuite, type SuiteRun } from '../../conform/suite/run-suite.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
+import { runSuite, type SuiteRun } from '../../conform/suite/run-suite.js'
 import { type Address, nameOf } from '../../conform/suite/target/target.js'
 import { Interrupted } from '../../conform/suite/visit-target.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
@@ -11,11 +11,12 @@ import { type Output, progress, terminal } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
 import { baselineOf } from './baseline-argument.js'
 import { conformArguments, type ConformArguments } from './conform-arguments.js'
-import { conformHelp } from './conform-help.js'
 import { failurePrinter, type Listeners, playTarget, withLaunched } from './play-target.js'
-import { printReport, tryReportFiles } from './write-report.js'
+import { printReport } from './write-report.js'
 
-export function conform(args: readonly string[]): Promise<number> {
+export { syntax } from './conform-arguments.js'
+
+export function main(args: readonly string[]): Promise<number> {
   return untilInterrupted(async (signal) => {
     const code = await conformWith(args, terminal(), signal)
     // Connections to a silent server may stay open and keep the process alive.
@@ -30,14 +31,14 @@ export async function conformWith(
   signal?: AbortSignal,
 ): Promise<number> {
   const given = conformArguments(args)
-  tryReportFiles(given.flags, conformHelp)
   const parsed = signal === undefined ? given : { ...given, options: { ...given.options, signal } }
-  const { launch, other, flags } = parsed
+  const { flags } = parsed
+  const { launch } = flags
   try {
     // The other suites take long to load.
-    if (flags.has('all')) return await (await import('./conform-all.js')).conformAll(parsed, launch!, output)
-    if (other !== undefined) return await compare(parsed, other, output)
-    const baseline = baselineOf(flags, [suiteOf(parsed)], conformHelp)
+    if (flags.all) return await (await import('./conform-all.js')).conformAll(parsed, launch!, output)
+    if (flags.compare !== undefined) return await compare(parsed, flags.compare, output)
+    const baseline = baselineOf(flags.baseline, [suiteOf(parsed)])
     const test = (target: ConformArguments) => report(target, baseline, output)
     return await (launch === undefined ? test(parsed) : withLaunched(parsed, launch, output, test))
   } catch (error) {

@@ -1,21 +1,20 @@
 /** Starts a server or an ensemble, and plays cases and random programs on it. */
 import { LaunchedTarget } from '../../conform/io/launched-target.js'
 import { onOtherPorts } from '../../conform/io/retried-process.js'
+import { UnusableTarget } from '../../conform/io/unusable-target.js'
 import { usualPatience } from '../../conform/suite/ask-within.js'
 import { levelOf } from '../../conform/suite/judge/clauses.js'
 import { runRandomPrograms } from '../../conform/suite/random-programs.js'
 import { type Behaviours, behavioursOf } from '../../conform/suite/report/behaviours.js'
 import type { Result } from '../../conform/suite/result.js'
 import { runSuite } from '../../conform/suite/run-suite.js'
-import { UnusableTarget } from '../../conform/io/unusable-target.js'
 import { connectWhenReady } from '../../conform/suite/suite-sessions.js'
 import { excuseOf } from '../../conform/suite/verdict.js'
 import { Interrupted, visitTarget } from '../../conform/suite/visit-target.js'
 import { type Output, progress } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
-import type { Flags } from '../usage.js'
 import type { ConformArguments } from './conform-arguments.js'
-import { compared, type Run } from './write-report.js'
+import { compared, type Run, type ReportFlags } from './write-report.js'
 
 /**
  * Starts servers by the user's command, and stops them after the work.
@@ -103,13 +102,13 @@ export async function playTarget(parsed: ConformArguments, listeners: Listeners)
 /** Prints failed cases to the standard error output as they occur, one line for each cause. With `--json` it prints nothing. */
 export function failurePrinter(
   output: Output,
-  flags: Flags,
+  flags: ReportFlags,
   run: Pick<Run, 'suite' | 'waivers' | 'baseline'>,
 ): (result: Result) => void {
   const printed = new Set<string>()
   return (result) => {
     const { case: of, deviation } = result
-    if (flags.has('json') || deviation === undefined) return
+    if (flags.json || deviation === undefined) return
     if (excuseOf(compared({ ...run, results: [result] })[0]!, run.waivers) !== undefined) return
     const cause = deviation.cause ?? of.name
     if (printed.has(cause)) return

@@ -2,36 +2,35 @@
 import { readFileSync } from 'node:fs'
 import { dirname, isAbsolute, join, resolve } from 'node:path'
 import { rules } from '../../base/io/read-rules.js'
+import { decodeText } from '../../base/text/decode-text.js'
 import { suites, titleOf } from '../../conform/suite/result.js'
 import type { Waivers } from '../../conform/suite/verdict.js'
-import { type Flags, UsageError } from '../usage.js'
-import { decodeText } from '../../base/text/decode-text.js'
+import { UsageError } from '../usage.js'
 
 /** Throws {@link UsageError} for a file that can't be read, or a line that names no rule. */
-export function waiversOf(flags: Flags, help: string): Waivers {
-  const file = flags.get('waive')
-  return new Map(typeof file === 'string' ? readWaivers(file, help, new Set()) : [])
+export function waiversOf(file: string | undefined): Waivers {
+  return new Map(file !== undefined ? readWaivers(file, new Set()) : [])
 }
 
 type Waiver = readonly [key: string, reason: string]
 
 /** @param read the files so far, which an `include` doesn't read again */
-function readWaivers(file: string, help: string, read: Set<string>): readonly Waiver[] {
+function readWaivers(file: string, read: Set<string>): readonly Waiver[] {
   if (read.has(resolve(file))) return []
   read.add(resolve(file))
-  const lines = readText(file, help).split('\n')
+  const lines = readText(file).split('\n')
   return lines.flatMap((written, at) => {
     const line = written.trimEnd()
     if (line.trim() === '' || line.startsWith('#')) return []
     const [, other] = /^include +(.+)$/.exec(line) ?? []
-    if (other === undefined) return [parseWaiver(line, `${file}:${at + 1}`, help)]
-    return readWaivers(isAbsolute(other) ? other : join(dirname(file), other), help, read)
+    if (other === undefined) return [parseWaiver(line, `${file}:${at + 1}`)]
+    return readWaivers(isAbsolute(other) ? other : join(dirname(file), other), read)
   })
 }
 
-function parseWaiver(line: string, where: string, help: string): Waiver {
+function parseWaiver(line: string, where: string): Waiver {
   const [, rule, suite, name, why] = /^([A-Z]+-\d+)(?: in (?:(\w+) )?"(.+?)")?: (.+)$/.exec(line) ?? []
-  const refuse = (problem: string) => new UsageError(`${where}: ${problem}`, help)
+  const refuse = (problem: string) => new UsageError(`${where}: ${problem}`)
   if (rule === undefined || why === undefined)
     throw refuse(
       `expected "RULE-12: reason", found "${line}". For one case, write RULE-12 in "its title": reason`,
@@ -43,10 +42,10 @@ function parseWaiver(line: string, where: string, help: string): Waiver {
   return [`${rule} in ${suite === undefined ? '' : `${suite} `}"${titleOf(name)}"`, why]
 }
 
-function readText(file: string, help: string): string {
+function readText(file: string): string {
   try {
     return decodeText(readFileSync(file), file)
   } catch (error) {
-    throw new UsageError(`--waive: ${(error as Error).message}`, help)
+    throw new UsageError(`--waive: ${(error as Error).message}`)
   }
 }

@@ -9,31 +9,29 @@ import { tapReport } from '../../conform/suite/report/tap-report.js'
 import { formatReport } from '../../conform/suite/report/terminal-report.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
 import { isWorse, verdictOf } from '../../conform/suite/verdict.js'
+import * as flag from '../arguments/flag.js'
+import { writeOrReport } from '../arguments/output-files.js'
+import type { Values } from '../arguments/syntax.js'
 import type { Output } from '../terminal/output.js'
-import { checkWritable, writeOrReport } from '../arguments/output-files.js'
-import type { Flag, Flags } from '../usage.js'
 
 /** Flags of all verbs that print a report. */
 export const reportFlags = {
-  waive: {
-    value: 'FILE',
-    about: 'accepted deviations, one per line: RULE-12: reason, or RULE-12 in "title of a case": reason',
-  },
-  baseline: {
-    value: 'FILE',
-    isRepeatable: true,
-    about: 'the --json report of an earlier run: fail only for what is worse now. Repeat it for several runs',
-  },
-  details: { about: 'show waived and known failures in full' },
-  json: { about: 'print the report as JSON' },
-  junit: { value: 'FILE', about: 'also write the report as JUnit XML' },
-  tap: { value: 'FILE', about: 'also write it as TAP' },
-  html: { value: 'FILE', about: 'also write it as an HTML page' },
-} satisfies Record<string, Flag>
+  waive: flag.inputFile(
+    'FILE',
+    'accepted deviations, one per line: RULE-12: reason, or RULE-12 in "title of a case": reason',
+  ),
+  baseline: flag.repeated(
+    'FILE',
+    'the --json report of an earlier run: fail only for what is worse now. Repeat it for several runs',
+  ),
+  details: flag.toggle('show waived and known failures in full'),
+  json: flag.toggle('print the report as JSON'),
+  junit: flag.outputFile('also write the report as JUnit XML'),
+  tap: flag.outputFile('also write it as TAP'),
+  html: flag.outputFile('also write it as an HTML page'),
+}
 
-/** Checks before the run that the report files can be written. */
-export const tryReportFiles = (flags: Flags, help: string): void =>
-  checkWritable(flags, ['junit', 'tap', 'html'], help)
+export type ReportFlags = Values<typeof reportFlags>
 
 /** A run before it is judged. */
 export interface Run extends Pick<
@@ -61,17 +59,24 @@ export function judgeRun(run: Run): Report {
   // The cases that were not played might have failed.
   else if (verdict !== 'not conformant' && isPartial) verdict = 'incomplete'
   return {
-    ...{ subject, target, behaviours, results, waivers, seconds, verdict, isPartial },
+    subject,
+    target,
+    behaviours,
+    results,
+    waivers,
+    seconds,
+    verdict,
+    isPartial,
     notTested: findNotTested(cases),
     ...(baseline === undefined ? {} : { absent: baseline.countAbsent(results) }),
   }
 }
 
-export function writeReportFiles(report: Report, flags: Flags, output: Output): void {
+export function writeReportFiles(report: Report, flags: ReportFlags, output: Output): void {
   const formats = { junit: junitReport, tap: tapReport, html: htmlReport }
-  for (const [flag, format] of Object.entries(formats)) {
-    const file = flags.get(flag)
-    if (typeof file === 'string') writeOrReport(file, format(withSuitesInFiles(report)), output)
+  for (const name of ['junit', 'tap', 'html'] as const) {
+    const file = flags[name]
+    if (file !== undefined) writeOrReport(file, formats[name](withSuitesInFiles(report)), output)
   }
 }
 
@@ -81,11 +86,11 @@ export function exitCodeOf({ verdict }: Report): number {
 }
 
 /** @returns the exit code */
-export function printReport(run: Run, flags: Flags, output: Output): number {
+export function printReport(run: Run, flags: ReportFlags, output: Output): number {
   const report = judgeRun(run)
   writeReportFiles(report, flags, output)
-  if (flags.has('json')) output.write(jsonReport(report))
-  else output.write(formatReport(withSuitesInFiles(report), output.look, flags.has('details')))
+  if (flags.json) output.write(jsonReport(report))
+  else output.write(formatReport(withSuitesInFiles(report), output.look, flags.details))
   return exitCodeOf(report)
 }
 

@@ -2,24 +2,41 @@
 import { mkdirSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
-import { engine, type Engine } from '../../check/io/engine.js'
 import { compareMachines } from '../../check/diff/compare-machines.js'
-import { formatComparison } from '../../check/diff/format-comparison.js'
-import { compareVersions } from '../../check/io/compare-versions.js'
 import { diffFiles } from '../../check/diff/diff-pictures.js'
-import { compareRules } from '../../check/diff/rule-diff.js'
+import { formatComparison } from '../../check/diff/format-comparison.js'
 import { formatDiff } from '../../check/diff/format-diff.js'
+import { compareRules } from '../../check/diff/rule-diff.js'
+import { exitCodeOf } from '../../check/engine/verdict.js'
 import { capturedBy } from '../../check/io/captured-values.js'
+import { compareVersions } from '../../check/io/compare-versions.js'
+import { engine, type Engine } from '../../check/io/engine.js'
 import { loadVersion } from '../../check/io/load-version.js'
 import { progressLine } from '../../check/report/progress-line.js'
-import { diffFlags, diffHelp } from './diff-help.js'
+import * as flag from '../arguments/flag.js'
+import { writeOrReport } from '../arguments/output-files.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { untilInterrupted } from '../terminal/interrupt.js'
 import { terminal, type Output } from '../terminal/output.js'
-import { checkWritableFolder, writeOrReport } from '../arguments/output-files.js'
-import { parseArguments, UsageError } from '../usage.js'
-import { exitCodeOf } from '../../check/engine/verdict.js'
 
-export function diff(args: readonly string[]): Promise<number> {
+export const syntax = defineSyntax({
+  usage: 'diff A B [--out DIR] [--check]',
+  about: `Shows two versions of the spec side by side: machines, states, transitions, guards, actions and rules. A and B are each
+  spec      the unchanged spec
+  FILE      a variant
+  DIR       another checkout, built
+Replaced functions are shown with the transitions that use them, even if their source is the same.
+Exit codes: 0: compared; 2: there is no such version. With --check also 1: one version has a violation; 3: nothing is proved.`,
+  positional: { min: 2, max: 2, missing: 'zoospec diff needs two versions, such as spec and ./my-change.ts' },
+  flags: {
+    out: flag.outputFolder(
+      'draw each machine that differs, with both versions in one diagram (SVG and Mermaid)',
+    ),
+    check: flag.toggle('also check both versions at the same bounds'),
+  },
+})
+
+export function main(args: readonly string[]): Promise<number> {
   return untilInterrupted((signal) => diffWith(engine, args, terminal(), signal))
 }
 
@@ -29,18 +46,15 @@ export async function diffWith(
   output: Output,
   signal: AbortSignal,
 ): Promise<number> {
-  const { positional, flags } = parseArguments(args, diffFlags, 2, diffHelp)
-  checkWritableFolder(flags, 'out', diffHelp)
+  const { positional, flags } = parseArguments(syntax, args)
   const [a, b] = positional
-  if (a === undefined || b === undefined)
-    throw new UsageError('zoospec diff needs two versions, such as spec and ./my-change.ts', diffHelp)
   const versions = [await loadVersion(a), await loadVersion(b)] as const
   const isOneCheckout = versions.every(({ built }) => built === undefined)
   const machines = compareMachines(versions[0].machines, versions[1].machines, isOneCheckout, capturedBy)
   output.write(formatDiff(...versions, machines, compareRules(...versions), output.look))
 
-  const out = flags.get('out')
-  if (typeof out === 'string') {
+  const { out } = flags
+  if (out !== undefined) {
     const files = await diffFiles(machines)
     mkdirSync(out, { recursive: true })
     const written = files.filter(({ name, text }) => writeOrReport(join(out, name), text, output))
@@ -48,7 +62,7 @@ export async function diffWith(
     for (const { name, isUnchanged } of written)
       if (!isUnchanged) output.write(`  shows the change: ${join(out, name)}\n`)
   }
-  if (!flags.has('check')) return 0
+  if (!flags.check) return 0
   const differing = machines.filter(({ kind }) => kind !== 'same').map(({ id }) => id)
   const changed = versions.some(({ variant }) => variant?.quorums !== undefined)
     ? [...new Set([...differing, 'leader'])]

@@ -1,24 +1,57 @@
 /** `zoospec ensemble`: runs servers as processes on this machine, and reports which of them leads. */
 import { resolve } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
 import { firstOfFreePorts } from '../../base/io/free-ports.js'
-import { LocalEnsemble, type MemberMode } from './local-ensemble.js'
 import { ScratchFolder } from '../../base/io/scratch-folder.js'
-import { ensembleFlags, ensembleHelp } from './ensemble-help.js'
+import * as flag from '../arguments/flag.js'
+import { defineSyntax, parseArguments, type Values } from '../arguments/syntax.js'
 import { type Output, terminal } from '../terminal/output.js'
-import { type Flags, parseArguments, requireShell, UsageError } from '../usage.js'
-import { readWhole, wholeNumber } from '../arguments/whole-number.js'
+import { requireShell, UsageError, unexpected } from '../usage.js'
+import { LocalEnsemble, type MemberMode } from './local-ensemble.js'
 
-const most = 9
+const defaultServers = 3
+const mostServers = 9
 
-export async function ensemble(args: readonly string[], output: Output = terminal()): Promise<number> {
-  const { positional, flags } = parseArguments(args, ensembleFlags, 1, ensembleHelp)
-  const size = readWhole(positional[0] ?? '3', 'N', ensembleHelp, { most })
+export const syntax = defineSyntax({
+  usage:
+    'ensemble [N] [--client-port N] [--admin-port N] [--data-dir D] [--tick-time MS] [--kill-leader-every TIME]',
+  about: `Runs N servers (default ${defaultServers}, at most ${mostServers}) as processes on the loopback address until SIGTERM or SIGINT, and reports the leader.`,
+  positional: { max: 1 },
+  flags: {
+    'client-port': flag.text(
+      'N',
+      "the first server's port for clients; the others use the next ones (default: free ports from 2181 on)",
+    ),
+    'admin-port': flag.text(
+      'N',
+      "the first server's admin port; the others use the next ones (default: free ports from 8080 on)",
+    ),
+    'data-dir': flag.text(
+      'D',
+      'the folder for the servers’ data (default: a temporary one, removed at the end)',
+    ),
+    'tick-time': flag.whole('MS', 'the length of a tick in milliseconds', {
+      min: 10,
+      max: 60_000,
+      default: 1000,
+    }),
+    'kill-leader-every': flag.custom(
+      'TIME',
+      'kill the leader at this interval, such as 10s, and restart it after a third of the interval',
+      readInterval,
+    ),
+  },
+})
+
+type Flags = Values<typeof syntax.flags>
+
+export async function main(args: readonly string[], output: Output = terminal()): Promise<number> {
+  const { positional, flags } = parseArguments(syntax, args)
+  const size = flag.readWhole(positional[0] ?? String(defaultServers), 'N', { max: mostServers })
   requireShell('zoospec ensemble')
   const { clientPort, adminPort } = await firstPorts(flags, size)
-  const tickTime = wholeNumber(flags, 'tick-time', ensembleHelp, { usual: 1000, least: 10, most: 60_000 })
-  const killEvery = millisecondsOf(flags.get('kill-leader-every'))
-  const given = flags.get('data-dir')
-  const temporary = typeof given === 'string' ? undefined : new ScratchFolder('ensemble')
+  const { 'tick-time': tickTime, 'kill-leader-every': killEvery, 'data-dir': given } = flags
+  const temporary = given !== undefined ? undefined : new ScratchFolder('ensemble')
   const folder = temporary?.path ?? resolve(String(given))
   const servers = await LocalEnsemble.make({ size, clientPort, adminPort, tickTime, folder })
   // The process can end early, for example in `zoospec ensemble | head -1`.
@@ -35,8 +68,9 @@ export async function ensemble(args: readonly string[], output: Output = termina
 
 /** The first of `size` consecutive ports of each kind. Ports without a flag are free ones, apart from those of the other kind. */
 async function firstPorts(flags: Flags, size: number): Promise<{ clientPort: number; adminPort: number }> {
-  const [client = 0, admin = 0] = ['client-port', 'admin-port'].map((name) =>
-    wholeNumber(flags, name, ensembleHelp, { usual: 0, most: 65_536 - size }),
+  // Their range depends on the number of servers.
+  const [client = 0, admin = 0] = (['client-port', 'admin-port'] as const).map((name) =>
+    flags[name] === undefined ? 0 : flag.readWhole(flags[name], `--${name}`, { max: 65_536 - size }),
   )
   const overlap = (one: number, other: number) => Math.abs(one - other) < size
   const free = async (from: number, other: number) => {
@@ -48,7 +82,6 @@ async function firstPorts(flags: Flags, size: number): Promise<{ clientPort: num
   if (overlap(clientPort, adminPort))
     throw new UsageError(
       `--admin-port ${admin} overlaps --client-port ${client}; expected ports that are at least ${size} apart`,
-      ensembleHelp,
     )
   return { clientPort, adminPort }
 }
@@ -125,18 +158,10 @@ function describe(modes: readonly MemberMode[]): string {
   return parts.join('; ')
 }
 
-function millisecondsOf(text: string | true | undefined): number | undefined {
-  if (text === undefined) return undefined
-  const [, number, unit] = /^(\d+)(ms|s|m)$/.exec(String(text)) ?? []
+/** @returns milliseconds */
+function readInterval(text: string, name: string): number {
+  const [, number, unit] = /^(\d+)(ms|s|m)$/.exec(text) ?? []
   const factor = unit === 'ms' ? 1 : unit === 's' ? 1000 : 60_000
   const value = Number(number) * factor
-  if (value >= 1000) return value
-  throw new UsageError(
-    `--kill-leader-every is "${String(text)}"; expected a time of 1s or more, such as 10s`,
-    ensembleHelp,
-  )
-}
-
-function wait(ms: number): Promise<void> {
-  return new Promise((done) => setTimeout(done, ms))
+  return value >= 1000 ? value : unexpected(name, text, 'a time of 1s or more, such as 10s')
 }

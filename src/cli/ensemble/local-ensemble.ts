@@ -1,10 +1,10 @@
 /** An ensemble of zoospec's own servers on this machine, each a process, for `zoospec ensemble`. */
-import { epochOf } from '../../core/tree/zxid.js'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { freeMembers, memberLine } from '../../base/io/ensemble-processes.js'
 import { statusOf } from '../../base/io/four-letter-words.js'
 import { execCommand, ServerProcess } from '../../base/io/server-process.js'
+import { epochOf } from '../../core/tree/zxid.js'
 
 interface LocalEnsembleOptions {
   readonly size: number
@@ -48,9 +48,7 @@ export class LocalEnsemble {
       const settings = [...common, `admin.${admin}`]
       const onFailure = (code: number | null) =>
         this.onEnd(sid, lastMessage(this.servers[sid - 1]!.output) ?? `exit code ${code}`)
-      return new ServerProcess({
-        ...{ command, folder, dataFolder: folder, settings, clientPort, sid, onFailure },
-      })
+      return new ServerProcess({ command, folder, dataFolder: folder, settings, clientPort, sid, onFailure })
     })
   }
 

@@ -1,29 +1,48 @@
 /** `zoospec explore`: the site on this machine, with what was named opened. */
 import { spawn } from 'node:child_process'
 import { existsSync, readFileSync, statSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
 import { basename, dirname, resolve } from 'node:path'
-import { InputError, didYouMean } from '../../check/model/input-error.js'
-import { loadModel, loadProcedure } from '../../check/io/model-file.js'
+import { fileURLToPath } from 'node:url'
+import { decodeText } from '../../base/text/decode-text.js'
 import { isProcedureFile, isModelFile, readCounterexampleFile } from '../../check/io/counterexample-files.js'
+import { loadModel, loadProcedure } from '../../check/io/model-file.js'
 import { importFile } from '../../check/io/source-file.js'
 import { loadVariant } from '../../check/io/variant-file.js'
+import { InputError, didYouMean } from '../../check/model/input-error.js'
+import { systems } from '../../check/systems/systems-table.js'
+import { decodeEvent } from '../../server/trace/trace-codec.js'
+import { isPostmortem } from '../../site/film/opened/postmortem-story.js'
 import { apiPages } from '../../site/io/api-pages.js'
 import { serveSite } from '../../site/io/serve-site.js'
 import { isSiteBuilt } from '../../site/io/site-archive.js'
 import { procedureModule, variantModules } from '../../site/io/variant-modules.js'
-import { untilInterrupted } from '../terminal/interrupt.js'
-import { parseArguments, UsageError } from '../usage.js'
-import { wholeNumber } from '../arguments/whole-number.js'
-import { systems } from '../../check/systems/systems-table.js'
-import { decodeEvent } from '../../server/trace/trace-codec.js'
-import { isPostmortem } from '../../site/film/opened/postmortem-story.js'
-import { decodeText } from '../../base/text/decode-text.js'
-import { exploreFlags, exploreHelp } from './explore-help.js'
+import * as flag from '../arguments/flag.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
+import { untilInterrupted, whenAborted } from '../terminal/interrupt.js'
+import { UsageError } from '../usage.js'
+
+export const syntax = defineSyntax({
+  usage: 'explore [FILE] [--model NAME | --variant FILE]',
+  about: `Opens a browser with ZooKeeper at work: servers, messages and clients, driven by the spec's machines. The rules, the machines
+and every reachable state are on the other pages.
+FILE is a counterexample of check --out, a trace of serve, proxy or simulate --trace, or the output of postmortem --json:
+it plays as a film. A page's address encodes its state, so it can be shared.
+Only this machine can reach the pages. Ctrl-C stops the web server.`,
+  positional: { max: 1 },
+  flags: {
+    model: flag.inputFile(
+      'NAME',
+      'the model to open, or the file of your own recipe or procedure (default: ensemble)',
+    ),
+    variant: flag.inputFile('FILE', 'a protocol change, at the bounds in its file'),
+    port: flag.whole('N', 'the port on this machine (default: any free port)', { min: 0, max: 65_535 }),
+    'no-open': flag.toggle('print the address without opening a browser'),
+  },
+})
 
 const site = fileURLToPath(new URL('../../../site/', import.meta.url))
 
-export function explore(args: readonly string[]): Promise<number> {
+export function main(args: readonly string[]): Promise<number> {
   return untilInterrupted((signal) => exploreUntil(args, signal, (text) => process.stdout.write(text)))
 }
 
@@ -32,13 +51,12 @@ export async function exploreUntil(
   signal: AbortSignal,
   write: (text: string) => void,
 ): Promise<number> {
-  const { positional, flags } = parseArguments(args, exploreFlags, 1, exploreHelp)
+  const { positional, flags } = parseArguments(syntax, args)
   const [file] = positional
-  const [model, variantFile] = [flags.get('model'), flags.get('variant')] as (string | undefined)[]
+  const { model, variant: variantFile, port = 0 } = flags
   if ([file, model, variantFile].filter((each) => each !== undefined).length > 1)
-    throw new UsageError('a file, --model and --variant say the same: give one of them', exploreHelp)
+    throw new UsageError('a file, --model and --variant say the same: give one of them')
   if (!isSiteBuilt(site)) throw new InputError(`${site} is missing: npm run build writes it`)
-  const port = wholeNumber(flags, 'port', exploreHelp, { usual: 0, least: 0, most: 65_535 })
   const opened =
     file !== undefined
       ? openedNamed(file)
@@ -66,11 +84,8 @@ export async function exploreUntil(
   )
   const address = served.address + opened.page
   write(`${address}\n`)
-  if (!flags.has('no-open')) openBrowser(address)
-  await new Promise<void>((resolve) => {
-    if (signal.aborted) resolve()
-    signal.addEventListener('abort', () => resolve())
-  })
+  if (!flags['no-open']) openBrowser(address)
+  await whenAborted(signal)
   await served.close()
   return 0
 }

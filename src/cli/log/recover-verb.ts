@@ -1,29 +1,35 @@
 /** `zoospec log recover`: copies the whole records of a damaged log. */
 import { existsSync } from 'node:fs'
 import { OpCode, type Zxid } from '../../../spec/vocabulary/index.js'
-import { InputError } from '../../check/model/input-error.js'
-import { logHeader, writeRecord } from '../../server/storage/log/log-format.js'
 import { numbered } from '../../base/text/format-numbers.js'
+import { InputError } from '../../check/model/input-error.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { epochOf, formatHex } from '../../core/tree/zxid.js'
 import { JuteWriter } from '../../core/wire/index.js'
-import { type LongOutput, standardOutput } from '../terminal/output.js'
-import { parseArguments, UsageError } from '../usage.js'
+import { logHeader, writeRecord } from '../../server/storage/log/log-format.js'
+import * as flag from '../arguments/flag.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
+import { standardOutput } from '../terminal/output.js'
 import { disk, logParts, logsAt, requireLog } from './log-files.js'
-import { recoverFlags, recoverHelp } from './recover-help.js'
+
+export const syntax = defineSyntax({
+  usage: 'log recover FILE [--out NEW]',
+  about: `Copies all intact records of a damaged log to a new file, and lists the omitted parts. FILE doesn't change.
+A missing transaction between two others is replaced by a no-op, so that servers accept the log. Its change is lost, and so are
+later changes that depend on it. In an ensemble, empty the server's data directory instead: it then synchronizes from the leader.
+Exit codes: 0: nothing was omitted; 1: parts were omitted; 2: a file can't be read or written.`,
+  positional: { min: 1, max: 1, missing: 'zoospec log recover needs a FILE' },
+  flags: { out: flag.text('NEW', 'the new file (default FILE.recovered); it must not exist') },
+})
 
 /** Transactions in a row that may be replaced: more are not a damaged record, but another log. */
 const mostReplaced = 100_000n
 
-export async function logRecover(
-  args: readonly string[],
-  output: LongOutput = standardOutput(),
-): Promise<number> {
-  const { positional, flags } = parseArguments(args, recoverFlags, 1, recoverHelp)
+export async function main(args: readonly string[], output = standardOutput()): Promise<number> {
+  const { positional, flags } = parseArguments(syntax, args)
   const [file] = positional
-  if (file === undefined) throw new UsageError('zoospec log recover needs a FILE', recoverHelp)
   if (logsAt(file)[0] !== file) throw new InputError(`${file} is a folder; expected a log`)
-  const out = String(flags.get('out') ?? `${file}.recovered`)
+  const out = flags.out ?? `${file}.recovered`
   if (existsSync(out)) throw new InputError(`${out} exists already; name a new file with --out`)
   requireLog(file)
   const copy = new RecoveredLog(out)

@@ -1,24 +1,35 @@
 /** `zoospec log show`: prints transactions. */
 import type { Transaction } from '../../core/tree/txn.js'
-import { dataForm, idOf, isWithin, pathOf } from '../arguments/stored-values.js'
-import { type LongOutput, standardOutput } from '../terminal/output.js'
-import { type Flags, parseArguments, UsageError } from '../usage.js'
+import * as flag from '../arguments/flag.js'
+import { isWithin, pathOf, readId, readDataForm } from '../arguments/stored-values.js'
+import { defineSyntax, parseArguments, type Values } from '../arguments/syntax.js'
+import { standardOutput } from '../terminal/output.js'
 import { pathsOf, transactionJson, transactionLine } from './format-transaction.js'
 import { logParts, logsAt } from './log-files.js'
-import { logShowFlags, logShowHelp } from './show-help.js'
+
+export const syntax = defineSyntax({
+  usage: 'log show FILE... [...]',
+  about: `Prints the transactions of a log of zoospec or of Apache ZooKeeper. A FILE may be a data directory, which means all of its logs.
+Exit codes: 0: shown; 1: a part of a log is damaged; 2: a file can't be read.`,
+  positional: { min: 1, max: Infinity, missing: 'zoospec log show needs a FILE' },
+  flags: {
+    from: flag.custom('ZXID', 'begin with this transaction', readId),
+    to: flag.custom('ZXID', 'end with this transaction', readId),
+    session: flag.custom('ID', 'only transactions of this session', readId),
+    path: flag.custom('PATH', 'only changes of this znode and those below it', pathOf),
+    data: flag.custom('text|base64', 'print the data too', readDataForm),
+    json: flag.toggle('print a JSON object for each transaction'),
+  },
+})
+
+type Flags = Values<typeof syntax.flags>
 
 /** Transactions between two waits for the reader. */
 const stride = 1000
 
-export async function logShow(
-  args: readonly string[],
-  output: LongOutput = standardOutput(),
-): Promise<number> {
-  const { positional, flags } = parseArguments(args, logShowFlags, Infinity, logShowHelp)
-  if (positional.length === 0) throw new UsageError('zoospec log show needs a FILE', logShowHelp)
-  const data = dataForm(flags, logShowHelp)
-  const isWanted = filterOf(flags)
-  const format = flags.has('json') ? transactionJson : transactionLine
+export async function main(args: readonly string[], output = standardOutput()): Promise<number> {
+  const { positional, flags } = parseArguments(syntax, args)
+  const format = flags.json ? transactionJson : transactionLine
   let isDamaged = false
   let count = 0
   for (const file of positional.flatMap(logsAt)) {
@@ -27,7 +38,7 @@ export async function logShow(
         isDamaged = true
         await output.flush()
         process.stderr.write(`${file}: bytes ${part.at} to ${part.end} are damaged: ${part.problem}\n`)
-      } else if (isWanted(part.transaction)) output.line(format(part.transaction, data))
+      } else if (isWanted(part.transaction, flags)) output.line(format(part.transaction, flags.data))
       if (++count % stride === 0) await output.flush()
     }
   }
@@ -35,12 +46,14 @@ export async function logShow(
   return isDamaged ? 1 : 0
 }
 
-function filterOf(flags: Flags): (transaction: Transaction) => boolean {
-  const [from, to, session] = ['from', 'to', 'session'].map((name) => idOf(flags, name, logShowHelp))
-  const path = flags.has('path') ? pathOf(String(flags.get('path')), logShowHelp) : undefined
-  return ({ header: { zxid, clientId }, txn }) =>
+function isWanted(
+  { header: { zxid, clientId }, txn }: Transaction,
+  { from, to, session, path }: Flags,
+): boolean {
+  return (
     (from === undefined || zxid >= from) &&
     (to === undefined || zxid <= to) &&
     (session === undefined || clientId === session) &&
     (path === undefined || pathsOf(txn).some((each) => isWithin(each, path)))
+  )
 }

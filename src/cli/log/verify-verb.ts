@@ -2,17 +2,22 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { numbered } from '../../base/text/format-numbers.js'
 import { followsOnDisk, formatHex } from '../../core/tree/zxid.js'
-import { type LongOutput, standardOutput } from '../terminal/output.js'
-import { parseArguments, UsageError } from '../usage.js'
+import * as flag from '../arguments/flag.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
+import { standardOutput } from '../terminal/output.js'
 import { logParts, logsAt } from './log-files.js'
-import { logVerifyFlags, logVerifyHelp } from './verify-help.js'
 
-export async function logVerify(
-  args: readonly string[],
-  output: LongOutput = standardOutput(),
-): Promise<number> {
-  const { positional, flags } = parseArguments(args, logVerifyFlags, Infinity, logVerifyHelp)
-  if (positional.length === 0) throw new UsageError('zoospec log verify needs a FILE', logVerifyHelp)
+export const syntax = defineSyntax({
+  usage: 'log verify FILE... [--json]',
+  about: `Verifies every record of the logs, and that no transaction is missing. A FILE may be a data directory: its logs are then
+verified as one sequence.
+Exit codes: 0: all are intact; 1: a log is damaged, or transactions are missing; 2: a file can't be read.`,
+  positional: { min: 1, max: Infinity, missing: 'zoospec log verify needs a FILE' },
+  flags: { json: flag.toggle('print one JSON object for each file') },
+})
+
+export async function main(args: readonly string[], output = standardOutput()): Promise<number> {
+  const { positional, flags } = parseArguments(syntax, args)
   let isDamaged = false
   for (const name of positional) {
     let before: Zxid | undefined
@@ -20,7 +25,7 @@ export async function logVerify(
       const found = verifyLog(file, before)
       before = found.last ?? before
       if (found.problems.length > 0) isDamaged = true
-      if (flags.has('json')) output.line(json(file, found))
+      if (flags.json) output.line(json(file, found))
       else
         for (const line of found.problems.length > 0 ? found.problems : [range(found)])
           output.line(`${file}: ${line}`)
@@ -70,7 +75,11 @@ function range({ count, first, last }: VerifiedLog): string {
 function json(file: string, { count, first, last, problems }: VerifiedLog): string {
   const hex = (zxid: Zxid | undefined) => (zxid === undefined ? null : formatHex(zxid))
   return JSON.stringify({
-    ...{ file, whole: problems.length === 0, transactions: count },
-    ...{ first: hex(first), last: hex(last), problems },
+    file,
+    whole: problems.length === 0,
+    transactions: count,
+    first: hex(first),
+    last: hex(last),
+    problems,
   })
 }

@@ -1,12 +1,8 @@
 /** `zoospec merge`: makes one verdict of the parts of a run. */
-import { join, dirname } from 'node:path'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { join, dirname } from 'node:path'
 import { formatMerged } from '../../base/shards/format-merged.js'
 import { type Merged, mergeParts, differenceOf } from '../../base/shards/merge-parts.js'
-import { checkWritable, writeOrReport } from '../arguments/output-files.js'
-import { type Output, terminal } from '../terminal/output.js'
-import { parseArguments, UsageError } from '../usage.js'
-import { InputError } from '../../check/model/input-error.js'
 import {
   isNamedLikePart,
   isPartReport,
@@ -16,19 +12,33 @@ import {
 } from '../../base/shards/part-report.js'
 import { decodeText } from '../../base/text/decode-text.js'
 import { shellWord } from '../../base/text/shell-word.js'
-import { mergeFlags, mergeHelp } from './merge-help.js'
+import { InputError } from '../../check/model/input-error.js'
+import * as flag from '../arguments/flag.js'
+import { writeOrReport } from '../arguments/output-files.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
+import { type Output, terminal } from '../terminal/output.js'
+
+export const syntax = defineSyntax({
+  usage: 'merge DIR [--out FILE] [--json]',
+  about: `Merges the reports of a sharded run (--shard I/N, --report DIR) into one verdict. It reads DIR and its subfolders.
+Exit codes: 0: every part ran and found nothing; 1: a part found a failure; 2: the reports can't be merged;
+3: nothing was found, but parts are missing or unfinished.`,
+  positional: { min: 1, max: 1, missing: 'merge needs the folder with the reports' },
+  flags: {
+    out: flag.outputFile('the merged report, for simulate --after (default DIR/merged.json)'),
+    json: flag.toggle('print the merged report as JSON'),
+  },
+})
 
 const exitCodes: Readonly<Record<Merged['verdict'], number>> = { 'found nothing': 0, found: 1, incomplete: 3 }
 
-export async function merge(args: readonly string[], output: Output = terminal()): Promise<number> {
-  const { positional, flags } = parseArguments(args, mergeFlags, 1, mergeHelp)
+export async function main(args: readonly string[], output: Output = terminal()): Promise<number> {
+  const { positional, flags } = parseArguments(syntax, args)
   const [folder] = positional
-  if (folder === undefined) throw new UsageError('merge needs the folder with the reports', mergeHelp)
-  checkWritable(flags, ['out'], mergeHelp)
   const merged = mergeParts(readParts(folder))
   const text = `${JSON.stringify(merged, null, 1)}\n`
-  writeOrReport(String(flags.get('out') ?? join(folder, 'merged.json')), text, output)
-  output.write(flags.has('json') ? text : formatMerged(merged, output.look))
+  writeOrReport(flags.out ?? join(folder, 'merged.json'), text, output)
+  output.write(flags.json ? text : formatMerged(merged, output.look))
   return exitCodes[merged.verdict]
 }
 

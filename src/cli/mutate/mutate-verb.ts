@@ -1,23 +1,42 @@
 /** `zoospec mutate`: mutation testing of the invariants. */
 import type { AnyStateMachine } from 'xstate'
-import { didYouMean } from '../../check/model/input-error.js'
-import { survivors as committed, type Survivor } from '../../check/mutate/survivors.js'
-import { engine, type Engine } from '../../check/io/engine.js'
-import { mutantsOf } from '../../check/mutate/mutants.js'
-import { type MutationReport, runMutants } from '../../check/mutate/run-mutants.js'
-import { formatMutation, formatRow } from '../../check/mutate/mutation-table.js'
-import { specMachines } from '../../check/variants/spec-machines.js'
-import { untilInterrupted } from '../terminal/interrupt.js'
-import { mutateFlags, mutateHelp } from './mutate-help.js'
-import { terminal, type Output } from '../terminal/output.js'
-import { digestOfFolders } from '../../check/io/source-digest.js'
 import type { PartFinding } from '../../base/shards/part-report.js'
 import { formatShard, ownOf } from '../../base/shards/shard.js'
-import { partOf } from '../part/part-flags.js'
+import { engine, type Engine } from '../../check/io/engine.js'
+import { digestOfFolders } from '../../check/io/source-digest.js'
+import { didYouMean } from '../../check/model/input-error.js'
+import { mutantsOf } from '../../check/mutate/mutants.js'
+import { formatMutation, formatRow } from '../../check/mutate/mutation-table.js'
+import { type MutationReport, runMutants } from '../../check/mutate/run-mutants.js'
+import { survivors as committed, type Survivor } from '../../check/mutate/survivors.js'
+import { specMachines } from '../../check/variants/spec-machines.js'
+import * as flag from '../arguments/flag.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
+import { partOf, partFlags } from '../part/part-flags.js'
 import { PartRecord, sharedRun } from '../part/part-record.js'
-import { parseArguments, UsageError } from '../usage.js'
+import { untilInterrupted } from '../terminal/interrupt.js'
+import { terminal, type Output } from '../terminal/output.js'
+import { UsageError } from '../usage.js'
 
-export function mutate(args: readonly string[]): Promise<number> {
+export const syntax = defineSyntax({
+  usage: 'mutate [--machine ID] [--only TEXT] [--list] [--shard I/N] [--json]',
+  about: `Mutation testing of the invariants: applies small mutations to the spec's machines, one at a time, and reports which ones the
+checker detects. Mutations are negated or missing guards, missing or swapped actions, missing transitions, and late durable writes.
+Each mutant that survives needs a reason in src/check/mutate/survivors.ts.
+Exit codes: 0: every mutant is killed or has a reason; 1: a survivor has no reason, or a reason is out of date; 3: stopped early.`,
+  flags: {
+    machine: flag.text(
+      'ID',
+      'only mutants of this machine (default: the machines of election and broadcast)',
+    ),
+    only: flag.text('TEXT', 'only mutants whose id or rule contains TEXT'),
+    list: flag.toggle('list the mutants without checking them'),
+    ...partFlags,
+    json: flag.toggle('print JSON'),
+  },
+})
+
+export function main(args: readonly string[]): Promise<number> {
   return untilInterrupted(
     (signal) => mutateWith(engine, specMachines, committed, args, terminal(), signal),
     ['SIGINT', 'SIGTERM'],
@@ -32,23 +51,22 @@ export async function mutateWith(
   output: Output,
   signal: AbortSignal,
 ): Promise<number> {
-  const { flags } = parseArguments(args, mutateFlags, 0, mutateHelp)
+  const { flags } = parseArguments(syntax, args)
   const all = machines.flatMap(mutantsOf)
-  const chosen = chosenMachines(flags.get('machine'), machines, on.mutated)
-  const only = flags.get('only')
+  const chosen = chosenMachines(flags.machine, machines, on.mutated)
+  const { only } = flags
   const asked = all.filter(
     ({ machine, id, rules }) =>
       chosen.includes(machine) &&
-      (typeof only !== 'string' || id.includes(only) || rules.some((rule) => rule.includes(only))),
+      (only === undefined || id.includes(only) || rules.some((rule) => rule.includes(only))),
   )
   if (asked.length === 0) {
-    const among =
-      typeof only === 'string' ? `no mutant's id or rule contains "${only}"` : 'there are no mutants'
-    throw new UsageError(`${among} (machines ${chosen.join(', ')})`, mutateHelp)
+    const among = only !== undefined ? `no mutant's id or rule contains "${only}"` : 'there are no mutants'
+    throw new UsageError(`${among} (machines ${chosen.join(', ')})`)
   }
-  const part = partOf(flags, mutateHelp)
+  const part = partOf(flags)
   const mutants = ownOf(part?.shard, asked)
-  if (flags.has('list')) {
+  if (flags.list) {
     for (const { id, description, rules } of mutants)
       output.write(
         `${id}  ${output.look.paint.faint(description)}${rules.map((rule) => `  ${output.look.paint.rule(rule)}`).join('')}\n`,
@@ -58,7 +76,8 @@ export async function mutateWith(
   }
 
   const files = { 'zoospec itself': digestOfFolders(['spec', 'src/check']) }
-  const record = part && new PartRecord(part, sharedRun('mutate', flags, files), mutants.length, 'mutants')
+  const record =
+    part && new PartRecord(part, sharedRun('mutate', flags.given, files), mutants.length, 'mutants')
   const report = await runMutants(
     mutants,
     all,
@@ -74,18 +93,10 @@ export async function mutateWith(
     record.found(findingsOf(report))
     output.aside.write(`part ${formatShard(part.shard)}: wrote ${record.end()}\n`)
   }
-  if (flags.has('json')) {
+  if (flags.json) {
     const rows = report.rows.map(({ mutant, verdict, survivor }) => {
       const { id, machine, operator, description, rules } = mutant
-      return {
-        id,
-        machine,
-        operator,
-        description,
-        rules,
-        ...verdict,
-        ...(survivor === undefined ? {} : { survivor }),
-      }
+      return { id, machine, operator, description, rules, ...verdict, survivor }
     })
     output.write(
       `${JSON.stringify({ format: 'zoospec-mutants/1', ...report, rows, unexcused: report.unexcused.map(({ mutant }) => mutant.id) }, null, 2)}\n`,
@@ -109,15 +120,12 @@ function findingsOf({ unexcused, stale }: MutationReport): PartFinding[] {
 }
 
 function chosenMachines(
-  named: string | true | undefined,
+  named: string | undefined,
   machines: readonly AnyStateMachine[],
   usual: readonly string[],
 ): readonly string[] {
   const ids = machines.map(({ id }) => id)
-  if (typeof named !== 'string') return usual.filter((id) => ids.includes(id))
+  if (named === undefined) return usual.filter((id) => ids.includes(id))
   if (ids.includes(named)) return [named]
-  throw new UsageError(
-    `there is no machine ${named}; there are ${ids.join(', ')}${didYouMean(named, ids)}`,
-    mutateHelp,
-  )
+  throw new UsageError(`there is no machine ${named}; there are ${ids.join(', ')}${didYouMean(named, ids)}`)
 }

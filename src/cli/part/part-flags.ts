@@ -1,19 +1,21 @@
 /** The flags of verbs whose work several machines can share. */
 import { readShard, type Shard } from '../../base/shards/shard.js'
-import { checkWritableFolder } from '../arguments/output-files.js'
-import { type Flag, type Flags, UsageError } from '../usage.js'
+import * as flag from '../arguments/flag.js'
+import type { Values } from '../arguments/syntax.js'
+import { UsageError } from '../usage.js'
+
+const defaultFolder = 'zoospec-parts'
 
 export const partFlags = {
-  shard: {
-    value: 'I/N',
-    about:
-      'run part I of N, on one of N machines; auto: read I and N from the variables of Slurm, GitLab and others',
-  },
-  report: {
-    value: 'DIR',
-    about: 'write a report for zoospec merge to DIR (default with --shard: zoospec-parts)',
-  },
-} satisfies Record<string, Flag>
+  shard: flag.custom(
+    'I/N',
+    'run part I of N, on one of N machines; auto: read I and N from the variables of Slurm, GitLab and others',
+    shardOf,
+  ),
+  report: flag.outputFolder(
+    `write a report for zoospec merge to DIR (default with --shard: ${defaultFolder})`,
+  ),
+}
 
 /** A part, and the folder of its report. */
 export interface Part {
@@ -21,12 +23,14 @@ export interface Part {
   readonly folder: string
 }
 
-/** Undefined without the flags: the run is no part. Throws a {@link UsageError}. */
-export function partOf(flags: Flags, help: string): Part | undefined {
-  const [text, report] = [flags.get('shard'), flags.get('report')]
-  if (text === undefined && report === undefined) return undefined
-  checkWritableFolder(flags, 'report', help)
-  const shard = text === undefined ? { number: 1, of: 1 } : readShard(String(text), process.env)
-  if (typeof shard === 'string') throw new UsageError(`--shard is "${String(text)}": ${shard}`, help)
-  return { shard, folder: String(report ?? 'zoospec-parts') }
+/** Undefined without the flags: the run is no part. */
+export function partOf({ shard, report }: Values<typeof partFlags>): Part | undefined {
+  if (shard === undefined && report === undefined) return undefined
+  return { shard: shard ?? { number: 1, of: 1 }, folder: report ?? defaultFolder }
+}
+
+function shardOf(text: string): Shard {
+  const shard = readShard(text, process.env)
+  if (typeof shard === 'string') throw new UsageError(`--shard is "${text}": ${shard}`)
+  return shard
 }

@@ -9,7 +9,7 @@ import {
   type PartResults,
   type SharedRun,
 } from '../../base/shards/part-report.js'
-import type { Flags } from '../usage.js'
+import type { Given } from '../arguments/syntax.js'
 import type { Part } from './part-flags.js'
 
 /** Milliseconds between two reports of progress. */
@@ -21,7 +21,7 @@ const besides = ['shard', 'report', 'out', 'json', 'workers', 'at-once', 'all', 
 /** What all parts of a command line share. @param files the digests of its files */
 export function sharedRun(
   verb: string,
-  flags: Flags,
+  flags: Given,
   files: Readonly<Record<string, string>>,
   more: Readonly<Record<string, string>> = {},
 ): SharedRun {

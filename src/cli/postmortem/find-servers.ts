@@ -43,15 +43,13 @@ export function findServers(folders: readonly string[], search = new DataSearch(
     const beside = [...filesBelow(homes[at]!, 3), ...filesOfSameOwner(homes[at]!, homes, folders)]
     const texts = beside.filter(isConfiguration).sort().reverse().map(textOf)
     return {
-      ...{
-        snapshots: server.snapshots,
-        ...logsInUse(server, texts.join('\n')),
-        name: names[at]!,
-        sid: server.sid,
-        myidFile: server.myidFile,
-        isSwapped: server.isSwapped,
-        disk,
-      },
+      snapshots: server.snapshots,
+      ...logsInUse(server, texts.join('\n')),
+      name: names[at]!,
+      sid: server.sid,
+      myidFile: server.myidFile,
+      isSwapped: server.isSwapped,
+      disk,
       configuration: configurationOf(texts),
       logFiles: beside.filter(isServerLog),
     }

@@ -1,50 +1,70 @@
 /** `zoospec postmortem`: of files, or of running servers. */
 import { existsSync } from 'node:fs'
+import { bytes } from '../../base/text/format-numbers.js'
+import { InputError } from '../../check/model/input-error.js'
+import { formatHex } from '../../core/tree/zxid.js'
 import { saving } from '../../postmortem/advice.js'
 import type { Reading } from '../../postmortem/files/server-files.js'
 import { postmortem } from '../../postmortem/postmortem.js'
 import { undatedLogs } from '../../postmortem/server-logs/merge-events.js'
 import { nodeCompression } from '../../server/io/disk/node-compression.js'
-import { bytes } from '../../base/text/format-numbers.js'
-import { formatHex } from '../../core/tree/zxid.js'
 import { addressOf } from '../arguments/address-argument.js'
-import { checkWritableFolder } from '../arguments/output-files.js'
+import * as flag from '../arguments/flag.js'
 import { pathOf } from '../arguments/stored-values.js'
-import { wholeNumber } from '../arguments/whole-number.js'
+import { defineSyntax, parseArguments, type Values } from '../arguments/syntax.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
-import { type Flags, parseArguments, UsageError } from '../usage.js'
-import { InputError } from '../../check/model/input-error.js'
+import { UsageError } from '../usage.js'
 import { askEnsemble } from './ask-ensemble.js'
 import { DataSearch } from './data-folders.js'
 import { findServers } from './find-servers.js'
 import { formatReport, printable } from './format-report.js'
-import { postmortemFlags, postmortemHelp as help } from './postmortem-help.js'
 import { withServerLogs } from './read-server-logs.js'
 import { requireEmpty, saveLost } from './save-lost.js'
 import { Unpacker } from './unpack-archives.js'
 
-export async function postmortemVerb(args: readonly string[], output: Output = terminal()): Promise<number> {
-  const { positional, flags } = parseArguments(args, postmortemFlags, Infinity, help)
-  if (positional.length === 0)
-    throw new UsageError(
-      'zoospec postmortem needs the servers’ folders, an archive, or their addresses',
-      help,
-    )
+export const syntax = defineSyntax({
+  usage: 'postmortem FOLDER... | ARCHIVE | HOST:PORT,HOST:PORT,...',
+  about: `Reports whether the servers of an ensemble have the same data, which writes were lost, the likely cause, and how to repair it.
+It reads the data directories of the servers, or copies of them, or a folder or archive with a folder for each. It changes nothing.
+With addresses it queries running servers instead, and prints a line for each finding.
+Exit codes: 0: no fault; 1: a fault; 2: nothing could be read; 3: inconclusive, for example because a member is missing.`,
+  positional: {
+    min: 1,
+    max: Infinity,
+    missing: 'zoospec postmortem needs the servers’ folders, an archive, or their addresses',
+  },
+  flags: {
+    path: flag.text(
+      'PATH',
+      'print the history of one znode instead: who changed it, when, and which servers have it',
+    ),
+    log: flag.repeated(
+      '[ID=]FILE',
+      'a server’s own log or audit log, unless it is stored beside its data; may be repeated',
+    ),
+    recover: flag.outputFolder('write a list of the lost transactions, and a backup of the correct tree'),
+    all: flag.toggle('list all differences, changes and epochs, not only one screen of each'),
+    reads: flag.whole('N', 'with addresses: the number of znodes to read on each server', {
+      max: 10_000_000,
+      default: 1000,
+    }),
+    json: flag.toggle('print everything as JSON; zoospec explore plays that file'),
+  },
+})
+
+type Flags = Values<typeof syntax.flags>
+
+export async function main(args: readonly string[], output: Output = terminal()): Promise<number> {
+  const { positional, flags } = parseArguments(syntax, args)
   const isLive = positional.every((each) => !existsSync(each) && /^([^/\\]+:)?\d+$/.test(each.split(',')[0]!))
-  const misplaced = (isLive ? ['path', 'log', 'recover', 'all'] : ['reads']).find((name) => flags.has(name))
+  const misplaced = (isLive ? ['path', 'log', 'recover', 'all'] : ['reads']).find((name) =>
+    flags.given.has(name),
+  )
   if (misplaced !== undefined)
     throw new UsageError(
       `--${misplaced} is for ${isLive ? 'folders, not for addresses' : 'addresses, not for folders'}`,
-      help,
     )
-  return isLive ? ofRunning(positional, flags, output) : ofFiles(positional, flags, logsIn(args), output)
-}
-
-/** The parser keeps only the last value of a flag. */
-function logsIn(args: readonly string[]): string[] {
-  return args.flatMap((each, at) =>
-    /^--?log$/.test(each) ? [args[at + 1]!] : (/^--?log=(.*)$/.exec(each)?.slice(1) ?? []),
-  )
+  return isLive ? ofRunning(positional, flags, output) : ofFiles(positional, flags, output)
 }
 
 const asJson = (value: unknown): string =>
@@ -53,26 +73,17 @@ const asJson = (value: unknown): string =>
 async function ofRunning(positional: readonly string[], flags: Flags, output: Output): Promise<number> {
   const addresses = [...new Set(positional.flatMap((each) => each.split(',')))].map((name) => ({
     name,
-    ...addressOf(name, help),
+    ...addressOf(name),
   }))
-  const found = await askEnsemble(
-    addresses,
-    wholeNumber(flags, 'reads', help, { usual: 1000, most: 10_000_000 }),
-  )
+  const found = await askEnsemble(addresses, flags.reads)
   const lines = found.findings.length > 0 ? found.findings : [found.summary]
-  output.write(flags.has('json') ? asJson(found) : lines.map((line) => `${printable(line)}\n`).join(''))
+  output.write(flags.json ? asJson(found) : lines.map((line) => `${printable(line)}\n`).join(''))
   return found.findings.length > 0 ? 1 : 0
 }
 
-async function ofFiles(
-  positional: readonly string[],
-  flags: Flags,
-  logs: readonly string[],
-  output: Output,
-): Promise<number> {
-  const [path, recover] = [flags.get('path'), flags.get('recover')] as (string | undefined)[]
-  pathOf(path, help)
-  checkWritableFolder(flags, 'recover', help)
+async function ofFiles(positional: readonly string[], flags: Flags, output: Output): Promise<number> {
+  const { path, recover, log: logs } = flags
+  pathOf(path)
   if (recover !== undefined) requireEmpty(recover)
   const [unpacker, search] = [new Unpacker(), new DataSearch()]
   const shown = (text: string) => unpacker.shown(text)
@@ -98,9 +109,9 @@ async function ofFiles(
     const undo = unpacker.hasUnpacked &&
       story?.undo && { ...story.undo, text: `Unpack the archive. ${story.undo.text}` }
     const report = { ...found.report, advice, unknowns, ...(undo && { story: { ...story, undo } }) }
-    if (flags.has('json')) output.write(shown(asJson({ ...report, saved })))
+    if (flags.json) output.write(shown(asJson({ ...report, saved })))
     else {
-      output.write(shown(formatReport(report, { paint: output.look.paint, isWhole: flags.has('all') })))
+      output.write(shown(formatReport(report, { paint: output.look.paint, isWhole: flags.all })))
       if (saved.length > 0)
         output.write(`\n${output.look.paint.strong('Saved')}\n${saved.map((line) => `  ${line}\n`).join('')}`)
     }

@@ -11,31 +11,41 @@ import { detailsOf, headlineOf } from '../../check/proof/format-proof.js'
 import { obligationsOf } from '../../check/proof/obligations.js'
 import { type Proof, prove } from '../../check/proof/prove.js'
 import { scriptOf } from '../../check/proof/smt-lib.js'
-import { checkWritableFolder } from '../arguments/output-files.js'
-import { untilInterrupted } from '../terminal/interrupt.js'
+import * as flag from '../arguments/flag.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
+import { untilInterrupted, whenAborted } from '../terminal/interrupt.js'
 import { type Output, progress, terminal } from '../terminal/output.js'
 import { withProgressLines } from '../terminal/progress-lines.js'
-import { parseArguments, UsageError } from '../usage.js'
-import { proveFlags, proveHelp } from './prove-help.js'
+import { UsageError } from '../usage.js'
+
+export const syntax = defineSyntax({
+  usage: 'prove [--variant FILE] [--solver NAME] [--out DIR] [--json]',
+  about: `Proves that the abstract protocol of spec/proof loses no committed write, for any number of servers, epochs and writes.
+That the machines follow this protocol is checked within bounds, by zoospec check --proof.
+Exit codes: 0: proved; 1: refuted, or vacuous; 2: wrong input, or no solver; 3: unknown, or interrupted.`,
+  flags: {
+    variant: flag.inputFile(
+      'FILE',
+      "prove the abstract protocol with the changes in a variant's field proof",
+    ),
+    solver: flag.custom(
+      'NAME',
+      'z3-solver (the package), z3 or cvc5; by default the first that is installed',
+      readSolver,
+    ),
+    out: flag.outputFolder('first write each obligation as SMT-LIB, for any solver'),
+    json: flag.toggle('print the verdict as JSON'),
+  },
+})
 
 const exitCodes = { proved: 0, refuted: 1, vacuous: 1, unknown: 3 } as const
 
-export const proveVerb = (args: readonly string[]): Promise<number> =>
+export const main = (args: readonly string[]): Promise<number> =>
   untilInterrupted((signal) => proveWith(args, terminal(), signal), ['SIGINT', 'SIGTERM'])
 
-export async function proveWith(
-  args: readonly string[],
-  output: Output,
-  signal: AbortSignal,
-): Promise<number> {
-  const { flags } = parseArguments(args, proveFlags, 0, proveHelp)
-  const [file, wanted, out] = ['variant', 'solver', 'out'].map(
-    (name) => flags.get(name) as string | undefined,
-  )
-  const name = solverNames.find((each) => each === wanted)
-  if (wanted !== name)
-    throw new UsageError(`--solver must be one of ${solverNames.join(', ')}, found "${wanted}"`, proveHelp)
-  checkWritableFolder(flags, 'out', proveHelp)
+async function proveWith(args: readonly string[], output: Output, signal: AbortSignal): Promise<number> {
+  const { flags } = parseArguments(syntax, args)
+  const { variant: file, solver: name, out } = flags
   const protocol = file === undefined ? zab : await protocolOf(file)
   if (out !== undefined) output.aside.write(`${writeObligations(protocol, out)} obligations are in ${out}\n`)
 
@@ -47,7 +57,7 @@ export async function proveWith(
   }
   const { proof, solver } = result
   const seconds = (performance.now() - began) / 1000
-  if (flags.has('json')) {
+  if (flags.json) {
     const changes = file && listChanges(zab, protocol)
     const obligation = 'obligation' in proof ? proof.obligation.name : undefined
     output.write(
@@ -76,15 +86,11 @@ export async function proveWithProgress(
   let line = 'prove: starting the solver'
   const onProgress = (done: number, all: number) =>
     progress(output, (line = `prove: ${done} of ${all} obligations`))
-  const interrupted = new Promise<undefined>((resolve) => {
-    if (signal.aborted) resolve(undefined)
-    signal.addEventListener('abort', () => resolve(undefined), { once: true })
-  })
   try {
     const proof = await withProgressLines(
       output,
       () => line,
-      () => Promise.race([prove(protocol, solver, onProgress), interrupted]),
+      () => Promise.race([prove(protocol, solver, onProgress), whenAborted(signal)]),
       5000,
     )
     return proof && { proof, solver: solver.name }
@@ -92,6 +98,12 @@ export async function proveWithProgress(
     progress(output, '')
     await solver.close()
   }
+}
+
+function readSolver(text: string): SolverName {
+  const name = solverNames.find((each) => each === text)
+  if (name !== undefined) return name
+  throw new UsageError(`--solver must be one of ${solverNames.join(', ')}, found "${text}"`)
 }
 
 async function protocolOf(file: string): Promise<Protocol> {

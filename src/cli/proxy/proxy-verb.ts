@@ -1,19 +1,39 @@
 /** `zoospec proxy`: forwards connections to a server and reports violated rules. */
+import { indentedText } from '../../base/io/read-rules.js'
+import { amount, numbered } from '../../base/text/format-numbers.js'
 import { ConnectionReader } from '../../compare/traffic/connection-reader.js'
 import { formatMessage, type ProxiedMessage } from '../../compare/traffic/proxied-message.js'
 import { TrafficChecker } from '../../compare/traffic/traffic-checker.js'
-import { indentedText } from '../../base/io/read-rules.js'
 import { withoutSecrets } from '../../compare/traffic/without-secrets.js'
 import { startTcpProxy, type Onlooker } from '../../conform/io/tcp-proxy.js'
 import { openTrace, type TraceFile } from '../../server/io/trace-file.js'
-import { amount, numbered } from '../../base/text/format-numbers.js'
 import { addressOf } from '../arguments/address-argument.js'
-import { untilInterrupted } from '../terminal/interrupt.js'
+import * as flag from '../arguments/flag.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
+import { untilInterrupted, whenAborted } from '../terminal/interrupt.js'
 import { type Output, terminal } from '../terminal/output.js'
-import { proxyFlags, proxyHelp } from './proxy-help.js'
-import { parseArguments, UsageError } from '../usage.js'
 
-export function proxy(args: readonly string[]): Promise<number> {
+export const syntax = defineSyntax({
+  usage: 'proxy --target HOST:PORT [--listen PORT] [--print] [--trace FILE]',
+  about: `Forwards connections to a running server unchanged, and reports violated rules until Ctrl-C: replies out of order, zxids that decrease,
+notifications without a watch or too late, impossible errors. Other clients may bypass the proxy, so it checks nothing that depends on the whole tree.
+Exit code 1: a rule was violated.`,
+  flags: {
+    listen: flag.custom(
+      '[HOST:]PORT',
+      'the address to listen on (default: a free port of 127.0.0.1)',
+      addressOf,
+    ),
+    target: flag.required(
+      flag.text('HOST:PORT', 'the server to forward to'),
+      'proxy needs --target HOST:PORT',
+    ),
+    print: flag.toggle('print each message'),
+    trace: flag.text('FILE', 'write all messages to a file for zoospec trace check'),
+  },
+})
+
+export function main(args: readonly string[]): Promise<number> {
   return untilInterrupted((signal) => proxyWith(args, terminal(), signal))
 }
 
@@ -22,21 +42,16 @@ export async function proxyWith(
   output: Output,
   signal: AbortSignal,
 ): Promise<number> {
-  const { flags } = parseArguments(args, proxyFlags, 0, proxyHelp)
-  const target = flags.get('target')
-  if (typeof target !== 'string') throw new UsageError('proxy needs --target HOST:PORT', proxyHelp)
-  const listen = flags.get('listen')
-  const at = typeof listen === 'string' ? addressOf(listen, proxyHelp) : { host: '127.0.0.1', port: 0 }
-  const to = addressOf(target, proxyHelp)
-  const file = flags.get('trace')
+  const { flags } = parseArguments(syntax, args)
+  const { target, trace: file, listen: at = { host: '127.0.0.1', port: 0 } } = flags
+  const to = addressOf(target)
   const failed = (message: string) => void output.aside.write(`${message}\n`)
-  const trace = typeof file === 'string' ? openTrace(file, target, failed) : undefined
-  const watcher = new ProxyListener(output, flags.has('print'), trace)
+  const trace = file !== undefined ? openTrace(file, target, failed) : undefined
+  const watcher = new ProxyListener(output, flags.print, trace)
   try {
     const running = await startTcpProxy(at, to, watcher)
     output.write(`listening on ${at.host}:${running.port}, forwarding to ${target}\n`)
-    if (!signal.aborted)
-      await new Promise((resolve) => signal.addEventListener('abort', resolve, { once: true }))
+    await whenAborted(signal)
     await running.close()
   } finally {
     trace?.close()
@@ -92,7 +107,9 @@ class ProxyListener implements Onlooker {
     if (this.isPrinting || message.type === 'unreadable')
       output.write(`${connection} ${formatMessage(message)}\n`)
     this.trace?.tracer({
-      ...{ time: Date.now(), subsystem: 'wire', instance: String(connection) },
+      time: Date.now(),
+      subsystem: 'wire',
+      instance: String(connection),
       input: { ...message },
     })
     for (const { rule, why } of this.judge.take(connection, message)) {

@@ -1,46 +1,86 @@
 /** `zoospec replay`: repeats a counterexample's steps on the spec or on servers, and reports whether the violation is still there. */
 import { writeFileSync } from 'node:fs'
-import { withEveryStep } from '../../check/replay/opening.js'
-import { engine, type Engine } from '../../check/io/engine.js'
-import { type Counterexample, nothingBroken } from '../../check/model/counterexample.js'
 import { placeOfStep, readCounterexampleFile } from '../../check/io/counterexample-files.js'
-import { retrace } from '../../check/io/retrace.js'
+import { engine, type Engine } from '../../check/io/engine.js'
 import { formatReplayTest } from '../../check/io/replay-test-file.js'
-import { sequenceOf } from '../../diagram/sequence/sequence.js'
-import { formatSequence } from '../../diagram/sequence/sequence-text.js'
+import { spaceOf } from '../../check/io/requested-space.js'
+import { retrace } from '../../check/io/retrace.js'
+import { type Counterexample, nothingBroken } from '../../check/model/counterexample.js'
 import { InputError } from '../../check/model/input-error.js'
 import type { AnyModel } from '../../check/model/space.js'
 import { unknownAction } from '../../check/replay/known-actions.js'
+import { withEveryStep } from '../../check/replay/opening.js'
 import { judgeReplay } from '../../check/replay/replay-counterexample.js'
 import { formatReplay } from '../../check/report/format-replay.js'
-import { terminal, type Output } from '../terminal/output.js'
-import { type Arguments, parseArguments, UsageError } from '../usage.js'
+import { formatSequence } from '../../diagram/sequence/sequence-text.js'
+import { sequenceOf } from '../../diagram/sequence/sequence.js'
 import { followCounterexample } from '../../simulate/on-servers/follow-counterexample.js'
 import { followedJson, formatFollowed } from '../../simulate/on-servers/format-followed.js'
-import { spaceOf } from '../../check/io/requested-space.js'
+import * as flag from '../arguments/flag.js'
+import { defineSyntax, parseArguments, type Values } from '../arguments/syntax.js'
+import { terminal, type Output } from '../terminal/output.js'
 import { logLines } from '../terminal/server-log.js'
-import { replayFlags, replayHelp } from './replay-help.js'
+import { UsageError } from '../usage.js'
 
-type Flags = Arguments['flags']
+export const syntax = defineSyntax({
+  usage:
+    'replay FILE [--variant FILE] [--sequence] [--json] | replay FILE --on-servers [--log] [--json] | replay FILE --as-test [OUT]',
+  about: `Replays a counterexample (.json or scenario .txt, as zoospec check --out writes them) on the spec, step by step.
+Exit codes: 0: the violation is gone; 1: it remains; 2: the file is invalid;
+3: undecided, because the recorded rule has changed or is not checked.
+With --on-servers, zoospec's servers execute the steps on a simulated network, clock and disk: messages and writes wait for
+their step. Exit codes: 0: all rules hold; 1: one is violated.`,
+  positional: { min: 1, max: 2, missing: 'zoospec replay needs a FILE' },
+  flags: {
+    variant: flag.inputFile(
+      'FILE',
+      'replay on this variant; none: on the unchanged spec (default: the variant named in FILE)',
+    ),
+    'on-servers': flag.toggle(
+      'make simulated servers follow the steps, then let them run freely, and check their final state',
+    ),
+    log: flag.toggle('with --on-servers: print the logs of the servers'),
+    json: flag.toggle('print JSON'),
+    sequence: flag.toggle('also draw a sequence diagram'),
+    all: flag.toggle('show every step, also those before the first request or fault'),
+    'as-test': flag.toggle(
+      'write an ava test that fails until the violation is fixed, to OUT (default: beside FILE)',
+    ),
+  },
+  // One flag of each pair would be ignored.
+  constraints: [
+    {
+      flag: 'on-servers',
+      excludes: ['sequence', 'as-test'],
+      message: "--on-servers and {other} can't be combined",
+    },
+    {
+      flag: 'json',
+      excludes: ['sequence', 'as-test', 'log'],
+      message: "--json and {other} can't be combined",
+    },
+    { flag: 'log', needs: 'on-servers' },
+  ],
+})
 
-export function replay(args: readonly string[]): Promise<number> {
+type Flags = Values<typeof syntax.flags>
+
+export function main(args: readonly string[]): Promise<number> {
   return replayWith(engine, args, terminal())
 }
 
 export async function replayWith(on: Engine, args: readonly string[], output: Output): Promise<number> {
-  const { positional, flags } = parseArguments(args, replayFlags, 2, replayHelp)
+  const { positional, flags } = parseArguments(syntax, args)
   const [file, out] = positional
-  if (file === undefined) throw new UsageError('zoospec replay needs a FILE', replayHelp)
-  if (out !== undefined && !flags.has('as-test'))
-    throw new UsageError(`"${out}" is one argument too many; only --as-test takes a second one`, replayHelp)
-  checkTogether(flags)
-  const counterexample = varied(readCounterexampleFile(file), flags.get('variant'))
+  if (out !== undefined && !flags['as-test'])
+    throw new UsageError(`"${out}" is one argument too many; only --as-test takes a second one`)
+  const counterexample = varied(readCounterexampleFile(file), flags.variant)
   const spec = await on.replayable(counterexample.request)
   // Without a vocabulary it takes a search: then only what is refused is asked for.
   if (spec.plain.vocabulary !== undefined)
     counterexample.steps.forEach(({ action }, at) => checkAction(spec.plain, action, file, at + 1))
-  if (flags.has('on-servers')) return replayOnServers(counterexample, flags, output)
-  if (flags.has('as-test')) {
+  if (flags['on-servers']) return replayOnServers(counterexample, flags, output)
+  if (flags['as-test']) {
     const test = out ?? file.replace(/(\.json|\.txt)?$/, '.test.js')
     writeFileSync(test, formatReplayTest(counterexample, test))
     output.write(
@@ -48,7 +88,7 @@ export async function replayWith(on: Engine, args: readonly string[], output: Ou
     )
     return 0
   }
-  const judged = flags.get('variant') === 'none' ? withoutOwnRule(counterexample, spec.plain) : counterexample
+  const judged = flags.variant === 'none' ? withoutOwnRule(counterexample, spec.plain) : counterexample
   const replayed = judgeReplay(judged, spec)
   if (replayed.diverged !== null) {
     const { at, refusal } = replayed.diverged
@@ -56,14 +96,14 @@ export async function replayWith(on: Engine, args: readonly string[], output: Ou
     checkAction(spec.plain, refusal.action, file, at, allowed)
   }
   const code = replayed.violation !== null ? 1 : replayed.undecided === undefined ? 0 : 3
-  if (flags.has('json')) {
+  if (flags.json) {
     output.write(`${JSON.stringify(replayed)}\n`)
     return code
   }
   const taken = { ...counterexample, start: replayed.start, steps: replayed.steps }
-  const { opening } = flags.has('all') ? {} : (await retrace(on, taken)).counterexample
+  const { opening } = flags.all ? {} : (await retrace(on, taken)).counterexample
   output.write(formatReplay(judged, replayed, output.look, opening))
-  if (flags.has('sequence')) {
+  if (flags.sequence) {
     const shown = {
       ...withEveryStep(taken),
       ...(opening === undefined ? {} : { opening }),
@@ -86,25 +126,9 @@ function checkAction(
   if (wrong !== null) throw new InputError(`${placeOfStep(file, step)}: ${wrong}`)
 }
 
-/** Refuses flags of which one would be ignored. */
-function checkTogether(flags: Flags): void {
-  const apart = [
-    ['on-servers', 'sequence'],
-    ['on-servers', 'as-test'],
-    ['json', 'sequence'],
-    ['json', 'as-test'],
-    ['json', 'log'],
-  ] as const
-  const found = apart.find((pair) => pair.every((flag) => flags.has(flag)))
-  if (found !== undefined)
-    throw new UsageError(`--${found[0]} and --${found[1]} can't be combined`, replayHelp)
-  if (flags.has('log') && !flags.has('on-servers'))
-    throw new UsageError('--log needs --on-servers', replayHelp)
-}
-
 /** The counterexample with the variant of `--variant`. */
-function varied(counterexample: Counterexample, variant: string | true | undefined): Counterexample {
-  if (typeof variant !== 'string') return counterexample
+function varied(counterexample: Counterexample, variant: string | undefined): Counterexample {
+  if (variant === undefined) return counterexample
   const { variant: recorded, ...request } = counterexample.request
   void recorded
   return { ...counterexample, request: variant === 'none' ? request : { ...request, variant } }
@@ -113,17 +137,14 @@ function varied(counterexample: Counterexample, variant: string | true | undefin
 /** `zoospec replay --on-servers`: makes simulated servers follow a counterexample. */
 async function replayOnServers(
   counterexample: Counterexample,
-  flags: Arguments['flags'],
+  flags: Flags,
   output: Output,
 ): Promise<number> {
   const { plain } = await spaceOf(counterexample.request)
-  const followed = await followCounterexample(
-    counterexample,
-    plain,
-    flags.has('log') ? logLines(output) : undefined,
-  )
+  const logger = flags.log ? logLines(output) : undefined
+  const followed = await followCounterexample(counterexample, plain, logger)
   output.write(
-    flags.has('json')
+    flags.json
       ? followedJson(counterexample, followed)
       : formatFollowed(counterexample, followed, output.look),
   )

@@ -1,19 +1,22 @@
 /** Loads `zoospec serve` from the one file that the build makes of its modules, unless they were compiled again since. */
 import { statSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import type { Run } from '../verb.js'
+import type { VerbModule } from '../verb.js'
 
 /** All modules in one file. */
 export const bundle = fileURLToPath(new URL('./serve.mjs', import.meta.url))
 /** The compiler renews it with each change; packages have none. */
 const compiled = fileURLToPath(new URL('../../../.tsbuildinfo', import.meta.url))
 
-export async function loadServe(): Promise<Run> {
+export async function loadServe(): Promise<VerbModule> {
   // Coverage is counted for each module.
-  const isUsable = process.env['NODE_V8_COVERAGE'] === undefined && isNewer(bundle, compiled)
+  const isUsable = process.env['NODE_V8_COVERAGE'] === undefined && isCurrent(bundle)
   const module = isUsable ? './serve.mjs' : './serve-verb.js'
-  return ((await import(module)) as { readonly serve: Run }).serve
+  return (await import(module)) as VerbModule
 }
+
+/** Whether the build has written a file since the modules were last compiled. */
+export const isCurrent = (file: string): boolean => isNewer(file, compiled)
 
 /** Whether a file exists and was changed after another one, or without it. */
 export function isNewer(file: string, other: string): boolean {

@@ -1,36 +1,51 @@
 /** `zoospec serve`: runs a server from `zoo.cfg` and flags until SIGTERM or SIGINT. */
 import { resolve } from 'node:path'
-import { consoleLogger, type LogLevel } from '../../server/io/logger.js'
-import { startServer } from '../../server/io/server.js'
-import type { OwnServer } from '../../server/io/admin/own-server.js'
-import { readSid, startMember } from '../../server/io/member.js'
-import { outliveReaders } from '../../server/io/log-stream.js'
-import { boundYoungGeneration, keepYoungGeneration } from '../../server/io/young-generation.js'
-import { auditStop, startAudited } from '../../server/io/server-audit.js'
-import { openTrace } from '../../server/io/trace-file.js'
+import type { Logger } from '../../base/platform/logger.js'
+import { TlsError } from '../../base/tls/tls-settings.js'
+import { checkTls, takeClientAddress } from '../../server/config/client-addresses.js'
 import type { ServerConfig } from '../../server/config/config.js'
 import type { EnsembleConfig } from '../../server/config/ensemble-config.js'
-import { checkTls, takeClientAddress } from '../../server/config/client-addresses.js'
 import { ConfigError, type ReadConfig, setKey } from '../../server/config/read-config.js'
-import type { Logger } from '../../base/platform/logger.js'
+import type { OwnServer } from '../../server/io/admin/own-server.js'
+import { outliveReaders } from '../../server/io/log-stream.js'
+import { consoleLogger } from '../../server/io/logger.js'
+import { readSid, startMember } from '../../server/io/member.js'
+import { auditStop, startAudited } from '../../server/io/server-audit.js'
+import { startServer } from '../../server/io/server.js'
+import { openTrace } from '../../server/io/trace-file.js'
+import { boundYoungGeneration, keepYoungGeneration } from '../../server/io/young-generation.js'
 import { StorageError } from '../../server/storage/errors.js'
+import * as flag from '../arguments/flag.js'
+import { defineSyntax, parseArguments, type Arguments } from '../arguments/syntax.js'
 import { mountedFile, readText, writeMyid, writeZooCfg } from './container-files.js'
-import { TlsError } from '../../base/tls/tls-settings.js'
-import { serveFlags, serveHelp } from './serve-help.js'
 import { serverSettings } from './server-settings.js'
-import { type Arguments, parseArguments, UsageError } from '../usage.js'
 
-const levels: readonly string[] = ['debug', 'info', 'warn', 'error', 'silent']
+const levels = ['debug', 'info', 'warn', 'error', 'silent'] as const
 
-export async function serve(args: readonly string[]): Promise<number> {
-  const given = parseArguments(args, serveFlags, 1, serveHelp)
-  const level = given.flags.get('log-level') ?? 'info'
-  if (!levels.includes(String(level))) {
-    throw new UsageError(`--log-level is "${level}"; expected ${levels.join(', ')}`, serveHelp)
-  }
+export const syntax = defineSyntax({
+  usage: 'serve [zoo.cfg] [--client-port N] [--data-dir D] [--trace FILE]',
+  about:
+    'Runs a server until SIGTERM or SIGINT. With server.N lines in zoo.cfg it is a member of that ensemble.\nWithout zoo.cfg it reads the variables of the official container image, such as ZOO_SERVERS. Without those it listens on port 2181 of the loopback address. zoospec configuration lists the keys of zoo.cfg.',
+  positional: { max: 1 },
+  flags: {
+    // These two override keys of zoo.cfg, which has their ranges and defaults.
+    'client-port': flag.text('N', 'the TCP port for clients (default 2181; 0: any free port)'),
+    'data-dir': flag.text('D', 'the folder for snapshots and logs (default ./zoospec-data)'),
+    trace: flag.text(
+      'FILE',
+      'write a trace of all steps to FILE, passwords included, for zoospec trace check',
+    ),
+    'log-level': flag.choice('LEVEL', 'debug, info, warn, error or silent', levels, { default: 'info' }),
+  },
+})
+
+type ServeArguments = Arguments<typeof syntax.flags>
+
+export async function main(args: readonly string[]): Promise<number> {
+  const given = parseArguments(syntax, args)
   keepYoungGeneration()
   outliveReaders()
-  const logger = await consoleLogger(level as LogLevel)
+  const logger = await consoleLogger(given.flags['log-level'])
   const places = new Map<string, string>()
   try {
     return await run(given, logger, places)
@@ -42,16 +57,16 @@ export async function serve(args: readonly string[]): Promise<number> {
   }
 }
 
-async function run(args: Arguments, logger: Logger, places: Map<string, string>): Promise<number> {
+async function run(args: ServeArguments, logger: Logger, places: Map<string, string>): Promise<number> {
   const settings = configuration(args)
   const { config, ensemble, file, warnings } = settings
   for (const [key, place] of settings.places) places.set(key, place)
   for (const warning of warnings) logger.warn({}, warning)
   const member = ensemble && { ensemble, sid: takeOwnLine(args, settings, ensemble, logger) }
-  const traceFile = args.flags.get('trace')
+  const traceFile = args.flags.trace
   const traceFailed = (message: string) => logger.error({}, message)
   const name = member && `server.${member.sid}`
-  const trace = typeof traceFile === 'string' ? openTrace(traceFile, name, traceFailed) : undefined
+  const trace = traceFile !== undefined ? openTrace(traceFile, name, traceFailed) : undefined
   const common = { config, logger, ...(trace && { tracer: trace.tracer }) }
   const dataDir = resolve(config.dataDir)
   if (member === undefined) logger.info({ data: dataDir, pid: process.pid }, 'server starts')
@@ -116,7 +131,7 @@ async function adminOf(server: OwnServer, config: ServerConfig, logger: Logger, 
 
 /** Finds a member's number, and takes the ports for clients from its line. @returns the number */
 function takeOwnLine(
-  { positional, flags }: Arguments,
+  { positional, flags }: ServeArguments,
   { config, membersFile, places }: ReadConfig,
   ensemble: EnsembleConfig,
   logger: Logger,
@@ -126,7 +141,7 @@ function takeOwnLine(
   const sid = readSid(dataDir, ensemble, membersFile)
   const name = `server.${sid}`
   const about = { name, place: places.get(name) ?? membersFile, ...ensemble.members.get(sid)! }
-  if (flags.has('client-port'))
+  if (flags['client-port'] !== undefined)
     takeClientAddress(config, { ...about, client: undefined }, new Map([...places, ['clientPort', 'flag']]))
   else takeClientAddress(config, about, places)
   for (const warning of checkTls(config, places)) logger.warn({}, warning)
@@ -139,13 +154,12 @@ interface Settings extends ReadConfig {
 }
 
 /** The settings of the file or the environment, and the flags, which override both. */
-function configuration({ positional, flags }: Arguments): Settings {
+function configuration({ positional, flags }: ServeArguments): Settings {
   const read = settingsOf(positional[0] ?? mountedFile(process.env))
-  const port = flags.get('client-port')
-  const dataDir = flags.get('data-dir')
-  if (port !== undefined) setKey(read.config, 'clientPort', String(port), '--client-port')
+  const { 'client-port': port, 'data-dir': dataDir } = flags
+  if (port !== undefined) setKey(read.config, 'clientPort', port, '--client-port')
   if (dataDir === undefined) return read
-  setKey(read.config, 'dataDir', String(dataDir), '--data-dir')
+  setKey(read.config, 'dataDir', dataDir, '--data-dir')
   return { ...read, warnings: read.warnings.filter((warning) => !warning.includes('dataDir is not set')) }
 }
 

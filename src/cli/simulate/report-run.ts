@@ -5,7 +5,6 @@ import type { Violation } from '../../simulate/ensemble/judge/violation.js'
 import type { RunResult } from '../../simulate/ensemble/run-schedule.js'
 import { shrink } from '../../simulate/ensemble/shrink.js'
 import type { Output } from '../terminal/output.js'
-import type { Flags } from '../usage.js'
 
 /** The limit of runs for shrinking. */
 const mostShrinking = 200
@@ -14,21 +13,18 @@ const mostShrinking = 200
 export function reportRun(
   { seed, faults }: Schedule,
   result: RunResult,
-  flags: Flags,
+  isJson: boolean,
   output: Output,
   more: string,
 ): void {
   const { violation, time, commits, elections, answers, judged, unjudged, expired, recovery, events } = result
-  if (flags.has('json')) {
+  if (isJson) {
     const broken = violation === undefined ? null : { rule: violation.rule, message: violation.message }
     const line = { seed, faults: faults.length, time: Math.round(time), events, elections, commits, answers }
     const { reconfigurations, proof } = result
-    const rest = {
-      ...{ judgedReads: judged, unjudgedReads: unjudged, expired, reconfigurations },
-      recovery: Math.round(recovery),
-      proof,
-    }
-    return output.write(`${JSON.stringify({ ...line, ...rest, violation: broken })}\n`)
+    const counts = { judgedReads: judged, unjudgedReads: unjudged, expired, reconfigurations }
+    const end = { recovery: Math.round(recovery), proof, violation: broken }
+    return output.write(`${JSON.stringify({ ...line, ...counts, ...end })}\n`)
   }
   const verdict = violation === undefined ? 'no rule broken' : `${ruleOf(violation)} broken`
   const reads = unjudged === 0 ? `${judged} reads judged` : `${judged} reads judged, ${unjudged} not`

@@ -1,82 +1,118 @@
 /** `zoospec simulate`: runs ensembles of the real server on a simulated clock, network and disk. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import type { PartFinding } from '../../base/shards/part-report.js'
+import { formatShard, isOwn } from '../../base/shards/shard.js'
+import { decodeText, EncodingError } from '../../base/text/decode-text.js'
+import { digestOfFiles, digestOfFolders } from '../../check/io/source-digest.js'
+import { encodeEvent } from '../../server/trace/trace-codec.js'
 import { faultTypes, type Size } from '../../simulate/ensemble/draw-schedule.js'
 import type { Schedule } from '../../simulate/ensemble/fault.js'
 import type { Violation } from '../../simulate/ensemble/judge/violation.js'
 import { type RunOptions, runSchedule, type RunResult } from '../../simulate/ensemble/run-schedule.js'
 import { readSchedule, ScheduleError, scheduleText } from '../../simulate/ensemble/schedule-file.js'
-import {
-  search,
-  type SearchRun,
-  type SearchOptions,
-  type EarlierRuns,
-} from '../../simulate/ensemble/search.js'
+import { search, type SearchRun, type EarlierRuns } from '../../simulate/ensemble/search.js'
 import { workloads } from '../../simulate/recipes/workloads.js'
-import { type Output, terminal } from '../terminal/output.js'
+import * as flag from '../arguments/flag.js'
 import { requireFile } from '../arguments/input-file.js'
-import { checkWritable, writeOrReport } from '../arguments/output-files.js'
-import { logLines } from '../terminal/server-log.js'
-import { partOf, type Part } from '../part/part-flags.js'
-import { type Flags, parseArguments, UsageError } from '../usage.js'
-import { wholeNumber } from '../arguments/whole-number.js'
-import { encodeEvent } from '../../server/trace/trace-codec.js'
-import { decodeText, EncodingError } from '../../base/text/decode-text.js'
-import { digestOfFiles, digestOfFolders } from '../../check/io/source-digest.js'
-import type { PartFinding } from '../../base/shards/part-report.js'
-import { formatShard, isOwn } from '../../base/shards/shard.js'
-import { PartRecord, sharedRun } from '../part/part-record.js'
+import { writeOrReport } from '../arguments/output-files.js'
+import { defineSyntax, parseArguments, type Values } from '../arguments/syntax.js'
 import { readMerged } from '../part/merged-report.js'
+import { partOf, type Part, partFlags } from '../part/part-flags.js'
+import { PartRecord, sharedRun } from '../part/part-record.js'
+import { type Output, terminal } from '../terminal/output.js'
+import { logLines } from '../terminal/server-log.js'
+import { UsageError } from '../usage.js'
 import { reportRun, ruleOf, shortened } from './report-run.js'
-import { simulateFlags, simulateHelp } from './simulate-help.js'
 
-export async function simulate(args: readonly string[], output: Output = terminal()): Promise<number> {
-  const { flags } = parseArguments(args, simulateFlags, 0, simulateHelp)
-  checkWritable(flags, ['out', 'trace'], simulateHelp)
-  const file = flags.get('schedule')
-  if (file !== undefined) {
-    const other = [...flags.keys()].find(
-      (name) => !['schedule', 'log', 'trace', 'json', 'proof'].includes(name),
-    )
-    if (other !== undefined)
-      throw new UsageError(
-        `--${other} can't be combined with --schedule, which defines the whole run`,
-        simulateHelp,
-      )
-    return again(String(file), flags, output)
-  }
-  const whole = (name: string, usual: number, least: number, most: number) =>
-    wholeNumber(flags, name, simulateHelp, { usual, least, most })
+export const syntax = defineSyntax({
+  usage:
+    'simulate [--seed N] [--seeds N] [--servers N] [--observers N] [--minutes M] [--recipes NAMES] [--faults NAMES] [--schedule FILE] [--shard I/N]',
+  about:
+    'Runs ensembles of the real server with clients and faults, on a simulated clock, network and disk, and checks every step against the rules.\nStops at the first run that violates a rule, with exit code 1, and writes its shrunk schedule to a file. With --shard or --report it runs the other seeds too.',
+  flags: {
+    seed: flag.whole('N', 'the seed, or the first of them', { min: 0, max: 2 ** 31, default: 1 }),
+    seeds: flag.whole('N', 'the number of runs, each with the next seed', { max: 1_000_000, default: 1 }),
+    servers: flag.whole('N', 'voting servers, {range}', { max: 9, default: 3 }),
+    observers: flag.whole('N', 'observers, {range}', { min: 0, max: 9, default: 0 }),
+    clients: flag.whole('N', 'clients, {range}', { max: 50, default: 4 }),
+    recipes: flag.custom(
+      'NAMES',
+      'clients use these recipes, such as lock,membership; "all" selects every recipe',
+      readRecipes,
+    ),
+    'local-sessions': flag.toggle('sessions are local to a server until they create an ephemeral znode'),
+    overload: flag.toggle(
+      'rude clients, slow learners and small limits; other faults only if --faults names them',
+    ),
+    minutes: flag.whole('M', 'simulated minutes of load and faults in each run', {
+      max: 100_000,
+      default: 2,
+    }),
+    faults: flag.custom('NAMES', 'only these kinds of faults, such as powerLoss,slowDisk', (text, name) =>
+      readNames(text, name, faultTypes()),
+    ),
+    proof: flag.toggle('also check that the servers take only steps of the proved protocol (slower)'),
+    schedule: flag.inputFile('FILE', 'replay the schedule of an earlier run'),
+    out: flag.outputFile('write the schedule of a failing run to FILE (default simulation-SEED.json)'),
+    'no-shrink': flag.toggle('do not shrink the schedule of a failing run'),
+    log: flag.toggle(
+      'print the servers’ logs, the faults and the recipes’ events (with --schedule, or a single seed)',
+    ),
+    trace: flag.outputFile(
+      'write a trace of all steps for zoospec explore (with --schedule, or a single seed)',
+    ),
+    ...partFlags,
+    after: flag.text(
+      'FILE',
+      'the merged report of earlier runs: continue with new seeds, and vary the schedules that reached new steps',
+    ),
+    json: flag.toggle('print a line of JSON for each run'),
+  },
+  constraints: [
+    {
+      flag: 'schedule',
+      allowsOnly: ['log', 'trace', 'json', 'proof'],
+      message: "{other} can't be combined with --schedule, which defines the whole run",
+    },
+    {
+      flag: 'overload',
+      excludes: ['recipes'],
+      message: "--overload can't be combined with {other}, whose checks need the tree for themselves",
+    },
+    {
+      flag: ['shard', 'report'],
+      excludes: ['out', 'trace', 'log'],
+      message: '{other} is for a single run; a part writes its schedules into the folder of --report',
+    },
+  ],
+})
+
+type Flags = Values<typeof syntax.flags>
+
+export async function main(args: readonly string[], output: Output = terminal()): Promise<number> {
+  const { flags } = parseArguments(syntax, args)
+  if (flags.schedule !== undefined) return again(flags.schedule, flags, output)
+  const { after, seeds, recipes, faults: only } = flags
   const size = {
-    servers: whole('servers', 3, 1, 9),
-    observers: whole('observers', 0, 0, 9),
-    clients: whole('clients', 4, 1, 50),
-    duration: whole('minutes', 2, 1, 100_000) * 60_000,
-    ...(flags.has('local-sessions') ? { localSessions: true } : {}),
-    ...(flags.has('overload') ? { overload: true } : {}),
-    ...(flags.has('recipes') ? { recipes: recipesOf(flags) } : {}),
+    servers: flags.servers,
+    observers: flags.observers,
+    clients: flags.clients,
+    duration: flags.minutes * 60_000,
+    ...(flags['local-sessions'] ? { localSessions: true } : {}),
+    ...(flags.overload ? { overload: true } : {}),
+    ...(recipes && { recipes }),
   }
   if (size.servers + size.observers === 1)
-    throw new UsageError(
-      '--servers is 1, which is no ensemble; expected more servers, or --observers',
-      simulateHelp,
-    )
-  if (flags.has('overload') && flags.has('recipes'))
-    throw new UsageError(
-      "--overload can't be combined with --recipes, whose checks need the tree for themselves",
-      simulateHelp,
-    )
-  const after = flags.get('after')
-  const earlier = after === undefined ? undefined : readEarlier(String(after), size)
-  const seed = whole('seed', earlier?.next ?? 1, 0, 2 ** 31)
-  const seeds = whole('seeds', 1, 1, 1_000_000)
-  const part = partOf(flags, simulateHelp)
-  const only = namesOf(flags, 'faults', faultTypes())
-  if (part !== undefined) return simulatePart(part, { size, seed, seeds, only, earlier }, flags, output)
-  const single = ['log', 'trace'].find((name) => flags.has(name))
+    throw new UsageError('--servers is 1, which is no ensemble; expected more servers, or --observers')
+  const earlier = after === undefined ? undefined : readEarlier(after, size)
+  const seed = earlier === undefined || flags.given.has('seed') ? flags.seed : earlier.next
+  const part = partOf(flags)
+  if (part !== undefined) return simulatePart(part, { size, seed, earlier }, flags, output)
+  const single = ['log', 'trace'].find((name) => flags.given.has(name))
   if (single !== undefined && seeds > 1)
-    throw new UsageError(`--${single} is for one run; expected --seeds 1, or --schedule FILE`, simulateHelp)
-  const trace = traceOf(flags)
+    throw new UsageError(`--${single} is for one run; expected --seeds 1, or --schedule FILE`)
+  const { options, writeTrace } = observe(flags, output)
   const started = Date.now()
   let simulated = 0
   let reached = 0
@@ -84,24 +120,16 @@ export async function simulate(args: readonly string[], output: Output = termina
   const progress = (time: number) => {
     if (process.stderr.isTTY) output.aside.write(`\r${(time / 60_000).toFixed(1)} simulated minutes `)
   }
-  const options = {
-    progress,
-    only,
-    earlier,
-    followsProof: flags.has('proof'),
-    ...logOf(flags, output),
-    ...trace.options,
-  }
-  for await (const run of search(size, seed, seeds, options)) {
+  for await (const run of search(size, seed, seeds, { ...options, progress, only, earlier })) {
     simulated += run.result.time
     reached = run.reached
     changes += run.result.reconfigurations
-    trace.close()
+    writeTrace()
     if (process.stderr.isTTY) output.aside.write('\r')
-    reportRun(run.schedule, run.result, flags, output, seeds === 1 ? '' : `, ${run.added} new steps`)
+    reportRun(run.schedule, run.result, flags.json, output, seeds === 1 ? '' : `, ${run.added} new steps`)
     if (run.result.violation !== undefined) return fails(run, run.result.violation, flags, output)
   }
-  if (flags.has('json')) return 0
+  if (flags.json) return 0
   const seconds = (Date.now() - started) / 1000
   output.write(
     `${seeds} ${seeds === 1 ? 'run' : 'runs'}, no rule broken: ${(simulated / 3_600_000).toFixed(2)} simulated hours in ` +
@@ -111,42 +139,35 @@ export async function simulate(args: readonly string[], output: Output = termina
   return 0
 }
 
-/** Traces all steps for `--trace`. */
-function traceOf(flags: Flags): { readonly options: Pick<RunOptions, 'tracer'>; close(): void } {
-  const file = flags.get('trace')
-  if (file === undefined) return { options: {}, close: () => {} }
+/** The options for `--proof`, `--log` and `--trace`. */
+function observe({ proof, log, trace }: Flags, output: Output) {
   const lines: string[] = []
-  return {
-    options: { tracer: (event) => void lines.push(encodeEvent(event)) },
-    close: () => writeFileSync(String(file), lines.map((line) => `${line}\n`).join('')),
+  const options: Pick<RunOptions, 'followsProof' | 'logger' | 'told' | 'tracer'> = {
+    followsProof: proof,
+    ...(log && { logger: logLines(output), told: (line) => output.write(`${line}\n`) }),
+    ...(trace !== undefined && { tracer: (event) => void lines.push(`${encodeEvent(event)}\n`) }),
   }
+  const writeTrace = () => trace !== undefined && writeFileSync(trace, lines.join(''))
+  return { options, writeTrace }
 }
 
-const replayFlags = (flags: Flags): string => (flags.has('proof') ? '--proof --log' : '--log')
+const replayFlags = (flags: Flags): string => (flags.proof ? '--proof --log' : '--log')
 
-/** What `--log` prints. */
-function logOf(flags: Flags, output: Output): Pick<RunOptions, 'logger' | 'told'> {
-  if (!flags.has('log')) return {}
-  return { logger: logLines(output), told: (line) => output.write(`${line}\n`) }
-}
-
-function recipesOf(flags: Flags): readonly string[] {
+function readRecipes(text: string, name: string): readonly string[] {
   const known = Object.keys(workloads)
-  return flags.get('recipes') === 'all' ? known : namesOf(flags, 'recipes', known)!
+  return text === 'all' ? known : readNames(text, name, known)
 }
 
-/** The names in a flag such as `--faults`, in their usual order; undefined without the flag. */
-function namesOf<Name extends string>(
-  flags: Flags,
-  flag: string,
+/** The names in a flag such as `--faults`, in their usual order. */
+function readNames<Name extends string>(
+  text: string,
+  flagName: string,
   known: readonly Name[],
-): readonly Name[] | undefined {
-  const given = flags.get(flag)
-  if (given === undefined) return undefined
-  const asked = String(given).split(',')
+): readonly Name[] {
+  const asked = text.split(',')
   const wrong = asked.find((name) => !known.some((each) => each === name))
   if (wrong === undefined) return known.filter((name) => asked.includes(name))
-  throw new UsageError(`--${flag} has "${wrong}"; expected names of ${known.join(', ')}`, simulateHelp)
+  throw new UsageError(`${flagName} has "${wrong}"; expected names of ${known.join(', ')}`)
 }
 
 /** Runs a schedule from a file. */
@@ -161,18 +182,14 @@ async function again(file: string, flags: Flags, output: Output): Promise<number
       (error as NodeJS.ErrnoException).code === undefined
     )
       throw error
-    throw new UsageError(`${file}: ${(error as Error).message}`, simulateHelp)
+    throw new UsageError(`${file}: ${(error as Error).message}`)
   }
-  const trace = traceOf(flags)
-  const result = await runSchedule(schedule, {
-    followsProof: flags.has('proof'),
-    ...logOf(flags, output),
-    ...trace.options,
-  })
-  trace.close()
-  reportRun(schedule, result, flags, output, '')
+  const { options, writeTrace } = observe(flags, output)
+  const result = await runSchedule(schedule, options)
+  writeTrace()
+  reportRun(schedule, result, flags.json, output, '')
   if (result.violation === undefined) return 0
-  if (!flags.has('json')) output.write(`${ruleOf(result.violation)}: ${result.violation.message}\n`)
+  if (!flags.json) output.write(`${ruleOf(result.violation)}: ${result.violation.message}\n`)
   return 1
 }
 
@@ -183,13 +200,13 @@ async function fails(
   flags: Flags,
   output: Output,
 ): Promise<number> {
-  const file = String(flags.get('out') ?? `simulation-${schedule.seed}.json`)
+  const file = flags.out ?? `simulation-${schedule.seed}.json`
   const keep = (kept: Schedule) => writeOrReport(file, scheduleText(kept), output)
-  const isForPeople = !flags.has('json')
+  const isForPeople = !flags.json
   const isKept = keep(schedule)
   if (isForPeople) output.write(`\n${ruleOf(violation)}: ${violation.message}\n`)
   let shrunk = { schedule, result }
-  if (!flags.has('no-shrink')) {
+  if (!flags['no-shrink']) {
     output.aside.write(`${isKept ? `wrote ${file}; ` : ''}shortening the schedule\n`)
     shrunk = await shortened(schedule, result, output)
     keep(shrunk.schedule)
@@ -204,11 +221,10 @@ async function fails(
   return 1
 }
 
-/** The work of all parts. */
-interface SimulatedSeeds extends Pick<SearchOptions, 'only'> {
+/** The work of all parts, beside the flags. */
+interface SimulatedSeeds {
   readonly size: Size
   readonly seed: number
-  readonly seeds: number
   readonly earlier: ReadEarlier | undefined
 }
 
@@ -217,27 +233,26 @@ interface SimulatedSeeds extends Pick<SearchOptions, 'only'> {
  * Continues after a violation: other seeds may find another. @returns the exit code
  */
 async function simulatePart(part: Part, work: SimulatedSeeds, flags: Flags, output: Output): Promise<number> {
-  checkFlags(flags)
-  const { size, seed, seeds, only, earlier } = work
+  const { size, seed, earlier } = work
+  const { seeds, faults: only, after } = flags
   const { shard } = part
   const own = Array.from({ length: seeds }, (_, at) => at).filter((at) => isOwn(shard, at)).length
-  const after = flags.get('after')
   const files = {
     'zoospec itself': digestOfFolders(['spec', 'src']),
-    ...(typeof after === 'string' ? digestOfFiles([after]) : {}),
+    ...(after !== undefined ? digestOfFiles([after]) : {}),
   }
-  const run = sharedRun('simulate', flags, files, { seed: String(seed), seeds: String(seeds) })
+  const run = sharedRun('simulate', flags.given, files, { seed: String(seed), seeds: String(seeds) })
   const record = new PartRecord(part, run, own, 'seeds')
   // The next run continues from all earlier ones.
   const reached = new Set(earlier?.reached)
   const schedules = [...(earlier?.schedules ?? [])]
   record.covers(() => ({ reached: [...reached], schedules }))
   const rules = new Set<string>()
-  const options = { only, earlier, shard, followsProof: flags.has('proof') }
+  const options = { only, earlier, shard, followsProof: flags.proof }
   for await (const { schedule, result, added } of search(size, seed, seeds, options)) {
     for (const step of result.reached) reached.add(step)
     if (added > 0) schedules.push(schedule)
-    reportRun(schedule, result, flags, output, '')
+    reportRun(schedule, result, flags.json, output, '')
     const { violation } = result
     if (violation === undefined) {
       record.ran()
@@ -252,11 +267,11 @@ async function simulatePart(part: Part, work: SimulatedSeeds, flags: Flags, outp
       again: `npx zoospec simulate --schedule {dir}/${name} ${replayFlags(flags)}`,
     }
     record.ran([finding])
-    await keep(join(part.folder, name), schedule, result, isNew && !flags.has('no-shrink'), output)
+    await keep(join(part.folder, name), schedule, result, isNew && !flags['no-shrink'], output)
   }
   const file = record.end()
   const idle = own === 0 ? `: it has none of the ${seeds} seeds` : ''
-  if (!flags.has('json')) output.write(`part ${formatShard(shard)}${idle}: wrote ${file}\n`)
+  if (!flags.json) output.write(`part ${formatShard(shard)}${idle}: wrote ${file}\n`)
   return rules.size === 0 ? 0 : 1
 }
 
@@ -270,15 +285,6 @@ async function keep(
 ): Promise<void> {
   if (!writeOrReport(file, scheduleText(schedule), output) || !shortens) return
   writeOrReport(file, scheduleText((await shortened(schedule, result, output)).schedule), output)
-}
-
-function checkFlags(flags: Flags): void {
-  const other = ['out', 'trace', 'log'].find((name) => flags.has(name))
-  if (other === undefined) return
-  throw new UsageError(
-    `--${other} is for a single run; a part writes its schedules into the folder of --report`,
-    simulateHelp,
-  )
 }
 
 interface ReadEarlier extends EarlierRuns {

@@ -1,18 +1,34 @@
 /** `zoospec snapshot diff`: compares two snapshots znode by znode, or by subtrees. */
 import type { Acl } from '../../../spec/vocabulary/index.js'
 import { amount } from '../../base/text/format-numbers.js'
-import { isWithin, pathOf } from '../arguments/stored-values.js'
-import { wholeNumber } from '../arguments/whole-number.js'
-import { type LongOutput, standardOutput } from '../terminal/output.js'
-import { parseArguments, UsageError } from '../usage.js'
-import { nodeCompression } from '../../server/io/disk/node-compression.js'
 import { crc32Of } from '../../core/tree/digest/crc32.js'
 import { znodeDigest } from '../../core/tree/digest/znode-digest.js'
 import type { StoredZnode } from '../../core/tree/znode.js'
-import { snapshotDiffFlags, snapshotDiffHelp } from './diff-help.js'
+import { nodeCompression } from '../../server/io/disk/node-compression.js'
+import * as flag from '../arguments/flag.js'
+import { isWithin, pathOf } from '../arguments/stored-values.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
+import { type LongOutput, standardOutput } from '../terminal/output.js'
 import { shownPath } from './format-znode.js'
 import { scanSnapshot, snapshotsAt } from './snapshot-file.js'
 import { SubtreeSizes } from './subtree-sizes.js'
+
+export const syntax = defineSyntax({
+  usage: 'snapshot diff A B [PATH] [...]',
+  about: `Prints each znode that was added (+), removed (-) or changed (~) from snapshot A to snapshot B, at and below PATH.
+A data directory stands for its newest snapshot.
+Exit codes: 0: the same tree; 1: there are differences; 2: a file can't be read, or is damaged.`,
+  positional: { min: 2, max: 3, missing: 'zoospec snapshot diff needs two snapshots' },
+  flags: {
+    bytes: flag.whole('N', 'compare subtrees, and print those whose data grew or shrank by N bytes or more'),
+    znodes: flag.whole(
+      'N',
+      'print subtrees that grew or shrank by N znodes or more; with --bytes, either suffices',
+    ),
+    depth: flag.whole('N', 'compare subtrees down to this depth', { min: 0, default: 3 }),
+    json: flag.toggle('print a JSON object for each line'),
+  },
+})
 
 interface Comparison {
   readonly before: string
@@ -22,28 +38,16 @@ interface Comparison {
   readonly isJson: boolean
 }
 
-export async function snapshotDiff(
-  args: readonly string[],
-  output: LongOutput = standardOutput(),
-): Promise<number> {
-  const { positional, flags } = parseArguments(args, snapshotDiffFlags, 3, snapshotDiffHelp)
+export async function main(args: readonly string[], output = standardOutput()): Promise<number> {
+  const { positional, flags } = parseArguments(syntax, args)
   const [a, b, below] = positional
-  if (a === undefined || b === undefined)
-    throw new UsageError('zoospec snapshot diff needs two snapshots', snapshotDiffHelp)
   // With a depth alone, any difference counts.
-  const usual = flags.has('bytes') || flags.has('znodes') ? Number.MAX_SAFE_INTEGER : 1
-  const least = (name: string) => wholeNumber(flags, name, snapshotDiffHelp, { usual })
-  const [bytes, znodes] = [least('bytes'), least('znodes')]
-  const depth = wholeNumber(flags, 'depth', snapshotDiffHelp, { usual: 3, least: 0 })
+  const hasThreshold = flags.bytes !== undefined || flags.znodes !== undefined
+  const least = hasThreshold ? Infinity : 1
+  const { bytes = least, znodes = least, depth } = flags
   const [before, after] = [snapshotsAt(a).at(-1)!, snapshotsAt(b).at(-1)!]
-  const comparison = {
-    before,
-    after,
-    top: pathOf(below, snapshotDiffHelp),
-    output,
-    isJson: flags.has('json'),
-  }
-  const isBySubtree = flags.has('bytes') || flags.has('znodes') || flags.has('depth')
+  const comparison = { before, after, top: pathOf(below), output, isJson: flags.json }
+  const isBySubtree = hasThreshold || flags.given.has('depth')
   const found = isBySubtree
     ? await compareSubtrees(comparison, depth, bytes, znodes)
     : await compareZnodes(comparison)
@@ -197,7 +201,11 @@ class ZnodeIndex {
   private at(row: number): ZnodeMark {
     const [digest, data, acl, bytes, version] = this.numbers.subarray(5 * row) as unknown as number[]
     return {
-      ...{ digest: digest!, data: data!, acl: acl!, bytes: bytes!, version: version! },
+      digest: digest!,
+      data: data!,
+      acl: acl!,
+      bytes: bytes!,
+      version: version!,
       czxid: this.czxids[row]!,
     }
   }

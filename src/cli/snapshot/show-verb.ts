@@ -1,32 +1,40 @@
 /** `zoospec snapshot show`: sizes of a snapshot, or all of its znodes. */
 import { amount, numbered } from '../../base/text/format-numbers.js'
-import { formatHex } from '../../core/tree/zxid.js'
 import type { StoredZnode } from '../../core/tree/znode.js'
-import { dataForm, isWithin, pathOf } from '../arguments/stored-values.js'
-import { wholeNumber } from '../arguments/whole-number.js'
-import { type LongOutput, standardOutput } from '../terminal/output.js'
-import { parseArguments, UsageError } from '../usage.js'
+import { formatHex } from '../../core/tree/zxid.js'
+import * as flag from '../arguments/flag.js'
+import { isWithin, pathOf, readDataForm } from '../arguments/stored-values.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
+import { standardOutput } from '../terminal/output.js'
 import { shownPath, znodeJson, znodeLine } from './format-znode.js'
-import { showFlags, showHelp } from './show-help.js'
 import { type ScannedSnapshot, scanSnapshot, snapshotsAt } from './snapshot-file.js'
 import { SubtreeSizes } from './subtree-sizes.js'
+
+export const syntax = defineSyntax({
+  usage: 'snapshot show FILE [PATH] [...]',
+  about: `Shows a snapshot of zoospec or of Apache ZooKeeper, compressed or not: its zxid, its subtrees by size and its largest znodes.
+FILE may be a data directory; its newest snapshot is shown. With PATH, only that znode and those below it are shown.
+Exit codes: 0: shown; 2: the file can't be read, or is damaged.`,
+  positional: { min: 1, max: 2, missing: 'zoospec snapshot show needs a FILE' },
+  flags: {
+    list: flag.toggle('print every znode, one per line'),
+    data: flag.custom('text|base64', 'print the data of each znode too; implies --list', readDataForm),
+    depth: flag.whole('N', 'count subtrees down to this depth', { min: 0, default: 1 }),
+    largest: flag.whole('N', 'list the N largest znodes', { min: 0, default: 10 }),
+    sessions: flag.toggle('print the sessions'),
+    json: flag.toggle('print JSON: one object, or with --list one for each znode'),
+  },
+})
 
 /** Subtrees that are listed for people. */
 const rows = 30
 
-export async function snapshotShow(
-  args: readonly string[],
-  output: LongOutput = standardOutput(),
-): Promise<number> {
-  const { positional, flags } = parseArguments(args, showFlags, 2, showHelp)
+export async function main(args: readonly string[], output = standardOutput()): Promise<number> {
+  const { positional, flags } = parseArguments(syntax, args)
   const [named, below] = positional
-  if (named === undefined) throw new UsageError('zoospec snapshot show needs a FILE', showHelp)
-  const top = pathOf(below, showHelp)
-  const data = dataForm(flags, showHelp)
-  const depth = wholeNumber(flags, 'depth', showHelp, { usual: 1, least: 0 })
-  const largest = wholeNumber(flags, 'largest', showHelp, { usual: 10, least: 0 })
-  const isList = flags.has('list') || data !== undefined
-  const isJson = flags.has('json')
+  const top = pathOf(below)
+  const { data, depth, largest, json: isJson } = flags
+  const isList = flags.list || data !== undefined
   const file = snapshotsAt(named).at(-1)!
   const sizes = new SubtreeSizes(top, depth, largest)
   const format = isJson ? znodeJson : znodeLine
@@ -40,7 +48,7 @@ export async function snapshotShow(
     const summary = isJson ? summaryJson : summaryLines
     for (const line of summary(file, scanned, sizes, top)) output.line(line)
   }
-  if (flags.has('sessions') && !isJson)
+  if (flags.sessions && !isJson)
     for (const [id, timeout] of scanned.sessions)
       output.line(`session ${formatHex(id)}  timeout ${amount(timeout)} ms`)
   await output.flush()

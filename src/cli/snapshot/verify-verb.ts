@@ -1,19 +1,24 @@
 /** `zoospec snapshot verify`: checks whole snapshots. */
-import { InputError } from '../../check/model/input-error.js'
 import { numbered } from '../../base/text/format-numbers.js'
+import { InputError } from '../../check/model/input-error.js'
 import { formatHex } from '../../core/tree/zxid.js'
-import { type LongOutput, standardOutput } from '../terminal/output.js'
-import { parseArguments, UsageError } from '../usage.js'
+import * as flag from '../arguments/flag.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
+import { standardOutput } from '../terminal/output.js'
 import { snapshotsAt } from './snapshot-file.js'
-import { verifyFlags, verifyHelp } from './verify-help.js'
 import { type VerifiedSnapshot, verifySnapshot } from './verify-snapshot.js'
 
-export async function snapshotVerify(
-  args: readonly string[],
-  output: LongOutput = standardOutput(),
-): Promise<number> {
-  const { positional, flags } = parseArguments(args, verifyFlags, Infinity, verifyHelp)
-  if (positional.length === 0) throw new UsageError('zoospec snapshot verify needs a FILE', verifyHelp)
+export const syntax = defineSyntax({
+  usage: 'snapshot verify FILE... [--json]',
+  about: `Verifies the checksums of snapshots, the digest of the tree, and that each znode has a parent.
+A FILE may be a data directory, which means all of its snapshots.
+Exit codes: 0: all are intact; 1: a snapshot is damaged; 2: there is no such file.`,
+  positional: { min: 1, max: Infinity, missing: 'zoospec snapshot verify needs a FILE' },
+  flags: { json: flag.toggle('print one JSON object for each file') },
+})
+
+export async function main(args: readonly string[], output = standardOutput()): Promise<number> {
+  const { positional, flags } = parseArguments(syntax, args)
   let isDamaged = false
   for (const file of positional.flatMap(snapshotsAt)) {
     const found = await verifySnapshot(file).catch((error: unknown) => {
@@ -22,7 +27,7 @@ export async function snapshotVerify(
     })
     const problems = typeof found === 'string' ? [found] : found.problems
     if (problems.length > 0) isDamaged = true
-    if (flags.has('json')) output.line(JSON.stringify({ file, whole: problems.length === 0, problems }))
+    if (flags.json) output.line(JSON.stringify({ file, whole: problems.length === 0, problems }))
     else if (typeof found !== 'string' && problems.length === 0) output.line(`${file}: ${describe(found)}`)
     else for (const problem of problems) output.line(`${file}: ${problem}`)
     await output.flush()

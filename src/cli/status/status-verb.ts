@@ -1,40 +1,60 @@
 /** `zoospec status`: asks a server whether it serves clients, for probes. */
 import { existsSync, readFileSync } from 'node:fs'
 import type { ConnectionOptions } from 'node:tls'
-import type { Finding } from '../../server/io/probe/finding.js'
-import { probePort } from '../../server/io/probe/probe-port.js'
 import { ConfigError } from '../../server/config/config-error.js'
 import { type Environment, isConfigured } from '../../server/config/environment/environment.js'
+import type { Finding } from '../../server/io/probe/finding.js'
+import { probePort } from '../../server/io/probe/probe-port.js'
 import { addressOf } from '../arguments/address-argument.js'
-import { wholeNumber } from '../arguments/whole-number.js'
+import * as flag from '../arguments/flag.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 import { mountedFile } from '../serve/container-files.js'
-import { type Flags, parseArguments, UsageError } from '../usage.js'
+import { UsageError } from '../usage.js'
 import type { ConfiguredServer } from './configured-server.js'
-import { statusFlags, statusHelp } from './status-help.js'
+
+export const syntax = defineSyntax({
+  usage: 'status [SERVER] [--alive] [--details] [--cert FILE --key FILE] [--timeout SECONDS]',
+  about: `Prints the mode of a server: standalone, leader, follower, observer or read-only. SERVER is one of these:
+  PORT, HOST:PORT          its port for clients, with or without TLS
+  zoo.cfg                  the file that it was started with
+  http://127.0.0.1:8080    its admin server
+Without SERVER it queries the local server of zoospec serve: the port from the container's variables, or else 2181.
+Exit codes: 0: it serves clients; 1: it is alive, but has no quorum or doesn't report its mode; 2: it does not answer, or the arguments are wrong.`,
+  positional: { max: 1 },
+  flags: {
+    alive: flag.toggle('succeed for a server without a quorum too'),
+    details: flag.toggle('print the full reply: the last zxid, the number of znodes and more'),
+    cert: flag.text('FILE', 'the client certificate, in PEM, for ports that require one'),
+    key: flag.text('FILE', "the certificate's private key, if --cert doesn't contain it"),
+    timeout: flag.whole('SECONDS', 'the time to wait for the reply', { max: 3600, default: 10 }),
+  },
+  constraints: [{ flag: 'key', needs: 'cert' }],
+})
 
 interface Output {
   write(text: string): unknown
 }
 
-export async function status(
+export async function main(
   args: readonly string[],
   output: Output = process.stdout,
   errors: Output = process.stderr,
   environment: Environment = process.env,
 ): Promise<number> {
-  const { positional, flags } = parseArguments(args, statusFlags, 1, statusHelp)
-  const timeout = 1000 * wholeNumber(flags, 'timeout', statusHelp, { usual: 10, most: 3600 })
-  const finding = await find(positional[0], environment, certificateOf(flags), timeout).catch(unreadable)
+  const { positional, flags } = parseArguments(syntax, args)
+  const { cert, key, timeout } = flags
+  const tls = cert === undefined ? undefined : { cert: readFileSync(cert), key: readFileSync(key ?? cert) }
+  const finding = await find(positional[0], environment, tls, 1000 * timeout).catch(unreadable)
   if (finding.kind === 'silent') {
     errors.write(`${finding.reason}\n`)
     return 2
   }
   const text =
-    finding.kind === 'alive' ? finding.reason : flags.has('details') ? finding.answer.trimEnd() : finding.mode
+    finding.kind === 'alive' ? finding.reason : flags.details ? finding.answer.trimEnd() : finding.mode
   output.write(`${text}\n`)
   // A read-only server has no quorum either.
   const serves = finding.kind === 'mode' && finding.mode !== 'read-only'
-  return serves || flags.has('alive') ? 0 : 1
+  return serves || flags.alive ? 0 : 1
 }
 
 /** A wrong `zoo.cfg` is reported like a server that does not answer. */
@@ -82,22 +102,14 @@ async function findConfigured(
 
 function portOf(named: string): { readonly host: string; readonly port: number } {
   if (/^\d+$/.test(named) && !(Number(named) >= 1 && Number(named) <= 65_535))
-    throw new UsageError(`"${named}" is no port; expected a number from 1 to 65535`, statusHelp)
+    throw new UsageError(`"${named}" is no port; expected a number from 1 to 65535`)
   if (!/^([^,/]+:)?\d+$/.test(named))
-    throw new UsageError(`there is no file ${named}; expected a zoo.cfg, PORT or HOST:PORT`, statusHelp)
-  return addressOf(named, statusHelp)
+    throw new UsageError(`there is no file ${named}; expected a zoo.cfg, PORT or HOST:PORT`)
+  return addressOf(named)
 }
 
 function commandsAt(url: string): string {
-  if (!URL.canParse(url))
-    throw new UsageError(`"${url}" is no address; expected http://127.0.0.1:8080`, statusHelp)
+  if (!URL.canParse(url)) throw new UsageError(`"${url}" is no address; expected http://127.0.0.1:8080`)
   const { origin, pathname } = new URL(url)
   return `${origin}${pathname === '/' ? '/commands' : pathname.replace(/\/$/, '')}`
-}
-
-function certificateOf(flags: Flags): ConnectionOptions | undefined {
-  const [cert, key] = [flags.get('cert'), flags.get('key')]
-  if (cert === undefined && key !== undefined) throw new UsageError('--key needs --cert', statusHelp)
-  if (cert === undefined) return undefined
-  return { cert: readFileSync(String(cert)), key: readFileSync(String(key ?? cert)) }
 }

@@ -1,4 +1,6 @@
 /** Ctrl-C: the first one asks a verb to stop and report its progress, the second ends the process. */
+import { once } from 'node:events'
+
 type Signal = 'SIGINT' | 'SIGTERM'
 
 /** @param signals those that interrupt; batch systems end a job with SIGTERM */
@@ -15,4 +17,8 @@ export async function untilInterrupted(
   } finally {
     for (const signal of signals) process.off(signal, interrupt)
   }
+}
+
+export async function whenAborted(signal: AbortSignal): Promise<undefined> {
+  if (!signal.aborted) await once(signal, 'abort')
 }

@@ -34,10 +34,7 @@ export interface LongOutput {
   flush(): Promise<void>
 }
 
-/**
- * Writes output of any length at the speed of its reader, so that it doesn't pile up in memory.
- * The standard output.
- */
+/** Writes output of any length at the speed of its reader, so that it doesn't pile up in memory. */
 export function standardOutput(): LongOutput {
   let lines: string[] = []
   return {

@@ -3,16 +3,23 @@ import { createReadStream } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
 import { service } from '../../../spec/service/standard-service.js'
-import { traceCheckWith } from '../../compare/traces/check-trace.js'
-import { requireFile } from '../arguments/input-file.js'
-import { traceCheckFlags, traceCheckHelp } from './trace-check-help.js'
-import { parseArguments, UsageError } from '../usage.js'
 import { decodePieces } from '../../base/text/decode-text.js'
+import { traceCheckWith } from '../../compare/traces/check-trace.js'
+import * as flag from '../arguments/flag.js'
+import { requireFile } from '../arguments/input-file.js'
+import { defineSyntax, parseArguments } from '../arguments/syntax.js'
 
-export async function traceCheck(args: readonly string[]): Promise<number> {
-  const { positional, flags } = parseArguments(args, traceCheckFlags, 1, traceCheckHelp)
+export const syntax = defineSyntax({
+  usage: 'trace check FILE [--json]',
+  about: `Replays a trace of zoospec serve --trace FILE or zoospec proxy --trace FILE on the specification. "-" reads the standard input.
+Exit code 0: the rules allow every event; 1: an event is rejected, with an explanation; 2: the file can't be read.`,
+  positional: { min: 1, max: 1, missing: 'zoospec trace check needs a FILE' },
+  flags: { json: flag.toggle('print the result as JSON') },
+})
+
+export async function main(args: readonly string[]): Promise<number> {
+  const { positional, flags } = parseArguments(syntax, args)
   const [file] = positional
-  if (file === undefined) throw new UsageError('zoospec trace check needs a FILE', traceCheckHelp)
   if (file !== '-') requireFile(file, 'a trace, as zoospec serve --trace FILE writes it')
   const bytes: AsyncIterable<Uint8Array> = file === '-' ? process.stdin : createReadStream(file)
   const input = Readable.from(decodePieces(bytes, file))
@@ -20,15 +27,6 @@ export async function traceCheck(args: readonly string[]): Promise<number> {
   const progress = (events: number) => {
     if (process.stderr.isTTY) process.stderr.write(`\r${events} events`)
   }
-  try {
-    return await traceCheckWith(service, createInterface({ input, crlfDelay: Infinity }), {
-      json: flags.has('json'),
-      write,
-      progress,
-    })
-  } catch (error) {
-    if (!(error instanceof Error) || !('syscall' in error)) throw error
-    process.stderr.write(`${error.message}\n`)
-    return 2
-  }
+  const lines = createInterface({ input, crlfDelay: Infinity })
+  return traceCheckWith(service, lines, { json: flags.json, write, progress })
 }

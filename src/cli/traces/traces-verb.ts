@@ -5,42 +5,59 @@ import { join } from 'node:path'
 import { finished } from 'node:stream/promises'
 import { isModelFile } from '../../check/io/counterexample-files.js'
 import { spaceOf } from '../../check/io/requested-space.js'
-import { systems } from '../../check/systems/systems-table.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { InputError } from '../../check/model/input-error.js'
 import type { Space } from '../../check/model/space.js'
+import { systems } from '../../check/systems/systems-table.js'
+import { coveringWalks } from '../../check/traces/covering-walks.js'
 import { itfOf } from '../../check/traces/itf-trace.js'
 import { traceOf, type TracedState } from '../../check/traces/spec-trace.js'
 import { findStepKinds } from '../../check/traces/step-kinds.js'
-import { coveringWalks } from '../../check/traces/covering-walks.js'
+import * as flag from '../arguments/flag.js'
+import { checkWritable, checkWritableFolder } from '../arguments/output-files.js'
+import { defineSyntax, parseArguments, type Values } from '../arguments/syntax.js'
+import { boundFlags } from '../check/check-syntax.js'
 import { givenVariant, modelRequests } from '../check/model-requests.js'
 import { type Output, terminal } from '../terminal/output.js'
-import { checkWritable, checkWritableFolder } from '../arguments/output-files.js'
-import { tracesFlags, tracesHelp } from './traces-help.js'
-import { type Flags, parseArguments, UsageError } from '../usage.js'
-import { wholeNumber } from '../arguments/whole-number.js'
+import { UsageError } from '../usage.js'
 
-export async function traces(args: readonly string[], output: Output = terminal()): Promise<number> {
-  const { flags } = parseArguments(args, tracesFlags(systems), 0, tracesHelp)
-  const whole = (name: string, usual: number, least = 1) =>
-    wholeNumber(flags, name, tracesHelp, { usual, least })
-  const format = flags.get('format') ?? 'ndjson'
-  if (format !== 'ndjson' && format !== 'itf')
-    throw new UsageError(`--format is "${String(format)}"; expected itf or ndjson`, tracesHelp)
-  const out = flags.get('out')
-  if (format === 'itf' && typeof out !== 'string')
-    throw new UsageError('--format itf writes one file for each walk, and needs --out FOLDER', tracesHelp)
-  if (format === 'itf') checkWritableFolder(flags, 'out', tracesHelp)
-  else checkWritable(flags, ['out'], tracesHelp)
+export const syntax = defineSyntax({
+  usage: 'traces --model NAME [--count N] [--seed N] [--format itf|ndjson] [--out PATH] [--BOUND N ...]',
+  about: `Writes walks of the spec, to test an implementation in any language: for each step, the event and the state after it.
+The first walks cover every kind of step found near the initial state; the others are random. Models: ${systems.map(({ name }) => name).join(', ')}.`,
+  flags: {
+    ...boundFlags(systems),
+    model: flag.required(flag.inputFile('NAME', 'the model to walk'), '--model NAME is missing'),
+    variant: flag.inputFile('FILE', 'walk this variant of the protocol'),
+    count: flag.whole('N', 'number of walks', { default: 100 }),
+    steps: flag.whole('N', 'maximum steps of a walk', { default: 30 }),
+    seed: flag.whole('N', 'seed of the random steps', { min: 0, default: 1 }),
+    states: flag.whole('N', 'explore N states to find every kind of step', { default: 50_000 }),
+    format: flag.choice(
+      'NAME',
+      'ndjson: a line for each step; itf: a file for each walk',
+      ['itf', 'ndjson'],
+      { default: 'ndjson' },
+    ),
+    out: flag.text('PATH', 'a file for ndjson (default: print it), a folder for itf'),
+  },
+})
+
+type Flags = Values<typeof syntax.flags>
+
+export async function main(args: readonly string[], output: Output = terminal()): Promise<number> {
+  const { flags } = parseArguments(syntax, args)
+  const { format, out, seed } = flags
+  if (format === 'itf' && out === undefined)
+    throw new UsageError('--format itf writes one file for each walk, and needs --out FOLDER')
+  const checkOut = format === 'itf' ? checkWritableFolder : checkWritable
+  if (out !== undefined) checkOut(out, '--out')
   const request = await requestOf(flags)
-  const options = { seed: whole('seed', 1, 0), count: whole('count', 100), steps: whole('steps', 30) }
   const space = await spaceOf(request)
-  const { names, ways, isWhole } = findStepKinds(space, whole('states', 50_000))
-  const walks = coveringWalks(space, ways, options)
+  const { names, ways, isWhole } = findStepKinds(space, flags.states)
+  const walks = coveringWalks(space, ways, { seed, count: flags.count, steps: flags.steps })
   const keep =
-    format === 'itf'
-      ? itfWriter(String(out), request, options.seed)
-      : lineWriter(out, output, request, space, options.seed)
+    format === 'itf' ? itfWriter(String(out), request, seed) : lineWriter(out, output, request, space, seed)
   let number = 0
   let steps = 0
   for (const walk of walks) {
@@ -60,8 +77,7 @@ export async function traces(args: readonly string[], output: Output = terminal(
 
 /** The model to walk, without symmetry: a server keeps its name from step to step. */
 async function requestOf(flags: Flags): Promise<ModelRequest> {
-  if (!flags.has('model')) throw new UsageError('--model NAME is missing', tracesHelp)
-  const [request] = modelRequests(flags, systems, await givenVariant(flags), tracesHelp)
+  const [request] = modelRequests(flags, systems, await givenVariant(flags))
   if (request === undefined || isModelFile(request.model)) return request!
   const hasSymmetry = Object.hasOwn(request.bounds, 'symmetry')
   return hasSymmetry ? { ...request, bounds: { ...request.bounds, symmetry: false } } : request
@@ -87,13 +103,13 @@ function itfWriter(folder: string, request: ModelRequest, seed: number): TraceWr
 
 /** Writes a header line, then a line for each step. */
 function lineWriter(
-  out: string | true | undefined,
+  out: string | undefined,
   output: Output,
   request: ModelRequest,
   { plain }: Space,
   seed: number,
 ): TraceWriter {
-  const file = typeof out === 'string' ? createWriteStream(out) : undefined
+  const file = out !== undefined ? createWriteStream(out) : undefined
   const fail = (error: Error): never => {
     throw new InputError(`--out: ${String(out)} can't be written: ${error.message}; expected a writable file`)
   }

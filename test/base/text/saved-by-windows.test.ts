@@ -57,9 +57,7 @@ for (const [how, save] of Object.entries(savings))
   })
 
 test('waivers', (t) =>
-  same(t, 'waivers.txt', '# ours\nTREE-34: because\n\nSESSION-12: so\n', (file) => [
-    ...waiversOf(new Map([['waive', file]]), ''),
-  ]))
+  same(t, 'waivers.txt', '# ours\nTREE-34: because\n\nSESSION-12: so\n', (file) => [...waiversOf(file)]))
 
 test('scenarios', (t) => {
   const text = readFileSync(join(root, 'spec/acl/scenarios/digest.txt'), 'utf8')

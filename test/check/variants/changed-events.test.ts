@@ -11,7 +11,7 @@ import { modelRequests } from '../../../src/cli/check/model-requests.js'
 const changing = (machines: Variant['machines']): Variant =>
   defineVariant({ id: 'own', title: 'own', forbidden: [], bounds: {}, machines })
 const modelsOf = (variant: Variant) =>
-  modelRequests(new Map([['variant', 'own.ts']]), systems, variant, '').map(({ model }) => model)
+  modelRequests({ variant: 'own.ts', given: new Map() }, systems, variant).map(({ model }) => model)
 
 test('a change of the step for RECONFIG is checked only where members change', (t) => {
   const variant = changing(twoPending.machines)

@@ -2,7 +2,8 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { earlierSchedules } from '../../../src/cli/conform-peer/conform-peer-verb.js'
+import { parseArguments } from '../../../src/cli/arguments/syntax.js'
+import { earlierSchedules, syntax } from '../../../src/cli/conform-peer/conform-peer-verb.js'
 import { ScheduleGenerator } from '../../../src/conform/peer/schedules/generate-schedule.js'
 import { stepOf } from '../../../src/conform/peer/schedules/run-schedules.js'
 import { replaySchedule } from '../../../src/conform/peer/schedules/schedule.js'
@@ -22,7 +23,8 @@ test('the next run has seeds that no earlier one used', (t) => {
   const file = join(temporaryFolder(t), 'merged.json')
   const run = { verb: 'conform peer', flags: { seed: '5', walks: '21' }, files: {} }
   writeFileSync(file, JSON.stringify({ format: 'zoospec-merged/1', run, reached: ['a'] }))
-  const after = new Map([['after', file]])
-  t.deepEqual(earlierSchedules(new Map([...after, ['walks', '10']])), { reached: ['a'], next: 8 })
-  t.throws(() => earlierSchedules(after), { message: /--after needs --walks/ })
+  t.deepEqual(earlierSchedules(file), { reached: ['a'], next: 8 })
+  t.throws(() => parseArguments(syntax, ['--launch', 'false', '--after', file]), {
+    message: /--after needs --walks/,
+  })
 })

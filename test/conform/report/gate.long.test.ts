@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import test from 'ava'
 import { conformPeerWith } from '../../../src/cli/conform-peer/conform-peer-verb.js'
-import { merge } from '../../../src/cli/merge/merge-verb.js'
+import { main as merge } from '../../../src/cli/merge/merge-verb.js'
 import { mutants } from '../../../tools/mutants/list/index.js'
 import type { Mutant } from '../../../tools/mutants/mutant.js'
 import { temporaryFile, temporaryFolder } from '../../support/folders.js'

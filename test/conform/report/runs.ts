@@ -1,10 +1,10 @@
 /** Results of made-up cases, and their reports as the verbs print them. */
 import type { ExecutionContext } from 'ava'
 import { baselineOf } from '../../../src/cli/conform/baseline-argument.js'
-import { conformFlags } from '../../../src/cli/conform/conform-help.js'
+import { syntax } from '../../../src/cli/conform/conform-arguments.js'
 import { waiversOf } from '../../../src/cli/conform/waivers-argument.js'
 import { printReport, type Run } from '../../../src/cli/conform/write-report.js'
-import { parseArguments } from '../../../src/cli/usage.js'
+import { parseArguments } from '../../../src/cli/arguments/syntax.js'
 import type { Deviation } from '../../../src/conform/suite/judge/deviation.js'
 import { headingOf, rulesOf } from '../../../src/conform/suite/played-cases.js'
 import { type Result, skipped } from '../../../src/conform/suite/result.js'
@@ -28,9 +28,9 @@ export const fails = (name: string, why = 'it is wrong', more: Partial<Deviation
 export const isSkipped = (name: string, why: string): Result => skipped(caseOf(name), why)
 
 export function report(results: readonly Result[], args: readonly string[] = [], more: Partial<Run> = {}) {
-  const { flags } = parseArguments(args, conformFlags, 0, '')
+  const { flags } = parseArguments(syntax, args)
   const { suite = 'peer' } = more
-  const judging = { suite, waivers: waiversOf(flags, ''), baseline: baselineOf(flags, [suite], '') }
+  const judging = { suite, waivers: waiversOf(flags.waive), baseline: baselineOf(flags.baseline, [suite]) }
   const output = kept()
   const code = printReport(
     { subject: 'it', target: {}, results, seconds: 1, ...judging, ...more },

@@ -40,7 +40,7 @@ test('each shipped waiver names a case that exists', (t) => {
   const scenarios = readdirSync('docs', { recursive: true, encoding: 'utf8' }).map((path) => basename(path))
   const known = new Set([...titles, ...scenarios, 'a schedule', 'a random program'])
   for (const name of readdirSync('docs/waivers')) {
-    const keys = [...waiversOf(new Map([['waive', `docs/waivers/${name}`]]), '').keys()]
+    const keys = [...waiversOf(`docs/waivers/${name}`).keys()]
     t.true(keys.length > 0, name)
     t.deepEqual(
       keys.filter((key) => !known.has(/"(.*)"/.exec(key)?.[1] ?? '')),

@@ -115,7 +115,7 @@ test('an unused waiver is reported, unless its cases were not played', (t) => {
 
 test('a waiver for an unknown rule is rejected with its line', (t) => {
   const file = temporaryFile(t, 'waived.txt', '# ours\nTREE-41: on purpose\nLAMP-999: it went\n')
-  t.throws(() => waiversOf(new Map([['waive', file]]), ''), {
+  t.throws(() => waiversOf(file), {
     message: /waived\.txt:3: there is no rule LAMP-999/,
   })
 })

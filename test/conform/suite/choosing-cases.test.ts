@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { chosenCases } from '../../../src/cli/conform/conform-arguments.js'
+import { conformArguments } from '../../../src/cli/conform/conform-arguments.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { startFaultyServer } from '../../support/faulty-server.js'
 import { newFolder, removeFolder } from '../../support/folders.js'
@@ -11,14 +11,14 @@ import { runConform } from './run-conform.js'
 const folder = newFolder()
 test.after.always(() => removeFolder(folder))
 
-const chosen = (flags: Readonly<Record<string, string>>) => chosenCases(new Map(Object.entries(flags)), '')
+const chosen = (...args: string[]) => conformArguments(['2181', ...args]).cases
 
 test('--except skips cases by rule or by a text in their name', (t) => {
-  t.false(chosen({ except: 'TREE-49' }).some(({ rules }) => rules.includes('TREE-49')))
-  t.false(chosen({ except: 'a null path' }).some(({ name }) => name.includes('a null path')))
-  t.throws(() => chosen({ except: 'nothing of the kind' }), { message: /matches no case/ })
-  t.throws(() => chosen({ only: 'TREE-49', except: 'TREE-49' }), { message: /excludes all cases/ })
-  t.throws(() => chosen({ level: 'all' }), { message: /--level is "all"; expected core/ })
+  t.false(chosen('--except', 'TREE-49').some(({ rules }) => rules.includes('TREE-49')))
+  t.false(chosen('--except', 'a null path').some(({ name }) => name.includes('a null path')))
+  t.throws(() => chosen('--except', 'nothing of the kind'), { message: /matches no case/ })
+  t.throws(() => chosen('--only', 'TREE-49', '--except', 'TREE-49'), { message: /excludes all cases/ })
+  t.throws(() => chosen('--level', 'all'), { message: /--level is "all"; expected core/ })
 })
 
 test('--level core passes on a server with only the first operations', async (t) => {

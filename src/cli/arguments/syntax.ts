@@ -1,0 +1,126 @@
+/** The declaration of a verb's command line. The parser, the help and the completion all read it. */
+import { nearest } from '../../base/text/nearest-name.js'
+import { alignColumns } from '../../base/text/wrap-lines.js'
+import { UsageError } from '../usage.js'
+import { type Flag, toggle } from './flag.js'
+import { shippedFile } from './input-file.js'
+
+/** Flags by their names without dashes, in the order of the help. */
+export type FlagTable = Readonly<Record<string, Flag>>
+
+export interface Syntax<Table = FlagTable, Name = string, Min = 0 | 1 | 2> {
+  /** The first line of the help, after `zoospec`. */
+  readonly usage: string
+  readonly about: string
+  /** The number of plain arguments, and the message for too few. By default there are none. */
+  readonly positional?:
+    | { readonly max: number; readonly min?: never }
+    | { readonly max: number; readonly min: Min; readonly missing: string }
+  readonly flags: Table
+  /** The first one that is violated is reported. */
+  readonly constraints?: readonly Constraint<Name>[]
+}
+
+type AnyOf<Name> = Name | readonly Name[]
+
+/** Applies if `flag` is given. In a message, `{other}` stands for the flag that is refused beside it. */
+type Constraint<Name> = { readonly flag: AnyOf<Name>; readonly message?: string } & (
+  | { readonly needs: AnyOf<Name> }
+  | { readonly excludes: readonly Name[] }
+  | { readonly allowsOnly: readonly Name[] }
+)
+
+/** The flags of a command line as text, in its order; `true` for a flag without a value. */
+export type Given = ReadonlyMap<string, string | true>
+
+/** The value of each flag of a table. */
+export type Values<Table extends FlagTable> = {
+  readonly [Name in keyof Table]: ReturnType<Table[Name]['read']>
+} & { readonly given: Given }
+
+export interface Arguments<Table extends FlagTable, Min extends 0 | 1 | 2 = 0> {
+  readonly positional: readonly [...{ 0: []; 1: [string]; 2: [string, string] }[Min], ...string[]]
+  readonly flags: Values<Table>
+}
+
+/** Infers the types of the values, and lets the compiler check the names in constraints. */
+export const defineSyntax = <Table extends FlagTable, Min extends 0 | 1 | 2 = 0>(
+  syntax: Syntax<Table, keyof NoInfer<Table> & string, Min>,
+): Syntax<Table, string, Min> => syntax
+
+/** Throws a {@link UsageError}: first for unknown or missing arguments, then for constraints, then for values. */
+export function parseArguments<Table extends FlagTable, Min extends 0 | 1 | 2>(
+  { positional: count = { max: 0 }, flags, constraints = [] }: Syntax<Table, string, Min>,
+  args: readonly string[],
+): Arguments<Table, Min> {
+  const { positional, given } = splitArguments(flags, args)
+  if (positional.length > count.max) throw new UsageError(`unexpected argument "${positional[count.max]}"`)
+  if ('missing' in count && positional.length < count.min) throw new UsageError(count.missing)
+  for (const [name, { missing }] of Object.entries(flags))
+    if (missing !== undefined && !given.has(name)) throw new UsageError(missing)
+  for (const constraint of constraints) enforce(constraint, given)
+  const values = Object.entries(flags).map(([name, flag]) => [
+    name,
+    given.has(name) ? flag.read(String(given.get(name)), `--${name}`) : flag.default,
+  ])
+  return { positional, flags: { ...Object.fromEntries(values), given } } as Arguments<Table, Min>
+}
+
+export const allFlags = ({ flags }: Syntax): FlagTable => ({ ...flags, help: toggle('show this help') })
+
+export function formatHelp(syntax: Syntax): string {
+  const rows = Object.entries(allFlags(syntax)).map(([name, { label, about }]) => [
+    `  --${name}${label === undefined ? '' : ` ${label}`}`,
+    about,
+  ])
+  return `usage: zoospec ${syntax.usage}\n\n${syntax.about}\n\n${alignColumns(rows).join('\n')}\n`
+}
+
+/** Separates `--flag value` and `--flag=value` from plain arguments. */
+function splitArguments(
+  flags: FlagTable,
+  args: readonly string[],
+): { positional: readonly string[]; given: Given } {
+  const positional: string[] = []
+  const given = new Map<string, string | true>()
+  for (let at = 0; at < args.length; at++) {
+    const argument = args[at]!
+    if (!argument.startsWith('-') || argument === '-') {
+      positional.push(shippedFile(argument))
+      continue
+    }
+    const [, dashes, name = '', inline] = /^(-+)([^=]*)(?:=(.*))?$/s.exec(argument)!
+    if (!Object.hasOwn(flags, name)) {
+      const meant = nearest(name, Object.keys(flags))
+      throw new UsageError(`unknown flag ${dashes}${name}${meant ? `; did you mean --${meant}?` : ''}`)
+    }
+    const { label, isInput, combine } = flags[name]!
+    if (label === undefined) {
+      if (inline !== undefined) throw new UsageError(`--${name} takes no value`)
+      given.set(name, true)
+      continue
+    }
+    const value = inline ?? args[++at]
+    if (value === undefined || (inline === undefined && value.startsWith('--')))
+      throw new UsageError(`--${name} needs a value: ${label}`)
+    const text = isInput ? shippedFile(value) : value
+    given.set(name, combine && given.has(name) ? combine(String(given.get(name)), text) : text)
+  }
+  return { positional, given }
+}
+
+function enforce(constraint: Constraint<string>, given: Given): void {
+  const firstGiven = (names: AnyOf<string>) => [names].flat().find((name) => given.has(name))
+  const flag = firstGiven(constraint.flag)
+  if (flag === undefined) return
+  if ('needs' in constraint) {
+    if (firstGiven(constraint.needs) !== undefined) return
+    throw new UsageError(constraint.message ?? `--${flag} needs --${[constraint.needs].flat()[0]}`)
+  }
+  const other =
+    'excludes' in constraint
+      ? firstGiven(constraint.excludes)
+      : [...given.keys()].find((name) => name !== flag && !constraint.allowsOnly.includes(name))
+  const { message = `{other} can't be combined with --${flag}` } = constraint
+  if (other !== undefined) throw new UsageError(message.replace('{other}', `--${other}`))
+}

@@ -1,0 +1,111 @@
+/** The command line of `zoospec conform peer`. */
+import { peerLevels } from '../../conform/peer/cases/index.js'
+import { PortRange, portsPerCase } from '../../conform/peer/port-range.js'
+import * as flag from '../arguments/flag.js'
+import { defineSyntax, type Values } from '../arguments/syntax.js'
+import { reportFlags } from '../conform/write-report.js'
+import { partFlags } from '../part/part-flags.js'
+import { unexpected } from '../usage.js'
+
+export const syntax = defineSyntax({
+  usage:
+    "conform peer --launch 'COMMAND' [--only TEXT] [--walks N] [--seed N] [--waive FILE] [--json] | conform peer --launch 'COMMAND' --real N [--scenario FILE] [--json]",
+  about: `Tests a ZooKeeper server as a member of an ensemble, through its election and quorum ports. The suite acts as the other members.
+With --real all members are your servers: the suite delays their packets and crashes them according to a scenario, then checks their data.
+Exit code 0: conformant; 1: a MUST is violated, or a case is worse than in the baseline; 2: the server can't be started, or no case ran.`,
+  flags: {
+    launch: flag.required(
+      flag.text(
+        'COMMAND',
+        'starts your server in the foreground; {config} is its zoo.cfg, {dir} its folder, {port} its client port, {sid} its id',
+      ),
+      "conform peer needs --launch 'COMMAND', which starts your server",
+    ),
+    level: flag.choice(
+      peerLevels.join('|'),
+      'run only the cases of one level; implement a member in this order',
+      peerLevels,
+      { expected: `${peerLevels.join(', ')}, or no --level for all cases` },
+    ),
+    only: flag.text('TEXT', 'run only cases with this text in their name, for example BROADCAST-61'),
+    walks: flag.whole('N', 'after the cases, run N generated schedules', { max: 9999, default: 0 }),
+    walk: flag.whole('N', 'run only schedule N of --seed, and no cases', { max: 9999 }),
+    seed: flag.whole('N', 'the seed of the generated schedules (default: random; 1 with --shard)', {
+      max: 1e9,
+    }),
+    shorten: flag.whole('S', 'seconds for shrinking a failing schedule; 0 disables shrinking', {
+      min: 0,
+      max: 9999,
+      default: 20,
+    }),
+    'tick-time': flag.whole('MS', 'tickTime of the servers in milliseconds', { max: 60_000, default: 200 }),
+    patience: flag.whole('S', 'seconds to wait for a message', { max: 9999, default: 10 }),
+    'at-once': flag.whole('N', 'concurrent cases, each with its own server', { max: 100, default: 4 }),
+    ports: flag.custom(
+      'FROM-TO',
+      `the ports of all members, ${portsPerCase} for each concurrent case (default: free ones from 12000 on)`,
+      readPorts,
+    ),
+    real: flag.whole(
+      'N',
+      'start an ensemble of N of your servers, and replay known failure scenarios on it',
+      { max: 7 },
+    ),
+    scenario: flag.inputFile(
+      'FILE',
+      'with --real: a counterexample of zoospec check --out (default: all of docs/findings/ for N servers)',
+    ),
+    tries: flag.whole('N', 'with --real: repeat a scenario up to N times, until it fails', {
+      max: 100,
+      default: 1,
+    }),
+    keep: flag.outputFolder(
+      'with --real and --scenario: copy the servers’ folders to DIR at the end, for zoospec postmortem',
+    ),
+    ...partFlags,
+    after: flag.text('FILE', 'with --walks: the merged report of earlier schedules. Continue with new seeds'),
+    ...reportFlags,
+  },
+  constraints: [
+    {
+      flag: ['scenario', 'tries', 'keep'],
+      needs: 'real',
+      message: '--scenario, --tries and --keep need --real N',
+    },
+    {
+      flag: 'real',
+      excludes: [
+        'level',
+        'only',
+        'walks',
+        'walk',
+        'ports',
+        'seed',
+        'shorten',
+        'tick-time',
+        'patience',
+        'at-once',
+        'shard',
+        'report',
+        'after',
+      ],
+    },
+    { flag: 'keep', needs: 'scenario', message: '--keep needs --scenario FILE' },
+    { flag: 'walk', excludes: ['walks', 'level', 'only', 'shard', 'report', 'after'] },
+    { flag: 'walk', needs: 'seed', message: '--walk needs the --seed of its schedule' },
+    {
+      flag: 'after',
+      needs: 'walks',
+      message: '--after needs --walks: only generated schedules continue from others',
+    },
+  ],
+})
+
+export type PeerFlags = Values<typeof syntax.flags>
+
+function readPorts(text: string, name: string): PortRange {
+  const [, first = 0, last = 0] = /^(\d+)-(\d+)$/.exec(text)?.map(Number) ?? []
+  const ports = new PortRange(first, last)
+  if (first >= 1 && last <= 65_535 && ports.cases >= 1) return ports
+  return unexpected(name, text, `a range of at least ${portsPerCase} ports, such as 21000-21059`)
+}
