@@ -1,5 +1,26 @@
 import { basename } from 'node:path'
 
+// The runner has built already, and a mutant's build must stay as it is.
+if (process.env['ZOOSPEC_BUILT'] === undefined) {
+  const { BuildError, compileChanged, exitForBuild } = await import('./tools/build/compile-changed.js')
+  try {
+    const args = process.argv.slice(2)
+    if (args.includes('--watch') || args.includes('-w'))
+      throw new BuildError("ava's --watch wouldn't compile what you save; use npm run watch")
+    const sources = compileChanged(import.meta.dirname)
+    const { buildForTests, listTests, selectTests } = await import('./dist/tools/test-runner/test-files.js')
+    const { named, compiled } = selectTests(args, listTests())
+    buildForTests(named.length > 0 ? named : listTests(), sources)
+    // ava reads its arguments after its configuration, and so finds the compiled files.
+    process.argv.splice(2, args.length, ...compiled)
+  } catch (error) {
+    exitForBuild(error)
+  }
+}
+
+const { mendTapReporter } = await import('./dist/tools/test-runner/mend-tap-reporter.js')
+if (process.argv.includes('--tap')) await mendTapReporter()
+
 /** The files that take the most time, the longest first: so none of them runs alone at the end while a processor idles. */
 const longest = [
   'corners.long',
@@ -30,11 +51,7 @@ const place = (file) => {
 }
 
 export default {
-  // `npm test` writes modules that import several test files each. ava alone runs each file by itself.
-  files: [
-    'dist/test/**/*.test.js',
-    ...(process.env['ZOOSPEC_TEST_TIMES'] ? ['dist/test/together/*.js'] : []),
-  ],
+  files: ['dist/test/**/*.test.js'],
   require: [
     './dist/test/support/file-time.js',
     './dist/test/support/yield-processor.js',

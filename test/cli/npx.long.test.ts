@@ -13,8 +13,10 @@ test('npx zoospec in a fresh clone rebuilds nothing, at the first call and at th
   execFileSync('git', ['clone', '--quiet', '--depth=1', `file://${resolve('.')}`, clone])
   // What npm ci brings, and what it builds at its end.
   symlinkSync(resolve('node_modules'), join(clone, 'node_modules'))
-  cpSync('dist', join(clone, 'dist'), { recursive: true })
-  execFileSync(process.execPath, ['dist/tools/build/build-stamp.js', '--write'], { cwd: clone })
+  cpSync('dist', join(clone, 'dist'), {
+    recursive: true,
+    filter: (path) => !/^dist.(run-|\.compile-cache)/.test(path),
+  })
   // Not what the npm or npx around this test says of its own call: its package is another one.
   const ours = Object.entries(process.env).filter(([name]) => !name.toLowerCase().startsWith('npm_'))
   const env = {
@@ -24,7 +26,7 @@ test('npx zoospec in a fresh clone rebuilds nothing, at the first call and at th
   }
   const npm = (...args: string[]) => spawnSync(args[0]!, args.slice(1), { cwd: clone, env, encoding: 'utf8' })
   t.is(npm('npm', 'run', 'prepare').status, 0)
-  const built = (): number => statSync(join(clone, 'dist/src/cli/main.js')).mtimeMs
+  const built = (): number => statSync(join(clone, 'dist/.built')).mtimeMs
   const before = built()
   for (const call of ['first', 'second']) {
     const { status, stdout, stderr } = npm('npx', 'zoospec', '--help')

@@ -1,9 +1,9 @@
 /** Old names of the spec's modules: variants can import them, new modules can't take them, and their stubs aren't the spec. */
-import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, relative, resolve } from 'node:path'
+import { join, relative } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
+import { compileChanged } from '../../tools/build/compile-changed.js'
 import { sessionMachine } from '../../spec/session/session-machine.js'
 import { loadVersion } from '../../src/check/io/load-version.js'
 import { digestOfFolders } from '../../src/check/io/source-digest.js'
@@ -23,9 +23,9 @@ test('the build refuses a new module with an old name', (t) => {
   cpSync(table, join(cwd, table))
   mkdirSync(join(cwd, 'spec/session'), { recursive: true })
   writeFileSync(join(cwd, 'spec/session/machine.ts'), '')
-  const { status, stderr } = spawnSync(process.execPath, [resolve('tools/build/write-stubs.js')], { cwd })
-  t.regex(String(stderr), /^spec\/session\/machine\.ts: .* old name of spec\/session\/session-machine\.ts/)
-  t.is(status, 1)
+  t.throws(() => compileChanged(cwd), {
+    message: /^spec\/session\/machine\.ts: .* old name of spec\/session\/session-machine\.ts/,
+  })
 })
 
 test('package.json has only the aliases that hide a module, and importing.md lists them', (t) => {

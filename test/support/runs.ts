@@ -4,6 +4,9 @@
  */
 export const isNight = process.env['NIGHT'] !== undefined
 
+/** A plain `npm test` leaves large runs to the gate. */
+export const isSmall = process.env['SMALL_RUNS'] !== undefined
+
 /** The seed of this test run. The runner chooses and prints it. */
 export const seed = Number(process.env['SEED'] ?? 1)
 

@@ -3,8 +3,8 @@
  * `declare` is ava's `test`, `test.serial`, or another function that takes a title first.
  */
 import test from 'ava'
-import { notInstalled, titleWithReason } from '../../tools/test-runner/skip-reasons.js'
-import { isNight, sampleOf } from './runs.js'
+import { leftToGate, notInstalled, titleWithReason } from '../../tools/test-runner/skip-reasons.js'
+import { isNight, isSmall, sampleOf } from './runs.js'
 
 export function skip(title: string, reason: string): void {
   // oxlint-disable-next-line no-restricted-properties
@@ -29,6 +29,9 @@ export const withSecondAddress = <Declare>(declare: Declare): Declare =>
 /** Windows has no openssl, and that of macOS is LibreSSL, with other flags and defaults. */
 export const withOpenSsl = <Declare>(declare: Declare): Declare =>
   skipUnless(process.platform === 'linux', 'needs the openssl of Linux', declare)
+
+/** For a quick test that takes seconds. It also runs whenever its file is named. */
+export const inGate = <Declare>(declare: Declare): Declare => skipUnless(!isSmall, leftToGate, declare)
 
 export const atNight = <Declare>(declare: Declare): Declare =>
   skipUnless(isNight, 'runs only in npm run test:night', declare)

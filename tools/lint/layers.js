@@ -88,15 +88,15 @@ export const layers = [
   'src/cli',
   // developers' tools
   'tools/install',
+  'tools/traceability',
+  'tools/build',
   'tools/test-runner',
   'tools/bench',
   'tools/clients',
   'tools/mutants',
-  'tools/traceability',
   'tools/bytes-page',
   'tools/check',
   'tools/generate',
-  'tools/build',
 ]
 
 /** The layer of a file of the checkout; undefined for files at the top of `src/` and `tools/`, which can import everything. */

@@ -34,7 +34,7 @@ export function passes(tap: string): number {
 
 /** ava, on test files as globs relative to the workspace. */
 export function testsIn(folder: string, files: readonly string[]): readonly string[] {
-  // ava's TAP reporter crashes at ava's own timeout, so only the suite's limit may end a test that hangs.
+  // Only the suite's limit ends a test that hangs, so that it isn't counted as failed.
   return [
     join(folder, 'node_modules/ava/entrypoints/cli.mjs'),
     '--tap',
@@ -65,6 +65,7 @@ export function runSuite(folder: string, options: SuiteOptions): Promise<Verdict
         SEED: String(options.seed),
         // Node reads them at each start, which takes longer than the rest of it.
         NODE_EXTRA_CA_CERTS: undefined,
+        ZOOSPEC_BUILT: '1',
         ZOOSPEC_MUTANT: options.mutant ?? 'none',
         TMPDIR: folder,
       },

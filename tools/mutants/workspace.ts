@@ -15,7 +15,7 @@ export interface Workspace {
 export async function makeWorkspace(checkout: string): Promise<Workspace> {
   const folder = await mkdtemp(join(tmpdir(), 'zoospec-mutant-'))
   // The server's bundle has the code without the change. Reading source maps would slow down each start.
-  const filter = (path: string): boolean => !/\.(mjs|map|d\.ts)$/.test(path)
+  const filter = (path: string): boolean => !/\.(mjs|map|d\.ts|compile-cache)$/.test(path)
   await cp(join(checkout, 'dist'), join(folder, 'dist'), { recursive: true, filter })
   for (const name of ['node_modules', 'spec', 'test', 'src', 'docs', 'README.md']) {
     await symlink(join(checkout, name), join(folder, name))

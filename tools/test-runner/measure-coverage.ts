@@ -29,6 +29,7 @@ const c8 = [
 const runner = [
   process.execPath,
   'dist/tools/test-runner/run-tests.js',
+  '--gate',
   '--timeout=15m',
   ...process.argv.slice(2),
 ]

@@ -7,6 +7,8 @@ const missing = 'not installed: '
 /** @param packages their names in Debian, or in `tools/install` */
 export const notInstalled = (packages: string): string => `${missing}${packages}; run .ci/install`
 
+export const leftToGate = 'runs only in npm test -- --gate, or if its file is named'
+
 const noReason = 'no reason is given; use test/support/skips.ts'
 
 /** @returns the number of skipped tests for each reason, the most frequent first */
@@ -19,5 +21,6 @@ export function countReasons(titles: readonly string[]): ReadonlyMap<string, num
   return new Map([...counts].sort(([, a], [, b]) => b - a))
 }
 
-/** The gate installs every package, so it accepts neither this reason nor a missing one. */
-export const failsGate = (reason: string): boolean => reason.startsWith(missing) || reason === noReason
+/** The gate installs every package, and has the large runs, so it accepts neither of these reasons, nor a missing one. */
+export const failsGate = (reason: string): boolean =>
+  reason.startsWith(missing) || reason === leftToGate || reason === noReason

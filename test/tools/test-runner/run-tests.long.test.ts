@@ -1,44 +1,164 @@
 /** The runner on planted test files, in a copy of a checkout that has no other tests. */
 // runner: alone
-import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import test, { type ExecutionContext } from 'ava'
-import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
+import { join, resolve } from 'node:path'
+import anyTest, { type ExecutionContext } from 'ava'
 import { runNode } from '../../support/cli.js'
+import { temporaryFolder } from '../../support/folders.js'
+import { until } from '../../support/until.js'
+
+const test = anyTest.serial
 
 const copied = [
-  ...[
-    'package.json',
-    'ava.config.js',
-    'dist/tools/checkout.js',
-    'dist/tools/test-runner',
-    'dist/src/base/text',
-  ],
-  ...['file-time', 'yield-processor', 'seed-properties', 'runs', 'skips', 'take-turns', 'without-maps'].map(
-    (name) => `dist/test/support/${name}.js`,
+  'package.json',
+  'tsconfig.json',
+  'ava.config.js',
+  'src/base/text',
+  ...['run.js', 'run-task.ts', 'tasks.ts', 'checkout.ts', 'build', 'test-runner'].map(
+    (name) => `tools/${name}`,
   ),
+  ...[
+    'begin-file',
+    'file-time',
+    'yield-processor',
+    'seed-properties',
+    'runs',
+    'skips',
+    'take-turns',
+    'without-maps',
+  ].map((name) => `test/support/${name}.ts`),
 ]
 
-/** @returns a function that runs `npm test` in a checkout with one test file */
-function plant(t: ExecutionContext, tests: string) {
-  const folder = new ScratchFolder('runner')
-  t.teardown(() => folder.remove())
-  const { path } = folder
-  for (const name of copied) cpSync(name, join(path, name), { recursive: true })
-  symlinkSync(join(process.cwd(), 'node_modules'), join(path, 'node_modules'))
-  mkdirSync(join(path, '.git'))
-  const imports = `import * as fs from 'node:fs'
+const imports = `import * as fs from 'node:fs'
 import test from 'ava'
 import fc from 'fast-check'
-import { atNight, ifInstalled, rotate } from './support/skips.js'
+import { atNight, ifInstalled, inGate, rotate } from './support/skips.js'
 `
-  writeFileSync(join(path, 'dist/test/planted.test.js'), imports + tests)
-  return (SEED: string | undefined, ...flags: string[]) => {
-    const options = { cwd: path, env: { ...process.env, NIGHT: undefined, SEED } }
-    const { status, stdout, stderr } = runNode(['dist/tools/test-runner/run-tests.js', ...flags], options)
-    return { status, text: stdout + stderr, read: (name: string) => readFileSync(join(path, name), 'utf8') }
+const planted = 'test/planted.test.ts'
+const ava = 'node_modules/ava/entrypoints/cli.mjs'
+const env = { ...process.env, NIGHT: undefined, ZOOSPEC_BUILT: undefined, ZOOSPEC_TEST_TIMES: undefined }
+
+/** A checkout with one test file, in which nothing is built yet. */
+function checkoutWith(t: ExecutionContext, tests: string) {
+  t.timeout(300_000)
+  const cwd = temporaryFolder(t)
+  for (const name of copied) cpSync(name, join(cwd, name), { recursive: true })
+  symlinkSync(resolve('node_modules'), join(cwd, 'node_modules'))
+  mkdirSync(join(cwd, '.git'))
+  // As many editors do, and with a time that doesn't give the change away.
+  const save = (name: string, text: string) => {
+    writeFileSync(join(cwd, '.saving'), text)
+    utimesSync(join(cwd, '.saving'), 1, 1)
+    renameSync(join(cwd, '.saving'), join(cwd, name))
   }
+  save(planted, imports + tests)
+  const node = (args: string[], SEED?: string) => {
+    const { status, stdout, stderr } = runNode(args, { cwd, env: { ...env, SEED } })
+    return { status, text: stdout + stderr, read: (name: string) => readFileSync(join(cwd, name), 'utf8') }
+  }
+  const npmTest = (SEED: string | undefined, ...flags: string[]) =>
+    node(['tools/run.js', 'test', ...flags], SEED)
+  return { cwd, save, node, npmTest }
 }
+
+const plant = (t: ExecutionContext, tests: string) => checkoutWith(t, tests).npmTest
+
+const ofQuorum = `import { quorum } from '../src/quorum.js'\ntest('quorum', (t) => t.is(quorum, 2))`
+const quorum = (size: string) => `export const quorum: number = ${size}`
+
+test('ava and the runner take sources and compiled files, and never run stale output', (t) => {
+  const { cwd, save, node, npmTest } = checkoutWith(t, ofQuorum)
+  save('src/quorum.ts', quorum('2'))
+  t.is(node([ava, planted]).status, 0)
+  save('src/quorum.ts', quorum('3'))
+  t.regex(node([ava, 'dist/test/planted.test.js']).text, /1 test failed/)
+  save('src/quorum.ts', quorum('('))
+  t.regex(npmTest('1', planted).text, /^src\/quorum\.ts\(1,\d+\): error [^]*don't compile\.\n$/)
+  save('src/quorum.ts', quorum('3'))
+  t.regex(npmTest('1', planted).text, /- 3\n +\+ 2\n[^]*planted\.test\.ts:6/)
+  save('src/quorum.ts', quorum('2'))
+  t.is(node(['dist/tools/test-runner/run-tests.js', planted]).status, 0)
+  rmSync(join(cwd, 'src/quorum.ts'))
+  t.regex(node([ava]).text, /Cannot find module .*quorum\.js/)
+  t.true(existsSync(join(cwd, 'dist/spec/session/machine.js')), 'old names stay')
+})
+
+test('a step of the build runs only for a test that needs it, once for each change', (t) => {
+  const { save, npmTest } = checkoutWith(t, `test('plain', (t) => t.pass())`)
+  save(
+    'tools/build/write-spec-index.ts',
+    `import fs from 'node:fs'\nfs.appendFileSync('dist/spec-index.json', 'x')`,
+  )
+  save('test/index.test.ts', `// runner: needs index\n${imports}test('index', (t) => t.pass())`)
+  const builds = (file: string) => npmTest('1', file).read('dist/spec-index.json').length
+  t.deepEqual([builds('test/index.test.ts'), builds('test/index.test.ts')], [1, 1])
+  save('README.md', 'A rule.')
+  t.deepEqual([builds(planted), builds('test/index.test.ts')], [1, 2])
+})
+
+test('files that share a process have their own names in failures and in times', (t) => {
+  const failing = (name: string) =>
+    `test('${name} 1', (t) => t.fail())\ntest.serial('${name} 2', () => { throw 7 })`
+  const { save, npmTest } = checkoutWith(t, failing('planted'))
+  save('test/other.test.ts', imports + failing('other'))
+  const { text } = npmTest('1', '--times')
+  for (const name of ['planted', 'other'])
+    for (const line of [
+      `✘ test/${name}.test.ts › ${name} 1`,
+      `✘ test/${name}.test.ts › ${name} 2`,
+      `s  test/${name}.test.ts`,
+    ])
+      t.true(text.includes(`${line}\n`), text)
+  t.notRegex(text, /-quick-/)
+  t.regex(text, /\n0 passed, 4 failed, 0 skipped\n$/)
+})
+
+test('a test that ends its process is named', (t) => {
+  const { status, text } = plant(t, `test('quits', () => process.exit(0))`)('1')
+  t.is(status, 1)
+  t.regex(text, /✘ test\/planted\.test\.ts › quits\n\n {2}Exiting due to process\.exit/)
+})
+
+test('npm run watch answers each save, and a save ends a test that hangs', async (t) => {
+  const { cwd, save } = checkoutWith(t, ofQuorum)
+  save('src/quorum.ts', quorum('2'))
+  const watcher = spawn(process.execPath, ['tools/run.js', 'watch'], { cwd, env })
+  const closed = once(watcher, 'close')
+  t.teardown(async () => void (watcher.kill() && (await closed)))
+  let text = ''
+  for (const stream of [watcher.stdout, watcher.stderr]) stream.on('data', (more) => (text += more))
+  const waits = () => until('the watcher waits', () => text.endsWith('Waiting for a save.\n'))
+  const answer = async (source: string) => {
+    text = ''
+    save('src/quorum.ts', source)
+    await waits()
+    return text
+  }
+  await waits()
+  t.regex(await answer(quorum('3')), /^✘ .* test\/planted\.test\.ts: 0 passed, 1 failed/m)
+  t.regex(await answer(quorum('(')), /don't compile/)
+  save('src/quorum.ts', `import fs from 'node:fs'\nfs.writeFileSync('hangs', '')\nfor (;;);\n${quorum('2')}`)
+  await until('the test hangs', () => existsSync(join(cwd, 'hangs')))
+  t.regex(await answer(quorum('2')), /^\nSaved: src\/quorum\.ts\n✔ .*: 1 passed, 0 failed/)
+})
+
+test('a large run is left to the gate, unless its file is named', (t) => {
+  const run = plant(t, `test('small', (t) => t.pass())\ninGate(test)('large', (t) => t.pass())`)
+  t.regex(run('1').text, /\n1 passed, 0 failed, 1 skipped\n$/)
+  for (const flag of ['--gate', planted]) t.regex(run('1', flag).text, /\n2 passed, 0 failed, 0 skipped\n$/)
+})
 
 test('a test that fails once, and would pass the second time, fails the run', (t) => {
   const run = plant(

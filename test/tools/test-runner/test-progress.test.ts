@@ -1,65 +1,58 @@
-/** The output of `npm test`: failures like ava's, a count of passed tests, and the slowest files of a slow run. */
+/** The output of `npm test`: failures, a count of passed tests, and the slowest files of a slow run. */
 // runner: computes
 import test from 'ava'
-import {
-  parseFileTimes,
-  slowestFiles,
-  summarize,
-  TestProgress,
-  timesOfAll,
-} from '../../../tools/test-runner/test-progress.js'
+import { parseFileTimes, slowestFiles, timesOfAll } from '../../../tools/test-runner/file-times.js'
+import { TapResults } from '../../../tools/test-runner/tap-results.js'
+import { summarize, TestProgress } from '../../../tools/test-runner/test-progress.js'
 
-const lines = [
-  '',
-  '  ✔ tree › data-tree › a znode (1.2s)',
-  '    ℹ 40 paths',
-  '  ✔ tree › data-tree › another znode',
-  '  ✘ [fail]: wire › vectors › LAMP-1',
-  '    ℹ its log',
-  '  - [skip] wire › vectors › LAMP-3 [too dark]',
-  '  ✔ wire › vectors › LAMP-2',
-  '  ─',
-  '',
-  '  1 test failed',
-]
+const tap = `TAP version 13
+ok 1 - run-7 › computing-quick-1 › the concurrent tests of test/wire/vectors.test.ts
+ok 2 - run-7 › computing-quick-2 › the serial tests of test/tree/data-tree.test.ts
+ok 3 - run-7 › computing-quick-2 › a znode
+#   40 paths
+ok 4 - test › cli › serve › another znode
+not ok 5 - run-7 › computing-quick-1 › LAMP-1
+#   its log
+  ---
+    message: it is dark
+  ...
+ok 6 - run-7 › computing-quick-1 › LAMP-3 [too dark] # SKIP
+ok 7 - run-7 › computing-quick-1 › LAMP-2
+
+1..7
+# tests 7`
 
 function printed(isTTY: boolean, step: number): string {
   let text = ''
   let now = 0
   const progress = new TestProgress({ isTTY, write: (more) => (text += more) }, () => (now += step))
-  for (const line of lines) progress.line(line)
+  const results = new TapResults((result) => progress.add(result))
+  for (const line of tap.split('\n')) results.line(line)
   progress.end()
   return text
 }
 
-test('where the output is kept: what failed and the end, and a count now and then', (t) => {
+test('in a log: each failure under the name of its file, and a count now and then', (t) => {
   t.is(
     printed(false, 20_000),
-    '\n40 s: 2 tests passed\n  ✘ [fail]: wire › vectors › LAMP-1\n    ℹ its log\n  ─\n\n  1 test failed\n',
+    '40 s: 2 tests passed\n\n✘ test/wire/vectors.test.ts › LAMP-1\n\n  its log\n\n  it is dark\n\n',
   )
-})
-
-test('results are counted with ava’s marks for the console of Windows too', (t) => {
-  const progress = new TestProgress({ isTTY: false, write: () => true }, () => 0)
-  for (const line of lines) progress.line(line.replace('✔', '√').replace('✘', '×'))
-  progress.end()
-  t.like(progress, { passed: 3, failed: 1 })
 })
 
 test('on a terminal: a line that is written over, and taken away before anything else', (t) => {
   const clear = '\r\u001b[2K'
   const text = printed(true, 1000)
-  t.true(text.includes(`${clear}2.0 s: 2 tests passed${clear}  ✘ [fail]`))
-  t.true(text.includes(`3 tests passed${clear}  ─\n`))
+  t.true(text.includes(`${clear}2.0 s: 2 tests passed${clear}\n✘ `))
+  t.true(text.endsWith(`3 tests passed${clear}`))
 })
 
-test('a run over the limit lists its ten slowest files, the slowest first', (t) => {
-  const times = Array.from({ length: 12 }, (_, at) => `${(at + 30) * 1000}\ttest/${at}.test.ts\t90000`)
+test('a run over the aim lists its ten slowest files, the slowest first', (t) => {
+  const times = Array.from({ length: 12 }, (_, at) => `${(at + 20) * 1000}\ttest/${at}.test.ts\t90000`)
   const files = parseFileTimes(`${times.join('\n')}\n`)
   t.is(files.length, 12)
   const text = slowestFiles(files)
-  t.regex(text, /^npm test used 7 min 6 s of processor time; 7 min 0 s is the limit/)
-  t.true(text.includes('      41 s of       90 s  test/11.test.ts\n'), text)
+  t.regex(text, /^npm test used 5 min 6 s of processor time; 5 min 0 s is the aim/)
+  t.true(text.includes('      31 s of       90 s  test/11.test.ts\n'), text)
   const listed = [...text.matchAll(/test\/(\d+)\.test\.ts/g)].map(([, at]) => Number(at))
   t.deepEqual(listed, [11, 10, 9, 8, 7, 6, 5, 4, 3, 2])
   t.is(slowestFiles(files.slice(1)), '')

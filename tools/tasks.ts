@@ -1,0 +1,147 @@
+/** What `npm run task NAME` and `npm run generate NAME` run. The daily tasks also have a script of their name. */
+import { allSteps, type BuildStep } from './build/build-steps.js'
+
+export interface Task {
+  readonly about: string
+  /** What is built first, beside the modules. The test runner builds what its tests need. */
+  readonly needs?: readonly BuildStep[]
+  /** Node's arguments. The user's follow them. */
+  readonly command?: readonly string[]
+}
+
+const tool = (name: string, ...args: string[]): readonly string[] => [`dist/tools/${name}.js`, ...args]
+const tests = (...args: string[]): readonly string[] => tool('test-runner/run-tests', ...args)
+
+const releaseTests = [
+  'data-directory',
+  'storage',
+  'member-storage',
+  'mixed-ensembles',
+  'local-sessions',
+  'growing',
+  'secured-ensembles.long',
+  'findings/release-table',
+].map((name) => `test/interop/${name}.test.ts`)
+
+export const tasks: Readonly<Record<string, Task>> = {
+  build: { about: 'builds all that is out of date', needs: allSteps },
+  types: { about: 'checks the types', needs: ['types'] },
+  test: { about: 'runs the quick tests, or the named ones', command: tests() },
+  watch: { about: 'runs tests whenever a file is saved', command: tool('test-runner/watch-tests') },
+  coverage: {
+    about: 'measures the coverage of the quick tests',
+    needs: allSteps,
+    command: tool('test-runner/measure-coverage'),
+  },
+  mutants: {
+    about: 'breaks the implementation, and lists the tests that notice',
+    needs: allSteps,
+    command: tool('mutants/try-mutants'),
+  },
+  bench: {
+    about: 'compares the speed with that of Apache ZooKeeper',
+    needs: allSteps,
+    command: tool('bench/bench-servers'),
+  },
+  site: {
+    about: 'writes the site into site/, without the API',
+    needs: allSteps,
+    command: tool('build/write-site', 'site'),
+  },
+  pack: { about: 'packs zoospec', needs: allSteps, command: tool('build/pack-zoospec') },
+  'pack:client': { about: 'packs zoospec-client', needs: ['types'], command: tool('build/pack-client') },
+  'test:release': {
+    about: 'tests data, mixed ensembles and findings with the release in APACHE=',
+    command: tests('--night', ...releaseTests),
+  },
+  crash: {
+    about: 'kills a server under load 50 times, and simulates 1,000 crashes',
+    command: tests(
+      'CRASH_ROUNDS=50',
+      'SIMULATED_CRASHES=1000',
+      'test/server/storage/crash.test.ts',
+      'test/simulate/crashes.test.ts',
+    ),
+  },
+  seeds: {
+    about: 'simulates 500 ensembles with faults, and 300 whose clients use recipes',
+    command: tests(
+      'SIMULATED_ENSEMBLES=500',
+      'SIMULATED_RECIPES=300',
+      'PROOF_SEEDS=100',
+      'test/simulate/ensembles.test.ts',
+      'test/simulate/recipes.test.ts',
+      'test/simulate/proof-steps.test.ts',
+    ),
+  },
+  schedules: {
+    about: 'runs generated schedules on Apache ZooKeeper',
+    command: tests('NIGHT=1', 'test/interop/peer-ports.test.ts', '--match', 'generated schedules*'),
+  },
+  fuzz: { about: 'sends a million frames to a server', command: tool('bench/fuzz-frames') },
+  bugs: { about: 'reproduces the known bugs', command: tool('check/find-known-bugs') },
+  'check:bounds': {
+    about: 'checks the spec at larger bounds than the tests',
+    command: tool('check/check-larger-bounds'),
+  },
+  'bench:check': {
+    about: "measures the checker's speed and memory, also beside Spin's",
+    command: tool('bench/checker-speed'),
+  },
+  growth: { about: 'measures how states multiply with each bound', command: tool('check/measure-growth') },
+}
+
+/** These files follow from the sources alone, so `npm run generate` renews them all. */
+export const fromSources: Readonly<Record<string, Task>> = {
+  scenarios: {
+    about: "the spec's answers in the scenarios of spec/",
+    command: tests(
+      'UPDATE=1',
+      ...['', 'election-', 'ensemble-'].map((kind) => `test/compare/scenario/${kind}scenarios.test.ts`),
+      '--',
+    ),
+  },
+  'scenarios:renew': {
+    about: 'the wording of the counterexamples in docs/',
+    command: tool('generate/renew-scenarios'),
+  },
+  diagrams: {
+    about: 'the diagrams, and the pages of docs/machines',
+    command: tool('generate/renew-diagrams'),
+  },
+  architecture: { about: 'the picture of the layers', command: ['tools/lint/layer-picture.js'] },
+  'bytes-page': { about: 'the pages that show bytes', command: tool('generate/renew-bytes-page') },
+}
+
+/** The others run only by name: most record Apache's server, client libraries or a browser. */
+export const generators: Readonly<Record<string, Task>> = {
+  ...fromSources,
+  traceability: {
+    about: 'the forms of each rule, a page of the site',
+    command: tool('generate/renew-traceability'),
+  },
+  'clients-page': {
+    about: 'docs/client-libraries.md, from the installed libraries',
+    needs: allSteps,
+    command: tool('generate/renew-clients-page'),
+  },
+  findings: {
+    about: 'the table of docs/findings.md, from each release of Apache',
+    needs: allSteps,
+    command: ['dist/test/interop/findings/renew-table.js'],
+  },
+  incidents: {
+    about: "the incidents of test/postmortem, from Apache's servers",
+    command: tests(
+      'RENEW_INCIDENTS=1',
+      'APACHE=3.8.0',
+      '--timeout=20m',
+      'test/postmortem/made-incidents.night.test.ts',
+    ),
+  },
+  picture: {
+    about: "the README's animation and the site's preview, from a browser",
+    needs: ['site'],
+    command: tool('generate/record-film'),
+  },
+}

@@ -1,0 +1,63 @@
+/** Runs ava once, on tests that are built, and passes on its results. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { createInterface } from 'node:readline'
+import { type FileTime, parseFileTimes } from './file-times.js'
+import { ownProcess, shareProcesses } from './shared-processes.js'
+import { TapResults, type TestResult } from './tap-results.js'
+import type { TestFile } from './test-files.js'
+
+export interface AvaRun {
+  /** Beside those that `args` name. */
+  readonly files: readonly TestFile[]
+  readonly sharesProcesses: boolean
+  readonly args: readonly string[]
+  readonly env: NodeJS.ProcessEnv
+  readonly signal?: AbortSignal
+}
+
+export interface AvaEnding {
+  /** ava's exit code; null after a signal. */
+  readonly code: number | null
+  readonly times: readonly FileTime[]
+}
+
+export async function runAva(
+  { files, sharesProcesses, args, env, signal }: AvaRun,
+  onResult: (result: TestResult) => void,
+): Promise<AvaEnding> {
+  // ava runs only modules inside the project.
+  const folder = `dist/run-${process.pid}`
+  mkdirSync(folder, { recursive: true })
+  const times = resolve(folder, 'times')
+  const processes = sharesProcesses ? shareProcesses(files, folder) : files.map(ownProcess)
+  const modules = processes.map(({ module }) => module)
+  const ava = spawn(
+    process.execPath,
+    ['node_modules/ava/entrypoints/cli.mjs', '--tap', ...modules, ...args],
+    {
+      env: {
+        ...process.env,
+        // From Node 22 on, each module is compiled once for all processes.
+        NODE_COMPILE_CACHE: resolve(folder, 'compiled'),
+        ...env,
+        ZOOSPEC_BUILT: '1',
+        ZOOSPEC_TEST_TIMES: times,
+        ZOOSPEC_TEST_COMPUTING: modules.filter((_, at) => processes[at]!.computes).join(),
+      },
+      stdio: ['inherit', 'pipe', 'inherit'],
+    },
+  )
+  // At this signal, ava ends its processes.
+  signal?.addEventListener('abort', () => ava.kill('SIGINT'))
+  const ended = once(ava, 'close') as Promise<[number | null]>
+  const results = new TapResults(onResult)
+  for await (const line of createInterface({ input: ava.stdout })) results.line(line)
+  results.end()
+  const [code] = await ended
+  const text = existsSync(times) ? readFileSync(times, 'utf8') : ''
+  rmSync(folder, { recursive: true, force: true })
+  return { code, times: parseFileTimes(text) }
+}

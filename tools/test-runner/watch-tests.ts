@@ -1,0 +1,128 @@
+/**
+ * `npm run watch`: whenever a file is saved, compiles it and runs its related tests, the closest one first. With arguments, it runs
+ * the tests that they name instead. A new save ends a run, whose result would be stale.
+ */
+import { type FSWatcher, readFileSync, watch } from 'node:fs'
+import { resolve } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { duration, numbered } from '../../src/base/text/format-numbers.js'
+import { BuildError, compileChanged, exitForBuild } from '../build/compile-changed.js'
+import { changedPaths, type Digests, digestSources, listFolders } from '../build/source-digests.js'
+import { root } from '../checkout.js'
+import { chooseSeed } from './choose-seed.js'
+import { parseImports, relatedTests } from './related-tests.js'
+import { runAva } from './run-ava.js'
+import { buildForTests, listTests, readTestFile, selectTests, setOf } from './test-files.js'
+import { summarize, TestProgress } from './test-progress.js'
+
+/** Editors save in several steps. */
+const settleMs = 20
+
+process.chdir(root)
+const given = process.argv.slice(2)
+const seed = chooseSeed(process.env['SEED'])
+const env = { SEED: String(seed), NODE_COMPILE_CACHE: resolve('dist/.compile-cache') }
+const imports = new Map<string, readonly string[]>()
+/** Saved files whose tests haven't finished, the latest first. */
+let untested: readonly string[] = []
+
+function readImports(paths: readonly string[], sources: Digests): void {
+  for (const path of paths.filter((each) => each.endsWith('.ts'))) {
+    if (path in sources) imports.set(path, parseImports(path, readFileSync(path, 'utf8')))
+    else imports.delete(path)
+  }
+}
+
+/** Runs some tests, or those of the arguments, and prints one line. @returns whether they passed */
+async function runStage(
+  paths: readonly string[],
+  args: readonly string[] | undefined,
+  savedAt: number,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const progress = new TestProgress(process.stdout, () => Date.now() - savedAt)
+  const files = args === undefined ? paths.map(readTestFile) : []
+  // Node 20 reads them at each start. Only long tests install packages.
+  const certificates = paths.every((path) => setOf(path) === 'quick')
+    ? { NODE_EXTRA_CA_CERTS: undefined }
+    : {}
+  const run = {
+    files,
+    sharesProcesses: files.length > 1,
+    args: args ?? [],
+    env: { ...env, ...certificates },
+    signal,
+  }
+  const { code } = await runAva(run, (result) => signal.aborted || progress.add(result))
+  progress.end()
+  if (signal.aborted) return false
+  const { text, isGreen } = summarize(progress, { code, seed, needsAllPackages: false })
+  const name = paths.length > 1 ? `${paths[0]} and ${numbered(paths.length - 1, 'more file')}` : paths[0]
+  console.log(
+    `${isGreen ? '✔' : '✘'} ${duration((Date.now() - savedAt) / 1000)}  ${name}: ${text.split('\n').at(-2)}`,
+  )
+  return isGreen
+}
+
+async function test(savedAt: number, signal: AbortSignal): Promise<void> {
+  try {
+    const sources = compileChanged(root)
+    const selection = given.length > 0 ? selectTests(given, listTests()) : undefined
+    const related = relatedTests(untested, imports)
+    const stages = selection
+      ? [selection.named]
+      : [related.slice(0, 1), related.slice(1)].filter(({ length }) => length > 0)
+    if (stages.length === 0) console.log('No quick test is related to it. Name one: npm run watch -- FILE')
+    for (const paths of stages) {
+      buildForTests(paths, sources)
+      if (!(await runStage(paths, selection?.compiled, savedAt, signal))) break
+    }
+    if (!signal.aborted) untested = []
+  } catch (error) {
+    if (!(error instanceof BuildError)) throw error
+    console.log(error.message)
+  }
+  if (!signal.aborted) console.log('Waiting for a save.')
+}
+
+/** Resolves at the next event in a folder of sources. Node 20's recursive watch loses files that an editor replaces. */
+function nextEvent(): Promise<void> {
+  return new Promise((done) => {
+    const end = (): void => {
+      for (const watcher of watchers) watcher.close()
+      done()
+    }
+    const watchers: FSWatcher[] = listFolders(root).map((folder) => watch(folder, end).on('error', end))
+  })
+}
+
+async function watchTests(): Promise<never> {
+  if (given.length > 0 && selectTests(given, listTests()).named.length === 0)
+    throw new BuildError(`${given.join(' ')}: name a test file or its folder, or give no arguments`)
+  let event = nextEvent()
+  let sources = compileChanged(root)
+  readImports(Object.keys(sources), sources)
+  console.log(`SEED=${seed}. Types are not checked here: npm run check does that.`)
+  if (given.length === 0) console.log('Waiting for a save.')
+  let current = new AbortController()
+  let running = given.length > 0 ? test(Date.now(), current.signal) : Promise.resolve()
+  for (;;) {
+    await event
+    const savedAt = Date.now()
+    await sleep(settleMs)
+    event = nextEvent()
+    const before = sources
+    sources = digestSources(root, before)
+    const saved = changedPaths(before, sources)
+    if (saved.length === 0) continue
+    current.abort()
+    await running
+    readImports(saved, sources)
+    untested = [...new Set([...saved, ...untested])]
+    console.log(`\nSaved: ${saved.length > 3 ? numbered(saved.length, 'file') : saved.join(', ')}`)
+    current = new AbortController()
+    running = test(savedAt, current.signal)
+  }
+}
+
+await watchTests().catch(exitForBuild)
