@@ -1,13 +1,15 @@
 /** Requests as no client's library sends them, on Apache ZooKeeper and on this server: both answer the same, byte for byte. */
 // runner: alone
+import { once } from 'node:events'
 import test from 'ava'
 import { OpCode } from '../../spec/vocabulary/index.js'
 import { Random } from '../../src/base/random/random.js'
 import { startServer } from '../../src/server/io/embedded-server.js'
 import { OddRequests } from '../support/odd-requests.js'
 import { isApacheInstalled, startApache } from './apache.js'
-import { ask, headerOf, hello, talk } from './bytes.js'
+import { ask, headerOf, hello } from './bytes.js'
 import { skipMissing } from '../support/skips.js'
+import { connectTo } from '../support/sockets.js'
 
 const connections = 40
 const requests = 100
@@ -20,11 +22,45 @@ const lists: ReadonlySet<number> = new Set([
   OpCode.getEphemerals,
 ])
 
+/**
+ * Pipelines the requests, but waits for the reply to each multi. Until a createContainer in it is applied, Apache may treat the
+ * znode as ephemeral (TREE-43), so its answers to the requests behind it would depend on the speed of its disk.
+ */
+async function converse(port: number, sent: readonly Buffer[]): Promise<Buffer[]> {
+  const socket = await connectTo(port)
+  const waiting = [...sent]
+  /** @returns the xid of the last request that it sent */
+  const sendToNextMulti = () => {
+    const burst = waiting.splice(
+      0,
+      1 + waiting.findIndex((each) => each.readInt32BE(8) === OpCode.multi) || Infinity,
+    )
+    if (burst.length > 0) socket.write(Buffer.concat(burst))
+    return burst.at(-1)?.readInt32BE(4)
+  }
+  socket.write(hello())
+  let awaited = sendToNextMulti()
+  const frames: Buffer[] = []
+  let rest = Buffer.alloc(0)
+  socket.on('data', (chunk) => {
+    rest = Buffer.concat([rest, chunk])
+    while (rest.length >= 4 && rest.length >= 4 + rest.readInt32BE(0)) {
+      const frame = rest.subarray(4, 4 + rest.readInt32BE(0))
+      rest = rest.subarray(4 + frame.length)
+      frames.push(frame)
+      if (frame.readInt32BE(0) === awaited) awaited = sendToNextMulti()
+    }
+  })
+  // A reset ends the conversation too.
+  await once(socket, 'close').catch(() => {})
+  return frames
+}
+
 /** The server's response until the session is closed, without its ids and times. */
 async function answersOf(port: number, sent: readonly Buffer[]): Promise<string[]> {
   const closing = requests + 1
   const times = [0, 600_000].map((later) => (Date.now() + later).toString(16).padStart(16, '0').slice(0, 10))
-  const { frames } = await talk(port, [hello(), ...sent, ask(closing, OpCode.closeSession)], Infinity)
+  const frames = await converse(port, [...sent, ask(closing, OpCode.closeSession)])
   const session = frames[0]!.subarray(8, 16).toString('hex')
   const told = frames.slice(1).map(headerOf)
   const last = told.findLastIndex(({ xid }) => xid === requests)
