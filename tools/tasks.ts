@@ -117,8 +117,8 @@ export const fromSources: Readonly<Record<string, Task>> = {
 export const generators: Readonly<Record<string, Task>> = {
   ...fromSources,
   traceability: {
-    about: 'the forms of each rule, a page of the site',
-    command: tool('generate/renew-traceability'),
+    about: 'dist/traceability.md, the site’s page on the forms of each rule',
+    needs: ['index'], command: tool('traceability/report-holes'),
   },
   'clients-page': {
     about: 'docs/client-libraries.md, from the installed libraries',

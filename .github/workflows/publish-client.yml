@@ -21,8 +21,8 @@ jobs:
         with:
           node-version: 24
       - run: npm ci
-      - run: npm test -- dist/test/tools/build/pack-client.long.test.js
-      - run: npm run pack:client
+      - run: npm test -- test/tools/build/pack-client.long.test.ts
+      - run: npm run task pack:client
       - if: inputs.publish
         run: npm config set "//$(npm config get registry | cut -d / -f 3)/:_authToken" "$NPM_TOKEN"
         env:

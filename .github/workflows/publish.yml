@@ -24,7 +24,7 @@ jobs:
           grep -qxF "## $version" CHANGELOG.md || { echo "CHANGELOG.md has no section $version"; exit 1; }
       - run: npm ci
       - run: npm test
-      - run: npm test -- dist/test/docs/packed-manifest.long.test.js dist/test/docs/pages-in-projects.long.test.js
+      - run: npm test -- test/docs/packed-manifest.long.test.ts test/docs/pages-in-projects.long.test.ts
       # npm checks that a package with provenance names the repository that has built it.
       - run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - run: npm run pack

@@ -127,6 +127,7 @@ export const sitePages: readonly SitePage[] = [
     source: `src/${folder}/README.md`,
     group: 'internals',
   })),
+  { name: 'traceability.html', title: 'Traceability', source: 'dist/traceability.md', group: 'guides' },
   { name: 'diagrams.html', title: 'Diagrams', source: 'docs/diagrams.md', group: 'diagrams' },
   { name: 'spec.html', title: 'How to read', source: 'spec/README.md', group: 'rules' },
 ]

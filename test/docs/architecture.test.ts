@@ -10,7 +10,7 @@ const page = readFileSync(join(checkout, 'docs/architecture.md'), 'utf8')
 const load = async <Module>(file: string): Promise<Module> =>
   (await import(pathToFileURL(join(checkout, 'tools/lint', file)).href)) as Module
 
-test('the picture is drawn from the imports as they are: `npm run architecture` renews it', async (t) => {
+test('the picture is drawn from the imports as they are: `npm run generate architecture` renews it', async (t) => {
   const { withPictures } = await load<{ withPictures(page: string, checkout: string): string }>('layer-picture.js')
   t.is(withPictures(page, checkout), page)
   t.is(withPictures(page.replace(/ {2}\w+ --> \w+/g, ''), checkout), page)

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { helpOf } from '../support/help.js'
+import { generators, tasks } from '../../tools/tasks.js'
 
 const checkerVerbs = ['check', 'replay', 'diff', 'mutate']
 
@@ -39,9 +40,13 @@ test('every npm script that a page names exists, and CONTRIBUTING.md gives a rea
   const readmes = readdirSync('src')
     .filter((folder) => existsSync(`src/${folder}/README.md`))
     .map((folder) => readFileSync(`src/${folder}/README.md`, 'utf8'))
-  const named = [...texts, ...readmes, contributing].flatMap((text) => [...text.matchAll(/npm run ([\w:-]+)/g)])
+  const named = [...texts, ...readmes, contributing].flatMap((text) => [...text.matchAll(/npm run ([\w:-]+)(?: ([a-z][\w:-]*))?/g)])
   t.true(named.length > 20)
-  for (const [, script = ''] of named) t.true(script in scripts!, script)
+  for (const [command, script = '', name] of named) {
+    t.true(script in scripts!, command)
+    const names = { task: tasks, generate: generators }[script]
+    if (names && name) t.true(name in names, command)
+  }
   for (const name of Object.keys({ ...dependencies, ...devDependencies }))
     if (!name.startsWith('@types/')) t.true(contributing.includes(`\`${name}\``), name)
 })

@@ -52,7 +52,6 @@ test('npm run site: the API, docs/ and spec/ become pages, without a warning', a
     t.deepEqual(values.map(({ name }) => name).filter((name) => !(name in imported)), [], module.name)
   }
   const pages = readdirSync(out, { recursive: true, encoding: 'utf8' })
-  t.true(pages.some((page) => /documents.*traceability/i.test(page)))
   t.true(pages.includes('index.html'))
   t.regex(readFileSync(join(out, 'index.html'), 'utf8'), /href="\.\.\/index\.html"/)
   const document = (name: string) => readFileSync(join(out, `documents/${name}.html`), 'utf8')

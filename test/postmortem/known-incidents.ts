@@ -1,4 +1,4 @@
-/** Incidents on Apache ZooKeeper 3.8.0, and their first sentences. `incidents/` has what each has left; `npm run incidents` makes most of them again. */
+/** Incidents on Apache ZooKeeper 3.8.0, and their first sentences. `incidents/` has what each has left; `npm run generate incidents` makes most of them again. */
 export const incidents = {
   'rolled-back-to-apache':
     /^\/w\/watcher-683 is back on servers 1 and 2 after its deletion: server 1 logged 0x1b00000001 to 0x1b000000db a second time \(ZOOKEEPER-4712\)$/,

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:check`: measures the states that the model checker generates a second, with one and two threads, and the
+ * `npm run task bench:check`: measures the states that the model checker generates a second, with one and two threads, and the
  * memory of a state. `checker-systems.ts` lists the systems. Each run has a process of its own, so none inherits memory or compiled code.
  */
 import { execFileSync } from 'node:child_process'
@@ -10,7 +10,7 @@ import { walk } from '../../src/check/io/walk-space.js'
 import { comparedWithSpin, measured } from './checker-systems.js'
 import { hasSpin, runSpin } from './spin-speed.js'
 
-const help = `npm run bench:check -- [options]
+const help = `npm run task bench:check -- [options]
   --states N    distinct states of each run (5000000)
   --only TEXT   only systems whose name contains TEXT
 `

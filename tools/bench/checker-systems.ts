@@ -1,4 +1,4 @@
-/** The systems that `npm run bench:check` measures, in a module of their own because a run's threads import it. */
+/** The systems that `npm run task bench:check` measures, in a module of their own because a run's threads import it. */
 import { networkSpace } from '../../src/check/spaces/network-space.js'
 import { sourceOf } from '../../src/check/io/requested-space.js'
 import type { Space, SpaceSource } from '../../src/check/model/space.js'

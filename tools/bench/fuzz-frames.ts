@@ -1,4 +1,4 @@
-/** `npm run fuzz`: a million frames through the decoders, from a seed that it prints. */
+/** `npm run task fuzz`: a million frames through the decoders, from a seed that it prints. */
 import { parseArgs } from 'node:util'
 import { fuzz } from './fuzz.js'
 
@@ -14,7 +14,7 @@ try {
   )
 } catch (error) {
   process.stdout.write(
-    `${error instanceof Error ? (error.stack ?? error.message) : String(error)}\nagain: npm run fuzz -- --seed ${seed}\n`,
+    `${error instanceof Error ? (error.stack ?? error.message) : String(error)}\nagain: npm run task fuzz -- --seed ${seed}\n`,
   )
   process.exitCode = 1
 }

@@ -1,5 +1,5 @@
 /**
- * `npm run check:bounds`: explores the spec at larger bounds than the tests do, and prints a table. `-- --workers N` sets the threads.
+ * `npm run task check:bounds`: explores the spec at larger bounds than the tests do, and prints a table. `-- --workers N` sets the threads.
  * `-- --pairs 20000` raises each default bound by one instead, then each pair of them, and explores so many states of each.
  */
 import { parseArgs } from 'node:util'

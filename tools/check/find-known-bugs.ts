@@ -1,6 +1,6 @@
 /**
- * `npm run bugs`: finds each known bug with the checker, and writes the counterexamples to `docs/bugs` and the table of
- * `docs/known-bugs.md`. `npm run bugs -- ID ...` does this for some bugs, without the table.
+ * `npm run task bugs`: finds each known bug with the checker, and writes the counterexamples to `docs/bugs` and the table of
+ * `docs/known-bugs.md`. `npm run task bugs -- ID ...` does this for some bugs, without the table.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

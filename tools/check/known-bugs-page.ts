@@ -13,7 +13,7 @@ export interface FoundBug {
   readonly counterexample: Counterexample
 }
 
-const mark = '<!-- Written by `npm run bugs`; written by hand only above this line. -->'
+const mark = '<!-- Written by `npm run task bugs`; written by hand only above this line. -->'
 
 /** The page with a new table; the text above the table stays. */
 export function bugPage(before: string | undefined, bugs: readonly FoundBug[]): string {

@@ -1,4 +1,4 @@
-/** The bounds of `npm run check:bounds`, which take too long for a test. */
+/** The bounds of `npm run task check:bounds`, which take too long for a test. */
 import type { ModelRequest } from '../../src/check/model/counterexample.js'
 
 export const largerBounds: readonly ModelRequest[] = [

@@ -1,5 +1,5 @@
 /**
- * `npm run growth`: measures how many states each model has, and by what factor they grow when a bound is raised, for
+ * `npm run task growth`: measures how many states each model has, and by what factor they grow when a bound is raised, for
  * `state-growth.ts`. Runs of more than 20 s, or `--seconds N`, count with the states found until then. `-- MODEL ...` measures only these models.
  */
 import { execFileSync } from 'node:child_process'
@@ -43,7 +43,7 @@ for (const system of systems) {
 }
 
 const path = join(root, 'src/check/larger-bounds/measured-growth.ts')
-const text = `/** Made by \`npm run growth\`. */
+const text = `/** Made by \`npm run task growth\`. */
 
 /** The distinct states of each model at its default bounds. */
 export const measuredStates: Readonly<Record<string, number>> = ${JSON.stringify(states)}

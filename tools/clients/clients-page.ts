@@ -75,7 +75,7 @@ export function clientsPage({ cases, libraries }: ClientResults): string {
   ])
   return `# Client libraries compared
 
-\`npm run clients-page\` writes this page: it runs [\`npx zoospec conform client\`](testing-a-client.md) on each library, without the random programs.
+\`npm run generate clients-page\` writes this page: it runs [\`npx zoospec conform client\`](testing-a-client.md) on each library, without the random programs.
 A case is skipped if the library or its adapter lacks the feature. [The results](client-libraries.json) name all cases, and the skipped ones.
 
 ${table(['library', 'passed', 'failed', 'skipped'], counts)}

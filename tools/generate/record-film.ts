@@ -1,5 +1,5 @@
 /**
- * `npm run picture`: records the README's moving picture, `docs/watch.gif`, from the page itself: the leader crashes, another one
+ * `npm run generate picture`: records the README's moving picture, `docs/watch.gif`, from the page itself: the leader crashes, another one
  * leads, and the write is still there. The last moment is also the preview of links to the site, `docs/preview.png`.
  */
 import { writeFileSync } from 'node:fs'

@@ -1,4 +1,4 @@
-/** `npm run bytes-page`: renews the pages that show bytes. */
+/** `npm run generate bytes-page`: renews the pages that show bytes. */
 import { writeFileSync } from 'node:fs'
 import { bytesPage } from '../bytes-page/bytes-page.js'
 import { filesPage } from '../bytes-page/files-page.js'

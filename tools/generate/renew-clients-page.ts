@@ -1,4 +1,4 @@
-/** `npm run clients-page`: tests the client libraries, and renews the page that compares them. */
+/** `npm run generate clients-page`: tests the client libraries, and renews the page that compares them. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { ScratchFolder } from '../../src/base/io/scratch-folder.js'
 import { allClientCases } from '../../src/conform/client/cases/index.js'

@@ -1,5 +1,5 @@
 /**
- * `npm run scenarios:renew`: rewrites the kept counterexamples in the spec's current words, without a new search: the scenarios
+ * `npm run generate scenarios:renew`: rewrites the kept counterexamples in the spec's current words, without a new search: the scenarios
  * of `docs/bugs` with their pictures, of `docs/findings`, and of `docs/walks`.
  */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'

@@ -1,11 +1,11 @@
-// `npm run architecture`: draws the folders of `src` and their imports into `docs/architecture.md`, from the imports themselves.
+// `npm run generate architecture`: draws the folders of `src` and their imports into `docs/architecture.md`, from the imports themselves.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { importsOf, pathFrom, sourceFiles } from './imports.js'
 import { layerOf, layers } from './layers.js'
 
-const begin = '<!-- Drawn from the imports by `npm run architecture`. -->'
+const begin = '<!-- Drawn from the imports by `npm run generate architecture`. -->'
 const end = '<!-- End of what is drawn. -->'
 
 /** The folder of `src` that a layer belongs to. The old names are no part of the design. */

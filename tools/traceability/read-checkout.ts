@@ -17,7 +17,6 @@ export function readCheckout(checkout: string): SourceFile[] {
           .split(sep)
           .join('/'),
       }))
-      .filter(({ path }) => path !== 'docs/traceability.md' && !path.startsWith('site/'))
       .map(({ file, path }) => ({ path, text: decodeText(readFileSync(file), path) })),
   )
 }

@@ -1,4 +1,4 @@
-/** Writes `docs/traceability.md`: the forms of each rule, and the missing ones. */
+/** The site's page on traceability: the forms of each rule, and the missing ones. */
 import {
   familyOf,
   forms,
@@ -25,8 +25,8 @@ export function traceabilityPage({ rules }: Traceability, explained: readonly Ex
   const withHoles = rules.filter((rule) => holesOf(rule, explained).length > 0)
   return [
     '# Traceability',
-    'For each rule, this page lists the files that name its id: machines, models and invariants of the spec, code of the server, tests, scenarios, and the cases of `zoospec conform`. ' +
-      '`npm run traceability` writes it. A test fails if the page is outdated, or if an id has no rule or two.',
+    'For each rule, this page counts the files that name its id: machines, models and invariants of the spec, code of the server, tests, scenarios, and the cases of `zoospec conform`. ' +
+      'Follow an id to see its files below the rule. A test fails if an id has no rule or two.',
     table(
       ['rules', 'all', ...forms.map((form) => titles[form]), 'incomplete'],
       [...byFamily, ['all', rules] as const].map(([family, some]) => [
@@ -57,29 +57,10 @@ export function traceabilityPage({ rules }: Traceability, explained: readonly Ex
           : [[rule.id, own.map(({ form }) => form).join(', '), cell(own[0]!.because)]]
       }),
     ),
-    ...[...byFamily].flatMap(([family, some]) => [
-      `## ${family}`,
-      table(
-        ['rule', ...forms.map((form) => titles[form])],
-        some.map((rule) => [
-          `[${rule.id}](../${rule.prose} "${cell(rule.text).replace(/"/g, '&quot;')}")`,
-          ...forms.map((form) => links(rule.files[form])),
-        ]),
-      ),
-    ]),
+    '## All rules',
+    table(['rule', ...forms.map((form) => titles[form])], rules.map(({ id, files }) => [id, ...forms.map((form) => String(files[form].length))])),
     '',
   ].join('\n\n')
-}
-
-const most = 3
-
-function links(paths: readonly string[]): string {
-  const shown = paths.slice(0, most).map((path) => `[${shortName(path)}](../${path})`)
-  return [...shown, ...(paths.length > most ? [`and ${paths.length - most} more`] : [])].join(', ')
-}
-
-function shortName(path: string): string {
-  return path.replace(/^(spec|src|test)\//, '').replace(/(\.test)?\.ts$|\.txt$/, '')
 }
 
 function cell(text: string): string {

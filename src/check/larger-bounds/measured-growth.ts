@@ -1,4 +1,4 @@
-/** Made by `npm run growth`. */
+/** Made by `npm run task growth`. */
 
 /** The distinct states of each model at its default bounds. */
 export const measuredStates: Readonly<Record<string, number>> = {

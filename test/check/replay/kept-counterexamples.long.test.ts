@@ -12,7 +12,7 @@ for (const file of keptCounterexamples()) {
   const counterexample = readCounterexampleFile(file)
   const { request, steps, opening } = counterexample
 
-  test(`${file} says what the spec says now (npm run scenarios:renew)`, async (t) => {
+  test(`${file} says what the spec says now (npm run generate scenarios:renew)`, async (t) => {
     const { differs, diverged } = replay(counterexample, await engine.replayable(request))
     t.deepEqual({ differs, diverged }, { differs: null, diverged: null })
   })

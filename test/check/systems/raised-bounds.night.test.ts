@@ -1,5 +1,5 @@
 /**
- * The spec holds when a default bound is raised by one: variants are often checked there. `npm run check:bounds -- --pairs 20000`
+ * The spec holds when a default bound is raised by one: variants are often checked there. `npm run task check:bounds -- --pairs 20000`
  * goes deeper, and raises two at a time as well.
  */
 // runner: computes

@@ -45,7 +45,7 @@ test('a library that cannot be tested keeps its results, and passes no new case'
   t.is(carryOver(results, 'another', cases), undefined)
 })
 
-test('docs/client-libraries.md has the results of every case: `npm run clients-page` renews it', (t) => {
+test('docs/client-libraries.md has the results of every case: `npm run generate clients-page` renews it', (t) => {
   const kept = JSON.parse(readFileSync(resultsFile, 'utf8')) as ClientResults
   const names = allClientCases.filter(({ rules }) => rules.length > 0).map(({ name }) => name)
   t.deepEqual(kept.cases, names)

@@ -1,4 +1,4 @@
-/** Fuzzing the decoders. `npm run fuzz` does the same with a million frames. */
+/** Fuzzing the decoders. `npm run task fuzz` does the same with a million frames. */
 // runner: computes
 import test from 'ava'
 import { fuzz, FuzzFailure } from '../../../tools/bench/fuzz.js'

@@ -17,7 +17,7 @@ test('the table of releases has each finding, with a verdict in each cell', (t) 
     t.true([present, absent(finding)].includes(cell), `${finding.rule} on ${release}: ${cell}`)
     return cell
   })
-  t.is(page, renewed, 'run npm run findings')
+  t.is(page, renewed, 'run npm run generate findings')
 })
 
 test('each --only of the table of releases selects one case', (t) => {

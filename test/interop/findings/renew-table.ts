@@ -1,5 +1,5 @@
 /**
- * `npm run findings`: runs each finding on each release, and renews their table in docs/findings.md.
+ * `npm run generate findings`: runs each finding on each release, and renews their table in docs/findings.md.
  * Arguments select rules and releases, such as `BROADCAST-61 3.9.6`. Other cells stay.
  */
 import { readFileSync, writeFileSync } from 'node:fs'

@@ -12,7 +12,7 @@ import { isApacheInstalled, startApache } from '../../interop/apache.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { skipMissing } from '../../support/skips.js'
 
-test('spec/wire/bytes.md is fresh (npm run bytes-page)', (t) => {
+test('spec/wire/bytes.md is fresh (npm run generate bytes-page)', (t) => {
   t.is(readFileSync('spec/wire/bytes.md', 'utf8'), bytesPage())
 })
 

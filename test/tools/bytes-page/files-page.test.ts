@@ -17,7 +17,7 @@ import { ifInstalled } from '../../support/skips.js'
 
 const files = exampleFiles()
 
-test('spec/files/bytes.md is fresh (npm run bytes-page)', (t) => {
+test('spec/files/bytes.md is fresh (npm run generate bytes-page)', (t) => {
   t.is(readFileSync('spec/files/bytes.md', 'utf8'), filesPage())
 })
 

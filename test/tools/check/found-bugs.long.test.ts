@@ -19,7 +19,7 @@ const [quick, most] = [4_000, 60_000]
 for (const id of knownBugs()) {
   const recorded = recordedOf(page, id)
   if (recorded === undefined || recorded.distinct > most) {
-    skip(`${id}: the checker finds it`, 'runs only in npm run bugs')
+    skip(`${id}: the checker finds it`, 'runs only in npm run task bugs')
     continue
   }
   const declare = recorded.distinct > quick ? atNight(test) : test

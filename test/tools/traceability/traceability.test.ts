@@ -1,6 +1,5 @@
 /** Rule ids connect the forms of a rule: each id is defined exactly once, and the page is up to date. */
 // runner: computes
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { allStates, allTransitions, chartOf } from '../../../src/diagram/chart.js'
@@ -34,6 +33,8 @@ const files = [
   { path: 'test/core/tree/apply.test.ts', text: `test('${a}: …')  test('LAMP-1')` },
 ]
 
+const ofCheckout = traceRules(readCheckout(checkout))
+
 test('a rule is traced to the files that name it, by form', (t) => {
   const { rules, undefinedIds, twice } = traceRules(files)
   t.deepEqual(
@@ -62,6 +63,7 @@ test('a rule that lacks machine, code, test or case is a hole; prose, mutants an
     [[], ['machine', 'test', 'case'], ['machine', 'code', 'test', 'case']],
   )
   const page = traceabilityPage({ rules, undefinedIds: [], twice: [] }, [])
+  t.true(page.includes(`| ${b} | 0 | 1 | 0 | 0 | 0 |`))
   t.regex(page, /2 of 3 rules lack/)
   t.true(page.includes(`| ${b} | machine, test, case | A second MUST. |`))
 })
@@ -93,7 +95,7 @@ test('a form that a rule lacks for a reason is no hole; a reason for what is the
 })
 
 test('every rule has a machine, code, a test and, where clients see it, a case, or a reason that holds', (t) => {
-  const traced = traceRules(readCheckout(checkout))
+  const traced = ofCheckout
   const named = explained()
   const holes = traced.rules.filter((each) => holesOf(each, named).length > 0)
   t.deepEqual(
@@ -118,7 +120,7 @@ test('an id that is defined twice is found', (t) => {
 })
 
 test('every id that is named in this checkout is defined, once', (t) => {
-  const { undefinedIds, twice } = traceRules(readCheckout(checkout))
+  const { undefinedIds, twice } = ofCheckout
   t.deepEqual(
     undefinedIds.map(({ id, path }) => `${id} in ${path}`),
     [],
@@ -127,7 +129,7 @@ test('every id that is named in this checkout is defined, once', (t) => {
 })
 
 test("every rule in a machine's meta is defined", (t) => {
-  const defined = new Set(traceRules(readCheckout(checkout)).rules.map(({ id }) => id))
+  const defined = new Set(ofCheckout.rules.map(({ id }) => id))
   for (const registered of machines) {
     const chart = chartOf(registered.machine)
     const named = [...allTransitions(chart), ...allStates(chart.root)].flatMap(({ rules }) => rules)
@@ -136,7 +138,3 @@ test("every rule in a machine's meta is defined", (t) => {
   t.pass()
 })
 
-test('docs/traceability.md is fresh: `npm run traceability` renews it', (t) => {
-  const page = readFileSync(join(checkout, 'docs', 'traceability.md'), 'utf8')
-  t.true(page === traceabilityPage(traceRules(readCheckout(checkout)), explained()), 'the page is stale')
-})
