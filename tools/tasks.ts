@@ -118,7 +118,8 @@ export const generators: Readonly<Record<string, Task>> = {
   ...fromSources,
   traceability: {
     about: 'dist/traceability.md, the site’s page on the forms of each rule',
-    needs: ['index'], command: tool('traceability/report-holes'),
+    needs: ['index'],
+    command: tool('traceability/report-holes'),
   },
   'clients-page': {
     about: 'docs/client-libraries.md, from the installed libraries',

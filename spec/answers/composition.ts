@@ -53,8 +53,15 @@ const withClients: Table<ServiceEvent['type'] | ServiceOutput['type']> = {
   notification: passes('watcher', 'client', 'SERVICE-40', 'an event, before any reply that shows the change'),
   connect: passes('client', 'session', 'SERVICE-50', 'opens or renews its session'),
   expire: passes('session', 'broadcast', 'SERVICE-56', 'opening, closing and expiry are writes too'),
-  ...{ connected: null, closed: null, disconnect: null, abandon: null, serve: null, tick: null },
-  ...{ makeGlobal: null, giveUp: null, reap: null },
+  connected: null,
+  closed: null,
+  disconnect: null,
+  abandon: null,
+  serve: null,
+  tick: null,
+  makeGlobal: null,
+  giveUp: null,
+  reap: null,
 }
 
 /** `submodels.ts` */
@@ -73,7 +80,12 @@ const withinService: Table<keyof Submodels<unknown> | AclEvent['type']> = {
   authenticate: passes('session', 'ACL', 'SERVICE-37', 'auth adds an identity to the connection'),
   JUDGE: passes('tree', 'ACL', 'ACL-23', 'is the request permitted?'),
   GIVE: passes('tree', 'ACL', 'ACL-40', 'is the new ACL valid?'),
-  ...{ PROVE: null, emptyTree: null, reapable: null, noWatches: null, negotiate: null, isOverdue: null },
+  PROVE: null,
+  emptyTree: null,
+  reapable: null,
+  noWatches: null,
+  negotiate: null,
+  isOverdue: null,
 }
 
 /** `answering-server.ts` */
@@ -100,7 +112,11 @@ const withBroadcast: Table<AnswersEvent['type'] | 'CLIENT'> = {
     'error',
   ),
   LEAD: passes('broadcast', 'session', 'ANSWERS-10', 'it is synchronized: clients may connect'),
-  ...{ FOLLOW: null, SYNC: null, CLOSED: null, ASK: null, ANSWER: null },
+  FOLLOW: null,
+  SYNC: null,
+  CLOSED: null,
+  ASK: null,
+  ANSWER: null,
 }
 
 /** `composed-server.ts` */

@@ -52,8 +52,12 @@ export type ClientEvents =
   | { readonly type: 'ENDED' }
 
 export const newClient: ClientContext = {
-  ...{ session: 0, relied: 0, zxid: 0 },
-  ...{ waiting: [], sent: [], outcomes: {} },
+  session: 0,
+  relied: 0,
+  zxid: 0,
+  waiting: [],
+  sent: [],
+  outcomes: {},
 }
 
 const { when, does } = named<ClientContext, ClientEvents>()

@@ -64,9 +64,16 @@ export type ClientStep =
     }
 
 export const firstWorld: ClientWorld = {
-  ...{ value: 'waiting', context: newClient, asked: 0, writes: [], connection: null, late: [] },
+  value: 'waiting',
+  context: newClient,
+  asked: 0,
+  writes: [],
+  connection: null,
+  late: [],
   abandoned: [],
-  ...{ living: 0, seen: 0, wentBack: false },
+  living: 0,
+  seen: 0,
+  wentBack: false,
 }
 
 const opening: Connection = { session: 0, zxid: 0, answers: [], isUsed: false, isClosed: false }

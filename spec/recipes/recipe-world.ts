@@ -56,8 +56,13 @@ export const firstWorld = <Context>(
   clients: Array.from({ length: clients }, () => ({ value, context, isOver: false, lag: 0, read: null })),
   znodes: [
     Object.entries(znodes).map(([path, data]) => ({
-      ...{ path, data, version: zero, created: zero },
-      ...{ isEphemeral: false, client: null, isFormer: false },
+      path,
+      data,
+      version: zero,
+      created: zero,
+      isEphemeral: false,
+      client: null,
+      isFormer: false,
     })),
   ],
   next: numberText(1),

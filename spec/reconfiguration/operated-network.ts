@@ -81,7 +81,10 @@ export function operatedNetwork(machines: Machines, procedure: Procedure) {
     },
 
     invariants: {
-      ...{ each: [], pair: [], known: [], all: [] },
+      each: [],
+      pair: [],
+      known: [],
+      all: [],
       world: [noWriteIsLost],
       views: [oneEnsembleServes],
     },

@@ -54,13 +54,12 @@ export function causeOf(deviation: Deviation, traces: Traces): Cause {
   if (logging.length > 0)
     return {
       trace: `${named(logging)} logged ${formatHex(zxid)}, but a later snapshot lacks it`,
-      ...{
-        rule: 'BROADCAST-63',
-        servers: logging,
-        zxid,
-        bugs: [bugs.logThread, bugs.keptInLog, bugs.partialSnap],
-      },
-      ...{ isLikely: false, wanted: serverLogs },
+      rule: 'BROADCAST-63',
+      servers: logging,
+      zxid,
+      bugs: [bugs.logThread, bugs.keptInLog, bugs.partialSnap],
+      isLikely: false,
+      wanted: serverLogs,
     }
   const trusting = traces.servers.filter(
     ({ name, configuration }) =>
@@ -68,7 +67,11 @@ export function causeOf(deviation: Deviation, traces: Traces): Cause {
   )
   return {
     trace: `a snapshot of ${named(servers)} lacks ${formatHex(zxid)}`,
-    ...{ rule: 'BROADCAST-74', servers, zxid, bugs: [], isLikely: false },
+    rule: 'BROADCAST-74',
+    servers,
+    zxid,
+    bugs: [],
+    isLikely: false,
     wanted: `the transaction logs of ${named(servers)} around ${formatHex(zxid)}, and ${serverLogs}`,
     ...(trusting.length === 0
       ? {}
@@ -86,13 +89,11 @@ function ofRepetition(repetition: Repetition): Cause {
   const { name } = repetition.server
   return {
     trace: `server ${name} logged ${formatRange(repetition)} a second time`,
-    ...{
-      rule: 'BROADCAST-63',
-      servers: [name],
-      zxid: repetition.last,
-      bugs: [bugs.logThread],
-      isLikely: true,
-    },
+    rule: 'BROADCAST-63',
+    servers: [name],
+    zxid: repetition.last,
+    bugs: [bugs.logThread],
+    isLikely: true,
   }
 }
 
@@ -140,10 +141,8 @@ export function ofHole(hole: Hole, { holes, events }: Pick<Traces, 'holes' | 'ev
     return {
       ...about,
       trace: `${lack}, which came after ${unfinished.by} and stayed in memory`,
-      ...{
-        rule: 'BROADCAST-64',
-        bugs: [unfinished.by === 'TRUNC' ? bugs.keptAfterTrunc : bugs.keptAfterSnap],
-      },
+      rule: 'BROADCAST-64',
+      bugs: [unfinished.by === 'TRUNC' ? bugs.keptAfterTrunc : bugs.keptAfterSnap],
     }
   const cutter = leaderThatCutItsOwn(events, zxid)
   if (cutter !== undefined)
@@ -161,7 +160,8 @@ export function ofHole(hole: Hole, { holes, events }: Pick<Traces, 'holes' | 'ev
     return {
       ...about,
       trace: `${lack}, as does that of server ${bySnap.server.name}, which got them by SNAP`,
-      ...{ rule: 'BROADCAST-34', bugs: [bugs.logWithoutSnap] },
+      rule: 'BROADCAST-34',
+      bugs: [bugs.logWithoutSnap],
     }
   if (hole.isBetweenFiles)
     return {
@@ -172,13 +172,11 @@ export function ofHole(hole: Hole, { holes, events }: Pick<Traces, 'holes' | 'ev
     }
   if (servers.length > 1) return { ...about, trace: lack, rule: 'BROADCAST-16', bugs: [bugs.committedLog] }
   return {
-    ...{
-      ...about,
-      trace: lack,
-      rule: 'BROADCAST-43',
-      isLikely: false,
-      wanted: serverLogs,
-    },
+    ...about,
+    trace: lack,
+    rule: 'BROADCAST-43',
+    isLikely: false,
+    wanted: serverLogs,
     bugs: [bugs.keptAfterTrunc, bugs.committedLog, bugs.diskError, bugs.lostLogThread, bugs.keptAfterSnap],
   }
 }
@@ -206,7 +204,11 @@ function ofExtra({ servers, zxid }: Deviation, traces: Traces): Cause {
   if (logging.length === 0)
     return {
       trace: `a snapshot of ${named(servers)} has ${without}`,
-      ...{ rule: 'BROADCAST-58', servers, zxid, bugs: [bugs.earlySnapshot], isLikely: true },
+      rule: 'BROADCAST-58',
+      servers,
+      zxid,
+      bugs: [bugs.earlySnapshot],
+      isLikely: true,
     }
   const isCut = traces.events.some(
     (event) =>
@@ -214,7 +216,10 @@ function ofExtra({ servers, zxid }: Deviation, traces: Traces): Cause {
   )
   return {
     trace: `the log of ${named(logging)} keeps ${without}`,
-    ...{ rule: isCut ? 'BROADCAST-35' : 'BROADCAST-63', servers: logging, zxid, isLikely: false },
+    rule: isCut ? 'BROADCAST-35' : 'BROADCAST-63',
+    servers: logging,
+    zxid,
+    isLikely: false,
     bugs: isCut
       ? [bugs.truncKeepsOne, bugs.logThread]
       : [bugs.logThread, bugs.keptInLog, bugs.truncKeepsOne, bugs.committedLog],

@@ -51,7 +51,11 @@ function ofRegressions({ servers }: Traces): Cause[] {
   return [
     {
       trace: `by its log, server ${server} had ${formatHex(had)}, started again with ${has === 0n ? 'nothing' : formatHex(has)}, and never got it back`,
-      ...{ bugs: [], isLikely: false, needsChoice: true, rule: 'PROOF-38', zxid: had },
+      bugs: [],
+      isLikely: false,
+      needsChoice: true,
+      rule: 'PROOF-38',
+      zxid: had,
       servers: inOrder(found.map((each) => each.server)),
       act: actOfRegressions([...found, ...alike])!,
     },
@@ -113,7 +117,10 @@ function ofMissingLogs({ servers }: Traces): Cause[] {
   return [
     {
       trace: `${fileName('log', first.zxid)} is missing, which ${named(namesOf(alike))} created${more}`,
-      ...{ ...about, servers: namesOf(all), zxid: first.zxid, warning },
+      ...about,
+      servers: namesOf(all),
+      zxid: first.zxid,
+      warning,
       ...(isCertain
         ? { act: likely }
         : { doubt: `${likely}; or the folder was copied before the server’s own log` }),
@@ -131,7 +138,11 @@ export function ofWrongDigest({ compared }: Traces): Cause[] {
   return [
     {
       trace: `by the digest in ${formatHex(zxid)}, the leader had another tree than the files of ${named(names)} give`,
-      ...{ rule: 'PROOF-38', servers: names, zxid, bugs: [], isLikely: false },
+      rule: 'PROOF-38',
+      servers: names,
+      zxid,
+      bugs: [],
+      isLikely: false,
       ...(beginsLog
         ? {
             doubt: 'earlier files were deleted or replaced, or are missing from this copy',
@@ -153,7 +164,11 @@ function ofRecreatedLog({ name, log }: Scanned): Cause[] {
       return [
         {
           trace: `by its log, server ${name} created ${fileName('log', newest)} again after a restart`,
-          ...{ rule: 'PROOF-38', servers: [name], zxid: newest, bugs: [], isLikely: false },
+          rule: 'PROOF-38',
+          servers: [name],
+          zxid: newest,
+          bugs: [],
+          isLikely: false,
           doubt: 'the first file was deleted with its writes, unless a crash had left it empty',
           warning: 'Look for that file in your backups.',
         },
@@ -178,7 +193,11 @@ function ofStandalone({ servers, history }: Traces): Cause[] {
   return [
     {
       trace: `the zoo.cfg of ${named(namesOf(alone))} lists no members, so it runs standalone and joins no leader`,
-      ...{ rule: 'BROADCAST-85', servers: namesOf(alone), zxid: history.head, bugs: [], isLikely: false },
+      rule: 'BROADCAST-85',
+      servers: namesOf(alone),
+      zxid: history.head,
+      bugs: [],
+      isLikely: false,
       ...(needsChoice ? { needsChoice } : {}),
       repair: {
         text: `Stop ${named(namesOf(alone))}, and add the lines server.N of the other servers.`,
@@ -228,7 +247,11 @@ function ofMinority(traces: Traces, reading: Reading): Cause[] {
   return [
     {
       trace: `${doing(names, 'is', 'are')} a quorum without the committed writes after ${formatHex(reached)}, which ${doing(namesOf(holders), 'has', 'have')}`,
-      ...{ bugs: [], isLikely: false, rule: 'PROOF-41', servers: names, zxid: tail[0]!.first },
+      bugs: [],
+      isLikely: false,
+      rule: 'PROOF-41',
+      servers: names,
+      zxid: tail[0]!.first,
       doubt: `${act}; ${copyAgain}`,
       warning: `Don't let ${named(names)} elect a leader${voter === undefined ? '' : ` without server ${voter.name}`}: epoch ${epochOf(history.head)} would be lost.`,
       repair: { text: 'Stop all servers.', commands: [] },
@@ -242,13 +265,11 @@ function ofLists({ servers, history }: Traces): Cause[] {
   return [
     {
       trace: formatLists(lists),
-      ...{
-        rule: 'RECONFIGURATION-84',
-        servers: namesOf(servers),
-        zxid: history.head,
-        bugs: [],
-        isLikely: false,
-      },
+      rule: 'RECONFIGURATION-84',
+      servers: namesOf(servers),
+      zxid: history.head,
+      bugs: [],
+      isLikely: false,
       doubt: 'that is safe only during a rolling change in which any two quorums share a server',
       repair: givingOneList,
     },
@@ -272,7 +293,11 @@ function ofTwoLeaders({ servers, events }: Traces): Cause[] {
   return [
     {
       trace: `by the servers’ logs, epoch ${second.epoch} began twice, led by ${named(names)}`,
-      ...{ rule: 'PROOF-34', servers: names, zxid: makeZxid(second.epoch), bugs: [], isLikely: false },
+      rule: 'PROOF-34',
+      servers: names,
+      zxid: makeZxid(second.epoch),
+      bugs: [],
+      isLikely: false,
       doubt: `${act ?? 'a quorum was emptied or rolled back'}, so writes of the first time may be gone`,
     },
   ]
@@ -285,7 +310,11 @@ function ofEmpty({ servers, history }: Traces): Cause[] {
   return [
     {
       trace: `${doing(names, 'has', 'have')} no data`,
-      ...{ rule: 'PROOF-41', servers: names, zxid: history.head, bugs: [], isLikely: false },
+      rule: 'PROOF-41',
+      servers: names,
+      zxid: history.head,
+      bugs: [],
+      isLikely: false,
       doubt: 'that is right for a new member; an emptied one has forgotten what it acknowledged',
     },
   ]

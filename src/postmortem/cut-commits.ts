@@ -36,7 +36,11 @@ export const ofCutCommits = ({ servers, events }: Traces): Cause[] =>
 const isSetAside = (zxid: Zxid, { dropped }: Scanned): boolean => dropped.some((run) => contains(run, zxid))
 
 const about = (server: string, to: Zxid) => ({
-  ...{ rule: 'BROADCAST-77', servers: [server], zxid: to + 1n, bugs: [], isLikely: false },
+  rule: 'BROADCAST-77',
+  servers: [server],
+  zxid: to + 1n,
+  bugs: [],
+  isLikely: false,
   warning: `Look for the writes after ${formatHex(to)} in backups of server ${server}.`,
 })
 

@@ -90,7 +90,11 @@ function droppedBefore(evidence: Evidence): Discarded[] {
       .filter(({ last }) => !server.runs.some((run) => contains(run, last)))
       .map((run) => afterHistory(wholeFolder(run), evidence.events))
       .map(({ first, last }) => ({
-        ...{ first, last, servers: [server.name], epoch: epochOf(last) + 1, isOnQuorum: false },
+        first,
+        last,
+        servers: [server.name],
+        epoch: epochOf(last) + 1,
+        isOnQuorum: false,
         isDead: isDead({ first, last }, [server], votersIn(members), evidence),
       })),
   )

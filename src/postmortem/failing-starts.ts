@@ -31,14 +31,12 @@ export function failingStarts(traces: Traces): Cause[] {
     const isTwin = twins.some(({ servers }) => servers.includes(server.name))
     if (reasons.length === 0 && !isTwin && fatal !== undefined) reasons.push(ofFatalLine(server, fatal))
     return reasons.map(({ doubt, ...reason }) => ({
-      ...{
-        rule: 'BROADCAST-80',
-        servers: [server.name],
-        zxid: server.last,
-        bugs: [],
-        isLikely: false,
-        ...reason,
-      },
+      rule: 'BROADCAST-80',
+      servers: [server.name],
+      zxid: server.last,
+      bugs: [],
+      isLikely: false,
+      ...reason,
       // The server itself has confirmed the failure.
       ...(doubt === undefined || fatal !== undefined ? {} : { doubt }),
     }))
@@ -210,7 +208,11 @@ function ofSharedIds({ servers, history }: Traces): Cause[] {
     if (areOfOneServer(twins, servers))
       return {
         trace: `server ${twins[0]!.sid} has several data directories (${names.join(', ')})`,
-        ...{ rule: 'ELECTION-10', servers: inOrder(names), zxid: history.head, bugs: [], isLikely: false },
+        rule: 'ELECTION-10',
+        servers: inOrder(names),
+        zxid: history.head,
+        bugs: [],
+        isLikely: false,
         doubt: 'its dataDir was changed, or one is a copy',
         needsChoice: true,
       }
@@ -220,7 +222,11 @@ function ofSharedIds({ servers, history }: Traces): Cause[] {
     const free = unused.length === 0 ? '' : ` No folder has the id ${unused.join(' or ')}.`
     return {
       trace: `${doing(names, 'has', 'have')} the same myid ${twins[0]!.sid}, so only one of them can join`,
-      ...{ rule: 'ELECTION-10', servers: inOrder(names), zxid: history.head, bugs: [], isLikely: false },
+      rule: 'ELECTION-10',
+      servers: inOrder(names),
+      zxid: history.head,
+      bugs: [],
+      isLikely: false,
       ...(unused.length === 0 ? { doubt: 'they may be two copies of one server' } : {}),
       repair: {
         text: `Stop ${named(names)}, and write into each file myid the N of the line server.N with that server's own address.${free} Check the myid of the other servers too.`,

@@ -36,7 +36,11 @@ export function ofLostCommit(lost: Discarded, traces: Traces): Cause | undefined
   const sign = lost.sign === undefined ? '' : ` (${lost.sign})`
   return {
     trace: `epoch ${lost.epoch} began without ${formatRange(lost)}, which ${named(lost.servers)} had committed${sign}`,
-    ...{ ...byOperator, rule: 'PROOF-41', servers: lost.servers, zxid: lost.first, act },
+    ...byOperator,
+    rule: 'PROOF-41',
+    servers: lost.servers,
+    zxid: lost.first,
+    act,
     ...warningFor(holders, lost.epoch),
   }
 }
@@ -52,7 +56,10 @@ export function ofUnproven(open: Discarded, traces: Traces): Cause {
       : 'folders were changed'
   return {
     trace: `${traces.history.excludes(open.last) ? `epoch ${open.epoch}` : 'a later epoch'} began without ${formatRange(open)}, which ${doing(open.servers, 'has', 'have')}`,
-    ...{ ...byOperator, rule: 'PROOF-41', servers: open.servers, zxid: open.first },
+    ...byOperator,
+    rule: 'PROOF-41',
+    servers: open.servers,
+    zxid: open.first,
     doubt: `no client was told of that, unless ${act ?? guess}`,
     wanted: those(traces, others).every(({ log }) => log?.lines.some(({ kind }) => kind === 'start'))
       ? 'whether a folder was changed while its server was stopped'
@@ -67,7 +74,10 @@ export function ofOverwritten({ conflict, former }: Overwritten, { servers }: Tr
   const others = namesOf(servers).filter((name) => !names.includes(name))
   return {
     trace: `another history has replaced that of ${named(names)}, which only older files have, from ${formatHex(conflict.zxid)} to ${formatHex(former[0]!.last)}`,
-    ...{ ...byOperator, rule: 'PROOF-34', servers: names, zxid: conflict.zxid },
+    ...byOperator,
+    rule: 'PROOF-34',
+    servers: names,
+    zxid: conflict.zxid,
     act: evidentAct(former, servers, true) ?? rolledBack(others.length > 0 ? others : names),
     warning: 'Stop all purging: it deletes those older files.',
   }
@@ -80,7 +90,10 @@ export function ofUnconfirmed(traces: Traces): Cause[] {
     return [
       {
         trace: `server ${server.name} is behind, and the others show no trace of its change of ${unconfirmed}`,
-        ...{ ...byOperator, rule: 'PROOF-41', servers: [server.name], zxid: server.last },
+        ...byOperator,
+        rule: 'PROOF-41',
+        servers: [server.name],
+        zxid: server.last,
         doubt: act ?? 'later writes may have undone it, and the logs that would tell are purged',
         ...warningFor([server], Infinity),
       },
@@ -97,7 +110,10 @@ export function ofUnshown(unshown: readonly Unshown[], traces: Traces): Cause[] 
     const isCertain = act !== undefined && zxid > traces.history.head
     return {
       trace: `older logs of server ${server.name} have a change of ${path} (${formatHex(zxid)}), of which no tree shows a trace`,
-      ...{ ...byOperator, rule: 'PROOF-41', servers: [server.name], zxid },
+      ...byOperator,
+      rule: 'PROOF-41',
+      servers: [server.name],
+      zxid,
       ...(isCertain
         ? { act }
         : { doubt: act ?? 'it never committed, later writes undid it, or folders were changed' }),

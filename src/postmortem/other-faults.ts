@@ -36,7 +36,9 @@ export function ofConflict(
     possibleActs(fewest, rest.flat(), zxid, storedMembers)
   return {
     trace: `epoch ${epochOf(zxid)} had two leaders: ${formatHex(zxid)} is one transaction on ${names.join(', and another on ')}`,
-    ...{ rule: 'BROADCAST-70', servers: inOrder(groups.flat().map(({ name }) => name)), zxid },
+    rule: 'BROADCAST-70',
+    servers: inOrder(groups.flat().map(({ name }) => name)),
+    zxid,
     // One side never heard of the last change of the members, or it did and went on with the old ones.
     bugs: changes.flat().length === 0 ? [] : [known.size > 1 ? bugs.pendingMembers : bugs.forgottenMembers],
     isLikely: true,

@@ -59,15 +59,13 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
   const members = currentMembers(history.newest, servers, comparison.members)
   const electorate = electorateOf(members, servers)
   const traces: Traces = {
-    ...{
-      servers,
-      compared,
-      history,
-      electorate,
-      storedMembers: comparison.members,
-      events,
-      conflict: conflict && ofConflict(conflict, servers, overwritten, comparison.members),
-    },
+    servers,
+    compared,
+    history,
+    electorate,
+    storedMembers: comparison.members,
+    events,
+    conflict: conflict && ofConflict(conflict, servers, overwritten, comparison.members),
     holes: conflict === undefined ? servers.flatMap((server) => holesOf(server, history)) : [],
     repetitions,
   }
@@ -150,10 +148,17 @@ export function postmortem(files: readonly ServerFiles[], reading: Reading, path
     ...verdictOf(results, comparison, written, firstToStart),
     unknowns: unknownsOf(servers, compared, absent),
     servers: servers.map(({ name, snapshots, last, currentEpoch, log }) => ({
-      ...{ name, folder: snapshots, last, currentEpoch, releases: [...(log?.releases ?? [])] },
+      name,
+      folder: snapshots,
+      last,
+      currentEpoch,
+      releases: [...(log?.releases ?? [])],
       uncompared: uncompared.find(({ server }) => server === name)?.why ?? null,
     })),
-    ...{ zxid: plan.target, znodes: comparison.znodes, isCut: comparison.isCut, ...results },
+    zxid: plan.target,
+    znodes: comparison.znodes,
+    isCut: comparison.isCut,
+    ...results,
     trees: needsChoice ? distinctTrees(servers, former, plan) : [],
     irregular: [
       ...traces.holes

@@ -57,12 +57,10 @@ export function epochsOf(traces: Traces, discarded: readonly Discarded[], causes
     }
     const untimed = notes.filter((note) => note.epoch === epoch).map(({ moment }) => moment)
     return {
-      ...{
-        epoch,
-        loggedBy,
-        leader: leaders.get(epoch)?.server ?? null,
-        transactions: segment === undefined ? 0 : sizeOf(segment),
-      },
+      epoch,
+      loggedBy,
+      leader: leaders.get(epoch)?.server ?? null,
+      transactions: segment === undefined ? 0 : sizeOf(segment),
       moments: [
         ...withoutRepeats(moments.sort((a, b) => a.time! - b.time!)).map((each) =>
           undated.has(each) ? { ...each, time: null } : each,

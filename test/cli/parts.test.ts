@@ -30,9 +30,17 @@ const run = (verb: Verb, ...args: readonly string[]) => runVerb((output) => verb
 
 const partWith = (fields: Partial<PartReport>): string =>
   JSON.stringify({
-    ...{ format: 'zoospec-part/1', run: { verb: 'simulate', flags: {}, files: {} } },
-    ...{ part: { number: 1, of: 1 }, state: 'done', pieces: 'seeds', planned: 1, ran: 1 },
-    ...{ findings: [], reached: [], seconds: 1, ...fields },
+    format: 'zoospec-part/1',
+    run: { verb: 'simulate', flags: {}, files: {} },
+    part: { number: 1, of: 1 },
+    state: 'done',
+    pieces: 'seeds',
+    planned: 1,
+    ran: 1,
+    findings: [],
+    reached: [],
+    seconds: 1,
+    ...fields,
   })
 
 test('seeds are the same runs, however many parts there are', async (t) => {
@@ -172,9 +180,16 @@ test('folders without reports, and with damaged or mixed ones, are refused', asy
   await t.throwsAsync(run(merge as Verb, join(folder, 'none')), { message: /is no folder/ })
   const report = (seeds: string, number: number) =>
     JSON.stringify({
-      ...{ format: 'zoospec-part/1', run: { verb: 'simulate', flags: { seeds }, files: {} } },
-      ...{ part: { number, of: 2 }, state: 'done', pieces: 'seeds', planned: 1, ran: 1 },
-      ...{ findings: [], reached: [], seconds: 1 },
+      format: 'zoospec-part/1',
+      run: { verb: 'simulate', flags: { seeds }, files: {} },
+      part: { number, of: 2 },
+      state: 'done',
+      pieces: 'seeds',
+      planned: 1,
+      ran: 1,
+      findings: [],
+      reached: [],
+      seconds: 1,
     })
   writeFileSync(join(folder, 'a.json'), report('1', 1))
   writeFileSync(join(folder, 'b.json'), report('2', 2))

@@ -29,7 +29,8 @@ function filesOf(t: ExecutionContext, files: Readonly<Record<string, string>>): 
 }
 
 const env = (variables: Readonly<Record<string, string>>) => ({
-  ...{ PATH: process.env['PATH'], ZOO_ADMINSERVER_ENABLED: 'false' },
+  PATH: process.env['PATH'],
+  ZOO_ADMINSERVER_ENABLED: 'false',
   ...variables,
 })
 
@@ -42,7 +43,9 @@ async function modeOf(
   port: number,
 ): Promise<string> {
   const server: ChildProcess = spawn(process.execPath, [cliPath, 'serve', ...args], {
-    ...{ cwd: path, stdio: 'ignore', env: env(variables) },
+    cwd: path,
+    stdio: 'ignore',
+    env: env(variables),
   })
   t.teardown(() => server.kill('SIGKILL'))
   while (server.exitCode === null) {
@@ -155,8 +158,10 @@ test('variables with reconfigEnabled become a zoo.cfg in ZOO_CONF_DIR', async (t
   const [client, quorum, election] = await freePorts(3)
   const files = filesOf(t, {})
   const variables = {
-    ...{ ZOO_CONF_DIR: join(files.path, 'conf/new'), ZOO_DATA_DIR: withSlashes(join(files.path, 'data')) },
-    ...{ ZOO_STANDALONE_ENABLED: 'false', ZOO_CFG_EXTRA: 'reconfigEnabled=true' },
+    ZOO_CONF_DIR: join(files.path, 'conf/new'),
+    ZOO_DATA_DIR: withSlashes(join(files.path, 'data')),
+    ZOO_STANDALONE_ENABLED: 'false',
+    ZOO_CFG_EXTRA: 'reconfigEnabled=true',
     ZOO_SERVERS: `server.1=127.0.0.1:${quorum}:${election};127.0.0.1:${client}`,
   }
   t.is(await modeOf(t, files, [], variables, client!), 'leader')

@@ -223,6 +223,15 @@ test('CLIENT-50: close ends the session, and doesn’t wait for a server that is
 })
 
 const stat = {
-  ...{ czxid: 1n, mzxid: 1n, pzxid: 1n, ephemeralOwner: 0n },
-  ...{ ctime: 0, mtime: 0, version: 0, cversion: 0, aversion: 0, dataLength: 0, numChildren: 0 },
+  czxid: 1n,
+  mzxid: 1n,
+  pzxid: 1n,
+  ephemeralOwner: 0n,
+  ctime: 0,
+  mtime: 0,
+  version: 0,
+  cversion: 0,
+  aversion: 0,
+  dataLength: 0,
+  numChildren: 0,
 }

@@ -95,8 +95,17 @@ export class Machine {
     }
     if (ensemble === undefined) return this.startStandalone(disk, settings, logger, failed)
     const member = new SimulatedMember({
-      ...{ sid: BigInt(this.stopped.myid), host: this.host, network, random, ensemble, logger },
-      ...{ appended: ignore, committed: ignore, established: ignore, stepped: ignore, tracesClients: false },
+      sid: BigInt(this.stopped.myid),
+      host: this.host,
+      network,
+      random,
+      ensemble,
+      logger,
+      appended: ignore,
+      committed: ignore,
+      established: ignore,
+      stepped: ignore,
+      tracesClients: false,
       config: settings,
       failed: (_, error) => failed(error),
     })
@@ -136,7 +145,9 @@ export class Machine {
     const { listed, dataLogDir } = this.stopped
     const keys = { dataDir: this.dataDir, snapCount: this.ensemble.snapCount, preAllocSize: 4 }
     return configFile(listed, Infinity, {
-      ...{ ...keys, commitLogCount: 20, 'znode.container.checkIntervalMs': 60_000 },
+      ...keys,
+      commitLogCount: 20,
+      'znode.container.checkIntervalMs': 60_000,
       ...(dataLogDir === undefined ? {} : { dataLogDir }),
     })
   }
@@ -151,7 +162,11 @@ export class Machine {
     const clock = new MachineClock(network.queue, { rate: 1, ahead, skipped: 0 })
     disk.syncBegins = () => network.queue.after(2, () => this.disk === disk && disk.finishSync())
     const outside = {
-      ...{ disk, clock, hash: nodeHash, compression: noCompression, random: () => random.part() },
+      disk,
+      clock,
+      hash: nodeHash,
+      compression: noCompression,
+      random: () => random.part(),
       listener: new ClientPort(network.of(this.host)),
       process: { id: 1, version: 'simulated', environment: () => [], fileDescriptors: noCompression.gzip },
     }
@@ -275,7 +290,10 @@ export class OperatedEnsemble {
 export function newImages(count: number, hasLogDir: boolean): Image[] {
   const listed = Array.from({ length: count }, (_, at) => at + 1)
   return listed.map((myid) => ({
-    ...{ myid, listed, files: new Map(), lines: [] },
+    myid,
+    listed,
+    files: new Map(),
+    lines: [],
     dataLogDir: hasLogDir ? `/zk${myid}/datalog` : undefined,
   }))
 }

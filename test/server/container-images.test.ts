@@ -29,8 +29,13 @@ test('a later variable overrides an earlier one without a warning', (t) => {
 
 test('Bitnami’s variables are keys, too', (t) => {
   const { config, warnings } = read({
-    ...{ ZOO_PORT_NUMBER: '2191', ZOO_MAX_CNXNS: '7', ZOO_ENABLE_ADMIN_SERVER: 'no', ZOO_SERVER_ID: '1' },
-    ...{ ZOO_CFG_ssl_clientAuth: 'none', ZOO_CFG_secureClientPort: '2281', ALLOW_ANONYMOUS_LOGIN: 'yes' },
+    ZOO_PORT_NUMBER: '2191',
+    ZOO_MAX_CNXNS: '7',
+    ZOO_ENABLE_ADMIN_SERVER: 'no',
+    ZOO_SERVER_ID: '1',
+    ZOO_CFG_ssl_clientAuth: 'none',
+    ZOO_CFG_secureClientPort: '2281',
+    ALLOW_ANONYMOUS_LOGIN: 'yes',
   })
   t.like(config, { clientPort: 2191, maxCnxns: 7, adminEnabled: false, secureClientPort: 2281 })
   t.is(config.tls.clientAuth, 'none')
@@ -60,9 +65,14 @@ test('Bitnami’s variables that demand authentication are refused, unless a key
 
 test('Confluent’s variables are the keys with the same letters', (t) => {
   const variables = {
-    ...{ ZOOKEEPER_CLIENT_PORT: '32181', ZOOKEEPER_TICK_TIME: '1500', ZOOKEEPER_SERVER_ID: '2' },
-    ...{ ZOOKEEPER_SERVERS: 'zk1:22888:23888;zk2:32888:33888', ZOOKEEPER_JUTE_MAX_BUFFER: '2000000' },
-    ...{ ZOOKEEPER_SSL_CLIENT_AUTH: 'want', ZOOKEEPER_SECURE_CLIENT_PORT: '32281', ZOOKEEPER_HOME: '/opt' },
+    ZOOKEEPER_CLIENT_PORT: '32181',
+    ZOOKEEPER_TICK_TIME: '1500',
+    ZOOKEEPER_SERVER_ID: '2',
+    ZOOKEEPER_SERVERS: 'zk1:22888:23888;zk2:32888:33888',
+    ZOOKEEPER_JUTE_MAX_BUFFER: '2000000',
+    ZOOKEEPER_SSL_CLIENT_AUTH: 'want',
+    ZOOKEEPER_SECURE_CLIENT_PORT: '32281',
+    ZOOKEEPER_HOME: '/opt',
   }
   t.true(isConfigured(variables))
   const { config, ensemble } = read(variables)
@@ -109,10 +119,14 @@ test('Confluent’s groups and weights are numbered in their order', (t) => {
 
 test('each variable of an image that has no effect gets a warning', (t) => {
   const { warnings } = read({
-    ...{ ZOOKEEPER_CLIENT_PORT: '2181', ZOOKEEPER_SERVER_ID: '1', ZOOKEEPER_TIK_TIME: '1' },
-    ...{ ZOOKEEPER_ELECTION_ALG: '3', ZOOKEEPER_SSL_QUORUM_OCPS: 'false' },
+    ZOOKEEPER_CLIENT_PORT: '2181',
+    ZOOKEEPER_SERVER_ID: '1',
+    ZOOKEEPER_TIK_TIME: '1',
+    ZOOKEEPER_ELECTION_ALG: '3',
+    ZOOKEEPER_SSL_QUORUM_OCPS: 'false',
     ZOOKEEPER_AUTH_PROVIDER_SASL: 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
-    ...{ ZOOKEEPER_TLS_SERVICE_HOST: '10.0.0.1', ZOOKEEPER_PORT_2181_TCP_PROTO: 'tcp' },
+    ZOOKEEPER_TLS_SERVICE_HOST: '10.0.0.1',
+    ZOOKEEPER_PORT_2181_TCP_PROTO: 'tcp',
   })
   t.deepEqual(warnings, [
     'ZOOKEEPER_ELECTION_ALG: electionAlg is ignored: fast leader election is the only algorithm',
@@ -143,8 +157,10 @@ test('each image has its own default times', (t) => {
 
 test('variables that Kubernetes adds for a service named zookeeper configure nothing', (t) => {
   const added = {
-    ...{ ZOOKEEPER_PORT: 'tcp://10.0.0.1:2181', ZOOKEEPER_CLIENT_PORT: 'tcp://10.0.0.1:2181' },
-    ...{ ZOOKEEPER_SERVICE_HOST: '10.0.0.1', ZOOKEEPER_SERVERS: 'zk1:2181' },
+    ZOOKEEPER_PORT: 'tcp://10.0.0.1:2181',
+    ZOOKEEPER_CLIENT_PORT: 'tcp://10.0.0.1:2181',
+    ZOOKEEPER_SERVICE_HOST: '10.0.0.1',
+    ZOOKEEPER_SERVERS: 'zk1:2181',
   }
   t.false(isConfigured(added))
   t.deepEqual(read(added).warnings, [])

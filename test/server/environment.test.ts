@@ -41,9 +41,19 @@ test('the variables of the official image are the keys of its zoo.cfg', (t) => {
     SERVER_JVMFLAGS: '"-Dzookeeper.extendedTypesEnabled=true"',
   })
   t.like(config, {
-    ...{ dataDir: '/data', dataLogDir: '/datalog', tickTime: 1500, initLimit: 7, syncLimit: 4 },
-    ...{ snapRetainCount: 9, purgeInterval: 12, maxClientCnxns: 33, fourLetterWords: ['srvr', 'ruok'] },
-    ...{ snapCount: 77, preAllocSizeInKb: 128, juteMaxBuffer: 2_000_000, extendedTypes: true },
+    dataDir: '/data',
+    dataLogDir: '/datalog',
+    tickTime: 1500,
+    initLimit: 7,
+    syncLimit: 4,
+    snapRetainCount: 9,
+    purgeInterval: 12,
+    maxClientCnxns: 33,
+    fourLetterWords: ['srvr', 'ruok'],
+    snapCount: 77,
+    preAllocSizeInKb: 128,
+    juteMaxBuffer: 2_000_000,
+    extendedTypes: true,
     clientPortAddress: null,
   })
   t.deepEqual([...ensemble!.members.keys()], [1n, 2n])
@@ -190,13 +200,11 @@ test('`zoospec serve` starts a member from variables only', async (t) => {
     cwd: folder.path,
     stdio: 'ignore',
     env: {
-      ...{
-        PATH: process.env['PATH'],
-        ZOO_DATA_DIR: withSlashes(dataDir),
-        ZOO_MY_ID: '7',
-        ZOO_STANDALONE_ENABLED: 'false',
-      },
-      ...{ ZOO_ADMINSERVER_ENABLED: 'false' },
+      PATH: process.env['PATH'],
+      ZOO_DATA_DIR: withSlashes(dataDir),
+      ZOO_MY_ID: '7',
+      ZOO_STANDALONE_ENABLED: 'false',
+      ZOO_ADMINSERVER_ENABLED: 'false',
       ZOO_SERVERS: `server.7=127.0.0.1:${quorum}:${election};127.0.0.1:${client}`,
     },
   })

@@ -147,7 +147,8 @@ test('of several lines for a member the last one counts, unless no other member 
   )
   t.deepEqual(warnings, ['zoo.cfg:5: server.2 has no effect: zoo.cfg:6 sets it again'])
   t.throws(() => read(...limits, 'server.1=a:1:2', 'server.1=b:1:2', 'server.1=c:1:2'), {
-    ...{ instanceOf: ConfigError, message: /^zoo\.cfg:6: server\.1 is in several lines, / },
+    instanceOf: ConfigError,
+    message: /^zoo\.cfg:6: server\.1 is in several lines, /,
   })
 })
 

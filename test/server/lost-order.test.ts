@@ -30,8 +30,11 @@ function memberData(dataDir: string, Data = MemberData): MemberData {
   const [outside, folders] = [outsideOf(config), foldersOf(dataDir, null)]
   makeFolders(outside.disk, folders)
   const data = new Data({
-    ...{ outside, config, folders, logger: silent },
-    ...{ metrics: new DiskMetrics(), onFailure() {} },
+    outside,
+    config,
+    logger: silent,
+    metrics: new DiskMetrics(),
+    onFailure() {},
   })
   data.load()
   return data
@@ -138,8 +141,14 @@ test('SERVICE-70: a log that counts what came during a sync reports nothing as d
   const log = new broken.LogWriter({
     disk: Object.assign(Object.create(disk) as Disk, { create }),
     clock: Object.assign(Object.create(clock) as typeof clock, { soon: (run: () => void) => run() }),
-    ...{ logger: silent, folder, forceSync: true, preAllocSize: 1024, sizeLimit: 0, syncWarningMs: 1000 },
-    ...{ onDurable: () => t.fail('reported as durable'), onFailure() {} },
+    logger: silent,
+    folder,
+    forceSync: true,
+    preAllocSize: 1024,
+    sizeLimit: 0,
+    syncWarningMs: 1000,
+    onDurable: () => t.fail('reported as durable'),
+    onFailure() {},
   })
   log.append(transaction(1n))
   log.append(transaction(2n))

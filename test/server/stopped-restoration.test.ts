@@ -34,7 +34,11 @@ async function* backup(): AsyncGenerator<Uint8Array> {
 const restore = (disk: Disk, folders: Folders) =>
   restoreStoppedServer(
     {
-      ...{ disk, clock: stillClock, compression: noCompression, folders, logger: silent },
+      disk,
+      clock: stillClock,
+      compression: noCompression,
+      folders,
+      logger: silent,
       treeOptions: treeOptions(defaultConfig(), noCompression, silent),
     },
     backup(),

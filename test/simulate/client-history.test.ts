@@ -15,11 +15,19 @@ function client(request = set, localSessions = false) {
   const none = () => {}
   const order: SpecOrder = new SpecOrder({
     settings: {
-      ...{ skipAcl: false, extendedTypes: false, enforceQuota: false, superDigest: null, tickTime: 500 },
-      ...{ minSessionTimeout: 1000, maxSessionTimeout: 10_000, localSessions },
+      skipAcl: false,
+      extendedTypes: false,
+      enforceQuota: false,
+      superDigest: null,
+      tickTime: 500,
+      minSessionTimeout: 1000,
+      maxSessionTimeout: 10_000,
+      localSessions,
     },
     requestOf: () => request,
-    ...{ ordered: none, served: none, ended: none },
+    ordered: none,
+    served: none,
+    ended: none,
   })
   if (localSessions) order.openLocal(session, 4000)
   const header = { clientId: session, cxid: 0, zxid: 1n, time: 1, type: -10 }

@@ -41,7 +41,11 @@ function stormy(seed: number, servers: number): Schedule {
 }
 
 const three = (faults: readonly Timed[], observers = 0): Schedule => ({
-  ...{ seed: 1, servers: 3, observers, clients: 2, duration: 14_000 },
+  seed: 1,
+  servers: 3,
+  observers,
+  clients: 2,
+  duration: 14_000,
   faults,
 })
 

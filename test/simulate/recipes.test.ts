@@ -39,7 +39,10 @@ test('the same seed gives the same run', async (t) => {
 test('CLIENT-50, CLIENT-65: processes that are told to end in an outage do so, and leave nothing', async (t) => {
   const end = { type: 'endClient', client: 0 } as const
   const schedule = {
-    ...{ seed: 3, ...size, clients: 3, recipes: ['lock', 'queue'] },
+    seed: 3,
+    ...size,
+    clients: 3,
+    recipes: ['lock', 'queue'],
     faults: [
       { at: 1000, fault: { type: 'powerLoss', kind: 'ordered', for: 3000 } as const },
       ...[500, 1000, 2000].map((at) => ({ at, fault: end })),
@@ -51,7 +54,9 @@ test('CLIENT-50, CLIENT-65: processes that are told to end in an outage do so, a
 
 test('CLIENT-24: a follower answers a client that wakes while the end of its session is committed', async (t) => {
   const { violation, story } = await runSchedule({
-    ...{ seed: 940_056, ...size, recipes: Object.keys(workloads) },
+    seed: 940_056,
+    ...size,
+    recipes: Object.keys(workloads),
     faults: [{ at: 3740, fault: { type: 'pauseClient', client: 2, for: 1507 } }],
   })
   t.is(violation?.message, undefined, story.join('\n'))

@@ -7,7 +7,11 @@ import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 
 /** Server 1 alone votes after the change, and its disk is slow. */
 const schedule: Schedule = {
-  ...{ seed: 1, servers: 3, observers: 0, clients: 1, duration: 8000 },
+  seed: 1,
+  servers: 3,
+  observers: 0,
+  clients: 1,
+  duration: 8000,
   faults: [
     { at: 4000, fault: { type: 'slowDisk', sid: 1, factor: 300, for: 2000 } },
     { at: 4100, fault: { type: 'reconfigure', voters: [1], observers: [2], moved: [] } },

@@ -48,7 +48,8 @@ const { xstate } = dependencies
 const { koffi } = optionalDependencies
 const manifest = {
   ...manifestIn(source),
-  ...{ license, ...repository() },
+  license,
+  ...repository(),
   dependencies: { xstate },
   peerDependencies: { koffi },
   peerDependenciesMeta: { koffi: { optional: true } },

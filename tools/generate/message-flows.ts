@@ -63,7 +63,8 @@ export function flowOf({ processes, blocks }: Played, picture: string): Sequence
       ...(process === undefined ? {} : { process: place(process) }),
       messages: messages.map(({ from, to, ...message }) => ({
         ...message,
-        ...{ from: place(from), to: place(to) },
+        from: place(from),
+        to: place(to),
       })),
     })),
   })

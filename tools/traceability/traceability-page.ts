@@ -58,7 +58,10 @@ export function traceabilityPage({ rules }: Traceability, explained: readonly Ex
       }),
     ),
     '## All rules',
-    table(['rule', ...forms.map((form) => titles[form])], rules.map(({ id, files }) => [id, ...forms.map((form) => String(files[form].length))])),
+    table(
+      ['rule', ...forms.map((form) => titles[form])],
+      rules.map(({ id, files }) => [id, ...forms.map((form) => String(files[form].length))]),
+    ),
     '',
   ].join('\n\n')
 }

@@ -68,7 +68,9 @@ export const queueMachine = setup({
     choose: assign(({ event }) => (event.type === 'CHILDREN' ? { item: firstFree(event.children) } : {})),
     countFinished: assign(({ context }) => ({ item: null, finished: context.finished + 1 })),
     doubtFinished: assign(({ context }) => ({
-      ...{ item: null, hasMark: false, turn: 0 },
+      item: null,
+      hasMark: false,
+      turn: 0,
       perhapsFinished: context.perhapsFinished + 1,
     })),
     chooseLeftover: assign({ item: findLeftover }),
@@ -78,8 +80,13 @@ export const queueMachine = setup({
   id: 'queue',
   description: 'A client and a queue',
   context: {
-    ...{ item: null, hasMark: false, turn: 0 },
-    ...{ put: 0, perhapsPut: 0, finished: 0, perhapsFinished: 0 },
+    item: null,
+    hasMark: false,
+    turn: 0,
+    put: 0,
+    perhapsPut: 0,
+    finished: 0,
+    perhapsFinished: 0,
   },
   initial: 'idle',
   states: {

@@ -15,8 +15,13 @@ export class JaasError extends Error {
 
 const lexeme = /\s+|\/\/.*|\/\*[^]*?(?:\*\/|$)|"((?:[^"\\\n]|\\[^])*)("?)|[{}=;]|[^\s{}=;"'/]+/y
 const letters: Readonly<Record<string, string>> = {
-  ...{ a: '\x07', b: '\b', f: '\f' },
-  ...{ n: '\n', r: '\r', t: '\t', v: '\v' },
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
 }
 
 /** Throws {@link JaasError}. */

@@ -37,8 +37,11 @@ function buildWorld([count, forEpoch, forWrite]: Ensemble, zxids: readonly numbe
   const epochs = zxids.flatMap((size, at) => elements(size).map(() => at + 1))
   return {
     elements: {
-      ...{ Server: elements(count), Epoch: elements(zxids.length), Zxid: elements(epochs.length) },
-      ...{ EpochQuorum: [...quorums.EpochQuorum.keys()], WriteQuorum: [...quorums.WriteQuorum.keys()] },
+      Server: elements(count),
+      Epoch: elements(zxids.length),
+      Zxid: elements(epochs.length),
+      EpochQuorum: [...quorums.EpochQuorum.keys()],
+      WriteQuorum: [...quorums.WriteQuorum.keys()],
     },
     isMember: (sid, sort, quorum) => quorums[sort as keyof typeof quorums][quorum]!.includes(sid),
     epochOf: (zxid) => epochs[zxid - 1]!,

@@ -57,11 +57,15 @@ function tellClients({ blocks }: Scenario): ToldScenario {
     const [, client = '', words = line] = clientLine.exec(line) ?? []
     const process = clients.indexOf(client)
     if (process === -1)
-      return { ...{ action: line, text: line, rules: [], messages: [], changes: [] }, process: server }
+      return { action: line, text: line, rules: [], messages: [], changes: [], process: server }
     const [from, to] = isAnswer ? [server, process] : [process, server]
     const text = isAnswer ? `server to ${client}: ${words}` : `${client}: ${words}`
     return {
-      ...{ action: line, text, rules: [], process: from, changes: [] },
+      action: line,
+      text,
+      rules: [],
+      process: from,
+      changes: [],
       messages: [{ from, to, text: shortOf(words), as: 'sent' }],
     }
   }

@@ -82,7 +82,9 @@ function permuteWorld<Known extends World>(world: Known, to: readonly number[]):
     successors: each.successors.map(rename).sort(ascending),
   }))
   return {
-    ...{ ...world, cut, established },
+    ...world,
+    cut,
+    established,
     ...(asked === undefined ? {} : { asked }),
     ...(silent === undefined ? {} : { silent }),
     ...(activations === undefined ? {} : { activations }),

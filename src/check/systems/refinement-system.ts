@@ -61,7 +61,11 @@ export function refinement(
       return next === abstract ? world : { ...world, abstract: kept(next) }
     },
     invariants: {
-      ...{ each: [], pair: [], known: [], views: [], all: [] },
+      each: [],
+      pair: [],
+      known: [],
+      views: [],
+      all: [],
       world: [
         {
           rule: refinementRule,

@@ -24,8 +24,11 @@ export function setWatches(
   ): Request => ({
     op: 'setWatches2',
     relativeZxid,
-    ...{ dataWatches: none, existWatches: none, childWatches: none },
-    ...{ persistentWatches, persistentRecursiveWatches },
+    dataWatches: none,
+    existWatches: none,
+    childWatches: none,
+    persistentWatches,
+    persistentRecursiveWatches,
   })
   return [
     ...inPieces(persistent, longestList).map((paths) => request(paths, none)),

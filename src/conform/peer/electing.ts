@@ -30,7 +30,10 @@ export async function joinLeader(
     await voter.sendVote({
       state: sid === leader.sid ? 'LEADING' : 'FOLLOWING',
       leader: BigInt(leader.sid),
-      ...{ zxid: 0n, peerEpoch: 0n, round, ...vote },
+      zxid: 0n,
+      peerEpoch: 0n,
+      round,
+      ...vote,
     })
   return leader.learner('ELECTION-52')
 }

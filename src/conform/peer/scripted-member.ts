@@ -75,7 +75,10 @@ export class ScriptedMember {
       if (connection === undefined) return undefined
       connection.send({
         type: isObserver ? 'OBSERVERINFO' : 'FOLLOWERINFO',
-        ...{ acceptedEpoch: 0, sid: BigInt(sid), protocolVersion: 0x1_0000, configVersion: 0n },
+        acceptedEpoch: 0,
+        sid: BigInt(sid),
+        protocolVersion: 0x1_0000,
+        configVersion: 0n,
         ...info,
       })
       if (!isWelcome) return connection

@@ -57,6 +57,10 @@ export const choicesOf = (results: readonly Result[]): readonly Choice[] => [
 ]
 
 export const skipped = (each: Case, why: string): Result => ({
-  ...{ case: each, outcome: 'skipped', why },
-  ...{ transcript: [], decided: [], seconds: 0 },
+  case: each,
+  outcome: 'skipped',
+  why,
+  transcript: [],
+  decided: [],
+  seconds: 0,
 })

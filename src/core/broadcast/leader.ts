@@ -111,7 +111,11 @@ export class Leader {
       .all()
       .filter(({ info }) => info !== undefined)
       .map(({ id, sid, isFollower, logged, stage, info }) => ({
-        ...{ id, sid, isFollower, logged, dropsLog: info!.dropsLog === true },
+        id,
+        sid,
+        isFollower,
+        logged,
+        dropsLog: info!.dropsLog === true,
         isServing: stage === stages.uptodate,
       }))
   }

@@ -344,7 +344,10 @@ export class LearnerRole {
     const { clock, heardAt, truncateTo, epoch, kept } = this
     const { acceptedEpoch } = this.options
     this.whyLeft = explainLeaving(event, {
-      ...{ epoch, acceptedEpoch, truncateTo, kept },
+      epoch,
+      acceptedEpoch,
+      truncateTo,
+      kept,
       silent: (clock.count - heardAt) / 2,
       state: this.stateName(),
     })

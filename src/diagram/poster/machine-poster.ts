@@ -100,7 +100,10 @@ export async function machinePoster(chart: Chart, style: PosterStyle): Promise<s
   const view = viewOf(chart, chart.root, new Set(closed))
   const drawing = await place({ ...view, links: joined(view.links.flatMap(byLook)) }, level)
   return posterSvg({
-    ...{ title: chart.root.description ?? chart.id, colour, width: drawing.width, height: drawing.height },
+    title: chart.root.description ?? chart.id,
+    colour,
+    width: drawing.width,
+    height: drawing.height,
     parts: partsOf(drawing, chart, style),
   })
 }

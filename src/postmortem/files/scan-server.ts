@@ -94,8 +94,17 @@ export function scanServer(given: ServerFiles, { progress }: Reading): Scanned {
     })),
   )
   const server: Scanned = {
-    ...{ ...files, snapshotFiles, droppedSnapshots, last, currentEpoch: 0, epochFiles },
-    ...{ runs: [], dropped: [], notables: [], problems, defects },
+    ...files,
+    snapshotFiles,
+    droppedSnapshots,
+    last,
+    currentEpoch: 0,
+    epochFiles,
+    runs: [],
+    dropped: [],
+    notables: [],
+    problems,
+    defects,
   }
   const scanFolder = (folder: string, into: Run[]): void => {
     for (const log of logsAmong(disk.list(folder))) {

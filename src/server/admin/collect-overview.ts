@@ -46,7 +46,10 @@ export async function collectOverview(
     figures: core === undefined ? null : figuresOf(core),
     samples: history.since(since),
     slowest: history.slowest.map(({ at, ms, type, path, session, peer }) => ({
-      ...{ at, ms, path: path && shorten(path), client: peer },
+      at,
+      ms,
+      path: path && shorten(path),
+      client: peer,
       operation: requestNames.get(type) ?? '',
       session: formatHex(session),
     })),

@@ -290,7 +290,12 @@ export class EnsembleServer implements MemberContext {
     const { config, configuration, logger, events, trace } = this.options
     const { network, clock } = this.outside
     return {
-      ...{ config, configuration, network, clock, logger, trace },
+      config,
+      configuration,
+      network,
+      clock,
+      logger,
+      trace,
       members: this.members,
       data: this.data,
       metrics: this.metrics.quorum,

@@ -128,7 +128,12 @@ export class SimulatedEnsemble {
     this.active = new ActiveMembers(ensemble!)
     const { skipAcl, extendedTypes, enforceQuota, superDigest, tickTime, reconfigEnabled } = config
     this.settings = {
-      ...{ skipAcl, extendedTypes, enforceQuota, superDigest, tickTime, reconfigEnabled },
+      skipAcl,
+      extendedTypes,
+      enforceQuota,
+      superDigest,
+      tickTime,
+      reconfigEnabled,
       ...behaviourOf(config),
       neverUsedInterval: config.containerMaxNeverUsedIntervalMs,
       minSessionTimeout: min,
@@ -155,8 +160,13 @@ export class SimulatedEnsemble {
     this.shared = { order: this.order, acknowledged: 0n, ...counts }
     if (schedule.recipes !== undefined)
       this.recipes = new RecipesInUse({
-        ...{ names: schedule.recipes, known: recipes, clients: schedule.clients },
-        ...{ order: this.order, story: this.story, queue: this.queue, tickTime },
+        names: schedule.recipes,
+        known: recipes,
+        clients: schedule.clients,
+        order: this.order,
+        story: this.story,
+        queue: this.queue,
+        tickTime,
         grace: schedule.faults.every(({ fault }) => 'client' in fault) ? 0 : tickTime * (syncLimit + 1),
         judge: (work) => this.judge(work),
       })

@@ -178,7 +178,12 @@ export class RecipeClient implements EnsembleClient {
   private user(client: Client, isLast: boolean): User {
     const { name, random, tell, clients } = this.options
     return {
-      ...{ name, client, random, isLast, tell, clients },
+      name,
+      client,
+      random,
+      isLast,
+      tell,
+      clients,
       sleep: (ms) => this.host.sleep(ms),
       patience: (most, part = 1 / 4) => {
         const { signal } = this.stopping

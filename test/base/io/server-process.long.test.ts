@@ -55,7 +55,10 @@ test('a stopped server may finish its work; only one that exits by itself has fa
   const failures: (number | null)[] = []
   const server = new ServerProcess({
     command: `CODE=3 ${execCommand(process.execPath, '-e', program)}`,
-    ...{ folder, settings: [], clientPort: 1, onFailure: (code) => failures.push(code) },
+    folder,
+    settings: [],
+    clientPort: 1,
+    onFailure: (code) => failures.push(code),
   })
   server.start()
   await waitFor(() => server.output.includes('ready'))

@@ -10,8 +10,16 @@ const run = { verb: 'simulate', flags: { seeds: '9' }, files: { 'zoospec itself'
 
 function part(number: number, fields: Partial<PartReport> = {}): PartReport {
   return {
-    ...{ format: partFormat, run, part: { number, of: 3 }, state: 'done' },
-    ...{ pieces: 'seeds', planned: 3, ran: 3, findings: [], reached: [], seconds: 2 },
+    format: partFormat,
+    run,
+    part: { number, of: 3 },
+    state: 'done',
+    pieces: 'seeds',
+    planned: 3,
+    ran: 3,
+    findings: [],
+    reached: [],
+    seconds: 2,
     ...fields,
   }
 }

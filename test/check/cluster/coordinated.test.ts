@@ -12,7 +12,11 @@ import { temporaryFolder } from '../../support/folders.js'
 import { MemoryBroker } from '../../support/memory-mailboxes.js'
 
 const identityOf = (request: ModelRequest) => ({
-  ...{ request, files: {}, space: request.model, reductions: [], fingerprintBits: 32 },
+  request,
+  files: {},
+  space: request.model,
+  reductions: [],
+  fingerprintBits: 32,
 })
 
 function cluster(request: ModelRequest, of: number, options: Partial<ProcessOptions> = {}) {
@@ -20,7 +24,12 @@ function cluster(request: ModelRequest, of: number, options: Partial<ProcessOpti
   const identity = identityOf(request)
   const start = (number: number, signal?: AbortSignal) =>
     new ClusterProcess(broker.mailboxes(), {
-      ...{ number, of, identity, maxViolations: 1, memoryLimit: Infinity, makeSpace: () => spaceOf(request) },
+      number,
+      of,
+      identity,
+      maxViolations: 1,
+      memoryLimit: Infinity,
+      makeSpace: () => spaceOf(request),
       ...options,
       ...(signal === undefined ? {} : { signal }),
     }).takePart()
@@ -48,7 +57,12 @@ const small: ModelRequest = {
 }
 
 const summary = ({ verdict, generated, distinct, depth, levels, exhausted, covered }: CheckResult) => ({
-  ...{ verdict, generated, distinct, depth, levels, exhausted },
+  verdict,
+  generated,
+  distinct,
+  depth,
+  levels,
+  exhausted,
   taken: covered.transitions.filter(({ taken }) => taken > 0).length,
 })
 

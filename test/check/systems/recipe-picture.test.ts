@@ -70,8 +70,10 @@ test('a client is shown with its place, its request and its variables', (t) => {
   t.is(waiting!.asks, 'create /lock/client 1-lock-')
   const [holder] = pictured('lock', ...gotten).clients
   t.deepEqual(holder!.variables, {
-    ...{ own: '/lock/client 1-lock-1', ahead: '' },
-    ...{ isReader: 'false', isTrying: 'false' },
+    own: '/lock/client 1-lock-1',
+    ahead: '',
+    isReader: 'false',
+    isTrying: 'false',
   })
 })
 

@@ -59,10 +59,7 @@ const tiny: Readonly<Record<string, readonly [model: string, ...bounds: readonly
   ...Object.fromEntries(
     recipeNames
       .filter((name) => !name.endsWith('lock'))
-      .map((name) => [
-        name,
-        [name, { ...{ clients: 1, lag: 0 }, calls: 1, ends: 1, losses: 1, symmetry: false }],
-      ]),
+      .map((name) => [name, [name, { clients: 1, lag: 0, calls: 1, ends: 1, losses: 1, symmetry: false }]]),
   ),
 }
 

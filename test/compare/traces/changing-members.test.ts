@@ -64,7 +64,10 @@ test('RECONFIGURATION-33: a server that has missed the change of its role learns
 
 test('QUORUM-30: a trace begins with the active members and the pending ones, each with their own groups', (t) => {
   const members = membersAtFirst({
-    ...{ member: 1, voters: [1, 2], observers: [], groups: [] },
+    member: 1,
+    voters: [1, 2],
+    observers: [],
+    groups: [],
     next: { voters: [1], observers: [2], groups: [[{ sid: 1, weight: 2 }]] },
   })
   t.deepEqual(members, {

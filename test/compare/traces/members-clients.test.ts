@@ -61,8 +61,12 @@ const greets = (connection: number, id = session): Input => ({
   connection,
   address: '127.0.0.1',
   request: {
-    ...{ protocolVersion: 0, lastZxidSeen: 0n, timeOut: 4000, readOnly: false },
-    ...{ sessionId: id, passwd: passwordOf(id) },
+    protocolVersion: 0,
+    lastZxidSeen: 0n,
+    timeOut: 4000,
+    readOnly: false,
+    sessionId: id,
+    passwd: passwordOf(id),
   },
 })
 const welcomes = (connection: number, id = session): Input => {
@@ -160,8 +164,14 @@ test('SESSION-52: a write of a moved session gets no reply, and its connection e
   const request = { op: 'delete', path: '/a', version: -1 }
   const refused: Input = {
     type: 'commit',
-    ...{ zxid: zxid(1), time: 1000, session, cause: 'request', connection: 1, xid: 1 },
-    ...{ err: ErrorCode.SessionMoved, isMoved: true },
+    zxid: zxid(1),
+    time: 1000,
+    session,
+    cause: 'request',
+    connection: 1,
+    xid: 1,
+    err: ErrorCode.SessionMoved,
+    isMoved: true,
   }
   const moved = [begins('following'), ...comes, asks(1, 2, request), refused]
   t.is(await ruleOf(...moved, { type: 'closed', connection: 1 }, stop), undefined)
@@ -180,8 +190,17 @@ test('RECONFIGURATION-61 to RECONFIGURATION-63: a change of members is a write o
   const txn = { op: 'setData', path, data, version: -1 }
   const reads = (watch: boolean) => asks(1, 4, { op: 'getData', path, watch })
   const stat = {
-    ...{ czxid: 0n, mzxid: zxid(1), pzxid: 0n, ctime: 0, mtime: 1000, version: -1, cversion: 0 },
-    ...{ aversion: -1, ephemeralOwner: 0n, dataLength: data.length, numChildren: 0 },
+    czxid: 0n,
+    mzxid: zxid(1),
+    pzxid: 0n,
+    ctime: 0,
+    mtime: 1000,
+    version: -1,
+    cversion: 0,
+    aversion: -1,
+    ephemeralOwner: 0n,
+    dataLength: data.length,
+    numChildren: 0,
   }
   const result = { op: 'getData', data, stat }
   const replies = (xid: number, counter: number, err = 0): Input => ({
@@ -200,7 +219,13 @@ test('RECONFIGURATION-61 to RECONFIGURATION-63: a change of members is a write o
   const asked = asks(1, 16, { op: 'reconfig', leavingServers: '3' })
   const decided = (err: number, configuration?: Buffer): Input => ({
     type: 'commit',
-    ...{ zxid: zxid(1), time: 1000, session, cause: 'request', connection: 1, xid: 1, err },
+    zxid: zxid(1),
+    time: 1000,
+    session,
+    cause: 'request',
+    connection: 1,
+    xid: 1,
+    err,
     ...(configuration === undefined ? {} : { configuration }),
   })
   const asks1 = [...comes, asked]

@@ -57,8 +57,11 @@ export function loadPageClient(edits: readonly Edit[] = []): Promise<Page> {
 const tell = (line: object): void => console.log(JSON.stringify(line))
 
 const states: Readonly<Record<string, string>> = {
-  ...{ connected: 'SyncConnected', connecting: 'Disconnected' },
-  ...{ expired: 'Expired', 'auth failed': 'AuthFailed', closed: 'Closed' },
+  connected: 'SyncConnected',
+  connecting: 'Disconnected',
+  expired: 'Expired',
+  'auth failed': 'AuthFailed',
+  closed: 'Closed',
 }
 const errors: Readonly<Record<string, number>> = {
   'connection loss': ErrorCode.ConnectionLoss,

@@ -14,7 +14,11 @@ import { kept } from '../../support/output.js'
 const caseOf = (name: string) => headingOf({ name, rules: rulesOf(name), file: 'own.txt' })
 
 export const passes = (name: string, more: Partial<Result> = {}): Result => ({
-  ...{ case: caseOf(name), outcome: 'kept', transcript: [], decided: [], seconds: 0 },
+  case: caseOf(name),
+  outcome: 'kept',
+  transcript: [],
+  decided: [],
+  seconds: 0,
   ...more,
 })
 

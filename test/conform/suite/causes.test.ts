@@ -22,7 +22,11 @@ function broken(rule: string, deviation: Partial<Deviation>): Result {
   const of = cases.find(({ rules }) => rules[0] === rule)!
   const { line } = of.steps[0]!
   return {
-    ...{ case: of, outcome: 'broken', transcript: ['> create /x'], decided: [], seconds: 0 },
+    case: of,
+    outcome: 'broken',
+    transcript: ['> create /x'],
+    decided: [],
+    seconds: 0,
     deviation: { rule, why: 'other', allowed: [], line, ...deviation },
   }
 }
@@ -35,7 +39,11 @@ const results = [
   broken('WATCHER-30', { rule: 'TREE-41', why: 'no answer within 10 s', cause }),
 ]
 const reportOf = (of: readonly Result[], waivers: Waivers = new Map()) => ({
-  ...{ subject: 'here', target: {}, results: of, waivers, seconds: 1 },
+  subject: 'here',
+  target: {},
+  results: of,
+  waivers,
+  seconds: 1,
   verdict: 'not conformant' as const,
 })
 const text = (of: readonly Result[]) => formatReport(reportOf(of), { width: 100, paint: noPaint })
@@ -75,7 +83,11 @@ test('the first line names the most frequent cause, and the last one has the cou
 
 test('without a played case, the first line names the most frequent reason', (t) => {
   const skipped = cases.map((each, at): Result => ({
-    ...{ case: each, outcome: 'skipped', transcript: [], decided: [], seconds: 0 },
+    case: each,
+    outcome: 'skipped',
+    transcript: [],
+    decided: [],
+    seconds: 0,
     why: at === 0 ? 'another' : 'the server does not offer create',
   }))
   t.regex(text(skipped), /^here: no case was played\. 3 of 4: the server does not offer create\n/)

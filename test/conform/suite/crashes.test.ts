@@ -37,8 +37,17 @@ test('a server that replies before a write is on disk is not conformant', async 
 
 test('different trees of two servers after a crash are reported', (t) => {
   const stat = {
-    ...{ czxid: 1n, mzxid: 1n, pzxid: 1n, ctime: 0, mtime: 0, ephemeralOwner: 0n },
-    ...{ version: 0, cversion: 0, aversion: 0, dataLength: 1, numChildren: 0 },
+    czxid: 1n,
+    mzxid: 1n,
+    pzxid: 1n,
+    ctime: 0,
+    mtime: 0,
+    ephemeralOwner: 0n,
+    version: 0,
+    cversion: 0,
+    aversion: 0,
+    dataLength: 1,
+    numChildren: 0,
   }
   const znode = (text: string) => ({ data: Buffer.from(text), stat })
   const whole = new Map([

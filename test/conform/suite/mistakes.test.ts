@@ -30,11 +30,13 @@ test('the first differing field of a frame is named', (t) => {
   const hello = Buffer.concat([Buffer.alloc(19), Buffer.from([16]), Buffer.alloc(16)])
   const frame = (bytes: Buffer, pattern = refusal) => wrongFrame(bytes, { pattern, op: 'getData' }, 'WIRE-42')
   t.deepEqual(wrongFrame(hello, { pattern: welcome, op: 'connect' }, 'WIRE-11'), {
-    ...{ rule: 'SESSION-18', cause: 'the handshake response has no readOnly' },
+    rule: 'SESSION-18',
+    cause: 'the handshake response has no readOnly',
     why: 'the handshake response has no readOnly',
   })
   t.like(frame(header(5, ErrorCode.NoNode)), {
-    ...{ rule: 'WIRE-42', cause: 'getData returns NoNode instead of MarshallingError' },
+    rule: 'WIRE-42',
+    cause: 'getData returns NoNode instead of MarshallingError',
     why: 'err is NoNode, not MarshallingError',
   })
   t.is(frame(header(6, ErrorCode.MarshallingError)).why, 'xid is 6, not 5')
@@ -48,7 +50,8 @@ test('an early reply is reported as such', (t) => {
   const due = { pattern: `00000005${'.'.repeat(16)}00000000.*`, op: 'sync' } as const
   const later = { pattern: `fffffffe${'.'.repeat(16)}00000000`, op: 'ping' } as const
   t.like(wrongFrame(header(-2, 0), due, 'WIRE-11', later), {
-    ...{ rule: 'SERVICE-12', cause: 'ping is answered before earlier requests' },
+    rule: 'SERVICE-12',
+    cause: 'ping is answered before earlier requests',
     why: 'the reply to ping arrives first',
   })
   t.is(wrongFrame(header(-2, 0), { ...due, op: 'notification' }, 'WIRE-35', later).rule, 'SERVICE-43')
@@ -58,7 +61,8 @@ test('a refused handshake is not reported as a wrong password', (t) => {
   const due = { pattern: `${'0'.repeat(32)}00000010${'0'.repeat(32)}`, op: 'connect' } as const
   const short = Buffer.concat([Buffer.alloc(16), Buffer.alloc(4, 0xff)])
   t.like(wrongFrame(short, due, 'SESSION-42'), {
-    ...{ rule: 'SESSION-42', cause: 'the refusal has a wrong passwd' },
+    rule: 'SESSION-42',
+    cause: 'the refusal has a wrong passwd',
   })
 })
 
@@ -82,7 +86,8 @@ test('a missing permission check has the same text for every operation', (t) => 
 
 test('SERVICE-10: a connection that stays open is reported with the reason why it should end', (t) => {
   t.like(stillOpen(['SERVICE-53']), {
-    ...{ rule: 'SERVICE-53', cause: 'a connection stays open after its session moved to another one' },
+    rule: 'SERVICE-53',
+    cause: 'a connection stays open after its session moved to another one',
   })
   t.is(stillOpen(['SERVICE-57', 'WATCHER-32']).rule, 'SERVICE-57')
 })
@@ -118,14 +123,13 @@ test('TREE-85: a parent that does not change when an ephemeral is deleted is rep
 test('an unreadable reply is reported with the wrong field', (t) => {
   const type = new MarshallingError(20, "the type of a multi's result", '0')
   t.like(unreadable(new UnreadableAnswer('the reply to multi', type)), {
-    ...{
-      rule: 'WIRE-61',
-      cause: "the reply to multi can’t be read: expected the type of a multi's result, found 0",
-    },
+    rule: 'WIRE-61',
+    cause: "the reply to multi can’t be read: expected the type of a multi's result, found 0",
   })
   const short = new MarshallingError(60, 'a long of 8 bytes', '0 bytes left')
   t.like(unreadable(new UnreadableAnswer('the reply to getData', short, 'stat.pzxid')), {
-    ...{ rule: 'WIRE-51', cause: 'a Stat is truncated before pzxid' },
+    rule: 'WIRE-51',
+    cause: 'a Stat is truncated before pzxid',
   })
 })
 

@@ -160,7 +160,11 @@ export const anyMachine = fc
       const names = inner(path).map((each) => each.at(-1)!)
       const own = {
         on: Object.fromEntries(Object.entries(on).map(([type, list]) => [type, aimed(list)])),
-        ...{ always: always && aimed(always), entry, exit, tags: ['tag'], meta: { rule: 'M-1' } },
+        always: always && aimed(always),
+        entry,
+        exit,
+        tags: ['tag'],
+        meta: { rule: 'M-1' },
         title: 'a key that xstate ignores',
       }
       if (path === 'c' && other !== undefined) return other[1]

@@ -11,8 +11,17 @@ import {
 } from '../../../src/core/wire/index.js'
 
 const stat: Stat = {
-  ...{ czxid: 1n, mzxid: 1n, ctime: 1, mtime: 1, version: 0, cversion: 0, aversion: 0 },
-  ...{ ephemeralOwner: 0n, dataLength: 0, numChildren: 0, pzxid: 1n },
+  czxid: 1n,
+  mzxid: 1n,
+  ctime: 1,
+  mtime: 1,
+  version: 0,
+  cversion: 0,
+  aversion: 0,
+  ephemeralOwner: 0n,
+  dataLength: 0,
+  numChildren: 0,
+  pzxid: 1n,
 }
 
 function fieldOf(result: Result, missing: number): string | undefined {

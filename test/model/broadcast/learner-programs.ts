@@ -64,8 +64,20 @@ export const learnerPrograms = fc.record({
 // Scopes
 
 const counts: Partial<Record<Name, number>> = {
-  ...{ log: 2, stop: 3, wait: 4, leaderInfo: 3, trunc: 4, snap: 3, propose: 4, inform: 4 },
-  ...{ proposeMembers: 3, informMembers: 4, commit: 3, commitMembers: 2, newLeader: 5, answer: 3 },
+  log: 2,
+  stop: 3,
+  wait: 4,
+  leaderInfo: 3,
+  trunc: 4,
+  snap: 3,
+  propose: 4,
+  inform: 4,
+  proposeMembers: 3,
+  informMembers: 4,
+  commit: 3,
+  commitMembers: 2,
+  newLeader: 5,
+  answer: 3,
 }
 const everything = moveNames.flatMap((move) =>
   Array.from({ length: counts[move] ?? 1 }, (_, pick): Command => [move, pick]),

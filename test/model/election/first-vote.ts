@@ -57,8 +57,17 @@ function makeMember(queue: EventQueue, autocreate: boolean, look: ElectionServic
     close: async () => {},
   }
   return new SimulatedMember({
-    ...{ sid: 1n, host: 'server1', config, ensemble: ensemble!, random: new Random(1), tracesClients: false },
-    ...{ appended: nothing, committed: nothing, established: nothing, stepped: nothing, failed: nothing },
+    sid: 1n,
+    host: 'server1',
+    config,
+    ensemble: ensemble!,
+    random: new Random(1),
+    tracesClients: false,
+    appended: nothing,
+    committed: nothing,
+    established: nothing,
+    stepped: nothing,
+    failed: nothing,
     network: new SimulatedNetwork(queue, new Random(1)),
     steering: { network: (own) => own, elect: () => election, holdsSync: () => false },
   })

@@ -72,15 +72,16 @@ export class Ensemble {
     this.members = sids.map(
       (sid) =>
         new SimulatedMember({
-          ...{ sid: BigInt(sid), host: hostOf(sid), network: this.network, random: new Random(sid) },
-          ...{
-            config,
-            ensemble: ensemble!,
-            committed: ignore,
-            established: ignore,
-            stepped: ignore,
-            tracesClients: false,
-          },
+          sid: BigInt(sid),
+          host: hostOf(sid),
+          network: this.network,
+          random: new Random(sid),
+          config,
+          ensemble: ensemble!,
+          committed: ignore,
+          established: ignore,
+          stepped: ignore,
+          tracesClients: false,
           steering: {
             network: (own) => own,
             elect: (decided) => this.elections.service(sid, decided),

@@ -29,12 +29,13 @@ export class SpecEnsemble extends SpecSessions {
   perform(step: Step, { granted, ordered, leader }: Choices): void {
     if (step.type === 'connect') {
       const connection: SpecConnection = {
-        ...{ number: step.connection, server: this.server(step.server), session: 0n, state: 'waiting' },
-        ...{
-          timeOut: negotiate(step.request.timeOut, settings),
-          isOld: step.request.readOnly === undefined,
-          outputs: [],
-        },
+        number: step.connection,
+        server: this.server(step.server),
+        session: 0n,
+        state: 'waiting',
+        timeOut: negotiate(step.request.timeOut, settings),
+        isOld: step.request.readOnly === undefined,
+        outputs: [],
       }
       this.connections.set(step.connection, connection)
       this.connect(connection, step.request, granted)

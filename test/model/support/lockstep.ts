@@ -114,8 +114,12 @@ export class Lockstep {
     this.connections.push(connection)
     const sessionId = renews ? (earlier?.client.sessionId ?? 0n) : 0n
     const request: ConnectRequest = {
-      ...{ protocolVersion: 0, lastZxidSeen: 0n, timeOut: 10_000, readOnly: false },
-      ...{ sessionId, passwd: passwordOf(sessionId) },
+      protocolVersion: 0,
+      lastZxidSeen: 0n,
+      timeOut: 10_000,
+      readOnly: false,
+      sessionId,
+      passwd: passwordOf(sessionId),
     }
     this.core.connectionOpened(id, address, id, certified && { identities: certified })
     void client.greet(request)

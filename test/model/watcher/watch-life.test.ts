@@ -127,9 +127,13 @@ class Life {
     if (!this.isConnected) return this.tell({ type: 'EXPIRED' })
     const list = (kind: WatchKind) => (this.machine.context.kind === kind ? [this.path] : [])
     this.ask({
-      ...{ op: 'setWatches2', relativeZxid: this.seen },
-      ...{ dataWatches: list('data'), existWatches: list('exist'), childWatches: list('child') },
-      ...{ persistentWatches: list('persistent'), persistentRecursiveWatches: list('recursive') },
+      op: 'setWatches2',
+      relativeZxid: this.seen,
+      dataWatches: list('data'),
+      existWatches: list('exist'),
+      childWatches: list('child'),
+      persistentWatches: list('persistent'),
+      persistentRecursiveWatches: list('recursive'),
     })
     this.tell({ type: 'RECONNECTED', relativeZxid: this.seen, node: this.node })
   }

@@ -39,7 +39,11 @@ async function start(t: ExecutionContext, sid: number, list: List, version = 1, 
   const leaders: number[] = []
   const service = await openElection(
     {
-      ...{ sid: BigInt(sid), configuration, config, trace, logger },
+      sid: BigInt(sid),
+      configuration,
+      config,
+      trace,
+      logger,
       network: new SocketPeerNetwork(),
       clock: new SystemClock(),
     },

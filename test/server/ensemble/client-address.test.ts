@@ -21,7 +21,9 @@ function member(client: string, clientPortAddress: string | null) {
     logger: silent,
   })
   const address = new ClientAddress({
-    ...{ sid: 1n, configuration, logger },
+    sid: 1n,
+    configuration,
+    logger,
     kind: 'plain',
     config: { clientPortAddress, secureClientPortAddress: null },
     listener: {

@@ -29,7 +29,9 @@ test('ELECTION-38: a vote that came too early is sent again at once', async (t) 
   const start = (sid: number) =>
     openElection(
       {
-        ...{ sid: BigInt(sid), config: { ...defaultConfig(), syncLimit: 5 }, logger: silent },
+        sid: BigInt(sid),
+        config: { ...defaultConfig(), syncLimit: 5 },
+        logger: silent,
         configuration: fixedConfiguration(ensemble),
         network: new SocketPeerNetwork(),
         clock,

@@ -91,14 +91,27 @@ function snapshots(type: 'FOLLOWERINFO' | 'OBSERVERINFO', ...lines: readonly str
   let sent = 0
   const ignore = () => {}
   const host: LeaderHost = {
-    ...{ send: ignore, close: ignore, left: ignore, established: ignore, append: ignore, commit: ignore },
+    send: ignore,
+    close: ignore,
+    left: ignore,
+    established: ignore,
+    append: ignore,
+    commit: ignore,
     sendSnapshot: () => void sent++,
     writeAcceptedEpoch: () => leader.acceptedEpochWritten(),
     writeCurrentEpoch: () => leader.currentEpochWritten(),
   }
   const leader = new Leader(host, {
-    ...{ sid: 1n, quorums: majority([1]), tickTime: 1000, initLimit: 5, syncLimit: 5, forceSnapSync: true },
-    ...{ acceptedEpoch: 0, currentEpoch: 0, lastZxid: 0n, committedLog: new CommittedLog() },
+    sid: 1n,
+    quorums: majority([1]),
+    tickTime: 1000,
+    initLimit: 5,
+    syncLimit: 5,
+    forceSnapSync: true,
+    acceptedEpoch: 0,
+    currentEpoch: 0,
+    lastZxid: 0n,
+    committedLog: new CommittedLog(),
     mostSnapshots: read(lines).config.maxConcurrentSnapSyncs,
   })
   leader.lead()

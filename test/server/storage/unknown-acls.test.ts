@@ -55,7 +55,9 @@ test('ACL-25: znodes without an ACL are protected and logged, after further rest
   )
   const errors: [object, string][] = []
   const logger = {
-    ...{ debug() {}, info() {}, warn() {} },
+    debug() {},
+    info() {},
+    warn() {},
     error: (fields: object, text: string) => void errors.push([fields, text]),
   }
   // With each start another snapshot is the newest one.

@@ -41,7 +41,9 @@ for (const { id, title, tell } of chapters)
     const check = (text: string, until: number): void => {
       const { picture } = frames.findLast(({ at }) => at <= until + 1e-6)!
       const scenery: Scenery = {
-        ...{ picture, before: picture, voters: picture.servers },
+        picture,
+        before: picture,
+        voters: picture.servers,
         server: (name) => picture.servers[Number(name) - 1]!,
         client: (name) => picture.clients.find((client) => client.name === name)!,
       }

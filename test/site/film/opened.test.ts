@@ -133,7 +133,9 @@ test('a long trace opens at its elections and faults', async (t) => {
   const quiet = Array.from({ length: 3000 }, () => ({ ...routine, time: election!.time - 1 }))
   const highlights = new Highlights()
   const recorded = [...quiet, ...ofMembers].map((event) => ({
-    ...{ event, rules: [], tree: new Map() },
+    event,
+    rules: [],
+    tree: new Map(),
     isHighlight: highlights.isNear(event),
   }))
   const { maker, scenes } = traceStory(recorded, null)

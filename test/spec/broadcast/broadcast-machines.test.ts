@@ -20,7 +20,11 @@ const following: FollowerContext = {
   epoch: 1,
 }
 const learner = (sid: number, stage: Learner['stage']): Learner => ({
-  ...{ sid, stage, lastZxid: 0, snapshot: null, queue: [] },
+  sid,
+  stage,
+  lastZxid: 0,
+  snapshot: null,
+  queue: [],
 })
 const leading: LeaderContext = {
   ...leaderOf(storeOf({ acceptedEpoch: 1, currentEpoch: 1 }, 3)),

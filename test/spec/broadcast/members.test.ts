@@ -34,7 +34,8 @@ test('RECONFIGURATION-11, RECONFIGURATION-21: a leader counts new and earlier me
   const synced = at(newcomer(leader, 3), 3, { stage: 'uptodate' })
   const ask = (groups: Configuration['groups']) =>
     mayReconfigure(synced, {
-      ...{ type: 'RECONFIG', request: 1 },
+      type: 'RECONFIG',
+      request: 1,
       members: { participants: [1, 2, 3], observers: [], ...(groups && { groups }) },
     })
   t.true(ask(undefined))

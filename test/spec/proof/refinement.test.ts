@@ -15,8 +15,14 @@ const [first, second] = [makeZxid(1, 1), makeZxid(1, 2)]
 type Change = readonly [Sid, Partial<Observed>]
 
 const fresh: Observed = {
-  ...{ acceptedEpoch: 0, currentEpoch: 0, disk: [], leader: 0, leads: 0 },
-  ...{ proposed: [], committed: [], served: null },
+  acceptedEpoch: 0,
+  currentEpoch: 0,
+  disk: [],
+  leader: 0,
+  leads: 0,
+  proposed: [],
+  committed: [],
+  served: null,
 }
 
 /** Throws an Error if another change than the last one departs. */

@@ -32,7 +32,10 @@ function told(settings: Partial<Settings>, ...requests: readonly Request[]): rea
 }
 
 const create = (perms: number): Request => ({
-  ...{ op: 'create', path: '/a', data: null, flags: 0 },
+  op: 'create',
+  path: '/a',
+  data: null,
+  flags: 0,
   acl: [{ perms, id: { scheme: 'world', id: 'anyone' } }],
 })
 const read: Request = { op: 'getData', path: '/a', watch: true }

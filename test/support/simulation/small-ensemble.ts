@@ -59,7 +59,11 @@ export class SmallEnsemble {
     const options = { sid, config, logger, configuration: fixedConfiguration(ensemble!) }
     const server = new EnsembleServer(
       {
-        ...{ disk, clock, network, hash: nodeHash, compression: noCompression },
+        disk,
+        clock,
+        network,
+        hash: nodeHash,
+        compression: noCompression,
         scale: { ...scale, unit },
         listener: new ClientPort(network),
         random: () => this.random.part(),

@@ -68,9 +68,14 @@ test('all its examples compile, as ES modules and from CommonJS, with the strict
   })
   const { ModuleKind, ScriptTarget } = ts
   const program = ts.createProgram(paths, {
-    ...{ module: ModuleKind.Node16, target: ScriptTarget.ES2022, noEmit: true },
-    ...{ strict: true, exactOptionalPropertyTypes: true, skipLibCheck: false },
-    ...{ types: [], typeRoots: [] },
+    module: ModuleKind.Node16,
+    target: ScriptTarget.ES2022,
+    noEmit: true,
+    strict: true,
+    exactOptionalPropertyTypes: true,
+    skipLibCheck: false,
+    types: [],
+    typeRoots: [],
   })
   const faults = ts.getPreEmitDiagnostics(program)
   t.true(files.length > 12)

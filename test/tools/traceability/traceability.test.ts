@@ -137,4 +137,3 @@ test("every rule in a machine's meta is defined", (t) => {
   }
   t.pass()
 })
-

@@ -50,7 +50,12 @@ export async function checkInCluster(request: ModelRequest, options: ClusterOpti
   /** Part 1 has the last word, so it isn't interrupted as the others are. */
   const leaving = new AbortController()
   const process = new ClusterProcess(mail, {
-    ...{ number, of, identity, maxViolations, memoryLimit, checkpoint },
+    number,
+    of,
+    identity,
+    maxViolations,
+    memoryLimit,
+    checkpoint,
     signal: number === 0 || signal === undefined ? leaving.signal : signal,
     makeSpace: () => spaceOf(request),
     onProgress: (progress) => options.tellOwn?.(progress),
@@ -68,7 +73,11 @@ export async function checkInCluster(request: ModelRequest, options: ClusterOpti
       await close()
     }
   const coordinator = new Coordinator(mail, {
-    ...{ ...options, of, request, identity, space },
+    ...options,
+    of,
+    request,
+    identity,
+    space,
     saves: checkpoint !== undefined,
   })
   const part = process.takePart()

@@ -134,7 +134,8 @@ export class ClusterProcess {
     this.part = tasks.part
     const waitedBefore = this.waitedInAll
     const attempt: Attempt = {
-      ...{ run: this.run, mail: this.mail },
+      run: this.run,
+      mail: this.mail,
       arrived: (step) => this.arrived(step),
       woken: (milliseconds) => this.woken(milliseconds),
       waited: () => this.waitedInAll - waitedBefore,

@@ -287,7 +287,14 @@ export class Coordinator {
     const { generated, distinct, levels, options } = this
     return {
       verdict: verdictOf(violations, exhausted, sums.covered),
-      ...{ generated, distinct, exhausted, bounds, stopped, levels, violations, ...sums },
+      generated,
+      distinct,
+      exhausted,
+      bounds,
+      stopped,
+      levels,
+      violations,
+      ...sums,
       depth: Math.max(levels.length - 1, 0, ...violations.map(({ steps }) => steps.length)),
       seconds: (performance.now() - this.started) / 1000,
       reductions: options.space.reductions,

@@ -76,7 +76,10 @@ export class PartTasks {
   static async begin(options: ProcessOptions, depth: number | null): Promise<PartTasks> {
     const { number, of, maxViolations, memoryLimit, identity } = options
     const settings: PartOptions = {
-      ...{ number, of, maxViolations, thread: thisThread },
+      number,
+      of,
+      maxViolations,
+      thread: thisThread,
       mayTake: (bytes) => memoryTaken() + bytes <= memoryLimit,
     }
     const space = await options.makeSpace()

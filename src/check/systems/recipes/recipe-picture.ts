@@ -38,7 +38,9 @@ export function pictureOf(world: RecipeWorld, { id, requests }: Machine, taken?:
       const asked = requests(client)
       const { value: state, isOver, context } = client
       return {
-        ...{ name: nameOf(at), state, isOver },
+        name: nameOf(at),
+        state,
+        isOver,
         asks: asked === null ? null : withNames(requestText(asked), at, world),
         variables: Object.fromEntries(
           Object.entries((context ?? {}) as Readonly<Record<string, Data>>).map(([name, data]) => [

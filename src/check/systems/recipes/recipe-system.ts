@@ -193,7 +193,9 @@ export function recipeModel<Context>(
         `${value} waits for a change of what was read last, but ${client.value} read nothing: read again before it`,
       )
     const after = to({
-      ...{ value, context, read: isWaiting ? read : null },
+      value,
+      context,
+      read: isWaiting ? read : null,
       ...(left !== undefined && step.kind === 'call' && client.value === first.value
         ? { left: left - 1 }
         : {}),
@@ -229,7 +231,10 @@ export function recipeModel<Context>(
       const bounded = world.clients.map((client) => ({ ...client, ...(calls === 0 ? {} : { left: calls }) }))
       return [
         {
-          ...{ ...world, clients: bounded, abandoned, broken: [] },
+          ...world,
+          clients: bounded,
+          abandoned,
+          broken: [],
           ...(faults && ends === 0 ? {} : { ends }),
           ...(faults && losses === 0 ? {} : { losses }),
         },

@@ -70,7 +70,8 @@ interface Extra<Context> {
 }
 
 const optionOf = <Context>({ about, invariant }: Extra<Context>): BoundOption => ({
-  ...{ default: false, about },
+  default: false,
+  about,
   ...(invariant === undefined ? {} : { demands: true }),
 })
 

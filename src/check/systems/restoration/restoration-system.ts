@@ -56,7 +56,11 @@ export function restoration(given: Partial<RestorationBounds> = {}, variant?: Va
     restoration: coveredMachine(restorationMachine, variant, coverage),
   }
   const setup = {
-    ...{ servers, observers, snap: false, anyTie: true, backupEpoch: later ? laterEpoch : 0 },
+    servers,
+    observers,
+    snap: false,
+    anyTie: true,
+    backupEpoch: later ? laterEpoch : 0,
     ...variedQuorums(variant, bounds, coverage),
   }
   const network = restoringNetwork(machines, setup)

@@ -55,7 +55,9 @@ function entriesOf(
   request: Extract<Request, { readonly relativeZxid: bigint }>,
 ): readonly (readonly [WatchKind, string])[] {
   const lists = {
-    ...{ data: request.dataWatches, exist: request.existWatches, child: request.childWatches },
+    data: request.dataWatches,
+    exist: request.existWatches,
+    child: request.childWatches,
     persistent: request.op === 'setWatches2' ? request.persistentWatches : [],
     recursive: request.op === 'setWatches2' ? request.persistentRecursiveWatches : [],
   }

@@ -84,7 +84,10 @@ export const discoveryCases = peerCases('discovery-cases.ts', {
     if (connection === undefined) return
     connection.send({
       type: 'FOLLOWERINFO',
-      ...{ acceptedEpoch: 0, sid: 1n, protocolVersion: 0x1_0000, configVersion: 0n },
+      acceptedEpoch: 0,
+      sid: 1n,
+      protocolVersion: 0x1_0000,
+      configVersion: 0n,
     })
     await connection.expectClosed('BROADCAST-65', `server ${stage.sid} follows another`)
   },

@@ -86,11 +86,9 @@ export const handshakeExchanges: Exchanges = () => [
     closes: true,
   },
   {
-    ...{
-      rule: 'SESSION-47',
-      title: 'a client that has seen more than the server gets no reply',
-      source: 'ClickHouse/ClickHouse#90016',
-    },
+    rule: 'SESSION-47',
+    title: 'a client that has seen more than the server gets no reply',
+    source: 'ClickHouse/ClickHouse#90016',
     ...nothing,
     hello: hello({ seen: 1n << 62n }),
   },

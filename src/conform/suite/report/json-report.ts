@@ -24,8 +24,13 @@ export function jsonReport({
     behaviours,
     seconds: round(seconds),
     causes: causes.map(({ text, rule, example, results: own, unreached, waived }) => ({
-      ...{ cause: text, rule, level: levelOf(example), example: example.case.name },
-      ...{ cases: own.length, notReached: unreached.length, waived },
+      cause: text,
+      rule,
+      level: levelOf(example),
+      example: example.case.name,
+      cases: own.length,
+      notReached: unreached.length,
+      waived,
     })),
     needlessWaivers: unusedWaivers(results, waivers),
     choices: choicesOf(results),
@@ -35,17 +40,25 @@ export function jsonReport({
       const { name, rules, file, source } = of
       const cause = causes.find((each) => each.results.includes(result))
       return {
-        ...{ suite, name, rules, file, source, outcome, seconds: round(result.seconds), why, baseline },
+        suite,
+        name,
+        rules,
+        file,
+        source,
+        outcome,
+        seconds: round(result.seconds),
+        why,
+        baseline,
         ...(choices.length === 0 ? {} : { choices: choicesOf([result]) }),
         ...(deviation === undefined
           ? {}
           : {
-              ...{
-                ...failureOf(result),
-                cause: cause?.text,
-                isReached: cause?.unreached.includes(result) === false,
-              },
-              ...{ level: levelOf(result), waived: waiverOf(result, waivers), transcript },
+              ...failureOf(result),
+              cause: cause?.text,
+              isReached: cause?.unreached.includes(result) === false,
+              level: levelOf(result),
+              waived: waiverOf(result, waivers),
+              transcript,
             }),
       }
     }),

@@ -76,7 +76,9 @@ const throttleSettings = {
 
 const superUsers = (key: string, about: string) =>
   parsed<readonly string[]>(key, [], {
-    ...{ expects: 'the name of a SASL user', default: 'none', about },
+    expects: 'the name of a SASL user',
+    default: 'none',
+    about,
     read: (value, earlier) => (value === '' ? undefined : [...earlier, value]),
   })
 

@@ -86,7 +86,8 @@ function answers(
   const own = administered(server, config, configurationText)
   const askMembers = memberSurvey()
   const admin = new AdminServer({
-    ...{ server: own, logger },
+    server: own,
+    logger,
     elapsed: () => performance.now(),
     names: () => namesOf(server, config),
     async page(path, parameters): Promise<AdminResponse | undefined> {

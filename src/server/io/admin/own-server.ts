@@ -29,7 +29,9 @@ export function administered(
   configurationText: string | null,
 ): Administered {
   return {
-    ...{ config, configurationText, version: processInfo.version },
+    config,
+    configurationText,
+    version: processInfo.version,
     get core() {
       return server.core
     },

@@ -31,7 +31,10 @@ export async function backUpStopped(data: StoppedData, into: string, isAll = fal
   const folders = foldersToBackUp(disk, data, isAll)
   return claimed(folders, data.logger, async () => {
     const { tree, sessions } = recover({
-      ...{ disk, compression: nodeCompression, folders, logger: data.logger },
+      disk,
+      compression: nodeCompression,
+      folders,
+      logger: data.logger,
       tree: optionsFor(data.logger),
       trustEmpty: false,
     })

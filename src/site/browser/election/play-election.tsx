@@ -74,7 +74,9 @@ function ElectionPage({ first }: { first: Played }) {
       </div>
       {about !== null && <p class="remark">{about}</p>}
       <PathPanes
-        {...{ walked, at, go }}
+        walked={walked}
+        at={at}
+        go={go}
         hint="Start some servers."
         extend={goOn}
         stateButton={

@@ -101,7 +101,10 @@ export function ExplorerPage({ first }: { first: Shown }) {
       <SetupAbout setup={setup} />
       {remark !== null && <p class="remark">{remark}</p>}
       <PathPanes
-        {...{ walked, at, opening, go }}
+        walked={walked}
+        at={at}
+        opening={opening}
+        go={go}
         violation={violations[0] ?? null}
         hint="No steps yet. Choose the first one."
         extend={(next) => setShown({ setup, walked: next, at: next.steps.length, remark: null })}

@@ -102,7 +102,9 @@ async function openTrace(text: string): Promise<Story> {
   const { events, rejection, unread } = playTrace(text)
   if (events.length === 0 && unread !== null) throw new Error(unread)
   const recorded = events.map(({ event, rules, tree, isHighlight }) => ({
-    ...{ event, rules, isHighlight },
+    event,
+    rules,
+    isHighlight,
     tree: tree ?? new Map(),
   }))
   return traceStory(recorded, rejection ?? null)

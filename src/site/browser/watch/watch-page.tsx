@@ -221,7 +221,10 @@ const NextSteps = ({ doable, act }: NextStepsProps) => (
     <h2>Possible next steps</h2>
     <AllowedList
       allowed={doable.map(({ label: text, rules = [], by }, number) => ({
-        ...{ number, text, rules, by },
+        number,
+        text,
+        rules,
+        by,
         process: undefined,
       }))}
       take={(number) => act(doable[number]!.command)}

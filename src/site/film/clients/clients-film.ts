@@ -53,8 +53,13 @@ export class ClientsFilm implements FilmMaker {
     this.serving = new ServingServers(servers)
     for (const name of names)
       this.clients.push({
-        ...{ name, session: 0n, connection: null, server: 0 },
-        ...{ comesBack: false, says: '', mood: 'idle' },
+        name,
+        session: 0n,
+        connection: null,
+        server: 0,
+        comesBack: false,
+        says: '',
+        mood: 'idle',
       })
     this.add(0, { text: '', rules: [], actor: null })
   }

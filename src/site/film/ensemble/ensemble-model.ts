@@ -6,8 +6,13 @@ import { systems } from '../../../check/systems/systems-table.js'
 
 const many = 999
 const endless = {
-  ...{ rounds: many, epochs: many, transactions: many, forwarded: many },
-  ...{ crashes: many, partitions: many, silences: many },
+  rounds: many,
+  epochs: many,
+  transactions: many,
+  forwarded: many,
+  crashes: many,
+  partitions: many,
+  silences: many,
 }
 
 /** @param bounds of the ensemble's size; events are unlimited */

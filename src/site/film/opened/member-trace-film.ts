@@ -159,7 +159,13 @@ function frameOf(
     actor: actor === null ? null : `server ${actor}`,
     picture: {
       servers: all.map(({ sid, role, vote, epoch, isServing, log, machine, state, leader }) => ({
-        ...{ role, vote, epoch, isServing, log, machine, state },
+        role,
+        vote,
+        epoch,
+        isServing,
+        log,
+        machine,
+        state,
         name: String(sid),
         leader: leader === null ? null : all.findIndex((each) => each.sid === leader),
       })),

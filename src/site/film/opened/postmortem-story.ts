@@ -17,8 +17,15 @@ export function postmortemStory(text: string): Story {
   const { epochs, servers, sentence } = report
   const names = servers.map(({ name }) => name)
   let pictures = names.map((name): ServerPicture => ({
-    ...{ name, role: 'looking', leader: null, vote: null, epoch: 0, isServing: false, log: [] },
-    ...{ machine: 'election', state: 'looking' },
+    name,
+    role: 'looking',
+    leader: null,
+    vote: null,
+    epoch: 0,
+    isServing: false,
+    log: [],
+    machine: 'election',
+    state: 'looking',
   }))
   const frames: Frame[] = []
   const scenes: Scene[] = []

@@ -116,7 +116,9 @@ const travel = 0.8
 const onStage = ({ clients, znodes }: RecipePicture): Picture => ({
   servers: servers.isUp.map((_, at) => drawServer(at, servers)),
   clients: clients.map((client, at) => ({
-    ...{ name: shortName(client.name), server: at, watches: [] },
+    name: shortName(client.name),
+    server: at,
+    watches: [],
     ...drawMood(client),
     sessionLeft: client.isOver ? null : 1,
   })),

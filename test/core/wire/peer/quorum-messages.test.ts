@@ -153,13 +153,19 @@ const leaderMessages = fc.oneof(
 const learnerMessages = fc.oneof(
   record({
     type: fc.constantFrom('FOLLOWERINFO', 'OBSERVERINFO'),
-    ...{ acceptedEpoch: int32, sid: int64, protocolVersion: int32, configVersion: int64 },
+    acceptedEpoch: int32,
+    sid: int64,
+    protocolVersion: int32,
+    configVersion: int64,
   }),
   record({ type: fc.constant('ACKEPOCH'), currentEpoch: int32, lastZxid: int64 }),
   record({ type: fc.constant('ACK'), zxid: int64 }),
   record({
     type: fc.constant('REQUEST'),
-    ...{ sessionId: int64, cxid: int32, op: int32.filter((op) => op !== 9), body: anyBytes },
+    sessionId: int64,
+    cxid: int32,
+    op: int32.filter((op) => op !== 9),
+    body: anyBytes,
     identities: fc.array(identity, { maxLength: 3 }),
   }),
   record({ type: fc.constant('SYNC'), sessionId: int64, cxid: int32, body: anyBytes }),

@@ -115,6 +115,8 @@ test('BROADCAST-90: a count below 0 is no identity, an id may be null, and 1024 
   const data = (writer: JuteWriter) => writer.raw(body)
   t.deepEqual(onlyPacket(packetBytes(PacketType.REQUEST, zxid, data, many)), {
     type: PacketType.REQUEST,
-    ...{ zxid, data: body, identities: many },
+    zxid,
+    data: body,
+    identities: many,
   })
 })

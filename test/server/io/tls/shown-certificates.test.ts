@@ -55,7 +55,10 @@ const ports: Readonly<Record<string, (t: ExecutionContext, keyStore: string) => 
 /** The subject of the certificate for a kind of keys. Only with its whole chain does the client accept it. */
 async function shown(port: number, kind: 'RSA' | 'ECDSA'): Promise<string | undefined> {
   const socket = connect({
-    ...{ ...clientWith(ann), port, host, maxVersion: 'TLSv1.2' },
+    ...clientWith(ann),
+    port,
+    host,
+    maxVersion: 'TLSv1.2',
     ciphers: `ECDHE-${kind}-AES128-GCM-SHA256`,
   })
   await once(socket, 'secureConnect')
