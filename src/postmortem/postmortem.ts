@@ -1,25 +1,26 @@
 /** Tells from the files of an ensemble's servers whether they agree, what was lost, and how that came about. */
+import type { Zxid } from '../../spec/vocabulary/index.js'
 import { adviceFor } from './advice.js'
 import { ofHole, type Traces } from './causes.js'
 import { ofWrongDigest, otherChanges } from './changed-folders.js'
-import { ofLostCommit, ofOverwritten, ofUnproven, ofUnshown } from './lost-commits.js'
-import { settleHistory } from './settle-history.js'
+import { type Comparison, compareServers } from './compare-servers.js'
 import { discardedOf, endsOf, wasCommitted } from './discarded.js'
 import { distinctTrees } from './distinct-trees.js'
 import { electorateOf, newestCandidate } from './electorate.js'
 import { explainAll } from './explain-differences.js'
 import { failingStarts } from './failing-starts.js'
-import type { Piece } from './files/read-transactions.js'
-import { type Scanned, scanServer } from './files/scan-server.js'
+import { type Piece, transactionAt } from './files/read-transactions.js'
+import { type Scanned, scanServer, type Run } from './files/scan-server.js'
 import type { Reading, ServerFiles } from './files/server-files.js'
+import { History } from './history.js'
 import { knownBugs } from './known-bugs.js'
-import { holesOf, repetitionsOf } from './log-traces.js'
-import { looseLogs } from './loose-logs.js'
+import { holesOf, repetitionsOf, unfoundedRuns } from './log-traces.js'
+import { ofLostCommit, ofOverwritten, ofUnproven, ofUnshown } from './lost-commits.js'
 import { pathsChangedBy, pathsIn } from './lost-writes.js'
 import { absentMembers, currentMembers, differentLists, votersIn } from './members.js'
 import { allOrphans, epochsWithoutHistory, ofConflict, ofLoss, ofOrphan } from './other-faults.js'
 import { formerState, type Overwritten, setAsideOverwritten, statesBeforeSnaps } from './overwritten.js'
-import { contains } from './ranges.js'
+import { contains, later } from './ranges.js'
 import type { ReplayPlan } from './replay.js'
 import { type Cause, type Report, reportFormat } from './report.js'
 import { eventsOf } from './server-logs/merge-events.js'
@@ -184,4 +185,73 @@ function sidesOf(causes: readonly Cause[], servers: readonly Scanned[]): Report[
   )?.servers
   const others = servers.map(({ name }) => name).filter((name) => apart?.includes(name) === false)
   return apart === undefined ? [] : [others, apart]
+}
+
+/** Transactions that no saved tree need show: those that a server has set aside, and those that it can't apply to a whole tree. */
+function looseLogs(server: Scanned, report: Report, comparison: Comparison): Piece[] {
+  if (report.verdict === 'clean') return []
+  const whole = [...server.dropped, ...doubtfulRuns(server, report, comparison)]
+  const unshown = comparison.unshown.flatMap(({ pieces }) => pieces)
+  return [
+    ...whole.map((run) => ({ run, first: run.first, last: run.last })),
+    ...unshown.filter(({ run }) => run.server === server && !whole.includes(run)),
+  ]
+}
+
+function doubtfulRuns(server: Scanned, { sides, causes }: Report, { compared }: Comparison): readonly Run[] {
+  // Only the first conflict is known, so a server on neither side may have a third history.
+  const isApart = sides.length > 0 && !sides.flat().includes(server.name)
+  // After a wrong digest or a break, a log may change znodes that no tree has.
+  const hasWrongDigest = compared.some(
+    (each) => each.server === server && (each.agreesWithLeader === false || each.wrongDigest !== undefined),
+  )
+  const hasBreak = causes.some(
+    ({ rule, zxid }) => rule === 'PROOF-38' && server.runs.some(({ first }) => first === zxid),
+  )
+  return isApart || hasWrongDigest || hasBreak ? server.runs : unfoundedRuns(server)
+}
+
+/**
+ * Finds the history and the zxid at which most servers can be compared, and compares them there.
+ * @param apart servers with a history of their own @param wanted znodes whose states are asked for
+ */
+function settleHistory(
+  servers: readonly Scanned[],
+  apart: ReadonlySet<string>,
+  reading: Reading,
+  wanted: readonly string[],
+) {
+  const attempt = (history: History, target: Zxid) => {
+    const ordered = [history.newest, ...servers.filter((server) => server !== history.newest)]
+    const plan: ReplayPlan = { history, target, runs: ordered.flatMap(({ runs }) => runs), reading }
+    return { plan, comparison: compareServers(ordered, plan, apart, wanted) }
+  }
+  const isUnbroken = (server: Scanned, last: Zxid, next: Zxid): boolean => {
+    if (server.log?.lines.some((line) => line.kind === 'sync' && line.by === 'TRUNC' && line.to === last))
+      return true
+    // An epoch often begins with a session's transaction, which leaves the tree's digest as it is.
+    const [before, after] = [last, next].map((zxid) => transactionAt(zxid, server.runs, reading)?.digest)
+    return before !== undefined && before.low === after?.low && before.high === after.high
+  }
+  const history = new History(servers, { isUnbroken })
+  let best = attempt(history, history.head)
+  // A copy of a running server can have a snapshot that is later than all logs.
+  const logged = best.plan.runs.reduce(
+    (most, { last }) => (last <= history.head ? later(most, history.upTo(last)) : most),
+    0n,
+  )
+  if (best.comparison.uncompared.length > 0 && logged > 0n && logged < history.head) {
+    const other = attempt(history, logged)
+    if (other.comparison.compared.length > best.comparison.compared.length) best = other
+  }
+  // Where logs differ, the digests of later transactions show which of them the leader had.
+  const leaders = best.comparison.compared
+    .filter(({ agreesWithLeader }) => agreesWithLeader === true)
+    .map(({ server }) => server)
+  if (best.comparison.differing.size === 0) return best
+  const isRefuted = (server: Scanned, epoch: number) =>
+    best.comparison.compared.some((each) => each.server === server && each.refuted.has(epoch))
+  const byLeader = new History(servers, { trusted: leaders, isRefuted, isUnbroken })
+  const ends = ({ segments }: History) => segments.map(({ last }) => last).join()
+  return ends(byLeader) === ends(history) ? best : attempt(byLeader, best.plan.target)
 }

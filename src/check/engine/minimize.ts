@@ -4,11 +4,11 @@
  */
 import type { Violation } from '../model/counterexample.js'
 import { brokenIn, deadlock, keyOf, thrown, type BrokenPath } from '../model/findings.js'
-import { shortest } from './shortest-path.js'
 import type { Space } from '../model/space.js'
+import { noParent, Visited } from './visited.js'
 
 /** The most states to expand, which takes about a second. */
-const patience = 500_000
+const maxExpandedStates = 500_000
 
 /** The shortest path found with a violation of the same rule and name; its values may differ. */
 export function minimize(space: Space, broken: BrokenPath): BrokenPath {
@@ -63,7 +63,7 @@ class Trial {
   }
 
   tired(): boolean {
-    return this.expanded > patience
+    return this.expanded > maxExpandedStates
   }
 
   /** The allowed steps of a path, up to the first state with the same violation; null if there is none. */
@@ -116,4 +116,73 @@ class Trial {
   private ifSame(violations: readonly Violation[]): Violation | null {
     return violations.find((violation) => keyOf(violation) === this.key) ?? null
   }
+}
+
+/** States that the search may keep. */
+const breadth = 50_000
+
+/** A state that was found: the one it was found from, and by which step. */
+interface Reached {
+  readonly row: Int32Array
+  readonly from: Reached | null
+  readonly code: number
+}
+
+/**
+ * A path shorter than `codes` with the same steps in any order and number, that `breaks` accepts; null if there is none
+ * among the states that the search keeps.
+ */
+function shortest(
+  space: Space,
+  start: Int32Array,
+  codes: readonly number[],
+  breaks: (codes: readonly number[]) => boolean,
+): readonly number[] | null {
+  const allowed = new Set(codes)
+  const visited = Visited.make(breadth, false)
+  const reached: Reached[] = [{ row: start, from: null, code: -1 }]
+  space.load(start, 0)
+  visited.insert(space.low || 1, space.high || 1, noParent)
+  for (const from of reached) {
+    const path = pathTo(from)
+    if (path.length + 1 >= codes.length) return null
+    const found = expand(space, reached, from, allowed, visited)
+      .map((code) => [...path, ...code])
+      .find((suspect) => suspect.length < codes.length && breaks(suspect))
+    if (found !== undefined) return found
+  }
+  return null
+}
+
+/** Adds the successors of a state. @returns the ends of paths that may violate something */
+function expand(
+  space: Space,
+  reached: Reached[],
+  from: Reached,
+  allowed: ReadonlySet<number>,
+  visited: Visited,
+): (readonly number[])[] {
+  const suspects: (readonly number[])[] = []
+  let successors = 0
+  space.load(from.row, 0)
+  try {
+    space.expand(() => {
+      successors++
+      const code = space.code()
+      if (!allowed.has(code)) return
+      if (space.broken()) suspects.push([code])
+      if (reached.length >= breadth || visited.insert(space.low || 1, space.high || 1, noParent) >= 0) return
+      reached.push({ row: space.next.slice(), from, code })
+    })
+  } catch {
+    suspects.push([])
+  }
+  if (space.refused || successors === 0) suspects.push([])
+  return suspects
+}
+
+function pathTo(end: Reached): number[] {
+  const path: number[] = []
+  for (let step = end; step.from !== null; step = step.from) path.push(step.code)
+  return path.reverse()
 }

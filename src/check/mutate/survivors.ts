@@ -2,7 +2,23 @@
  * Mutants that no invariant detects, each with the reason why that is right. `zoospec mutate` fails for a survivor that is
  * missing here, and for an entry that doesn't survive.
  */
-import { because, type Survivor } from './survivor.js'
+
+export interface Survivor {
+  /** Its id, as `zoospec mutate --list` prints it. */
+  readonly mutant: string
+  /**
+   * `equivalent`: it allows exactly what the spec allows. `liveness only`: it allows less, but nothing wrong.
+   * `out of reach`: it differs only beyond any bounds that can be explored.
+   */
+  readonly kind: 'equivalent' | 'liveness only' | 'out of reach'
+  readonly reason: string
+}
+
+/** A mutant that no invariant detects, with the reason why that is right. */
+const because =
+  (kind: Survivor['kind'], reason: string) =>
+  (...mutants: readonly string[]): readonly Survivor[] =>
+    mutants.map((mutant) => ({ mutant, kind, reason }))
 
 /** Mutants of the recipes' machines that no invariant detects, with reasons. */
 const recipeSurvivors: readonly Survivor[] = [
@@ -194,8 +210,6 @@ const answersSurvivors: readonly Survivor[] = [
     'a SYNC too many does harm only if a quorum without its learner commits the next write, which takes three servers',
   )('answers/leading.CLOSED/drop-action-dropSyncs', 'answers/leading.CLOSED/remove'),
 ]
-
-export type { Survivor } from './survivor.js'
 
 const asserts = because(
   'equivalent',

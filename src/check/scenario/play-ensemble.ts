@@ -1,19 +1,27 @@
 /** Plays a scenario of the ensemble on the spec, and prints what the machines did below each command. */
-import type { Variant } from '../../../spec/variants/variant.js'
-import type { Members } from '../../../spec/broadcast/broadcast-types.js'
+import type { Members, Packet } from '../../../spec/broadcast/broadcast-types.js'
 import type { EnsembleSetup } from '../../../spec/ensemble/ensemble-network.js'
+import type { Server } from '../../../spec/ensemble/ensemble-server.js'
+import type { World } from '../../../spec/ensemble/ensemble-world.js'
+import { formatMembers, formatTxns } from '../../../spec/ensemble/format-ensemble.js'
+import { showServer } from '../../../spec/ensemble/show-ensemble.js'
+import { serverName } from '../../../spec/quorum/server-name.js'
 import { changingNetwork } from '../../../spec/reconfiguration/changing-network.js'
 import { restorationMachine } from '../../../spec/restoration/restoration-machine.js'
 import { restoringNetwork } from '../../../spec/restoration/restoring-network.js'
+import type { Variant } from '../../../spec/variants/variant.js'
+import { formatValue } from '../../base/text/changed-part.js'
 import type { Scenario } from '../../compare/scenario/scenario-file.js'
-import type { PathStep } from '../model/counterexample.js'
-import { brokenIn } from '../model/findings.js'
-import { InputError } from '../model/input-error.js'
-import type { Model } from '../model/model.js'
-import type { AnyModel } from '../model/space.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
+import { changesBetween as changesOfParts } from '../model/changes.js'
+import type { PathStep } from '../model/counterexample.js'
+import { brokenIn } from '../model/findings.js'
 import { inParts } from '../model/in-parts.js'
+import { InputError } from '../model/input-error.js'
+import type { Model } from '../model/model.js'
+import type { NetworkState } from '../model/network.js'
+import type { AnyModel } from '../model/space.js'
 import { networkModel } from '../spaces/network-model.js'
 import { machinesOf, unboundedEnsemble } from '../systems/ensemble-system.js'
 import {
@@ -23,7 +31,6 @@ import {
   EnsembleCommandError,
   parseEnsembleCommand,
 } from './ensemble-command.js'
-import { type Change, changesBetween, type EnsembleState } from './format-ensemble-changes.js'
 
 /** A step of a scenario, for diagrams and text. */
 export interface PlayedStep {
@@ -257,3 +264,51 @@ function playedNetwork(
 
 const modelOf = (network: { readonly worldSteps: (...args: never[]) => unknown }) =>
   networkModel(network as ReturnType<typeof unboundedEnsemble>) as Model<EnsembleState, EnsembleAction>
+
+type EnsembleState = NetworkState<Server, Packet, World>
+
+/** A server that changed, and its new state. */
+interface Change {
+  readonly what: string
+  readonly news: string
+}
+
+/** The changes of a step, in the order of the servers. */
+function changesBetween(before: EnsembleState, after: EnsembleState): readonly Change[] {
+  const servers = after.locals.flatMap((server, process): Change[] => {
+    const news = newsOf(before.locals[process]!, server)
+    return news.length === 0
+      ? []
+      : [{ what: serverName(process + 1, server.peer.ensemble), news: news.join('; ') }]
+  })
+  return [...servers, ...learned(before.world, after.world)]
+}
+
+function newsOf(before: Server, after: Server): string[] {
+  const name = 'server'
+  const now = shown(after)
+  const changes = changesOfParts({ [name]: shown(before) }, { [name]: now })
+  return (
+    changes
+      // What goes with a role, or with a crash, needs no word.
+      .filter(({ field = '' }) => before.life === after.life || field in now)
+      .map(({ field, after: value }) => `${field} ${formatValue(value)}`)
+  )
+}
+
+/** With the members that the server knows, if they can change. */
+function shown(server: Server): ReturnType<typeof showServer> {
+  const { version, pending, ...active } = server.peer.ensemble
+  if (version === undefined) return showServer(server)
+  const next = pending ? { 'pending members': formatMembers(pending) } : {}
+  return { ...showServer(server), members: formatMembers(active), ...next }
+}
+
+function learned(before: World, after: World): readonly Change[] {
+  const established = after.established
+    .slice(before.established.length)
+    .map(({ epoch, leader }) => `server ${leader} is established in epoch ${epoch}`)
+  const committed = after.committed.slice(before.committed.length)
+  const news = [...established, ...(committed.length === 0 ? [] : [`${formatTxns(committed)} is committed`])]
+  return news.length === 0 ? [] : [{ what: 'ensemble', news: news.join('; ') }]
+}

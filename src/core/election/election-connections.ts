@@ -2,6 +2,7 @@
  * The connections between election ports: one for each pair of servers, opened by the one with the larger sid (ELECTION-70).
  * Resends notifications that may be lost (ELECTION-75, ELECTION-76).
  */
+import { connectFirst } from '../../base/platform/connect-first.js'
 import type { Logger } from '../../base/platform/logger.js'
 import type {
   Link,
@@ -10,8 +11,8 @@ import type {
   PeerNetwork,
   PeerPort,
 } from '../../base/platform/peer-network.js'
-import { FrameError } from '../wire/frames.js'
 import { detectNonServer } from '../wire/foreign-protocol.js'
+import { FrameError } from '../wire/frames.js'
 import { MarshallingError } from '../wire/jute-reader.js'
 import { ElectionStream } from '../wire/peer/election-stream.js'
 import {
@@ -21,8 +22,6 @@ import {
   unnumberedObserver,
 } from '../wire/peer/initial-message.js'
 import { type Notification, notificationBytes, readNotification } from '../wire/peer/notification.js'
-import { connectFirst } from '../../base/platform/connect-first.js'
-import { ElectionPeer } from './election-peer.js'
 import { seenFrom, without, namedBy } from './known-addresses.js'
 
 /** The first byte of a server's first message: of a sid, of the largest one, or of a version (ELECTION-71). */
@@ -353,9 +352,9 @@ export async function reachPeer(
 ): Promise<Link> {
   const others = without(announced, configured).map((address) => namedBy(configured, address))
   if (others.length > 0) {
-    const patience = timeout > 0 ? Math.min(timeout, announcedTimeout) : announcedTimeout
+    const connectTimeoutMs = timeout > 0 ? Math.min(timeout, announcedTimeout) : announcedTimeout
     try {
-      return await connectFirst(network, others, patience, listen)
+      return await connectFirst(network, others, connectTimeoutMs, listen)
     } catch (error) {
       if (configured.length === 0) throw error
     }
@@ -388,5 +387,67 @@ class UnusedLinks {
       else if (now - since >= timeout) links.push(link)
     }
     return links
+  }
+}
+
+/** Another server on the election port: its connection, and the notification that waits for it. */
+class ElectionPeer {
+  link: Link | undefined
+  /** The current attempts to connect; the first that succeeds ends the others. */
+  attempt: { count: number } | undefined
+  /** The addresses that it announced. Its configuration may be newer than this server's (ELECTION-71). */
+  announced: readonly PeerAddress[] = []
+  /** Whether the last attempt to connect failed. */
+  isLost = false
+  /** Whether a connection that ends is made again at once: one time for each notification, or two servers could reconnect for ever. */
+  mayReconnect = false
+  /**
+   * Whether nothing has arrived on the connection yet. An initial message may be older than it, and doesn't end it then; the
+   * next one does.
+   */
+  isFresh = false
+  /** Whether the other server, which has the larger sid, should connect again. */
+  isAwaited = false
+  /** A notification that could not be sent yet: the newest alone (ELECTION-75). */
+  private waiting: Buffer | undefined
+  /** The last notification sent. */
+  private sent: Buffer | undefined
+
+  /** Sends a notification, now or once connected. */
+  send(message: Buffer): void {
+    this.waiting = message
+    this.mayReconnect = true
+    this.flush()
+  }
+
+  /** Sends the last notification again, if no other waits. */
+  repeat(): void {
+    this.waiting ??= this.sent
+    this.flush()
+  }
+
+  /** Uses a connection in place of the earlier one, and of an attempt to make another: a greeting would end this one. */
+  use(link: Link): void {
+    this.attempt = undefined
+    this.link?.close()
+    this.link = link
+    this.isFresh = true
+    this.repeat() // ELECTION-76
+  }
+
+  /** Ends the connection, and ignores the current attempt to make one. */
+  disconnect(): void {
+    this.link?.close()
+    this.link = undefined
+    this.isFresh = false
+    this.attempt = undefined
+  }
+
+  flush(): void {
+    const { link, waiting } = this
+    if (link === undefined || waiting === undefined || link.unsent > 0) return
+    this.sent = waiting
+    this.waiting = undefined
+    link.send(waiting)
   }
 }

@@ -1,11 +1,52 @@
 /** All posters, by name. */
+import { parts, passings } from '../../../spec/answers/composition.js'
+import { type Chart, chartOf, type ChartState, type ChartTransition } from '../chart.js'
 import { machines } from '../machines.js'
-import { type Chart, chartOf } from '../chart.js'
+import { broadcastPair } from './broadcast-rows.js'
 import { machinePoster, type PosterStyle } from './machine-poster.js'
 import { pairPoster } from './pair-poster.js'
-import { broadcastPair } from './broadcast-rows.js'
-import { compositionChart } from './composition-chart.js'
 import { proofChart } from './proof-chart.js'
+
+function stateOf(path: string, description: string): ChartState {
+  const transitions = Object.entries(passings).flatMap(([event, passing]): ChartTransition[] => {
+    if (passing?.from !== path) return []
+    const { to: target, rule, description, way } = passing
+    return [
+      {
+        source: path,
+        target,
+        event,
+        description,
+        way,
+        rules: [rule],
+        guard: undefined,
+        turn: undefined,
+        actions: [],
+      },
+    ]
+  })
+  return {
+    path,
+    name: path,
+    description,
+    transitions,
+    kind: 'atomic',
+    initial: undefined,
+    entry: [],
+    exit: [],
+    rules: [],
+    states: [],
+  }
+}
+
+/** The composition of a server as a chart: its parts are the states, and what passes between them are the transitions. */
+function compositionChart(): Chart {
+  const states = Object.entries(parts).map(([part, description]) => stateOf(part, description))
+  return {
+    id: 'composition',
+    root: { ...stateOf('', 'One server: five state machines around the tree'), kind: 'compound', states },
+  }
+}
 
 /** The posters of the spec's machines, by machine, in the order in which they are read. */
 export const posters: Readonly<Record<string, PosterStyle>> = {

@@ -7,7 +7,6 @@ import { Fifo } from '../../base/collections/fifo.js'
 import type { Clock } from '../../base/platform/clock.js'
 import type { Limits } from '../limits.js'
 import { Pieces } from './pieces.js'
-import { Tally } from './tally.js'
 
 /** The server around a window. */
 export interface Pacing {
@@ -148,5 +147,22 @@ export class ProposalWindow {
     this.queuedBySession.add(sessionId, sign)
     if (kind === 'sync') this.queuedSyncs += sign
     if (from !== undefined) this.forwarded.add(from, sign * size)
+  }
+}
+
+/** Sums by key. A key whose sum is 0 takes no memory. */
+class Tally<Key> {
+  total = 0
+  private readonly sums = new Map<Key, number>()
+
+  of(key: Key): number {
+    return this.total === 0 ? 0 : (this.sums.get(key) ?? 0)
+  }
+
+  add(key: Key, amount: number): void {
+    const sum = this.of(key) + amount
+    this.total += amount
+    if (sum === 0) this.sums.delete(key)
+    else this.sums.set(key, sum)
   }
 }

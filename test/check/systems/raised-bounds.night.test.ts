@@ -10,15 +10,18 @@ import { flagsBeyond } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { exploreRaised, raisedAlone } from '../../../tools/check/raised-bounds.js'
 
 /** Larger models are explored so far. */
-const most = 5000
+const maxStates = 5000
 
 for (const model of systems)
-  test.serial(`${model.name} holds with each bound raised by one, in its first ${most} states`, async (t) => {
-    t.timeout(900_000)
-    for (const raised of raisedAlone(model)) {
-      const { verdict, distinct, violations } = await exploreRaised(model, raised, most)
-      const flags = flagsBeyond(raised.bounds, defaultsOf(model))
-      t.deepEqual(violations, [], flags)
-      t.log(`${flags}: ${verdict === 'holds' ? `all ${distinct}` : `the first ${distinct}`} states`)
-    }
-  })
+  test.serial(
+    `${model.name} holds with each bound raised by one, in its first ${maxStates} states`,
+    async (t) => {
+      t.timeout(900_000)
+      for (const raised of raisedAlone(model)) {
+        const { verdict, distinct, violations } = await exploreRaised(model, raised, maxStates)
+        const flags = flagsBeyond(raised.bounds, defaultsOf(model))
+        t.deepEqual(violations, [], flags)
+        t.log(`${flags}: ${verdict === 'holds' ? `all ${distinct}` : `the first ${distinct}`} states`)
+      }
+    },
+  )

@@ -18,9 +18,9 @@ test.serial(
 
 test.serial('WIRE-12: an announced length alone allocates no memory', (t) => {
   const allocate = Buffer.allocUnsafeSlow
-  let most = 0
+  let largestBytes = 0
   Buffer.allocUnsafeSlow = (size: number) => {
-    most = Math.max(most, size)
+    largestBytes = Math.max(largestBytes, size)
     return allocate(size)
   }
   try {
@@ -28,7 +28,7 @@ test.serial('WIRE-12: an announced length alone allocates no memory', (t) => {
   } finally {
     Buffer.allocUnsafeSlow = allocate
   }
-  t.true(most > 0 && most <= 4096, `${most} bytes at once`)
+  t.true(largestBytes > 0 && largestBytes <= 4096, `${largestBytes} bytes at once`)
 })
 
 const broken: readonly [what: string, method: 'int' | 'nullableString' | 'bool', reads: () => unknown][] = [

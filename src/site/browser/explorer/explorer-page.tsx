@@ -1,22 +1,24 @@
 /** A model of the spec, taken step by step, with the path so far in the page's address. */
 import { useMemo, useState } from 'preact/hooks'
+import { writeScenario } from '../../../check/files/counterexample-scenario.js'
+import { type Counterexample, type Violation, nothingBroken } from '../../../check/model/counterexample.js'
+import { brokenIn, thrown } from '../../../check/model/findings.js'
+import type { AnyModel } from '../../../check/model/space.js'
+import { counterexampleFrom } from '../../../check/replay/model-walk.js'
 import { openingOf } from '../../../check/replay/opening.js'
 import { FileDrop } from '../file-drop.js'
 import { RecipeView } from '../recipe/recipe-view.js'
-import type { Counterexample, Violation } from '../../../check/model/counterexample.js'
-import { brokenIn, thrown } from '../../../check/model/findings.js'
-import type { AnyModel } from '../../../check/model/space.js'
 import { type Address, readAddress, writeAddress } from './address.js'
 import { Drawing } from './drawing.js'
 import { clientsIn, MachineView, runningIn } from './machine-view.js'
 import { type Opened, openText } from './open-file.js'
 import { PathPanes, type Position, usePosition } from './path-panes.js'
 import { RuleLinks } from './rule-links.js'
-import { savePath } from './save-path.js'
-import { modelOf, type Setup, variantsOf } from './setup.js'
 import { SetupAbout, SetupForm } from './setup-form.js'
+import { modelOf, type Setup, variantsOf, requestOf, spaceOf } from './setup.js'
 import { variants } from './shipped-variants.js'
 import { StateView } from './state-view.js'
+import { useCheck } from './use-check.js'
 import {
   allowedAfter,
   chooseAll,
@@ -28,7 +30,6 @@ import {
   type Allowed,
   follow,
 } from './walked-path.js'
-import { useCheck } from './use-check.js'
 
 /** What the page shows. */
 export interface Shown extends Position {
@@ -274,4 +275,38 @@ function besideSpec(setup: Setup, { model, states, steps }: Walked): BesideSpec 
     parted: isWhole ? null : taken + 1,
     instead: isWhole ? [] : allowedAfter(cutAt(walked, taken)),
   }
+}
+
+function scenarioOf(setup: Setup, { model, states, steps }: Walked): string {
+  const [violation] = brokenIn(model, states.at(-1))
+  if (model.forReaders !== undefined) {
+    // Files have the names of the model that is checked.
+    const { plain } = spaceOf(setup)
+    const named = plain.unreduced?.()
+    const request = { ...requestOf(setup), bounds: { ...setup.bounds, ...named?.bounds } }
+    const checked = named?.model ?? plain
+    const actions = steps.map(({ action }) => action)
+    return writeScenario(
+      counterexampleFrom(checked, request, checked.initial()[0], actions, violation ?? nothingBroken),
+    )
+  }
+  const counterexample: Counterexample = {
+    format: 'zoospec-counterexample/2',
+    request: requestOf(setup),
+    processes: model.processes,
+    violation: violation ?? nothingBroken,
+    start: model.show(states[0]),
+    steps,
+    end: model.show(states.at(-1)),
+  }
+  return writeScenario(counterexample)
+}
+
+/** Saves a path as a scenario for `zoospec replay`. */
+function savePath(setup: Setup, walked: Walked): void {
+  const link = document.createElement('a')
+  link.href = URL.createObjectURL(new Blob([scenarioOf(setup, walked)], { type: 'text/plain' }))
+  link.download = `${setup.model}-path.txt`
+  link.click()
+  URL.revokeObjectURL(link.href)
 }

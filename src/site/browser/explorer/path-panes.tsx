@@ -1,14 +1,15 @@
 /** The parts that all pages of a path share: the position on it, the state, the possible steps, and the steps so far. */
 import type { ComponentChildren } from 'preact'
-import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
+import { useLayoutEffect, useMemo, useState, useRef } from 'preact/hooks'
 import type { Opening, Violation } from '../../../check/model/counterexample.js'
+import { sequenceSvg } from '../../../diagram/sequence/sequence-svg.js'
+import { sequenceOf } from '../../../diagram/sequence/sequence.js'
 import { keepAddress, onWayBack } from '../kept-addresses.js'
 import { AllowedList } from './allowed-list.js'
 import { useArrowKeys } from './arrow-keys.js'
 import { Drawing } from './drawing.js'
-import { PathView } from './path-view.js'
+import { revealCurrent } from './reveal-current.js'
 import { RuleLinks } from './rule-links.js'
-import { SequenceView } from './sequence-view.js'
 import { allowedAfter, choose, cutAt, type Walked, within } from './walked-path.js'
 
 export interface Position {
@@ -113,5 +114,77 @@ export function PathPanes({ walked, at, opening = null, violation = null, go, ex
         )}
       />
     </>
+  )
+}
+
+interface PathProps {
+  readonly walked: Walked
+  readonly at: number
+  readonly opening: Opening | null
+  go(step: number): void
+}
+
+/** The list of steps. A click shows a step. The usual beginning is folded into one row. */
+function PathView({ walked, at, opening, go }: PathProps) {
+  const [isOpen, setOpen] = useState(false)
+  const isWithin = opening !== null && at > 0 && at < opening.steps
+  const hidden = isOpen || isWithin || opening === null ? 0 : opening.steps
+  const list = useRef<HTMLOListElement>(null)
+  useLayoutEffect(() => revealCurrent(list.current), [at, walked, isOpen])
+  const step = (number: number) => ({
+    'aria-current': at === number ? ('step' as const) : undefined,
+    onClick: () => go(number),
+  })
+  return (
+    <ol class="path" ref={list}>
+      <li class="unnumbered">
+        <button {...step(0)}>the start</button>
+      </li>
+      {opening !== null && !isWithin && (
+        <li class="unnumbered">
+          <button aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+            {isOpen ? 'collapse the beginning' : `${opening.text} (${opening.steps} steps)`}
+          </button>
+        </li>
+      )}
+      {walked.steps.slice(hidden).map(({ text, rules }, index) => {
+        const number = hidden + index + 1
+        return (
+          <li value={number} key={number}>
+            <button {...step(number)}>{text}</button> <RuleLinks rules={rules} />
+          </li>
+        )
+      })}
+    </ol>
+  )
+}
+
+interface SequenceProps {
+  readonly walked: Walked
+  readonly violation: Violation | null
+  /** Steps that are drawn as one. */
+  readonly opening: Opening | null
+}
+
+/** The drawing is made for white paper. */
+const inTheDark = `<style>@media (prefers-color-scheme: dark) { svg { filter: invert(1) hue-rotate(180deg) } }</style>`
+
+/** The steps so far as a sequence diagram. It has a style sheet of its own, which a shadow root keeps to itself. */
+function SequenceView({ walked: { model, steps }, violation, opening }: SequenceProps) {
+  const { processes } = model
+  const svg = useMemo(() => {
+    if (processes.length === 0 || steps.length === 0) return ''
+    const folded = opening === null ? {} : { opening }
+    return sequenceSvg(sequenceOf({ processes, steps, violation, ...folded }), 'the steps so far')
+  }, [steps, violation, opening])
+  const draw = (element: HTMLDivElement | null) => {
+    if (element === null) return
+    const root = element.shadowRoot ?? element.attachShadow({ mode: 'open' })
+    root.innerHTML = inTheDark + svg
+  }
+  return svg === '' ? (
+    <p>No steps yet.</p>
+  ) : (
+    <div class="sequence" ref={draw} tabIndex={0} aria-label="Sequence diagram" role="figure" />
   )
 }
