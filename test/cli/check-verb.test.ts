@@ -13,6 +13,7 @@ import { runCli } from '../support/cli.js'
 import { temporaryFile, temporaryFolder } from '../support/folders.js'
 import { kept } from '../support/output.js'
 import { smallEngine, smallModels, type Asked } from '../support/small-engine.js'
+import { inGate } from '../support/skips.js'
 
 const never = new AbortController().signal
 
@@ -153,20 +154,23 @@ test('what holds exits with 0, and says what was covered; progress goes aside', 
   t.regex(output.text(), /\n2 models: 2 hold; [\d.]+ s\n$/)
 })
 
-test('walks that find nothing prove nothing: they say so, and exit with 0, as they did what was asked', async (t) => {
-  const args = '--model session --walk --states 2000 --depth 20 --workers 1'.split(' ')
-  const output = kept()
-  t.is(await checkWith(engine, args, output, never), 0)
-  t.regex(output.text(), /^found nothing: session, sessions 2/)
-  t.regex(output.text(), /states +[\d,]+ generated\n/)
-  t.regex(
-    output.text(),
-    /explored +100 random walks of 20 steps, seed 1; states that they missed may violate something\n/,
-  )
-  const json = kept()
-  await checkWith(engine, [...args, '--json'], json, never)
-  t.is((JSON.parse(json.text()) as { verdict: string }).verdict, 'found nothing')
-})
+inGate(test)(
+  'walks that find nothing prove nothing: they say so, and exit with 0, as they did what was asked',
+  async (t) => {
+    const args = '--model session --walk --states 2000 --depth 20 --workers 1'.split(' ')
+    const output = kept()
+    t.is(await checkWith(engine, args, output, never), 0)
+    t.regex(output.text(), /^found nothing: session, sessions 2/)
+    t.regex(output.text(), /states +[\d,]+ generated\n/)
+    t.regex(
+      output.text(),
+      /explored +100 random walks of 20 steps, seed 1; states that they missed may violate something\n/,
+    )
+    const json = kept()
+    await checkWith(engine, [...args, '--json'], json, never)
+    t.is((JSON.parse(json.text()) as { verdict: string }).verdict, 'found nothing')
+  },
+)
 
 test('of several models that are walked, none is said to hold', async (t) => {
   const walked = smallEngine()

@@ -1,4 +1,5 @@
 /** The command line: help, errors, and starting and stopping a server. */
+// runner: large
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

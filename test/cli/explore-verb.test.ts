@@ -1,4 +1,5 @@
 /** `zoospec explore`: the pages that it serves, and the input that it refuses. */
+// runner: needs site
 import { readFileSync, writeFileSync } from 'node:fs'
 import { get } from 'node:http'
 import { join, resolve } from 'node:path'

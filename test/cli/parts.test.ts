@@ -1,4 +1,5 @@
 /** `--shard` and `zoospec merge`: the same work for every number of parts. */
+// runner: large
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'

@@ -8,6 +8,7 @@ import { replayWith } from '../../src/cli/replay/replay-verb.js'
 import { engine } from '../../src/check/io/engine.js'
 import { temporaryFolder } from '../support/folders.js'
 import { kept } from '../support/output.js'
+import { inGate } from '../support/skips.js'
 
 const mistakes: readonly (readonly [what: string, right: string, wrong: string, message: RegExp])[] = [
   [
@@ -44,7 +45,7 @@ for (const [what, right, wrong, message] of mistakes)
     })
   })
 
-test('--all shows the steps that only get an ensemble going', async (t) => {
+inGate(test)('--all shows the steps that only get an ensemble going', async (t) => {
   const [folded, all] = [kept(), kept()]
   await replayWith(engine, ['docs/bugs/zookeeper-4685.txt', '--sequence'], folded)
   await replayWith(engine, ['docs/bugs/zookeeper-4685.txt', '--sequence', '--all'], all)

@@ -1,5 +1,5 @@
 /** The first commands of a new user: the version, help for a verb, mistyped verbs. */
-// runner: alone
+// runner: alone, large, needs site
 import { readFileSync, rmSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join, resolve } from 'node:path'

@@ -1,4 +1,5 @@
 /** Where `zoospec serve` finds its settings: files and variables, as Apache's scripts and the official image use them. */
+// runner: large
 import { type ChildProcess, spawn } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'

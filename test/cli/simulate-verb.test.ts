@@ -1,5 +1,5 @@
 /** `zoospec simulate`: runs, schedules from a file, and errors. */
-// runner: computes
+// runner: computes, large
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

@@ -1,5 +1,5 @@
 /** What the client keeps in memory doesn't grow with the number of calls, even if their signals never abort. */
-// runner: alone
+// runner: alone, large
 import { setTimeout as sleep } from 'node:timers/promises'
 import { queryObjects } from 'node:v8'
 import test from 'ava'

@@ -1,4 +1,5 @@
 /** No call waits for ZooKeeper without end: its signal ends it at every moment, and what gives something back ends with the session. */
+// runner: large
 import test from 'ava'
 import { type Call, type Client, connect } from '../../src/client/io/connect.js'
 import { startServer } from '../../src/server/io/embedded-server.js'

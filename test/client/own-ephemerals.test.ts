@@ -1,5 +1,5 @@
 /** CLIENT-38: no client has more ephemeral znodes than its servers can delete in one transaction. */
-// runner: alone
+// runner: alone, large
 import test from 'ava'
 import { OwnEphemerals } from '../../src/client/session/own-ephemerals.js'
 import { connect, ZooKeeperError } from '../../src/client/io/connect.js'

@@ -1,5 +1,5 @@
 /** Sequence diagrams of ensembles are short enough to read, without overlapping labels or cut numbers, and with the start in one row. */
-// runner: computes
+// runner: computes, large
 import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { networkModel } from '../../src/check/spaces/network-model.js'

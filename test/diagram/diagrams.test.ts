@@ -15,6 +15,7 @@ import { mermaidOf } from '../../src/diagram/mermaid.js'
 import { pageOf } from '../../tools/generate/subsystem-page.js'
 import { picturesOf } from '../../src/diagram/pictures.js'
 import { viewOf } from '../../src/diagram/view.js'
+import { inGate } from '../support/skips.js'
 
 const checkout = join(import.meta.dirname, '..', '..', '..')
 
@@ -88,36 +89,42 @@ test('the same machine is laid out the same each time', async (t) => {
   t.deepEqual(await picturesOf(chartOf(lamp)), await picturesOf(chartOf(lamp)))
 })
 
-test('a machine too large for a page becomes several pictures, and none of its transitions is lost', async (t) => {
-  const names = Array.from({ length: 16 }, (_, at) => `stage${at}`)
-  const wide = createMachine({
-    id: 'wide',
-    initial: 'a',
-    states: Object.fromEntries(
-      ['a', 'b', 'c'].map((outer, at) => [
-        outer,
-        {
-          initial: 'stage0',
-          on: { LEAVE: ['b', 'c', 'a'][at]! },
-          states: Object.fromEntries(
-            names.map((name, number) => [name, { on: { [`${outer}${number}`]: names[(number + 1) % 16]! } }]),
-          ),
-        },
-      ]),
-    ),
-  })
-  const pictures = await picturesOf(chartOf(wide))
-  t.deepEqual(
-    pictures.map(({ part }) => part),
-    ['', 'a', 'b', 'c'],
-  )
-  const shown = new Set(
-    pictures.flatMap(({ drawing }) =>
-      drawing.arrows.flatMap(({ label }) => label?.groups.flat(2).map(({ text }) => text) ?? []),
-    ),
-  )
-  for (const { event } of allTransitions(chartOf(wide))) t.true(shown.has(event), event)
-})
+inGate(test)(
+  'a machine too large for a page becomes several pictures, and none of its transitions is lost',
+  async (t) => {
+    const names = Array.from({ length: 16 }, (_, at) => `stage${at}`)
+    const wide = createMachine({
+      id: 'wide',
+      initial: 'a',
+      states: Object.fromEntries(
+        ['a', 'b', 'c'].map((outer, at) => [
+          outer,
+          {
+            initial: 'stage0',
+            on: { LEAVE: ['b', 'c', 'a'][at]! },
+            states: Object.fromEntries(
+              names.map((name, number) => [
+                name,
+                { on: { [`${outer}${number}`]: names[(number + 1) % 16]! } },
+              ]),
+            ),
+          },
+        ]),
+      ),
+    })
+    const pictures = await picturesOf(chartOf(wide))
+    t.deepEqual(
+      pictures.map(({ part }) => part),
+      ['', 'a', 'b', 'c'],
+    )
+    const shown = new Set(
+      pictures.flatMap(({ drawing }) =>
+        drawing.arrows.flatMap(({ label }) => label?.groups.flat(2).map(({ text }) => text) ?? []),
+      ),
+    )
+    for (const { event } of allTransitions(chartOf(wide))) t.true(shown.has(event), event)
+  },
+)
 
 test('a closed state hides what happens within it, and keeps what leaves it', async (t) => {
   const chart = chartOf(lamp)

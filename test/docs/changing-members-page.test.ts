@@ -1,4 +1,5 @@
 /** docs/changing-members.md shows the procedures that are checked, and its example behaves as it says. */
+// runner: large
 import { readdirSync, readFileSync } from 'node:fs'
 import test from 'ava'
 import { folder, shipped } from '../support/procedures.js'

@@ -1,4 +1,5 @@
 /** `docs/client.md`, `docs/recipes.md` and the README: their programs run as they stand there. */
+// runner: large
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'

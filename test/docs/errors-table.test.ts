@@ -1,5 +1,5 @@
 /** The table of errors in `spec/wire` has every error, and agrees with the model about the operations that return it. */
-// runner: computes
+// runner: computes, large
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import fc from 'fast-check'

@@ -8,6 +8,7 @@ import { loadModel } from '../../src/check/io/model-file.js'
 import { explore, firstBroken } from '../check/systems/explore-system.js'
 import { exampleFile } from '../support/example-variant.js'
 import { defaultsOf } from '../../src/check/model/model-options.js'
+import { inGate } from '../support/skips.js'
 
 test('the reference of variants lists every example for the checker, and guides link the rest', (t) => {
   const listed = readFileSync('spec/variants/README.md', 'utf8').matchAll(/^\| \[.*?\]\(\S*examples\/(.*?)\)/gm)
@@ -29,7 +30,7 @@ const goalOf = async (goal: string) => {
   return engine.runCheck(request, options, () => {}, new AbortController().signal)
 }
 
-test('goals: a goal is reachable, unreachable without repairs, or required from some states only', async (t) => {
+inGate(test)('goals: a goal is reachable, unreachable without repairs, or required from some states only', async (t) => {
   t.is((await goalOf('MINE-1')).verdict, 'holds')
   const [lost] = (await goalOf('MINE-2')).violations
   t.is(lost?.violation.rule, 'MINE-2')

@@ -1,5 +1,5 @@
 /** The tables in the READMEs of server and checker name functions that exist, and those of a write and of a handshake run. */
-// runner: alone
+// runner: alone, large
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { createConnection, type Socket } from 'node:net'

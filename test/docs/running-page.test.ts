@@ -1,4 +1,5 @@
 /** The examples of docs/running.md work. */
+// runner: large
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'

@@ -1,4 +1,5 @@
 /** Programs of the manual end by SIGTERM, with and without ZooKeeper: "Shutting down" of `docs/client.md`, and `docs/examples/mail-service.mjs`. */
+// runner: large
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'

@@ -1,4 +1,5 @@
 /** `postmortem` names known bugs from the folders that Apache's servers have left. */
+// runner: large
 import { readdirSync } from 'node:fs'
 import test from 'ava'
 import { temporaryFolder } from '../support/folders.js'

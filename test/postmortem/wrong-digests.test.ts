@@ -1,4 +1,5 @@
 /** Servers can agree on a tree that their leader never had. The digests in their logs show it. */
+// runner: large
 import { cpSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

@@ -1,5 +1,5 @@
 /** Servers with one mistake in their code: an assertion stops each before it acknowledges. `lost-order.test.ts` has those of the log and of truncation. */
-// runner: computes
+// runner: computes, large
 import test, { type ExecutionContext } from 'ava'
 import type { SimulatedMember } from '../../src/simulate/ensemble/simulated-member.js'
 import { counterOf } from '../../src/core/tree/zxid.js'

@@ -1,5 +1,5 @@
 /** A restoration in the folder of a stopped server that ends between any two of its steps. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { silent } from '../../src/base/platform/logger.js'
 import type { SimulatedDisk } from '../../src/simulate/simulated-disk.js'

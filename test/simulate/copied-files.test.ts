@@ -1,5 +1,5 @@
 /** Servers that serve again once an operator has copied configuration files to them. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import type { Timed } from '../../src/simulate/ensemble/fault.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'

@@ -2,7 +2,7 @@
  * A standalone server on a simulated disk that crashes at random: every acknowledged write survives, and of the others a prefix
  * (SERVICE-70). `SIMULATED_CRASHES=1000` (npm run crash) tries more seeds; `SIMULATED_SEED=17` one.
  */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
 import type { Client } from '../../src/client/recording-client.js'

@@ -2,7 +2,7 @@
  * Simulated ensembles with faults break no rule. `SIMULATED_ENSEMBLES=n` takes n seeds. A failing run prints its schedule for
  * `zoospec simulate --schedule FILE`.
  */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import type { Size } from '../../src/simulate/ensemble/draw-schedule.js'
 import type { Fault } from '../../src/simulate/ensemble/fault.js'

@@ -1,5 +1,5 @@
 /** ELECTION-22: with `db.autocreate=false`, servers that lost their disks don't elect each other. */
-// runner: computes
+// runner: computes, large
 import test, { type ExecutionContext } from 'ava'
 import { SimulatedEnsemble } from '../../src/simulate/ensemble/simulated-ensemble.js'
 

@@ -1,5 +1,5 @@
 /** Simulated servers take only steps of the proved protocol, and servers with a mistake don't. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { drawSchedule } from '../../src/simulate/ensemble/draw-schedule.js'
 import type { Fault, Schedule, Timed } from '../../src/simulate/ensemble/fault.js'

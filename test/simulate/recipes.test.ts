@@ -2,7 +2,7 @@
  * Clients of simulated ensembles use recipes, and break no rule. `SIMULATED_RECIPES=n` takes n seeds. A failing run prints its
  * schedule for `zoospec simulate --schedule FILE`.
  */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import type { Call } from '../../src/client/client-types.js'
 import { Lock } from '../../src/client/recipes/lock.js'

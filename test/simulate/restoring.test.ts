@@ -1,5 +1,5 @@
 /** A restoration that faults interrupt: all servers have the backup in the end, or all the earlier tree, and the report is right. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { demandSound, restoreWith } from '../support/simulation/restored-ensemble.js'
 

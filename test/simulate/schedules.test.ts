@@ -7,10 +7,11 @@ import type { Schedule } from '../../src/simulate/ensemble/fault.js'
 import { Violation } from '../../src/simulate/ensemble/judge/violation.js'
 import { shrink } from '../../src/simulate/ensemble/shrink.js'
 import { readSchedule, scheduleText } from '../../src/simulate/ensemble/schedule-file.js'
+import { inGate } from '../support/skips.js'
 
 const size = { servers: 3, observers: 1, clients: 3, duration: 20_000 }
 
-test('one schedule, one run: events, writes and answers are the same', async (t) => {
+inGate(test)('one schedule, one run: events, writes and answers are the same', async (t) => {
   const schedule = drawSchedule(12, size)
   const [one, other] = [await runSchedule(schedule), await runSchedule(schedule)]
   t.deepEqual(one, other)

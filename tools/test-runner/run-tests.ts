@@ -41,15 +41,16 @@ async function runTests(given: readonly string[]): Promise<boolean> {
   const tests = listTests()
   const { named, compiled } = selectTests(given, tests)
   const isSelected = given.some((argument) => !argument.startsWith('-'))
-  const files = (isSelected ? [] : tests)
+  const isQuickSet = set === 'quick' && !isSelected
+  const isSmall = isQuickSet && !has('--gate') && !has('--all-installed')
+  const inSet = (isSelected ? [] : tests)
     .filter((path) => set === 'night' || setOf(path) === set)
     .map(readTestFile)
     .filter(({ computes }) => !has(computes ? '--communicating' : '--computing'))
+  const files = inSet.filter(({ isLarge }) => !(isSmall && isLarge))
   if (process.env['ZOOSPEC_BUILT'] === undefined)
     buildForTests(!isSelected ? files.map(({ path }) => path) : named.length > 0 ? named : tests)
 
-  const isQuickSet = set === 'quick' && !isSelected
-  const isSmall = isQuickSet && !has('--gate') && !has('--all-installed')
   const withoutMaps = `--node-arguments=--import=${pathToFileURL('dist/test/support/without-maps.js').href}`
   const args = [
     ...(set === 'night' ? ['--timeout=20m'] : []),
@@ -73,6 +74,8 @@ async function runTests(given: readonly string[]): Promise<boolean> {
 
   if (has('--times')) process.stdout.write(timesOfAll(times))
   else if (!isSelected) process.stdout.write(slowestFiles(times, !isSmall))
+  if (files.length < inSet.length)
+    console.log(`${numbered(inSet.length - files.length, 'more file')} in npm test -- --gate`)
   for (const slower of isSelected ? [] : slowerSets[set]) {
     const { length } = tests.filter((path) => setOf(path) === slower)
     console.log(`${numbered(length, 'more file')} in npm run test:${slower}`)

@@ -19,10 +19,12 @@ export interface TestFile {
   readonly computes: boolean
   /** It shares its process with no other file. */
   readonly isAlone: boolean
+  /** A plain `npm test` leaves it to the gate. */
+  readonly isLarge: boolean
   readonly needs: readonly BuildStep[]
 }
 
-const markers = ['computes', 'alone', ...allSteps.map((step) => `needs ${step}`)]
+const markers = ['computes', 'alone', 'large', ...allSteps.map((step) => `needs ${step}`)]
 
 export function parseTestFile(path: string, source: string): TestFile {
   const marked =
@@ -38,7 +40,7 @@ export function parseTestFile(path: string, source: string): TestFile {
   // These files start the product as users have it, and take longer than its build.
   const needsAll = set !== 'quick' && !computes
   const needs = allSteps.filter((step) => needsAll || marked.includes(`needs ${step}`))
-  return { path, set, computes, isAlone: marked.includes('alone'), needs }
+  return { path, set, computes, isAlone: marked.includes('alone'), isLarge: marked.includes('large'), needs }
 }
 
 export const readTestFile = (path: string): TestFile =>

@@ -1,4 +1,5 @@
 /** Ports for processes that start later. */
+// runner: large
 import { createServer } from 'node:net'
 import test from 'ava'
 import { firstOfFreePorts, freePorts } from '../../../src/base/io/free-ports.js'

@@ -1,5 +1,5 @@
 /** The embedded server and the client under fake timers. `test/docs/pages-in-projects.long.test.ts` has Jest and Vitest. */
-// runner: alone
+// runner: alone, large
 import test from 'ava'
 import { printedBy } from '../../support/cli.js'
 

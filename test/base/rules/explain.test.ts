@@ -1,5 +1,5 @@
 /** `zoospec explain`: what is found for a rule, an error, an operation, a message and other words, and how it is told. */
-// runner: computes
+// runner: computes, needs index
 import test from 'ava'
 import { explainFrom, readIndex } from '../../../src/cli/explain.js'
 import { UsageError } from '../../../src/cli/usage.js'

@@ -15,6 +15,7 @@ import { readConfig } from '../../../src/server/config/read-config.js'
 import { EpochFiles } from '../../../src/server/storage/epoch-files.js'
 import { decodeText } from '../../../src/base/text/decode-text.js'
 import { temporaryFolder } from '../../support/folders.js'
+import { inGate } from '../../support/skips.js'
 
 const windows = (text: string): string => text.replaceAll(/(?<!\r)\n/g, ' \r\n')
 const savings: Readonly<Record<string, (text: string) => Buffer>> = {
@@ -45,7 +46,7 @@ async function same<T>(t: ExecutionContext, name: string, text: string, read: (f
 }
 
 for (const [how, save] of Object.entries(savings))
-  test(`the spec's rules and cases in a checkout with ${how}`, (t) => {
+  inGate(test)(`the spec's rules and cases in a checkout with ${how}`, (t) => {
     const checkout = temporaryFolder(t)
     for (const name of readdirSync(join(root, 'spec'), { recursive: true, encoding: 'utf8' })) {
       if (!/README\.md$|cases.*\.txt$/.test(name)) continue

@@ -1,5 +1,5 @@
 /** Parts of a cluster that exchange states directly find what one process finds. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { BackwardSearch, type Ints, shallowerOf } from '../../../src/check/cluster/backward-search.js'
 import { ClusterPart } from '../../../src/check/cluster/cluster-part.js'

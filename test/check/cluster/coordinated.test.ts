@@ -1,5 +1,5 @@
 /** Coordinated processes come to the result of one process, also when one of them is lost. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import type { CheckResult } from '../../../src/check/engine/check-result.js'
 import type { ModelRequest } from '../../../src/check/model/counterexample.js'

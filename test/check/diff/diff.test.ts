@@ -25,6 +25,7 @@ import { knownBugs } from '../../../tools/check/known-bugs.js'
 import { noPaint } from '../../../src/base/text/colors.js'
 import { allStates, allTransitions } from '../../../src/diagram/chart.js'
 import { formatTransition } from '../../../src/diagram/label.js'
+import { inGate } from '../../support/skips.js'
 
 const lamp = setup({
   types: {} as { context: { pushes: number }; events: { type: 'PUSH' } | { type: 'BREAK' } },
@@ -191,7 +192,7 @@ test('what `named` makes is told by the function that it was made of', (t) => {
   t.is(sourceOf(does(() => ({ pushes: 2 }))), '() => ({ pushes: 2 })')
 })
 
-test('every variant that is shipped differs from the spec, and says so', async (t) => {
+inGate(test)('every variant that is shipped differs from the spec, and says so', async (t) => {
   const shipped = knownBugs()
   t.true(shipped.length >= 20)
   const spec = await loadVersion('spec')
@@ -285,21 +286,24 @@ test('one chart has both: signs before what is gone, new, or the same with anoth
   )
 })
 
-test('pictures: SVG colours what differs and dashes what is gone; Mermaid has signs and classes', async (t) => {
-  const files = await diffFiles(compareMachines([lamp], [much(lamp)]))
-  t.deepEqual(
-    files.map(({ name }) => name),
-    ['diff-lamp.svg', 'diff-lamp.md'],
-  )
-  const [svg, page] = files.map(({ text }) => text)
-  t.regex(svg!, /<path class="arrow is-removed"/)
-  t.regex(svg!, /<path class="arrow is-added"/)
-  t.regex(svg!, /<rect class="atomic is-added"[^>]*>\n<text class="title"[^>]*>\+ mended</)
-  t.regex(svg!, /<tspan class="event is-removed">− PUSH</)
-  t.true(page!.includes('s_off --> s_broken : − BREAK\n'))
-  t.true(page!.includes('class s_mended added\n'))
-  t.deepEqual(await diffFiles(compareMachines([lamp], [lamp])), [])
-})
+inGate(test)(
+  'pictures: SVG colours what differs and dashes what is gone; Mermaid has signs and classes',
+  async (t) => {
+    const files = await diffFiles(compareMachines([lamp], [much(lamp)]))
+    t.deepEqual(
+      files.map(({ name }) => name),
+      ['diff-lamp.svg', 'diff-lamp.md'],
+    )
+    const [svg, page] = files.map(({ text }) => text)
+    t.regex(svg!, /<path class="arrow is-removed"/)
+    t.regex(svg!, /<path class="arrow is-added"/)
+    t.regex(svg!, /<rect class="atomic is-added"[^>]*>\n<text class="title"[^>]*>\+ mended</)
+    t.regex(svg!, /<tspan class="event is-removed">− PUSH</)
+    t.true(page!.includes('s_off --> s_broken : − BREAK\n'))
+    t.true(page!.includes('class s_mended added\n'))
+    t.deepEqual(await diffFiles(compareMachines([lamp], [lamp])), [])
+  },
+)
 
 test('a function that was passed into another one is shown with it', (t) => {
   const pushedBy = (isEnough: (count: number) => boolean) => () => isEnough(1)

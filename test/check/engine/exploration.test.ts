@@ -12,6 +12,7 @@ import { modelSpace } from '../../../src/check/spaces/model-space.js'
 import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import type { Progress } from '../../../src/check/engine/check-result.js'
 import { sourceOf } from '../systems/spaces.js'
+import { inGate } from '../../support/skips.js'
 
 const request = requestOf('test')
 const small: LinksBounds = { processes: 3, messages: 0, crashes: 1, cuts: 0, opens: 1 }
@@ -87,7 +88,7 @@ test('what the model throws is a failure of its own, with the path to where it t
   t.is(violations[0]?.steps.length, 2)
 })
 
-test('a signal ends a run, which sums up what it did', async (t) => {
+inGate(test)('a signal ends a run, which sums up what it did', async (t) => {
   for (const workers of [1, 2]) {
     const seen: Progress[] = []
     const source = sourceOf({ system: 'links', bounds: large })

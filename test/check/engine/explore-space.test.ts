@@ -1,5 +1,5 @@
 /** Explores well-known systems, and compares the number of states and the violations. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { check, requestOf } from '../../../src/check/io/explore-space.js'
 import { modelSpace } from '../../../src/check/spaces/model-space.js'

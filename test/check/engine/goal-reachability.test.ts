@@ -9,6 +9,7 @@ import { networkSpace } from '../../../src/check/spaces/network-space.js'
 import { sourceOf } from '../systems/spaces.js'
 import { alternatingBit } from '../systems/alternating-bit.js'
 import { twoPhase } from '../systems/two-phase.js'
+import { inGate } from '../../support/skips.js'
 
 const request = requestOf('test')
 
@@ -59,7 +60,7 @@ test('a receiver that does not look at the bit takes a message twice', async (t)
   ])
 })
 
-test('what was logged follows the table when it grows', async (t) => {
+inGate(test)('what was logged follows the table when it grows', async (t) => {
   for (const options of [{ room: 10 }, { room: 10, workers: 2 }]) {
     const holds = await check(sourceOf({ system: 'commit', managers: 5 }), {
       request,

@@ -1,5 +1,5 @@
 /** A system that refuses or forgets all requests violates no invariant, so requests must succeed in some state. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { patch, provide, type Variant } from 'zoospec/variant'
 import { named } from '../../../spec/notation/named.js'

@@ -1,5 +1,5 @@
 /** Random walks that continue from what earlier ones took. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { links } from '../../../tools/bench/links.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'

@@ -15,6 +15,7 @@ import { philosophers } from '../systems/philosophers.js'
 import { ensemble } from '../../../src/check/systems/ensemble-system.js'
 import { variantOf } from '../verdicts/corpus/case.js'
 import { largerWorlds } from '../verdicts/corpus/larger-worlds.js'
+import { inGate } from '../../support/skips.js'
 
 const options = { request: requestOf('test'), seed: 7, walks: 200, depth: 200 }
 
@@ -29,7 +30,7 @@ test('what a walk meets is made as short as what the exhaustive run finds', asyn
   t.is(bits.violations[0]?.counterexample.steps.length, 4)
 })
 
-test('a long walk through a network is made short', async (t) => {
+inGate(test)('a long walk through a network is made short', async (t) => {
   const bounds = { processes: 3, messages: 4, crashes: 2, cuts: 2, opens: 3, forbidden: 6 }
   const met = (await walk(networkSpace(links(bounds)), options)).violations[0]!
   const shortest = (await check(networkSpace(links(bounds)), { request: options.request })).violations[0]!
@@ -83,7 +84,7 @@ test('a guided walk expands no state twice', async (t) => {
   t.like(walked, { verdict: 'found nothing', generated: explored.generated })
 })
 
-test('a guided walk reaches a mistake that as many random steps miss', async (t) => {
+inGate(test)('a guided walk reaches a mistake that as many random steps miss', async (t) => {
   const deep = largerWorlds.find(({ change }) => change.includes('keeps two log files'))!
   const space = () => networkSpace(ensemble({ ...deep.bounds, symmetry: false }, variantOf(deep)))
   const steps = { ...options, seed: 1, walks: 100 }

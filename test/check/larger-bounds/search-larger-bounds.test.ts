@@ -1,5 +1,5 @@
 /** The search beyond the bounds of a variant that holds: its order, and its limits. */
-// runner: computes
+// runner: computes, large
 import { isDeepStrictEqual } from 'node:util'
 import test from 'ava'
 import type { Covered } from '../../../src/check/coverage/coverage.js'

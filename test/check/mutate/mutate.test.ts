@@ -16,6 +16,7 @@ import { mutateWith } from '../../../src/cli/mutate/mutate-verb.js'
 import { UsageError } from '../../../src/cli/usage.js'
 import { checkDisk, diskMachine } from '../../support/disk-machine.js'
 import { kept } from '../../support/output.js'
+import { inGate } from '../../support/skips.js'
 
 const never = new AbortController().signal
 const mutants = mutantsOf(diskMachine)
@@ -117,7 +118,7 @@ test('each reason is one of a mutant that there is', (t) => {
   )
 })
 
-test('each machine of the spec can be mutated, and no two mutants have one id', (t) => {
+inGate(test)('each machine of the spec can be mutated, and no two mutants have one id', (t) => {
   for (const machine of specMachines) {
     const made = mutantsOf(machine)
     t.is(new Set(made.map(({ id }) => id)).size, made.length)
@@ -218,7 +219,7 @@ async function mutate(survivors: readonly Survivor[], args: readonly string[], s
   return { code, text: output.text(), said: output.said() }
 }
 
-test('the verb: exit codes, progress, --only, --list, --json', async (t) => {
+inGate(test)('the verb: exit codes, progress, --only, --list, --json', async (t) => {
   const whole = await mutate(excused, [])
   t.is(whole.code, 0)
   t.is(whole.said.trim().split('\n').length, 14)

@@ -9,6 +9,7 @@ import { headlineOf } from '../../../src/check/proof/format-proof.js'
 import { contradictionIn } from '../../../src/check/proof/example-run.js'
 import { prove } from '../../../src/check/proof/prove.js'
 import type { Solver } from '../../../src/check/proof/smt-lib.js'
+import { inGate } from '../../support/skips.js'
 
 /** Gives one answer for one obligation, and `unsat` for all others. */
 const answering = (answer: string, name = 'copy-keeps-acksStay'): Solver => ({
@@ -36,27 +37,30 @@ test('unsat after an error, and no answer at all, are errors', async (t) => {
     })
 })
 
-test('a protocol that meets no axiom, or that can never take a step or commit, is not proved', async (t) => {
-  const never = { says: 'never', holds: no, neededBy: 'acksStay' }
-  const empty = all([Server, EpochQuorum], (n, q) => not(member(n, q)))
-  const changes: readonly (readonly [ProtocolChange, RegExp])[] = [
-    [
-      { axioms: { empty: { rule: 'MINE-1', says: 'quorums are empty', holds: empty } } },
-      /the axioms hold in none/,
-    ],
-    [{ steps: { truncate: { guards: { never } } } }, /takes the step PROOF-23/],
-    [{ steps: { commit: { effects: [] } } }, /takes the step PROOF-28/],
-    [
-      { steps: { endDiscovery: { guards: { once: { ...never, holds: not(some([Epoch], started)) } } } } },
-      /two leaders/,
-    ],
-  ]
-  for (const [change, found] of changes) {
-    const proof = await prove(changedProtocol(zab, change), answering('unsat\n'))
-    t.regex(proof.verdict === 'vacuous' ? proof.found : proof.verdict, found)
-  }
-  t.is(contradictionIn(zab), undefined)
-})
+inGate(test)(
+  'a protocol that meets no axiom, or that can never take a step or commit, is not proved',
+  async (t) => {
+    const never = { says: 'never', holds: no, neededBy: 'acksStay' }
+    const empty = all([Server, EpochQuorum], (n, q) => not(member(n, q)))
+    const changes: readonly (readonly [ProtocolChange, RegExp])[] = [
+      [
+        { axioms: { empty: { rule: 'MINE-1', says: 'quorums are empty', holds: empty } } },
+        /the axioms hold in none/,
+      ],
+      [{ steps: { truncate: { guards: { never } } } }, /takes the step PROOF-23/],
+      [{ steps: { commit: { effects: [] } } }, /takes the step PROOF-28/],
+      [
+        { steps: { endDiscovery: { guards: { once: { ...never, holds: not(some([Epoch], started)) } } } } },
+        /two leaders/,
+      ],
+    ]
+    for (const [change, found] of changes) {
+      const proof = await prove(changedProtocol(zab, change), answering('unsat\n'))
+      t.regex(proof.verdict === 'vacuous' ? proof.found : proof.verdict, found)
+    }
+    t.is(contradictionIn(zab), undefined)
+  },
+)
 
 test('a change with a wrong name is refused, with the names that exist', (t) => {
   const wrong: readonly (readonly [unknown, RegExp])[] = [

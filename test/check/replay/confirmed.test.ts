@@ -1,5 +1,5 @@
 /** Counterexamples are replayed on the plain machines, so a bug in the checker is reported as one, not as a violation. */
-// runner: computes, alone
+// runner: computes, alone, large
 import test from 'ava'
 import { rmSync } from 'node:fs'
 import type { CheckResult } from '../../../src/check/engine/check-result.js'

@@ -1,5 +1,5 @@
 /** With symmetry, a counterexample still uses one name for a connection in all steps. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { engine } from '../../../src/check/io/engine.js'
 import { retrace } from '../../../src/check/io/retrace.js'

@@ -1,5 +1,5 @@
 /** The fast form of a network has the same states and steps as the plain one. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { links, type LinksBounds } from '../../../tools/bench/links.js'
 import { check, requestOf } from '../../../src/check/io/explore-space.js'

@@ -4,13 +4,14 @@ import test from 'ava'
 import fc from 'fast-check'
 import { canonical } from '../../../src/check/values/canonical.js'
 import { hashValue } from '../../../src/check/values/value-hash.js'
+import { inGate } from '../../support/skips.js'
 
 const key = (value: unknown): string => {
   const { low, high } = hashValue(value)
   return `${low} ${high}`
 }
 
-test('two values have the same hash when they have the same text, and only then', (t) => {
+inGate(test)('two values have the same hash when they have the same text, and only then', (t) => {
   const leaf = fc.constantFrom<unknown>(
     null,
     true,

@@ -1,5 +1,5 @@
 /** The model `client`: every state with three requests, and detected mistakes. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import type { ClientContext, ClientEvents } from '../../../spec/client/client-machine.js'
 import { named } from '../../../spec/notation/named.js'

@@ -1,5 +1,5 @@
 /** The model `election`: a walk by its own functions, and the texts of its steps. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import fc from 'fast-check'
 import { patch } from '../../../spec/variants/patch.js'

@@ -1,5 +1,5 @@
 /** The end of a folder's counter in the models of recipes (TREE-44). */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { type Answer, isOwn, numberOf } from '../../../spec/recipes/request.js'
 import { patch } from '../../../spec/variants/patch.js'

@@ -7,13 +7,17 @@ import { firstWorld, type RecipeWorld } from '../../../spec/recipes/recipe-world
 import { patch } from '../../../spec/variants/patch.js'
 import { explore, firstBroken } from './explore-system.js'
 import { brokenBy, modelOf } from './recipe-models.js'
+import { inGate } from '../../support/skips.js'
 
-test('LOCK-40 to LOCK-46: hold for two clients, whatever answers are lost and sessions end', async (t) => {
-  const result = await explore(modelOf('lock'))
-  t.is(result.verdict, 'holds')
-  t.true(result.exhausted)
-  t.is(result.distinct, 17767)
-})
+inGate(test)(
+  'LOCK-40 to LOCK-46: hold for two clients, whatever answers are lost and sessions end',
+  async (t) => {
+    const result = await explore(modelOf('lock'))
+    t.is(result.verdict, 'holds')
+    t.true(result.exhausted)
+    t.is(result.distinct, 17767)
+  },
+)
 
 test('LOCK-22: two clients may think that they hold the lock', async (t) => {
   const [rule, , steps] = await firstBroken(modelOf('lock', { alone: true }))
@@ -34,16 +38,19 @@ test('LOCK-41: a client also holds the lock in a state that a variant adds withi
   }
 })
 
-test('LOCK-25, SEMAPHORE-16, MEMBERSHIP-15: all rules hold if an operator deletes znodes, unless a client ignores it', async (t) => {
-  const recipes = [
-    ['lock', 'holding', 'LOCK-47', { calls: 1 }],
-    ['semaphore', 'holding', 'SEMAPHORE-30', { lag: 0 }],
-    ['membership', 'listed', 'MEMBERSHIP-30', { sets: true, abandoned: 0 }],
-  ] as const
-  for (const [name, state, rule, bounds] of recipes) {
-    const deleting = { ...bounds, deletions: true }
-    t.is((await explore(modelOf(name, deleting))).verdict, 'holds', name)
-    const ignoring = patch({ states: { [state]: { on: { DELETED: state } } } })
-    t.is(await brokenBy(name, rule, ignoring, deleting), rule)
-  }
-})
+inGate(test)(
+  'LOCK-25, SEMAPHORE-16, MEMBERSHIP-15: all rules hold if an operator deletes znodes, unless a client ignores it',
+  async (t) => {
+    const recipes = [
+      ['lock', 'holding', 'LOCK-47', { calls: 1 }],
+      ['semaphore', 'holding', 'SEMAPHORE-30', { lag: 0 }],
+      ['membership', 'listed', 'MEMBERSHIP-30', { sets: true, abandoned: 0 }],
+    ] as const
+    for (const [name, state, rule, bounds] of recipes) {
+      const deleting = { ...bounds, deletions: true }
+      t.is((await explore(modelOf(name, deleting))).verdict, 'holds', name)
+      const ignoring = patch({ states: { [state]: { on: { DELETED: state } } } })
+      t.is(await brokenBy(name, rule, ignoring, deleting), rule)
+    }
+  },
+)

@@ -1,5 +1,5 @@
 /** A recipe of one's own: the example holds, and mistakes in its file are refused before a check starts. */
-// runner: alone
+// runner: alone, large
 import { resolve } from 'node:path'
 import test from 'ava'
 import { type AnyStateMachine, createMachine } from 'xstate'

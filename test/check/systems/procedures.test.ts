@@ -1,5 +1,5 @@
 /** Operators' procedures: verdicts of small ones, and mistakes in their files. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { members } from '../../../src/check/systems/lists/members-system.js'
 import { withPromptSteps } from '../../../src/check/systems/lists/procedure-network-space.js'

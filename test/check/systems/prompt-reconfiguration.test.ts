@@ -1,5 +1,5 @@
 /** The model `reconfiguration` without slow servers, `--no-messages`. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { leftOut } from '../../../src/check/larger-bounds/raise-bounds.js'
 import { withPromptSteps } from '../../../src/check/systems/lists/procedure-network-space.js'

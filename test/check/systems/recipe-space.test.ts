@@ -13,7 +13,7 @@ import { canonical } from '../../../src/check/values/canonical.js'
 import { check } from '../../../src/check/io/explore-space.js'
 import { variantOf } from './explore-system.js'
 import { modelOf, recipeSystemOf } from './recipe-models.js'
-import { rotate } from '../../support/skips.js'
+import { inGate, rotate } from '../../support/skips.js'
 
 const few = { clients: 2, lag: 1, calls: 1, ends: 1, losses: 1, abandoned: 0, symmetry: true }
 
@@ -59,7 +59,7 @@ for (const [declare, [name, make]] of rotate(test, Object.entries(compared), 3))
     t.deepEqual(fast.steps, plain.steps)
   })
 
-test('the same violations, transitions and skipped rules for a variant', async (t) => {
+inGate(test)('the same violations, transitions and skipped rules for a variant', async (t) => {
   const mistake = patch({ states: { leaving: { states: { deleting: { on: { LOST: '#lock.idle' } } } } } })
   const nobodyWaits: OwnInvariant = {
     model: 'lock',

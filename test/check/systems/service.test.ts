@@ -1,5 +1,5 @@
 /** The model `service`: number of states, symmetry, and detected mistakes. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { assign } from 'xstate'
 import type { ServiceEvent } from '../../../spec/service/service-events.js'

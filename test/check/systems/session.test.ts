@@ -1,5 +1,5 @@
 /** The model `session`: number of states, and detected mistakes. */
-// runner: computes, alone
+// runner: computes, alone, large
 import test from 'ava'
 import type { sessionMachine } from '../../../spec/session/session-machine.js'
 import { patch } from '../../../spec/variants/patch.js'

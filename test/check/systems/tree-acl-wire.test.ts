@@ -1,5 +1,5 @@
 /** The models `tree`, `acl` and `wire`: number of states, and detected mistakes. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import type { TreeContext, TreeEvent } from '../../../spec/tree/tree-machine.js'
 import { Perms } from '../../../spec/vocabulary/index.js'

@@ -1,5 +1,5 @@
 /** The model `watcher`: number of states, and detected mistakes. */
-// runner: computes, alone
+// runner: computes, alone, large
 import test from 'ava'
 import { add, patch } from '../../../spec/variants/patch.js'
 import { formatCounterexample } from '../../../src/check/report/format-counterexample.js'

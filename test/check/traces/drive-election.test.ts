@@ -2,7 +2,7 @@
  * The example of docs/spec-traces.md: zoospec's own election follows the spec's traces, and is compared after each step. It
  * uses only the trace files.
  */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

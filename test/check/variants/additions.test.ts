@@ -12,6 +12,7 @@ import { checkWith } from '../../../src/cli/check/check-verb.js'
 import { engine } from '../../../src/check/io/engine.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { kept } from '../../support/output.js'
+import { inGate } from '../../support/skips.js'
 
 const never = new AbortController().signal
 
@@ -46,7 +47,7 @@ test('a packet that the spec does not know is told by its type and fields, and s
   t.is(formatPacket({ type: 'ACK', zxid: 1 }), 'ACK 0x1')
 })
 
-test('a violation on a path with a new packet is shown, with the new variable', async (t) => {
+inGate(test)('a violation on a path with a new packet is shown, with the new variable', async (t) => {
   const folder = written(t, acks)
   const output = kept()
   const args = ['--variant', join(folder, 'change.mjs'), '--workers', '1']
@@ -81,7 +82,7 @@ test('the server machine, which keeps no new variable, says so', (t) => {
   })
 })
 
-test('--out is written before anything is printed', async (t) => {
+inGate(test)('--out is written before anything is printed', async (t) => {
   const folder = written(t, acks)
   const output = {
     ...kept(),

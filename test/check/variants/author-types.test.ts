@@ -1,4 +1,5 @@
 /** The types of variants accept correct ones and reject wrong names and values. */
+// runner: needs types
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import test from 'ava'

@@ -1,5 +1,5 @@
 /** A variant's own quorums apply to all decisions, and a partial change is reported. */
-// runner: computes, alone
+// runner: computes, alone, large
 import test from 'ava'
 import { provide, type Variant } from 'zoospec/variant'
 import { isQuorum, mayLead, quorumsBy } from '../../../spec/broadcast/ensemble-quorums.js'

@@ -9,6 +9,7 @@ import { importFile } from '../../../src/check/io/source-file.js'
 import { specMachines } from '../../../src/check/variants/spec-machines.js'
 import { allTransitions, chartOf } from '../../../src/diagram/chart.js'
 import { temporaryFolder } from '../../support/folders.js'
+import { inGate } from '../../support/skips.js'
 
 const late = `import { chain, defineVariant, patch, provide } from 'zoospec/variant'
 import type { sessionMachine } from 'zoospec/spec/session/session-machine'
@@ -48,7 +49,7 @@ export const variant = defineVariant({ id: 'plain', title: 'as it is', forbidden
   t.is((await loadVariant(join(path, 'plain.js'))).id, 'plain')
 })
 
-test('a worker thread loads it too', async (t) => {
+inGate(test)('a worker thread loads it too', async (t) => {
   const path = temporaryFolder(t, { 'late.ts': late, 'bounds.ts': bounds })
   const module = new URL('../../../src/check/io/variant-file.js', import.meta.url).href
   const worker = new Worker(

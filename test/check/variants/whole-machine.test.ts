@@ -1,4 +1,5 @@
 /** No model ignores a part of a variant's machine: it runs the part, or refuses it. */
+// runner: large
 import { join } from 'node:path'
 import test from 'ava'
 import { and, assign, raise } from 'xstate'

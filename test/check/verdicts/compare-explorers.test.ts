@@ -1,5 +1,5 @@
 /** The checker and the simple explorer find the same states and verdicts. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { provide } from '../../../spec/variants/index.js'
 import { named } from '../../../spec/notation/named.js'

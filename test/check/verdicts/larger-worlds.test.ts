@@ -1,5 +1,5 @@
 /** Each change that fails only in a larger world gets its verdict at the bounds that its case names. */
-// runner: computes, alone
+// runner: computes, alone, large
 import { isNight, sampleOf } from '../../support/runs.js'
 import { largerWorlds } from './corpus/larger-worlds.js'
 import { testCase } from './test-corpus.js'

@@ -1,4 +1,5 @@
 /** COUNTER-11: marks stay few, however careless an application is. */
+// runner: large
 import test from 'ava'
 import { connect } from '../../../src/client/io/connect.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'

@@ -1,4 +1,5 @@
 /** What parts report of generated schedules, and how the next run continues. */
+// runner: large
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

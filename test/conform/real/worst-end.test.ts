@@ -1,4 +1,4 @@
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { type EnsembleWalk, walkPath } from '../../../src/simulate/on-servers/walked-path.js'
 import { ModelWalk } from '../../../src/check/replay/model-walk.js'

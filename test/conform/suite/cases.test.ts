@@ -9,6 +9,7 @@ import { undecided } from './undecided-rules.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { startServer } from '../../../src/server/io/server.js'
 import { newFolder, removeFolder } from '../../support/folders.js'
+import { inGate } from '../../support/skips.js'
 
 /** Cases for a single server that can run concurrently. */
 const cases = readCases().filter((each) => serversOf(each) === 1 && serverActionsOf(each).length === 0)
@@ -32,7 +33,7 @@ async function played(): Promise<readonly Result[]> {
 let running: Promise<readonly Result[]> | undefined
 const results = () => (running ??= played())
 
-test('every case passes, including destructive ones', async (t) => {
+inGate(test)('every case passes, including destructive ones', async (t) => {
   for (const { case: one, outcome, deviation, why, transcript } of await results())
     t.is(outcome, 'kept', `${one.name}\n${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
 })

@@ -1,4 +1,5 @@
 /** The flags of `zoospec conform` that select cases, and cases in the user's own files. */
+// runner: large
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

@@ -1,4 +1,5 @@
 /** `--configured`: the suite tests settings that are stated, and no others. */
+// runner: large
 import test, { type ExecutionContext } from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { type Configured, superDigest } from '../../../src/conform/suite/target/configured.js'

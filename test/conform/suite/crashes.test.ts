@@ -9,6 +9,7 @@ import { connect } from '../../../src/conform/suite/suite-sessions.js'
 import { startServer } from '../../../src/server/io/embedded-server.js'
 import { parseRequest } from '../../../src/compare/scenario/scenario-command.js'
 import { OwnMachine } from '../../support/own-machine.js'
+import { inGate } from '../../support/skips.js'
 
 const cases = crashCases().filter((each) => serversOf(each) === 1 && each.crashes!.settings === undefined)
 
@@ -23,7 +24,7 @@ async function played(forceSync: boolean): Promise<readonly Result[]> {
   }
 }
 
-test('zoospec loses no acknowledged write in a crash, and no part of a write', async (t) => {
+inGate(test)('zoospec loses no acknowledged write in a crash, and no part of a write', async (t) => {
   for (const { case: one, outcome, deviation, why, transcript } of await played(true))
     t.is(outcome, 'kept', `${one.name}\n${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
 })

@@ -1,4 +1,5 @@
 /** An interrupted suite cleans up its znodes. */
+// runner: large
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'

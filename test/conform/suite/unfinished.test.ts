@@ -3,6 +3,7 @@ import test, { type ExecutionContext } from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { type Faults, mistakes, startFaultyServer } from '../../support/faulty-server.js'
 import { runConform } from './run-conform.js'
+import { inGate } from '../../support/skips.js'
 
 /** The exit code, the report and its headline without the address, for a server with these faults. */
 async function judged(t: ExecutionContext, faults: Faults, ...flags: string[]) {
@@ -15,15 +16,18 @@ async function judged(t: ExecutionContext, faults: Faults, ...flags: string[]) {
 /** The operation in the names of the rules TREE-30 to TREE-39, and so on. */
 const tens = (digit: number): string => `TREE-${digit}`
 
-test('a server with only create and getData: the missing operations are reported, the others tested', async (t) => {
-  const { code, text, first } = await judged(t, { operations: ['create', 'getData'] }, '--only', tens(3))
-  t.is(code, 1)
-  t.regex(first, /^operations are missing: ping, .*\bexists\b.*\bsetACL\b/)
-  t.regex(text, /\n {2}not reached:\n/)
-  t.regex(text, /: not conformant\. [1-9]\d* cases passed, \d+ failed, \d+ not reached/)
-})
+inGate(test)(
+  'a server with only create and getData: the missing operations are reported, the others tested',
+  async (t) => {
+    const { code, text, first } = await judged(t, { operations: ['create', 'getData'] }, '--only', tens(3))
+    t.is(code, 1)
+    t.regex(first, /^operations are missing: ping, .*\bexists\b.*\bsetACL\b/)
+    t.regex(text, /\n {2}not reached:\n/)
+    t.regex(text, /: not conformant\. [1-9]\d* cases passed, \d+ failed, \d+ not reached/)
+  },
+)
 
-test('a field that every Stat lacks is reported, and cases without a Stat are played', async (t) => {
+inGate(test)('a field that every Stat lacks is reported, and cases without a Stat are played', async (t) => {
   const { code, text, first } = await judged(t, { alter: mistakes.shortStat }, '--only', tens(4))
   t.is(code, 1)
   t.regex(first, /^a Stat is truncated before pzxid \(WIRE-51\)/)

@@ -1,5 +1,5 @@
 /** Ensembles of leaders and learners with random failures: committed writes stay, and all servers agree. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { Random } from '../../../src/base/random/random.js'
 import { type Shape, SimulatedEnsemble } from './simulated-ensemble.js'

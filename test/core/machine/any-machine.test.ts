@@ -1,5 +1,5 @@
 /** A machine is refused by name, or takes the same steps as xstate. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import fc from 'fast-check'
 import {

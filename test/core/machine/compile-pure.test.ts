@@ -7,6 +7,7 @@ import { assign, initialTransition, raise, setup, transition, type AnyStateMachi
 import { compilePure, type PureState, type PureStep } from '../../../src/core/machine/compile-pure.js'
 import { CompileError } from '../../../src/core/machine/structure.js'
 import { letters, pathOf, randomMachines, actionText } from '../../support/random-machines.js'
+import { inGate } from '../../support/skips.js'
 
 interface Context {
   readonly trail: readonly string[]
@@ -52,51 +53,54 @@ const walks = fc.array(
   { minLength: 1, maxLength: 25 },
 )
 
-test("a compiled pure step equals xstate's transition: state, context and actions, on random machines and walks", (t) => {
-  let steps = 0
-  let followed = 0
-  fc.assert(
-    fc.property(machines, walks, (definition, walk) => {
-      const context: Context = { trail: [], last: '', fuel: 2 }
-      const machine = machineSetup.createMachine({ ...definition, context } as Parameters<
-        typeof machineSetup.createMachine
-      >[0]) as AnyStateMachine
-      const pure = compilePure(machine)
-      let [snapshot] = initialTransition(machine)
-      let state: PureState<Context> = pure.initial(context) as PureState<Context>
-      assert.deepEqual(state, { value: pathOf(snapshot.value), context: snapshot.context })
-      for (const event of walk) {
-        if (pure.isFinal(state.value)) {
-          assert.equal(pure.step(state.value, state.context, event), null)
-          return // A stopped actor ignores events; the pure transition wouldn't.
-        }
-        const before: PureState<Context> = structuredClone(state)
-        const could = pure.can(state.value, state.context, event)
-        const taken = pure.step(state.value, state.context, event)
-        // `can` also denies a `'*'` that does nothing.
-        if (could || taken?.transition.eventType !== '*') assert.equal(taken !== null, could)
-        else assert.deepEqual([taken.value, taken.transition.actions], [state.value, []])
-        assert.deepEqual(state, before) // nothing was changed in place
-        snapshot = transition(machine, snapshot, event)[0]
-        if (taken !== null) {
-          steps++
-          if (taken.context.fuel < state.context.fuel) followed++
-          const { value, context: after, transition: told }: PureStep<Context> = taken as PureStep<Context>
-          assert.equal(told.from, state.value)
-          assert.equal(told.to, value)
-          const ran = told.actions.filter((name) => 'abc'.includes(name))
-          const traced = after.trail.slice(state.context.trail.length).map((line) => line[0])
-          assert.deepEqual(ran, traced)
-          state = { value, context: after }
-        }
+inGate(test)(
+  "a compiled pure step equals xstate's transition: state, context and actions, on random machines and walks",
+  (t) => {
+    let steps = 0
+    let followed = 0
+    fc.assert(
+      fc.property(machines, walks, (definition, walk) => {
+        const context: Context = { trail: [], last: '', fuel: 2 }
+        const machine = machineSetup.createMachine({ ...definition, context } as Parameters<
+          typeof machineSetup.createMachine
+        >[0]) as AnyStateMachine
+        const pure = compilePure(machine)
+        let [snapshot] = initialTransition(machine)
+        let state: PureState<Context> = pure.initial(context) as PureState<Context>
         assert.deepEqual(state, { value: pathOf(snapshot.value), context: snapshot.context })
-      }
-    }),
-    { numRuns: 500 },
-  )
-  t.true(steps > 1000)
-  t.true(followed > 100)
-})
+        for (const event of walk) {
+          if (pure.isFinal(state.value)) {
+            assert.equal(pure.step(state.value, state.context, event), null)
+            return // A stopped actor ignores events; the pure transition wouldn't.
+          }
+          const before: PureState<Context> = structuredClone(state)
+          const could = pure.can(state.value, state.context, event)
+          const taken = pure.step(state.value, state.context, event)
+          // `can` also denies a `'*'` that does nothing.
+          if (could || taken?.transition.eventType !== '*') assert.equal(taken !== null, could)
+          else assert.deepEqual([taken.value, taken.transition.actions], [state.value, []])
+          assert.deepEqual(state, before) // nothing was changed in place
+          snapshot = transition(machine, snapshot, event)[0]
+          if (taken !== null) {
+            steps++
+            if (taken.context.fuel < state.context.fuel) followed++
+            const { value, context: after, transition: told }: PureStep<Context> = taken as PureStep<Context>
+            assert.equal(told.from, state.value)
+            assert.equal(told.to, value)
+            const ran = told.actions.filter((name) => 'abc'.includes(name))
+            const traced = after.trail.slice(state.context.trail.length).map((line) => line[0])
+            assert.deepEqual(ran, traced)
+            state = { value, context: after }
+          }
+          assert.deepEqual(state, { value: pathOf(snapshot.value), context: snapshot.context })
+        }
+      }),
+      { numRuns: 500 },
+    )
+    t.true(steps > 1000)
+    t.true(followed > 100)
+  },
+)
 
 const turnstile = setup({
   types: {} as {

@@ -3,9 +3,10 @@
 import test from 'ava'
 import { fuzz, FuzzFailure } from '../../../tools/bench/fuzz.js'
 import { JuteReader } from '../../../src/core/wire/index.js'
+import { inGate } from '../../support/skips.js'
 
 // Serial, because they replace functions that all decoders share.
-test.serial(
+inGate(test.serial)(
   'WIRE-11: mutated records are decoded or throw a MarshallingError, and no other memory is read',
   (t) => {
     for (const seed of [1, 2, 3]) {

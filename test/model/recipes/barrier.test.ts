@@ -1,4 +1,4 @@
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { type BarrierContext, size } from '../../../spec/recipes/barrier/barrier-machine.js'
 import { barrierRecipe } from '../../../spec/recipes/barrier/barrier-recipe.js'

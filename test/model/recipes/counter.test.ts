@@ -1,4 +1,4 @@
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { counterRecipe } from '../../../spec/recipes/counter/counter-recipe.js'
 import { Counter } from '../../../src/client/recipes/counter.js'

@@ -1,4 +1,4 @@
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { membershipRecipe } from '../../../spec/recipes/membership/membership-recipe.js'
 import { Member } from '../../../src/client/recipes/member.js'

@@ -1,4 +1,4 @@
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import type { QueueContext } from '../../../spec/recipes/queue/queue-machine.js'
 import { queueRecipe } from '../../../spec/recipes/queue/queue-recipe.js'

@@ -1,4 +1,4 @@
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { topicRecipe } from '../../../spec/recipes/topic/topic-recipe.js'
 import { Marks } from '../../../src/client/recipes/marks.js'

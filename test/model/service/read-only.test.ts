@@ -2,6 +2,7 @@
  * Compares a read-only server with the spec: random commands before the server loses its quorum, while it is read-only, and afterwards. A
  * counterexample is printed as a scenario.
  */
+// runner: large
 import test from 'ava'
 import fc from 'fast-check'
 import { runs } from '../../support/runs.js'

@@ -1,4 +1,5 @@
 /** Traces of the server under random load are accepted. */
+// runner: large
 import test from 'ava'
 import { service } from '../../../spec/service/standard-service.js'
 import { validateTrace } from '../../../src/compare/traces/validate-trace.js'

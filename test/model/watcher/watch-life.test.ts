@@ -2,7 +2,7 @@
  * The machine of a watch's life, compared with the server. After each step of every short history, the owner has received the
  * machine's notifications, and the server has the watch exactly if the machine says so.
  */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { passwordOf } from '../../../spec/session/password.js'
 import { ErrorCode, EventType, openAcl, Perms, type Request } from '../../../spec/vocabulary/index.js'

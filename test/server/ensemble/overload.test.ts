@@ -1,4 +1,5 @@
 /** An ensemble under more writes than its disks and connections take. All times are simulated. */
+// runner: large
 import test, { type ExecutionContext } from 'ava'
 import { CreateMode, ErrorCode, openAcl, type Request } from '../../../spec/vocabulary/index.js'
 import type { Client } from '../../../src/client/recording-client.js'

@@ -1,4 +1,5 @@
 /** macOS and Windows, imitated on Linux: commands run with the limits that these systems have. */
+// runner: large
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { cpSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'

@@ -1,4 +1,5 @@
 /** Limits that need a whole server: open files, a client that ends its input early, and the trace of a refused write. */
+// runner: large
 import { spawnSync } from 'node:child_process'
 import test from 'ava'
 import { service } from '../../../spec/service/standard-service.js'

@@ -2,6 +2,7 @@
  * A server process under load, killed at random and restarted: every acknowledged write survives. `CRASH_ROUNDS=50` (npm run
  * crash) repeats it; SEED replays one.
  */
+// runner: large
 import { spawn, type ChildProcess } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

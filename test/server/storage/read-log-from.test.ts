@@ -25,6 +25,7 @@ import {
   zxidAt,
   zxidNear,
 } from '../../support/stored-history.js'
+import { inGate } from '../../support/skips.js'
 
 function zxidsOf(transactions: readonly Transaction[]): Zxid[] {
   return transactions.map(({ header }) => header.zxid)
@@ -71,7 +72,7 @@ test('BROADCAST-34: of any log, across files and epochs: from the last at or bef
   t.true(many > 20, String(many))
 })
 
-test('BROADCAST-34: with missing files, no transactions with a gap are returned', (t) => {
+inGate(test)('BROADCAST-34: with missing files, no transactions with a gap are returned', (t) => {
   let holes = 0
   fc.assert(
     fc.property(asked, ({ history, zxid, before, folders, without }) => {

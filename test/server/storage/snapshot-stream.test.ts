@@ -9,6 +9,7 @@ import { DataTree } from '../../../src/core/tree/data-tree.js'
 import type { Txn } from '../../../src/core/tree/txn.js'
 import { MarshallingError } from '../../../src/core/wire/index.js'
 import { buffer, int, long } from '../../interop/bytes.js'
+import { inGate } from '../../support/skips.js'
 
 const options = { extendedTypes: true }
 const longestData = 1 << 16
@@ -134,36 +135,39 @@ test('BROADCAST-95: however it is split, the tree is the same and the following 
   )
 })
 
-test('BROADCAST-95: it is whole with its last byte and not before, at each place where it is cut and byte by byte', (t) => {
-  const small = new DataTree()
-  small.apply(
-    {
-      header: { clientId: 1n, cxid: 1, zxid: 1n, time: 5, type: OpCode.create },
-      txn: {
-        op: 'create',
-        path: '/s',
-        data: Buffer.from('x'),
-        acl: ofAlice,
-        ephemeral: true,
-        parentCVersion: 1,
+inGate(test)(
+  'BROADCAST-95: it is whole with its last byte and not before, at each place where it is cut and byte by byte',
+  (t) => {
+    const small = new DataTree()
+    small.apply(
+      {
+        header: { clientId: 1n, cxid: 1, zxid: 1n, time: 5, type: OpCode.create },
+        txn: {
+          op: 'create',
+          path: '/s',
+          data: Buffer.from('x'),
+          acl: ofAlice,
+          ephemeral: true,
+          parentCVersion: 1,
+        },
       },
-    },
-    () => {},
-  )
-  small.lastProcessedZxid = lastZxid
-  const bytes = streamOf(small)
-  for (let cut = 0; cut <= bytes.length; cut++) {
-    const into = intake()
-    const first = into.push(bytes.subarray(0, cut))
-    t.is(first === undefined, cut < bytes.length)
-    if (first === undefined) t.deepEqual(into.push(bytes.subarray(cut)), Buffer.alloc(0))
-    t.deepEqual(contents(into.tree), contents(small))
-  }
-  const slowly = intake()
-  for (let at = 0; at < bytes.length - 1; at++) t.is(slowly.push(bytes.subarray(at, at + 1)), undefined)
-  t.deepEqual(slowly.push(bytes.subarray(-1)), Buffer.alloc(0))
-  t.deepEqual(contents(slowly.tree), contents(small))
-})
+      () => {},
+    )
+    small.lastProcessedZxid = lastZxid
+    const bytes = streamOf(small)
+    for (let cut = 0; cut <= bytes.length; cut++) {
+      const into = intake()
+      const first = into.push(bytes.subarray(0, cut))
+      t.is(first === undefined, cut < bytes.length)
+      if (first === undefined) t.deepEqual(into.push(bytes.subarray(cut)), Buffer.alloc(0))
+      t.deepEqual(contents(into.tree), contents(small))
+    }
+    const slowly = intake()
+    for (let at = 0; at < bytes.length - 1; at++) t.is(slowly.push(bytes.subarray(at, at + 1)), undefined)
+    t.deepEqual(slowly.push(bytes.subarray(-1)), Buffer.alloc(0))
+    t.deepEqual(contents(slowly.tree), contents(small))
+  },
+)
 
 const fields = Buffer.concat([long(-1n), Buffer.alloc(60)])
 const znode = (path: string, data: Buffer = buffer('')) => Buffer.concat([buffer(path), data, fields])

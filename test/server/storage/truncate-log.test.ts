@@ -1,5 +1,5 @@
 /** BROADCAST-41: the log is truncated after a zxid, also if the machine crashes meanwhile. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import fc from 'fast-check'
 import { truncateLog } from '../../../src/server/storage/log/truncate-log.js'

@@ -1,5 +1,5 @@
 /** The chapters show what their texts say: the machines decide, so a change of the rules may break a story. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { exploreAlone } from '../../../src/check/engine/explore-alone.js'
 import { systems } from '../../../src/check/systems/systems-table.js'

@@ -1,5 +1,5 @@
 /** Counterexamples and traces play in the same view as the chapters. */
-// runner: computes
+// runner: computes, large
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { service } from '../../../spec/service/standard-service.js'

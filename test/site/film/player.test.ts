@@ -1,5 +1,5 @@
 /** A player tells a story scene by scene, until a person takes over. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { chapters } from '../../../src/site/film/chapters/index.js'
 import type { Flight } from '../../../src/site/film/picture.js'

@@ -1,5 +1,5 @@
 /** Variants with packets and events that the spec's `answers` doesn't have. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { type AnswersEventWith, sendPacket, sentBy } from '../../../spec/answers/added-events.js'
 import { type AnswersContext, newAnswers } from '../../../spec/answers/answers-machine.js'

@@ -1,5 +1,5 @@
 /** A learner's connection as its leader sees it: its machine, and the turns that leaders take of it. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { initialTransition, transition } from 'xstate'
 import {

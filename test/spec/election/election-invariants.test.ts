@@ -1,5 +1,5 @@
 /** Each invariant of the election fails on a machine, or an ensemble, that breaks it. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { assign } from 'xstate'
 import { majority, type QuorumSystem, weighted } from '../../../spec/quorum/quorum.js'

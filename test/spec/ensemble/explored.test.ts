@@ -1,5 +1,5 @@
 /** The ensemble within small bounds, in full: what holds in every state, and how many states there are. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { assign } from 'xstate'
 import type { FollowerContext } from '../../../spec/broadcast/follower-actions.js'

@@ -1,5 +1,5 @@
 /** Servers that serve a write before their leader has committed it are judged by the disks. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import type { FollowerContext, FollowerEvent } from '../../../spec/broadcast/follower-actions.js'
 import { makeZxid } from '../../../spec/broadcast/zxid.js'

@@ -1,5 +1,5 @@
 /** Where the two worlds meet: what an ensemble commits is a history that the abstract service allows. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import type { Txn } from '../../../spec/broadcast/broadcast-types.js'
 import { counterOf, epochOf } from '../../../spec/broadcast/zxid.js'

@@ -1,5 +1,5 @@
 /** Members that change, within small bounds: every state of an ensemble that servers join and leave. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import {
   type FollowerContext,

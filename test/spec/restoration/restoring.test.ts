@@ -1,5 +1,5 @@
 /** A backup that is restored, within small bounds: every state, whichever servers crash. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { provide } from '../../../spec/variants/provide.js'
 import { defineVariant } from '../../../spec/variants/variant.js'

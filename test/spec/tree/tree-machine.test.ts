@@ -11,6 +11,7 @@ import type { Evaluation, Reaping, Requester, Settings, Tree } from '../../../sp
 import type { Request } from '../../../spec/vocabulary/index.js'
 import { initialClient, initialRequests, walk } from '../../support/tree-walks.js'
 import { allTransitions, chartOf } from '../../../src/diagram/chart.js'
+import { inGate } from '../../support/skips.js'
 
 /** The tree that every walk starts from. */
 function furnished(rules: Settings): Tree {
@@ -59,7 +60,7 @@ function run(
   return tree
 }
 
-test('TREE-30 to TREE-88: machine and model decide alike, by the same rule', (t) => {
+inGate(test)('TREE-30 to TREE-88: machine and model decide alike, by the same rule', (t) => {
   fc.assert(
     fc.property(walk, (steps) => {
       run(steps, (before, { err, rule }, at, who, asked) =>
@@ -71,7 +72,7 @@ test('TREE-30 to TREE-88: machine and model decide alike, by the same rule', (t)
   t.pass()
 })
 
-test('every check refuses something, and every request is granted once', (t) => {
+inGate(test)('every check refuses something, and every request is granted once', (t) => {
   const reached = new Set<string>()
   for (const steps of fc.sample(walk, { seed: 7, numRuns: 1500 })) {
     run(steps, (_, { err, rule }) => reached.add(`${rule} ${err === 0 ? 'granted' : 'refused'}`))

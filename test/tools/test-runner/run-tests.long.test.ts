@@ -155,9 +155,14 @@ test('npm run watch answers each save, and a save ends a test that hangs', async
 })
 
 test('a large run is left to the gate, unless its file is named', (t) => {
-  const run = plant(t, `test('small', (t) => t.pass())\ninGate(test)('large', (t) => t.pass())`)
-  t.regex(run('1').text, /\n1 passed, 0 failed, 1 skipped\n$/)
-  for (const flag of ['--gate', planted]) t.regex(run('1', flag).text, /\n2 passed, 0 failed, 0 skipped\n$/)
+  const { save, npmTest } = checkoutWith(
+    t,
+    `test('small', (t) => t.pass())\ninGate(test)('large', (t) => t.pass())`,
+  )
+  save('test/large.test.ts', `// runner: large\n${imports}test('a large file', (t) => t.pass())`)
+  t.regex(npmTest('1').text, /\n1 more file in npm test -- --gate\n[^]*\n1 passed, 0 failed, 1 skipped\n$/)
+  for (const flag of ['--gate', 'test'])
+    t.regex(npmTest('1', flag).text, /\n3 passed, 0 failed, 0 skipped\n$/)
 })
 
 test('a test that fails once, and would pass the second time, fails the run', (t) => {

@@ -9,7 +9,14 @@ import { parseTestFile, selectTests } from '../../../tools/test-runner/test-file
 
 test('markers say how a file runs, and a misspelt one is refused', (t) => {
   const parse = (source: string) => parseTestFile('test/a.test.ts', source)
-  t.deepEqual(parse(''), { path: 'test/a.test.ts', set: 'quick', computes: false, isAlone: false, needs: [] })
+  t.deepEqual(parse(''), {
+    path: 'test/a.test.ts',
+    set: 'quick',
+    computes: false,
+    isAlone: false,
+    isLarge: false,
+    needs: [],
+  })
   t.like(parse('/** A. */\r\n// runner: needs site, computes,alone\r\n'), {
     computes: true,
     isAlone: true,

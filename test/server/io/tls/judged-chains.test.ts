@@ -1,4 +1,5 @@
 /** Who is accepted, by what the trust store has and the other side shows. */
+// runner: large
 import { once } from 'node:events'
 import { connect, createServer, type Socket } from 'node:net'
 import test from 'ava'
