@@ -2,6 +2,7 @@
 import { allowedImports } from './allowed-imports.js'
 import { layersInOrder } from './layers.js'
 import { noImportCircle } from './no-import-circle.js'
+import { noLiteralSpread } from './no-literal-spread.js'
 import { sansIo } from './sans-io.js'
 
 export default {
@@ -10,6 +11,7 @@ export default {
     'allowed-imports': allowedImports,
     'layers-in-order': layersInOrder,
     'no-import-circle': noImportCircle,
+    'no-literal-spread': noLiteralSpread,
     'sans-io': sansIo,
   },
 }

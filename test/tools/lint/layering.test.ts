@@ -97,6 +97,7 @@ const forbidden: readonly (readonly [file: string, text: string, why: RegExp])[]
   ],
   ['src/core/tree/new.ts', 'Promise.resolve()\n', /no-floating-promises/],
   ['test/new.ts', '[1].forEach(async () => {})\n', /no-misused-promises/],
+  ['test/new.ts', 'export const it = { a: 1, ...{ b: 2 } }\n', /write the properties in place/],
   ['tools/check/new.ts', 'export const it = await 1\n', /await-thenable/],
   [
     'spec/tree/new.ts',
@@ -119,6 +120,7 @@ const forbidden: readonly (readonly [file: string, text: string, why: RegExp])[]
 
 const allowed: readonly (readonly [file: string, text: string])[] = [
   ['spec/tree/tree-machine.ts', use('xstate')],
+  ['test/new.ts', 'export const it = (b: boolean) => ({ a: 1, ...(b ? { b } : {}) })\n'],
   ['spec/tree/tree-machine.ts', use('../vocabulary/index.js')],
   ['spec/service/abstract-service.ts', use('../tree/tree-model.js')],
   ['src/core/tree/tree.ts', use('../../../spec/vocabulary/index.js')],
