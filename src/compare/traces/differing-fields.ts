@@ -36,7 +36,7 @@ function recordOf(output: ServiceOutput): unknown {
   }
 }
 
-function differences(found: unknown, due: unknown, path: string): readonly DifferingField[] {
+export function differences(found: unknown, due: unknown, path: string): readonly DifferingField[] {
   if (isSame(found, due)) return []
   if (!isRecord(found) || !isRecord(due) || Array.isArray(found) !== Array.isArray(due))
     return [{ path, found: formatField(found), due: formatField(due) }]

@@ -24,6 +24,7 @@ import { changesOf } from './judge/changes.js'
 import { History } from './judge/history.js'
 import { findFatal } from './judge/judge.js'
 import { ServerValues, sessionTimeout } from './server-values.js'
+import { masked } from '../suite/judge/failure-code.js'
 
 /** Milliseconds between two looks of the judge at a case that waits. */
 const judgeInterval = 1000
@@ -161,7 +162,7 @@ export class ClientStage {
   /** Waits for a new connection that shakes hands. */
   async nextHandshake(rule: string, after: number, within = this.options.patience): Promise<ConnectRequest> {
     const look = (): ConnectRequest | undefined => this.handshakes[after]
-    return this.until(rule, 'the client connects again', look, within)
+    return this.until(rule, 'no-reconnect', 'the client connects again', look, within)
   }
 
   /** Ends the connection, and delays the next welcome, so that the calls which `act` makes wait for it. */
@@ -170,7 +171,7 @@ export class ClientStage {
     proxy.next('connected', () => 'hold')
     proxy.cut()
     const holding = () => this.connections.slice(before).find(({ isHolding }) => isHolding)
-    const held = await this.until('CLIENT-66', 'the client connects again', holding)
+    const held = await this.until('CLIENT-66', 'no-reconnect', 'the client connects again', holding)
     act()
     await this.pause(300)
     held.release()
@@ -200,7 +201,9 @@ export class ClientStage {
   }
 
   async answer(id: number, rule = 'CLIENT-66'): Promise<Answer> {
-    const answer = await this.until(rule, `call ${id} is answered`, () => this.adapter.answerTo(id))
+    const answer = await this.until(rule, 'no-outcome', `call ${id} is answered`, () =>
+      this.adapter.answerTo(id),
+    )
     if (isUnsupported(answer))
       throw new SkippedCase(`the adapter has no ${this.adapter.calls[id - 1]!.call.op}`)
     return answer
@@ -211,9 +214,12 @@ export class ClientStage {
     for (const call of calls) {
       const answer = await this.ask(call, rule)
       if (answer.type === 'error' && answer.error === ErrorCode.ConnectionLoss)
-        this.deviates(rule, `${call.op} fails with ConnectionLoss on a healthy server`, [
-          "the server's answer",
-        ])
+        this.deviates(
+          rule,
+          `loses-connection ${call.op}`,
+          `${call.op} fails with ConnectionLoss on a healthy server`,
+          ["the server's answer"],
+        )
     }
   }
 
@@ -221,14 +227,24 @@ export class ClientStage {
   async expect(call: Call, rule: string): Promise<unknown> {
     const answer = await this.ask(call, rule)
     if (answer.type === 'result') return answer.result
-    return this.deviates(rule, `${call.op} fails with ${errorOf(answer)}`, ['it succeeds'])
+    return this.deviates(
+      rule,
+      `call-fails ${call.op} ${masked(errorOf(answer))}`,
+      `${call.op} fails with ${errorOf(answer)}`,
+      ['it succeeds'],
+    )
   }
 
   /** The result of a call that must succeed when the client has connected again. */
   async eventually(call: Call, rule: string, passing?: readonly unknown[]): Promise<unknown> {
     const answer = await this.lastingAnswer(call, rule, passing)
     if (answer.type === 'result') return answer.result
-    return this.deviates(rule, `${call.op} fails with ${errorOf(answer)}`, ['it succeeds'])
+    return this.deviates(
+      rule,
+      `call-fails ${call.op} ${masked(errorOf(answer))}`,
+      `${call.op} fails with ${errorOf(answer)}`,
+      ['it succeeds'],
+    )
   }
 
   /** Repeats a call while it fails with ConnectionLoss, as applications do. @param passing all such errors */
@@ -243,7 +259,12 @@ export class ClientStage {
       answer = await this.ask(call, rule)
       return answer.type === 'error' && passing.includes(answer.error) ? undefined : answer
     }
-    return this.until(rule, `${call.op} is answered after the client has connected again`, look)
+    return this.until(
+      rule,
+      `never-recovers ${call.op}`,
+      `${call.op} is answered after the client has connected again`,
+      look,
+    )
   }
 
   /** How often the application was told of a state. */
@@ -268,6 +289,7 @@ export class ClientStage {
   /** Waits until `look` returns a value; the rule is violated if it doesn't. Ends early if the judge finds the cause. */
   async until<T>(
     rule: string,
+    code: string,
     what: string,
     look: () => T | undefined | Promise<T | undefined>,
     within = this.options.patience,
@@ -288,8 +310,13 @@ export class ClientStage {
     this.skipIfGarbled()
     const { ending, output } = this.adapter
     if (ending !== undefined)
-      this.deviates('CLIENT-35', `the client's process ends with ${ending}${output && `: ${output}`}`, [what])
-    return this.deviates(rule, `waited ${within / 1000} s in vain until ${what}`, [what])
+      this.deviates(
+        'CLIENT-35',
+        `exits ${code} ${ending.startsWith('SIG') ? ending : 'status'} ${masked(output.split('\n')[0]!)}`,
+        `the client's process ends with ${ending}${output && `: ${output}`}`,
+        [what],
+      )
+    return this.deviates(rule, code, `waited ${within / 1000} s in vain until ${what}`, [what])
   }
 
   /** Whether `look` returns a value within some milliseconds, where a rule doesn't demand it. */
@@ -297,8 +324,8 @@ export class ClientStage {
     return (await waitUntil(look, within)) !== undefined
   }
 
-  deviates(rule: string, why: string, allowed: readonly string[]): never {
-    throw new DeviationError(rule, why, allowed)
+  deviates(rule: string, code: string, why: string, allowed: readonly string[]): never {
+    throw new DeviationError(rule, code, why, allowed)
   }
 
   /** Records what the client does where a rule leaves the choice. */

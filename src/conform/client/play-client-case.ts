@@ -77,7 +77,7 @@ async function playOnce(each: ClientCase, stage: ClientStage): Promise<Played> {
     }
     const history = stage.history()
     const fatal = findFatal(history)
-    if (fatal !== undefined) throw new DeviationError(fatal.rule, fatal.why, fatal.allowed)
+    if (fatal !== undefined) throw new DeviationError(fatal.rule, fatal.code!, fatal.why, fatal.allowed)
     judgement = judge(history, deviation === undefined)
     if (deviation ?? judgement.findings[0]) stage.skipIfGarbled()
     // The case has waited for a client that was free to stop.

@@ -57,9 +57,12 @@ export async function expectLeading(stage: Stage, vote: Vote, { voter } = stage.
     return waitUntil(() => voter.newVotes.find(isLeading), askInterval)
   }, stage.patience)
   if (found === undefined)
-    stage.deviates('ELECTION-36', voter.newVotes.at(-1) ?? `the server sends ${voter.sid} no vote`, [
-      `LEADING, for server ${stage.sid}`,
-    ])
+    stage.deviates(
+      'ELECTION-36',
+      `does-not-lead ${voter.newVotes.at(-1)?.state ?? 'none'}`,
+      voter.newVotes.at(-1) ?? `the server sends ${voter.sid} no vote`,
+      [`LEADING, for server ${stage.sid}`],
+    )
 }
 
 /** Closes a learner's connection; from then on, only new notifications count. */

@@ -17,7 +17,7 @@ export function garbledBytes(port: keyof typeof ports, bytes: Buffer, error?: un
   const shown = `${start}${bytes.length > shownBytes ? ' …' : ''}`
   const why = error instanceof Error ? error.message : 'its lengths announce more bytes'
   const found = `${bytes.length} bytes that are no ${message}: ${shown} (${why})`
-  return new DeviationError(rule, found, [`a valid ${message}`], cause)
+  return new DeviationError(rule, `garbled-${port}-bytes`, found, [`a valid ${message}`], cause)
 }
 
 /** Notices a message that has begun and never ends: one of its lengths is wrong, or a field is missing. */

@@ -65,7 +65,10 @@ export class LeaderConnection extends PacketConnection<LeaderMessage, LearnerMes
   ): Promise<void> {
     const found = await this.next(rule, type)
     const own = 'transaction' in found ? found.transaction.header.zxid : found.zxid
-    if (own !== zxid) throw new DeviationError(rule, nameOfMessage(found), [`${type} ${formatHex(zxid)}`])
+    if (own !== zxid)
+      throw new DeviationError(rule, `wrong-zxid ${type}`, nameOfMessage(found), [
+        `${type} ${formatHex(zxid)}`,
+      ])
   }
 
   /**
@@ -84,14 +87,19 @@ export class LeaderConnection extends PacketConnection<LeaderMessage, LearnerMes
       if (next.type === 'COMMIT') {
         const oldest = pending.shift()
         if (oldest !== next.zxid)
-          throw new DeviationError('BROADCAST-37', nameOfMessage(next), [
-            oldest === undefined ? 'nothing to commit' : `COMMIT ${formatHex(oldest)}`,
-          ])
+          throw new DeviationError(
+            'BROADCAST-37',
+            `wrong-commit ${next.type} ${oldest === undefined ? 'none' : 'oldest'}`,
+            nameOfMessage(next),
+            [oldest === undefined ? 'nothing to commit' : `COMMIT ${formatHex(oldest)}`],
+          )
         has.push(next.zxid)
       }
       if (next.type !== 'NEWLEADER') continue
       if (next.epoch !== epoch)
-        throw new DeviationError('BROADCAST-37', nameOfMessage(next), [`NEWLEADER epoch ${epoch}`])
+        throw new DeviationError('BROADCAST-37', `wrong-end-of-sync ${next.type}`, nameOfMessage(next), [
+          `NEWLEADER epoch ${epoch}`,
+        ])
       // The whole tree has been received.
       const isSnap = begin.type === 'SNAP'
       if (isSnap) has = [...new Set([...writesOf(this.tree!), ...has.slice(history.length)])]

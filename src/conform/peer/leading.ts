@@ -6,6 +6,7 @@ import type { LeaderConnection } from './leader-connection.js'
 import type { LearnerOptions } from './scripted-member.js'
 import type { Stage } from './stage.js'
 import { followLeader, logProposals } from './synchronizing.js'
+import { placesIn } from '../suite/judge/failure-code.js'
 
 /** A learner's history. */
 interface LearnerState {
@@ -95,7 +96,12 @@ export async function expectEachSynchronized(
       .learners[0]!
     const found = (await late.synchronized(epoch, zxidsOf(history))).has
     if (found.join() !== zxidsOf(wanted).join())
-      stage.deviates(rule, `the learner has ${formatZxids(found)}`, [formatZxids(zxidsOf(wanted))])
+      stage.deviates(
+        rule,
+        `wrong-history ${placesIn(zxidsOf(wanted), found)}`,
+        `the learner has ${formatZxids(found)}`,
+        [formatZxids(zxidsOf(wanted))],
+      )
     late.close()
   }
 }

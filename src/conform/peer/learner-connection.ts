@@ -12,6 +12,7 @@ import { nameOfMessage } from '../../simulate/on-servers/spec-packets.js'
 import { holdsWithin } from '../suite/wait-until.js'
 import { sessionOf, withZxid, write } from './transactions.js'
 import { PacketConnection } from './packet-connection.js'
+import { placesIn } from '../suite/judge/failure-code.js'
 
 export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMessage> {
   /** The number of expected acknowledgements so far. */
@@ -73,7 +74,12 @@ export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMe
     const last = this.acks.at(-1)
     const lastAck = last === undefined ? 'no ACK arrives' : `the last ACK is ${formatHex(last)}`
     const found = this.isEnded ? `${lastAck}, and the server closes the connection` : lastAck
-    throw new DeviationError(rule, found, [`ACK ${formatHex(zxid)}`])
+    throw new DeviationError(
+      rule,
+      `ack-missing ${last === undefined ? 'none' : placesIn([zxid], [last])} ${this.isEnded ? 'closed' : 'open'}`,
+      found,
+      [`ACK ${formatHex(zxid)}`],
+    )
   }
 
   /** The server closes the connection because of the last packet, without acknowledging it. */
@@ -83,7 +89,9 @@ export class LearnerConnection extends PacketConnection<LearnerMessage, LeaderMe
     const ack = this.acks[before]
     if (this.isEnded && ack === undefined) return
     const found = ack === undefined ? 'the connection stays open' : `ACK ${formatHex(ack)}`
-    throw new DeviationError(rule, `${found}: ${why}`, ['the server closes the connection'])
+    throw new DeviationError(rule, ack === undefined ? 'not-refused' : 'acknowledged', `${found}: ${why}`, [
+      'the server closes the connection',
+    ])
   }
 
   /** UPTODATE, and PINGs from then on, as every leader sends them: without them a learner leaves. */

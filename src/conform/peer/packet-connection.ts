@@ -82,7 +82,12 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
       this.readCount++
       return found
     }
-    throw new DeviationError(rule, this.nameOf(found), types)
+    throw new DeviationError(
+      rule,
+      `packet-missing ${types.join()} ${kindOf(found)}`,
+      this.nameOf(found),
+      types,
+    )
   }
 
   /** The oldest unread message. */
@@ -91,10 +96,15 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
   }
 
   /** Nothing more may come for so many milliseconds. */
-  async expectNothing(rule: string, milliseconds: number, instead: string): Promise<void> {
+  async expectNothing(
+    rule: string,
+    milliseconds: number,
+    instead: string,
+    code = 'not-silent',
+  ): Promise<void> {
     const found = await this.nextWithin(milliseconds)
     if (found === undefined) return
-    throw new DeviationError(rule, this.nameOf(found), [instead])
+    throw new DeviationError(rule, `${code} ${kindOf(found)}`, this.nameOf(found), [instead])
   }
 
   endsWithin(milliseconds: number): Promise<boolean> {
@@ -102,16 +112,16 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
   }
 
   /** The server must close this connection; its messages before that don't matter. */
-  async expectClosed(rule: string, why: string): Promise<void> {
+  async expectClosed(rule: string, why: string, code = 'stays-open'): Promise<void> {
     if (await this.endsWithin(this.options.patience)) return
-    throw new DeviationError(rule, `the connection stays open: ${why}`, ['the server closes it'])
+    throw new DeviationError(rule, code, `the connection stays open: ${why}`, ['the server closes it'])
   }
 
   /** The next thing is to be the connection's end. */
   async expectCloseNext(rule: string, instead: string): Promise<void> {
     const found = await this.nextWithin(this.options.patience)
     if (found === null) return
-    throw new DeviationError(rule, this.nameOf(found), [instead])
+    throw new DeviationError(rule, `not-closed-next ${kindOf(found)}`, this.nameOf(found), [instead])
   }
 
   /** The oldest unread message, null at the connection's end, undefined if nothing comes in time. */
@@ -165,6 +175,9 @@ export abstract class PacketConnection<Heard extends QuorumMessage, Said extends
     this.messages.push(message)
   }
 }
+
+const kindOf = (found: QuorumMessage | null | undefined): string =>
+  found === null ? 'closed' : (found?.type ?? 'none')
 
 const encoded = ({ type, zxid, data, identities }: QuorumPacket): Buffer =>
   packetBytes(type, zxid, data === null ? undefined : (writer) => writer.raw(data), identities)

@@ -51,9 +51,12 @@ export class ScriptedMember {
   async learner(rule: string): Promise<LearnerConnection> {
     const found = await waitUntil(() => this.learners[this.usedLearners], this.options.patience)
     if (found === undefined)
-      throw new DeviationError(rule, `the server does not connect to ${this.sid}, its leader`, [
-        'a connection',
-      ])
+      throw new DeviationError(
+        rule,
+        'does-not-follow',
+        `the server does not connect to ${this.sid}, its leader`,
+        ['a connection'],
+      )
     this.usedLearners++
     return found
   }
@@ -86,9 +89,12 @@ export class ScriptedMember {
       return (await connection.endsWithin(50)) ? undefined : connection
     }, patience)
     if (connection !== undefined) return connection
-    throw new DeviationError(rule, `server ${server.sid} was elected, but accepts no learner`, [
-      'a connection that stays open',
-    ])
+    throw new DeviationError(
+      rule,
+      'accepts-no-learner',
+      `server ${server.sid} was elected, but accepts no learner`,
+      ['a connection that stays open'],
+    )
   }
 
   /** A new connection to the server's quorum port; undefined if it is refused. */

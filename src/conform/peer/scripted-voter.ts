@@ -97,7 +97,11 @@ export class ScriptedVoter {
   async sendVote(told: Vote): Promise<void> {
     const link = await waitUntil(() => this.link, this.options.patience)
     if (link === undefined)
-      throw new DeviationError('ELECTION-70', `the server does not connect to ${this.sid}`)
+      throw new DeviationError(
+        'ELECTION-70',
+        'does-not-connect',
+        `the server does not connect to ${this.sid}`,
+      )
     this.lastLine = ''
     this.options.transcript.sent(this.sid, describeVote(told))
     this.lastVote = notificationBytes({ ...told, config: null })
@@ -135,7 +139,7 @@ export class ScriptedVoter {
     if (found !== undefined) return found
     const last = this.newVotes.at(-1)
     const told = `the server sends ${this.sid} ${last === undefined ? 'no vote' : `this vote last: ${describeVote(last)}`}`
-    throw new DeviationError(rule, told, [wanted])
+    throw new DeviationError(rule, `vote-missing ${last?.state ?? 'none'}`, told, [wanted])
   }
 
   /** Connects to the server, as the one of greater sid does. */

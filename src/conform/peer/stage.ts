@@ -189,6 +189,7 @@ export class Stage {
     if (this.hasVoted)
       this.deviates(
         'BROADCAST-80',
+        this.isRunning ? 'does-not-vote' : 'exits-at-start',
         `after a crash the server ${this.isRunning ? 'does not vote' : 'does not start'}`,
         ['it looks for a leader'],
       )
@@ -239,14 +240,14 @@ export class Stage {
   }
 
   /** Fails the case because of a wrong notification. */
-  deviates(rule: string, found: string | Notification, allowed: readonly string[]): never {
-    throw new DeviationError(rule, typeof found === 'string' ? found : describeVote(found), allowed)
+  deviates(rule: string, code: string, found: string | Notification, allowed: readonly string[]): never {
+    throw new DeviationError(rule, code, typeof found === 'string' ? found : describeVote(found), allowed)
   }
 
   /** Checks that the server does not connect to a member as its learner, for longer than any election takes. */
   async expectLooking(rule: string, member: ScriptedMember): Promise<void> {
     if (await holdsWithin(() => member.hasLearner, 600))
-      this.deviates(rule, `it follows server ${member.sid}`, ['it keeps looking'])
+      this.deviates(rule, 'follows', `it follows server ${member.sid}`, ['it keeps looking'])
   }
 
   /** Whether its process runs. */

@@ -113,6 +113,7 @@ export async function logProposals(
   if (wrong > 0)
     throw new DeviationError(
       'BROADCAST-52',
+      'acks-out-of-order',
       `ACK ${formatHex(acks[wrong]!)} arrives after ACK ${formatHex(acks[wrong - 1]!)}`,
       ['ACKs in the order of the proposals'],
     )

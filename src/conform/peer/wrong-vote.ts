@@ -22,7 +22,13 @@ export function checkVote(rule: string, which: string, found: Vote, wanted: Vote
   const wrong = wrongFields(found, wanted)
   if (wrong.length === 0) return
   const cause = `wrong in ${which}: ${wrong.join(', ')}`
-  throw new DeviationError(rule, `in ${which}, ${differences(found, wanted)}`, [describeVote(wanted)], cause)
+  throw new DeviationError(
+    rule,
+    voteCode(found, wanted),
+    `in ${which}, ${differences(found, wanted)}`,
+    [describeVote(wanted)],
+    cause,
+  )
 }
 
 /** The first vote of a new server is always the same. */
@@ -33,7 +39,12 @@ export function checkFirstVote(sid: number, found: Vote, isObserver = false): vo
   const nobody = { ...wanted, leader: least, zxid: least, peerEpoch: least }
   const wrong = differences(found, nobody)
   if (wrong !== '')
-    throw new DeviationError('ELECTION-21', `in its first vote, ${wrong}`, ['a vote for nobody'])
+    throw new DeviationError('ELECTION-21', voteCode(found, nobody), `in its first vote, ${wrong}`, [
+      'a vote for nobody',
+    ])
 }
+
+export const voteCode = (found: Vote, wanted: Vote): string =>
+  `wrong-vote ${wrongFields(found, wanted).join()}`
 
 const wrongFields = (found: Vote, wanted: Vote) => fields.filter((field) => found[field] !== wanted[field])

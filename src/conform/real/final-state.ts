@@ -11,6 +11,7 @@ import { connectClient } from '../../client/io/client-socket.js'
 import { withLimit } from '../suite/with-limit.js'
 import { untilServing } from './until-serving.js'
 import { ephemeralOf, pathOf, type Writers } from './writers.js'
+import { masked } from '../suite/judge/failure-code.js'
 
 /** @param names the members, if they have changed */
 export async function checkFinalState(
@@ -25,7 +26,9 @@ export async function checkFinalState(
   if (left !== undefined) return left
   await ensemble.killAll()
   const after = await checkServers(ensemble, writers, names)
-  return after && { ...after, found: `after a crash of all, ${after.found}` }
+  return (
+    after && { ...after, code: `after-crash ${after.code!}`, found: `after a crash of all, ${after.found}` }
+  )
 }
 
 async function checkServers(
@@ -46,11 +49,12 @@ async function checkServers(
   const [seen] = [...writers.seen].filter(isLost)
   if (seen !== undefined) return lost('SERVICE-24', seen, 'read by a client')
   const difference = differenceOf(trees)
-  return difference === undefined ? undefined : { rule: 'BROADCAST-74', found: difference }
+  return difference === undefined ? undefined : { rule: 'BROADCAST-74', ...difference }
 }
 
 const lost = (rule: string, write: number, how: string): BrokenRule => ({
   rule,
+  code: 'write-lost',
   found: `write ${write} was ${how}, and is lost: no server has ${pathOf(write)}`,
 })
 
@@ -62,7 +66,11 @@ async function readTrees(
   for (const name of names) {
     const tree = await readTree(ensemble.server(name).clientPort)
     if (tree === undefined)
-      return { rule: 'BROADCAST-85', found: `server ${name} serves, but does not answer a client` }
+      return {
+        rule: 'BROADCAST-85',
+        code: 'client-unanswered',
+        found: `server ${name} serves, but does not answer a client`,
+      }
     trees.set(name, tree)
   }
   return trees
@@ -78,7 +86,11 @@ async function ephemeralLeft(
   for (const [name, tree] of trees)
     for (const path of writers.numbers.map(ephemeralOf))
       if (tree.has(path))
-        return { rule: 'SERVICE-56', found: `server ${name} has ${path}, whose session has ended` }
+        return {
+          rule: 'SERVICE-56',
+          code: 'ephemeral-left',
+          found: `server ${name} has ${path}, whose session has ended`,
+        }
   return undefined
 }
 
@@ -104,7 +116,11 @@ export function leadersOfOneEpoch({ quorum, names }: PassedPackets): BrokenRule 
         if (type !== PacketType.UPTODATE) continue
         const first = leaders.get(epoch) ?? leader
         if (first !== leader)
-          return { rule: 'BROADCAST-70', found: `servers ${first} and ${leader} both lead epoch ${epoch}` }
+          return {
+            rule: 'BROADCAST-70',
+            code: 'two-leaders',
+            found: `servers ${first} and ${leader} both lead epoch ${epoch}`,
+          }
         leaders.set(epoch, leader)
       }
     }
@@ -120,11 +136,11 @@ type Tree = ReadonlyMap<string, string>
 const own = ['/zookeeper/config']
 
 /** Time limit for reading a server's tree, in milliseconds. */
-const patience = 20_000
+const readLimitMs = 20_000
 
 /** Undefined if the server doesn't answer. */
 function readTree(port: number): Promise<Tree | undefined> {
-  return withLimit(read(port), patience).catch(() => undefined)
+  return withLimit(read(port), readLimitMs).catch(() => undefined)
 }
 
 async function read(port: number): Promise<Tree> {
@@ -159,19 +175,26 @@ function textOf(found: unknown): string {
 }
 
 /** Describes the first difference between servers; undefined if all trees are equal. */
-export function differenceOf(trees: ReadonlyMap<number, Tree>): string | undefined {
+export function differenceOf(trees: ReadonlyMap<number, Tree>): Omit<BrokenRule, 'rule'> | undefined {
   const paths = new Set([...trees.values()].flatMap((tree) => [...tree.keys()]))
   // A missing znode is reported before its parent's different Stat.
   for (const path of paths) {
     const lacking = [...trees].filter(([, tree]) => !tree.has(path)).map(([name]) => name)
     const having = [...trees.keys()].filter((name) => !lacking.includes(name))
-    if (lacking.length > 0) return `${serversOf(having)} ${path}, which ${serversOf(lacking, 'lack')}`
+    if (lacking.length > 0)
+      return {
+        code: `znode-missing ${masked(path)} ${lacking.length === 1 ? 'one' : 'several'}`,
+        found: `${serversOf(having)} ${path}, which ${serversOf(lacking, 'lack')}`,
+      }
   }
   for (const path of paths) {
     const [one, ...others] = [...trees].map(([name, tree]) => ({ name, text: tree.get(path) }))
     const another = others.find(({ text }) => text !== one?.text)
     if (one !== undefined && another !== undefined)
-      return `${path} differs between server ${one.name} and server ${another.name}: ${one.text} and ${another.text}`
+      return {
+        code: `znode-differs ${masked(`${path} ${one.text} ${another.text}`)}`,
+        found: `${path} differs between server ${one.name} and server ${another.name}: ${one.text} and ${another.text}`,
+      }
   }
   return undefined
 }

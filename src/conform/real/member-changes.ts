@@ -28,7 +28,7 @@ type Proposed = Change & { readonly zxid: bigint }
 /** Time limit for a leader's new session, in milliseconds. */
 const committing = 5000
 /** Milliseconds in which servers that run freely must complete or drop a change. */
-const patience = 120_000
+const changeLimitMs = 120_000
 
 const format = (names: readonly number[]): string => `{${names.join(' ')}}`
 
@@ -64,11 +64,15 @@ export class MemberChanges {
       const earlier = proposed[at - 1]
       if (earlier && epochOf(earlier.zxid) === epochOf(change.zxid) && !this.isCommitted(earlier)) {
         const found = `server ${change.leader} proposes the members ${format(change.to)} while ${format(earlier.to)} are pending`
-        return { rule: 'RECONFIGURATION-11', found }
+        return { rule: 'RECONFIGURATION-11', code: 'second-change-pending', found }
       }
       const lacking = this.isCommitted(change) ? this.lackingQuorum(change) : undefined
       if (lacking !== undefined)
-        return { rule: 'RECONFIGURATION-21', found: `server ${change.leader} commits ${lacking}` }
+        return {
+          rule: 'RECONFIGURATION-21',
+          code: 'commits-without-quorum',
+          found: `server ${change.leader} commits ${lacking}`,
+        }
     }
     return undefined
   }
@@ -81,7 +85,11 @@ export class MemberChanges {
       const change = this.proposed().findLast(({ zxid }) => versions.includes(zxid))
       const lacking = change && this.lackingQuorum(change)
       if (lacking !== undefined)
-        return { rule: 'RECONFIGURATION-80', found: `server ${name} has activated ${lacking}` }
+        return {
+          rule: 'RECONFIGURATION-80',
+          code: 'active-without-quorum',
+          found: `server ${name} has activated ${lacking}`,
+        }
     }
     return undefined
   }
@@ -155,9 +163,13 @@ export async function checkLastMembers(
   ensemble: ProxiedEnsemble,
   writers: Writers,
 ): Promise<BrokenRule | undefined> {
-  const members = await waitUntil(() => settledMembers(ensemble), patience, 100)
+  const members = await waitUntil(() => settledMembers(ensemble), changeLimitMs, 100)
   if (members === undefined)
-    return { rule: 'RECONFIGURATION-85', found: `no leader commits a write within ${patience / 1000} s` }
+    return {
+      rule: 'RECONFIGURATION-85',
+      code: 'not-committing',
+      found: `no leader commits a write within ${changeLimitMs / 1000} s`,
+    }
   if (members.length === 0) throw new UnusableTarget('the leader lists no members in its answer to `conf`')
   return checkFinalState(ensemble, writers, members)
 }

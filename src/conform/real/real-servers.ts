@@ -33,7 +33,7 @@ import { crashAround, electWithout, serversWithLastWrite } from './too-few-disks
 /** Time for a server to finish its own steps before it is killed, in milliseconds. */
 const settlingTime = 500
 /** Time limit for packets that a server sends at once, in milliseconds. */
-const moment = 200
+const packetWaitMs = 200
 /** Time limit for the reply to a committed write, in milliseconds. */
 const answering = 3000
 /** Milliseconds in which a process starts. */
@@ -181,7 +181,7 @@ export class RealServers implements LedServers {
     let found = await this.packets.until(from, to, (all) => all.some((name) => name.startsWith('NEWLEADER')))
     if (!isSame(found)) {
       // Proposals may follow.
-      await sleep(moment)
+      await sleep(packetWaitMs)
       found = this.packets.waiting(from, to)
     }
     if (isSame(found)) return same
@@ -289,7 +289,7 @@ export class RealServers implements LedServers {
     if (!isLearner || last === undefined || last.type === PacketType.LEADERINFO || endsInTruncation(heard))
       return
     const found = `server ${who} leaves its leader, server ${whom}, when it receives ${this.packets.describe(last)}`
-    this.left ??= { rule: 'BROADCAST-82', found }
+    this.left ??= { rule: 'BROADCAST-82', code: `leaves-leader ${last.type}`, found }
   }
 
   private roleOf(name: number): Role {

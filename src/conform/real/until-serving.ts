@@ -4,11 +4,12 @@ import type { BrokenRule } from '../../simulate/on-servers/follow-path.js'
 import type { ServerStatus } from '../../base/io/four-letter-words.js'
 import type { ProxiedEnsemble } from '../io/proxied-ensemble.js'
 import { epochOf } from '../../core/tree/zxid.js'
+import { masked } from '../suite/judge/failure-code.js'
 
 /** Milliseconds in which processes start, on a machine that is busy with them. */
 const starting = 120_000
 /** Milliseconds in which they have to find a leader then, and all of them it. */
-const patience = 120_000
+const electionLimitMs = 120_000
 /**
  * Milliseconds after which one that runs, and doesn't serve, is killed and started: a tick is long here, and a leader that waits for its
  * quorum, or has lost it, may wait for as long.
@@ -38,7 +39,11 @@ export async function untilServing(
         // Each start prints the same.
         const lines = [...new Set(server.output.split('\n'))].join('\n')
         const printed = lines === '' ? '' : `: ${lines}`
-        return { rule: 'BROADCAST-80', found: `server ${name} ends whenever it is started${printed}` }
+        return {
+          rule: 'BROADCAST-80',
+          code: `exits-at-start ${masked(lines.split('\n')[0]!)}`,
+          found: `server ${name} ends whenever it is started${printed}`,
+        }
       }
       server.start()
     }
@@ -48,11 +53,12 @@ export async function untilServing(
     const now = performance.now()
     if (!statuses.includes(undefined)) begun = Math.min(begun, now)
     else if (now < latest) changed = now
-    if (now > begun + patience) {
+    if (now > begun + electionLimitMs) {
       const who = silent.length === 1 ? `server ${silent[0]} does` : `servers ${silent.join(', ')} do`
       return {
         rule: 'BROADCAST-85',
-        found: `${who} not serve clients, ${patience / 1000} s after all were started`,
+        code: `does-not-serve ${silent.length === 1 ? 'one' : 'several'}`,
+        found: `${who} not serve clients, ${electionLimitMs / 1000} s after all were started`,
       }
     }
     if (now < changed + restartAfter) continue

@@ -28,6 +28,8 @@ export class NoAnswer extends Error {
   constructor(
     /** The rule that requires a reply. */
     readonly rule: string,
+    /** As in a `Deviation`. */
+    readonly code: string,
     why: string,
     { problem, cause, isClosed = false }: NoAnswerOptions = {},
   ) {
@@ -46,11 +48,13 @@ export function noAnswerOf(error: unknown): NoAnswer {
 
 /** An operation that servers have is refused as an unknown one. */
 export const missingOperation = (op: string): NoAnswer =>
-  new NoAnswer('WIRE-50', `${op} returns Unimplemented`, { problem: 'operations are missing:' })
+  new NoAnswer('WIRE-50', 'unimplemented', `${op} returns Unimplemented`, {
+    problem: 'operations are missing:',
+  })
 
 /** An operation that returns an unexpected error. */
 export const failing = (op: string, error: string): NoAnswer =>
-  new NoAnswer('WIRE-50', `${op} returns ${error} for a valid request`, {
+  new NoAnswer('WIRE-50', `request-fails ${error}`, `${op} returns ${error} for a valid request`, {
     problem: `valid requests fail with ${error}:`,
   })
 
@@ -67,7 +71,7 @@ export async function askWithin(client: Client, request: Request, patience: numb
 function validReply(reply: Reply, { op }: Request): Reply {
   if (reply.err <= 0) return reply
   const cause = 'reply headers have an invalid err: is a field missing before it?'
-  throw new NoAnswer('WIRE-30', `${op}: the reply's err is ${reply.err}`, { cause })
+  throw new NoAnswer('WIRE-30', 'invalid-err', `${op}: the reply's err is ${reply.err}`, { cause })
 }
 
 /**
@@ -84,28 +88,41 @@ export function explainSilence(
   const stray = replies.find((each) => each.op === undefined)
   if (stray !== undefined) {
     const cause = 'replies have wrong xids'
-    return new NoAnswer('WIRE-32', `${op}: the reply has xid ${stray.reply.xid}, which no request has`, {
-      cause,
-    })
+    return new NoAnswer(
+      'WIRE-32',
+      'wrong-xid',
+      `${op}: the reply has xid ${stray.reply.xid}, which no request has`,
+      {
+        cause,
+      },
+    )
   }
   const why = `${op}: no reply within ${patience / 1000} s on an open connection`
-  return new NoAnswer('SERVICE-12', why, { problem: 'no reply to', cause: `${op} is not answered` })
+  return new NoAnswer('SERVICE-12', `unanswered ${op}`, why, {
+    problem: 'no reply to',
+    cause: `${op} is not answered`,
+  })
 }
 
 /** Why a request has no reply after its connection was closed. */
 function closingOf(client: Client, { op }: { readonly op: string }): NoAnswer {
   const { error } = client.heard('closed')[0] ?? {}
   if (error instanceof UnreadableAnswer) {
-    const { rule, cause } = unreadable(error)
-    return new NoAnswer(rule, error.message, { cause })
+    const { rule, code, cause } = unreadable(error, op)
+    return new NoAnswer(rule, code, error.message, { cause })
   }
   if (error instanceof FrameError) {
     const cause = 'replies have an invalid frame length'
-    return new NoAnswer('WIRE-15', `${op}: the reply's ${error.message}`, { cause })
+    return new NoAnswer('WIRE-15', 'invalid-length', `${op}: the reply's ${error.message}`, { cause })
   }
   const problem = 'the connection is closed instead of a reply to'
-  return new NoAnswer('SERVICE-12', `${op}: the connection is closed without a reply`, {
-    problem,
-    isClosed: true,
-  })
+  return new NoAnswer(
+    'SERVICE-12',
+    'closed-without-reply',
+    `${op}: the connection is closed without a reply`,
+    {
+      problem,
+      isClosed: true,
+    },
+  )
 }

@@ -19,6 +19,7 @@ import { DeviationError } from './judge/deviation.js'
 import { stillOpen } from './judge/still-open.js'
 import { type Answered, wrongBytes } from './judge/wrong-bytes.js'
 import { inTime } from './with-limit.js'
+import { nameOfOperation } from './judge/wrong-output.js'
 
 /** A sent request with its xid and its reply, which is undefined if the connection ended without one. */
 interface Sent {
@@ -66,7 +67,7 @@ export class CaseClient {
   greet(hello: ConnectRequest): Promise<ConnectResponse | undefined> {
     this.lastRequest = performance.now()
     const answer = this.client.greet(hello).catch(() => undefined)
-    return this.answered(answer, 'SERVICE-10', 'the handshake', 'the handshake is not answered')
+    return this.answered(answer, 'SERVICE-10', 'the handshake', 'connect')
   }
 
   /**
@@ -108,8 +109,8 @@ export class CaseClient {
   /** A request's reply. Throws {@link DeviationError} if the target doesn't answer at all. */
   answer({ request, reply }: Sent): Promise<Reply | undefined> {
     return inTime(reply, this.patience, () => {
-      const { rule, message, cause } = explainSilence(this.client, request, 0, this.patience)
-      return new DeviationError(rule, message, [], cause)
+      const { rule, code, message, cause } = explainSilence(this.client, request, 0, this.patience)
+      return new DeviationError(rule, code, message, [], cause)
     })
   }
 
@@ -126,6 +127,7 @@ export class CaseClient {
       if (performance.now() - began > this.patience)
         throw new DeviationError(
           'SERVICE-27',
+          'server-lags',
           `the server of ${this.name} is still at ${formatHex(reached)}, ${this.patience / 1000} s after another server returned ${formatHex(until)}`,
         )
       await sleep(2)
@@ -195,12 +197,13 @@ export class CaseClient {
   /** The last write that the server has applied (WIRE-33); undefined if the connection has ended. */
   private async lastApplied(): Promise<Zxid | undefined> {
     this.lastRequest = performance.now()
-    return (await this.answered(this.probe(), 'SERVICE-32', 'a ping', 'ping is not answered'))?.zxid
+    return (await this.answered(this.probe(), 'SERVICE-32', 'a ping', 'ping'))?.zxid
   }
 
-  private answered<T>(answer: Promise<T>, rule: string, what: string, cause: string): Promise<T> {
+  private answered<T>(answer: Promise<T>, rule: string, what: string, op: string): Promise<T> {
+    const cause = `${nameOfOperation(op)} is not answered`
     const why = `${what} is not answered within ${this.patience / 1000} s`
-    return inTime(answer, this.patience, () => new DeviationError(rule, why, [], cause))
+    return inTime(answer, this.patience, () => new DeviationError(rule, `unanswered ${op}`, why, [], cause))
   }
 
   /** Expects the server to close the connection because of one of these rules. */

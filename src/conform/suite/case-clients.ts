@@ -9,6 +9,7 @@ import { type Deviation, DeviationError, deviationOf } from './judge/deviation.j
 import type { SessionIds } from './judge/session-ids.js'
 import type { ParallelSpec } from './judge/parallel-spec.js'
 import { withLimit } from './with-limit.js'
+import { codeOf } from './judge/failure-code.js'
 
 export interface CaseClientsOptions {
   /** Connects to a server, by its number in the case, from 1. */
@@ -72,9 +73,12 @@ export class CaseClients {
       const response = greeting && (await withLimit(greeting, until - performance.now()))
       client?.destroy()
       if (response !== undefined && response.timeOut > 0)
-        throw new DeviationError('SERVICE-26', 'a session is created without a quorum', [
-          'no handshake response, or a refused or closed connection',
-        ])
+        throw new DeviationError(
+          'SERVICE-26',
+          'session-without-quorum',
+          'a session is created without a quorum',
+          ['no handshake response, or a refused or closed connection'],
+        )
       await sleep(50)
     }
   }
@@ -154,7 +158,12 @@ export class CaseClients {
     for (;;) {
       const isLast = !mayWait || performance.now() - began > patience
       const client = await this.options.open(server).catch((error: Error) => {
-        if (isLast) throw new DeviationError('SERVICE-10', `${name} can't connect: ${error.message}`)
+        if (isLast)
+          throw new DeviationError(
+            'SERVICE-10',
+            `cannot-connect ${name} ${codeOf(error)}`,
+            `${name} can't connect: ${error.message}`,
+          )
       })
       if (client !== undefined) {
         const made = new CaseClient(this.all.length + 1, name, client, server, patience, probe)

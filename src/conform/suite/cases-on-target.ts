@@ -29,6 +29,7 @@ import { ParallelSpec } from './judge/parallel-spec.js'
 import type { TargetServers } from './target/target-servers.js'
 import type { VisitOptions } from './visit-options.js'
 import { succeeds } from './with-limit.js'
+import { codeOf, masked } from './judge/failure-code.js'
 
 /** The suite's own connections and znodes on a target. */
 interface SuiteParts {
@@ -70,17 +71,26 @@ export class CasesOnTarget {
         : outages.run(work, isFine))
       if (failure === undefined || value?.result.outcome === 'skipped') return value!.result
       const elsewhere = isShared === true ? ', or during a case that ran at the same time' : ''
-      const at =
-        isShared === true || outages.lost !== undefined ? '' : lastAsked(each, value?.result.transcript ?? [])
+      const op =
+        isShared === true || outages.lost !== undefined
+          ? undefined
+          : lastAsked(each, value?.result.transcript ?? [])
+      const at = op === undefined ? '' : ` at ${op}`
       const found = {
-        why: `the server ${failure} during this case${elsewhere}`,
-        cause: `the server ${failure.replace(/^[^,]*/, `$&${at}`)}`,
+        code: `${failure.code} ${op ?? 'unknown'}`,
+        why: `the server ${failure.text} during this case${elsewhere}`,
+        cause: `the server ${failure.text.replace(/^[^,]*/, `$&${at}`)}`,
       }
       return broken(each, { rule: 'WIRE-44', ...found, allowed: ['the server keeps serving'] }, value?.result)
     } catch (error) {
       if (!(error instanceof NoAnswer || error instanceof UnusableTarget)) throw error
       const rule = error instanceof NoAnswer ? error.rule : each.rules[0]!
-      return broken(each, { rule, why: `the case can't start: ${error.message}`, allowed: [] })
+      return broken(each, {
+        rule,
+        code: `cannot-start ${codeOf(error)}`,
+        why: `the case can't start: ${error.message}`,
+        allowed: [],
+      })
     }
   }
 
@@ -138,7 +148,7 @@ export class CasesOnTarget {
     if (this.isStopped) return interrupted
     const { lost } = this.side.outages
     if (lost !== undefined) {
-      const cause = `the server ${lost}`
+      const cause = `the server ${lost.text}`
       return notReached([...faulty.values()].find((each) => each.startsWith(cause)) ?? cause)
     }
     const needed = [...featuresOf(each), ...(needsZnode(each) ? (['create'] as const) : [])]
@@ -238,8 +248,8 @@ export class CasesOnTarget {
       const why = 'the server starts too slowly: sessions expire before their clients can return'
       return { result: { ...common, outcome: 'skipped', why }, isClean }
     }
-    const { why, allowed, ...rest } = found
-    const shown = { ...rest, why: own(why), allowed: allowed.map(own) }
+    const { code, why, allowed, ...rest } = found
+    const shown = { ...rest, code: unplaced(code!, masked(root)), why: own(why), allowed: allowed.map(own) }
     return { result: { ...common, outcome: 'broken', deviation: shown }, isClean }
   }
 
@@ -294,21 +304,21 @@ export class CasesOnTarget {
       if (!isStopping && !isDestructive) return { isClean: false }
       const isBack = canRenew && (await succeeds(servers.renew()))
       const why = `the server no longer serves: ${(error as Error).message}`
-      if (!isBack) outages.lost = why
-      return { ended: { rule: each.rules[0]!, why, allowed: [], line: undefined }, isClean: true }
+      const code = `does-not-serve ${codeOf(error)}`
+      if (!isBack) outages.lost = { code, text: why, isPermanent: true }
+      return { ended: { rule: each.rules[0]!, code, why, allowed: [], line: undefined }, isClean: true }
     }
   }
 }
 
 /** The operations that were running when a target ended, because each may be another cause. */
-function lastAsked({ exchange }: Case, transcript: readonly string[]): string {
+function lastAsked({ exchange }: Case, transcript: readonly string[]): string | undefined {
   const sent = exchange?.('').sent ?? []
   const answered = new Set(transcript.flatMap((each) => (each.startsWith('< ') ? [each.slice(2, 10)] : [])))
   const frame = sent.find((each) => !answered.has(each.toString('hex', 4, 8))) ?? sent.at(-1)
   const type = frame !== undefined && frame.length >= 12 ? requestNames.get(frame.readInt32BE(8)) : undefined
   const line = transcript.findLast((each) => each.startsWith('> '))
-  const op = exchange === undefined ? /^> +(?:\w+: )?(\w+)/.exec(line ?? '')?.[1] : type
-  return op === undefined ? '' : ` at ${op}`
+  return exchange === undefined ? /^> +(?:\w+: )?(\w+)/.exec(line ?? '')?.[1] : type
 }
 
 /** @param played what is known of how far it came */

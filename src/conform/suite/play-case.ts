@@ -238,6 +238,7 @@ export class CasePlay {
     if (from.silence < timeOut)
       throw new DeviationError(
         'SERVICE-56',
+        'expired-early',
         `the session of ${name} expired ${Math.round(from.silence)} ms after its last request`,
         [`${timeOut} ms or more`],
         'sessions expire before their timeout',
@@ -311,6 +312,7 @@ export class CasePlay {
       else if (reply !== undefined && isWriteRequest(each.request))
         throw new DeviationError(
           'SESSION-52',
+          `answered-after-move ${from.name} ${each.request.op}`,
           `${each.request.op} of ${from.name} is answered, though its session has moved to another server`,
           ['the connection is closed without a reply'],
         )

@@ -5,6 +5,7 @@ import { usualPatience } from './ask-within.js'
 import { UnusableTarget } from '../io/unusable-target.js'
 import { type Address, openTo } from './target/target.js'
 import { withLimit } from './with-limit.js'
+import { codeOf } from './judge/failure-code.js'
 
 /** A start may take this many times as long as an answer. */
 export const startLimit = 6
@@ -36,6 +37,16 @@ export async function connectWhenReady(
   }
 }
 
+/** A case can fail for this reason, so it has a code. */
+class NoSession extends UnusableTarget {
+  constructor(
+    readonly code: string,
+    why: string,
+  ) {
+    super(why)
+  }
+}
+
 /** Throws {@link UnusableTarget} with the reason if no session can be opened. */
 export async function connect(
   address: Address,
@@ -43,14 +54,14 @@ export async function connect(
   limit = usualPatience / 2,
 ): Promise<Client> {
   const where = `${address.host}:${address.port}`
-  const refused = (why: string) => new UnusableTarget(`${where} ${why}`)
+  const refused = (code: string, why: string) => new NoSession(code, `${where} ${why}`)
   const opened = openTo(address)
   const client = await withLimit(opened, limit).catch((error: unknown) => {
-    throw new UnusableTarget(`${where}: ${error instanceof Error ? error.message : String(error)}`)
+    throw new NoSession(codeOf(error), `${where}: ${error instanceof Error ? error.message : String(error)}`)
   })
   if (client === undefined) {
     void opened.then((late) => late.destroy()).catch(() => {})
-    throw refused(`accepts no connection within ${limit / 1000} s`)
+    throw refused('no-connection', `accepts no connection within ${limit / 1000} s`)
   }
   const response = await withLimit(
     client.greet({ timeOut }).catch((error: Error) => error),
@@ -58,13 +69,13 @@ export async function connect(
   )
   if (response !== undefined && !(response instanceof Error) && response.timeOut > 0) return client
   client.destroy()
-  const why =
+  const [code, why] =
     response === undefined
-      ? `the handshake is not answered within ${limit / 1000} s`
+      ? ['handshake-unanswered', `the handshake is not answered within ${limit / 1000} s`]
       : response instanceof Error
-        ? response.message
-        : 'the handshake is refused, with a timeout of 0'
-  throw refused(`creates no session: ${why}. Is it a ZooKeeper server, and is it ready?`)
+        ? [`handshake-failed ${response.name}`, response.message]
+        : ['handshake-refused', 'the handshake is refused, with a timeout of 0']
+  throw refused(code, `creates no session: ${why}. Is it a ZooKeeper server, and is it ready?`)
 }
 
 /** Closes a session of the suite itself. It doesn't wait long for the end of the connection, which cases test. */

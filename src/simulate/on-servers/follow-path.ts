@@ -6,6 +6,8 @@ import type { WalkedStep } from './walked-path.js'
 
 export interface BrokenRule {
   readonly rule: string
+  /** For baselines, which only real servers have. */
+  readonly code?: string
   readonly found: string
 }
 

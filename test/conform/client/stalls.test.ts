@@ -10,7 +10,7 @@ function stalling(times: number): ClientCase {
     stage.launch(await stage.proxy())
     if (times-- === 0) return
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1050)
-    stage.deviates('CLIENT-20', 'the client sends nothing', [])
+    stage.deviates('CLIENT-20', 'pings-late', 'the client sends nothing', [])
   }
   return { name: 'CLIENT-20: a case', rules: ['CLIENT-20'], file: '', play }
 }

@@ -13,7 +13,7 @@ test('a missing znode is named before its parent’s different Stat', (t) => {
     [2, tree({ '/': 'a' })],
     [3, tree({ '/': 'b', '/x': 'c' })],
   ])
-  t.is(differenceOf(trees), 'server 3 has /x, which servers 1, 2 lack')
+  t.is(differenceOf(trees)?.found, 'server 3 has /x, which servers 1, 2 lack')
 })
 
 test('a different Stat is a difference', (t) => {
@@ -21,5 +21,5 @@ test('a different Stat is a difference', (t) => {
     [1, tree({ '/x': 'version 1' })],
     [2, tree({ '/x': 'version 2' })],
   ])
-  t.is(differenceOf(trees), '/x differs between server 1 and server 2: version 1 and version 2')
+  t.is(differenceOf(trees)?.found, '/x differs between server 1 and server 2: version 1 and version 2')
 })

@@ -18,6 +18,7 @@ test('BROADCAST-70: two established leaders of one epoch are reported', (t) => {
   t.is(leadersOfOneEpoch(said({ '1 2': [1, 2], '1 3': [2], '3 2': [3] })), undefined)
   t.deepEqual(leadersOfOneEpoch(said({ '1 2': [1, 2], '3 2': [2] })), {
     rule: 'BROADCAST-70',
+    code: 'two-leaders',
     found: 'servers 1 and 3 both lead epoch 2',
   })
 })

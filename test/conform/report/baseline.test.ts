@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
+import { differingKeys, masked, placesIn } from '../../../src/conform/suite/judge/failure-code.js'
 import { isSameWay } from '../../../src/conform/suite/report/way-of-failing.js'
 import { interrupted, type Result } from '../../../src/conform/suite/result.js'
 import { temporaryFile, temporaryFolder } from '../../support/folders.js'
@@ -28,6 +29,20 @@ const changes: readonly (readonly [string, Result | undefined, Result | undefine
     'a failure under another rule',
     fails(must),
     fails(must, undefined, { rule: 'BROADCAST-80' }),
+    1,
+    /another way/,
+  ],
+  [
+    'a reworded failure',
+    fails(must, 'it ends', { code: 'exits' }),
+    fails(must, 'it exits', { code: 'exits' }),
+    0,
+    /^1 failure as in/,
+  ],
+  [
+    'another code with the same words',
+    fails(must, 'it ends', { code: 'exits' }),
+    fails(must, 'it ends', { code: 'closed' }),
     1,
     /another way/,
   ],
@@ -112,14 +127,33 @@ test('a written case that fails at another step fails in another way, wherever i
   t.regex(report([at(0)], baseline(t, [at(1)])).text, /another way in the baseline at "a: create \/y"/)
 })
 
-test('a closed connection is one way of failing, whichever reply it has lost first', (t) => {
+test('a code has no numbers of a run, but tells paths, fields and lost writes apart', (t) => {
+  t.is(masked('/zoospec-k3x/7/a/n-0000000012 0x1f'), '/#/#/a/n# #')
+  t.deepEqual([placesIn([5n, 6n, 7n], [5n, 7n, 9n]), placesIn([5n, 6n, 7n], [5n, 6n])], ['1,3,0/3', '1,2/3'])
+  t.is(
+    differingKeys({ path: '/a', stat: { version: 1 } }, { path: '/a', stat: { version: 2 } }),
+    'stat.version',
+  )
+})
+
+test('the lines of --real --json have their codes too', (t) => {
+  const broken = { rule: 'BROADCAST-41', code: 'exits', found: 'it ends' }
+  const file = temporaryFile(
+    t,
+    'real.json',
+    JSON.stringify({ matched: 1, name: must, broken, scenariosLeft: 0 }),
+  )
+  t.is(report([fails(must, 'it exits', { code: 'exits' })], ['--baseline', file], { suite: 'real' }).code, 0)
+})
+
+test('without codes, a closed connection is one way of failing, whichever reply it has lost first', (t) => {
   const lost = (cause: string) => ({ rule: 'R', why: `frame 2 is missing: ${cause}`, cause, allowed: [] })
   const closed = (op: string) => lost(`${op} is not answered, and the connection closed`)
   t.true(isSameWay(closed('create'), closed('delete')))
   t.false(isSameWay(closed('create'), lost('create is not answered')))
 })
 
-test('numbers of a run make no other way of failing, but another mistake does', (t) => {
+test('without codes, numbers of a run make no other way of failing, but another mistake does', (t) => {
   const isSame = (one: string, two: string, allowed = ['0x100000001, 0x200000001, 0x200000002']) =>
     isSameWay({ rule: 'R', why: one, allowed }, { rule: 'R', why: two, allowed })
   t.true(

@@ -32,6 +32,7 @@ test('the first differing field of a frame is named', (t) => {
   t.deepEqual(wrongFrame(hello, { pattern: welcome, op: 'connect' }, 'WIRE-11'), {
     rule: 'SESSION-18',
     cause: 'the handshake response has no readOnly',
+    code: 'wrong-field connected readOnly none value',
     why: 'the handshake response has no readOnly',
   })
   t.like(frame(header(5, ErrorCode.NoNode)), {
@@ -69,7 +70,11 @@ test('a refused handshake is not reported as a wrong password', (t) => {
 test('a wrong Stat field has the same text in every reply, without the case’s numbers', (t) => {
   const named = (path: string, found: string, due: string) =>
     wrongField('reply', 'exists', [{ path, found, due }], 'TREE-70')
-  t.deepEqual(named('stat.cversion', '2', '3'), { rule: 'TREE-22', cause: 'a Stat has a wrong cversion' })
+  t.deepEqual(named('stat.cversion', '2', '3'), {
+    rule: 'TREE-22',
+    code: 'wrong-field stat cversion value value',
+    cause: 'a Stat has a wrong cversion',
+  })
   t.deepEqual(named('results.1.stat.cversion', '0', '7'), named('stat.cversion', '2', '3'))
   t.is(named('path', '/x/n-1', '/x/n-0000000001').rule, 'TREE-42')
   t.is(named('data', 'null', '""').cause, 'the reply to exists has data null instead of ""')

@@ -5,9 +5,11 @@ import { UnusableTarget } from '../../../src/conform/io/unusable-target.js'
 import { Outages } from '../../../src/conform/suite/target/outages.js'
 import type { Failure, TargetServers } from '../../../src/conform/suite/target/target-servers.js'
 
+const failure: Failure = { code: 'down', text: 'went down', isPermanent: false }
+
 /** Servers that have ended at each check and are restarted. */
 const ending = {
-  checkServers: (): Promise<Failure> => Promise.resolve({ text: 'ended', isPermanent: false }),
+  checkServers: (): Promise<Failure> => Promise.resolve(failure),
 }
 const outages = () => new Outages(ending as unknown as TargetServers)
 
@@ -22,7 +24,7 @@ test('work that finds the target down does not fail and is repeated', async (t) 
 
 test('work that can never begin reports that the target is down', async (t) => {
   const work = () => Promise.reject(new UnusableTarget('nobody is there'))
-  t.deepEqual(await outages().runAlone(work, () => true), { failure: 'ended' })
+  t.deepEqual(await outages().runAlone(work, () => true), { failure })
 })
 
 test('work that ends the target fails at once', async (t) => {
@@ -30,5 +32,5 @@ test('work that ends the target fails at once', async (t) => {
     () => Promise.resolve('broken'),
     () => false,
   )
-  t.deepEqual(found, { value: 'broken', failure: 'ended' })
+  t.deepEqual(found, { value: 'broken', failure })
 })

@@ -15,7 +15,12 @@ export const answerCases = clientCases('answer-cases.ts', {
       const { latest } = stage
       proxy.nextOfCall('reply', () => 'hold')
       const call = stage.adapter.call(read)
-      await stage.until('CLIENT-66', 'the client sends the request', () => latest.isHolding || undefined)
+      await stage.until(
+        'CLIENT-66',
+        'no-request',
+        'the client sends the request',
+        () => latest.isHolding || undefined,
+      )
       const began = performance.now()
       await latest.drip()
       const answer = await stage.answer(call, 'WIRE-15')
@@ -24,7 +29,7 @@ export const answerCases = clientCases('answer-cases.ts', {
       isSlow = performance.now() - began > sessionTimeout / 2
       await stage.eventually(read, 'WIRE-15')
     }
-    stage.deviates('WIRE-15', 'the client does not read the answer', ['"one"'])
+    stage.deviates('WIRE-15', 'answer-unread', 'the client does not read the answer', ['"one"'])
   },
 
   'CLIENT-35: an unknown error code is an error like others': async (stage) => {
@@ -57,7 +62,7 @@ export const answerCases = clientCases('answer-cases.ts', {
     await stage.start(await stage.proxy())
     const { latest } = stage
     latest.inject(Buffer.from('ffffffff', 'hex'), 'a frame of length -1')
-    await stage.until('CLIENT-35', 'the client closes the connection', () => latest.endedAt)
+    await stage.until('CLIENT-35', 'not-closed', 'the client closes the connection', () => latest.endedAt)
     await stage.eventually(read, 'CLIENT-35')
   },
 
@@ -72,7 +77,7 @@ export const answerCases = clientCases('answer-cases.ts', {
       return other
     })
     const call = stage.adapter.call(read)
-    await stage.until('CLIENT-35', 'the client closes the connection', () => latest.endedAt)
+    await stage.until('CLIENT-35', 'not-closed', 'the client closes the connection', () => latest.endedAt)
     await stage.answer(call)
     await stage.eventually(read, 'CLIENT-35')
   },
@@ -87,12 +92,17 @@ export const answerCases = clientCases('answer-cases.ts', {
       return bytes.subarray(0, bytes.length / 2)
     })
     const call = stage.adapter.call(read)
-    await stage.until('CLIENT-66', 'the client sends the request', () => latest.isGarbled || undefined)
+    await stage.until(
+      'CLIENT-66',
+      'no-request',
+      'the client sends the request',
+      () => latest.isGarbled || undefined,
+    )
     latest.cut()
     await stage.answer(call)
     await stage.eventually(read, 'CLIENT-35')
     if (stage.connections.length > 2)
-      stage.deviates('CLIENT-35', 'the client leaves the next connection, too', [
+      stage.deviates('CLIENT-35', 'leaves-next-connection', 'the client leaves the next connection, too', [
         'that one has whole answers',
       ])
   },

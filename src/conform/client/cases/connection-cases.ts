@@ -15,7 +15,8 @@ export const connectionCases = clientCases('connection-cases.ts', {
     stage.latest.proxy.close()
     await stage.eventually(read, 'CLIENT-10')
     const open = stage.connections.filter(({ endedAt }) => endedAt === undefined)
-    if (open.length > 1) stage.deviates('CLIENT-10', `the client has ${open.length} connections`, ['one'])
+    if (open.length > 1)
+      stage.deviates('CLIENT-10', 'several-connections', `the client has ${open.length} connections`, ['one'])
   },
 
   'CLIENT-11: a server that does not answer the handshake is given up': async (stage) => {
@@ -38,7 +39,9 @@ export const connectionCases = clientCases('connection-cases.ts', {
     proxy.decide = () => undefined
     const attempts = stage.connections.length - before
     if (attempts > 40)
-      stage.deviates('CLIENT-12', `${attempts} attempts in 2 s`, ['random waits of up to a second'])
+      stage.deviates('CLIENT-12', 'no-backoff', `${attempts} attempts in 2 s`, [
+        'random waits of up to a second',
+      ])
     await stage.eventually(read, 'CLIENT-66')
   },
 
@@ -50,8 +53,13 @@ export const connectionCases = clientCases('connection-cases.ts', {
       current.refuse()
       current.cut()
       const meets = () => stage.seen('connect').find(({ connection }) => connection.proxy === behind)
-      const { connection } = await stage.until('CLIENT-10', 'the client tries the other server', meets)
-      await stage.until('CLIENT-66', 'the connection ends', () => connection.endedAt)
+      const { connection } = await stage.until(
+        'CLIENT-10',
+        'no-failover',
+        'the client tries the other server',
+        meets,
+      )
+      await stage.until('CLIENT-66', 'stays-open', 'the connection ends', () => connection.endedAt)
       await current.open()
       await stage.eventually(read, 'CLIENT-10')
     },
@@ -68,9 +76,15 @@ export const connectionCases = clientCases('connection-cases.ts', {
       )
     })
     proxy.cut()
-    await stage.until('CLIENT-66', 'the client connects again', () => stage.welcomes[1])
+    await stage.until('CLIENT-66', 'no-reconnect', 'the client connects again', () => stage.welcomes[1])
     const isTold = () => stage.toldStates('Expired') > 0 || undefined
-    await stage.until('CLIENT-15', 'the application is told that the session has expired', isTold, 3000)
+    await stage.until(
+      'CLIENT-15',
+      'no-expiry',
+      'the application is told that the session has expired',
+      isTold,
+      3000,
+    )
   },
 
   'CLIENT-50: close ends the session, and its connection': async (stage) => {
@@ -79,9 +93,10 @@ export const connectionCases = clientCases('connection-cases.ts', {
     await stage.expect({ op: 'close' }, 'CLIENT-50')
     const isClosing = () =>
       stage.seen('request').find(({ message: { request } }) => request?.op === 'closeSession')
-    await stage.until('CLIENT-50', 'closeSession arrives', isClosing, 2000)
-    await stage.until('CLIENT-50', 'the connection ends', () => latest.endedAt)
-    if (stage.connections.length > 1) stage.deviates('CLIENT-50', 'the client connects again', ['nothing'])
+    await stage.until('CLIENT-50', 'no-close-session', 'closeSession arrives', isClosing, 2000)
+    await stage.until('CLIENT-50', 'stays-open', 'the connection ends', () => latest.endedAt)
+    if (stage.connections.length > 1)
+      stage.deviates('CLIENT-50', 'reconnects', 'the client connects again', ['nothing'])
   },
 
   'CLIENT-50: close ends without a connection, too': async (stage) => {
@@ -98,7 +113,7 @@ export const connectionCases = clientCases('connection-cases.ts', {
     proxy.next('connected', () => 'hold')
     stage.launch(proxy)
     const holding = () => stage.connections.find(({ isHolding }) => isHolding)
-    const held = await stage.until('CLIENT-66', 'the client connects', holding)
+    const held = await stage.until('CLIENT-66', 'no-connection', 'the client connects', holding)
     const closing = stage.adapter.call({ op: 'close' })
     await stage.pause(500)
     // Some clients read no calls before they are connected.

@@ -7,6 +7,7 @@ import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'
 import type { FaultProxy } from '../io/fault-proxy.js'
 import { sessionTimeout } from '../server-values.js'
+import { masked } from '../../suite/judge/failure-code.js'
 
 const read = exists('/')
 const write = create('/b')
@@ -48,7 +49,12 @@ export const readOnlyCases = clientCases('read-only-cases.ts', {
     const outcome = answer ?? (await stage.answer(call, 'CLIENT-83'))
     if (outcome.type === 'result' || outcome.error !== ErrorCode.NotReadOnly) {
       const found = outcome.type === 'result' ? 'succeeds' : `fails with ${errorOf(outcome)}`
-      stage.deviates('CLIENT-72', `the write ${found}`, ['it waits', 'NotReadOnly'])
+      stage.deviates(
+        'CLIENT-72',
+        `wrong-outcome ${outcome.type === 'result' ? 'result' : masked(errorOf(outcome))}`,
+        `the write ${found}`,
+        ['it waits', 'NotReadOnly'],
+      )
     }
     stage.chooses('CLIENT-83', 'writes fail on a read-only server')
   },
@@ -60,7 +66,9 @@ export const readOnlyCases = clientCases('read-only-cases.ts', {
     await stage.soon(() => asked() && true, sessionTimeout)
     const writable = asked()?.proxy === second ? third : second
     writable.server = stage.first
-    await stage.until('CLIENT-73', 'the client moves to the other server', () => handshakeAt(stage, writable))
+    await stage.until('CLIENT-73', 'no-failover', 'the client moves to the other server', () =>
+      handshakeAt(stage, writable),
+    )
     await stage.eventually(write, 'CLIENT-73', passing)
   },
 
@@ -69,7 +77,12 @@ export const readOnlyCases = clientCases('read-only-cases.ts', {
     const [held, before] = [stage.latest, stage.handshakes.length]
     proxies[0].nextOfCall('reply', () => 'hold')
     const call = stage.adapter.call(read)
-    await stage.until('CLIENT-66', 'the client sends the request', () => held.isHolding || undefined)
+    await stage.until(
+      'CLIENT-66',
+      'no-request',
+      'the client sends the request',
+      () => held.isHolding || undefined,
+    )
     for (const proxy of proxies) proxy.server = stage.first
     await stage.nextHandshake('CLIENT-73', before)
     await stage.answer(call, 'CLIENT-32')
@@ -95,17 +108,24 @@ export const readOnlyCases = clientCases('read-only-cases.ts', {
     const own = stage.welcomes.at(-1)?.sessionId
     readOnly.server = await stage.servers.readOnly(stage.first)
     writable.close()
-    await stage.until('CLIENT-10', 'the client tries the other server', () => handshakeAt(stage, readOnly))
+    await stage.until('CLIENT-10', 'no-failover', 'the client tries the other server', () =>
+      handshakeAt(stage, readOnly),
+    )
     const isServed = () => stage.welcomes.some((each) => each.readOnly) || undefined
     if (!(await stage.soon(isServed, sessionTimeout)))
       stage.chooses('CLIENT-83', 'a client with a session waits for a server with a quorum')
     const before = stage.handshakes.length
     await writable.open()
     const returned = () => handshakeAt(stage, writable, before)
-    await stage.until('CLIENT-10', 'the client tries the server with a quorum again', returned)
+    await stage.until('CLIENT-10', 'no-return', 'the client tries the server with a quorum again', returned)
     await stage.eventually(write, 'CLIENT-70', passing)
     const last = stage.welcomes.at(-1)?.sessionId ?? 0n
     if (last !== own)
-      stage.deviates('CLIENT-70', `the client has given up its session for ${formatHex(last)}`, ['its own'])
+      stage.deviates(
+        'CLIENT-70',
+        'session-abandoned',
+        `the client has given up its session for ${formatHex(last)}`,
+        ['its own'],
+      )
   },
 })

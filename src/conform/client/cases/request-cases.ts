@@ -21,7 +21,9 @@ export const requestCases = clientCases('request-cases.ts', {
     for (const call of calls) await stage.answer(call, 'CLIENT-66')
     const told = stage.adapter.told.flatMap((each) => (each.type === 'answer' ? [each.id] : []))
     if (told.some((id, at) => at > 0 && id < told[at - 1]!))
-      stage.deviates('CLIENT-30', 'the results come in another order', ['the order of the calls'])
+      stage.deviates('CLIENT-30', 'results-reordered', 'the results come in another order', [
+        'the order of the calls',
+      ])
   },
 
   'CLIENT-30: calls that have waited for a connection are sent in their order': async (stage) => {
@@ -29,7 +31,12 @@ export const requestCases = clientCases('request-cases.ts', {
     await stage.start(proxy)
     proxy.nextOfCall('reply', () => 'hold')
     const calls = [getData('/a'), getChildren('/a'), exists('/b')].map((call) => stage.adapter.call(call))
-    await stage.until('CLIENT-66', 'the client sends the request', () => stage.latest.isHolding || undefined)
+    await stage.until(
+      'CLIENT-66',
+      'no-request',
+      'the client sends the request',
+      () => stage.latest.isHolding || undefined,
+    )
     await stage.duringHandshake(proxy, () => {
       for (const call of [create('/b'), exists('/b'), create('/b/c'), getChildren('/b')])
         calls.push(stage.adapter.call(call))
@@ -45,7 +52,7 @@ export const requestCases = clientCases('request-cases.ts', {
       const { latest } = stage
       proxy.nextOfCall('reply', () => 'cut')
       const call = stage.adapter.call(each)
-      await stage.until('CLIENT-66', 'the client sends the request', () => latest.endedAt)
+      await stage.until('CLIENT-66', 'no-request', 'the client sends the request', () => latest.endedAt)
       await expectRead(stage, call)
     }
   },
@@ -70,7 +77,7 @@ export const requestCases = clientCases('request-cases.ts', {
     const { latest } = stage
     proxy.nextOfCall('reply', () => 'cut')
     const call = stage.adapter.call(create('/lost'))
-    await stage.until('CLIENT-66', 'the client sends the request', () => latest.endedAt)
+    await stage.until('CLIENT-66', 'no-request', 'the client sends the request', () => latest.endedAt)
     await stage.answer(call, 'CLIENT-33')
     await stage.eventually(read, 'CLIENT-66')
     for (const write of [
@@ -94,7 +101,9 @@ export const requestCases = clientCases('request-cases.ts', {
     await proxy.open()
     const answer = await stage.answer(call, 'CLIENT-34')
     if (answer.type === 'result')
-      stage.deviates('CLIENT-34', 'the create takes effect in the next session', ['SessionExpired'])
+      stage.deviates('CLIENT-34', 'write-in-next-session', 'the create takes effect in the next session', [
+        'SessionExpired',
+      ])
   },
 
   'CLIENT-37: xids continue on the next connection': async (stage) => {

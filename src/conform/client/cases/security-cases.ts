@@ -6,6 +6,7 @@ import { certificates } from '../io/certificates.js'
 import { clientCases } from '../client-case.js'
 import type { ClientStage } from '../client-stage.js'
 import type { FaultProxy } from '../io/fault-proxy.js'
+import { masked } from '../../suite/judge/failure-code.js'
 
 const read = getData('/a')
 
@@ -24,15 +25,25 @@ async function expectRefusal(stage: ClientStage): Promise<void> {
   if (!(await stage.soon(() => isRefused() && true, stage.options.patience)))
     throw new SkippedCase('the client does not prove its identity again (CLIENT-41)')
   const isTold = await stage.soon(() => stage.toldStates('AuthFailed') > 0 || undefined, 2000)
-  await stage.until('CLIENT-18', 'the connection ends', () => isRefused()?.connection.endedAt)
+  await stage.until('CLIENT-18', 'stays-open', 'the connection ends', () => isRefused()?.connection.endedAt)
   // The first call can reach the client before it notices the end of the connection.
   await stage.ask(read, 'CLIENT-18')
   await stage.pause(300)
   const answer = await stage.lastingAnswer(read, 'CLIENT-18')
   if (answer.type === 'result')
-    return stage.deviates('CLIENT-18', 'the client continues without its identity', ['AuthFailed'])
+    return stage.deviates(
+      'CLIENT-18',
+      'continues-without-identity',
+      'the client continues without its identity',
+      ['AuthFailed'],
+    )
   if (answer.error !== ErrorCode.AuthFailed && !isTold)
-    stage.deviates('CLIENT-18', `the application only learns of ${errorOf(answer)}`, ['AuthFailed'])
+    stage.deviates(
+      'CLIENT-18',
+      `wrong-outcome ${masked(errorOf(answer))}`,
+      `the application only learns of ${errorOf(answer)}`,
+      ['AuthFailed'],
+    )
 }
 
 async function startWithSasl(stage: ClientStage): Promise<FaultProxy> {
@@ -74,9 +85,11 @@ const refuses = (rule: string, shown: 'forged' | 'misnamed') => async (stage: Cl
   const outcome = () =>
     stage.handshakes[handshakes] ??
     stage.allConnections.slice(connections).find(({ purpose, endedAt }) => purpose !== 'word' && endedAt)
-  await stage.until('CLIENT-66', 'the client connects again', outcome)
+  await stage.until('CLIENT-66', 'no-reconnect', 'the client connects again', outcome)
   if (stage.handshakes.length > handshakes || proxy.gotPlainText)
-    stage.deviates(rule, "the client sends its session's password", ['it closes the connection'])
+    stage.deviates(rule, 'password-sent', "the client sends its session's password", [
+      'it closes the connection',
+    ])
 }
 
 export const securityCases = clientCases('security-cases.ts', {
@@ -96,7 +109,7 @@ export const securityCases = clientCases('security-cases.ts', {
     proxy.next('reply', ({ request }) => (request?.op === 'sasl' ? 'hold' : undefined))
     proxy.cut()
     const holding = () => stage.connections.slice(before).find(({ isHolding }) => isHolding)
-    const held = await stage.until('CLIENT-19', 'the client authenticates again', holding)
+    const held = await stage.until('CLIENT-19', 'no-sasl', 'the client authenticates again', holding)
     stage.adapter.call(read)
     await stage.pause(300)
     held.release()
@@ -116,10 +129,11 @@ export const securityCases = clientCases('security-cases.ts', {
     proxy.cut()
     await stage.until(
       'CLIENT-66',
+      'no-reconnect',
       'the client connects again',
       () => proxy.gotPlainText || stage.handshakes[before],
     )
-    if (proxy.gotPlainText) stage.deviates('CLIENT-75', 'the client sends plain text', ['TLS'])
+    if (proxy.gotPlainText) stage.deviates('CLIENT-75', 'plain-text', 'the client sends plain text', ['TLS'])
     await stage.eventually(read, 'CLIENT-75')
   },
 

@@ -28,7 +28,12 @@ export const sessionCases = clientCases('session-cases.ts', {
     await stage.expireSession()
     await stage.nextHandshake('CLIENT-66', 1)
     const isTold = () => stage.toldStates('Expired') > 0 || undefined
-    await stage.until('CLIENT-17', 'the application is told that the session has expired', isTold)
+    await stage.until(
+      'CLIENT-17',
+      'no-expiry',
+      'the application is told that the session has expired',
+      isTold,
+    )
     const hasNext = () => stage.welcomes.length > 1 || undefined
     if (await stage.soon(hasNext, sessionTimeout))
       return void (await stage.eventually(read, 'CLIENT-66', [
@@ -38,7 +43,12 @@ export const sessionCases = clientCases('session-cases.ts', {
     const answer = await stage.ask(read)
     if (answer.type === 'result' || answer.error === ErrorCode.ConnectionLoss) {
       const found = answer.type === 'result' ? 'a result' : 'ConnectionLoss'
-      stage.deviates('CLIENT-80', `a call after the end of the session gets ${found}`, ['SessionExpired'])
+      stage.deviates(
+        'CLIENT-80',
+        `not-expired ${answer.type}`,
+        `a call after the end of the session gets ${found}`,
+        ['SessionExpired'],
+      )
     }
     stage.chooses('CLIENT-80', 'the application opens the next session')
   },
@@ -62,21 +72,35 @@ export const sessionCases = clientCases('session-cases.ts', {
       const answer = await stage.lastingAnswer(read, 'CLIENT-66')
       if (answer.type === 'result' && stage.welcomes.at(-1)!.sessionId === sessionId) return
       const isTold = () => stage.toldStates('Expired') > 0 || undefined
-      await stage.until('CLIENT-17', 'the application is told that the session has expired', isTold, 2000)
+      await stage.until(
+        'CLIENT-17',
+        'no-expiry',
+        'the application is told that the session has expired',
+        isTold,
+        2000,
+      )
     }
     const isAsked = () =>
       stage.handshakes.slice(before).some((each) => each.sessionId === sessionId) || undefined
     if (hasGivenUp && (await stage.soon(isAsked, sessionTimeout / 2)))
-      stage.deviates('CLIENT-85', 'the client asks for the session that it has reported as expired', [
-        'a new session, or none',
-      ])
+      stage.deviates(
+        'CLIENT-85',
+        'renews-expired-session',
+        'the client asks for the session that it has reported as expired',
+        ['a new session, or none'],
+      )
     stage.chooses('CLIENT-85', 'a session ends by the client’s own clock')
   },
 
   'CLIENT-13: the handshake for the next session does not go back': async (stage) => {
     await stage.start(await stage.proxy())
     await stage.expireSession()
-    await stage.until('CLIENT-66', 'the client connects again', () => stage.seen('connected')[1])
+    await stage.until(
+      'CLIENT-66',
+      'no-reconnect',
+      'the client connects again',
+      () => stage.seen('connected')[1],
+    )
     if (!(await stage.soon(() => stage.handshakes.length > 2 || undefined, sessionTimeout)))
       throw new SkippedCase('the client opens no further session (CLIENT-80)')
   },
@@ -97,12 +121,15 @@ export const sessionCases = clientCases('session-cases.ts', {
     const longest = Math.max(...times.map((at, index) => at - (times[index - 1] ?? began)))
     // Twice the rule's third: this machine may be busy.
     if (longest > (2 / 3) * sessionTimeout)
-      stage.deviates('CLIENT-20', `the client sends nothing for ${(longest / 1000).toFixed(1)} s`, [
-        `a ping after a third of the timeout of ${sessionTimeout / 1000} s`,
-      ])
+      stage.deviates(
+        'CLIENT-20',
+        'pings-late',
+        `the client sends nothing for ${(longest / 1000).toFixed(1)} s`,
+        [`a ping after a third of the timeout of ${sessionTimeout / 1000} s`],
+      )
     await stage.expect(read, 'CLIENT-20')
     if (stage.connections.length > 1)
-      stage.deviates('CLIENT-20', 'the client has connected again', ['one connection'])
+      stage.deviates('CLIENT-20', 'reconnects', 'the client has connected again', ['one connection'])
   },
 
   'CLIENT-14, SESSION-22: a client pings by the timeout of the welcome, if that is shorter': async (
@@ -125,6 +152,7 @@ export const sessionCases = clientCases('session-cases.ts', {
     if (late.reduce((sum, each) => sum + each, 0) > 1.5 * timeout)
       stage.deviates(
         'CLIENT-14',
+        'pings-late',
         `the client sends nothing for ${(Math.min(...late) / 1000).toFixed(1)} s at a time`,
         [`a ping after a third of the ${timeout / 1000} s of the welcome`],
       )
@@ -142,6 +170,7 @@ export const sessionCases = clientCases('session-cases.ts', {
     if (await stage.soon(() => latest.endedAt !== undefined || undefined, sessionTimeout))
       stage.deviates(
         'CLIENT-14',
+        'leaves-early',
         `the client leaves a server that is silent for less than ${sessionTimeout / 1000} s`,
         [`it waits for two thirds of the ${timeout / 1000} s of the welcome`],
       )
@@ -159,6 +188,7 @@ export const sessionCases = clientCases('session-cases.ts', {
     const silent = stage.latest
     await stage.until(
       'CLIENT-21',
+      'not-closed',
       'the client closes the connection',
       () => silent.endedAt,
       2 * sessionTimeout,
@@ -166,7 +196,7 @@ export const sessionCases = clientCases('session-cases.ts', {
     proxy.decide = () => undefined
     const waited = silent.endedAt! - stage.seen('reply', silent).findLast(({ isLost }) => !isLost)!.at
     if (waited > sessionTimeout)
-      stage.deviates('CLIENT-21', `the client waits for ${(waited / 1000).toFixed(1)} s`, [
+      stage.deviates('CLIENT-21', 'leaves-late', `the client waits for ${(waited / 1000).toFixed(1)} s`, [
         `two thirds of the timeout of ${sessionTimeout / 1000} s`,
       ])
     await stage.eventually(read, 'CLIENT-66')

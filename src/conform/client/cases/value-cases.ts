@@ -104,7 +104,7 @@ export const valueCases = clientCases('value-cases.ts', {
     const call = stage.adapter.call(getData('/b'))
     await stage.perform('WIRE-10', exists('/b'))
     if (latest.endedAt !== undefined)
-      stage.deviates('WIRE-10', 'the client ends the connection', ['a buffer of length -1 is null'])
+      stage.deviates('WIRE-10', 'closed', 'the client ends the connection', ['a buffer of length -1 is null'])
     await stage.soon(() => stage.adapter.answerTo(call) && true, 1000)
     const answer = stage.adapter.answerTo(call)
     if (answer === undefined || isAdapterAtNull(answer))

@@ -173,16 +173,20 @@ export const watchCases = clientCases('watch-cases.ts', {
         .seen('reply')
         .slice(before)
         .find(({ message: { reply } }) => reply.result?.op === 'getData')
-    await stage.until('CLIENT-66', 'the client sends the request', isRead)
+    await stage.until('CLIENT-66', 'no-request', 'the client sends the request', isRead)
     latest.release()
     await stage.answer(id)
     const { told } = stage.adapter
     const answered = told.findIndex((each) => each.type === 'answer' && each.id === id)
     const early = told.slice(0, answered).flatMap((each) => (each.type === 'event' ? [each.path] : []))
     if (early.some((path, at) => path !== paths[at]))
-      stage.deviates('CLIENT-43', 'the events come in another order', ['the order in which they arrive'])
+      stage.deviates('CLIENT-43', 'events-reordered', 'the events come in another order', [
+        'the order in which they arrive',
+      ])
     if (early.length < paths.length)
-      stage.deviates('CLIENT-43', 'the answer overtakes events', ['all events first'])
+      stage.deviates('CLIENT-43', 'answer-overtakes-events', 'the answer overtakes events', [
+        'all events first',
+      ])
   },
 
   'CLIENT-41: each connection begins with the client’s identities': async (stage) => {

@@ -6,8 +6,14 @@ import type { History } from './history.js'
 /** Returns the first violation only: later ones are often its consequences. */
 export type Check = (history: History) => Deviation | undefined
 
-export const finding = (rule: string, why: string, ...allowed: readonly string[]): Deviation => ({
+export const finding = (
+  rule: string,
+  code: string,
+  why: string,
+  ...allowed: readonly string[]
+): Deviation => ({
   rule,
+  code,
   why,
   allowed: allowed.map(clipped),
   line: undefined,

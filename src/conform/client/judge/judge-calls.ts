@@ -7,6 +7,7 @@ import { clipped } from '../transcript.js'
 import { isForCall, isWrite, keyOf, outcomeOf } from './call-meaning.js'
 import { type Check, finding } from './finding.js'
 import { endsSession, type Exchange, groupBy, type History, isWelcomed, type Performed } from './history.js'
+import { differingKeys, masked } from '../../suite/judge/failure-code.js'
 
 /** Each write on the wire is that of one call. */
 export const judgeWrites: Check = (history) => {
@@ -27,11 +28,17 @@ export const judgeWrites: Check = (history) => {
     const unsent = calls.filter((each) => each.at < at && !sent.has(each) && (each.told?.at ?? Infinity) > at)
     const meant = unsent.find(({ needed }) => pathsOf(needed) === pathsOf(request))
     if (equal.length > 0 && meant === undefined)
-      return finding('CLIENT-33', `the write of call ${equal.at(-1)!.id} is sent again`, 'it is sent once')
+      return finding(
+        'CLIENT-33',
+        'write-repeated',
+        `the write of call ${equal.at(-1)!.id} is sent again`,
+        'it is sent once',
+      )
     const nearest = meant ?? unsent[0]
     if (nearest) return wrongRequest(history, nearest, request)
     return finding(
       'CLIENT-29',
+      `unasked-write ${requestCode(request)}`,
       `the client sends ${clipped(formatRequest(request))}, which no call asked for`,
       'the writes of the calls',
     )
@@ -44,18 +51,25 @@ export const judgeResults: Check = (history) => {
   const answered = new Set<number>()
   for (const told of history.recording.told) {
     if (told.type !== 'answer') continue
-    if (answered.has(told.id)) return finding('CLIENT-65', `call ${told.id} is answered twice`, 'one outcome')
+    if (answered.has(told.id))
+      return finding('CLIENT-65', 'answered-twice', `call ${told.id} is answered twice`, 'one outcome')
     answered.add(told.id)
   }
   for (const performed of history.calls) {
     const { id, call, needed, told, sent, replies, at } = performed
     if (told === undefined || replies.length > 0 || !isOfServers(told.answer)) continue
+    const outcome = masked(formatAnswer(told.answer))
     const gets = `call ${id} gets ${formatAnswer(told.answer)}`
     const reply = sent.findLast((each) => each.reply && each.reply.at < told.at)?.reply
     const { chroot } = history.recording
     if (reply) {
       const isPath = chroot !== '' && told.answer.type === 'result' && /^(create|multi)/.test(call.op)
-      return finding(isPath ? 'CLIENT-48' : 'CLIENT-44', gets, outcomeOf(call, reply, chroot).text)
+      return finding(
+        isPath ? 'CLIENT-48' : 'CLIENT-44',
+        `wrong-outcome ${requestCode(needed)} ${outcome}`,
+        gets,
+        outcomeOf(call, reply, chroot).text,
+      )
     }
     const claimed = new Set(history.calls.flatMap((each) => each.replies as readonly Exchange[]))
     const other = history.exchanges.find(
@@ -65,6 +79,7 @@ export const judgeResults: Check = (history) => {
     const rule = isWrite(needed) && sent.length > 0 ? 'CLIENT-33' : 'CLIENT-44'
     return finding(
       rule,
+      `invented-outcome ${outcome}`,
       `${gets}, which no server has answered`,
       'the answer to its request',
       'ConnectionLoss',
@@ -93,6 +108,7 @@ export const judgeOwnErrors: Check = (history) => {
     )
       continue
     const { error } = told.answer
+    const outcome = masked(errorOf(told.answer))
     const fails = `call ${id} fails with ${errorOf(told.answer)}`
     // The client has read the reply if it has passed on a later one.
     const read =
@@ -103,23 +119,35 @@ export const judgeOwnErrors: Check = (history) => {
           )
         : undefined
     if (read && !calls.some((each) => each.replies.some((reply) => reply === read)))
-      return finding('CLIENT-44', fails, outcomeOf(call, read.reply!, history.recording.chroot).text)
+      return finding(
+        'CLIENT-44',
+        `reply-ignored ${requestCode(needed)} ${outcome}`,
+        fails,
+        outcomeOf(call, read.reply!, history.recording.chroot).text,
+      )
     if (error === ErrorCode.ConnectionLoss || error === ErrorCode.OperationTimeout) continue
     const reply = sent.findLast((each) => each.reply && each.reply.at < told.at)?.reply
     if (reply && !isExpired(told.at))
       return finding(
         'CLIENT-44',
+        `reply-replaced ${requestCode(needed)} ${outcome}`,
         fails,
         outcomeOf(call, reply, history.recording.chroot).text,
         'ConnectionLoss',
       )
     if (isWrite(needed) && sent.some(({ conversation }) => isWelcomed(conversation)))
-      return finding('CLIENT-33', `${fails}, though it may have taken effect`, 'ConnectionLoss')
+      return finding(
+        'CLIENT-33',
+        `write-denied ${outcome}`,
+        `${fails}, though it may have taken effect`,
+        'ConnectionLoss',
+      )
     const isReadOnly =
       error === ErrorCode.NotReadOnly && conversations.some(({ response }) => response?.readOnly)
     if (!isExpired(told.at) && !isReadOnly)
       return finding(
         error === ErrorCode.SessionExpired ? 'CLIENT-16' : 'CLIENT-44',
+        `invented-error ${outcome}`,
         `${fails}, which no server has answered`,
         'the answer to its request',
         'ConnectionLoss',
@@ -141,6 +169,7 @@ export const judgeOrder: Check = ({ calls }) => {
     if (own === undefined)
       return finding(
         'CLIENT-30',
+        'requests-reordered',
         `the request of call ${id} overtakes that of call ${last.id}`,
         'the order of the calls',
       )
@@ -151,8 +180,15 @@ export const judgeOrder: Check = ({ calls }) => {
 
 function wrongRequest({ recording }: History, { id, needed }: Performed, sent: Request): Deviation {
   const rule = recording.chroot !== '' && pathsOf(sent) !== pathsOf(needed) ? 'CLIENT-47' : 'CLIENT-29'
-  return finding(rule, `call ${id} is sent as ${clipped(formatRequest(sent))}`, formatRequest(needed))
+  return finding(
+    rule,
+    `wrong-request ${requestCode(needed)} ${requestCode(sent)} ${differingKeys(sent, needed)}`,
+    `call ${id} is sent as ${clipped(formatRequest(sent))}`,
+    formatRequest(needed),
+  )
 }
+
+const requestCode = (request: Request): string => `${request.op} ${masked(clipped(pathsOf(request)))}`
 
 const pathsOf = (request: Request): string =>
   request.op === 'multi' ? request.ops.map(pathsOf).join(' ') : 'path' in request ? request.path : ''

@@ -12,31 +12,45 @@ export const judgeFrames: Check = ({ recording }) => {
     if (message.type === 'unreadable' && message.from === 'client')
       return finding(
         'WIRE-15',
+        'unreadable-bytes',
         `${where} has bytes that can't be read: ${message.why}`,
         'a handshake, then requests',
       )
     if (message.type === 'connect' && message.request.protocolVersion !== 0)
-      return finding('WIRE-20', `${where} has protocolVersion ${message.request.protocolVersion}`, '0')
+      return finding(
+        'WIRE-20',
+        'wrong-protocol-version',
+        `${where} has protocolVersion ${message.request.protocolVersion}`,
+        '0',
+      )
     // A server grants its least timeout instead, so a client that sends seconds works until that is too short.
     if (message.type === 'connect' && message.request.timeOut > 0 && message.request.timeOut < 100)
       return finding(
         'WIRE-20',
+        'wrong-timeout',
         `${where} asks for a timeout of ${message.request.timeOut} ms`,
         'the timeout in milliseconds',
       )
     if (message.type !== 'request') continue
     const op = requestNames.get(message.opcode)
     if (op === undefined)
-      return finding('WIRE-50', `${where} has a request of type ${message.opcode}`, 'a type of the table')
+      return finding(
+        'WIRE-50',
+        'unknown-type',
+        `${where} has a request of type ${message.opcode}`,
+        'a type of the table',
+      )
     if (message.request === undefined)
       return finding(
         'WIRE-10',
+        `unreadable ${op}`,
         `the record of ${op} with xid ${message.xid} can't be read`,
         'each field in its order, with lengths in bytes',
       )
     if (length > defaultMaxBuffer && op.startsWith('setWatches'))
       return finding(
         'WATCHER-60',
+        `too-long ${op}`,
         `the client sends a ${op} that is longer than jute.maxbuffer`,
         'several shorter ones: a server closes the connection at this one',
       )
@@ -61,15 +75,31 @@ export const judgeSessions: Check = (history) => {
       handshake.readOnly !== true &&
       !history.isTimedOut(conversation.at)
     )
-      return finding('CLIENT-16', `${where} asks for a new session`, `${held.at(-1)}, which still exists`)
+      return finding(
+        'CLIENT-16',
+        'session-abandoned',
+        `${where} asks for a new session`,
+        `${held.at(-1)}, which still exists`,
+      )
     if (readOnly.has(sessionId) && isWritable(conversation))
-      return finding('CLIENT-70', `${where} asks for the read-only server's session`, ...held)
+      return finding(
+        'CLIENT-70',
+        'read-only-session',
+        `${where} asks for the read-only server's session`,
+        ...held,
+      )
     if (sessionId !== 0n && !own.has(sessionId) && !readOnly.has(sessionId))
-      return finding('CLIENT-13', `${where} asks for session ${formatHex(sessionId)}`, ...held)
+      return finding(
+        'CLIENT-13',
+        'wrong-session',
+        `${where} asks for session ${formatHex(sessionId)}`,
+        ...held,
+      )
     const password = own.get(sessionId)
     if (password !== undefined && !Buffer.from(password).equals(passwd))
       return finding(
         'CLIENT-13',
+        'wrong-password',
         `${where} has the password ${hex(passwd)}`,
         `${hex(password)}, as in the welcome`,
       )
@@ -77,6 +107,7 @@ export const judgeSessions: Check = (history) => {
     if (lastZxidSeen > most)
       return finding(
         'CLIENT-13',
+        'last-zxid-ahead',
         `${where} has lastZxidSeen ${formatHex(lastZxidSeen)}, which no reply had`,
         `${formatHex(most)} at most`,
       )
@@ -103,6 +134,7 @@ export const judgeLastZxid: Check = (history) => {
     if (handshake.lastZxidSeen < least)
       return finding(
         'CLIENT-13',
+        'last-zxid-behind',
         `connection ${connection.number} has lastZxidSeen ${formatHex(handshake.lastZxidSeen)}`,
         `${formatHex(least)}, which the application has seen`,
       )
@@ -120,6 +152,7 @@ export const judgeExpiry: Check = (history) => {
   if (reports.some(isEarly) && !conversations.some(({ connection }) => connection.isGarbled))
     return finding(
       'CLIENT-16',
+      'invented-expiry',
       'the client reports Expired, but no server has ended its session',
       'the session continues',
       'Expired after a whole timeout of silence (CLIENT-85)',
@@ -134,6 +167,7 @@ export const judgeExpiry: Check = (history) => {
     if (first && !reports.some((at) => at > earlier!.at && at < first.told!.at))
       return finding(
         endsSession(next) ? 'CLIENT-15' : 'CLIENT-17',
+        'expiry-unreported',
         `call ${first.id} is answered in another session, and the end of the last one wasn't reported`,
         'Expired first',
       )
@@ -155,6 +189,7 @@ export const judgeOpening: Check = ({ conversations }) => {
     )
       return finding(
         'CLIENT-19',
+        `before-sasl ${ops[early]}`,
         `${where} has ${ops[early]} before the client has authenticated`,
         'only sasl',
       )
@@ -171,11 +206,17 @@ export const judgeOpening: Check = ({ conversations }) => {
       if (missing.size > 0 && (isSetting || isForCall(request)))
         return finding(
           'CLIENT-41',
+          `before-auth ${request.op}`,
           `${where} has ${request.op} before the identity is proved`,
           `auth ${[...missing][0]} first`,
         )
       if (isSetting && firstCall !== undefined)
-        return finding('CLIENT-41', `${where} has ${firstCall} before ${request.op}`, 'the watches first')
+        return finding(
+          'CLIENT-41',
+          `before-watches ${firstCall} ${request.op}`,
+          `${where} has ${firstCall} before ${request.op}`,
+          'the watches first',
+        )
       if (isForCall(request)) firstCall ??= request.op
     }
   }
@@ -192,6 +233,7 @@ export const judgeXids: Check = ({ conversations }) => {
       if (earlier && earlier.conversation !== exchange.conversation && !isRepetition(earlier, exchange))
         return finding(
           'CLIENT-37',
+          'xid-reused',
           `connection ${connection.number} has xid ${exchange.xid} again`,
           "an xid that the session hasn't used",
         )

@@ -7,6 +7,7 @@ import { eventFor } from './changes.js'
 import { finding } from './finding.js'
 import { type Exchange, groupBy, type History } from './history.js'
 import { type Event, isOneTime, type Watch, Watches } from './watches.js'
+import { masked } from '../../suite/judge/failure-code.js'
 
 /** The right to one event: a one-time watch has one, and a persistent watch has one for each change. */
 interface Claim {
@@ -65,11 +66,28 @@ export class EventJudge {
     const others = silent.length > 1 ? `, nor do ${silent.length - 1} other watches report their changes` : ''
     const why = `the watch of call ${watch.id} doesn't report the change${others}`
     const expected = `${eventFor(kind)} ${toApplication(history.recording.chroot, path)}`
+    const change = `${kind} ${masked(path)}`
+    const extent = silent.length > 1 ? 'several' : 'one'
     if (isDropped && history.toldOf('Disconnected').length === 0)
-      return finding('CLIENT-82', 'neither the event nor the lost connection is reported', expected)
+      return finding(
+        'CLIENT-82',
+        `loss-unreported ${change}`,
+        'neither the event nor the lost connection is reported',
+        expected,
+      )
     if (watch.isLeft && !this.isNotified(watch, path, () => true))
-      return finding('CLIENT-41', `${why} after the client has connected again`, expected)
-    return finding(isOneTime(watch.kind) ? 'CLIENT-45' : 'CLIENT-46', why, expected)
+      return finding(
+        'CLIENT-41',
+        `watch-lost ${change} ${extent}`,
+        `${why} after the client has connected again`,
+        expected,
+      )
+    return finding(
+      isOneTime(watch.kind) ? 'CLIENT-45' : 'CLIENT-46',
+      `event-missing ${change} ${extent}`,
+      why,
+      expected,
+    )
   }
 
   private claimsOf(watch: Watch): readonly Claim[] {
@@ -104,6 +122,7 @@ export class EventJudge {
 
   private explain(event: Event, claims: readonly Claim[]): Deviation {
     const { all } = this.watches
+    const got = `${event.kind} ${masked(event.shownPath)}`
     const gets = `the application gets ${eventFor(event.kind)} ${clipped(event.shownPath)}`
     const rule = all.some(({ kind }) => !isOneTime(kind)) ? 'CLIENT-46' : 'CLIENT-45'
     const fitting = claims.filter((claim) => claim.allows(event))
@@ -111,20 +130,28 @@ export class EventJudge {
     if (kept)
       return finding(
         'CLIENT-41',
+        'watch-not-set-again',
         `the client keeps the watch of call ${kept.watch.id} on a new connection, but doesn't set it again`,
         'setWatches',
         'a watch that is dropped never fires (CLIENT-82)',
       )
-    if (fitting.length > 0) return finding(rule, `${gets} once too often`, 'one event for each watch')
+    if (fitting.length > 0)
+      return finding(rule, `event-repeated ${got}`, `${gets} once too often`, 'one event for each watch')
     const missing = all.flatMap((watch) => this.watches.unreported(watch) ?? [])
     const { chroot } = this.history.recording
     const meant =
       missing.find(({ path }) => path === event.path) ?? missing.find(({ kind }) => kind === event.kind)
     if (meant === undefined)
-      return finding(rule, `${gets}, but no watch of it has seen such a change`, 'no event')
+      return finding(
+        rule,
+        `invented-event ${got}`,
+        `${gets}, but no watch of it has seen such a change`,
+        'no event',
+      )
     const isPathWrong = chroot !== '' && meant.path !== event.path
     return finding(
       isPathWrong ? 'CLIENT-48' : rule,
+      `wrong-event ${got} ${meant.kind} ${masked(meant.path)}`,
       gets,
       `${eventFor(meant.kind)} ${toApplication(chroot, meant.path)}`,
     )

@@ -8,6 +8,7 @@ import { reportedBy } from './changes.js'
 import { type Check, finding } from './finding.js'
 import type { Conversation } from './history.js'
 import { isOneTime, kindSetBy } from './watches.js'
+import { masked } from '../../suite/judge/failure-code.js'
 
 const kinds = Object.keys(reaching) as readonly WatchKind[]
 
@@ -30,6 +31,7 @@ export const judgeSetWatches: Check = (history) => {
         const seen = formatHex(relativeZxid < least ? least : most)
         return finding(
           'WATCHER-60',
+          `relative-zxid-${relativeZxid < least ? 'behind' : 'ahead'}`,
           `${where} has relativeZxid ${formatHex(relativeZxid)}, so ${effect}`,
           `${seen}, the last zxid that the client has seen`,
         )
@@ -41,6 +43,7 @@ export const judgeSetWatches: Check = (history) => {
         const right = kinds.find((each) => held.has(`${each} ${path}`))
         return finding(
           isUnrooted ? 'CLIENT-49' : 'WATCHER-60',
+          `wrong-watch ${masked(path)} ${kind} ${right ?? 'none'}`,
           `${where} has ${clipped(path)} among the ${kind} watches`,
           right ? `it is among the ${right} watches` : 'only the watches that the client still waits for',
         )

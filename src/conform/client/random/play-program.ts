@@ -98,7 +98,12 @@ class Play {
       for (let times = 0; times < 2; times++)
         await stage.lastingAnswer(probe, rule === 'CLIENT-10' ? rule : 'CLIENT-80')
       const isTold = () => stage.toldStates('Expired') > 0 || undefined
-      await stage.until('CLIENT-17', 'the application is told that the session has expired', isTold)
+      await stage.until(
+        'CLIENT-17',
+        'no-expiry',
+        'the application is told that the session has expired',
+        isTold,
+      )
     }
     await this.heal()
   }

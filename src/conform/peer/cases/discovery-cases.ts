@@ -6,6 +6,7 @@ import { expectVote, ownVote } from '../served.js'
 import { acceptEpoch, followLeader, joinEpoch, logProposals } from '../synchronizing.js'
 import { writes } from '../transactions.js'
 import { checkVote } from '../wrong-vote.js'
+import { placesIn } from '../../suite/judge/failure-code.js'
 
 export const discoveryCases = peerCases('discovery-cases.ts', {
   // First, because other cases read the server's history from its votes.
@@ -29,6 +30,7 @@ export const discoveryCases = peerCases('discovery-cases.ts', {
     if (acceptedEpoch === 0 && sid === BigInt(stage.sid) && protocolVersion === 0x1_0000) return
     stage.deviates(
       'BROADCAST-94',
+      'wrong-packet FOLLOWERINFO',
       `FOLLOWERINFO of ${sid}, accepted ${acceptedEpoch}, version ${protocolVersion}`,
       [`FOLLOWERINFO of ${stage.sid}, accepted 0, version 65536`],
     )
@@ -39,9 +41,12 @@ export const discoveryCases = peerCases('discovery-cases.ts', {
     dropLeader(stage, await followLeader(stage, 1, history))
     const { currentEpoch, lastZxid } = await acceptEpoch(await joinLeader(stage), 4)
     if (currentEpoch === 1 && lastZxid === makeZxid(1, 3)) return
-    stage.deviates('BROADCAST-24', `ACKEPOCH current ${currentEpoch}, last ${formatHex(lastZxid)}`, [
-      'ACKEPOCH current 1, last 0x100000003',
-    ])
+    stage.deviates(
+      'BROADCAST-24',
+      `wrong-packet ACKEPOCH ${placesIn([makeZxid(1, 3)], [lastZxid])}`,
+      `ACKEPOCH current ${currentEpoch}, last ${formatHex(lastZxid)}`,
+      ['ACKEPOCH current 1, last 0x100000003'],
+    )
   },
 
   'BROADCAST-24, BROADCAST-12: an epoch is on disk before it is accepted': async (stage) => {
@@ -51,7 +56,12 @@ export const discoveryCases = peerCases('discovery-cases.ts', {
     const learner = await joinLeader(stage)
     const { acceptedEpoch } = await learner.next('BROADCAST-20', 'FOLLOWERINFO')
     if (acceptedEpoch !== 5)
-      stage.deviates('BROADCAST-24', `after a crash its accepted epoch is ${acceptedEpoch}`, ['5'])
+      stage.deviates(
+        'BROADCAST-24',
+        'accepted-epoch-lost',
+        `after a crash its accepted epoch is ${acceptedEpoch}`,
+        ['5'],
+      )
   },
 
   'BROADCAST-26: a learner leaves a leader that offers an earlier epoch than it accepted': async (stage) => {
@@ -67,7 +77,9 @@ export const discoveryCases = peerCases('discovery-cases.ts', {
     dropLeader(stage, first)
     const { currentEpoch } = await acceptEpoch(await joinLeader(stage), 5)
     if (currentEpoch !== -1)
-      stage.deviates('BROADCAST-25', `ACKEPOCH current ${currentEpoch}`, ['ACKEPOCH current -1'])
+      stage.deviates('BROADCAST-25', 'wrong-packet ACKEPOCH', `ACKEPOCH current ${currentEpoch}`, [
+        'ACKEPOCH current -1',
+      ])
   },
 
   'BROADCAST-47, BROADCAST-15: an epoch that was only accepted is not in the vote': async (stage) => {

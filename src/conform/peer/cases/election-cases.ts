@@ -51,7 +51,9 @@ async function expectUnchanged(
 ): Promise<void> {
   const found = await currentVote(member)
   if (isSame(found, wanted)) return
-  stage.deviates(rule, found, [`LOOKING, for server ${wanted.leader} in round ${wanted.round}`])
+  stage.deviates(rule, `proposal-changed ${found.state}`, found, [
+    `LOOKING, for server ${wanted.leader} in round ${wanted.round}`,
+  ])
 }
 
 export const electionCases = peerCases(
@@ -116,7 +118,9 @@ export const electionCases = peerCases(
       await late.voter.sendVote(looking(5, 9, makeZxid(9, 9), 3n))
       const answer = await late.voter.expectVote('ELECTION-33', 'its own proposal and round', () => true)
       if (!isSame(answer, own))
-        stage.deviates('ELECTION-33', answer, [`LOOKING, for server ${stage.sid}, round 7`])
+        stage.deviates('ELECTION-33', `wrong-answer ${answer.state}`, answer, [
+          `LOOKING, for server ${stage.sid}, round 7`,
+        ])
     },
 
     'ELECTION-32: a vote for one that is no voter is ignored': async (stage) => {

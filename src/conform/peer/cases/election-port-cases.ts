@@ -7,6 +7,7 @@ import type { Stage } from '../stage.js'
 import { syncLimit } from '../stage.js'
 import { makeZxid } from '../../../core/tree/zxid.js'
 import { waitUntil } from '../../suite/wait-until.js'
+import { masked } from '../../suite/judge/failure-code.js'
 
 /** A better vote than that of a new server, of a member in the server's round, as bytes. */
 async function betterVote(stage: Stage, voter: ScriptedVoter): Promise<Buffer> {
@@ -39,7 +40,9 @@ export const electionPortCases = peerCases(
       const { host, port } = addresses[0] ?? { host: '', port: 0 }
       const wanted = stage.electionPort
       if (sid === BigInt(stage.sid) && addresses.length === 1 && port === wanted) return
-      stage.deviates('ELECTION-71', `sid ${sid} at ${host}:${port}`, [`sid ${stage.sid}, port ${wanted}`])
+      stage.deviates('ELECTION-71', `wrong-address ${masked(host)}`, `sid ${sid} at ${host}:${port}`, [
+        `sid ${stage.sid}, port ${wanted}`,
+      ])
     },
 
     'ELECTION-70: the connection of a lesser sid is closed, and made the other way': async (stage) => {
@@ -49,7 +52,9 @@ export const electionPortCases = peerCases(
       await voter.connect()
       const found = await waitUntil(() => (voter.initials.length > before ? true : undefined), stage.patience)
       if (found === undefined)
-        stage.deviates('ELECTION-70', 'it does not connect back', [`a connection to ${voter.sid}`])
+        stage.deviates('ELECTION-70', 'does-not-connect-back', 'it does not connect back', [
+          `a connection to ${voter.sid}`,
+        ])
       await voter.sendVote({ state: 'LOOKING', leader: 1n, zxid: 0n, peerEpoch: 0n, round: 0n })
       stage.mark()
       await voter.expectVote('ELECTION-70', 'an answer on its own connection', () => true)
@@ -67,7 +72,9 @@ export const electionPortCases = peerCases(
       await voter.connect()
       const found = await waitUntil(() => (voter.initials.length > before ? true : undefined), stage.patience)
       if (found === undefined)
-        stage.deviates('ELECTION-70', 'it does not connect back', [`a connection to ${voter.sid}`])
+        stage.deviates('ELECTION-70', 'does-not-connect-back', 'it does not connect back', [
+          `a connection to ${voter.sid}`,
+        ])
     },
 
     'ELECTION-76: the last vote is repeated on a new connection': async (stage) => {
@@ -116,7 +123,8 @@ export const electionPortCases = peerCases(
         () => (voter.closedConnections > endings ? true : undefined),
         stage.patience,
       )
-      if (found === undefined) stage.deviates('ELECTION-72', 'the connection stays open', ['it is closed'])
+      if (found === undefined)
+        stage.deviates('ELECTION-72', 'stays-open', 'the connection stays open', ['it is closed'])
     },
 
     'ELECTION-79: a connection without an initial message is closed': awaiting('syncLimit', async (stage) => {
@@ -124,7 +132,7 @@ export const electionPortCases = peerCases(
       const limit = syncLimit * stage.tickTime
       const isEnded = await stage.first.voter.connectSilently(2 * limit + 1000)
       if (!isEnded)
-        stage.deviates('ELECTION-79', `the connection is open after ${2 * limit + 1000} ms`, [
+        stage.deviates('ELECTION-79', 'stays-open', `the connection is open after ${2 * limit + 1000} ms`, [
           `it is closed after ${limit} ms`,
         ])
     }),

@@ -34,7 +34,12 @@ export const followerCases = peerCases('follower-cases.ts', {
       })
       const count = result?.op === 'getChildren' ? result.children.length - 1 : 0
       if ((count === 2) !== isThere)
-        stage.deviates('BROADCAST-55', `clients see ${count} writes`, [isThere ? '2 writes' : '1 write'])
+        stage.deviates(
+          'BROADCAST-55',
+          isThere ? 'commit-invisible' : 'proposal-visible',
+          `clients see ${count} writes`,
+          [isThere ? '2 writes' : '1 write'],
+        )
     }
     await sees(false)
     learner.commit(next)
@@ -79,23 +84,28 @@ export const followerCases = peerCases('follower-cases.ts', {
     void client.request({ op: 'create', path: '/x', data: new Uint8Array(), acl: [], flags: 0 })
     const { op, sessionId } = await learner.next('BROADCAST-50', 'REQUEST')
     if (op !== 1 || sessionId !== client.sessionId)
-      stage.deviates('BROADCAST-50', `REQUEST of operation ${op} for ${formatHex(sessionId)}`, [
-        'REQUEST of operation 1, for the session of the client',
-      ])
+      stage.deviates(
+        'BROADCAST-50',
+        'wrong-packet REQUEST',
+        `REQUEST of operation ${op} for ${formatHex(sessionId)}`,
+        ['REQUEST of operation 1, for the session of the client'],
+      )
   },
 
   'BROADCAST-59: a follower answers PINGs': async (stage) => {
     const learner = await followLeader(stage, 1)
     await holdsWithin(() => learner.answeredPings >= 3 || learner.isEnded, stage.patience)
     if (learner.answeredPings < 3)
-      stage.deviates('BROADCAST-59', `${learner.answeredPings} PINGs are answered`, ['a PING for each PING'])
+      stage.deviates('BROADCAST-59', 'pings-unanswered', `${learner.answeredPings} PINGs are answered`, [
+        'a PING for each PING',
+      ])
   },
 
   'BROADCAST-60: a follower leaves a leader that is silent': awaiting('syncLimit', async (stage) => {
     const learner = await followLeader(stage, 1)
     await stage.pause((syncLimit * stage.tickTime) / 2)
     if (learner.isEnded)
-      stage.deviates('BROADCAST-60', 'it leaves a leader that pings', ['it stays connected'])
+      stage.deviates('BROADCAST-60', 'leaves-leader', 'it leaves a leader that pings', ['it stays connected'])
     stage.mark()
     learner.stopPings()
     await learner.expectClosed('BROADCAST-60', 'its leader has said nothing for longer than syncLimit')

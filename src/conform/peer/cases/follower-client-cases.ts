@@ -10,7 +10,7 @@ import { followLeader } from '../synchronizing.js'
 import { holdsWithin, waitUntil } from '../../suite/wait-until.js'
 
 /** Milliseconds in which a server that doesn't wait for its leader would have answered. */
-const moment = 300
+const silenceMs = 300
 
 /** The server follows a leader, and has a client. */
 export async function serveClient(stage: Stage): Promise<LearnerConnection> {
@@ -32,11 +32,15 @@ async function expectToWait(
   void succeeds(answer).then((isFulfilled) => (isAnswered = isFulfilled))
   await holdsWithin(() => isAnswered || learner.unread !== undefined || learner.isEnded, stage.patience)
   if (!isAnswered) await learner.next(rule, type)
-  if (await holdsWithin(() => isAnswered, moment))
-    stage.deviates(rule, `the client is answered without the leader's ${type}`, ['it waits for the leader'])
+  if (await holdsWithin(() => isAnswered, silenceMs))
+    stage.deviates(rule, `answers-without ${type}`, `the client is answered without the leader's ${type}`, [
+      'it waits for the leader',
+    ])
   learner.send(ofLeader)
   if (!(await holdsWithin(() => isAnswered, stage.patience)))
-    stage.deviates(rule, 'the client is not answered, though the leader has answered', ['an answer'])
+    stage.deviates(rule, 'client-unanswered', 'the client is not answered, though the leader has answered', [
+      'an answer',
+    ])
 }
 
 type ClientPlay = (stage: Stage, learner: LearnerConnection, client: Client) => Promise<void>
@@ -67,7 +71,12 @@ export const clientPlays = {
     const { identities } = await learner.next('BROADCAST-50', 'REQUEST')
     if (identities.some(({ scheme, id }) => scheme === 'digest' && id?.startsWith('ann:'))) return
     const found = identities.map(({ scheme }) => scheme).join(', ') || 'none'
-    stage.deviates('BROADCAST-90', `identities of the REQUEST: ${found}`, ['digest, of the user ann'])
+    stage.deviates(
+      'BROADCAST-90',
+      `wrong-identities ${identities.map(({ scheme }) => scheme).join()}`,
+      `identities of the REQUEST: ${found}`,
+      ['digest, of the user ann'],
+    )
   },
 
   async reportsSessions(stage, learner, client) {
@@ -77,9 +86,12 @@ export const clientPlays = {
       return learner.touched.has(client.sessionId) || undefined
     }
     if ((await waitUntil(isReported, stage.patience)) === undefined)
-      stage.deviates('BROADCAST-59', 'no answer to a PING names the session of a client', [
-        'the session, in the next answer',
-      ])
+      stage.deviates(
+        'BROADCAST-59',
+        'session-unreported',
+        'no answer to a PING names the session of a client',
+        ['the session, in the next answer'],
+      )
   },
 } satisfies Record<string, ClientPlay>
 

@@ -7,7 +7,7 @@ import { expectVote } from '../served.js'
 import { syncLimit } from '../stage.js'
 
 /** Time to wait for a message that must not come, in milliseconds. */
-const moment = 300
+const silenceMs = 300
 
 const ofFive = peerCases(
   'leader-cases.ts',
@@ -21,7 +21,7 @@ const ofFive = peerCases(
       one.requestSession()
       for (const learner of learners) await learner.expect('BROADCAST-51', 'PROPOSAL', first)
       one.send({ type: 'ACK', zxid: first })
-      await one.expectNothing('BROADCAST-54', moment, 'nothing: two of five have the write')
+      await one.expectNothing('BROADCAST-54', silenceMs, 'nothing: two of five have the write')
       two.send({ type: 'ACK', zxid: first })
       for (const learner of learners) await learner.expect('BROADCAST-54', 'COMMIT', first)
     },
@@ -38,7 +38,7 @@ const ofFive = peerCases(
       one.close()
       await stage.pause(100)
       two.send({ type: 'ACK', zxid: first })
-      await two.expectNothing('BROADCAST-61', moment, 'nothing: the leader and 2 have the write')
+      await two.expectNothing('BROADCAST-61', silenceMs, 'nothing: the leader and 2 have the write')
       four.send({ type: 'ACK', zxid: first })
       await two.expect('BROADCAST-54', 'COMMIT', first)
     },
@@ -59,7 +59,9 @@ const ofThree = peerCases('leader-cases.ts', {
         const { zxid } = next.transaction.header
         proposed.push(zxid)
         if (zxid !== zxids[proposed.length - 1])
-          stage.deviates('BROADCAST-51', `PROPOSAL of counter ${zxid & 0xffff_ffffn}`, [`${proposed.length}`])
+          stage.deviates('BROADCAST-51', 'wrong-counter', `PROPOSAL of counter ${zxid & 0xffff_ffffn}`, [
+            `${proposed.length}`,
+          ])
       }
     }
     for (const zxid of zxids) learners[0]!.send({ type: 'ACK', zxid })
@@ -75,9 +77,12 @@ const ofThree = peerCases('leader-cases.ts', {
       const late = (await connectLearners(stage, [3])).learners[0]!
       const { pending } = await late.synchronized(epoch, [])
       if (pending.length > 0 && pending.join() !== `${first}`)
-        stage.deviates('BROADCAST-36', `${pending.length} proposals come before NEWLEADER`, [
-          'the one outstanding, or none',
-        ])
+        stage.deviates(
+          'BROADCAST-36',
+          'wrong-proposals',
+          `${pending.length} proposals come before NEWLEADER`,
+          ['the one outstanding, or none'],
+        )
       late.send({ type: 'ACK', zxid: makeZxid(epoch, 0) })
       await late.next('BROADCAST-39', 'UPTODATE')
       if (pending.length === 0) await late.expect('BROADCAST-36', 'PROPOSAL', first)
@@ -105,7 +110,11 @@ const ofThree = peerCases('leader-cases.ts', {
     const first = makeZxid(epoch, 1)
     learners[0]!.requestSession()
     await learners[0]!.expect('BROADCAST-51', 'PROPOSAL', first)
-    await watching.learners[0]!.expectNothing('BROADCAST-54', moment, 'nothing: the write is not committed')
+    await watching.learners[0]!.expectNothing(
+      'BROADCAST-54',
+      silenceMs,
+      'nothing: the write is not committed',
+    )
     learners[0]!.send({ type: 'ACK', zxid: first })
     await watching.learners[0]!.expect('BROADCAST-54', 'INFORM', first)
   },
@@ -146,7 +155,7 @@ const ofThree = peerCases('leader-cases.ts', {
     const sessionId = learner.requestSession()
     await learner.expect('BROADCAST-51', 'PROPOSAL', first)
     learner.send({ type: 'SYNC', sessionId, cxid: 1, body: Buffer.from([0, 0, 0, 1, 0x2f]) })
-    await learner.expectNothing('BROADCAST-59', moment, 'nothing: a write before it is outstanding')
+    await learner.expectNothing('BROADCAST-59', silenceMs, 'nothing: a write before it is outstanding')
     learner.send({ type: 'ACK', zxid: first })
     await learner.expect('BROADCAST-54', 'COMMIT', first)
     await learner.next('BROADCAST-59', 'SYNC')
@@ -163,7 +172,9 @@ const ofThree = peerCases('leader-cases.ts', {
       learner.send({ type: 'REVALIDATE', sessionId, timeout: 10_000 })
       const { isValid } = await learner.next('BROADCAST-59', 'REVALIDATE')
       if (isValid !== isAlive)
-        stage.deviates('BROADCAST-59', `REVALIDATE says ${isValid}`, [`${isAlive}, for that session`])
+        stage.deviates('BROADCAST-59', `wrong-validity ${isValid} ${isAlive}`, `REVALIDATE says ${isValid}`, [
+          `${isAlive}, for that session`,
+        ])
     }
   },
 })

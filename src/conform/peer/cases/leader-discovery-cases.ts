@@ -8,7 +8,7 @@ import { followLeader } from '../synchronizing.js'
 import { writes } from '../transactions.js'
 
 /** Time to wait for a message that must not come, in milliseconds. */
-const moment = 300
+const silenceMs = 300
 
 const ofFive = peerCases(
   'leader-discovery-cases.ts',
@@ -16,7 +16,7 @@ const ofFive = peerCases(
     'BROADCAST-21, BROADCAST-23: the epoch is sent when a quorum has connected': async (stage) => {
       await electWithHistory(stage)
       const one = await stage.other(1).follow('ELECTION-47')
-      await one.expectNothing('BROADCAST-21', moment, 'nothing: two of five are no quorum')
+      await one.expectNothing('BROADCAST-21', silenceMs, 'nothing: two of five are no quorum')
       const two = await stage.other(2).follow('ELECTION-47')
       for (const learner of [one, two]) await learner.next('BROADCAST-23', 'LEADERINFO')
     },
@@ -27,7 +27,9 @@ const ofFive = peerCases(
       const late = await stage.other(4).follow('ELECTION-47')
       const info = await late.next('BROADCAST-29', 'LEADERINFO')
       if (info.epoch !== epoch)
-        stage.deviates('BROADCAST-29', `LEADERINFO epoch ${info.epoch}`, [`epoch ${epoch}`])
+        stage.deviates('BROADCAST-29', 'wrong-epoch LEADERINFO', `LEADERINFO epoch ${info.epoch}`, [
+          `epoch ${epoch}`,
+        ])
     },
 
     'BROADCAST-39: UPTODATE waits for a quorum that is synchronized': async (stage) => {
@@ -36,10 +38,15 @@ const ofFive = peerCases(
       const [one, two, late] = learners as [(typeof learners)[0], (typeof learners)[0], (typeof learners)[0]]
       for (const learner of learners) await learner.synchronized(epoch, [])
       one.send({ type: 'ACK', zxid: makeZxid(epoch, 0) })
-      await one.expectNothing('BROADCAST-39', moment, 'nothing: two of five are no quorum')
+      await one.expectNothing('BROADCAST-39', silenceMs, 'nothing: two of five are no quorum')
       two.send({ type: 'ACK', zxid: makeZxid(epoch, 0) })
       for (const learner of [one, two]) await learner.next('BROADCAST-39', 'UPTODATE')
-      await late.expectNothing('BROADCAST-39', moment, 'nothing: it has not acknowledged NEWLEADER yet')
+      await late.expectNothing(
+        'BROADCAST-39',
+        silenceMs,
+        'nothing: it has not acknowledged NEWLEADER yet',
+        'not-silent-before-ack',
+      )
       late.send({ type: 'ACK', zxid: makeZxid(epoch, 0) })
       await late.next('BROADCAST-39', 'UPTODATE')
     },
@@ -52,7 +59,10 @@ const ofThree = peerCases('leader-discovery-cases.ts', {
     await electWithHistory(stage)
     const learner = await stage.first.follow('ELECTION-47', { acceptedEpoch: 7 })
     const { epoch } = await learner.next('BROADCAST-23', 'LEADERINFO')
-    if (epoch !== 8) stage.deviates('BROADCAST-21', `LEADERINFO epoch ${epoch}`, ['LEADERINFO epoch 8'])
+    if (epoch !== 8)
+      stage.deviates('BROADCAST-21', 'wrong-epoch LEADERINFO', `LEADERINFO epoch ${epoch}`, [
+        'LEADERINFO epoch 8',
+      ])
   },
 
   'BROADCAST-22: a leader’s epoch is on its disk before it is sent': async (stage) => {
@@ -63,7 +73,12 @@ const ofThree = peerCases('leader-discovery-cases.ts', {
     await stage.start()
     const { acceptedEpoch } = await (await joinLeader(stage)).next('BROADCAST-20', 'FOLLOWERINFO')
     if (acceptedEpoch !== 8)
-      stage.deviates('BROADCAST-22', `after a crash its accepted epoch is ${acceptedEpoch}`, ['8'])
+      stage.deviates(
+        'BROADCAST-22',
+        'accepted-epoch-lost',
+        `after a crash its accepted epoch is ${acceptedEpoch}`,
+        ['8'],
+      )
   },
 
   'BROADCAST-27: a leader rejects a learner that is ahead of it': async (stage) => {
@@ -79,7 +94,7 @@ const ofThree = peerCases('leader-discovery-cases.ts', {
     const again = await stage.first.follow('ELECTION-47')
     await again.next('BROADCAST-23', 'LEADERINFO')
     again.send({ type: 'ACKEPOCH', currentEpoch: -1, lastZxid: 0n })
-    await again.expectNothing('BROADCAST-28', moment, 'nothing: no quorum has accepted the epoch')
+    await again.expectNothing('BROADCAST-28', silenceMs, 'nothing: no quorum has accepted the epoch')
     const { epoch, learners } = await connectLearners(stage, [3])
     await learners[0]!.synchronized(epoch, [])
     await again.synchronized(epoch, [])
@@ -122,7 +137,7 @@ const ofThree = peerCases('leader-discovery-cases.ts', {
     const stranger = await stage.first.follow('BROADCAST-68', { sid: 77n })
     await stranger.expectNothing(
       'BROADCAST-68',
-      moment,
+      silenceMs,
       'nothing: server 77 is no participant, and makes no quorum',
     )
     await stage.last.follow('ELECTION-47')
@@ -133,7 +148,10 @@ const ofThree = peerCases('leader-discovery-cases.ts', {
     dropLeader(stage, await followLeader(stage, 6))
     await electWithHistory(stage)
     const { epoch } = await connectLearners(stage, [1])
-    if (epoch !== 7) stage.deviates('BROADCAST-21', `LEADERINFO epoch ${epoch}`, ['LEADERINFO epoch 7'])
+    if (epoch !== 7)
+      stage.deviates('BROADCAST-21', 'wrong-epoch LEADERINFO', `LEADERINFO epoch ${epoch}`, [
+        'LEADERINFO epoch 7',
+      ])
   },
 })
 

@@ -16,7 +16,9 @@ export const learnerSyncCases = peerCases('learner-sync-cases.ts', {
     await learners[0]!.expect('BROADCAST-31', 'DIFF', makeZxid(1, 3))
     const next = await learners[0]!.next('BROADCAST-31', 'NEWLEADER')
     if (next.epoch !== epoch)
-      stage.deviates('BROADCAST-37', `NEWLEADER epoch ${next.epoch}`, [`epoch ${epoch}`])
+      stage.deviates('BROADCAST-37', 'wrong-epoch NEWLEADER', `NEWLEADER epoch ${next.epoch}`, [
+        `epoch ${epoch}`,
+      ])
   },
 
   'BROADCAST-33: a learner gets the last writes that it lacks': async (stage) => {

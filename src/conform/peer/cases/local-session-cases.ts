@@ -33,13 +33,20 @@ const ephemeralCreations: Readonly<Record<string, Request>> = {
   },
 }
 
+function creationCode(request: Request): string {
+  if (request.op === 'multi') return `multi:${request.ops.map(creationCode).join()}`
+  return 'flags' in request ? `${request.op}:${request.flags}` : request.op
+}
+
 /** A client with a local session. @param isOrdered whether the leader has got the creation of a session */
 async function localClient(stage: Stage, isOrdered: () => boolean): Promise<Client> {
   let client: Client | undefined
   void stage.client().then((found) => (client = found))
   await holdsWithin(() => client !== undefined || isOrdered(), stage.patience)
   if (isOrdered()) throw new SkippedCase(`the server has no local sessions with ${enabled}`)
-  return client ?? stage.deviates('SESSION-90', 'the server creates no session', ['a local session'])
+  return (
+    client ?? stage.deviates('SESSION-90', 'no-session', 'the server creates no session', ['a local session'])
+  )
 }
 
 const clientOf = (stage: Stage, other: LearnerConnection | LeaderConnection): Promise<Client> =>
@@ -49,14 +56,17 @@ async function expectForwarded(
   stage: Stage,
   rule: string,
   learner: LearnerConnection,
-  what: string,
+  [what, asked]: readonly [string, Request],
   op: 'createSession' | Request['op'],
 ): Promise<void> {
   const request = await learner.next(rule, 'REQUEST')
   if (request.op !== OpCode[op])
-    stage.deviates(rule, `for ${what} the leader gets a REQUEST of operation ${request.op}`, [
-      `REQUEST of operation ${OpCode[op]}: ${op}`,
-    ])
+    stage.deviates(
+      rule,
+      `not-forwarded ${creationCode(asked)} ${op}`,
+      `for ${what} the leader gets a REQUEST of operation ${request.op}`,
+      [`REQUEST of operation ${OpCode[op]}: ${op}`],
+    )
 }
 
 /** The next proposal is acknowledged and committed. Returns its transaction. */
@@ -73,7 +83,7 @@ async function errorOf(
   reply: Promise<{ readonly err: number }>,
 ): Promise<number> {
   const found = await withLimit(reply, stage.patience).catch(() => undefined)
-  return found?.err ?? stage.deviates(rule, 'the client gets no reply', ['a reply'])
+  return found?.err ?? stage.deviates(rule, 'client-unanswered', 'the client gets no reply', ['a reply'])
 }
 
 export const localFollowerCases = peerCases(
@@ -89,13 +99,19 @@ export const localFollowerCases = peerCases(
           return learner.answeredPings > answeredPings + 2 || undefined
         }, stage.patience)
         if (learner.touched.has(closing.sessionId))
-          stage.deviates('SESSION-91', 'an answer to a PING names a local session', ['only global sessions'])
+          stage.deviates(
+            'SESSION-91',
+            'local-session-reported',
+            'an answer to a PING names a local session',
+            ['only global sessions'],
+          )
         void closing.request({ op: 'closeSession' })
         await learner.expectNothing('SESSION-94', 300, 'nothing: a local session ends without the leader')
 
         const writing = await clientOf(stage, learner)
-        void writing.request({ op: 'multi', ops: [check, create('create', 2)] })
-        await expectForwarded(stage, 'SESSION-95', learner, 'a multi without an ephemeral', 'multi')
+        const multi: Request = { op: 'multi', ops: [check, create('create', 2)] }
+        void writing.request(multi)
+        await expectForwarded(stage, 'SESSION-95', learner, ['a multi without an ephemeral', multi], 'multi')
 
         const { sessionId, passwd, timeOut } = (await clientOf(stage, learner)).response!
         dropLeader(stage, learner)
@@ -108,7 +124,12 @@ export const localFollowerCases = peerCases(
         // A server that has forgotten the session asks the leader, or refuses it at once.
         await holdsWithin(() => isRenewed || next.unread !== undefined, 500)
         if (isRenewed)
-          stage.deviates('SESSION-93', 'a local session continues with the next leader', ['it has ended'])
+          stage.deviates(
+            'SESSION-93',
+            'local-session-survives',
+            'a local session continues with the next leader',
+            ['it has ended'],
+          )
       },
 
     'SESSION-96: a follower makes a local session global before each kind of ephemeral creation': async (
@@ -117,8 +138,8 @@ export const localFollowerCases = peerCases(
       const learner = await followLeader(stage, 1)
       for (const [what, request] of Object.entries(ephemeralCreations)) {
         void (await clientOf(stage, learner)).request(request)
-        await expectForwarded(stage, 'SESSION-96', learner, what, 'createSession')
-        await expectForwarded(stage, 'SESSION-96', learner, what, request.op)
+        await expectForwarded(stage, 'SESSION-96', learner, [what, request], 'createSession')
+        await expectForwarded(stage, 'SESSION-96', learner, [what, request], request.op)
       }
     },
   },
@@ -139,16 +160,25 @@ const withUpgrading = peerCases(
           const reply = client.request(request)
           const first = (await learner.next('SESSION-96', 'PROPOSAL')).transaction
           if (first.txn.op !== 'createSession' || first.header.clientId !== client.sessionId)
-            stage.deviates('SESSION-96', `for ${what} the leader first proposes ${first.txn.op}`, [
-              'createSession, with the id of the local session',
-            ])
+            stage.deviates(
+              'SESSION-96',
+              `not-upgraded ${creationCode(request)} ${first.txn.op}`,
+              `for ${what} the leader first proposes ${first.txn.op}`,
+              ['createSession, with the id of the local session'],
+            )
           await learner.next('SESSION-96', 'PROPOSAL')
           for (const zxid of [makeZxid(epoch, ++counter), makeZxid(epoch, ++counter)]) {
             learner.send({ type: 'ACK', zxid })
             await learner.expect('BROADCAST-54', 'COMMIT', zxid)
           }
           const err = await errorOf(stage, 'SESSION-96', reply)
-          if (err !== 0) stage.deviates('SESSION-96', `${what} fails with the error ${err}`, ['it succeeds'])
+          if (err !== 0)
+            stage.deviates(
+              'SESSION-96',
+              `request-fails ${creationCode(request)}`,
+              `${what} fails with the error ${err}`,
+              ['it succeeds'],
+            )
         }
       },
   },
@@ -168,9 +198,12 @@ const withoutUpgrading = peerCases(
         const part = txn.op === 'multi' ? txn.txns.at(-1)! : txn
         if (part.op !== 'error' || part.err !== ErrorCode.EphemeralOnLocalSession) {
           const found = part.op === 'error' ? `the error ${part.err}` : part.op
-          stage.deviates('SESSION-97', `for ${what} the leader proposes ${found}`, [
-            'EphemeralOnLocalSession',
-          ])
+          stage.deviates(
+            'SESSION-97',
+            `not-refused ${creationCode(request)} ${part.op}`,
+            `for ${what} the leader proposes ${found}`,
+            ['EphemeralOnLocalSession'],
+          )
         }
       }
     },

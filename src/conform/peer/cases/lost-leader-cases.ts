@@ -16,11 +16,12 @@ import {
   synchronizeFrom,
 } from '../synchronizing.js'
 import { writes } from '../transactions.js'
+import { placesIn } from '../../suite/judge/failure-code.js'
 
 type Kind = 'DIFF' | 'TRUNC' | 'SNAP'
 
 /** Milliseconds in which a server handles a packet that it doesn't answer. */
-const moment = 50
+const handlingMs = 50
 
 /** The state of the server before a synchronization. */
 interface Before {
@@ -83,20 +84,25 @@ function fromNewLeader(before: Before): readonly Step[] {
   ]
 }
 
-/** The next leader trusts the zxid that the server reports. Clients must then see the whole history. */
-async function expectRecovery(stage: Stage, rule: string, last: Step, before: Before) {
+/** The next leader trusts the zxid that the server reports. Clients must then see the whole history. @param cut numbers the step */
+async function expectRecovery(stage: Stage, rule: string, last: Step, cut: number, before: Before) {
   const allowed = last.zxids.map((zxid) => `epoch ${last.epoch} with ${formatHex(zxid)}`)
-  const check = (where: string, epoch: number, zxid: bigint): void => {
+  const check = (code: string, where: string, epoch: number, zxid: bigint): void => {
     const found = `epoch ${epoch} with ${formatHex(zxid)}`
     if (!allowed.includes(found))
-      stage.deviates(rule, `the leader is lost after ${last.packet}, and ${where} has ${found}`, allowed)
+      stage.deviates(
+        rule,
+        `${code} ${cut} ${placesIn(last.zxids, [zxid])}`,
+        `the leader is lost after ${last.packet}, and ${where} has ${found}`,
+        allowed,
+      )
   }
   const vote = await ownVote(stage, rule, 'LOOKING')
-  check('the next vote', Number(vote.peerEpoch), vote.zxid)
+  check('wrong-vote', 'the next vote', Number(vote.peerEpoch), vote.zxid)
   const epoch = before.epoch + 2
   const learner = await joinLeader(stage)
   const { currentEpoch, lastZxid } = await acceptEpoch(learner, epoch)
-  check('the next ACKEPOCH', currentEpoch, lastZxid)
+  check('wrong-ackepoch', 'the next ACKEPOCH', currentEpoch, lastZxid)
   const history = [...before.committed, ...missed(before)]
   await synchronizeFrom(learner, epoch, lastZxid, history)
   await expectServed(stage, learner, rule, epoch, history)
@@ -114,7 +120,7 @@ function losingEach(kind: Kind, isLate: boolean): PeerCase['play'] {
       const surplus = kind === 'DIFF' ? [] : [now.learner.nextWrite()]
       await logProposals(now.learner, [committed, ...surplus])
       now.learner.commit(committed)
-      await stage.pause(moment)
+      await stage.pause(handlingMs)
       dropLeader(stage, now.learner)
 
       const before = { epoch: now.epoch, committed: [...now.history, committed], surplus }
@@ -123,9 +129,9 @@ function losingEach(kind: Kind, isLate: boolean): PeerCase['play'] {
       const sent = steps.slice(0, (isLate ? early.length : 0) + cut + 1)
       const learner = await joinEpoch(stage, now.epoch + 1)
       for (const { send } of sent) await send(learner)
-      await stage.pause(moment)
+      await stage.pause(handlingMs)
       dropLeader(stage, learner)
-      now = await expectRecovery(stage, rule, sent.at(-1)!, before)
+      now = await expectRecovery(stage, rule, sent.at(-1)!, cut, before)
       isOver = sent.length === steps.length
     }
     await expectWholeDisk(stage, now.epoch + 1, now.history)

@@ -63,7 +63,9 @@ export const observerCases = peerCases(
       await expectServed(stage, learner, 'BROADCAST-49', 1, history)
       const ack = learner.acks.find((zxid) => zxid !== makeZxid(1, 0))
       if (ack !== undefined)
-        stage.deviates('BROADCAST-56', `an observer sends ACK ${formatHex(ack)}`, ['no ACK'])
+        stage.deviates('BROADCAST-56', 'observer-acknowledges', `an observer sends ACK ${formatHex(ack)}`, [
+          'no ACK',
+        ])
       await expectAfterCrash(stage, 2, history)
     },
 

@@ -20,7 +20,7 @@ const [oldMembers, newMembers] = [
 const setup = { listed: oldMembers, settings: ['reconfigEnabled=true'] }
 
 /** Time to wait for a message that must not come, in milliseconds. */
-const moment = 300
+const silenceMs = 300
 
 const linesOf = ({ members }: Stage, sids: readonly number[]): readonly string[] =>
   members.filter(({ sid }) => sids.includes(sid)).map((member) => `${memberLine(member)}:participant`)
@@ -59,15 +59,23 @@ class Leading {
   async change(sids: readonly number[]): Promise<Transaction> {
     const proposal = await this.reconfigure(sids)
     if (newConfiguration(proposal) !== undefined) return proposal
-    this.stage.deviates('RECONFIGURATION-20', `it proposes ${describe(proposal)}`, ['the new configuration'])
+    this.stage.deviates(
+      'RECONFIGURATION-20',
+      `not-reconfigured ${proposal.txn.op}`,
+      `it proposes ${describe(proposal)}`,
+      ['the new configuration'],
+    )
   }
 
   async expectRefusal(sids: readonly number[], error: keyof typeof ErrorCode, version?: bigint) {
     const proposal = await this.reconfigure(sids, version)
     if (describe(proposal) === `the error ${ErrorCode[error]}`) return proposal
-    this.stage.deviates('RECONFIGURATION-11', `it proposes ${describe(proposal)} instead of ${error}`, [
-      `the error ${ErrorCode[error]}`,
-    ])
+    this.stage.deviates(
+      'RECONFIGURATION-11',
+      `not-refused ${error} ${proposal.txn.op}`,
+      `it proposes ${describe(proposal)} instead of ${error}`,
+      [`the error ${ErrorCode[error]}`],
+    )
   }
 
   async write(): Promise<Transaction> {
@@ -82,7 +90,11 @@ class Leading {
       learner.send({ type: 'ACK', zxid })
       if (learner === learners.at(-1)) break
       const which = learner === this.ofOld ? oldMembers : newMembers
-      await learner.expectNothing(rule, moment, `nothing: only a quorum of ${which.join(', ')} has the write`)
+      await learner.expectNothing(
+        rule,
+        silenceMs,
+        `nothing: only a quorum of ${which.join(', ')} has the write`,
+      )
     }
     const isChange = newConfiguration(proposal) !== undefined
     const [type, expecting] = isChange
@@ -143,14 +155,17 @@ export const changingLeaderCases = peerCases(
           for (const learner of [ofOld, ofNew]) learner.send({ type: 'ACK', zxid: header.zxid })
         const { nextLeader } = await ofOld.next('RECONFIGURATION-23', 'COMMITANDACTIVATE')
         if (nextLeader !== 1n && nextLeader !== 4n)
-          stage.deviates('RECONFIGURATION-30', `it names server ${nextLeader}`, [
+          stage.deviates('RECONFIGURATION-30', 'wrong-successor', `it names server ${nextLeader}`, [
             '1 or 4, which have the change',
           ])
-        await stage.pause(moment)
+        await stage.pause(silenceMs)
         if (ofOld.unread?.type === 'COMMIT')
-          stage.deviates('RECONFIGURATION-31', 'it commits a write after it has named a successor', [
-            'nothing',
-          ])
+          stage.deviates(
+            'RECONFIGURATION-31',
+            'commits-after-handover',
+            'it commits a write after it has named a successor',
+            ['nothing'],
+          )
       },
   },
   5,
@@ -200,13 +215,16 @@ export const changingFollowerCases = peerCases(
     'RECONFIGURATION-24: COMMITANDACTIVATE makes the configuration active': async (stage) => {
       const { learner, zxid } = await acknowledgeChange(stage)
       learner.send({ type: 'COMMITANDACTIVATE', zxid, nextLeader: 2n })
-      await stage.pause(moment)
+      await stage.pause(silenceMs)
       dropLeader(stage, learner)
       const { configVersion } = await expectNewQuorum(stage, 'RECONFIGURATION-24')
       if (configVersion !== zxid)
-        stage.deviates('RECONFIGURATION-24', `its FOLLOWERINFO has the version ${formatHex(configVersion)}`, [
-          formatHex(zxid),
-        ])
+        stage.deviates(
+          'RECONFIGURATION-24',
+          'wrong-version',
+          `its FOLLOWERINFO has the version ${formatHex(configVersion)}`,
+          [formatHex(zxid)],
+        )
     },
   },
   5,

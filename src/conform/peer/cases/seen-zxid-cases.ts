@@ -43,9 +43,9 @@ export const seenZxidCases = peerCases('seen-zxid-cases.ts', {
     await establishLeader(learners, epoch)
     const zxid =
       (await zxidFor(stage, last)) ??
-      stage.deviates('SERVICE-51', 'a session is not renewed', ['it is renewed'])
+      stage.deviates('SERVICE-51', 'not-renewed', 'a session is not renewed', ['it is renewed'])
     if (counterOf(zxid) === 0n)
-      stage.deviates('SERVICE-62', `a reply has zxid ${formatHex(zxid)}`, [formatHex(last)])
+      stage.deviates('SERVICE-62', 'wrong-zxid', `a reply has zxid ${formatHex(zxid)}`, [formatHex(last)])
   },
 
   'SERVICE-62: a follower accepts a client that has seen the beginning of its epoch': async (stage) => {
@@ -54,8 +54,11 @@ export const seenZxidCases = peerCases('seen-zxid-cases.ts', {
     learner.answerSessions(makeZxid(2, 0))
     const zxid = await zxidFor(stage, makeZxid(2, 0))
     if (zxid === undefined)
-      stage.deviates('SERVICE-62', `a client that has seen ${formatHex(makeZxid(2, 0))} is refused`, [
-        'it is accepted',
-      ])
+      stage.deviates(
+        'SERVICE-62',
+        'client-refused',
+        `a client that has seen ${formatHex(makeZxid(2, 0))} is refused`,
+        ['it is accepted'],
+      )
   },
 })

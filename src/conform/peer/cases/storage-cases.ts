@@ -33,7 +33,9 @@ async function restart(stage: Stage, rule: string): Promise<void> {
   await stage.kill()
   await stage.start().catch((error: Error) => {
     if (stage.isRunning) throw error
-    stage.deviates(rule, 'after a crash the server does not start', ['it looks for a leader'])
+    stage.deviates(rule, 'exits-at-start', 'after a crash the server does not start', [
+      'it looks for a leader',
+    ])
   })
 }
 
@@ -41,7 +43,7 @@ async function restart(stage: Stage, rule: string): Promise<void> {
 async function finishSynchronizing(learner: LearnerConnection, rule: string): Promise<void> {
   await finishSynchronization(learner, 2).catch((error: unknown) => {
     if (!(error instanceof DeviationError) || !learner.isEnded) throw error
-    throw new DeviationError(rule, error.message, error.allowed)
+    throw new DeviationError(rule, error.code, error.message, error.allowed)
   })
 }
 
@@ -111,7 +113,8 @@ async function expectFuzzySnap(
   const expectTree = async (leader: LearnerConnection, epoch: number, violated: string): Promise<void> => {
     leader.answerSessions(makeZxid(epoch, 0))
     const client = await stage.client()
-    if (client === undefined) stage.deviates('BROADCAST-49', 'the server creates no session', ['a session'])
+    if (client === undefined)
+      stage.deviates('BROADCAST-49', 'no-session', 'the server creates no session', ['a session'])
     const note = (text: string) => stage.transcript.note(text)
     await expectHistory(client, { history, snapshot, rule: violated, patience: stage.patience, note })
   }

@@ -15,6 +15,7 @@ import {
   sendDiff,
 } from '../synchronizing.js'
 import { write, writes } from '../transactions.js'
+import { placesIn } from '../../suite/judge/failure-code.js'
 
 /** So many transactions that the server is killed before it has logged all. */
 const many = 1500
@@ -46,7 +47,12 @@ export const synchronizationCases = peerCases('synchronization-cases.ts', {
     await stage.start()
     const vote = await firstVote(stage)
     if (vote.peerEpoch === 3n && vote.zxid < makeZxid(1, 3))
-      stage.deviates('BROADCAST-47', vote, ['epoch 3 with 0x100000003, or an earlier epoch'])
+      stage.deviates(
+        'BROADCAST-47',
+        `epoch-before-history ${vote.state} ${placesIn([makeZxid(1, 3)], [vote.zxid])}`,
+        vote,
+        ['epoch 3 with 0x100000003, or an earlier epoch'],
+      )
   },
 
   'BROADCAST-38, BROADCAST-47: the first ACK is of NEWLEADER': async (stage) => {
@@ -55,7 +61,9 @@ export const synchronizationCases = peerCases('synchronization-cases.ts', {
     await acknowledgeNewLeader(learner, 3)
     const [first] = learner.acks
     if (first !== makeZxid(3, 0))
-      stage.deviates('BROADCAST-38', `the first ACK is of ${formatHex(first!)}`, ['ACK 0x300000000'])
+      stage.deviates('BROADCAST-38', 'wrong-first-ack', `the first ACK is of ${formatHex(first!)}`, [
+        'ACK 0x300000000',
+      ])
   },
 
   'BROADCAST-48: no client is served before UPTODATE': async (stage) => {
@@ -64,10 +72,12 @@ export const synchronizationCases = peerCases('synchronization-cases.ts', {
     await acknowledgeNewLeader(learner, 1)
     learner.answerSessions(makeZxid(1, 1))
     if ((await stage.client(500)) !== undefined)
-      stage.deviates('BROADCAST-48', 'a client gets a session before UPTODATE', ['no session'])
+      stage.deviates('BROADCAST-48', 'serves-early', 'a client gets a session before UPTODATE', [
+        'no session',
+      ])
     await becomeUpToDate(learner, 1)
     if ((await stage.client()) === undefined)
-      stage.deviates('BROADCAST-49', 'it serves no client after UPTODATE', ['a session'])
+      stage.deviates('BROADCAST-49', 'does-not-serve', 'it serves no client after UPTODATE', ['a session'])
   },
 
   'BROADCAST-48: proposals between NEWLEADER and UPTODATE are acknowledged after it': async (stage) => {

@@ -79,7 +79,9 @@ export const truncationCases = peerCases('truncation-cases.ts', {
       learner.acks.length > 0 || stage.first.voter.newVotes.some(({ round }) => round > 2n)
     await waitUntil(() => isAlive() || !stage.isRunning || undefined, stage.patience)
     if (!isAlive())
-      stage.deviates('BROADCAST-41', 'its process exits', ['it continues, or looks for a leader again'])
+      stage.deviates('BROADCAST-41', 'exits', 'its process exits', [
+        'it continues, or looks for a leader again',
+      ])
   },
 
   'BROADCAST-64: writes after TRUNC are discarded when the leader is lost': async (stage) => {

@@ -8,9 +8,10 @@ import type { LeaderConnection } from '../leader-connection.js'
 import type { LearnerConnection } from '../learner-connection.js'
 import { holdsWithin } from '../../suite/wait-until.js'
 import { isSameHistory } from './same-history.js'
+import { placesIn } from '../../suite/judge/failure-code.js'
 
 /** Time for a packet that a leader may hold back, in milliseconds. */
-const moment = 400
+const packetWaitMs = 400
 
 /** The server is a learner. */
 export async function expectFromLearner(
@@ -28,11 +29,13 @@ export async function expectFromLearner(
     const found = await link.next(rule, packet.type)
     const wanted = nameOfPacket(packet)
     if (packet.type === 'REQUEST') continue
+    let code = `wrong-packet ${found.type}`
     if (packet.type === 'ACKEPOCH' && found.type === 'ACKEPOCH') {
       const { currentEpoch, lastZxid } = found
       if (currentEpoch === packet.currentEpoch && isSameHistory(lastZxid, BigInt(packet.lastZxid))) continue
+      code += ` ${placesIn([BigInt(packet.lastZxid)], [lastZxid])}`
     }
-    if (nameOfMessage(found) !== wanted) throw new DeviationError(rule, nameOfMessage(found), [wanted])
+    if (nameOfMessage(found) !== wanted) throw new DeviationError(rule, code, nameOfMessage(found), [wanted])
   }
 }
 
@@ -58,13 +61,14 @@ export async function expectFromLeader(
 async function expectNext(link: LeaderConnection, rule: string, packet: LeaderPacket): Promise<void> {
   const found = await link.next(rule, packet.type)
   const wanted = nameOfPacket(packet)
-  if (nameOfMessage(found) !== wanted) throw new DeviationError(rule, nameOfMessage(found), [wanted])
+  if (nameOfMessage(found) !== wanted)
+    throw new DeviationError(rule, `wrong-packet ${found.type}`, nameOfMessage(found), [wanted])
 }
 
 /** Whether the leader sends the next packet after UPTODATE. The first one shows it. */
 async function isHeldBack(link: LeaderConnection): Promise<boolean> {
   if (link.heldBack === undefined || link.heldBack.length > 0) return link.heldBack !== undefined
-  return !(await holdsWithin(() => link.unread !== undefined || link.isEnded, moment))
+  return !(await holdsWithin(() => link.unread !== undefined || link.isEnded, packetWaitMs))
 }
 
 async function expectSynchronization(
@@ -79,12 +83,20 @@ async function expectSynchronization(
   const pending = packets.filter(({ type }) => type === 'PROPOSAL').slice(-wanted.pending.length)
   if (found.pending.length === 0 && wanted.pending.length > 0) link.heldBack = [...pending]
   else if (found.pending.join() !== wanted.pending.join())
-    throw new DeviationError('BROADCAST-36', `outstanding proposals: ${listed(found.pending)}`, [
-      listed(wanted.pending),
-    ])
+    throw new DeviationError(
+      'BROADCAST-36',
+      `wrong-proposals ${placesIn(wanted.pending, found.pending)}`,
+      `outstanding proposals: ${listed(found.pending)}`,
+      [listed(wanted.pending)],
+    )
   // A snapshot of sessions doesn't show which transactions it contains.
   if (found.snapshot === undefined && found.has.join() !== wanted.has.join())
-    throw new DeviationError('BROADCAST-33', `the learner has ${listed(found.has)}`, [listed(wanted.has)])
+    throw new DeviationError(
+      'BROADCAST-33',
+      `wrong-history ${placesIn(wanted.has, found.has)}`,
+      `the learner has ${listed(found.has)}`,
+      [listed(wanted.has)],
+    )
 }
 
 /** A learner's history after packets. */

@@ -68,10 +68,10 @@ async function playOnStage(schedule: Schedule, options: StageOptions): Promise<P
     await stage.run(() => played.play(ensemble))
   } catch (error) {
     if (!(error instanceof DeviationError)) throw error
-    const { rule, message: why, allowed } = error
+    const { rule, code, message: why, allowed } = error
     outcome =
       played.excuse === undefined
-        ? { outcome: 'broken', deviation: { rule, why, allowed, line: undefined } }
+        ? { outcome: 'broken', deviation: { rule, code, why, allowed, line: undefined } }
         : { outcome: 'skipped', why: played.excuse }
   }
   const { turns, taken } = ensemble

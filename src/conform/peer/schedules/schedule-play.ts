@@ -17,7 +17,7 @@ import { DeviationError } from '../../suite/judge/deviation.js'
 import { firstVote, joinLeader, dropLeader } from '../electing.js'
 import { LeaderConnection } from '../leader-connection.js'
 import { LearnerConnection } from '../learner-connection.js'
-import { ownVote, expectVote, visibleWrites } from '../served.js'
+import { ownVote, expectVote, visibleWrites, writesCode } from '../served.js'
 import { initLimit, type Stage } from '../stage.js'
 import type { Vote } from '../scripted-voter.js'
 import { holdsWithin } from '../../suite/wait-until.js'
@@ -31,9 +31,10 @@ import { testedOf } from './initial-disks.js'
 import { mayGiveUp, type ScheduledEnsemble } from './schedule.js'
 import { ruleOfPacket, ruleOfSent, ruleOfVote } from './known-deviations.js'
 import type { Turn } from './turn.js'
+import { placesIn } from '../../suite/judge/failure-code.js'
 
 /** Time to wait for a packet that must not come, in milliseconds. */
-const moment = 15
+const silenceMs = 15
 /** The same if a server with a known mistake would send one. */
 const longMoment = 400
 
@@ -85,7 +86,7 @@ export class SchedulePlay {
       if (!(await holdsWithin(() => !this.stage.isRunning, 500))) throw error
       // This rule has the server stop.
       if (turn.isRefused && turn.rules.includes('BROADCAST-55')) return
-      throw new DeviationError(turn.rules[0]!, 'its process exits', [
+      throw new DeviationError(turn.rules[0]!, 'exits', 'its process exits', [
         'it continues, or looks for a leader again',
       ])
     }
@@ -95,15 +96,18 @@ export class SchedulePlay {
   private async expectAcceptedEpoch(disk: Disk): Promise<void> {
     const { acceptedEpoch } = await (await joinLeader(this.stage)).next('BROADCAST-20', 'FOLLOWERINFO')
     if (this.disk.acceptedEpochs(disk).includes(acceptedEpoch)) return
-    this.stage.deviates('BROADCAST-24', `after a crash its accepted epoch is ${acceptedEpoch}`, [
-      `${disk.acceptedEpoch}`,
-    ])
+    this.stage.deviates(
+      'BROADCAST-24',
+      'accepted-epoch-lost',
+      `after a crash its accepted epoch is ${acceptedEpoch}`,
+      [`${disk.acceptedEpoch}`],
+    )
   }
 
   /** After a turn no other packet arrives, and no connection is closed. */
   private async expectNothingMore(turn: Turn | undefined): Promise<void> {
     const divergences = turn?.divergences ?? []
-    await this.stage.pause(moment)
+    await this.stage.pause(silenceMs)
     if (divergences.some(({ reaction }) => reaction !== undefined && reaction.sends.length > 0))
       await holdsWithin(() => this.hasUnread, longMoment)
     const patience = (initLimit * this.stage.tickTime) / 2
@@ -117,12 +121,17 @@ export class SchedulePlay {
         // A delay can't cause such a packet.
         if (known !== undefined) this.excuse = undefined
         const rule = known ?? ruleOfPacket[unread.type] ?? 'BROADCAST-67'
-        throw new DeviationError(rule, `server ${sid} gets ${name}`, ['no packet is due'])
+        throw new DeviationError(rule, `not-silent ${unread.type}`, `server ${sid} gets ${name}`, [
+          'no packet is due',
+        ])
       }
       if (isEnded && !(turn !== undefined && mayGiveUp(turn.after)))
-        throw new DeviationError(turn?.rules[0] ?? 'BROADCAST-67', `the connection with ${sid} is closed`, [
-          'it stays open',
-        ])
+        throw new DeviationError(
+          turn?.rules[0] ?? 'BROADCAST-67',
+          'closed',
+          `the connection with ${sid} is closed`,
+          ['it stays open'],
+        )
     }
   }
 
@@ -233,15 +242,20 @@ export class SchedulePlay {
     const link = this.links.get(packet.from)!
     const limit = (initLimit * this.stage.tickTime) / 2
     if (await link.endsWithin(limit)) return
-    throw new DeviationError(rules[0]!, `the connection stays open after ${nameOfPacket(packet)}`, [
-      'it is closed',
-    ])
+    throw new DeviationError(
+      rules[0]!,
+      `not-refused ${packet.type}`,
+      `the connection stays open after ${nameOfPacket(packet)}`,
+      ['it is closed'],
+    )
   }
 
   private async expectClosedConnections({ closes, event, rules }: Turn): Promise<void> {
     const cause = 'from' in event ? nameOfPacket(event as Packet) : event.type
     for (const sid of closes) {
-      await this.links.get(sid)?.expectClosed(rules[0] ?? 'BROADCAST-67', `after ${cause}`)
+      await this.links
+        .get(sid)
+        ?.expectClosed(rules[0] ?? 'BROADCAST-67', `after ${cause}`, `stays-open ${event.type}`)
       this.links.delete(sid)
     }
   }
@@ -264,7 +278,13 @@ export class SchedulePlay {
     const known = ruleOfVote(turn.divergences, vote)
     const isAhead = disk.earlyLogs(turn).some(isClaimed)
     this.hasDiverged = isAhead || disk.leftByCrash(turn).some(isClaimed)
-    if (!this.hasDiverged) stage.deviates(known ?? disk.brokenRule(vote, expected), vote, [text])
+    if (!this.hasDiverged)
+      stage.deviates(
+        known ?? disk.brokenRule(vote, expected),
+        `wrong-claim ${placesIn([expected.zxid], [vote.zxid])}`,
+        vote,
+        [text],
+      )
     if (isAhead) await this.expectLogged(known ?? ruleOfLeaving(turn), vote.zxid)
   }
 
@@ -274,7 +294,7 @@ export class SchedulePlay {
     await this.stage.start()
     const text = `LOOKING, with ${formatHex(zxid)}, as before`
     const vote = await ownVote(this.stage, 'ELECTION-24', text)
-    if (vote.zxid < zxid) this.stage.deviates(rule, vote, [text])
+    if (vote.zxid < zxid) this.stage.deviates(rule, 'claim-not-logged', vote, [text])
   }
 }
 
@@ -342,7 +362,9 @@ async function expectReads(
   const found = (await visibleWrites(stage)).filter(isOthers)
   if (found.join() === wanted.join()) return
   const [known] = ensemble.mistakesShownBy('read', ensemble.taken.length)
-  stage.deviates(known?.rule ?? 'BROADCAST-74', `clients see ${listed(found)}`, [listed(wanted)])
+  stage.deviates(known?.rule ?? 'BROADCAST-74', writesCode(wanted, found), `clients see ${listed(found)}`, [
+    listed(wanted),
+  ])
 }
 
 /** The server's own proposals create no znode, unless another leader repeats them. */

@@ -22,6 +22,6 @@ export function scenarioResult(file: string, { steps, broken }: Played, seconds:
     seconds,
   }
   if (broken === null) return { ...common, outcome: 'kept' }
-  const deviation = { rule: broken.rule, why: broken.found, allowed: [], line: undefined }
+  const deviation = { rule: broken.rule, code: broken.code!, why: broken.found, allowed: [], line: undefined }
   return { ...common, outcome: 'broken', deviation }
 }

@@ -14,14 +14,22 @@ import {
 import { nothing } from '../../../base/text/changed-part.js'
 import { formatHex } from '../../../core/tree/zxid.js'
 import { formatError } from '../../../compare/traces/format-event.js'
-import { type Mistake, overtaking, wrongField } from '../judge/wrong-output.js'
+import {
+  lateNotification,
+  type Mistake,
+  nameOfOperation,
+  overtaking,
+  wrongField,
+} from '../judge/wrong-output.js'
 import { wrongBytes } from '../judge/wrong-bytes.js'
 import { any, headerOf, hello, ping } from './by-hand.js'
 import type { Exchange, Reply } from './exchange.js'
+import { masked } from '../judge/failure-code.js'
 
 interface Wrong {
   /** The exchange's own by default. */
   readonly rule?: string
+  readonly code: string
   readonly why: string
   /** As in `Deviation`. */
   readonly cause?: string
@@ -89,8 +97,8 @@ async function compareExchange(address: Address, asked: Exchange, patience: numb
     ...frames.map((each) => `< ${shortened(each)}`),
     ...(closed ? ['< closed'] : []),
   ]
-  const wrong = (why: string, allowed: readonly string[] = [], more: Partial<Wrong> = {}) => ({
-    wrong: { why, allowed, ...more },
+  const wrong = (code: string, why: string, allowed: readonly string[] = [], more: Partial<Wrong> = {}) => ({
+    wrong: { code, why, allowed, ...more },
     transcript,
   })
   const [rule] = asked.rule.split(', ')
@@ -98,28 +106,45 @@ async function compareExchange(address: Address, asked: Exchange, patience: numb
     const found = frames[at]
     const { pattern, op } = each
     if (found === undefined) {
-      const name = op === 'connect' ? 'the handshake' : (op ?? 'an unknown operation')
+      const name = nameOfOperation(op ?? 'unknown')
       const cause = `${name} is not answered${closed ? ', and the connection closed' : ''}`
-      return wrong(`frame ${at + 1} is missing: ${cause}`, [pattern], { cause })
+      // A closed connection may lose the replies to earlier requests too, so the first missing one differs from run to run.
+      const code = closed ? 'closed-without-reply' : `unanswered ${op ?? 'unknown'}`
+      return wrong(code, `frame ${at + 1} is missing: ${cause}`, [pattern], { cause })
     }
     const isDue = (frame: Due) => new RegExp(`^${frame.pattern}$`).test(found.toString('hex'))
     if (isDue(each)) continue
     const mistake = wrongFrame(found, each, rule!, due.slice(at + 1).find(isDue))
-    return wrong(`frame ${at + 1}: ${mistake.why}`, [pattern], { rule: mistake.rule, cause: mistake.cause })
-  }
-  if (frames.length > due.length) return wrong('the server sends more than is due')
-  if (closed !== closes) return wrong(closed ? 'the connection is closed' : 'the connection is not closed')
-  if (asked.text !== undefined && !asked.text.test(rest.toString()))
-    return wrong(`the reply is "${rest.toString()}"`, [String(asked.text)])
-  if (asked.text === undefined && closed && rest.length > 0)
-    return wrong(`the server sends ${shortened(rest)} after its last frame`, ['only complete frames'], {
-      rule: 'WIRE-15',
-      cause: 'bytes follow the last frame',
+    return wrong(mistake.code, `frame ${at + 1}: ${mistake.why}`, [pattern], {
+      rule: mistake.rule,
+      cause: mistake.cause,
     })
+  }
+  if (frames.length > due.length) return wrong('surplus-frame', 'the server sends more than is due')
+  if (closed !== closes)
+    return closed
+      ? wrong('closed', 'the connection is closed')
+      : wrong('stays-open', 'the connection is not closed')
+  if (asked.text !== undefined && !asked.text.test(rest.toString()))
+    return wrong(
+      `wrong-text ${masked(rest.toString().split('\n')[0]!)}`,
+      `the reply is "${rest.toString()}"`,
+      [String(asked.text)],
+    )
+  if (asked.text === undefined && closed && rest.length > 0)
+    return wrong(
+      'bytes-after-frames',
+      `the server sends ${shortened(rest)} after its last frame`,
+      ['only complete frames'],
+      {
+        rule: 'WIRE-15',
+        cause: 'bytes follow the last frame',
+      },
+    )
   for (const [at, { op }] of due.entries()) {
     const found = wrongBytes(frames[at]!, op === 'notification' ? undefined : op)
     if (found !== undefined)
-      return wrong(`frame ${at + 1}: ${found.message}`, found.allowed, {
+      return wrong(found.code, `frame ${at + 1}: ${found.message}`, found.allowed, {
         rule: found.rule,
         cause: found.cause!,
       })
@@ -128,7 +153,10 @@ async function compareExchange(address: Address, asked: Exchange, patience: numb
   const isCounted = (asked.zxids ?? []).every((more, at) => zxids[at + 1]! - zxids[at]! === more)
   if (isCounted) return { wrong: undefined, transcript }
   const allowed = [`increments of ${asked.zxids!.join(', ')}`]
-  return { wrong: { why: `the zxids are ${zxids.join(', ')}`, allowed, isUnclear: true }, transcript }
+  return {
+    wrong: { code: 'wrong-zxid-steps', why: `the zxids are ${zxids.join(', ')}`, allowed, isUnclear: true },
+    transcript,
+  }
 }
 
 /** Apache's default for a connection without a session, in milliseconds. */
@@ -181,9 +209,7 @@ interface WrongFrame extends Mistake {
 export function wrongFrame(found: Buffer, { pattern, op }: Due, rule: string, later?: Due): WrongFrame {
   if (later !== undefined) {
     const isNews = op === 'notification'
-    const mistake = isNews
-      ? { rule: 'SERVICE-43', cause: 'a notification arrives too late' }
-      : overtaking(later.op ?? 'an unknown operation')
+    const mistake = isNews ? lateNotification('SERVICE-43') : overtaking(later.op ?? 'unknown')
     return { ...mistake, why: `the reply to ${later.op ?? 'an unknown operation'} arrives first` }
   }
   const at = differsAt(found.toString('hex'), pattern)
@@ -192,7 +218,7 @@ export function wrongFrame(found: Buffer, { pattern, op }: Due, rule: string, la
   // A refusal has a timeout of 0.
   const welcome = pattern.startsWith('0'.repeat(16)) ? 'refused' : 'connected'
   const type = op === 'connect' ? welcome : op === 'notification' ? op : 'reply'
-  const mistake = wrongField(type, op ?? 'an unknown operation', [{ path, ...values }], rule)
+  const mistake = wrongField(type, op ?? 'unknown', [{ path, ...values }], rule)
   const isPlain = values !== missing && values !== other
   const why = isPlain ? `${path} is ${values.found}, not ${values.due}` : mistake.cause
   return { ...mistake, why }

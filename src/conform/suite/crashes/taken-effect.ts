@@ -5,6 +5,7 @@ import { formatHex } from '../../../core/tree/zxid.js'
 import type { CaseClient } from '../case-client.js'
 import { DeviationError } from '../judge/deviation.js'
 import type { Subtree } from '../judge/read-subtree.js'
+import { masked } from '../judge/failure-code.js'
 
 /** A sent write with its reply, if one came. */
 export interface Written {
@@ -45,6 +46,7 @@ function prefixOf(own: readonly Written[], places: Places): readonly Effective[]
       const now = zxid === undefined ? 'is missing' : `has zxid ${formatHex(zxid)}`
       throw new DeviationError(
         'SERVICE-70',
+        `${zxid === undefined ? 'write-lost' : 'write-moved'} ${masked(text)}`,
         `"${text}" was answered with zxid ${formatHex(reply.zxid)}, and ${now} after the crash`,
       )
     }
@@ -55,12 +57,14 @@ function prefixOf(own: readonly Written[], places: Places): readonly Effective[]
     if (missing !== undefined)
       throw new DeviationError(
         'SERVICE-23',
+        `write-skipped ${masked(`${from.name} ${missing.text} ${text}`)}`,
         `${from.name} sent "${missing.text}" before "${text}", but only the second survived the crash`,
       )
     const before = there.at(-1)
     if (before !== undefined && before.zxid >= zxid)
       throw new DeviationError(
         'SERVICE-23',
+        `writes-reordered ${masked(`${from.name} ${before.text} ${text}`)}`,
         `${from.name} sent "${before.text}" before "${text}", but their zxids are ${formatHex(before.zxid)} and ${formatHex(zxid)}`,
       )
     there.push({ ...write, zxid })
@@ -99,6 +103,7 @@ function placeOf({ text, request }: Written, { created, written }: Places): Zxid
     const shown = zxids.map((zxid) => (zxid === undefined ? 'missing' : formatHex(zxid))).join(', ')
     throw new DeviationError(
       'SERVICE-21',
+      `multi-torn ${masked(text)} ${zxids.map((zxid) => zxid !== undefined).join()}`,
       `the parts of "${text}" have these zxids after the crash: ${shown}`,
       ['the same zxid, or all are missing'],
     )

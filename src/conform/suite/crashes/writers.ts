@@ -9,6 +9,7 @@ import type { PlayOptions } from '../play-case.js'
 import { withLimit } from '../with-limit.js'
 import type { Crashes } from './crashes.js'
 import type { Written } from './taken-effect.js'
+import { masked } from '../judge/failure-code.js'
 
 /** The minimum number of writes that a client sends at once. It sends the next ones when half of these have replies. */
 const burst = 8
@@ -67,9 +68,12 @@ export class Writers {
     })
     const { patience } = this.options
     if ((await withLimit(moment, patience)) === undefined)
-      throw new DeviationError('SERVICE-12', `only ${replies} replies arrive within ${patience / 1000} s`, [
-        `${after} or more`,
-      ])
+      throw new DeviationError(
+        'SERVICE-12',
+        'too-few-replies',
+        `only ${replies} replies arrive within ${patience / 1000} s`,
+        [`${after} or more`],
+      )
     isKilling = true
     await kill()
     isDone = true
@@ -93,9 +97,12 @@ export class Writers {
     for (const { client } of clients) client.destroy()
     for (const { text, reply } of late.flat())
       if ((await reply) !== undefined)
-        throw new DeviationError('SERVICE-26', `"${text}" is answered, though it was sent without a quorum`, [
-          'no reply',
-        ])
+        throw new DeviationError(
+          'SERVICE-26',
+          `reply-without-quorum ${masked(text)}`,
+          `"${text}" is answered, though it was sent without a quorum`,
+          ['no reply'],
+        )
     return late
   }
 

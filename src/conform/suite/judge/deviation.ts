@@ -2,6 +2,8 @@
 
 export interface Deviation {
   readonly rule: string
+  /** Identifies the way of failing within its case and rule, however `why` is worded. The suites always set it. */
+  readonly code?: string
   readonly why: string
   /** What the spec allows instead. */
   readonly allowed: readonly string[]
@@ -19,6 +21,8 @@ export class DeviationError extends Error {
   override readonly name = 'Deviates'
   constructor(
     readonly rule: string,
+    /** See `failure-code.ts`. */
+    readonly code: string,
     why: string,
     readonly allowed: readonly string[] = [],
     /** As in {@link Deviation}. */
@@ -30,10 +34,10 @@ export class DeviationError extends Error {
 
 /** The result of a case with this deviation. */
 export function deviationOf(
-  { rule, message: why, allowed, cause }: DeviationError,
+  { rule, code, message: why, allowed, cause }: DeviationError,
   line: number | undefined,
 ): Deviation {
-  return { rule, why, allowed, line, ...(cause === undefined ? {} : { cause }) }
+  return { rule, code, why, allowed, line, ...(cause === undefined ? {} : { cause }) }
 }
 
 /** Why a case is skipped because of this deviation; the report counts it there. */

@@ -14,12 +14,14 @@ export async function lateExpiry(
   if (path !== undefined && (await isExpired(of, options)))
     return new DeviationError(
       'SESSION-33',
+      'ephemeral-left',
       `the session of ${of.name} has ended, but its ephemeral ${path} exists ${silence}`,
       ['the ephemerals are deleted with the session'],
       'ephemerals outlive their session',
     )
   return new DeviationError(
     'SERVICE-56',
+    'never-expires',
     `the session of ${of.name} has not expired ${silence}`,
     [`it expires within a tick after its timeout of ${of.client.response!.timeOut} ms`],
     'sessions of silent clients do not expire',
@@ -36,6 +38,7 @@ export async function earlyExpiry(
   const op = of.renewal?.op
   return new DeviationError(
     'SESSION-25',
+    `not-renewed ${op ?? 'ping'}`,
     `the session of ${of.name} expired ${Math.round(of.age)} ms after its handshake, though it ${op === undefined ? 'pings' : `sends ${op}`} several times a second`,
     [`it lives as long as ${of.name} sends a request every ${timeOut} ms`],
     op === undefined ? 'pings do not renew a session' : `${op} does not renew a session`,

@@ -9,7 +9,14 @@ import type { ParallelSpec } from './parallel-spec.js'
 import { stillOpen } from './still-open.js'
 import { withAnyTime } from './unknown-times.js'
 import { type Listener, missingNotification, unexpectedNotification } from './wrong-notification.js'
-import { type Mistake, overtaking, unreadable, wrongField } from './wrong-output.js'
+import {
+  lateNotification,
+  type Mistake,
+  nameOfOperation,
+  overtaking,
+  unreadable,
+  wrongField,
+} from './wrong-output.js'
 
 /**
  * Names the mistake in an unexpected output.
@@ -25,9 +32,13 @@ export function unexpectedOutput(
   const { expected } = spec
   const found = head && expected.mismatch(head, output)
   const due = found?.due.map(withAnyTime) ?? []
-  const deviates = (why: string, { rule, cause }: Mistake) => new DeviationError(rule, why, due, cause)
+  const deviates = (why: string, { rule, code, cause }: Mistake) =>
+    new DeviationError(rule, code, why, due, cause)
   if (output.type === 'closed' && from.unreadable !== undefined)
-    return deviates(from.unreadable.message, unreadable(from.unreadable))
+    return deviates(
+      from.unreadable.message,
+      unreadable(from.unreadable, head && operationOf(from, head.output)),
+    )
   const isOther = output.type === 'notification' && !isSameEvent(output, head?.output)
   if (isOther && !expected.isAwaited(output))
     return deviates(
@@ -39,6 +50,7 @@ export function unexpectedOutput(
       `${from.name} gets an unexpected ${formatOutput(output).replace(/^connection \d+: /, '')}`,
       {
         rule: 'SERVICE-12',
+        code: 'output-unexpected',
         cause: 'a reply has no request',
       },
     )
@@ -46,17 +58,25 @@ export function unexpectedOutput(
     return stillOpen(head.rules, `${formatOutput(output)}: the connection has to be closed first`)
   if (head.output.type === 'notification' && (isOther || output.type !== 'notification'))
     return later.some((each) => isSameOutput(each, head.output))
-      ? deviates(found.why, { rule: found.rule, cause: 'a notification arrives too late' })
+      ? deviates(found.why, lateNotification(found.rule))
       : deviates(found.why, missing(spec, from, head))
   if (isOvertaking(output, head.output, expected.awaited(from.id)))
     return deviates(found.why, overtaking(operationOf(from, output)))
   if (isRefusal(output) && head.output.type === 'connected' && !isRefusal(head.output))
-    return deviates(found.why, { rule: found.rule, cause: 'a valid handshake is refused' })
+    return deviates(found.why, {
+      rule: found.rule,
+      code: 'handshake-refused',
+      cause: 'a valid handshake is refused',
+    })
   const op = operationOf(from, head.output)
   const mistake =
     output.type === head.output.type
       ? wrongField(isRefusal(head.output) ? 'refused' : output.type, op, found.fields ?? [], found.rule)
-      : { rule: found.rule, cause: `${nameOf(output, op)} instead of ${nameOf(head.output, op)}` }
+      : {
+          rule: found.rule,
+          code: `wrong-output ${op} ${output.type} ${head.output.type}`,
+          cause: `${nameOf(output, op)} instead of ${nameOf(head.output, op)}`,
+        }
   return deviates(found.why, mistake)
 }
 
@@ -76,11 +96,12 @@ export function missingOutput(spec: ParallelSpec, from: CaseClient): DeviationEr
   const unsaid = spec.expected.missingBeforeEnd(from.id, `${from.name} does not get all that is due`)
   if (unsaid === undefined) return undefined
   const head = spec.expected.first(from.id)!
-  const { rule, cause } =
+  const op = operationOf(from, head.output)
+  const { rule, code, cause } =
     head.output.type === 'notification'
       ? missing(spec, from, head)
-      : { rule: unsaid.rule, cause: `${operationOf(from, head.output)} is not answered` }
-  return new DeviationError(rule, unsaid.why, unsaid.due.map(withAnyTime), cause)
+      : { rule: unsaid.rule, code: `unanswered ${op}`, cause: `${nameOfOperation(op)} is not answered` }
+  return new DeviationError(rule, code, unsaid.why, unsaid.due.map(withAnyTime), cause)
 }
 
 function missing(spec: ParallelSpec, from: CaseClient, { output }: ExpectedOutput): Mistake {
@@ -99,9 +120,7 @@ const isRefusal = (output: ServiceOutput): boolean =>
   output.type === 'connected' && output.response.timeOut <= 0
 
 function operationOf(from: CaseClient, output: ServiceOutput): string {
-  if (output.type !== 'reply') return 'the handshake'
-  const op = from.requests.get(output.reply.xid)?.op ?? 'a request'
-  return op === 'malformed' ? 'a malformed request' : op
+  return output.type === 'reply' ? (from.requests.get(output.reply.xid)?.op ?? 'request') : 'connect'
 }
 
 function nameOf({ type }: ServiceOutput, op: string): string {
@@ -109,7 +128,7 @@ function nameOf({ type }: ServiceOutput, op: string): string {
     case 'closed':
       return 'the connection is closed'
     case 'reply':
-      return `a reply to ${op}`
+      return `a reply to ${nameOfOperation(op)}`
     case 'connected':
       return 'a handshake response'
     case 'notification':

@@ -92,7 +92,7 @@ export class OutputComparison {
     if (head?.output.type === 'closed' && isRefusalBehindClosing(output)) return
     const wrong = head && times.learn(head.output, output)
     if (wrong !== undefined)
-      throw new DeviationError('SERVICE-22', wrong, [], 'the times in a Stat are wrong')
+      throw new DeviationError('SERVICE-22', 'wrong-times', wrong.why, [], 'the times in a Stat are wrong')
     if (!expected.remove(output)) throw unexpectedOutput(this.spec, from, output, head, later)
   }
 }

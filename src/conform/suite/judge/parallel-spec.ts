@@ -203,6 +203,7 @@ export class ParallelSpec {
     if (zxid < least)
       throw new DeviationError(
         isWrite ? 'SERVICE-20' : 'SERVICE-24',
+        isWrite ? `zxid-reused ${err === ErrorCode.Ok ? 'write' : 'error'}` : 'stale-read',
         `the reply to ${request.op} has zxid ${formatHex(zxid)}, after a reply with ${formatHex(this.state.zxid)}`,
         [`a zxid of ${formatHex(least)} or more`],
         isWrite
@@ -217,6 +218,7 @@ export class ParallelSpec {
     if (pzxid <= this.state.zxid)
       throw new DeviationError(
         rule,
+        'pzxid-not-updated',
         `a znode was deleted, but its parent's pzxid is ${formatHex(pzxid)}, after a reply with ${formatHex(this.state.zxid)}`,
         [`the zxid of its deletion, ${formatHex(this.state.zxid + 1n)} or more`],
         `deleting a znode ${when} does not update its parent's pzxid`,
@@ -232,6 +234,7 @@ export class ParallelSpec {
     if (zxid < least)
       throw new DeviationError(
         isSync ? 'SERVICE-33' : 'SERVICE-24',
+        `stale-zxid ${request.op}`,
         `${request.op} returns zxid ${formatHex(zxid)}, but ${isSync ? 'an earlier write has' : 'its client has already seen'} ${formatHex(least)}`,
         [`a zxid of ${formatHex(least)} or more`],
       )
@@ -262,7 +265,12 @@ export class ParallelSpec {
 
   private step(event: ServiceEvent, unordered = false): void {
     const step = this.service.step(this.state, event)
-    if (!step.ok) throw new DeviationError(step.rule, `${formatEvent(event)}: ${step.why}`)
+    if (!step.ok)
+      throw new DeviationError(
+        step.rule,
+        `impossible-step ${event.type}`,
+        `${formatEvent(event)}: ${step.why}`,
+      )
     this.coverage?.record(step)
     this.state = step.state
     this.expected.add(step.outputs, step.rules, unordered)

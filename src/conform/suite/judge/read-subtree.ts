@@ -7,6 +7,7 @@ import { isSame } from '../../../compare/traces/compare-outputs.js'
 import { formatValue } from '../../../compare/traces/format-event.js'
 import { DeviationError } from './deviation.js'
 import type { UnknownTimes } from './unknown-times.js'
+import { differingKeys, masked } from './failure-code.js'
 
 export interface ReadZnode {
   readonly data: Bytes | null
@@ -38,7 +39,12 @@ export function requireEqual(surveys: readonly Subtree[]): Subtree {
     if (path === undefined) continue
     const shown = (survey: Subtree) => (survey.has(path) ? formatValue(survey.get(path)) : 'missing')
     const why = `after a crash ${path} is ${shown(first)} on server 1, and ${shown(other)} on server ${at + 2}`
-    throw new DeviationError('BROADCAST-74', why, ['the same on all servers'])
+    throw new DeviationError(
+      'BROADCAST-74',
+      `trees-differ ${masked(path)} ${differingKeys(first.get(path), other.get(path))}`,
+      why,
+      ['the same on all servers'],
+    )
   }
   return first
 }
@@ -53,16 +59,23 @@ export function compareSubtrees(rule: string, wanted: Subtree, found: Subtree, t
     if (there === undefined)
       throw new DeviationError(
         rule,
+        'znode-missing',
         `${path} is missing`,
         [formatValue({ data, stat })],
         'a znode is missing',
       )
     const wrong = times.learn(stat, there.stat)
-    if (wrong !== undefined) throw new DeviationError('SERVICE-22', `${path}: ${wrong}`)
+    if (wrong !== undefined)
+      throw new DeviationError(
+        'SERVICE-22',
+        `wrong-time ${masked(path)} ${wrong.code}`,
+        `${path}: ${wrong.why}`,
+      )
     const due = { data, stat: times.inTargetsTime(stat) }
     if (!isSame(due, there))
       throw new DeviationError(
         rule,
+        'znode-differs',
         `${path} is ${formatValue(there)}`,
         [formatValue(due)],
         'a znode differs from what was written',
@@ -72,6 +85,7 @@ export function compareSubtrees(rule: string, wanted: Subtree, found: Subtree, t
     if (!wanted.has(path))
       throw new DeviationError(
         rule,
+        'znode-unexpected',
         `${path} exists`,
         ['no such znode'],
         'a znode exists that no client created',

@@ -15,6 +15,7 @@ import type { Period } from './unknown-times.js'
 import type { Feature } from '../target/target.js'
 import { waitUntil } from '../wait-until.js'
 import { creation } from '../suite-root.js'
+import { masked } from './failure-code.js'
 
 export interface ReapingOptions extends OverdueOptions {
   /** A znode's Stat as another client sees it; undefined if it doesn't exist. */
@@ -36,13 +37,18 @@ export async function untilReaped(path: string, options: ReapingOptions, endOfLi
   while (!(await isGone())) {
     const time = Date.now() - due
     if (await isOverdue(time - 2 * options.checkInterval, isGone, options))
-      throw new DeviationError('SERVICE-60', `${path} may be reaped, and still exists after ${time} ms`)
+      throw new DeviationError(
+        'SERVICE-60',
+        `not-reaped ${masked(path)}`,
+        `${path} may be reaped, and still exists after ${time} ms`,
+      )
     await sleep(20)
   }
   const early = (endOfLife?.from ?? 0) - Date.now()
   if (early > skew)
     throw new DeviationError(
       'TREE-87',
+      'reaped-early',
       `${path} is gone ${early} ms before its time to live ends`,
       ['it stays for its time to live, counted from its mtime'],
       'TTL nodes are reaped too early',
@@ -86,6 +92,10 @@ export async function refill(path: string, from: CaseClient, checkInterval: numb
     if (filled?.err === ErrorCode.NoNode)
       await from.requestAside({ op: 'createContainer', path, ...container })
     else if ((await from.requestAside({ op: 'delete', path: child, version: -1 }))?.err === ErrorCode.NoNode)
-      throw new DeviationError('SERVICE-61', `${child} was created, and is gone before a client deletes it`)
+      throw new DeviationError(
+        'SERVICE-61',
+        `child-reaped ${masked(child)}`,
+        `${child} was created, and is gone before a client deletes it`,
+      )
   }
 }

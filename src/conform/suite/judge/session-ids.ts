@@ -10,6 +10,7 @@ export class SessionIds {
     if (this.given.has(id))
       throw new DeviationError(
         'SESSION-11',
+        'session-id-reused',
         `a new session has the id ${formatHex(id)} of an earlier one`,
         ['an id that no earlier session had'],
         'session ids are reused',

@@ -34,6 +34,7 @@ export async function readSlowly(
   if (!(await isExpired(reader, options))) return
   throw new DeviationError(
     'WIRE-86',
+    'slow-reader-expired',
     `the session of ${reader.name} expired while it was reading ${replies} replies slowly, though it pings several times a second`,
     ['the session lives as long as its client pings and reads'],
     'a client that reads slowly loses its session',

@@ -7,7 +7,7 @@ export function stillOpen(
   why = 'the connection stays open, and the server has to close it',
 ): DeviationError {
   const [rule, whose] = endings.find(([each]) => rules.includes(each)) ?? [rules[0] ?? 'SERVICE-10', '']
-  return new DeviationError(rule, why, ['closed'], `a connection stays open${whose}`)
+  return new DeviationError(rule, 'stays-open', why, ['closed'], `a connection stays open${whose}`)
 }
 
 const endings = [

@@ -25,6 +25,7 @@ export async function raceSync(path: string, writer: CaseClient, reader: CaseCli
     if (written === undefined || read === undefined || synced?.err !== ErrorCode.Ok || read >= written) return
     throw new DeviationError(
       'SERVICE-33',
+      'stale-after-sync',
       `after a sync, ${reader.name} reads version ${read} of ${path}, but version ${written} was acknowledged to ${writer.name} before the sync`,
       [`version ${written} or a later one`],
       'a read after a sync misses an acknowledged write',

@@ -15,6 +15,11 @@ const tolerance = 10 * 60_000
 /** How much faster or slower than ours it may have gone during a case, in milliseconds. */
 const drift = 1000
 
+interface WrongTime {
+  readonly code: string
+  readonly why: string
+}
+
 /** In milliseconds since 1970, by this machine's clock. */
 export interface Period {
   readonly from: number
@@ -55,7 +60,7 @@ export class UnknownTimes {
   }
 
   /** Learns the target's times that the spec didn't know yet. Returns what is wrong with one, if anything. */
-  learn(expected: unknown, actual: unknown): string | undefined {
+  learn(expected: unknown, actual: unknown): WrongTime | undefined {
     if (!isRecord(expected) || !isRecord(actual)) return undefined
     for (const [key, value] of Object.entries(expected)) {
       const other = actual[key]
@@ -69,21 +74,27 @@ export class UnknownTimes {
       ) {
         this.known.set(value as number, other)
         const wrong = this.judge(other, this.places.get(value as number)!)
-        if (wrong !== undefined) return `${key} ${other} ${wrong}`
+        if (wrong !== undefined) return { code: `${key} ${wrong.code}`, why: `${key} ${other} ${wrong.why}` }
       }
     }
     return undefined
   }
 
-  private judge(actual: number, { from, to }: Period): string | undefined {
+  private judge(actual: number, { from, to }: Period): WrongTime | undefined {
     const least = actual - to
     const most = actual - from
     if (least > tolerance || most < -tolerance)
-      return `is ${Math.round(Math.abs(least) / 1000)} s from the suite's clock; expected milliseconds since 1970, within ${tolerance / 60_000} minutes`
+      return {
+        code: 'far',
+        why: `is ${Math.round(Math.abs(least) / 1000)} s from the suite's clock; expected milliseconds since 1970, within ${tolerance / 60_000} minutes`,
+      }
     this.ahead = { least: Math.max(this.ahead.least, least), most: Math.min(this.ahead.most, most) }
     const leap = this.ahead.least - this.ahead.most
     if (!this.isOneClock || leap <= drift) return undefined
-    return `does not match the time that has passed: since an earlier write the clocks have drifted ${leap} ms apart`
+    return {
+      code: 'drifts',
+      why: `does not match the time that has passed: since an earlier write the clocks have drifted ${leap} ms apart`,
+    }
   }
 
   /** The output with the target's times, as far as they are known. */

@@ -18,6 +18,7 @@ import { DeviationError } from './deviation.js'
 export type Answered = Request['op'] | 'connect' | undefined
 
 interface Encoded {
+  readonly kind: string
   readonly subject: string
   readonly rule: string
 }
@@ -33,11 +34,17 @@ export function wrongBytes(frame: Buffer, op: Answered): DeviationError | undefi
   }
   const due = writer.view().subarray(4)
   if (encoded === undefined || due.equals(frame)) return undefined
-  const { subject, rule } = encoded
+  const { kind, subject, rule } = encoded
   if (reader.remaining > 0) {
     const why = `${subject} has these bytes after its end: ${digitsFrom(frame, reader.offset)}`
     const cause = rule === 'WIRE-34' ? 'an error has a record' : `${subject} has bytes after its end`
-    return new DeviationError(rule, why, [`a frame of ${reader.offset} bytes`], cause)
+    return new DeviationError(
+      rule,
+      `surplus-bytes ${rule === 'WIRE-34' ? 'error' : kind}`,
+      why,
+      [`a frame of ${reader.offset} bytes`],
+      cause,
+    )
   }
   // WIRE-11: a string that is no UTF-8 has no single encoding.
   if (due.includes('\uFFFD')) return undefined
@@ -45,6 +52,7 @@ export function wrongBytes(frame: Buffer, op: Answered): DeviationError | undefi
   const why = `${subject} has ${digitsFrom(frame, at)} from byte ${at} on`
   return new DeviationError(
     rule,
+    `wrong-bytes ${kind}`,
     why,
     [digitsFrom(due, at)],
     `${subject} has wrong bytes that readers ignore`,
@@ -55,23 +63,27 @@ export function wrongBytes(frame: Buffer, op: Answered): DeviationError | undefi
 function encodeAgain(reader: JuteReader, writer: JuteWriter, op: Answered): Encoded | undefined {
   if (op === 'connect') {
     writeConnectResponse(writer, readConnectResponse(reader))
-    return { subject: 'the handshake response', rule: 'WIRE-36' }
+    return { kind: op, subject: 'the handshake response', rule: 'WIRE-36' }
   }
   const header = readReplyHeader(reader)
   if (header.xid === Xid.notification) {
     writeNotification(writer, { zxid: header.zxid, event: readWatcherEvent(reader) })
-    return { subject: 'a notification', rule: header.err === ErrorCode.Ok ? 'WIRE-36' : 'WIRE-35' }
+    return {
+      kind: 'notification',
+      subject: 'a notification',
+      rule: header.err === ErrorCode.Ok ? 'WIRE-36' : 'WIRE-35',
+    }
   }
   if (header.err !== ErrorCode.Ok) {
     // WIRE-45, WIRE-55: these errors may have a record.
     const isMulti = op === 'multi' || op === 'multiRead'
     if (op === 'sasl' || (isMulti && header.err === ErrorCode.MarshallingError)) return undefined
     writeReply(writer, header)
-    return { subject: `the error of ${op ?? 'an unknown operation'}`, rule: 'WIRE-34' }
+    return { kind: op ?? 'unknown', subject: `the error of ${op ?? 'an unknown operation'}`, rule: 'WIRE-34' }
   }
   if (op === undefined) return undefined
   writeReply(writer, { ...header, result: readResult(op, reader) })
-  return { subject: `the reply to ${op}`, rule: 'WIRE-36' }
+  return { kind: op, subject: `the reply to ${op}`, rule: 'WIRE-36' }
 }
 
 const shownBytes = 16

@@ -18,11 +18,23 @@ export interface Listener {
 export function unexpectedNotification({ event }: Notification, { pending, mayRead }: Listener): Mistake {
   const name = nameOf(EventType, event.type)
   if (!mayRead)
-    return { rule: 'WATCHER-39', cause: `${name} is sent to a client that may not read the znode` }
+    return {
+      rule: 'WATCHER-39',
+      code: `notification-unexpected ${name}`,
+      cause: `${name} is sent to a client that may not read the znode`,
+    }
   const missed = ofSetWatches(event, pending)
   if (missed !== undefined)
-    return { rule: missed, cause: `setWatches sends ${name} for a change that its client has seen` }
-  return { rule: 'SERVICE-47', cause: `${name} is sent without a watch` }
+    return {
+      rule: missed,
+      code: `notification-unexpected ${name}`,
+      cause: `setWatches sends ${name} for a change that its client has seen`,
+    }
+  return {
+    rule: 'SERVICE-47',
+    code: `notification-unexpected ${name}`,
+    cause: `${name} is sent without a watch`,
+  }
 }
 
 /** An expected notification that doesn't come. */
@@ -33,14 +45,19 @@ export function missingNotification(
   const name = nameOf(EventType, event.type)
   const missed = ofSetWatches(event, pending)
   if (missed !== undefined)
-    return { rule: missed, cause: `setWatches does not send ${name} for a change that its client missed` }
+    return {
+      rule: missed,
+      code: `notification-missing ${name}`,
+      cause: `setWatches does not send ${name} for a change that its client missed`,
+    }
   if (asked.some((each) => isAbove(each, event.path)))
     return {
       rule: 'WATCHER-34',
+      code: `notification-missing ${name}`,
       cause: `${name} is not sent to a client with a recursive watch on an ancestor`,
     }
   const rule = ofChanges.get(event.type) ?? 'SERVICE-40'
-  return { rule, cause: `${name} is not sent to a client with a watch` }
+  return { rule, code: `notification-missing ${name}`, cause: `${name} is not sent to a client with a watch` }
 }
 
 /** A recursive watch on an ancestor. */

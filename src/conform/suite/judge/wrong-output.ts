@@ -5,11 +5,22 @@
 import type { UnreadableAnswer } from '../../../client/recorded-events.js'
 import { nothing } from '../../../base/text/changed-part.js'
 import type { DifferingField } from '../../../compare/traces/differing-fields.js'
+import { masked } from './failure-code.js'
 
 export interface Mistake {
   readonly rule: string
+  readonly code: string
   readonly cause: string
 }
+
+const operationNames: Readonly<Record<string, string>> = {
+  connect: 'the handshake',
+  malformed: 'a malformed request',
+  request: 'a request',
+  unknown: 'an unknown operation',
+}
+
+export const nameOfOperation = (op: string): string => operationNames[op] ?? op
 
 /**
  * Names the mistake in an output of the right kind with wrong fields.
@@ -24,37 +35,59 @@ export function wrongField(
   // An error explains the rest.
   const wrong = fields.find(({ path }) => path === 'err') ?? fields[0]
   const { path, found, due } = wrong ?? { path: 'something', found: '', due: '' }
-  const of = (subject: string, field = path) => phrase(subject, field.replaceAll(/\b\d+\b/g, 'N'), found, due)
+  const name = nameOfOperation(op)
+  const of = (record: string, subject: string, field = path) => {
+    const anyPart = field.replaceAll(/\b\d+\b/g, 'N')
+    return {
+      code: `wrong-field ${record} ${anyPart} ${kindOf(found)} ${kindOf(due)}`,
+      cause: phrase(subject, anyPart, found, due),
+    }
+  }
   if (type === 'connected')
-    return { rule: ofHandshake.get(path) ?? decided, cause: of('the handshake response') }
-  if (type === 'refused') return { rule: decided, cause: of('the refusal') }
-  if (type === 'notification') return { rule: decided, cause: of('a notification') }
+    return { rule: ofHandshake.get(path) ?? decided, ...of(type, 'the handshake response') }
+  if (type === 'refused') return { rule: decided, ...of(type, 'the refusal') }
+  if (type === 'notification') return { rule: decided, ...of(type, 'a notification') }
   if (path === 'err' && due === 'NoAuth')
     return {
       rule: 'ACL-50',
+      code: `not-refused ${found}`,
       cause:
         found === 'Ok'
           ? 'requests succeed without the required permission'
           : `requests without permission get ${found} instead of NoAuth`,
     }
-  if (path === 'err') return { rule: decided, cause: `${op} returns ${found} instead of ${due}` }
-  if (path === 'xid') return { rule: decided, cause: `the reply to ${op} has a wrong xid` }
-  if (path === 'zxid') return { rule: 'SERVICE-30', cause: 'the zxid in a reply header is wrong' }
+  if (path === 'err')
+    return {
+      rule: decided,
+      code: `wrong-error ${op} ${found} ${due}`,
+      cause: `${name} returns ${found} instead of ${due}`,
+    }
+  if (path === 'xid')
+    return { rule: decided, code: `wrong-xid ${op}`, cause: `the reply to ${name} has a wrong xid` }
+  if (path === 'zxid')
+    return { rule: 'SERVICE-30', code: 'wrong-zxid', cause: 'the zxid in a reply header is wrong' }
   const field = /(?:^|\.)stat\.(\w+)$/.exec(path)?.[1]
-  if (field !== undefined) return { rule: ofStat.get(field) ?? decided, cause: of('a Stat', field) }
+  if (field !== undefined) return { rule: ofStat.get(field) ?? decided, ...of('stat', 'a Stat', field) }
   if (/(^|\.)path$/.test(path) && isNumbered(due))
-    return { rule: 'TREE-42', cause: 'a sequential znode has a wrong number' }
-  return { rule: decided, cause: of(`the reply to ${op}`) }
+    return { rule: 'TREE-42', code: 'wrong-sequence-number', cause: 'a sequential znode has a wrong number' }
+  return { rule: decided, ...of(op, `the reply to ${name}`) }
 }
 
 /** A reply to a later request, or to a ping, instead of the expected one. */
 export const overtaking = (op: string): Mistake => ({
   rule: 'SERVICE-12',
-  cause: `${op} is answered before earlier requests`,
+  code: `overtakes ${op}`,
+  cause: `${nameOfOperation(op)} is answered before earlier requests`,
+})
+
+export const lateNotification = (rule: string): Mistake => ({
+  rule,
+  code: 'notification-late',
+  cause: 'a notification arrives too late',
 })
 
 /** A reply that no client can read. */
-export function unreadable({ what, field, cause }: UnreadableAnswer): Mistake {
+export function unreadable({ what, field, cause }: UnreadableAnswer, op = 'unknown'): Mistake {
   const inStat = /(?:^|\.)stat\.(\w+)$/.exec(field ?? '')?.[1]
   const isShort = / bytes left$/.test(cause.message)
   const subject = inStat === undefined ? what : 'a Stat'
@@ -63,7 +96,8 @@ export function unreadable({ what, field, cause }: UnreadableAnswer): Mistake {
       ? `can’t be read: ${cause.message.replace(/^at byte \d+: /, '')}`
       : `is truncated before ${inStat ?? field.replaceAll(/\b\d+\b/g, 'N')}`
   const rule = inStat !== undefined ? 'WIRE-51' : (ofRecords.find(([is]) => is.test(what))?.[1] ?? 'WIRE-50')
-  return { rule, cause: `${subject} ${problem}` }
+  const place = inStat === undefined ? `${op} ${masked(field ?? 'record')}` : `stat ${inStat}`
+  return { rule, code: `${isShort ? 'truncated' : 'unreadable'} ${place}`, cause: `${subject} ${problem}` }
 }
 
 const ofRecords = [
@@ -102,5 +136,7 @@ function phrase(subject: string, field: string, found: string, due: string): str
     ? `${subject} has a wrong ${field}`
     : `${subject} has ${field} ${is} instead of ${instead}`
 }
+
+const kindOf = (value: string): string => (value === nothing ? 'none' : plain.test(value) ? value : 'value')
 
 const plain = /^(null|true|false|""|\[\])$/

@@ -64,8 +64,11 @@ function parseScenarios(lines: readonly Fields[]): EarlierRun {
     )
   if (lines.at(-1)!['scenariosLeft'] !== 0) throw unfinished()
   const results = lines.map(({ name, broken }, at) => {
-    const { rule, found: why } = fieldsOf(broken)
-    return parseResult({ suite: 'real', name, outcome: broken === null ? 'kept' : 'broken', rule, why }, at)
+    const { rule, code, found: why } = fieldsOf(broken)
+    return parseResult(
+      { suite: 'real', name, outcome: broken === null ? 'kept' : 'broken', rule, code, why },
+      at,
+    )
   })
   return { results, choices: [] }
 }
@@ -82,9 +85,16 @@ function parseResult(entry: Fields, at: number): EarlierResult {
   return { suite, name, outcome, failure, choices: parseChoices(entry['choices']) }
 }
 
-function parseFailure({ rule, why, allowed, cause, step }: Fields): Failure | undefined {
+function parseFailure({ rule, code, why, allowed, cause, step }: Fields): Failure | undefined {
   if (typeof rule !== 'string' || typeof why !== 'string') return undefined
-  return { rule, why, allowed: listOf(allowed).map(String), cause: textOf(cause), step: textOf(step) }
+  return {
+    rule,
+    code: textOf(code),
+    why,
+    allowed: listOf(allowed).map(String),
+    cause: textOf(cause),
+    step: textOf(step),
+  }
 }
 
 const parseChoices = (value: unknown): readonly Choice[] =>

@@ -3,6 +3,8 @@
 /** A failure, as a JSON report has it. */
 export interface Failure {
   readonly rule: string
+  /** See `failure-code.ts`. Reports of earlier releases lack it. */
+  readonly code?: string | undefined
   readonly why: string
   readonly allowed: readonly string[]
   /** The mistake's own text, or else the `why` of a similar failure. */
@@ -14,7 +16,9 @@ export interface Failure {
 export function isSameWay(one: Failure, other: Failure): boolean {
   const isSameStep =
     one.step === undefined || other.step === undefined || ascii(one.step) === ascii(other.step)
-  return one.rule === other.rule && isSameStep && wayOf(one) === wayOf(other)
+  if (one.rule !== other.rule || !isSameStep) return false
+  if (one.code === undefined || other.code === undefined) return steadyMessage(one) === steadyMessage(other)
+  return ascii(one.code) === ascii(other.code)
 }
 
 /** PowerShell's `>` garbles all other characters. */
@@ -24,7 +28,8 @@ export const ascii = (text: string): string => text.replaceAll(/[^ -~]|'/g, '')
 export const outlineOf = (text: string): string =>
   text.replaceAll(/"[^"]*"|0x[0-9a-f]+|\/[^\s,:]*|\d+(\.\d+)?/g, '…')
 
-function wayOf({ why, allowed, cause = why }: Failure): string {
+/** Stands in for the code where a report has none. */
+function steadyMessage({ why, allowed, cause = why }: Failure): string {
   // A closed connection may lose the replies to earlier requests too, so the first missing one differs from run to run.
   if (cause.endsWith(' is not answered, and the connection closed')) return 'closed'
   if (outlineOf(cause) !== outlineOf(why)) return steady(cause, [])

@@ -11,6 +11,7 @@ import { askWithin, noAnswerOf } from '../ask-within.js'
 import { DeviationError } from '../judge/deviation.js'
 import { type History, historyRoot } from './history.js'
 import type { Snapshot } from './snapshots.js'
+import { masked } from '../judge/failure-code.js'
 
 export interface Expectation {
   readonly history: History
@@ -26,6 +27,7 @@ export interface Expectation {
 
 interface Difference {
   readonly path: string
+  readonly code: string
   readonly why: string
   readonly allowed: string
 }
@@ -36,7 +38,7 @@ export async function expectHistory(client: Client, expectation: Expectation): P
   const paths = [...history.tree.keys()].filter((path) => isBelow(path, historyRoot))
   const found = await Promise.all(paths.map((path) => differenceAt(path, client, expectation))).catch(
     (error: unknown) => {
-      throw new DeviationError(rule, noAnswerOf(error).message)
+      throw new DeviationError(rule, noAnswerOf(error).code, noAnswerOf(error).message)
     },
   )
   const differences = found.filter((each) => each !== undefined)
@@ -45,7 +47,9 @@ export async function expectHistory(client: Client, expectation: Expectation): P
   const first = differences.find(({ path }) => path !== historyRoot) ?? differences[0]
   if (first === undefined) return
   explain(first.path, expectation)
-  throw new DeviationError(rule, `${first.path} ${first.why}`, [first.allowed])
+  throw new DeviationError(rule, `${first.code} ${masked(first.path)}`, `${first.path} ${first.why}`, [
+    first.allowed,
+  ])
 }
 
 async function differenceAt(
@@ -63,7 +67,12 @@ async function differenceAt(
   if (data?.op !== 'getData' || children?.op !== 'getChildren' || acl?.op !== 'getACL') {
     const { err } = replies.find((each) => each.err !== ErrorCode.Ok)!
     const why = err === ErrorCode.NoNode ? 'is missing' : `can't be read: ${formatError(err)}`
-    return { path, why, allowed: 'it exists, and everybody may read it' }
+    return {
+      path,
+      code: `znode-unreadable ${formatError(err)}`,
+      why,
+      allowed: 'it exists, and everybody may read it',
+    }
   }
   const node = tree.get(path)!
   const due = {
@@ -80,7 +89,8 @@ async function differenceAt(
   }
   const field = (Object.keys(due) as (keyof typeof due)[]).find((key) => !isSame(found[key], due[key]))
   if (field === undefined) return undefined
-  return { path, why: `has ${field} ${show(found[field])}`, allowed: `${field} ${show(due[field])}` }
+  const code = `znode-differs ${field} ${masked(show(found[field]))}`
+  return { path, code, why: `has ${field} ${show(found[field])}`, allowed: `${field} ${show(due[field])}` }
 }
 
 const show = (value: unknown): string => (typeof value === 'bigint' ? formatHex(value) : formatValue(value))

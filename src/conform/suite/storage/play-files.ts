@@ -37,7 +37,9 @@ export async function playFiles({ rules }: Case, given: Files, options: FilesOpt
     await servers.apply('start', [1]).catch((error: unknown) => {
       if (!(error instanceof DeviationError)) throw error
       for (const line of servers.lastOutputOf(1)) transcript.push(`< ${line}`)
-      throw new DeviationError(rule, 'the server does not start on these files', ['it serves their tree'])
+      throw new DeviationError(rule, 'does-not-start', 'the server does not start on these files', [
+        'it serves their tree',
+      ])
     })
     await expectHistory(servers.clientOn(1)!, { history, snapshot, rule, patience, note })
   }

@@ -4,24 +4,24 @@
  */
 import { NoAnswer } from '../ask-within.js'
 import { UnusableTarget } from '../../io/unusable-target.js'
-import type { TargetServers } from './target-servers.js'
+import { type Failure, outage, type TargetServers } from './target-servers.js'
 
 /** The result of some work; `failure` if the target ended or hung during it. */
 interface Finished<T> {
   /** Undefined if it could not be done. */
   readonly value?: T
-  /** What happened to the target, in a few words. */
-  readonly failure?: string
+  /** What happened to the target. */
+  readonly failure?: Failure
   /** Others were at work, too, and might have ended it as well. */
   readonly isShared?: boolean
 }
 
 export class Outages {
   /** What happened to a target that doesn't serve again. */
-  lost: string | undefined
+  lost: Failure | undefined
   private readonly gate = new Gate()
   private count = 0
-  private looking: Promise<string | undefined> | undefined
+  private looking: Promise<Failure | undefined> | undefined
 
   constructor(private readonly servers: TargetServers) {}
 
@@ -34,14 +34,14 @@ export class Outages {
       const before = this.count
       const first = await attempt(work)
       if ('value' in first && isFine(first.value)) return { first }
-      return { first, failure: this.count === before ? await this.check() : 'went down' }
+      return { first, failure: this.count === before ? await this.check() : outage('down') }
     })
     if (failure === undefined) return valueOf(first)
     if (this.lost !== undefined) return { failure: this.lost, isShared: true }
     return this.runAlone(async () => {
       // Another suspect may have ended the new servers as well.
       await this.check()
-      if (this.lost !== undefined) throw new UnusableTarget(this.lost)
+      if (this.lost !== undefined) throw new UnusableTarget(this.lost.text)
       return work()
     }, isFine)
   }
@@ -62,15 +62,15 @@ export class Outages {
   }
 
   /** What has happened to the target since the last check; undefined while it answers. Afterwards it serves again or is {@link lost}. */
-  private async check(): Promise<string | undefined> {
+  private async check(): Promise<Failure | undefined> {
     // A check that is under way may have missed the latest work.
     const earlier = await this.looking
     if (earlier !== undefined || this.lost !== undefined) return earlier ?? this.lost
     this.looking ??= this.servers.checkServers().then((failure) => {
       if (failure !== undefined) this.count++
-      if (failure?.isPermanent === true) this.lost = failure.text
+      if (failure?.isPermanent === true) this.lost = failure
       this.looking = undefined
-      return failure?.text
+      return failure
     })
     return this.looking
   }

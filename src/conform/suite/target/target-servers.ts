@@ -13,9 +13,11 @@ import type { ServerAction, ServerControl, Address } from './target.js'
 import type { SessionIds } from '../judge/session-ids.js'
 import { connect, disconnect, connectWhenReady, startLimit } from '../suite-sessions.js'
 import { succeeds } from '../with-limit.js'
+import { codeOf, masked } from '../judge/failure-code.js'
 
 /** What happened to a server that doesn't answer. */
 export interface Failure {
+  readonly code: string
   /** In words, such as "went down". */
   readonly text: string
   /** It does not serve again. */
@@ -23,8 +25,28 @@ export interface Failure {
 }
 
 /** The first may cause the later ones, on other servers. */
-const allSymptoms = ['went down', 'stopped responding', 'stopped committing writes'] as const
+const allSymptoms = ['down', 'silent', 'not-committing'] as const
 type Symptom = (typeof allSymptoms)[number]
+
+const failureTexts = {
+  down: 'went down',
+  silent: 'stopped responding',
+  'not-committing': 'stopped committing writes',
+  closed: 'closed all connections',
+  'closed-or-down': 'closed all connections, or went down',
+}
+
+export const outage = (code: keyof typeof failureTexts, isPermanent = false): Failure => ({
+  code,
+  text: failureTexts[code],
+  isPermanent,
+})
+
+const withoutRestart = ({ code, text }: Failure, error: unknown): Failure => ({
+  code: `${code} no-restart ${codeOf(error)}`,
+  text: `${text}, and does not restart (${(error as Error).message})`,
+  isPermanent: true,
+})
 
 /** Time until the end of a process is noticed, in milliseconds. */
 const exitTime = 200
@@ -89,6 +111,7 @@ export class TargetServers {
       if (ended !== undefined && this.control!.dataFolderOf?.(ended).endsWithEmptyLog() === true)
         throw new DeviationError(
           'BROADCAST-80',
+          'exits-on-empty-log',
           'after a crash the server exits at its start: its newest log is empty',
         )
       const rule = this.addresses.length > 1 ? 'BROADCAST-85' : 'SERVICE-70'
@@ -96,7 +119,13 @@ export class TargetServers {
         ended === undefined
           ? error.message
           : ['the server exits at its start', ...this.lastOutputOf(ended)].join(': ')
-      throw new DeviationError(rule, `after a crash ${found}`)
+      throw new DeviationError(
+        rule,
+        ended === undefined
+          ? `does-not-serve ${codeOf(error)}`
+          : `exits-at-start ${masked(this.lastOutputOf(ended).join(' '))}`,
+        `after a crash ${found}`,
+      )
     })
     await this.suiteRoot.ensureRoot()
   }
@@ -140,25 +169,25 @@ export class TargetServers {
 
   private async symptomOf(server: number): Promise<Symptom | undefined> {
     const client = this.connections.get(server)
-    if (client === undefined) return 'went down'
+    if (client === undefined) return 'down'
     const { heartbeat } = this
     const isAnswering = await (heartbeat.hasAnswered
       ? heartbeat.isAnswering(client)
       : this.createsSessions(server))
     if (isAnswering && (await this.commits.isCommitting(client))) return undefined
-    if (client.isClosed) return 'went down'
-    return isAnswering ? 'stopped committing writes' : 'stopped responding'
+    if (client.isClosed) return 'down'
+    return isAnswering ? 'not-committing' : 'silent'
   }
 
   private async renewEnsemble(symptom: Symptom): Promise<Failure> {
-    if (symptom === 'went down') await sleep(exitTime)
+    if (symptom === 'down') await sleep(exitTime)
     const areRunning = this.all.every((each) => this.control!.hasEnded?.(each) === false)
-    const text = symptom === 'went down' && areRunning ? 'closed all connections' : symptom
+    const failure = outage(symptom === 'down' && areRunning ? 'closed' : symptom)
     try {
       await this.renew()
-      return { text, isPermanent: false }
+      return failure
     } catch (error) {
-      return { text: `${text}, and does not restart (${(error as Error).message})`, isPermanent: true }
+      return withoutRestart(failure, error)
     }
   }
 
@@ -170,7 +199,7 @@ export class TargetServers {
 
   /** The suite has a session again on a server that did not answer, if it serves again. */
   private async reconnect(server: number, says: Symptom): Promise<Failure> {
-    const isSilent = says !== 'went down'
+    const isSilent = says !== 'down'
     this.connections.get(server)?.destroy()
     const join = async (limit?: number): Promise<void> => {
       const client = await this.sessionOn(server, limit)
@@ -184,21 +213,26 @@ export class TargetServers {
     const isKnownToRun = this.control?.hasEnded?.(server) === false
     try {
       await join(this.control === undefined || isKnownToRun ? this.patience : this.patience / 5)
-      if (isSilent) return { text: says, isPermanent: false }
-      return { text: `closed all connections${isKnownToRun ? '' : ', or went down'}`, isPermanent: false }
+      if (isSilent) return outage(says)
+      return outage(isKnownToRun ? 'closed' : 'closed-or-down')
     } catch {
-      if (this.control === undefined) return { text: says, isPermanent: true }
+      if (this.control === undefined) return outage(says, true)
     }
     try {
       await this.control.kill(server).catch(() => {}) // it may be gone
       await this.control.start(server)
       await join()
-      return { text: says, isPermanent: false }
+      return outage(says)
     } catch (error) {
       // The cause may be in the server's data and end it at each start.
       const isNew = this.all.length === 1 && (await this.restartWithoutData(() => join()))
-      if (isNew) return { text: `${says}, and restarts only without its data`, isPermanent: false }
-      return { text: `${says}, and does not restart (${(error as Error).message})`, isPermanent: true }
+      if (isNew)
+        return {
+          code: `${says} data-lost`,
+          text: `${failureTexts[says]}, and restarts only without its data`,
+          isPermanent: false,
+        }
+      return withoutRestart(outage(says), error)
     }
   }
 

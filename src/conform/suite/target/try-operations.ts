@@ -13,6 +13,8 @@ import type { Result } from '../result.js'
 import { connect, disconnect } from '../suite-sessions.js'
 import { type Address, type Feature, features } from './target.js'
 import { withLimit } from '../with-limit.js'
+import type { Failure } from './target-servers.js'
+import { codeOf } from '../judge/failure-code.js'
 
 const data = new Uint8Array()
 const watches = { relativeZxid: 0n, dataWatches: [], existWatches: [], childWatches: [] }
@@ -128,9 +130,9 @@ export async function tryOperations(outages: Outages, options: TryOptions): Prom
 const isByMechanism = (feature: Feature, { err, result }: Reply): boolean =>
   feature === 'sasl' && (err !== ErrorCode.Ok || (result?.op === 'sasl' && result.token !== null))
 
-const endedBy = (op: string, failure: string): NoAnswer =>
-  new NoAnswer('WIRE-44', `${op}: the server ${failure}`, {
-    cause: `the server ${failure} while ${op} was tried alone`,
+const endedBy = (op: string, { code, text }: Failure): NoAnswer =>
+  new NoAnswer('WIRE-44', `${code} ${op}`, `${op}: the server ${text}`, {
+    cause: `the server ${text} while ${op} was tried alone`,
   })
 
 /** What is wrong with an operation's result; undefined if it is correct, or the operation is optional and missing. */
@@ -171,16 +173,17 @@ async function askOnNewConnection(
 }
 
 function refusalOf(error: unknown): NoAnswer {
-  if (error instanceof UnusableTarget) return new NoAnswer('SERVICE-10', error.message)
+  if (error instanceof UnusableTarget)
+    return new NoAnswer('SERVICE-10', `no-session ${codeOf(error)}`, error.message)
   throw error
 }
 
 /** A faulty operation as the result of a case. */
-function faultOf(feature: Feature, { rule, message }: NoAnswer, cause: string): Result {
+function faultOf(feature: Feature, { rule, code, message }: NoAnswer, cause: string): Result {
   const [op = ''] = features[feature].split(', ')
   const file = 'src/conform/suite/target/try-operations.ts'
   const of = headingOf({ name: `${rule}: ${op} is answered`, rules: [rule], file })
   const allowed = [`a reply (--without ${feature} skips the cases that need it)`]
-  const deviation = { rule, why: message, allowed, line: undefined, cause }
+  const deviation = { rule, code, why: message, allowed, line: undefined, cause }
   return { case: of, outcome: 'broken', deviation, transcript: [`> a: ${op}`], decided: [], seconds: 0 }
 }

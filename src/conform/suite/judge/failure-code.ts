@@ -1,0 +1,21 @@
+/**
+ * Builds the codes by which baselines recognize a way of failing. A code is a name, followed by the facts that tell such failures of one
+ * case apart: `wrong-error getData NoNode Ok`. It has no part of a message, and nothing that differs from run to run. Reports store it, so
+ * a changed code makes a known failure look new.
+ */
+import { differences } from '../../../compare/traces/differing-fields.js'
+
+/** A path or a value without the numbers and the random names of one run. */
+export const masked = (data: string): string =>
+  data.replaceAll(/zoospec-[\w-]+|-?0x[\da-f]+|\b[\da-f]{12,}\b|-?\d+(?:[.,] ?\d+)*/g, '#')
+
+/** Zxids by their places among the expected ones, so that the loss of another write is another failure: `1,3,0/3`. 0 is for any other. */
+export const placesIn = (expected: readonly bigint[], found: readonly bigint[]): string =>
+  `${found.map((zxid) => expected.indexOf(zxid) + 1).join()}/${expected.length}`
+
+/** The fields in which two records differ; `all` if one of them is missing. */
+export const differingKeys = (one: unknown, other: unknown): string =>
+  [...new Set(differences(one, other, '').map(({ path }) => masked(path)))].join() || 'all'
+
+/** The code of an error that has one, as Node's and the suite's do. */
+export const codeOf = (error: unknown): string => (error as { readonly code?: string }).code ?? 'other'
