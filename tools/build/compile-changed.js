@@ -60,8 +60,8 @@ export function compileChanged(checkout) {
     // If the compiler fails or is killed, these outputs match no source, not even the recorded one.
     const unknown = Object.fromEntries(stale.map((path) => [path, ['', '']]))
     replaceFile(record, JSON.stringify({ ...before, ...unknown }))
-    // Without its bundle, `zoospec serve` loads the modules.
-    for (const file of ['src/cli/serve/serve.mjs', '.built'])
+    // Without their built files, `zoospec serve` and `zoospec completion` load the modules.
+    for (const file of ['src/cli/serve/serve.mjs', 'src/cli/completion.bash', '.built'])
       rmSync(join(checkout, 'dist', file), { force: true })
     compile(checkout, stale)
   }
