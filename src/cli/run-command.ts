@@ -1,7 +1,6 @@
 /** Runs a command line: finds the verb, or prints help. */
 import { readFileSync } from 'node:fs'
 import { nearest } from '../base/text/nearest-name.js'
-import { formatHelp } from './arguments/syntax.js'
 import { UsageError } from './usage.js'
 import { findVerb, overview, verbs } from './verbs.js'
 
@@ -24,14 +23,16 @@ export async function runCommand(args: readonly string[], write: (text: string) 
   if (found === undefined) throw Object.assign(unknownVerb(named), { help: overview() })
   const { verb, rest } = found
   const { syntax, main } = await verb.load()
+  // Loaded on demand, so that `serve` finds the parser in its bundle.
+  const help = async () => (await import('./arguments/syntax.js')).formatHelp(syntax)
   if (isHelp || rest.some(asksForHelp)) {
-    write(formatHelp(syntax))
+    write(await help())
     return 0
   }
   try {
     return await main(rest)
   } catch (error) {
-    if (error instanceof UsageError) error.help = formatHelp(syntax)
+    if (error instanceof UsageError) error.help = await help()
     throw error
   }
 }
