@@ -40,13 +40,11 @@ const setData = ({ path, data, version = -1 }, done) =>
 /** The library has times as dates, the owner in hexadecimal, and zxids as numbers. */
 const fields = ({ ctime, mtime, ephemeralOwner, czxid, mzxid, pzxid, ...others }) => ({
   ...others,
-  ...{
-    ctime: Number(ctime),
-    mtime: Number(mtime),
-    czxid: `${BigInt(czxid)}`,
-    mzxid: `${BigInt(mzxid)}`,
-    pzxid: `${BigInt(pzxid)}`,
-  },
+  ctime: Number(ctime),
+  mtime: Number(mtime),
+  czxid: `${BigInt(czxid)}`,
+  mzxid: `${BigInt(mzxid)}`,
+  pzxid: `${BigInt(pzxid)}`,
   ephemeralOwner: `${BigInt.asIntN(64, BigInt(`0x${ephemeralOwner}`))}`,
 })
 

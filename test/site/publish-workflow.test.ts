@@ -25,7 +25,7 @@ test('GitHub accepts the workflows that publish the site and run the quick tests
 })
 
 test('the quick tests run on three systems', (t) => {
-  for (const part of ['ubuntu-', 'macos-', 'windows-', 'run: npm test\n'])
+  for (const part of ['ubuntu-', 'macos-', 'windows-', 'run: npm test -- --gate\n'])
     t.true(testing.includes(part), part)
 })
 
