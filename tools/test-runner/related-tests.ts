@@ -26,9 +26,15 @@ export function relatedTests(saved: readonly string[], imports: Imports): readon
     const starts = byPlace
       .filter(([place]) => place.test(path))
       .map(([place, start]) => path.replace(place, start))
+    // `test/` mirrors the folders and the names of the sources.
+    const mirror = join('test', dirname(path).replace(/^(src|test)\//, ''))
+    const placed = quick.filter((test) => starts.some((start) => test.startsWith(start)))
+    const beside = quick.filter((test) => dirname(test) === mirror)
     return [
-      ...nearestImporters(path, quick, imports).toSorted((a, b) => closeness(b, path) - closeness(a, path)),
-      ...quick.filter((test) => starts.some((start) => test.startsWith(start))),
+      ...beside.filter((test) => basename(test, '.test.ts') === basename(path, '.ts')),
+      ...nearestImporters(path, beside, imports),
+      ...nearestImporters(path, quick, imports).filter((test) => !placed.includes(test)),
+      ...placed,
     ]
   })
   return [...new Set(related)]
@@ -46,8 +52,3 @@ function nearestImporters(path: string, tests: readonly string[], imports: Impor
     if (found.length > 0 || next.length === 0) return found
   }
 }
-
-/** `test/` mirrors the folders and the names of the sources. */
-const closeness = (test: string, path: string): number =>
-  Number(dirname(test) === join('test', dirname(path).replace(/^(src|test)\//, ''))) +
-  Number(basename(test, '.test.ts') === basename(path, '.ts'))

@@ -1,7 +1,7 @@
 /** Runs ava once, on tests that are built, and passes on its results. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { type FileTime, parseFileTimes } from './file-times.js'
@@ -24,13 +24,15 @@ export interface AvaEnding {
   readonly times: readonly FileTime[]
 }
 
+// By default, these signals end the process without its `exit` event.
+process.once('SIGINT', () => process.exit(130)).once('SIGTERM', () => process.exit(143))
+
 export async function runAva(
   { files, sharesProcesses, args, env, signal }: AvaRun,
   onResult: (result: TestResult) => void,
 ): Promise<AvaEnding> {
   // ava runs only modules inside the project.
-  const folder = `dist/run-${process.pid}`
-  mkdirSync(folder, { recursive: true })
+  const folder = mkdtempSync('dist/run-')
   const times = resolve(folder, 'times')
   const processes = sharesProcesses ? shareProcesses(files, folder) : files.map(ownProcess)
   const modules = processes.map(({ module }) => module)
@@ -51,13 +53,20 @@ export async function runAva(
     },
   )
   // At this signal, ava ends its processes.
-  signal?.addEventListener('abort', () => ava.kill('SIGINT'))
+  const stop = (): boolean => ava.kill('SIGINT')
+  const cleanUp = (): void => {
+    stop()
+    rmSync(folder, { recursive: true, force: true, maxRetries: 3 })
+  }
+  signal?.addEventListener('abort', stop)
+  process.once('exit', cleanUp)
   const ended = once(ava, 'close') as Promise<[number | null]>
   const results = new TapResults(onResult)
   for await (const line of createInterface({ input: ava.stdout })) results.line(line)
   results.end()
   const [code] = await ended
   const text = existsSync(times) ? readFileSync(times, 'utf8') : ''
-  rmSync(folder, { recursive: true, force: true })
+  process.off('exit', cleanUp)
+  cleanUp()
   return { code, times: parseFileTimes(text) }
 }

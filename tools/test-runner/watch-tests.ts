@@ -11,7 +11,9 @@ import { changedPaths, type Digests, digestSources, listFolders } from '../build
 import { root } from '../checkout.js'
 import { chooseSeed } from './choose-seed.js'
 import { parseImports, relatedTests } from './related-tests.js'
-import { runAva } from './run-ava.js'
+import { type AvaEnding, runAva } from './run-ava.js'
+import { outdatesStandby, type Standby, startStandby } from './standby.js'
+import type { TestResult } from './tap-results.js'
 import { buildForTests, listTests, readTestFile, selectTests, setOf } from './test-files.js'
 import { summarize, TestProgress } from './test-progress.js'
 
@@ -22,6 +24,9 @@ process.chdir(root)
 const given = process.argv.slice(2)
 const seed = chooseSeed(process.env['SEED'])
 const env = { SEED: String(seed), NODE_COMPILE_CACHE: resolve('dist/.compile-cache') }
+/** Node 20 reads the certificates at each start. Only long tests install packages. */
+const quickEnv = { ...env, NODE_EXTRA_CA_CERTS: undefined }
+let standby: Standby | undefined
 const imports = new Map<string, readonly string[]>()
 /** Saved files whose tests haven't finished, the latest first. */
 let untested: readonly string[] = []
@@ -33,27 +38,30 @@ function readImports(paths: readonly string[], sources: Digests): void {
   }
 }
 
-/** Runs some tests, or those of the arguments, and prints one line. @returns whether they passed */
-async function runStage(
+function runFiles(
   paths: readonly string[],
-  args: readonly string[] | undefined,
-  savedAt: number,
   signal: AbortSignal,
-): Promise<boolean> {
-  const progress = new TestProgress(process.stdout, () => Date.now() - savedAt)
-  const files = args === undefined ? paths.map(readTestFile) : []
-  // Node 20 reads them at each start. Only long tests install packages.
-  const certificates = paths.every((path) => setOf(path) === 'quick')
-    ? { NODE_EXTRA_CA_CERTS: undefined }
-    : {}
-  const run = {
-    files,
-    sharesProcesses: files.length > 1,
-    args: args ?? [],
-    env: { ...env, ...certificates },
-    signal,
+  onResult: (result: TestResult) => void,
+): Promise<AvaEnding> {
+  const isQuick = paths.every((path) => setOf(path) === 'quick')
+  const ready = isQuick && paths.length === 1 && given.length <= 1 ? standby : undefined
+  if (ready !== undefined) {
+    standby = undefined
+    signal.addEventListener('abort', ready.stop)
+    return ready.run(paths[0]!, onResult)
   }
-  const { code } = await runAva(run, (result) => signal.aborted || progress.add(result))
+  const files = given.length > 0 ? [] : paths.map(readTestFile)
+  const args = selectTests(given, paths).compiled
+  return runAva(
+    { files, sharesProcesses: files.length > 1, args, env: isQuick ? quickEnv : env, signal },
+    onResult,
+  )
+}
+
+/** Runs some tests, and prints one line. @returns whether they passed */
+async function runStage(paths: readonly string[], savedAt: number, signal: AbortSignal): Promise<boolean> {
+  const progress = new TestProgress(process.stdout, () => Date.now() - savedAt)
+  const { code } = await runFiles(paths, signal, (result) => signal.aborted || progress.add(result))
   progress.end()
   if (signal.aborted) return false
   const { text, isGreen } = summarize(progress, { code, seed, needsAllPackages: false })
@@ -67,22 +75,27 @@ async function runStage(
 async function test(savedAt: number, signal: AbortSignal): Promise<void> {
   try {
     const sources = compileChanged(root)
-    const selection = given.length > 0 ? selectTests(given, listTests()) : undefined
     const related = relatedTests(untested, imports)
-    const stages = selection
-      ? [selection.named]
-      : [related.slice(0, 1), related.slice(1)].filter(({ length }) => length > 0)
+    const stages =
+      given.length > 0
+        ? [selectTests(given, listTests()).named]
+        : [related.slice(0, 1), related.slice(1)].filter(({ length }) => length > 0)
     if (stages.length === 0) console.log('No quick test is related to it. Name one: npm run watch -- FILE')
     for (const paths of stages) {
       buildForTests(paths, sources)
-      if (!(await runStage(paths, selection?.compiled, savedAt, signal))) break
+      if (!(await runStage(paths, savedAt, signal))) break
     }
     if (!signal.aborted) untested = []
   } catch (error) {
     if (!(error instanceof BuildError)) throw error
     console.log(error.message)
   }
-  if (!signal.aborted) console.log('Waiting for a save.')
+  if (!signal.aborted) await getReady()
+}
+
+async function getReady(): Promise<void> {
+  standby ??= await startStandby(quickEnv)
+  console.log('Waiting for a save.')
 }
 
 /** Resolves at the next event in a folder of sources. Node 20's recursive watch loses files that an editor replaces. */
@@ -103,9 +116,8 @@ async function watchTests(): Promise<never> {
   let sources = compileChanged(root)
   readImports(Object.keys(sources), sources)
   console.log(`SEED=${seed}. Types are not checked here: npm run check does that.`)
-  if (given.length === 0) console.log('Waiting for a save.')
   let current = new AbortController()
-  let running = given.length > 0 ? test(Date.now(), current.signal) : Promise.resolve()
+  let running = given.length > 0 ? test(Date.now(), current.signal) : getReady()
   for (;;) {
     await event
     const savedAt = Date.now()
@@ -119,6 +131,10 @@ async function watchTests(): Promise<never> {
     await running
     readImports(saved, sources)
     untested = [...new Set([...saved, ...untested])]
+    if (untested.some(outdatesStandby)) {
+      standby?.stop()
+      standby = undefined
+    }
     console.log(`\nSaved: ${saved.length > 3 ? numbered(saved.length, 'file') : saved.join(', ')}`)
     current = new AbortController()
     running = test(savedAt, current.signal)

@@ -30,6 +30,7 @@ const copied = [
     (name) => `tools/${name}`,
   ),
   ...[
+    'await-file',
     'begin-file',
     'file-time',
     'yield-processor',
