@@ -13,8 +13,8 @@ export interface SearchRow {
   readonly text: string
 }
 
-/** The page whose first table defines the terms. */
-const glossary = 'docs/how-servers-agree.md'
+/** The page whose last table defines the terms. */
+const glossary = 'docs/concepts.md'
 
 const pageNames = new Map(sitePages.map(({ source, name }) => [source, name]))
 
@@ -32,9 +32,9 @@ export const searchRows = (
 ]
 
 function termRows(markdown: string): readonly SearchRow[] {
-  const [, title = ''] = /^# (.*)$/m.exec(markdown) ?? []
-  const [beginning = ''] = markdown.split(/^## /m)
-  return [...beginning.matchAll(/^\| (?!term |---)(.*?) \| (.*) \|$/gm)].flatMap(
+  const title = 'Glossary'
+  const [, table = ''] = markdown.split(`## ${title}`)
+  return [...table.matchAll(/^\| (?!term |---)(.*?) \| (.*) \|$/gm)].flatMap(
     ([, terms = '', meaning = '']) =>
       terms.split(', ').map((name): SearchRow => ({
         kind: 'term',

@@ -40,6 +40,7 @@ const recipes = [...new Set(recipeSystems.map(({ machine }) => machine))]
 
 /** A guide has a page name of its own where a page of rules has its name. */
 const guides: readonly (readonly [name: string, title: string, page?: string])[] = [
+  ['concepts', 'Concepts'],
   ['how-servers-agree', 'How servers agree'],
   ['why-writes-are-safe', 'Why writes are safe'],
   ['if-you-know-raft', 'If you know Raft'],

@@ -137,8 +137,8 @@ readerTest('the search shows a definition first, then chapters, rules, and bytes
   t.regex((await found('raft'))[0]!, /if-you-know-raft\.html$/)
   for (const term of ['epoch', 'leader']) {
     const links = await found(term)
-    t.regex(links[0]!, /how-servers-agree\.html#how-servers-agree\./, term)
-    const chapter = links.findIndex((each) => /#chapter=|agree\.html#a-/.test(each))
+    t.regex(links[0]!, /concepts\.html#glossary\./, term)
+    const chapter = links.findIndex((each) => /#chapter=|concepts\.html#\w+-/.test(each))
     const rule = links.findIndex((each) => /#[A-Z]+-\d+$/.test(each))
     t.true(0 < chapter && chapter < rule, `${term}: ${links.join(' ')}`)
     t.false(
