@@ -7,6 +7,7 @@ import { lineHeight, type Line, lineWidth, type Style, textWidth, wrapText } fro
 import { type Link, viewOf } from '../view.js'
 import { inWords, isListed, type Look, listItem, lookOf, phrasesOf } from './phrases.js'
 import { arrowGroup, type Colour, headOf, posterSvg } from './poster-frame.js'
+import { markPhrases, stateMark } from './poster-marks.js'
 
 export interface PosterStyle {
   /** The film's colour of the normal way. */
@@ -31,12 +32,14 @@ const linesOf = (
 const lookOfLink = ({ transitions: [first] }: Pick<Link, 'transitions'>): Look =>
   first === undefined ? 'other' : lookOf(first)
 
+const stayingIn = ({ transitions }: ChartState) =>
+  transitions.filter((each) => each.target === undefined && each.description !== undefined)
+
 /** A state's meaning, and below it the described transitions that stay in the state. */
-function meaningOf({ description, transitions }: ChartState, width: number): Line[] {
-  const staying = transitions.filter((each) => each.target === undefined && each.description !== undefined)
+function meaningOf(state: ChartState, width: number): Line[] {
   return [
-    ...linesOf([description ?? ''], 'meaning', width),
-    ...linesOf(phrasesOf(staying), 'meaning', width, true),
+    ...linesOf([state.description ?? ''], 'meaning', width),
+    ...linesOf(phrasesOf(stayingIn(state)), 'meaning', width, true),
   ]
 }
 
@@ -108,7 +111,11 @@ export async function machinePoster(chart: Chart, style: PosterStyle): Promise<s
   })
 }
 
-function partsOf({ states, arrows }: Drawing, chart: Chart, { colour, outside = [] }: PosterStyle): string[] {
+function partsOf(
+  { states, arrows }: Drawing,
+  chart: Chart,
+  { colour, outside = [], closed = [] }: PosterStyle,
+): string[] {
   const normal = arrows.flatMap(({ transitions }) => transitions).filter(({ way }) => way === 'normal')
   const onWay = new Set(
     allStates(chart.root)
@@ -116,13 +123,21 @@ function partsOf({ states, arrows }: Drawing, chart: Chart, { colour, outside = 
       .map(({ name }) => inWords(name)),
   )
   const shown = states.filter(({ title, kind }) => title !== '' || kind === 'initial')
+  // The layout keeps the order of the machine's states.
+  const boxes = states.filter(({ kind }) => !['initial', 'any', 'outside'].includes(kind))
+  const drawn = allStates(chart.root).filter(
+    ({ path }) => !closed.some((outer) => path.startsWith(`${outer}.`)),
+  )
   return [
-    ...shown.map((state) =>
-      outside.map(inWords).includes(state.title)
-        ? stateSvg({ ...state, kind: 'outside' }, false, arrows)
-        : stateSvg(state, onWay.has(state.title), arrows),
-    ),
-    ...arrows.map((arrow) => arrowSvg(arrow, colour)),
+    ...shown.map((state) => {
+      const own = drawn[boxes.indexOf(state)]
+      const mark = own === undefined ? '' : stateMark(chart.id, own.path)
+      const svg = outside.map(inWords).includes(state.title)
+        ? stateSvg({ ...state, kind: 'outside' }, false, arrows, mark)
+        : stateSvg(state, onWay.has(state.title), arrows, mark)
+      return own === undefined ? svg : markPhrases(chart.id, stayingIn(own), svg)
+    }),
+    ...arrows.map((arrow) => arrowSvg(arrow, colour, chart.id)),
   ]
 }
 
@@ -142,7 +157,12 @@ function clearOf(arrows: readonly PlacedArrow[], { x, y, width, title, lines }: 
   return starts.find((start) => isClear(start) && start + wide < x + width) ?? x + 14
 }
 
-function stateSvg(state: PlacedState, isOnWay: boolean, arrows: readonly PlacedArrow[]): string {
+function stateSvg(
+  state: PlacedState,
+  isOnWay: boolean,
+  arrows: readonly PlacedArrow[],
+  mark: string,
+): string {
   const { x, y, width, height, kind, title, lines } = state
   if (kind === 'initial')
     return `<circle class="initial" cx="${num(x + width / 2)}" cy="${num(y + height / 2)}" r="5.5"/>`
@@ -156,7 +176,7 @@ function stateSvg(state: PlacedState, isOnWay: boolean, arrows: readonly PlacedA
   const first = lines.length > 0 || isFrame ? y + 21 : y + height / 2 + 5
   const at = isFrame ? `x="${num(clearOf(arrows, state))}"` : `x="${num(middle)}" text-anchor="middle"`
   return [
-    `<rect class="${name}" x="${num(x)}" y="${num(y)}" width="${num(width)}" height="${num(height)}" rx="8"/>`,
+    `<rect class="${name}" x="${num(x)}" y="${num(y)}" width="${num(width)}" height="${num(height)}" rx="8"${mark}/>`,
     ...(kind === 'final'
       ? [
           `<rect class="inner" x="${num(x + 4)}" y="${num(y + 4)}" width="${num(width - 8)}" height="${num(height - 8)}" rx="5"/>`,
@@ -170,7 +190,7 @@ function stateSvg(state: PlacedState, isOnWay: boolean, arrows: readonly PlacedA
   ].join('')
 }
 
-function arrowSvg({ points, label, transitions }: PlacedArrow, colour: Colour): string {
+function arrowSvg({ points, label, transitions }: PlacedArrow, colour: Colour, machine: string): string {
   const [first] = transitions
   if (first === undefined)
     return `<g class="other"><path d="${pathData(points)}" marker-end="url(#head-other)"/></g>`
@@ -185,5 +205,5 @@ function arrowSvg({ points, label, transitions }: PlacedArrow, colour: Colour): 
         `<text class="${span!.style}" ${isListed(span!.text) ? `x="${num(x + 4)}"` : `x="${num(x + width / 2)}" text-anchor="middle"`} y="${num(y + 13 + row * lineHeight)}">${escape(span!.text)}</text>`,
     )
   const paper = `<rect class="paper" x="${num(x)}" y="${num(y)}" width="${num(width)}" height="${num(height)}" rx="3"/>`
-  return arrowGroup(way, transitions, path + paper + text.join(''))
+  return arrowGroup(way, transitions, path + paper + markPhrases(machine, transitions, text.join('')))
 }

@@ -7,6 +7,7 @@ import { escape, num, pathData } from '../svg.js'
 import type { Point } from '../layout.js'
 import { wrapText, type Style } from '../text-width.js'
 import { arrowGroup, type Colour, headOf, posterSvg } from './poster-frame.js'
+import { markPhrase, markPhrases, stateMark } from './poster-marks.js'
 import { arrowName, arrowsOf, inWords, listItem, type Look, lookOf, phrasesOf } from './phrases.js'
 
 type Side = 'left' | 'right'
@@ -142,16 +143,14 @@ function laneOf(side: Side, chart: Chart, { rows, colours }: Pair) {
   /** Lines whose last one ends above a place. */
   const above = (lines: readonly string[], style: Style, u: number, y: number): string =>
     text(lines, style, u, y - 6 - (lines.length - 1) * rowHeight)
-  const box = (kind: string, u: number, wide: number, [top, end]: Span): string =>
-    `<rect class="${kind}" x="${num(Math.min(x(u), x(u + wide)))}" y="${num(top)}" width="${num(wide)}" height="${num(end - top)}" rx="8"/>`
+  const box = (kind: string, u: number, wide: number, [top, end]: Span, path?: string): string =>
+    `<rect class="${kind}" x="${num(Math.min(x(u), x(u + wide)))}" y="${num(top)}" width="${num(wide)}" height="${num(end - top)}" rx="8"${path === undefined ? '' : stateMark(chart.id, path)}/>`
   const line = (way: Look, ...points: readonly (readonly [u: number, y: number])[]): string =>
     `<path d="${pathData(points.map(([u, y]): Point => ({ x: x(u), y })))}" marker-end="${headOf(way, colours[side])}"/>`
-  const arrow = (way: Look, steps: readonly string[], inner: string): string =>
-    arrowGroup(
-      way,
-      steps.flatMap((step) => transitionsOf(chart, step)),
-      inner,
-    )
+  const arrow = (way: Look, steps: readonly string[], drawn: string, phrase: string): string => {
+    const transitions = steps.flatMap((step) => transitionsOf(chart, step))
+    return arrowGroup(way, transitions, drawn + markPhrase(chart.id, transitions, phrase))
+  }
 
   const spansAt = (y: readonly number[], bottom: number): ReadonlyMap<string, Span> =>
     new Map(
@@ -162,7 +161,7 @@ function laneOf(side: Side, chart: Chart, { rows, colours }: Pair) {
     )
 
   const stateSvg = ({ path }: Stay, span: Span): string =>
-    box('state on-way', 0, boxWidth, span) +
+    box('state on-way', 0, boxWidth, span, path) +
     text([lastName(path)], 'title', textAt, span[0] + 20) +
     text(meaning(path), 'meaning', textAt, span[0] + 36)
 
@@ -173,7 +172,7 @@ function laneOf(side: Side, chart: Chart, { rows, colours }: Pair) {
       if (within.length === 0) return []
       const top = within[0]![0] - 26
       return [
-        box('frame', -8, boxWidth + 16, [top, within.at(-1)![1] + 8]),
+        box('frame', -8, boxWidth + 16, [top, within.at(-1)![1] + 8], phase),
         text([inWords(phase)], 'title', textAt, top + 18),
       ]
     })
@@ -184,7 +183,7 @@ function laneOf(side: Side, chart: Chart, { rows, colours }: Pair) {
     const phrase = text(lines, 'strong', textAt, y + 5 - ((lines.length - 1) * rowHeight) / 2)
     const path = isArrow(step) ? line('normal', [arrowAt, y - half(at)], [arrowAt, y + half(at)]) : ''
     const client = side === 'right' ? rows[at]!.client : undefined
-    return arrow('normal', [step], path + phrase + (client === undefined ? '' : clientSvg(client, y)))
+    return arrow('normal', [step], path + (client === undefined ? '' : clientSvg(client, y)), phrase)
   }
 
   function clientSvg(passed: 'request' | 'reply', y: number): string {
@@ -209,25 +208,27 @@ function laneOf(side: Side, chart: Chart, { rows, colours }: Pair) {
       const track = boxWidth + 24
       const middle = (start + end) / 2 + 4 - ((first!.length - 1) * rowHeight) / 2
       const path = line('other', [boxWidth, start], [track, start], [track, end], [boxWidth, end])
-      return [arrow('other', arrows, path + text(first!, 'meaning', track + 7, middle))]
+      return [arrow('other', arrows, path, text(first!, 'meaning', track + 7, middle))]
     }
     const [edge, textFrom] = [boxWidth + skipWidth, boxWidth + 34]
     const lines = meaning(through, asideWidth - 20)
     const high = Math.max(end - start + 30, 34 + lines.length * rowHeight)
     const top = start - 18
     return [
-      box('state', edge, asideWidth, [top, top + high]),
+      box('state', edge, asideWidth, [top, top + high], through),
       text([lastName(through)], 'title', edge + 10, top + 21),
       text(lines, 'meaning', edge + 10, top + 38),
       arrow(
         'other',
         arrows.slice(0, 1),
-        line('other', [boxWidth, start], [edge, start]) + above(first!, 'meaning', textFrom, start),
+        line('other', [boxWidth, start], [edge, start]),
+        above(first!, 'meaning', textFrom, start),
       ),
       arrow(
         'other',
         arrows.slice(1),
-        line('other', [edge, end], [boxWidth, end]) + above(second!, 'meaning', textFrom, end),
+        line('other', [edge, end], [boxWidth, end]),
+        above(second!, 'meaning', textFrom, end),
       ),
     ]
   }
@@ -251,7 +252,8 @@ function laneOf(side: Side, chart: Chart, { rows, colours }: Pair) {
         arrowGroup(
           'errors',
           leaving,
-          line('errors', [from, y], [end, y]) + above(lines, 'meaning', end + 14, y),
+          line('errors', [from, y], [end, y]) +
+            markPhrases(chart.id, leaving, above(lines, 'meaning', end + 14, y)),
         ),
       ]
     })
@@ -259,7 +261,7 @@ function laneOf(side: Side, chart: Chart, { rows, colours }: Pair) {
     return {
       parts: [
         ...parts,
-        box('state', 0, end, span),
+        box('state', 0, end, span, 'left'),
         box('inner', 4, end - 8, [span[0] + 4, span[1] - 4]),
         text(['left'], 'title', 14, span[0] + 24),
         text(meaning('left', end - 24), 'meaning', 14, span[0] + 40),

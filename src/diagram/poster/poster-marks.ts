@@ -1,0 +1,35 @@
+/** The marks by which a page finds states and transitions on a poster, to light them up. */
+import type { ChartTransition } from '../chart.js'
+import { escape } from '../svg.js'
+import { phrasesOf } from './phrases.js'
+
+/** `session/attached` */
+export const stateId = (machine: string, path: string): string => `${machine}/${path}`
+
+/** `session/attached/RENEW/2`. A transition without an event has `always`. */
+export const transitionId = (
+  machine: string,
+  { source, event, turn = 1 }: Pick<ChartTransition, 'source' | 'event' | 'turn'>,
+): string => `${stateId(machine, source)}/${event === '' || event === 'at once' ? 'always' : event}/${turn}`
+
+/** The attribute of a state's box, with a space before it. */
+export const stateMark = (machine: string, path: string): string =>
+  ` data-state="${escape(stateId(machine, path))}"`
+
+/** A group around the text that stands for some transitions. */
+export const markPhrase = (machine: string, transitions: readonly ChartTransition[], text: string): string =>
+  `<g data-takes="${escape(transitions.map((each) => transitionId(machine, each)).join())}">${text}</g>`
+
+/** A group around each phrase. @param texts a `<text>` for each line: of one phrase, or of a list and what precedes it */
+export function markPhrases(machine: string, transitions: readonly ChartTransition[], texts: string): string {
+  if (transitions.length === 0) return texts
+  const starts = Array.from(texts.matchAll(/<text[^>]*>•/g), ({ index }) => index)
+  const items = phrasesOf(transitions).map((phrase, at) =>
+    markPhrase(
+      machine,
+      transitions.filter(({ description }) => description === phrase),
+      texts.slice(starts[at], starts[at + 1]),
+    ),
+  )
+  return texts.slice(0, starts[0] ?? 0) + items.join('')
+}
