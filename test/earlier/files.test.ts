@@ -1,5 +1,5 @@
 /** Files of earlier versions can be read. Each folder of `files/` has those of one commit. */
-// runner: alone
+// runner: alone, large
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { gunzipSync } from 'node:zlib'

@@ -1,4 +1,5 @@
 /** Each key of `docs/configuration.md` changes the server's behaviour. */
+// runner: large
 import test from 'ava'
 import { offeredKeys } from '../../src/server/config/config.js'
 import { accessKeys } from './keys/access-keys.js'

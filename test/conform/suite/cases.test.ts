@@ -1,4 +1,5 @@
 /** Every conformance case on a server in this process: it passes, and it tests the rules that it names. */
+// runner: large
 import test from 'ava'
 import { rules } from '../../../src/base/io/read-rules.js'
 import { serverActionsOf, serversOf } from '../../../src/conform/suite/case.js'
@@ -9,7 +10,6 @@ import { undecided } from './undecided-rules.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
 import { startServer } from '../../../src/server/io/server.js'
 import { newFolder, removeFolder } from '../../support/folders.js'
-import { inGate } from '../../support/skips.js'
 
 /** Cases for a single server that can run concurrently. */
 const cases = readCases().filter((each) => serversOf(each) === 1 && serverActionsOf(each).length === 0)
@@ -33,7 +33,7 @@ async function played(): Promise<readonly Result[]> {
 let running: Promise<readonly Result[]> | undefined
 const results = () => (running ??= played())
 
-inGate(test)('every case passes, including destructive ones', async (t) => {
+test('every case passes, including destructive ones', async (t) => {
   for (const { case: one, outcome, deviation, why, transcript } of await results())
     t.is(outcome, 'kept', `${one.name}\n${transcript.join('\n')}\n${deviation?.why ?? why ?? ''}`)
 })

@@ -1,5 +1,5 @@
 /** Every caption of every chapter is true of the picture at its end, every single step of its own, and each can be read. */
-// runner: computes
+// runner: computes, large
 import test from 'ava'
 import { chapters as all } from '../../../src/site/film/chapters/index.js'
 import type { Story } from '../../../src/site/film/chapters/chapter.js'
