@@ -7,6 +7,7 @@ import { posterFileOf, posters } from '../diagram/poster/posters.js'
 import { diagramName } from '../diagram/draw.js'
 import { escape } from '../diagram/svg.js'
 import { drawnInText } from './inline-diagram.js'
+import { runnables } from './run/runnables.js'
 
 /** The subsystems that make a server, in reading order. */
 export const mainSubsystems: readonly string[] = ['election', 'broadcast', 'session', 'watcher', 'acl']
@@ -69,5 +70,9 @@ export function savableDrawing(svg: string, path: string, name: string): string 
     const address = `machines/${diagramName(each)}`
     return [link(`${address}.mmd`, `Mermaid${which}`), link(`${address}.json`, `JSON${which}`)]
   })
-  return drawnInText(svg, path, name, [link(path, 'SVG'), ...formats].join(' '))
+  const poster = /^poster-(.*)\.svg$/.exec(file)?.[1] ?? ''
+  const run = runnables.has(poster)
+    ? `<a class="run-link" href="run.html#poster=${poster}" aria-label="${escape(`Run: ${name}`)}">Run</a> `
+    : ''
+  return drawnInText(svg, path, name, [link(path, 'SVG'), ...formats].join(' '), run)
 }

@@ -26,8 +26,9 @@ export function inlineDiagram(svg: string, name: string): string {
 /**
  * A drawing within the text: its name above, and a frame in which it is moved where it is too wide.
  * @param links HTML that follows the name
+ * @param button HTML that comes first
  */
-export function drawnInText(svg: string, file: string, name: string, links: string): string {
+export function drawnInText(svg: string, file: string, name: string, links: string, button = ''): string {
   const inner = inlineDiagram(svg, file.replaceAll(/\W/g, '-'))
-  return `<span class="drawn"><span class="about"><span class="name">${escape(name)}</span> <span class="save">Save as ${links}</span></span><span class="frame-of-drawing" tabindex="0">${inner}</span></span>`
+  return `<span class="drawn"><span class="about">${button}<span class="name">${escape(name)}</span> <span class="save">Save as ${links}</span></span><span class="frame-of-drawing" tabindex="0">${inner}</span></span>`
 }

@@ -34,15 +34,14 @@ export const searchRows = (
 function termRows(markdown: string): readonly SearchRow[] {
   const title = 'Glossary'
   const [, table = ''] = markdown.split(`## ${title}`)
-  return [...table.matchAll(/^\| (?!term |---)(.*?) \| (.*) \|$/gm)].flatMap(
-    ([, terms = '', meaning = '']) =>
-      terms.split(', ').map((name): SearchRow => ({
-        kind: 'term',
-        to: `${pageNames.get(glossary)!}#${rowAnchor(title, terms)}`,
-        name,
-        about: 'meaning',
-        text: plainText(meaning),
-      })),
+  return [...table.matchAll(/^\| (?!term |---)(.*?) \| (.*) \|$/gm)].flatMap(([, terms = '', meaning = '']) =>
+    terms.split(', ').map((name): SearchRow => ({
+      kind: 'term',
+      to: `${pageNames.get(glossary)!}#${rowAnchor(title, terms)}`,
+      name,
+      about: 'meaning',
+      text: plainText(meaning),
+    })),
   )
 }
 

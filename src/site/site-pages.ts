@@ -181,6 +181,11 @@ interface ProgramPage {
 
 export const programPages: readonly ProgramPage[] = [
   {
+    name: 'run',
+    title: 'Run a poster',
+    about: 'Click through a state machine: expire a session, lose a watch, or be refused by an ACL.',
+  },
+  {
     name: 'lose-a-write',
     title: 'Can you lose a write?',
     about: 'Switch on an old bug, and the model checker finds the shortest way to lose data.',

@@ -50,6 +50,7 @@ const entries = [
   'pages.ts',
   'watch/watch.tsx',
   'explorer/explorer.tsx',
+  'run/run.tsx',
   'election/play-election.tsx',
   'lose-write/lose-a-write.tsx',
   'trace/play-trace.tsx',

@@ -82,6 +82,7 @@ export const layers = [
   'src/conform/real',
   'src/site/io',
   'src/site/film',
+  'src/site/run',
   'src/site',
   'src/site/browser',
   'src/earlier',

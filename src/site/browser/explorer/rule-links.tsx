@@ -3,7 +3,7 @@ export const RuleLinks = ({ rules }: { rules: readonly string[] }) => (
   <span class="rules">
     {rules.map((id) =>
       /^[A-Z]+-\d+$/.test(id) ? (
-        <a class="id" href={`${id.slice(0, id.lastIndexOf('-')).toLowerCase()}.html#${id}`} target="_blank">
+        <a class="id" href={`${pageOfRule(id)}#${id}`} target="_blank">
           {id}
         </a>
       ) : (
@@ -12,3 +12,5 @@ export const RuleLinks = ({ rules }: { rules: readonly string[] }) => (
     )}
   </span>
 )
+
+export const pageOfRule = (id: string): string => `${id.slice(0, id.lastIndexOf('-')).toLowerCase()}.html`

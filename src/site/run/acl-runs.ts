@@ -1,0 +1,176 @@
+/** Values and words for the posters of access control. */
+import type { AnyStateMachine } from 'xstate'
+import { type AclContext, type AclEvent, aclMachine } from '../../../spec/acl/acl-machine.js'
+import { type IdentitiesEvent, identitiesMachine } from '../../../spec/acl/identities-machine.js'
+import { digestOf } from '../../../spec/acl/identities.js'
+import {
+  type PermissionContext,
+  type PermissionEvent,
+  permissionMachine,
+} from '../../../spec/acl/permission-machine.js'
+import { type Acl, type Id, Perms } from '../../../spec/vocabulary/index.js'
+import { type Offer, type Runnable, type RunState, situation } from './runnable.js'
+
+const utf8 = (text: string) => new TextEncoder().encode(text)
+const user = (login: string): Id => ({ scheme: 'digest', id: digestOf(utf8(login)) })
+const alice = user('alice:secret')
+const mistyped = user('alice:wrong')
+const anyone = { scheme: 'world', id: 'anyone' }
+const address = { scheme: 'ip', id: '10.0.0.7' }
+const superUser = { scheme: 'super', id: '' }
+const settings = { skipAcl: false, superDigest: user('super:secret').id, existsNeedsRead: true }
+
+const onlyAlice: readonly Acl[] = [{ perms: Perms.ALL, id: alice }]
+const readable: readonly Acl[] = [...onlyAlice, { perms: Perms.READ, id: anyone }]
+const parent: readonly Acl[] = [...onlyAlice, { perms: Perms.CREATE, id: anyone }]
+
+export const permissionNames = (perms: number): readonly string[] =>
+  Object.entries(Perms).flatMap(([name, bit]) => (bit !== Perms.ALL && (perms & bit) !== 0 ? [name] : []))
+
+function formatId({ scheme, id }: Id): string {
+  if (id === mistyped.id) return 'digest:alice (with another hash)'
+  return id === '' ? scheme : `${scheme}:${id.split(':')[0]}`
+}
+
+export const formatAcl = (acl: readonly Acl[]): string =>
+  acl
+    .map(
+      ({ perms, id }) =>
+        `${formatId(id)} has ${perms === Perms.ALL ? 'all permissions' : permissionNames(perms).join(', ')}`,
+    )
+    .join('; ') || 'no entries'
+
+const whoAsks = ({ snapshots: [snapshot] }: RunState) => ({
+  'The client is': (snapshot!.context as AclContext).identities.map(formatId).join(', '),
+})
+
+/** The world is the znode's ACL. */
+function clientsOf(machine: AnyStateMachine) {
+  const client = (text: string, proved: readonly Id[], acl = readable, skipAcl = false) => {
+    const input: AclContext = { identities: [address, ...proved], settings: { ...settings, skipAcl } }
+    return situation(text, machine, input, acl)
+  }
+  const bob = user('bob:secret')
+  return {
+    bob: client('Bob, on a znode that anyone may read', [bob]),
+    private: client('Bob, on Alice’s private znode', [bob], onlyAlice),
+    alice: client('Alice, on her private znode', [alice], onlyAlice),
+    mistyped: client('Alice with a wrong password', [mistyped], onlyAlice),
+    anonymous: client('A client that has not authenticated', []),
+    certificate: client('A client with a certificate', [{ scheme: 'x509', id: 'CN=carol' }]),
+    super: client('The super user', [superUser], onlyAlice),
+    skip: client('Bob, on a server with skipACL', [bob], onlyAlice, true),
+    empty: client('Bob, on a znode with an empty ACL', [bob], []),
+  }
+}
+
+const checks = {
+  aclIsSkipped: 'the server has skipACL',
+  listIsEmpty: 'the ACL is empty',
+  clientIsSuper: 'the client is a super user',
+  someEntryPermits: 'an entry grants the permission to this client',
+}
+
+export const permissionRun: Runnable<readonly Acl[]> = {
+  machines: [permissionMachine],
+  subsystem: 'acl',
+  hint: 'Send setData as Bob, and follow its way to NoAuth. Then try another request, or another situation.',
+  situations: clientsOf(permissionMachine),
+  conditions: {
+    ...checks,
+    isCreate: 'the request is a create',
+    isDelete: 'the request is a delete',
+    isSetData: 'the request is setData',
+    isRead: 'the request reads data or children',
+    isExists: 'the request is exists',
+    isGetAcl: 'the request is getACL',
+    isSetAcl: 'the request is setACL',
+    needsNone: 'the request needs no permission',
+  },
+  offers: ({ world: znode }) =>
+    (['getData', 'setData', 'create', 'delete', 'exists', 'getACL', 'setACL', 'sync'] as const).map((op) => ({
+      event: { type: 'REQUEST', op, znode, parent } satisfies PermissionEvent,
+      text: `${op} /app/${op === 'create' ? 'new' : 'config'}`,
+    })),
+  variables(state) {
+    const { perms } = state.snapshots[0]!.context as PermissionContext
+    return {
+      ...whoAsks(state),
+      'ACL of /app': formatAcl(parent),
+      'ACL of /app/config': formatAcl(state.world),
+      ...(perms === 0 ? {} : { 'The request needs': permissionNames(perms).join(' or ') }),
+    }
+  },
+}
+
+const proofs = [
+  ['digest', 'alice:secret', 'auth as alice, with her password'],
+  ['digest', 'alice:wrong', 'auth as alice, with a wrong password'],
+  ['digest', 'super:secret', 'auth as super, with the configured password'],
+  ['ip', '', 'auth with the scheme ip'],
+  ['x509', '', 'auth with the scheme x509'],
+  ['magic', '', 'auth with an unknown scheme'],
+] as const
+
+const proving = <Type extends string>(type: Type) =>
+  proofs.map(([scheme, auth, text]) => ({ event: { type, scheme, auth: utf8(auth) }, text }))
+
+export const identitiesRun: Runnable = {
+  machines: [identitiesMachine],
+  subsystem: 'acl',
+  hint: 'Authenticate with a wrong password. Is that an error?',
+  situations: {
+    usual: situation('A new connection', identitiesMachine, { identities: [address], settings }, null),
+  },
+  conditions: {
+    provesNothing: 'the auth request proves nothing',
+    isSuperAfterwards: 'the proof is that of a super user',
+    schemeIsIp: 'the scheme is ip',
+  },
+  offers: (): readonly Offer<null, IdentitiesEvent>[] => [
+    ...proving('AUTH'),
+    { event: { type: 'PROVED', identities: [{ scheme: 'sasl', id: 'bob' }] }, text: 'SASL proves bob' },
+    { event: { type: 'PROVED', identities: [superUser] }, text: 'SASL proves a super user' },
+  ],
+  variables: whoAsks,
+}
+
+const givenIds: readonly Id[] = [
+  anyone,
+  { scheme: 'auth', id: '' },
+  { scheme: 'world', id: 'bob' },
+  { scheme: 'digest', id: 'bob-without-a-hash' },
+  { scheme: 'ip', id: '10.0.0' },
+  { scheme: 'magic', id: 'bob' },
+]
+
+export const aclRun: Runnable<readonly Acl[]> = {
+  machines: [aclMachine],
+  subsystem: 'acl',
+  hint: 'Each question is decided in one step. Go back to ask the next one.',
+  situations: clientsOf(aclMachine),
+  conditions: {
+    ...checks,
+    digestIsSuper: 'the password is the super user’s',
+    schemeIsDigest: 'the scheme is digest',
+    schemeIsIp: 'the scheme is ip',
+    certificateIsKnown: 'the client has shown a certificate',
+    listHasNoEntry: 'the new ACL has no entry',
+    someWorldIsNotAnyone: 'a world id is not anyone',
+    someUserIsMalformed: 'a user’s id is malformed',
+    someAddressIsMalformed: 'an address is malformed',
+    someAuthIsOfNobody: 'the client has no user’s identity',
+    someSchemeIsUnknown: 'a scheme is unknown',
+  },
+  offers: ({ world: acl }): readonly Offer<readonly Acl[], AclEvent>[] => [
+    { event: { type: 'JUDGE', acl, perms: Perms.READ }, text: 'a request needs READ' },
+    { event: { type: 'JUDGE', acl, perms: Perms.WRITE }, text: 'a request needs WRITE' },
+    ...proving('PROVE'),
+    { event: { type: 'GIVE', acl: [] }, text: 'a new ACL without entries' },
+    ...givenIds.map((id) => ({
+      event: { type: 'GIVE', acl: [{ perms: Perms.ALL, id }] } as const,
+      text: `a new ACL for ${formatId(id)}`,
+    })),
+  ],
+  variables: (state) => ({ ...whoAsks(state), 'The znode’s ACL': formatAcl(state.world) }),
+}

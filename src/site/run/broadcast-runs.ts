@@ -1,0 +1,129 @@
+/** Values and words for the posters of the broadcast. Leader and follower run together: each gets only what the other has sent. */
+import type { Effects, Store, Txn } from '../../../spec/broadcast/broadcast-types.js'
+import { followerMachine } from '../../../spec/broadcast/follower-machine.js'
+import type { LeaderContext } from '../../../spec/broadcast/leader-context.js'
+import { leaderMachine } from '../../../spec/broadcast/leader-machine.js'
+import { learnerHandlerMachine } from '../../../spec/broadcast/learner-handler-machine.js'
+import { counterOf, epochOf, type Zxid } from '../../../spec/broadcast/zxid.js'
+import { type Arriving, broadcastSituations, type Queues, withoutEffects } from './broadcast-situations.js'
+import { type Offer, type Runnable, type RunState, situation, withOtherEvents } from './runnable.js'
+
+/** The indexes of the machines. A server's id is one more. */
+const [leader, follower] = [0, 1]
+const otherThan = (at: number): number => 1 - at
+
+const formatZxid = (zxid: Zxid): string => `(${epochOf(zxid)},\u00a0${counterOf(zxid)})`
+const formatTxns = (txns: readonly Txn[]): string =>
+  txns.map(({ zxid }) => formatZxid(zxid)).join(' ') || 'nothing'
+
+function formatPacket(packet: Arriving): string {
+  if (packet.type === 'CLOSED') return 'the end of the connection'
+  if ('epoch' in packet) return `${packet.type} epoch ${packet.epoch}`
+  if ('txn' in packet) return `${packet.type} ${formatZxid(packet.txn.zxid)}`
+  return 'zxid' in packet ? `${packet.type} ${formatZxid(packet.zxid)}` : packet.type
+}
+
+function arrivalAt(to: number, { snapshots, world }: RunState<Queues>): readonly Offer<Queues>[] {
+  const [packet, ...rest] = world[to]!
+  if (packet === undefined) return []
+  // The poster's phrase for an ACK is true only of the one that completes the quorum.
+  const isEarly =
+    packet.type === 'ACK' && (snapshots[to]!.context as Store).toLog.some(({ zxid }) => zxid === packet.zxid)
+  return [
+    {
+      to,
+      event: { ...packet, from: otherThan(to) + 1 },
+      text: `it receives ${formatPacket(packet)}`,
+      world: world.with(to, rest),
+      isPacket: true,
+      obstacle: isEarly && 'The follower alone is no quorum. Let the leader write to its own disk first.',
+    },
+  ]
+}
+
+export const pairRun: Runnable<Queues> = {
+  machines: [leaderMachine, followerMachine],
+  subsystem: 'broadcast',
+  hint: 'Follow the thick arrows down to a committed write. The third server is silent, so these two are the quorum. A zxid is (epoch, counter).',
+  situations: broadcastSituations,
+  conditions: {
+    isQuorumAlone: 'the leader is the only voter',
+    makesQuorumConnected: 'a quorum has connected',
+    makesQuorumAccepted: 'a quorum has accepted the epoch',
+    isSynchronizing: 'a follower has accepted the epoch, and waits for what it lacks',
+    makesQuorumWithItself: 'only the leader’s own disk is missing for a quorum',
+    makesQuorumSynced: 'a quorum has acknowledged NEWLEADER',
+    isNewLeaderAck: 'the next ACK answers NEWLEADER',
+    isUptodateAck: 'the next ACK answers UPTODATE',
+    isOutstandingAck: 'the ACK is for a write that is not committed yet',
+    isCounterUsedUp: 'the epoch’s last zxid has been used',
+    hasToLog: 'a write is waiting for the disk',
+    isNewEpoch: 'the leader’s epoch is later than any that the follower has accepted',
+    isAcceptedEpoch: 'the follower has accepted this epoch before',
+    startsOver: 'the follower has asked as an empty server',
+    isWithinSnapshot: 'the writes to remove are in the follower’s snapshot',
+    needsSnapshot: 'the leader has sent SNAP or TRUNC',
+    hasCommitted: 'the follower has committed writes to log',
+    isOfEpoch: 'NEWLEADER has the accepted epoch',
+    isInPlace: 'the follower keeps its role and its leader',
+    isNextProposal: 'the proposal has the next zxid',
+    isNextCommit: 'the COMMIT is for the oldest open proposal',
+    isNextActivationThatMoves: 'the new members change its role or its leader',
+    isInformThatMoves: 'the new members change its role or its leader',
+  },
+  offers(state) {
+    const { ensemble } = state.snapshots[leader]!.context as LeaderContext
+    const both = (type: string) => [leader, follower].map((to) => ({ to, event: { type } }))
+    // No machine reads a write's content.
+    const request = 0
+    return [
+      { event: { type: 'LEAD' } },
+      { to: follower, event: { type: 'FOLLOW' } },
+      { event: { type: 'SYNCHRONIZED', to: 2, fuzzy: [] } },
+      ...both('WRITE'),
+      ...both('LOG'),
+      ...arrivalAt(leader, state),
+      ...arrivalAt(follower, state),
+      { to: follower, event: { type: 'CLIENT', request } },
+      { event: { type: 'CLIENT', request }, text: 'one of its own clients writes' },
+      {
+        event: { type: 'RECONFIG', request, members: { participants: [1], observers: [2, 3] } },
+        text: 'a reconfig makes the others observers',
+        obstacle: ensemble.observers.length > 0 && 'The follower is an observer already.',
+      },
+      { to: follower, event: { type: 'CLOSED', from: 1 }, world: [[{ type: 'CLOSED' }], []] },
+      ...both('GIVE_UP'),
+      ...both('DISK_ERROR'),
+    ]
+  },
+  route: ({ snapshots, world }) => ({
+    snapshots: snapshots.map(withoutEffects),
+    world: world.map((queue, at): readonly Arriving[] => {
+      if (snapshots[at]!.status === 'done') return []
+      const { sends, closes } = snapshots[otherThan(at)]!.context as Effects
+      const packets = [...queue, ...sends.filter(({ to }) => to === at + 1).map(({ packet }) => packet)]
+      return closes.includes(at + 1) ? [...packets, { type: 'CLOSED' }] : packets
+    }),
+  }),
+  packets: ({ world }) => world.map((queue) => queue.map(formatPacket)),
+  variables({ snapshots }) {
+    const [leading, following] = snapshots.map(({ context }) => context as Store) as [Store, Store]
+    const onDisk = ({ disk }: Store) => formatTxns([...disk.snapshot.txns, ...disk.log])
+    return {
+      'Accepted epoch': `leader ${leading.disk.acceptedEpoch}, follower ${following.disk.acceptedEpoch}`,
+      'Leader’s disk': onDisk(leading),
+      'Leader’s tree': formatTxns(leading.database.txns),
+      'Follower’s disk': onDisk(following),
+      'Follower’s tree': formatTxns(following.database.txns),
+    }
+  },
+}
+
+export const learnerHandlerRun: Runnable = {
+  machines: [learnerHandlerMachine],
+  subsystem: 'broadcast',
+  hint: 'Take one follower from its first packet until it serves clients.',
+  situations: { usual: situation('A follower has connected', learnerHandlerMachine, undefined, null) },
+  conditions: {},
+  offers: () => withOtherEvents(learnerHandlerMachine, []),
+}

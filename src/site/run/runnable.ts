@@ -1,0 +1,79 @@
+/** What a poster needs to run, besides its machine: situations to start in, events with values, and words. */
+import { type AnyEventObject, type AnyMachineSnapshot, type AnyStateMachine, initialTransition } from 'xstate'
+
+/** The state of each machine, and of the world around them: a clock, or packets under way. */
+export interface RunState<World = unknown> {
+  readonly snapshots: readonly AnyMachineSnapshot[]
+  readonly world: World
+}
+
+export interface Situation<World = unknown> {
+  readonly text: string
+  start(): RunState<World>
+  /** The run takes the first possible move until this holds, and begins there. */
+  isReady?(state: RunState<World>): boolean
+}
+
+/** An event that the reader may send. The machine decides whether it is accepted. */
+export interface Offer<World = unknown, Event = AnyEventObject> {
+  readonly event: Event
+  /** By default the phrase of its transition. An event without any words is not offered. */
+  readonly text?: string
+  /** The index of the machine that gets it; by default the first. */
+  readonly to?: number
+  /** The world afterwards, if it changes. */
+  readonly world?: World
+  /** A sentence with the reason why it can't happen now. */
+  readonly obstacle?: string | false
+  /** It changes only the world, by this rule. */
+  readonly worldRule?: string
+  /** It is the first of the machine's packets. */
+  readonly isPacket?: boolean
+}
+
+export interface Runnable<World = unknown> {
+  readonly machines: readonly AnyStateMachine[]
+  /** The page of its rules. */
+  readonly subsystem: string
+  /** Something to try first. */
+  readonly hint: string
+  /** By their names in addresses. The first is the default. */
+  readonly situations: Readonly<Record<string, Situation<World>>>
+  /** For each guard, a statement that is true when the guard holds. */
+  readonly conditions: Readonly<Record<string, string>>
+  /** Addresses number the offers of each event, so add new ones last. */
+  offers(state: RunState<World>): readonly Offer<World>[]
+  variables?(state: RunState<World>): Readonly<Record<string, string>>
+  /** A sentence about an action, if the client notices it. */
+  effect?(action: string, event: AnyEventObject): string | undefined
+  /** Moves what the machines have sent into the world. */
+  route?(state: RunState<World>): RunState<World>
+  /** The packets on their way to each machine, oldest first. */
+  packets?(state: RunState<World>): readonly (readonly string[])[]
+}
+
+export const firstSnapshot = (machine: AnyStateMachine, input?: unknown): AnyMachineSnapshot =>
+  initialTransition(machine, input)[0] as AnyMachineSnapshot
+
+/** The situation of one machine at its start. */
+export const situation = <World>(
+  text: string,
+  machine: AnyStateMachine,
+  input: unknown,
+  world: World,
+): Situation<World> => ({
+  text,
+  start: () => ({ snapshots: [firstSnapshot(machine, input)], world }),
+})
+
+/** Some offers, and one for each other event of the machine. @param fields the values of those other events */
+export function withOtherEvents<World, Event extends AnyEventObject>(
+  machine: AnyStateMachine,
+  offers: readonly Offer<World, Event>[],
+  fields: object = {},
+): readonly Offer<World>[] {
+  const others = (machine.events as string[]).filter(
+    (type) => !offers.some(({ event }) => event.type === type),
+  )
+  return [...others.map((type) => ({ event: { ...fields, type } })), ...offers]
+}

@@ -1,0 +1,22 @@
+/** The posters that run, by the names of their files. */
+import { aclRun, identitiesRun, permissionRun } from './acl-runs.js'
+import { learnerHandlerRun, pairRun } from './broadcast-runs.js'
+import { electionRun } from './election-run.js'
+import type { Runnable } from './runnable.js'
+import { keeperStateRun, localSessionRun, sessionRun } from './session-runs.js'
+import { watcherRun, watchesRun, watchLifeRun } from './watcher-runs.js'
+
+export const runnables: ReadonlyMap<string, Runnable> = new Map<string, Runnable>([
+  ['election', electionRun],
+  ['leader-and-follower', pairRun],
+  ['learner-handler', learnerHandlerRun],
+  ['session', sessionRun],
+  ['keeperState', keeperStateRun],
+  ['localSession', localSessionRun],
+  ['watchLife', watchLifeRun],
+  ['watches', watchesRun],
+  ['watcher', watcherRun],
+  ['permission', permissionRun],
+  ['identities', identitiesRun],
+  ['acl', aclRun],
+])
