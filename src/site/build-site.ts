@@ -4,7 +4,6 @@ import type { SpecIndex, IndexedRule, Place, PlaceKind } from '../base/rules/spe
 import {
   drawingsOf,
   machineFiles,
-  mainSubsystems,
   postersOf,
   savableDrawing,
   serverPoster,
@@ -17,7 +16,7 @@ import { inlineDiagram, legibleWidth } from './inline-diagram.js'
 import { type Framed, forwardingPage, pageFrame } from './page-frame.js'
 import { plainText, type Rendering, renderMarkdown } from './render-markdown.js'
 import { openedScenarios, scenarioSection, scenarioLinks } from './scenario-links.js'
-import { searchRows } from './search-rows.js'
+import { searchRows } from './search/search-rows.js'
 import { isPicture, siteLink, type SiteLinks, sourceLink } from './site-links.js'
 import { forwardedGuides, movedPages, programPages, type SitePage, sitePages } from './site-pages.js'
 
@@ -40,11 +39,8 @@ export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<s
   const site = new Map<string, string>()
   for (const page of sitePages) site.set(page.name, specPage(page, sources, index, links))
   const { address } = sources
-  const posters = [
-    serverPoster,
-    ...mainSubsystems.flatMap((name) => postersOf(name, sources.diagrams).slice(0, 1)),
-  ].map((name) => figure(name, sources, links))
-  site.set('index.html', pageFrame(homePage(index, abstracts(sources), drawnIn(sources), posters), address))
+  const poster = figure(serverPoster, sources, links)
+  site.set('index.html', pageFrame(homePage(index, abstracts(sources), drawnIn(sources), poster), address))
   site.set('api/index.html', withoutApi)
   for (const [name, text] of machineFiles()) site.set(name, text)
   for (const name of sources.diagrams.filter((each) => each.endsWith('.md')))
@@ -65,7 +61,7 @@ export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<s
         address,
       ),
     )
-  site.set('search.json', JSON.stringify(searchRows(index, sources.read, site)))
+  site.set('search.json', JSON.stringify(searchRows(site)))
   for (const name of sources.diagrams.filter((each) => each.startsWith('spec-')))
     site.set(
       `diagrams/${name.slice('spec-'.length)}`,
@@ -117,6 +113,7 @@ function specPage(page: SitePage, sources: SiteSources, index: SpecIndex, links:
       return rule && `${rule.subsystem}.html#${id}`
     },
     href: (address) => siteLink(address, source, links),
+    linkOfPath: (path) => siteLink(path, '.', links),
     image(address, text) {
       if (/\.(png|gif)$/.test(address)) return `<img src="${address}" alt="${escape(text)}">`
       const file = siteLink(address, source, links)?.replace('source.html#', '')
@@ -126,23 +123,22 @@ function specPage(page: SitePage, sources: SiteSources, index: SpecIndex, links:
   }
   const markdown = sources.read(source)
   const scenarios = subsystem === undefined ? '' : scenarioSection(subsystem, index, sources)
-  const posters = subsystem === undefined ? [] : postersOf(subsystem, sources.diagrams)
+  // A picture right after the first paragraph opens the page, and the posters then stay where the text has them.
+  const hasOwnPicture = /^!\[.*\/pictures\//.test(markdown.split('\n\n')[2] ?? '')
+  const posters = subsystem === undefined || hasOwnPicture ? [] : postersOf(subsystem, sources.diagrams)
   const aside = subsystem === undefined ? undefined : machineFigures(subsystem, sources, links)
-  // The page begins with its posters, so its text doesn't repeat them.
+  // The posters follow the first paragraph, so the text doesn't repeat them.
   const text = markdown.replaceAll(/^!\[.*\]\(.*\/(.*)\)$/gm, (picture, file: string) =>
     posters.includes(file) ? '' : picture,
   )
   const html = renderMarkdown(text, rendering) + scenarios
-  const end = html.indexOf('</h1>') + '</h1>'.length
+  const end = (subsystem === undefined ? /^[^]*?<\/h1>/ : /^[^]*?<\/p>/).exec(html)![0].length
   const opening = `${html.slice(0, end)}\n${tableOfContents(html, aside !== undefined)}`
   const main =
     aside === undefined
       ? opening + html.slice(end)
       : `<div class="opening">${opening}<div class="drawings">${posters.map((file) => figure(file, sources, links)).join('\n')}</div></div>\n<div class="text">${html.slice(end)}</div>`
-  return pageFrame(
-    { title, name, about: firstSentences(markdown), main, aside, isWide: html.includes('<svg ') },
-    sources.address,
-  )
+  return pageFrame({ title, name, about: firstSentences(markdown), main, aside }, sources.address)
 }
 
 /** Descriptions longer than this are cut by search engines. */
@@ -168,15 +164,15 @@ function playedAt(text: string): string | undefined {
   return address === undefined || scene === undefined ? address : `${address}&amp;scene=${scene}`
 }
 
-/** A description of each subsystem: from the table in `spec/README.md`, or else from its page's title. */
+/** A description of each subsystem by its page: from the table in `spec/README.md`, or else from its page's title. */
 const abstracts = ({ read }: SiteSources): ReadonlyMap<string, string> =>
   new Map([
-    ...sitePages.map(({ title, source }): [string, string] => {
+    ...sitePages.map(({ name, source }): [string, string] => {
       const [heading = ''] = read(source).split('\n', 1)
-      return [title, plainText(heading.replace(/^# (?:[^:]*: )?/, ''))]
+      return [name, plainText(heading.replace(/^# (?:[^:]*: )?/, ''))]
     }),
     ...[...read('spec/README.md').matchAll(/^\| (?:\d+)? ?\| \[(\w+)\]\([^)]*\) \| (.*) \|$/gm)].map(
-      ([, name = '', about = '']): [string, string] => [name, plainText(about)],
+      ([, name = '', about = '']): [string, string] => [`${name}.html`, plainText(about)],
     ),
   ])
 

@@ -29,6 +29,7 @@ export function inlineDiagram(svg: string, name: string): string {
  * @param button HTML that comes first
  */
 export function drawnInText(svg: string, file: string, name: string, links: string, button = ''): string {
+  const anchor = `drawing-${file.replaceAll(/^.*\/|\.svg$/g, '')}`
   const inner = inlineDiagram(svg, file.replaceAll(/\W/g, '-'))
-  return `<span class="drawn"><span class="about">${button}<span class="name">${escape(name)}</span> <span class="save">Save as ${links}</span></span><span class="frame-of-drawing" tabindex="0">${inner}</span></span>`
+  return `<span class="drawn" id="${anchor}"><span class="about">${button}<span class="name">${escape(name)}</span> <span class="save">Save as ${links}</span></span><span class="frame-of-drawing" tabindex="0">${inner}</span></span>`
 }

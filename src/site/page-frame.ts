@@ -1,7 +1,8 @@
 /** The frame of every page: header, navigation and search. */
 import { escape } from '../diagram/svg.js'
 import { slug } from './render-markdown.js'
-import { type ForwardedGuide, programPages, type SitePage, sitePages } from './site-pages.js'
+import { sidebar } from './sidebar.js'
+import type { ForwardedGuide } from './site-pages.js'
 
 export interface Framed {
   readonly title: string
@@ -12,17 +13,15 @@ export interface Framed {
   readonly main: string
   /** Drawings and their width in pixels. They stand beside the content where both fit, and otherwise below it. */
   readonly aside?: { readonly html: string; readonly width: number } | undefined
-  /** Whether drawings within the content can use the whole screen. */
-  readonly isWide?: boolean
   readonly scripts?: readonly string[]
 }
 
-/** Pixels that the text needs beside drawings, with all margins and scroll bars. */
-const narrowestText = 620
+/** Pixels that the text needs beside drawings, with the sidebar, all margins and scroll bars. */
+const narrowestText = 730
 
 /** @param address the published site's address, with a slash at its end; undefined if it isn't known */
 export function pageFrame(
-  { title, name, about, main, aside, isWide = false, scripts = [] }: Framed,
+  { title, name, about, main, aside, scripts = [] }: Framed,
   address: string | undefined,
 ): string {
   return `<!doctype html>
@@ -49,13 +48,13 @@ ${['pages.js', ...scripts].map((script) => `<script type="module" src="${script}
 <script>if (location.protocol === 'file:') document.write('<p class="remark">These pages need a server. Run <code>npx zoospec explore</code>, or any web server in this folder.</p>')</script>
 <a class="skip" href="#main">Skip to content</a>
 <header>
+<button popovertarget="sidebar">Menu</button>
 <a class="home" href="index.html">zoospec</a>
-<nav aria-label="Site">
-${navigation(name)}
-</nav>
-<form class="search" role="search"><input type="search" aria-label="Search terms, guides, rules, errors, operations, messages" placeholder="Search" autocomplete="off"><div class="found" role="listbox" hidden></div></form>
+<form class="search" role="search"><input type="search" aria-label="Search all pages" placeholder="Search" autocomplete="off"><div class="found" role="listbox" aria-label="Hits" hidden></div></form>
+<nav aria-label="Main pages"><a href="concepts.html">Concepts</a><a href="diagrams.html">Diagrams</a><a href="spec.html">Rules</a><a href="api/index.html">API</a></nav>
 </header>
-${aside === undefined ? `<div class="page${isWide ? ' wide' : ''}">` : `<div class="page beside" style="--drawings: ${aside.width}px">`}
+${sidebar(name)}
+${aside === undefined ? '<div class="page">' : `<div class="page beside" style="--drawings: ${aside.width}px">`}
 <main id="main" tabindex="-1">
 ${main}</main>
 ${aside === undefined ? '' : `<aside id="machines" aria-label="State machines" tabindex="0">${aside.html}</aside>`}
@@ -91,25 +90,3 @@ location.replace(anchor === '' ? ${JSON.stringify(beginning)} : ${JSON.stringify
 </html>
 `
 }
-
-function navigation(current: string): string {
-  const link = ({ name, title }: Pick<SitePage, 'name' | 'title'>) =>
-    `<a href="${name}"${name === current ? ' aria-current="page"' : ''}>${escape(title)}</a>`
-  const group = (title: string, pages: readonly Pick<SitePage, 'name' | 'title'>[]) => {
-    const isOpen = pages.some(({ name }) => name === current)
-    return `<details name="navigation"${isOpen ? ' class="here"' : ''}><summary>${title}</summary><div>${pages.map(link).join('')}</div></details>`
-  }
-  return [
-    ...pagesOf('diagrams').map(link),
-    group('Rules', pagesOf('rules')),
-    group('Guides', pagesOf('guides')),
-    group('Findings', pagesOf('findings')),
-    group(
-      'Try it',
-      programPages.map(({ name, title }) => ({ name: `${name}.html`, title })),
-    ),
-    link({ name: 'api/index.html', title: 'API' }),
-  ].join('\n')
-}
-
-const pagesOf = (group: SitePage['group']) => sitePages.filter((page) => page.group === group)

@@ -12,6 +12,8 @@ export interface Rendering {
   linkOf(id: string): string | undefined
   /** A link's address on the site; null for a broken link, which is an error. */
   href(address: string): string | null
+  /** The address for a path of the repository; null if there is no such file. */
+  linkOfPath(path: string): string | null
   /** A picture's HTML. */
   image(address: string, text: string): string
 }
@@ -69,23 +71,31 @@ export function renderMarkdown(markdown: string, rendering: Rendering): string {
   return linkIds(parts.join(''), rendering)
 }
 
-function ruleSection(id: string, html: string, { belowRule }: Rendering): string {
-  return `<section class="rule" id="${id}"><a class="id" href="#${id}">${id}</a>\n${html}${belowRule(id)}</section>\n`
+const filePath = /(?<![\w/.-])(?:docs|spec|src|test|tools)\/[\w/.-]+\.[a-z]+(?:#[\w-]+)?/g
+
+function ruleSection(id: string, html: string, { belowRule, linkOfPath }: Rendering): string {
+  const linked = replaceInText(html + belowRule(id), filePath, (path) => {
+    const to = linkOfPath(path)
+    return to === null ? path : `<a href="${escape(to)}">${path}</a>`
+  })
+  return `<section class="rule" id="${id}"><a class="id" href="#${id}">${id}</a>\n${linked}</section>\n`
 }
 
-/** Turns ids in text into links, except within links and drawings. */
-function linkIds(html: string, { linkOf }: Rendering): string {
+const linkIds = (html: string, { linkOf }: Rendering): string =>
+  replaceInText(html, /\b[A-Z]+-\d+\b/g, (id) => {
+    const to = linkOf(id)
+    return to === undefined ? id : `<a class="id" href="${to}">${id}</a>`
+  })
+
+/** Replaces a pattern in the text of some HTML, except within links and drawings. */
+function replaceInText(html: string, pattern: RegExp, replace: (match: string) => string): string {
   let inLink = 0
   return html
     .split(/(<[^>]*>)/)
     .map((part) => {
       if (/^<(a|svg) /.test(part)) inLink++
       else if (part === '</a>' || part === '</svg>') inLink--
-      if (part.startsWith('<') || inLink > 0) return part
-      return part.replaceAll(/\b[A-Z]+-\d+\b/g, (id) => {
-        const to = linkOf(id)
-        return to === undefined ? id : `<a class="id" href="${to}">${id}</a>`
-      })
+      return part.startsWith('<') || inLink > 0 ? part : part.replaceAll(pattern, replace)
     })
     .join('')
 }
@@ -99,7 +109,7 @@ export const slug = (heading: string): string =>
     .replaceAll(/\s/g, '-')
 
 /** The anchor of a table's row, from its first cell; the heading's anchor if the cell is empty. */
-export const rowAnchor = (heading: string, first: string): string =>
+const rowAnchor = (heading: string, first: string): string =>
   [slug(heading), slug(first)].filter((part) => part !== '').join('.')
 
 /** Markdown as plain text: without marks and link addresses. */

@@ -8,8 +8,8 @@ export interface SitePage {
   readonly title: string
   /** Markdown, relative to the checkout. */
   readonly source: string
-  /** Its menu. Internals have none: guides link to them. */
-  readonly group: 'diagrams' | 'rules' | 'guides' | 'findings' | 'internals'
+  /** Its kind, by which the search ranks it. `sidebar.ts` has its place in the navigation. */
+  readonly group: 'basics' | 'rules' | 'guides' | 'advanced' | 'diagrams' | 'reference'
   /** The subsystem in `src/diagram/machines.ts` whose machines are shown beside the page. */
   readonly subsystem?: string
 }
@@ -36,7 +36,7 @@ const subsystems = [
 ]
 
 /** Folders in `spec/recipes`. Several models can share one. */
-const recipes = [...new Set(recipeSystems.map(({ machine }) => machine))]
+export const recipes = [...new Set(recipeSystems.map(({ machine }) => machine))]
 
 /** A guide has a page name of its own where a page of rules has its name. */
 const guides: readonly (readonly [name: string, title: string, page?: string])[] = [
@@ -90,46 +90,56 @@ const internals: readonly (readonly [folder: string, title: string])[] = [
   ['simulate', 'Inside the simulation'],
 ]
 
+/** Basics assume no knowledge of ZooKeeper. Guides for implementers mention most topics, but introduce none. */
+function guideGroup(name: string): SitePage['group'] {
+  if (['concepts', 'how-servers-agree'].includes(name)) return 'basics'
+  return /^(writing|testing)-/.test(name) ? 'advanced' : 'guides'
+}
+
+const folderTitle = (name: string): string =>
+  ['acl', 'tls'].includes(name) ? name.toUpperCase() : name.charAt(0).toUpperCase() + name.slice(1)
+
 export const sitePages: readonly SitePage[] = [
   ...subsystems.map((name): SitePage => ({
     name: `${name}.html`,
-    title: name,
+    title: folderTitle(name),
     source: `spec/${name}/README.md`,
     group: 'rules',
     subsystem: name,
   })),
-  { name: 'recipes.html', title: 'recipes', source: 'spec/recipes/README.md', group: 'rules' },
+  { name: 'recipes.html', title: 'Recipes', source: 'spec/recipes/README.md', group: 'rules' },
   ...recipes.map((name): SitePage => ({
     name: `${name}.html`,
-    title: name,
+    title: folderTitle(name),
     source: `spec/recipes/${name}/README.md`,
     group: 'rules',
     subsystem: name,
   })),
-  { name: 'bytes.html', title: 'bytes', source: 'spec/wire/bytes.md', group: 'rules' },
-  { name: 'file-bytes.html', title: 'bytes of files', source: 'spec/files/bytes.md', group: 'rules' },
-  { name: 'packets.html', title: 'packets', source: 'docs/machines/ensemble.md', group: 'rules' },
-  { name: 'variants.html', title: 'variants', source: 'spec/variants/README.md', group: 'rules' },
+  { name: 'bytes.html', title: 'Bytes', source: 'spec/wire/bytes.md', group: 'reference' },
+  { name: 'file-bytes.html', title: 'Bytes of files', source: 'spec/files/bytes.md', group: 'reference' },
+  { name: 'packets.html', title: 'Packets', source: 'docs/machines/ensemble.md', group: 'reference' },
+  { name: 'variants.html', title: 'Variants', source: 'spec/variants/README.md', group: 'advanced' },
   ...guides.map(([name, title, page = name]): SitePage => ({
     name: `${page}.html`,
     title,
     source: `docs/${name}.md`,
-    group: 'guides',
+    group: guideGroup(name),
   })),
   ...findings.map(([name, title]): SitePage => ({
     name: `${name}.html`,
     title,
     source: `docs/${name}.md`,
-    group: 'findings',
+    group: 'advanced',
   })),
   ...internals.map(([folder, title]): SitePage => ({
     name: `inside-${folder}.html`,
     title,
     source: `src/${folder}/README.md`,
-    group: 'internals',
+    group: 'reference',
   })),
-  { name: 'traceability.html', title: 'Traceability', source: 'dist/traceability.md', group: 'guides' },
+  { name: 'traceability.html', title: 'Traceability', source: 'dist/traceability.md', group: 'reference' },
   { name: 'diagrams.html', title: 'Diagrams', source: 'docs/diagrams.md', group: 'diagrams' },
+  { name: 'more-diagrams.html', title: 'More diagrams', source: 'docs/more-diagrams.md', group: 'diagrams' },
   { name: 'spec.html', title: 'How to read', source: 'spec/README.md', group: 'rules' },
 ]
 

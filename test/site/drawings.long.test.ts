@@ -13,13 +13,14 @@ const open = (page: Page, name: string) =>
 /** Runs in the page: the smallest rendered text of any drawing, the drawings that are cut, and the page's overflow. */
 const measure = `(() => {
   for (const fold of document.querySelectorAll('main > details')) fold.open = true
-  const sizes = [...document.querySelectorAll('svg.diagram')].flatMap((svg) => {
+  const legible = innerWidth > 560 ? 'svg.diagram' : 'svg.diagram:not(:has(.poster))'
+  const sizes = [...document.querySelectorAll(legible)].flatMap((svg) => {
     const scale = svg.getBoundingClientRect().width / svg.viewBox.baseVal.width
     return [...svg.querySelectorAll('text, tspan')].map((text) => parseFloat(getComputedStyle(text).fontSize) * scale)
   })
   const frames = [...document.querySelectorAll('.frame-of-drawing, aside')]
   return {
-    texts: sizes.length,
+    texts: document.querySelectorAll('svg.diagram text').length,
     smallest: Math.min(...sizes),
     cut: frames.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.querySelector('svg').dataset.machine),
     overflow: document.documentElement.scrollWidth - document.documentElement.clientWidth,
@@ -33,18 +34,22 @@ interface Measured {
   readonly overflow: number
 }
 
-test('no text of a drawing is below 11 pixels: a screen shows all of it, and a phone pans', async (t, {
+test('a screen shows all of a drawing with text of 11 pixels or more, and a phone all of a poster', async (t, {
   page,
   go,
 }) => {
-  for (const name of ['index', 'diagrams', ...mainSubsystems]) {
+  for (const name of ['index', 'diagrams', 'more-diagrams', ...mainSubsystems]) {
     await go(`${name}.html`)
     for (const width of [1440, 390]) {
       await page.setViewportSize({ width, height: 850 })
       const { texts, smallest, cut, overflow } = await page.evaluate<Measured>(measure)
       t.true(texts > 0 && smallest >= 10.99, `${name} at ${width}: ${smallest} px`)
       t.is(overflow, 0, `${name} at ${width}`)
-      if (width === 1440) t.deepEqual(cut, [], name)
+      t.deepEqual(
+        cut.filter((each) => width === 1440 || each.includes('poster')),
+        [],
+        name,
+      )
     }
     if (mainSubsystems.includes(name))
       t.is(
@@ -53,6 +58,13 @@ test('no text of a drawing is below 11 pixels: a screen shows all of it, and a p
         name,
       )
   }
+})
+
+test('on a phone, a touch enlarges a poster', async (t, { page, go }) => {
+  await page.setViewportSize({ width: 390, height: 850 })
+  await go('session.html')
+  await page.locator('.opening svg').first().click()
+  t.true((await drawing(page).boundingBox())!.width > 600)
 })
 
 test('a rule opens its transitions where the drawings don’t fit beside it', async (t, { page, go }) => {

@@ -5,6 +5,7 @@ import { runInNewContext } from 'node:vm'
 import test from 'ava'
 import type { SpecIndex } from '../../src/base/rules/spec-index.js'
 import { chapters } from '../../src/site/film/chapters/index.js'
+import { sitePages } from '../../src/site/site-pages.js'
 
 const site = 'dist/site/'
 const pages = new Map(
@@ -44,17 +45,36 @@ test('no link to diagrams opens Markdown', (t) => {
   t.deepEqual([...new Set(links)], [])
 })
 
-test('the page of diagrams has every drawing of a machine and every poster, once', (t) => {
-  const html = pages.get('diagrams.html')!
+test('the two pages of diagrams have every drawing of a machine and every poster, once', (t) => {
+  const html = pages.get('diagrams.html')! + pages.get('more-diagrams.html')!
   for (const name of readdirSync('docs/diagrams').filter((each) => /^(spec|src|poster)-/.test(each)))
     t.is(html.split(`href="docs/diagrams/${name}" download`).length, 2, name)
+})
+
+test('the sidebar marks each page, once', (t) => {
+  for (const { name } of sitePages)
+    t.is(pages.get(name)!.split(`href="${name}" aria-current`).length, 2, name)
+})
+
+test('a page of rules has its first paragraph before any drawing, and the tree’s then shows a tree', (t) => {
+  for (const { name } of sitePages.filter(({ subsystem }) => subsystem !== undefined))
+    t.true(/<\/h1>\s*<p>\w/.test(pages.get(name)!), name)
+  t.is(/id="drawing-(.*?)"/.exec(pages.get('tree.html')!)![1], 'tree')
+})
+
+test('a guide’s path in a rule is a link', (t) => {
+  const sections = [...pages.values()]
+    .flatMap((html) => html.match(/<section class="rule"[^]*?<\/section>/g) ?? [])
+    .join('')
+  t.true(sections.includes('<a href="findings.html#clients">docs/findings.md#clients</a>'))
+  t.is(sections.replaceAll(/<a .*?<\/a>/g, '').match(/docs\/\S+\.md/g), null)
 })
 
 test('each thing that the search finds has its place', (t) => {
   const found = JSON.parse(readFileSync(`${site}search.json`, 'utf8')) as { to: string; name: string }[]
   const dead = found.filter(({ to }) => !isThere(...(to.split('#') as [string, string])))
   t.deepEqual(dead, [])
-  t.is(found.find(({ name }) => name === 'NoNode -101')?.to, 'wire.html#errors.-101')
+  t.is(found.find(({ name }) => name === 'NoNode, -101')?.to, 'wire.html#errors.-101')
 })
 
 test('the pages of machines open at their earlier addresses, except where a guide has one', (t) => {

@@ -11,12 +11,15 @@ const pages = readdirSync('dist/site').filter((name) => name.endsWith('.html') &
 readerTest('every page opens without an error, and fits a screen and a phone', async (t, reader) => {
   const { go, complaints, page } = reader
   t.true(pages.length > 25, `${pages.length} pages`)
-  const drawn = sitePages.filter(({ group }) => group === 'rules').map(({ name }) => name)
+  const drawn = sitePages
+    .filter(({ source }) => source.startsWith('spec/') || source.startsWith('docs/machines/'))
+    .map(({ name }) => name)
   for (const name of sampleOf(pages, 8)) {
     await page.setViewportSize({ width: 1280, height: 860 })
     await go(name === 'source.html' ? 'source.html#spec/election/vote.ts:3' : name)
     t.deepEqual(complaints(), [], name)
     t.not(await page.locator('h1').first().innerText(), '', name)
+    t.is((await page.locator('h1').first().boundingBox())!.x, 220, name)
     // What is drawn with letters can't be read where it is cut.
     if (drawn.includes(name)) t.is(await page.evaluate<number>(cut('pre')), 0, name)
     await page.setViewportSize({ width: 390, height: 844 })
@@ -54,15 +57,24 @@ readerTest(
   },
 )
 
-readerTest('on a phone, every link of a menu can be touched', async (t, { go, page }) => {
+readerTest('on a phone, a button opens the sidebar, and Escape closes it', async (t, { go, page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
-  await go('session.html')
-  for (const menu of await page.locator('nav summary').all()) {
-    await menu.click()
-    for (const link of await page.locator('nav details[open] a').all())
-      await link.click({ trial: true, timeout: 5000 })
-    t.true((await page.locator('nav details[open] a').count()) > 1)
-  }
+  await go('concepts.html')
+  const sidebar = page.locator('#sidebar')
+  await page.getByRole('button', { name: 'Menu' }).click()
+  await page.keyboard.press('Escape')
+  t.false(await sidebar.isVisible())
+  await page.getByRole('button', { name: 'Menu' }).click()
+  await sidebar.getByText('Inside zoospec').click()
+  await sidebar.getByRole('link', { name: 'Inside the server' }).click()
+  await page.waitForURL(/inside-server\.html$/)
+})
+
+readerTest('the earlier address of a moved diagram opens it', async (t, { go, page }) => {
+  await go('concepts.html')
+  await page.goto(new URL('diagrams.html#lock', page.url()).href, { waitUntil: 'commit' })
+  await page.waitForURL(/\/more-diagrams\.html#lock$/)
+  t.is(await page.locator(':target').innerText(), 'lock')
 })
 
 readerTest('on a phone, a table of sentences has whole lines, and names its columns', async (t, reader) => {
@@ -102,62 +114,6 @@ readerTest('a rule is found by a word of its text, and opened', async (t, { go, 
   await page.keyboard.press('Enter')
   await page.waitForURL(/session\.html#SESSION-12$/)
   t.regex(await page.locator('#SESSION-12').innerText(), /low 40 bits/)
-})
-
-readerTest(
-  'an error is found as a client prints it, an operation by what rules it, and a question is answered',
-  async (t, reader) => {
-    const { go, page } = reader
-    await go('index.html')
-    const first = async (typed: string) => {
-      await page.locator('.search input').fill(typed)
-      await page.locator('.found a').first().waitFor()
-      return page.locator('.found a').allInnerTexts()
-    }
-    t.regex((await first('KeeperErrorCode = NoNode for /a'))[0]!, /^NoNode/)
-    t.regex((await first('KeeperErrorCode = Session expired for /a'))[0]!, /^SessionExpired/)
-    t.regex((await first('KeeperErrorCode = Directory not empty for /a'))[0]!, /^NotEmpty/)
-    t.true((await first('setWatches')).some((text) => text.startsWith('WATCHER-60')))
-    const answers = await first('what happens to watches when a session moves')
-    t.true(answers.slice(0, 6).some((text) => text.includes('watches are gone until setWatches')))
-  },
-)
-
-readerTest('the search shows a definition first, then chapters, rules, and bytes last', async (t, reader) => {
-  const { go, page } = reader
-  await go('index.html')
-  const found = async (typed: string) => {
-    await page.locator('.search input').fill(typed)
-    await page
-      .locator('.found a', { hasText: new RegExp(typed, 'i') })
-      .first()
-      .waitFor()
-    return page.evaluate<string[]>('[...document.querySelectorAll(".found a")].map((each) => each.href)')
-  }
-  t.regex((await found('raft'))[0]!, /if-you-know-raft\.html$/)
-  for (const term of ['epoch', 'leader']) {
-    const links = await found(term)
-    t.regex(links[0]!, /concepts\.html#glossary\./, term)
-    const chapter = links.findIndex((each) => /#chapter=|concepts\.html#\w+-/.test(each))
-    const rule = links.findIndex((each) => /#[A-Z]+-\d+$/.test(each))
-    t.true(0 < chapter && chapter < rule, `${term}: ${links.join(' ')}`)
-    t.false(
-      links.slice(0, rule).some((each) => each.includes('bytes')),
-      term,
-    )
-  }
-})
-
-readerTest('an open menu closes after a click elsewhere and after Escape', async (t, { go, page }) => {
-  await go('running.html')
-  const menu = page.locator('header details', { hasText: 'Findings' })
-  const isOpen = async () => (await menu.getAttribute('open')) !== null
-  for (const close of [() => page.locator('h1').click(), () => page.keyboard.press('Escape')]) {
-    await menu.locator('summary').click()
-    t.true(await isOpen())
-    await close()
-    t.false(await isOpen())
-  }
 })
 
 readerTest('a rule marks its transitions, and a transition leads to its rule', async (t, { go, page }) => {

@@ -33,6 +33,17 @@ readerTest(
   },
 )
 
+readerTest('the first screen says what zoospec is; legend and chapters appear on use', async (t, reader) => {
+  const { page } = reader
+  await watch(reader, '')
+  t.true((await page.getByText('zoospec is its executable specification').boundingBox())!.y < 300)
+  t.is(await page.locator(':is(.chapters, .legend, .logs):visible').count(), 0)
+  await play(page).click()
+  await page.locator('.legend').first().waitFor()
+  await page.getByRole('link', { name: 'Explain it to me' }).click()
+  await page.locator('.chapters').waitFor()
+})
+
 readerTest('a scene plays, stops at its end, and leads to the next one', async (t, reader) => {
   const { page, complaints } = reader
   await watch(reader, 'chapter=write')

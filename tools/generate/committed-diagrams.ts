@@ -27,7 +27,8 @@ export async function committedFiles(readPage: ReadPage): Promise<Map<string, st
     files.set(path, text)
   const names = [...files.keys()].flatMap((path) => /^diagrams\/(.*)/.exec(path)?.[1] ?? [])
   const read = (name: string) => files.get(`diagrams/${name}`)!
-  files.set('diagrams.md', diagramsPage(readPage('diagrams.md') ?? '', { names, read }))
+  for (const page of ['diagrams.md', 'more-diagrams.md'])
+    files.set(page, diagramsPage(readPage(page) ?? '', { names, read }))
   return files
 }
 

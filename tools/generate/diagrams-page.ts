@@ -1,6 +1,12 @@
-/** Renews the pictures of `docs/diagrams.md`, which stand between `<!-- drawings: NAME -->` and `<!-- /drawings -->`. */
+/** Renews the pictures of `docs/diagrams.md` and `docs/more-diagrams.md`, which stand between `<!-- drawings: NAME -->` and `<!-- /drawings -->`. */
 import { machines, type RegisteredMachine } from '../../src/diagram/machines.js'
-import { drawingsOf, postersOf, serverPoster, titleOf } from '../../src/site/drawn-machines.js'
+import {
+  drawingsOf,
+  mainSubsystems,
+  postersOf,
+  serverPoster,
+  titleOf,
+} from '../../src/site/drawn-machines.js'
 import { sitePages } from '../../src/site/site-pages.js'
 
 /** The names in `docs/diagrams`, and their content. */
@@ -22,30 +28,31 @@ const mirrored: Readonly<Record<string, string>> = {
   clientConnection: 'client',
 }
 
-/** A block's name is a subsystem, `composition` for the whole server, or `others` for all subsystems without a block. */
+/** A block's name is a subsystem, `composition` for the whole server, `others` for all but the five subsystems, or `links` for links to those. */
 export function diagramsPage(page: string, drawings: Drawings): string {
-  const named = Array.from(page.matchAll(block), ([, , name]) => name)
   const others = [...new Set(machines.map(({ subsystem }) => subsystem))].filter(
-    (each) => !named.includes(each),
+    (each) => !mainSubsystems.includes(each),
   )
-  const above = named.flatMap((name) => postersOf(name!, drawings.names))
+  const above = mainSubsystems.flatMap((name) => postersOf(name, drawings.names))
   const remaining = { ...drawings, names: drawings.names.filter((name) => !above.includes(name)) }
   const paragraphsOf = (name: string): readonly string[] => {
     if (name === 'composition') return [poster(serverPoster, drawings)]
+    if (name === 'links') return [others.map(movedLink).join(',\n')]
     if (name !== 'others') return subsystemParagraphs(name, drawings)
-    return [
-      others.map((each) => `[${each}](#${each})`).join(', '),
-      ...others.flatMap((each) => [
-        `### ${each}`,
-        ...rulesLink(each),
-        ...subsystemParagraphs(each, remaining),
-      ]),
-    ]
+    return others.flatMap((each) => [
+      `## ${each}`,
+      ...rulesLink(each),
+      ...subsystemParagraphs(each, remaining),
+    ])
   }
   return page.replaceAll(block, (_, start: string, name: string, end: string) =>
     [start, ...paragraphsOf(name), end].join('\n\n'),
   )
 }
+
+/** The anchor keeps addresses such as `diagrams.html#tree` working. */
+const movedLink = (subsystem: string): string =>
+  `<span class="moved" id="${subsystem}">[${subsystem}](more-diagrams.md#${subsystem})</span>`
 
 const poster = (name: string, { read }: Drawings): string => `![${titleOf(read(name))}](diagrams/${name})`
 

@@ -6,6 +6,8 @@ const zoomStep = 1.25
 const largestFit = 1.6
 /** The scale at which a state is read. */
 const legible = 1.2
+/** The scale below which nothing can be read. */
+const illegible = 0.6
 
 export function enlarge(drawing: SVGSVGElement, name: string): void {
   const dialog = document.createElement('dialog')
@@ -98,5 +100,15 @@ export function enlargeDrawings(): void {
     button.setAttribute('aria-label', `${name}, larger`)
     button.addEventListener('click', () => enlarge(drawing, name))
     holder.append(' ', button)
+    // A phone shows a poster too small to aim at its arrows, so a touch enlarges it.
+    drawing.addEventListener(
+      'click',
+      (event) => {
+        if (drawing.clientWidth > drawing.viewBox.baseVal.width * illegible) return
+        event.stopPropagation()
+        enlarge(drawing, name)
+      },
+      { capture: true },
+    )
   }
 }

@@ -1,4 +1,4 @@
-/** The scripts of all pages: menus, marked transitions, enlarged drawings, sources in place, search. */
+/** The scripts of all pages: sidebar, marked transitions, enlarged drawings, sources in place, search. */
 import { enlargeDrawings } from './enlarge-drawing.js'
 import { markTransitions } from './mark-transitions.js'
 import { openFlows } from './open-flows.js'
@@ -11,23 +11,24 @@ openPlaces()
 search()
 showSource()
 skipToContent()
-closeMenus()
+revealCurrentPage()
+followMovedSection()
 startFilm()
 
-/** Closes an open menu after a click elsewhere, after Escape, and when the focus leaves it. */
-function closeMenus(): void {
-  const menus = [...document.querySelectorAll<HTMLDetailsElement>('header details')]
-  const closeOthers = ({ target }: Event): void => {
-    for (const menu of menus) if (!menu.contains(target as Node)) menu.open = false
-  }
-  document.addEventListener('click', closeOthers)
-  document.addEventListener('focusin', closeOthers)
-  document.addEventListener('keydown', ({ key }) => {
-    const open = menus.find((menu) => menu.open)
-    if (key !== 'Escape' || open === undefined) return
-    open.open = false
-    open.querySelector('summary')!.focus()
-  })
+/** Scrolls the sidebar to the current page's group. */
+function revealCurrentPage(): void {
+  const sidebar = document.querySelector<HTMLElement>('#sidebar')!
+  const group = sidebar.querySelector<HTMLElement>('details:has([aria-current])')
+  if (group === null) return
+  const reveal = () => sidebar.scrollTo(0, group.offsetTop + group.offsetHeight - sidebar.clientHeight * 0.9)
+  sidebar.addEventListener('toggle', reveal)
+  reveal()
+}
+
+/** A section that has moved to another page leaves its anchor on a link, which is followed at once. */
+function followMovedSection(): void {
+  const link = document.getElementById(location.hash.slice(1))?.closest('.moved')?.querySelector('a')
+  if (link) location.replace(link.href)
 }
 
 /** Moves the focus to the content without changing the address, which may contain a path. */

@@ -15,6 +15,8 @@ import { variants } from '../explorer/shipped-variants.js'
 export interface Watched {
   readonly source: { readonly chapter: string } | { readonly file: string }
   readonly player: Player
+  /** Whether it greets a visitor who has chosen no film. */
+  readonly isOpening?: boolean
 }
 
 /** `#chapter=write&at=7.5`, then `&did=3:crash 1;6.2:write 3`, and `&plays=yes` while it plays. */
@@ -51,7 +53,7 @@ function openingFilm(): Watched {
   )!
   player.seek(sentAt + (endsAt - sentAt) / 3)
   if (!matchMedia('(prefers-reduced-motion: reduce)').matches) player.play()
-  return { source: { chapter: committedWrite.id }, player }
+  return { source: { chapter: committedWrite.id }, player, isOpening: true }
 }
 
 function playerAt(story: Story, again: () => Story, fields: URLSearchParams): Player {

@@ -19,6 +19,8 @@ import { fading, usePlayer } from './use-player.js'
 
 interface WatchProps {
   readonly player: Player
+  /** The opening film shows its steps, logs and legend only once the visitor uses it. */
+  readonly isOpening?: boolean
   /** Keeps the address of the moment that is shown. */
   keep(): void
   /** Plays the story again, without the user's commands. */
@@ -35,11 +37,13 @@ interface Following {
 /** Read before the film writes its own moment into the address. */
 const isShared = location.hash !== ''
 
-export function WatchPage({ player, keep, restart, following }: WatchProps) {
+export function WatchPage({ player, isOpening = false, keep, restart, following }: WatchProps) {
   const box = useRef<HTMLDivElement>(null)
   const slider = useRef<HTMLInputElement>(null)
   const [size, setSize] = useState({ width: 760, height: 560 })
   const [selected, select] = useState<Selected | null>(null)
+  const [isUsed, setUsed] = useState(false)
+  const hasDetails = !isOpening || isUsed
   const { frame } = player
   const clients = Math.max(...player.frames.map(({ picture }) => picture.clients.length))
   const servers = frame.picture.servers.length
@@ -61,7 +65,7 @@ export function WatchPage({ player, keep, restart, following }: WatchProps) {
       const { clientWidth: width } = box.current!
       setSize({
         width,
-        height: width < 560 ? (servers > 3 ? 440 : 370) : Math.min(620, Math.max(400, innerHeight - 330)),
+        height: width < 560 ? (servers > 3 ? 440 : 370) : Math.min(620, Math.max(400, innerHeight - 400)),
       })
     }
     const observer = new ResizeObserver(measure)
@@ -69,6 +73,7 @@ export function WatchPage({ player, keep, restart, following }: WatchProps) {
     return () => observer.disconnect()
   }, [])
   const changed = (): void => {
+    setUsed(true)
     redraw()
     keep()
     // On a phone, the whole film is on the screen while it is used.
@@ -184,11 +189,16 @@ export function WatchPage({ player, keep, restart, following }: WatchProps) {
         ) : (
           <NextSteps doable={doable} act={act} />
         )}
-        {hasWrites && <WritesLegend />}
         <MessageMeanings messages={player.messages} />
-        <SingleSteps steps={player.steps} />
-        <LogsTable picture={frame.picture} />
-        {hasWrites && <EpochsLegend />}
+        {hasDetails && <SingleSteps steps={player.steps} />}
+        {hasDetails && <LogsTable picture={frame.picture} />}
+        {hasWrites && (
+          <details class="symbols" open={hasDetails}>
+            <summary>What the symbols mean</summary>
+            <WritesLegend />
+            <EpochsLegend />
+          </details>
+        )}
       </div>
     </div>
   )

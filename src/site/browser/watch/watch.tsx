@@ -15,7 +15,11 @@ function Watch({ first }: { readonly first: Watched }) {
     onOtherAddress(show)
     return onWayBack(show)
   }, [])
-  const { source } = watched
+  const { source, isOpening = false } = watched
+  // The list of chapters must not push a chosen film's buttons off a wide screen.
+  useLayoutEffect(() => {
+    if (!isOpening && innerWidth > 900) document.querySelector('.film')!.scrollIntoView({ block: 'nearest' })
+  }, [source])
   const current = 'chapter' in source ? source.chapter : null
   const open = (id: string): void => {
     const player = new Player(chapters.find((each) => each.id === id)!.tell())
@@ -29,18 +33,21 @@ function Watch({ first }: { readonly first: Watched }) {
     current === null ? undefined : chapters[chapters.findIndex(({ id }) => id === current) + 1]
   return (
     <>
-      <nav class="chapters" aria-label="Chapters">
-        {chapters.map(({ id, title }, at) => (
-          <button
-            key={id}
-            aria-current={id === current ? 'true' : undefined}
-            title={title}
-            onClick={() => open(id)}
-          >
-            <b>{at + 1}</b> <span>{title}</span>
-          </button>
-        ))}
-      </nav>
+      <details class="chapter-list" open={!isOpening && current !== null}>
+        <summary>All {chapters.length} chapters</summary>
+        <nav class="chapters" aria-label="Chapters">
+          {chapters.map(({ id, title }, at) => (
+            <button
+              key={id}
+              aria-current={id === current ? 'true' : undefined}
+              title={title}
+              onClick={() => open(id)}
+            >
+              <b>{at + 1}</b> <span>{title}</span>
+            </button>
+          ))}
+        </nav>
+      </details>
       {'file' in source && (
         <p class="opened-file">
           {watched.player.story.isReport === true ? (
@@ -60,6 +67,7 @@ function Watch({ first }: { readonly first: Watched }) {
       <WatchPage
         key={JSON.stringify(source)}
         player={watched.player}
+        isOpening={isOpening}
         following={
           following === undefined ? null : { title: following.title, open: () => open(following.id) }
         }

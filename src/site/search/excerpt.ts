@@ -1,0 +1,25 @@
+/** The passage of a found text that shows why it was found. */
+import { innerWords, termOf, wordPattern } from './words.js'
+
+const excerptCharacters = 170
+/** The passage begins about this far before a match. */
+const leadingCharacters = 50
+
+/** The passage with the most different terms, in pieces. Those at odd positions are the matching words. */
+export function excerpt(text: string, terms: readonly string[]): readonly string[] {
+  const matches = [...text.matchAll(wordPattern)].filter(([word]) =>
+    [word, ...innerWords(word)].some((each) => terms.includes(termOf(each))),
+  )
+  const within = (from: number) =>
+    matches.filter(({ index }) => index >= from && index < from + excerptCharacters)
+  const variety = (from: number) => new Set(within(from).map(([word]) => termOf(word))).size
+  const start = matches
+    .map(({ index }) => text.lastIndexOf(' ', index - leadingCharacters) + 1)
+    .reduce((best, next) => (variety(next) > variety(best) ? next : best), 0)
+  const end = `${text} `.indexOf(' ', Math.min(start + excerptCharacters, text.length))
+  const cuts = [start, ...within(start).flatMap(({ index, 0: word }) => [index, index + word.length])]
+  const pieces = cuts.map((from, at) => text.slice(from, cuts[at + 1] ?? end))
+  if (start > 0) pieces[0] = `… ${pieces[0]!}`
+  if (end < text.length) pieces.push(`${pieces.pop()!} …`)
+  return pieces
+}

@@ -1,0 +1,107 @@
+/** The sidebar: the site's pages in groups, by what a reader wants to do. */
+import { escape } from '../diagram/svg.js'
+import { mainSubsystems } from './drawn-machines.js'
+import { programPages, recipes, sitePages } from './site-pages.js'
+
+interface Group {
+  readonly title: string
+  /** Addresses without `.html`. */
+  readonly pages: readonly string[]
+  /** Other groups are open only on their own pages. */
+  readonly isAlwaysOpen?: true
+}
+
+const parts: Readonly<Record<string, readonly Group[]>> = {
+  Learn: [
+    {
+      title: 'Start here',
+      pages: ['concepts', 'index', 'diagrams', 'how-servers-agree'],
+      isAlwaysOpen: true,
+    },
+    {
+      title: 'Go deeper',
+      pages: ['why-writes-are-safe', 'if-you-know-raft', 'if-you-run-zookeeper', 'more-diagrams'],
+    },
+    { title: 'Try it', pages: [...programPages.map(({ name }) => name), 'exploring'] },
+    {
+      title: 'Bugs and findings',
+      pages: ['lost-writes', 'known-bugs', 'findings', 'client-libraries', 'tla'],
+    },
+  ],
+  Rules: [
+    { title: 'The core', pages: ['spec', 'tree', ...mainSubsystems], isAlwaysOpen: true },
+    { title: 'Clients', pages: ['service', 'client', 'wire', 'authentication', 'tls'] },
+    {
+      title: 'Servers',
+      pages: ['quorum', 'ensemble', 'answers', 'reconfiguration', 'restoration', 'files', 'proof'],
+    },
+    { title: 'Recipes', pages: ['recipes', ...recipes] },
+    { title: 'Reference', pages: ['bytes', 'file-bytes', 'packets', 'traceability'] },
+  ],
+  Guides: [
+    {
+      title: 'Operate',
+      pages: [
+        'running',
+        'configuration',
+        'security',
+        'admin',
+        'metrics',
+        'backup',
+        'changing-members',
+        'postmortem',
+        'speed',
+      ],
+    },
+    {
+      title: 'Program',
+      pages: [
+        'using-the-client',
+        'using-recipes',
+        'embedded-server',
+        'embedding-broadcast',
+        'importing',
+        'api/index',
+      ],
+    },
+    {
+      title: 'Validate a change',
+      pages: ['changing-the-protocol', 'variants', 'check', 'prove', 'simulation', 'several-machines'],
+    },
+    {
+      title: 'Implement and test',
+      pages: ['writing-a-client', 'writing-a-server', 'testing-a-client', 'testing-a-server', 'spec-traces'],
+    },
+    {
+      title: 'Inside zoospec',
+      pages: [
+        'how-zoospec-is-tested',
+        'inside-server',
+        'inside-check',
+        'inside-conform',
+        'inside-simulate',
+        'inside-postmortem',
+      ],
+    },
+  ],
+}
+
+const titles = new Map<string, string>([
+  ['index.html', 'Films'],
+  ['api/index.html', 'API'],
+  ...sitePages.map(({ name, title }) => [name, title] as const),
+  ...programPages.map(({ name, title }) => [`${name}.html`, title] as const),
+])
+
+/** On a narrow screen it is a popover, which the header's button opens. @param current the page's file name */
+export function sidebar(current: string): string {
+  const link = (name: string) =>
+    `<a href="${name}"${name === current ? ' aria-current="page"' : ''}>${escape(titles.get(name)!)}</a>`
+  const group = ({ title, pages, isAlwaysOpen }: Group) => {
+    const names = pages.map((page) => `${page}.html`)
+    const isOpen = isAlwaysOpen ?? names.includes(current)
+    return `<details${isOpen ? ' open' : ''}><summary>${title}</summary>${names.map(link).join('')}</details>`
+  }
+  const lines = Object.entries(parts).flatMap(([title, groups]) => [`<p>${title}</p>`, ...groups.map(group)])
+  return `<nav id="sidebar" aria-label="Site" popover>\n${lines.join('\n')}\n</nav>`
+}

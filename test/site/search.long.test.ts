@@ -1,0 +1,82 @@
+/** The search over the built site, with a newcomer's words. */
+// runner: computes
+import { readFileSync } from 'node:fs'
+import test from 'ava'
+import { excerpt } from '../../src/site/search/excerpt.js'
+import type { SearchRow } from '../../src/site/search/search-rows.js'
+import { createSearch } from '../../src/site/search/site-search.js'
+
+const find = await createSearch(JSON.parse(readFileSync('dist/site/search.json', 'utf8')) as SearchRow[])
+const first = (typed: string) => find(typed)[0]?.row.to
+
+const firstPages = {
+  'stale read': 'concepts',
+  Paxos: 'concepts',
+  ConnectedReadOnly: 'session',
+  'data model': 'concepts',
+  'optimistic locking': 'concepts',
+  'what is a znode': 'concepts',
+  'ephemeral nodes': 'concepts',
+  'what are observers for?': 'concepts',
+  'consistency guarantees': 'concepts',
+  'compare and set': 'concepts',
+  'leader election': 'how-servers-agree',
+  'split brain': 'how-servers-agree',
+  'two-phase commit': 'how-servers-agree',
+  'what happens when the leader dies': 'index',
+  'getting started': 'index',
+  'how many servers do I need': 'if-you-run-zookeeper',
+  'ZooKeeper vs Raft': 'if-you-know-raft',
+  'service discovery': 'using-recipes',
+  'connection loss': 'using-the-client',
+  permissions: 'acl',
+  quota: 'tree',
+  chroot: 'client',
+  snapshot: 'files',
+  NoNodeException: 'wire',
+  tickTime: 'configuration',
+  docker: 'running',
+  prometheus: 'metrics',
+  backups: 'backup',
+  kerberos: 'security',
+  'add a server': 'changing-members',
+}
+
+test('30 queries of newcomers each find their page first', (t) => {
+  const found = Object.keys(firstPages).map((typed) => [typed, first(typed)?.replace(/\.html.*/, '')])
+  t.deepEqual(Object.fromEntries(found), firstPages)
+})
+
+test('words of code, tables and posters are found at their places', (t) => {
+  t.is(first('getShortestPaths'), 'importing.html#machines')
+  t.is(first('-101'), 'wire.html#errors.-101')
+  t.is(first('ConnectedReadOnly'), 'session.html#drawing-poster-keeperState')
+})
+
+test('a definition or a rule comes before its mentions, also with a typo or unfinished', (t) => {
+  for (const typed of ['ephemeral', 'Ephemerals', 'ephemral', 'ephe'])
+    t.is(first(typed), 'concepts.html#glossary.ephemeral', typed)
+  t.is(first('session-33'), 'session.html#SESSION-33')
+})
+
+test('an error is found as Java prints it', (t) => {
+  t.is(first('KeeperErrorCode = Session expired for /a'), 'wire.html#errors.-112')
+  t.is(first('KeeperErrorCode = Directory not empty for /a'), 'wire.html#errors.-111')
+  t.is(first('org.apache.zookeeper.KeeperException$NoNodeException'), 'wire.html#errors.-101')
+})
+
+test('words that no page has find nothing', (t) => {
+  for (const typed of ['', ' ?* ', 'xylophone', 'SESSION-999']) t.deepEqual(find(typed), [], typed)
+})
+
+test('an excerpt is the passage with the most terms', (t) => {
+  const filler = 'and so on '.repeat(30)
+  const pieces = excerpt(`A read ${filler}reads are stale ${filler}`, ['stale', 'read'])
+  t.regex(pieces.join('|'), /^… [a-z ]+\|reads\| are \|stale\|[a-z ]+ …$/)
+})
+
+test('an operation and a question find their rules', (t) => {
+  t.true(find('setWatches').some(({ row }) => row.name === 'WATCHER-60'))
+  const answers = find('what happens to watches when a session moves').slice(0, 6)
+  t.true(answers.some(({ row }) => row.text.includes('watches are gone until setWatches')))
+})
