@@ -19,7 +19,7 @@ class Collector extends Logger {
   }
 }
 
-test('npm run site: the API, docs/ and spec/ become pages, without a warning', async (t) => {
+test('npm run site: each module gets a summary and pages, without a warning', async (t) => {
   const out = temporaryFolder(t)
   const application = await Application.bootstrapWithPlugins(
     {
@@ -54,7 +54,15 @@ test('npm run site: the API, docs/ and spec/ become pages, without a warning', a
   const pages = readdirSync(out, { recursive: true, encoding: 'utf8' })
   t.true(pages.includes('index.html'))
   t.regex(readFileSync(join(out, 'index.html'), 'utf8'), /href="\.\.\/index\.html"/)
-  const document = (name: string) => readFileSync(join(out, `documents/${name}.html`), 'utf8')
-  t.true(document('TLS_for_clients').includes('href="../documents/Security.html#tls-for-clients"'))
-  t.true(document('Security').includes('id="tls-for-clients"'))
+  t.deepEqual(project.children!.filter(({ comment }) => !comment?.summary[0]?.text).map(({ name }) => name), [])
+  const read = (page: string) => readFileSync(join(out, page), 'utf8')
+  t.true(read('index.html').includes('The order of votes'))
+  t.true(read('documents/TLS_for_clients.html').includes('href="../../security.html#tls-for-clients"'))
+  t.true(read('documents/Tree__the_data_model.html').includes('href="../../tree.html"'))
+  const written = new Set(pages)
+  const dead = pages
+    .filter((page) => page.endsWith('.html'))
+    .flatMap((page) => Array.from(read(page).matchAll(/ href="([^"#:]+)["#]/g), ([, to]) => join(page, '..', to!)))
+    .filter((target) => !target.startsWith('..') && !written.has(target))
+  t.deepEqual(dead, [])
 })
