@@ -19,6 +19,7 @@ export const syntax = defineSyntax({
   UPTODATE           a message between servers, or an event of a machine
   parentCVersion     a field of a request, a transaction or a packet
   ZOOKEEPER-4643     a known bug, also by its number alone
+  observer           a term: its meaning, and the rules that mention it
   "ephemeral quota"  other words: the rules that contain all of them, or else the rarest
 Exit code 0: found; 1: nothing found.`,
   positional: { max: 20 },
@@ -48,7 +49,7 @@ export function explainFrom(index: SpecIndex, args: readonly string[], { write, 
   if (flags.json) write(`${JSON.stringify(found)}\n`)
   else if (isFound) {
     if (found.only !== undefined) write(`No rule contains all of "${asked}". Rules with ${found.only}:\n\n`)
-    write(formatFound(found, look))
+    write(formatFound(found, asked.trim(), look))
   } else {
     const meant = suggestionFor(index, asked)
     write(`The spec has nothing about ${asked}${meant === undefined ? '' : `; did you mean ${meant}?`}\n`)

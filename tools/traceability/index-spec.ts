@@ -49,20 +49,20 @@ export function indexSpec(
         otherwise: otherwise.filter(({ rule }) => rule === id).map(({ server, does }) => ({ server, does })),
       }
     }),
-    rows: [...pages, ...knownBugs(files)].flatMap(({ path, rows }) =>
+    rows: [...pages, ...guideTables(files)].flatMap(({ path, rows }) =>
       rows.map(({ line, heading, cells }) => ({ place: { path, line }, heading, cells })),
     ),
   }
 }
 
-/** The known bugs, whose names have the numbers of their reports, and the findings that were reported to Apache. */
-function knownBugs(files: readonly SourceFile[]): readonly { path: string; rows: readonly TableRow[] }[] {
+/** The glossary, the known bugs, whose names have the numbers of their reports, and the findings that were reported to Apache. */
+function guideTables(files: readonly SourceFile[]): readonly { path: string; rows: readonly TableRow[] }[] {
   return files
-    .filter(({ path }) => path === 'docs/known-bugs.md' || path === 'docs/findings.md')
+    .filter(({ path }) => ['docs/concepts.md', 'docs/known-bugs.md', 'docs/findings.md'].includes(path))
     .map(({ path, text }) => ({
       path,
       rows: readSpecPage(text).rows.filter(
-        ({ cells }) => 'variant' in cells || /ZOOKEEPER-\d/.test(cells['issue'] ?? ''),
+        ({ cells }) => 'term' in cells || 'variant' in cells || /ZOOKEEPER-\d/.test(cells['issue'] ?? ''),
       ),
     }))
 }

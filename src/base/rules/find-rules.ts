@@ -1,6 +1,7 @@
 /** Finds the rules for a search term: a rule id, an error, an operation, a message or any other word. */
 import { nearest } from '../text/nearest-name.js'
 import type { IndexedRow, IndexedRule, SpecIndex } from './spec-index.js'
+import { isPlainWord, singular, wordPattern } from './word-patterns.js'
 
 export interface Found {
   /** Rows of tables about it. */
@@ -25,18 +26,22 @@ export function findRules({ rules, rows }: SpecIndex, asked: string): Found {
         .join(' ')
         .match(/\b[A-Z]+-\d+\b/g) ?? [],
   )
-  const naming = rules.filter((each) => ids.includes(each.id) || isNamedIn(each, name))
-  if (about.length + naming.length > 0) return { rows: about, rules: naming }
-  return { rows: [], ...withWords(rules, word.split(/\s+/)) }
+  const inText = withWords(rules, name.split(/\s+/))
+  // A number in a sentence is seldom the one that was asked for.
+  const mentioning = inText.only === undefined && /[a-z]/i.test(name) ? inText.rules : []
+  const naming = rules.filter(
+    (each) => ids.includes(each.id) || mentioning.includes(each) || isNamedIn(each, name),
+  )
+  return about.length + naming.length > 0 ? { rows: about, rules: naming } : { rows: [], ...inText }
 }
 
-/** The rules that have all words; if none has, those with the word that fewest have, in the singular or plural. */
+/** The rules that have all words; if none has, those with the word that fewest have. */
 function withWords(rules: readonly IndexedRule[], words: readonly string[]): Omit<Found, 'rows'> {
   const having = (word: RegExp) => rules.filter(({ text, heading }) => word.test(`${heading} ${text}`))
-  const [first = [], ...more] = words.map((word) => having(wholeWord(word)))
+  const [first = [], ...more] = words.map((word) => having(wordPattern(word)))
   const all = first.filter((rule) => more.every((each) => each.includes(rule)))
   if (all.length > 0) return { rules: all }
-  const some = words.map((only) => ({ only, rules: having(wholeWord(only, 's?')) }))
+  const some = words.map((only) => ({ only, rules: having(wordPattern(only)) }))
   const rarest = some.toSorted((a, b) => a.rules.length - b.rules.length)
   return rarest.find((each) => each.rules.length > 0) ?? { rules: [] }
 }
@@ -48,26 +53,31 @@ export function suggestionFor({ rules, rows }: SpecIndex, asked: string): string
 }
 
 /** A field that more rows have, such as `path`, is only listed by its rules. */
-const mostRowsOfField = 8
+const maxRowsOfField = 8
 
-/** Rows about the word alone come first. */
+/** The glossary comes first, then rows about the word alone. */
 function rowsAbout(rows: readonly IndexedRow[], word: string): readonly IndexedRow[] {
   const wanted = word.toLowerCase()
   const withField = rows.filter((row) => fieldsOf(row).includes(wanted))
   return [
     ...new Set([
+      ...rows.filter(
+        ({ cells }) =>
+          isPlainWord(word) && cells['term']?.toLowerCase().split(', ').includes(singular(wanted)),
+      ),
       ...rows.filter((row) => isAbout(row, wanted)),
       ...rows.filter((row) => subjectsOf(row).some((cell) => isListedIn(cell, wanted))),
-      ...(withField.length > mostRowsOfField ? [] : withField),
+      ...(withField.length > maxRowsOfField ? [] : withField),
     ]),
   ]
 }
 
-/** A table's first columns name its subject. */
+/** A table's first columns name its subject. A packet is not about its sender. */
 const subjectsOf = ({ cells }: IndexedRow): readonly string[] =>
-  Object.values(cells)
+  Object.entries(cells)
     .slice(0, 2)
-    .map((cell) => bare(cell).toLowerCase())
+    .filter(([column], at) => at === 0 || column !== 'sender')
+    .map(([, cell]) => bare(cell).toLowerCase())
 
 function isAbout(row: IndexedRow, word: string): boolean {
   const names = subjectsOf(row)
@@ -91,20 +101,10 @@ function fieldsOf({ cells }: IndexedRow): readonly string[] {
 
 const bare = (cell: string): string => cell.replaceAll(/[`*]|\[(?=[^\]]*\]\()|\]\([^)]*\)/g, '')
 
-/** Whether a rule's text has the word as code, or anywhere if it can only be a name, or its transitions do. */
+/** Whether a rule has the word as code, or in its transitions. */
 function isNamedIn({ text, transitions }: IndexedRule, word: string): boolean {
   if (transitions.some(({ event, guard }) => event.toLowerCase() === word.toLowerCase() || guard === word))
     return true
-  const named = wholeWord(word)
-  if (/^\w+[A-Z]/.test(word)) return named.test(text)
+  const named = wordPattern(word)
   return [...text.matchAll(/`([^`\n]+)`/g)].some(([, code = '']) => named.test(code))
 }
-
-const wholeWord = (word: string, end = ''): RegExp =>
-  new RegExp(
-    `(?<!\\w)${word.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&')}${end}(?!\\w)`,
-    isCapitals(word) ? '' : 'i',
-  )
-
-/** Messages are written so: a proposal is not a PROPOSAL. */
-const isCapitals = (word: string): boolean => /^[A-Z]{3,}$/.test(word)

@@ -4,6 +4,7 @@ import type { Look } from '../text/colors.js'
 import { cutTo, padTo, wrapWords } from '../text/wrap-lines.js'
 import type { Found } from './find-rules.js'
 import type { IndexedRow, IndexedRule, IndexedTransition, Place, PlaceKind } from './spec-index.js'
+import { isPlainWord, singular, wordPattern } from './word-patterns.js'
 
 /** The number of listed rules for a common word. */
 const listed = 30
@@ -16,22 +17,37 @@ const kinds: Readonly<Record<PlaceKind, string>> = {
   case: 'cases',
 }
 
-/** A single rule is shown in full, several by their beginnings. */
-export function formatFound({ rows, rules }: Found, look: Look): string {
+/** A single rule is shown in full, several by their beginnings. For a topic, fields and packets of that name follow the rules. */
+export function formatFound({ rows, rules }: Found, asked: string, look: Look): string {
   const { paint } = look
-  const parts = rows.map((row) => formatRow(row, look))
+  const isTopic = isPlainWord(asked) || rules.some(({ subsystem }) => subsystem === asked.toLowerCase())
+  const later = isTopic ? rows.filter((row) => !isDefinition(row)) : []
+  const ordered = isTopic ? byRelevance(rules, asked) : rules
+  const parts = rows.filter((row) => !later.includes(row)).map((row) => formatRow(row, look))
   if (rules.length === 1) parts.push(formatRule(rules[0]!, look))
   else if (rules.length > 0) {
     const more = rules.length - listed
     parts.push(
       [
         paint.strong(`${rules.length} rules mention it`),
-        ...rules.slice(0, listed).map((rule) => formatFirstWords(rule, look)),
+        ...ordered.slice(0, listed).map((rule) => formatFirstWords(rule, look)),
         ...(more > 0 ? [paint.faint(`  and ${more} more (--json has them all)`)] : []),
       ].join('\n'),
     )
   }
+  parts.push(...later.map((row) => formatRow(row, look)))
   return `${parts.join('\n\n')}\n`
+}
+
+const isDefinition = ({ heading }: IndexedRow): boolean =>
+  /^(Glossary|Errors|Operations|Reading order)|Stat$/.test(heading)
+
+/** Rules whose page is about the word come first, then those whose section is. */
+function byRelevance(rules: readonly IndexedRule[], word: string): readonly IndexedRule[] {
+  const pattern = wordPattern(word)
+  const rank = ({ subsystem, heading }: IndexedRule): number =>
+    subsystem.startsWith(singular(word).toLowerCase()) ? 0 : pattern.test(heading) ? 1 : 2
+  return rules.toSorted((a, b) => rank(a) - rank(b))
 }
 
 function formatFirstWords({ id, text }: IndexedRule, { width, paint }: Look): string {

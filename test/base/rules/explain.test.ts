@@ -99,8 +99,28 @@ test('a packet is found with its number and its data, also in a row of several',
   t.regex(explain('TRUNC').text, /packet +TRUNC\n +sender +leader\n +type +14\n[^]*type +DIFF, TRUNC, SNAP\n/)
 })
 
+test('a word finds every rule that has it, in prose or code, singular or plural', (t) => {
+  for (const word of ['observer', 'ephemeral', 'session', 'leader', 'version', 'quorum', 'container']) {
+    const having = index.rules.filter(({ text }) => new RegExp(`\\b${word}s?\\b`, 'i').test(text))
+    t.true(having.length > 3, word)
+    for (const found of [idsOf(word), idsOf(`${word}s`)])
+      t.deepEqual(
+        having.map(({ id }) => id).filter((id) => !found.includes(id)),
+        [],
+        word,
+      )
+  }
+})
+
+test('a term begins with its meaning and its own rules, and bytes come last', (t) => {
+  t.regex(explain('ephemeral').text, /^Glossary [^]*rules mention it[^]*\nTransactions /)
+  t.regex(explain('observers').text, /^Glossary [^]*rules mention it\n {2}ELECTION-60 /)
+  t.regex(explain('watches').text, /^Glossary [^]*rules mention it\n {2}WATCHER-/)
+  t.notRegex(explain('leader').text, /sender +leader/)
+})
+
 test('other words: the rules that have all of them', (t) => {
-  t.deepEqual(idsOf('ephemeral closeSession'), ['SESSION-33', 'FILES-21'])
+  t.deepEqual(idsOf('ephemeral closeSession'), ['SESSION-33', 'WIRE-50', 'SERVICE-57', 'FILES-21'])
 })
 
 test('where there is nothing, it says so, and what may have been meant', (t) => {
