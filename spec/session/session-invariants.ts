@@ -8,7 +8,7 @@ export type Heard = ReadonlyMap<SessionId, number>
 
 export type SessionInvariant = Invariant<[sessions: Sessions, settings: SessionSettings, heard: Heard]>
 
-/** An invariant of a step: the sessions before and after, and the time. */
+/** An invariant of a step under one leader: the sessions before and after, and the time. */
 export type SessionStepInvariant = Invariant<
   [before: Sessions, after: Sessions, now: number, cause: 'expiry' | 'other', heard: Heard]
 >

@@ -15,7 +15,7 @@ export type ConnectionId = number
 export interface SessionContext {
   readonly id: SessionId
   readonly settings: SessionSettings
-  /** As its current or last handshake negotiated it, for touches too (SESSION-26, SESSION-43). */
+  /** As its current or last handshake negotiated it, for touches too (SESSION-26, SESSION-43; but see SESSION-72). */
   readonly timeOut: number
   /** When it becomes overdue unless it is touched before; a multiple of tickTime (SESSION-30). */
   readonly expiresAt: number
@@ -53,6 +53,8 @@ export type SessionEvents =
   | { readonly type: 'CHECK_EXPIRY'; readonly now: number }
   /** A learner with this connection is lost, or doesn't report the session, which may have been on it. */
   | { readonly type: 'LEARNER_SILENT'; readonly connection: ConnectionId }
+  /** A new leader begins to serve. Its history has the session's createSession, with this timeout, and no closeSession. */
+  | { readonly type: 'NEW_LEADER'; readonly timeOut: number; readonly now: number }
   /** The client asks to close the session. */
   | { readonly type: 'CLOSE' }
   /** The closeSession transaction has taken effect. */
@@ -99,6 +101,11 @@ export const sessionMachine = setup({
     touch: does<'TOUCH'>(({ timeOut, settings }, { now }) => ({
       expiresAt: endOfTick(now + timeOut, settings.tickTime),
     })),
+    restartTimeout: does<'NEW_LEADER'>(({ settings }, { timeOut, now }) => ({
+      timeOut,
+      expiresAt: endOfTick(now + timeOut, settings.tickTime),
+      connection: null,
+    })),
     detach: assign({ connection: null }),
     takeOver: does<'RENEW'>(({ settings }, handshake) => shakeHands(handshake, settings)),
     welcome: nothing,
@@ -139,7 +146,7 @@ export const sessionMachine = setup({
       },
     },
     attached: {
-      description: 'each request or ping restarts the timeout; followers report them to the leader',
+      description: 'reads, writes and pings restart the timeout; followers report them to the leader',
       on: {
         DISCONNECT: {
           target: 'detached',
@@ -151,13 +158,13 @@ export const sessionMachine = setup({
           {
             guard: 'passwordIsRight',
             actions: ['closeEarlierConnection', 'takeOver', 'welcome'],
-            description: 'a reconnection moves it, and closes the old connection',
+            description: 'a reconnection moves it; on the same server, that closes the old connection',
             meta: { rule: 'SESSION-44' },
           },
           {
             target: 'detached',
             actions: ['closeEarlierConnection', 'detach', 'refuse'],
-            description: 'a second connection with a wrong password: both are closed',
+            description: 'a wrong password on the same server: both connections are closed',
             meta: { rule: 'SESSION-41' },
           },
         ],
@@ -170,18 +177,23 @@ export const sessionMachine = setup({
           description: 'the client closes the session',
           meta: { rule: 'SESSION-60', way: 'normal' },
         },
+        NEW_LEADER: {
+          target: 'detached',
+          actions: 'restartTimeout',
+          description: 'a new leader: the connection is lost, and the timeout restarts',
+          meta: { rule: 'SESSION-72' },
+        },
       },
     },
     detached: {
-      description:
-        'no connection, but the session and its ephemeral znodes stay; the timeout runs from the last request',
+      description: 'no connection, but the session and its ephemeral znodes stay; the timeout keeps running',
       on: {
         RENEW: [
           {
             guard: 'passwordIsRight',
             target: 'attached',
             actions: ['takeOver', 'welcome'],
-            description: 'the client reconnects in time, to any server, with id and password',
+            description: 'the client reconnects in time, to any up-to-date server, with id and password',
             meta: { rule: 'SESSION-43' },
           },
           { actions: 'refuse', meta: { rule: 'SESSION-41' } },
@@ -193,10 +205,15 @@ export const sessionMachine = setup({
           description: 'the server serves a closeSession that was already waiting',
           meta: { rule: 'SESSION-64' },
         },
+        NEW_LEADER: {
+          actions: 'restartTimeout',
+          description: 'a new leader restarts the timeout',
+          meta: { rule: 'SESSION-72' },
+        },
       },
     },
     closing: {
-      description: 'its end is decided: nothing renews it',
+      description: 'its end is decided: no client can renew it',
       on: {
         DISCONNECT: { actions: 'detach', meta: { rule: 'SESSION-46' } },
         RENEW: {
@@ -209,6 +226,12 @@ export const sessionMachine = setup({
           description: 'closeSession is committed',
           meta: { rule: 'SESSION-33', way: 'normal' },
         },
+        NEW_LEADER: {
+          target: 'detached',
+          actions: 'restartTimeout',
+          description: 'a new leader lacks the closeSession: the timeout restarts',
+          meta: { rule: 'SESSION-72' },
+        },
       },
     },
     ended: {
@@ -216,7 +239,7 @@ export const sessionMachine = setup({
       on: {
         RENEW: {
           actions: 'refuse',
-          description: 'a client that reconnects is refused: only then does it see Expired',
+          description: 'a client that reconnects is refused, and so sees Expired',
           meta: { rule: 'SESSION-42' },
         },
       },

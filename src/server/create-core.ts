@@ -93,7 +93,7 @@ export function assemble(
 ): { state: Database; sessions: SessionTracker } {
   const local = hasLocalSessions ? new SessionTracker(config.tickTime, ids) : undefined
   const sessions = new SessionTracker(config.tickTime, ids, local)
-  // Their clients have a full timeout to reconnect.
+  // SESSION-70, SESSION-72: after a restart and under a new leader, clients have a full timeout to reconnect.
   for (const [id, timeout] of found) sessions.add(id, timeout, now)
   const { existsNeedsRead, findsAnyWatch } = behaviourOf(config)
   const access = new Access({

@@ -6,12 +6,25 @@ import { skipMissing } from '../support/skips.js'
 
 const apache = apacheCommand()
 
-const title = 'sessions move away from a server of Apache ZooKeeper’s that crashed'
-if (!isApacheInstalled) skipMissing(title, 'zookeeper')
-else
-  test(title, async (t) => {
-    const only = ['--only', 'moves away from a server that crashed'] as const
-    const { code, text } = await runConform('--launch', apache, '--servers', '3', '--patience', '60', ...only)
-    t.is(code, 0, text)
-    t.regex(text, /: conformant. 1 case passed/)
-  })
+for (const words of [
+  'a session moves away from a server that crashed',
+  'a new leader restarts the timeout',
+]) {
+  const title = `Apache ZooKeeper: ${words}`
+  if (!isApacheInstalled) skipMissing(title, 'zookeeper')
+  else
+    test.serial(title, async (t) => {
+      const only = ['--only', words] as const
+      const { code, text } = await runConform(
+        '--launch',
+        apache,
+        '--servers',
+        '3',
+        '--patience',
+        '60',
+        ...only,
+      )
+      t.is(code, 0, text)
+      t.regex(text, /: conformant. 1 case passed/)
+    })
+}

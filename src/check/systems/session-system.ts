@@ -94,6 +94,7 @@ export function session(
     const others = [
       ...kinds.map((kind) => ({ kind, session: at })),
       ...places.map((each) => ({ kind: 'learner silent' as const, session: at, connection: each })),
+      ...timeOuts.map((timeOut) => ({ kind: 'new leader' as const, session: at, timeOut })),
     ]
     const context = machineContext(state, at)
     const now = epoch + state.phase
@@ -144,7 +145,10 @@ export function session(
       const unchanged = { value: known.value, context: machineContext(state, at) }
       const isComparable = spec !== null && known.value in sessionMachine.states
       const expected = isComparable ? (stepBy(spec, state, action) ?? unchanged) : null
-      const hears = action.kind === 'touch' || (action.kind === 'renew' && action.isRight && !isOver(known))
+      const hears =
+        action.kind === 'touch' ||
+        action.kind === 'new leader' ||
+        (action.kind === 'renew' && action.isRight && !isOver(known))
       return judged(state, action, taken ?? unchanged, expected, hears)
     },
     invariants: statements.map(brokenOf),
@@ -155,7 +159,8 @@ export function session(
       name: 'every session can end',
       holds: ({ machines }) => machines.every((each) => each === null || each.value === 'ended'),
       // It must not take its client for that: one that hangs for ever, on an open connection, is what expiry is for.
-      isFault: ({ kind }) => kind === 'open' || kind === 'learner silent' || outside.includes(kind),
+      isFault: ({ kind }) =>
+        ['open', 'learner silent', 'new leader'].includes(kind) || outside.includes(kind),
     },
     tell(state, action) {
       if (action.kind === 'pass' || action.kind === 'open')
@@ -178,6 +183,8 @@ export function session(
 
 /** What clients and the network do, whether a machine takes it or not. */
 const outside: readonly SessionAction['kind'][] = ['renew', 'touch', 'disconnect', 'close']
+
+const timeOuts = [settings.minSessionTimeout, settings.maxSessionTimeout]
 
 /** Longer than any change waits. */
 const muchLater = 1000 * settings.tickTime
@@ -213,7 +220,10 @@ function judged(
   if (wanted !== null && found !== wanted) broken.push({ ...agree, found: `${found}; by the spec ${wanted}` })
   const text = () => formatAction(action)
   broken.push(...violationsOf(sessionInvariants, text, ...seen))
-  broken.push(...violationsOf(sessionStepInvariants, text, before, seen[0], now, cause, heardBefore))
+  // SESSION-72: a new leader doesn't know that its predecessor had decided an end.
+  const isEndLost = action.kind === 'new leader' && isOver(state.machines[at]!)
+  if (!isEndLost)
+    broken.push(...violationsOf(sessionStepInvariants, text, before, seen[0], now, cause, heardBefore))
   return { ...after, broken }
 }
 

@@ -163,7 +163,7 @@ export class CaseClient {
     return performance.now() - Math.max(this.lastRequest, this.renewed)
   }
 
-  /** SESSION-70: a restart counts as a word of every client's. */
+  /** SESSION-70, SESSION-72: a restart or a new leader touches every session. */
   countAsActive(from: number): void {
     this.lastRequest = from
   }

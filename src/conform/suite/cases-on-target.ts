@@ -159,6 +159,8 @@ export class CasesOnTarget {
     if (fault !== undefined) return notReached(fault)
     if (servers > addresses.length)
       return `an ensemble of ${servers} servers is needed (name all servers, or use --launch with --servers ${servers})`
+    if (each.rules.includes('SESSION-72') && addresses.length > 4)
+      return 'two crashes have to force an election (use an ensemble of 3 servers)'
     const lack = unconfigured(each, this.target.settings, configuredFor(each, this.options))
     if (lack !== undefined) return lack
     const { control, destructive = control?.renew !== undefined } = this.options

@@ -10,7 +10,7 @@ import type { CaseClient } from './case-client.js'
 import { type CaseClients, type CaseClientsOptions, newSession } from './case-clients.js'
 import { placed, placedRequest, unplaced } from './case-paths.js'
 import { DeviationError, type Deviation, deviationOf } from './judge/deviation.js'
-import { earlyExpiry, lateExpiry } from './judge/ended-sessions.js'
+import { earlyExpiry, keptDeadline, lateExpiry } from './judge/ended-sessions.js'
 import { OutputComparison } from './judge/output-comparison.js'
 import { isOverdue } from './judge/overdue.js'
 import { type ReapingOptions, refill, untilReaped } from './judge/reaping.js'
@@ -73,6 +73,8 @@ export class CasePlay {
   private readonly isSpread: boolean
   private isRunning = true
   private isLate = false
+  /** The clients that had lost their connections when one server's start restored the quorum. */
+  private beforeElection: readonly CaseClient[] = []
 
   constructor(
     private readonly of: Case,
@@ -188,6 +190,11 @@ export class CasePlay {
       }
       this.spec.restart()
     }
+    if (this.isSpread && server !== undefined && !wereServing && areServing()) {
+      // A leader that is slow to notice the loss of its quorum may have expired sessions until now.
+      this.isLate ||= this.clients.areLate
+      this.beforeElection = [...this.clients.all]
+    }
     if (action === 'start' && !wereServing) for (const each of this.clients.all) each.countAsActive(began)
     if (action === 'resume') for (const each of this.clients.all) await this.checkAfterPause(each)
   }
@@ -235,6 +242,7 @@ export class CasePlay {
       if (asking !== undefined) void from.requestAside(asking)
       await sleep(100)
     }
+    if (from.silence < timeOut && this.beforeElection.includes(from)) throw keptDeadline(from)
     if (from.silence < timeOut)
       throw new DeviationError(
         'SERVICE-56',

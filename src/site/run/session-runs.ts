@@ -50,7 +50,7 @@ export const sessionRun: Runnable<number> = {
           world: expiresAt,
         },
       ],
-      { now },
+      { now, timeOut },
     )
     const later = now + settings.tickTime
     if (later >= expiresAt || !snapshot!.can({ type: 'TOUCH', now })) return offers

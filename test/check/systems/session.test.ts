@@ -31,6 +31,12 @@ test('SESSION-31: a session that is given up before it is overdue is found', asy
   t.deepEqual([rule, steps], ['SESSION-83', 3])
 })
 
+test('SESSION-72: a new leader that keeps the old deadline is found', async (t) => {
+  const change = patch({ states: { detached: { on: { NEW_LEADER: { actions: 'detach' } } } } })
+  const { violations } = await explore(session({ sessions: 1 }, variantOf('session', change)))
+  t.regex(violations[0]!.steps.at(-1)!.text, /^a new leader/)
+})
+
 test('SESSION-55: a session that one silent learner ends is found', async (t) => {
   const [rule, , steps] = await firstBroken(session({ sessions: 1 }, silentLearner))
   t.deepEqual([rule, steps], ['SESSION-83', 3])

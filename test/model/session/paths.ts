@@ -83,6 +83,7 @@ function sessionEvents(server: number, isDetached: boolean): readonly Caused<Ses
     { type: 'CLOSE', commands: [...leaveConnection, send('a', 'own', 'close', 'write')] },
     { type: 'CHECK_EXPIRY', now: Infinity, commands: [wait(3)] },
     { type: 'ENDED', commands: takeEffect },
+    { type: 'NEW_LEADER', timeOut: 4000, now: 0, commands: [wait(1), elect(3, false)] },
   ]
 }
 

@@ -128,6 +128,10 @@ export class SpecEnsemble extends SpecSessions {
   }
 
   private elect(leader: SpecServer, keepsHeld: boolean): void {
+    const known = new Map(this.sessions)
+    // These sessions get no DISCONNECT, so that NEW_LEADER has to end their connections.
+    for (const { id, state, localState } of known.values())
+      if (state === 'attached' && localState === undefined) this.sessions.delete(id)
     for (const server of this.servers)
       this.leave(server, server === this.leader || !keepsHeld ? 'crashes' : 'keepsRunning', keepsHeld)
     this.log.beginEpoch(keepsHeld)
@@ -135,7 +139,7 @@ export class SpecEnsemble extends SpecSessions {
     this.learners = this.servers.filter((server) => server !== leader)
     for (const server of this.servers) server.mode = 'serving'
     this.sessions.clear()
-    for (const [id, timeOut] of leader.data.sessions) this.recover(id, timeOut)
+    for (const [id, timeOut] of leader.data.sessions) this.recover(known.get(id)!, timeOut)
   }
 
   /** SESSION-93, SESSION-98 */

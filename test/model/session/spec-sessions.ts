@@ -62,12 +62,11 @@ export class SpecSessions {
     else this.endLocal(session, actions)
   }
 
-  /** SESSION-70: a new leader has the sessions of its data, touched now and on no connection. */
-  recover(id: SessionId, asked: number): void {
-    const session = new SpecSession(this.coverage, { id, settings, asked, connection: 0, now: this.now })
-    session.step({ type: 'CREATED' })
-    session.step({ type: 'DISCONNECT' })
-    this.sessions.set(id, session)
+  /** SESSION-72: a new leader has a session in its data, with this timeout. */
+  recover(session: SpecSession, timeOut: number): void {
+    session.step({ type: 'NEW_LEADER', timeOut, now: this.now })
+    session.owner = null
+    this.sessions.set(session.id, session)
   }
 
   private open(connection: SpecConnection, asked: number, id: SessionId): void {

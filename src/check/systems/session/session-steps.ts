@@ -14,6 +14,8 @@ export type SessionAction =
     }
   /** Each connection goes through its own learner. */
   | { readonly kind: 'learner silent'; readonly session: number; readonly connection: number }
+  /** The model doesn't keep the timeout of a session's creation, so a new leader may find either one. */
+  | { readonly kind: 'new leader'; readonly session: number; readonly timeOut: number }
   | {
       readonly kind: 'created' | 'touch' | 'disconnect' | 'check expiry' | 'close' | 'ended'
       readonly session: number
@@ -46,6 +48,8 @@ export function eventOf(action: SessionStep, now: number): SessionEvents {
       return { type: 'CHECK_EXPIRY', now }
     case 'learner silent':
       return { type: 'LEARNER_SILENT', connection: action.connection }
+    case 'new leader':
+      return { type: 'NEW_LEADER', timeOut: action.timeOut, now }
     case 'created':
       return { type: 'CREATED' }
     case 'disconnect':
@@ -69,6 +73,8 @@ export function formatAction(action: SessionAction): string {
     }
     case 'learner silent':
       return `the learner of connection ${action.connection} is lost, or reports nothing of session ${action.session + 1}`
+    case 'new leader':
+      return `a new leader restarts the timeout of session ${action.session + 1}, with ${action.timeOut} half ticks`
     default:
       return `session ${action.session + 1}: ${action.kind}`
   }

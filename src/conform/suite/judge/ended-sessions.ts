@@ -45,6 +45,17 @@ export async function earlyExpiry(
   )
 }
 
+/** SESSION-72: a session expired less than its timeout after an election. */
+export function keptDeadline({ name, silence, client }: CaseClient): DeviationError {
+  return new DeviationError(
+    'SESSION-72',
+    'deadline-kept',
+    `the session of ${name} expired at most ${Math.round(silence)} ms after the election of a new leader`,
+    [`${client.response!.timeOut} ms or more`],
+    'a new leader does not restart the timeouts of sessions',
+  )
+}
+
 /** SESSION-42: a server refuses an expired session. */
 export async function isExpired(
   { client, server }: CaseClient,
