@@ -67,7 +67,7 @@ export const identitiesMachine = setup({
   initial: 'addressOnly',
   states: {
     addressOnly: {
-      description: 'every connection starts with only its ip identity, also after a reconnection',
+      description: 'before any proof, a connection has only its ip identity, also after a reconnection',
       on: {
         AUTH: [
           provesNothing,

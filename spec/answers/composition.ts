@@ -10,7 +10,7 @@ import type { AnswersEvent } from './answers-machine.js'
 
 export const parts = {
   client: 'connects to any one server',
-  session: 'takes the requests of each client in order, and ends sessions',
+  session: 'takes the requests of each client in order; on the leader, it expires sessions',
   broadcast: 'gives all writes one order, on the disks of a quorum',
   election: 'chooses the leader',
   tree: 'the data, in znodes: each server has a copy',
@@ -67,8 +67,7 @@ const withClients: Table<ServiceEvent['type'] | ServiceOutput['type']> = {
 /** `submodels.ts` */
 const withinService: Table<keyof Submodels<unknown> | AclEvent['type']> = {
   evaluate: passes('session', 'tree', 'SERVICE-25', 'a read: the local copy answers it, without the leader'),
-  closeSession: passes('session', 'tree', 'SERVICE-57', 'a session has ended: its ephemeral znodes go'),
-  watch: passes('session', 'watcher', 'WATCHER-20', 'a read sets a watch'),
+  watch: passes('session', 'watcher', 'WATCHER-20', 'a read can set a watch'),
   forget: passes(
     'session',
     'watcher',
@@ -80,6 +79,7 @@ const withinService: Table<keyof Submodels<unknown> | AclEvent['type']> = {
   authenticate: passes('session', 'ACL', 'SERVICE-37', 'auth adds an identity to the connection'),
   JUDGE: passes('tree', 'ACL', 'ACL-23', 'is the request permitted?'),
   GIVE: passes('tree', 'ACL', 'ACL-40', 'is the new ACL valid?'),
+  closeSession: null,
   PROVE: null,
   emptyTree: null,
   reapable: null,
@@ -101,17 +101,22 @@ const withBroadcast: Table<AnswersEvent['type'] | 'CLIENT'> = {
     'broadcast',
     'tree',
     'ANSWERS-11',
-    '4. the committed write is applied, on every server',
+    "4. every server applies the committed write; a session's end deletes its ephemeral znodes",
     'normal',
   ),
   LEFT: passes(
     'broadcast',
     'session',
     'ANSWERS-14',
-    'no leader: connections close, sessions live on',
+    'no leader: connections close; sessions live on, except local ones',
     'error',
   ),
-  LEAD: passes('broadcast', 'session', 'ANSWERS-10', 'it is synchronized: clients may connect'),
+  LEAD: passes(
+    'broadcast',
+    'session',
+    'ANSWERS-10',
+    'it is synchronized: clients may connect; a new leader restarts all timeouts',
+  ),
   FOLLOW: null,
   SYNC: null,
   CLOSED: null,
@@ -121,7 +126,7 @@ const withBroadcast: Table<AnswersEvent['type'] | 'CLIENT'> = {
 
 /** `composed-server.ts` */
 const withElection: Table<CausedEvent['type'] | 'ELECTED' | 'notifications' | 'packets'> = {
-  ELECTED: passes('election', 'broadcast', 'ENSEMBLE-41', 'ELECTED: lead, or follow this server'),
+  ELECTED: passes('election', 'broadcast', 'ENSEMBLE-41', 'ELECTED: lead, follow or observe'),
   START: passes('broadcast', 'election', 'ENSEMBLE-42', 'START: vote with this epoch and last zxid'),
   LOOK: passes('broadcast', 'election', 'ENSEMBLE-42', 'LOOK: the leader or the quorum is lost', 'error'),
   ESTABLISHED: passes('broadcast', 'election', 'ENSEMBLE-43', 'ESTABLISHED: the new epoch'),

@@ -170,7 +170,7 @@ export const followerMachine = setup({
                 meta: {
                   rule: 'BROADCAST-41',
                   way: 'normal',
-                  carries: 'the missing writes, or a copy of everything',
+                  carries: "the missing writes, from the leader's recent log",
                 },
               },
               {
@@ -180,7 +180,7 @@ export const followerMachine = setup({
                 meta: {
                   rule: 'BROADCAST-40',
                   way: 'normal',
-                  carries: 'the missing writes, or a copy of everything',
+                  carries: "the missing writes, from the leader's recent log",
                 },
               },
             ],
@@ -196,7 +196,7 @@ export const followerMachine = setup({
                 target: 'truncating',
                 actions: 'beginTrunc',
                 description: 'TRUNC: it has too much',
-                meta: { rule: 'BROADCAST-41' },
+                meta: { rule: 'BROADCAST-41', carries: 'cut off your uncommitted writes first' },
               },
             ],
             SNAP: {
@@ -206,13 +206,13 @@ export const followerMachine = setup({
               meta: {
                 rule: 'BROADCAST-42',
                 way: 'normal',
-                carries: 'the missing writes, or a copy of everything',
+                carries: 'the whole tree, if the follower is too far behind, or a cut would cross epochs',
               },
             },
           },
         },
         truncating: {
-          description: 'removes writes that the leader lacks: they were never committed',
+          description: 'removes writes that the leader has not committed',
           on: {
             WRITE: {
               target: 'receiving',

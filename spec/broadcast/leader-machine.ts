@@ -18,7 +18,7 @@ const lateLearners = {
   SYNCHRONIZED: {
     guard: 'isSynchronizing',
     actions: 'sendSynchronization',
-    description: 'it compares their last zxids',
+    description: 'by their last zxids, it sends DIFF, SNAP or TRUNC',
     meta: { rule: 'BROADCAST-37', way: 'normal' },
   },
 } as const
@@ -180,7 +180,7 @@ export const leaderMachine = setup({
         // Followers can have everything on disk before the leader itself.
         writingEpoch: {
           description:
-            "and sends each follower what it lacks. All in the leader's log survives, even if it was not committed yet",
+            "and sends each follower what it lacks. If a quorum gets it, the leader's whole log survives, even uncommitted writes",
           on: {
             ACK: { guard: 'isNewLeaderAck', actions: 'addSynced', meta: { rule: 'BROADCAST-38' } },
             WRITE: [

@@ -95,7 +95,8 @@ export const keeperStateMachine = setup({
       },
     },
     Expired: {
-      description: 'this session never returns: it has ended, with its ephemeral znodes and watches',
+      description:
+        'the client never uses this session again; its ephemeral znodes go when the servers end it',
       on: {
         NEW_SESSION: {
           target: 'Disconnected',

@@ -92,7 +92,7 @@ export const electionConfig = {
     NAMED: {
       target: '.looking.decided',
       actions: 'voteForNamed',
-      description: 'after a reconfig, the old leader names its successor',
+      description: 'after a reconfig, the old leader names its successor to running servers',
       meta: { rule: 'RECONFIGURATION-32' },
     },
   },
@@ -103,7 +103,7 @@ export const electionConfig = {
         START: {
           target: 'looking',
           actions: 'beginRound',
-          description: 'it starts a round, and votes for itself',
+          description: 'it starts a round: a voter votes for itself, an observer for nobody',
           meta: { rule: 'ELECTION-23', way: 'normal' },
         },
       },
@@ -114,14 +114,24 @@ export const electionConfig = {
       initial: 'counting',
       on: {
         NOTIFICATION: [
-          { guard: 'isFromNonVoter', actions: 'answerNonVoter', meta: { rule: 'ELECTION-62' } },
+          {
+            guard: 'isFromNonVoter',
+            actions: 'answerNonVoter',
+            description: "an observer's vote is answered, and never counts",
+            meta: { rule: 'ELECTION-62' },
+          },
           {
             guard: 'isLagging',
             actions: 'answerLagging',
             description: "a vote of an earlier round doesn't count; its sender is told the later round",
             meta: { rule: 'ELECTION-33' },
           },
-          { guard: 'isIgnored', meta: { rule: 'ELECTION-32' } },
+          {
+            guard: 'isIgnored',
+            description:
+              'a vote for a non-voter is ignored; a server that lost its data neither gets nor counts votes',
+            meta: { rule: 'ELECTION-32' },
+          },
           {
             guard: 'isOfLaterRound',
             target: '.counting',
@@ -133,7 +143,7 @@ export const electionConfig = {
             guard: 'isBetterProposal',
             target: '.counting',
             actions: 'adopt',
-            description: 'a better vote: it adopts it, and sends it to all',
+            description: 'a better vote of this round: it adopts it, and sends it to all',
             meta: { rule: 'ELECTION-40', way: 'normal' },
           },
           {
@@ -193,7 +203,12 @@ export const electionConfig = {
         settling: {
           description: 'waits 200 ms for a better vote',
           on: {
-            NOTIFICATION: { guard: 'isNothingBetter', meta: { rule: 'ELECTION-44' } },
+            NOTIFICATION: {
+              guard: 'isNothingBetter',
+              description:
+                'a vote that is not better only restarts the wait, even from a later round or a leader',
+              meta: { rule: 'ELECTION-44' },
+            },
             SETTLE: {
               target: 'decided',
               actions: 'settle',
@@ -214,7 +229,7 @@ export const electionConfig = {
             {
               guard: 'isVoter',
               target: '#election.following',
-              description: 'the vote is for another server',
+              description: 'it is a voter, and the vote is for another server',
               meta: { rule: 'ELECTION-47', way: 'normal' },
             },
             {

@@ -105,7 +105,7 @@ export const serverMachine = setup({
       },
     },
     looking: {
-      description: 'no leader is known: it votes',
+      description: 'no leader is known: it looks for one',
       on: {
         ...refusing,
         CLOSED: { meta: { rule: 'BROADCAST-65' } },
@@ -133,7 +133,7 @@ export const serverMachine = setup({
       },
     },
     following: {
-      description: "has a copy of the leader's tree",
+      description: "as a follower or observer, it copies the leader's tree",
       on: {
         ...refusing,
         CLOSED: { meta: { rule: 'BROADCAST-65' } },
@@ -151,7 +151,7 @@ export const serverMachine = setup({
       },
     },
     leading: {
-      description: 'orders the writes',
+      description: 'orders the writes, once a quorum is synchronized',
       on: {
         LEFT: {
           target: 'looking',

@@ -115,6 +115,9 @@ export const actions = {
   tellChildrenChanged: tell,
 }
 
+/** The phrase of WATCHER-61 to WATCHER-63 where they set no watch. */
+export const missedChange = 'setWatches reports a missed change at once'
+
 /** WATCHER-70 */
 export const connectionLost = {
   CONNECTION_LOST: {

@@ -247,7 +247,7 @@ export const watchLifeMachine = setup({
       },
     },
     persistentWatch: {
-      description: 'stays after it fires',
+      description: 'stays after it fires; reports only znodes that the client may READ',
       on: {
         CHANGE: [
           {

@@ -3,7 +3,7 @@
  * `watches-machine.ts` has the rules of today.
  */
 import type { notifications } from './watch-events.js'
-import { type Changed, effectIn, eventName, type On, type Transition } from './watch-events.js'
+import { type Changed, effectIn, eventName, type On, type Transition, missedChange } from './watch-events.js'
 
 export { type Effect, type EffectOf, guards, notifications, type WatcherEvents } from './watch-events.js'
 
@@ -96,8 +96,13 @@ export const tables = {
         meta: { rule: 'WATCHER-51' },
       },
       SET_DATA: [
-        { guard: 'isGone', actions: 'tellDeleted', meta: { rule: 'WATCHER-61' } },
-        { guard: 'dataChangedSince', actions: 'tellDataChanged', meta: { rule: 'WATCHER-61' } },
+        { guard: 'isGone', actions: 'tellDeleted', description: missedChange, meta: { rule: 'WATCHER-61' } },
+        {
+          guard: 'dataChangedSince',
+          actions: 'tellDataChanged',
+          description: missedChange,
+          meta: { rule: 'WATCHER-61' },
+        },
         {
           target: '.standard',
           description: 'setWatches, if nothing was missed',
@@ -105,7 +110,7 @@ export const tables = {
         },
       ],
       SET_EXIST: [
-        { guard: 'isThere', actions: 'tellCreated', meta: { rule: 'WATCHER-62' } },
+        { guard: 'isThere', actions: 'tellCreated', description: missedChange, meta: { rule: 'WATCHER-62' } },
         {
           target: '.standard',
           description: 'setWatches, if nothing was missed',
@@ -137,8 +142,13 @@ export const tables = {
         meta: { rule: 'WATCHER-51' },
       },
       SET_CHILD: [
-        { guard: 'isGone', actions: 'tellDeleted', meta: { rule: 'WATCHER-63' } },
-        { guard: 'childrenChangedSince', actions: 'tellChildrenChanged', meta: { rule: 'WATCHER-63' } },
+        { guard: 'isGone', actions: 'tellDeleted', description: missedChange, meta: { rule: 'WATCHER-63' } },
+        {
+          guard: 'childrenChangedSince',
+          actions: 'tellChildrenChanged',
+          description: missedChange,
+          meta: { rule: 'WATCHER-63' },
+        },
         {
           target: '.standard',
           description: 'setWatches, if nothing was missed',

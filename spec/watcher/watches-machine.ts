@@ -11,6 +11,7 @@ import {
   guards,
   type notifications,
   type WatcherEvents,
+  missedChange,
 } from './watch-events.js'
 
 export type { WatcherEvents } from './watch-events.js'
@@ -68,12 +69,17 @@ export const watchTables = {
       },
       REMOVE_WATCHES: removes('namesData', 'data'),
       SET_DATA: [
-        { guard: 'isGone', actions: 'tellDeleted', meta: { rule: 'WATCHER-61' } },
-        { guard: 'dataChangedSince', actions: 'tellDataChanged', meta: { rule: 'WATCHER-61' } },
+        { guard: 'isGone', actions: 'tellDeleted', description: missedChange, meta: { rule: 'WATCHER-61' } },
+        {
+          guard: 'dataChangedSince',
+          actions: 'tellDataChanged',
+          description: missedChange,
+          meta: { rule: 'WATCHER-61' },
+        },
         setsAgain('WATCHER-61'),
       ],
       SET_EXIST: [
-        { guard: 'isThere', actions: 'tellCreated', meta: { rule: 'WATCHER-62' } },
+        { guard: 'isThere', actions: 'tellCreated', description: missedChange, meta: { rule: 'WATCHER-62' } },
         setsAgain('WATCHER-62'),
       ],
     },
@@ -101,8 +107,13 @@ export const watchTables = {
       },
       REMOVE_WATCHES: removes('namesChild', 'children'),
       SET_CHILD: [
-        { guard: 'isGone', actions: 'tellDeleted', meta: { rule: 'WATCHER-63' } },
-        { guard: 'childrenChangedSince', actions: 'tellChildrenChanged', meta: { rule: 'WATCHER-63' } },
+        { guard: 'isGone', actions: 'tellDeleted', description: missedChange, meta: { rule: 'WATCHER-63' } },
+        {
+          guard: 'childrenChangedSince',
+          actions: 'tellChildrenChanged',
+          description: missedChange,
+          meta: { rule: 'WATCHER-63' },
+        },
         setsAgain('WATCHER-63'),
       ],
     },
@@ -190,7 +201,8 @@ export const watchesMachine = setup({
   states: {
     watching: {
       type: 'parallel',
-      description: 'no watch replaces another; an event that fires several is sent once',
+      description:
+        'no watch replaces another; an event that fires several is sent once, if the client may READ the znode',
       on: connectionLost,
       states: watchTables,
     },

@@ -179,9 +179,14 @@ function nodeOf(state: ChartState, view: View, layout: Layout, shown: Shown): El
     .filter((end) => view.links.some(({ from }) => from.kind === end && from.path === state.path))
     .map((end): ElkNode => {
       const inner = idOf({ kind: end, path: state.path })
-      shown.set(inner, { kind: end, title: end === 'any' ? 'any state' : '', lines: [] })
+      const exceptions = end === 'any' ? (level.exceptionsOf?.(state) ?? []) : []
+      shown.set(inner, { kind: end, title: end === 'any' ? 'any state' : '', lines: exceptions })
       return end === 'any'
-        ? { id: inner, width: 94, height: 28 }
+        ? {
+            id: inner,
+            width: Math.max(94, sizeOf(exceptions).width + 28),
+            height: 28 + exceptions.length * (lineHeight + 4),
+          }
         : {
             id: inner,
             width: dot,

@@ -11,6 +11,8 @@ export interface Level {
     view: View,
     widths: Widths,
   ): { readonly title: string; readonly lines: readonly Line[] }
+  /** The lines below a state's "any state". */
+  exceptionsOf?(state: ChartState): readonly Line[]
   /** The lines at an arrow, in groups with a gap between them. */
   groupsOf(link: Link, view: View, widths: Widths): readonly (readonly Line[])[]
   /** Options of the layout for a link. */

@@ -68,6 +68,12 @@ test('a transition without a phrase is refused, even beside one with the same en
   })
 })
 
+test('each packet that moves the follower to another state of its role is sent on the poster', (t) => {
+  const sent = [...drawPair().matchAll(/<g class="message .*?<\/text>/g)].join()
+  for (const { event, way } of arrowsOf(chartCalled('follower')))
+    if (way !== 'error' && !['FOLLOW', 'WRITE'].includes(event)) t.true(sent.includes(event), event)
+})
+
 test('the steps of each side lead from one to the next', (t) => {
   for (const side of ['left', 'right'] as const) {
     const arrows = rows.flatMap((row) => (row[side]?.includes(' → ') ? [row[side].split(' → ')] : []))

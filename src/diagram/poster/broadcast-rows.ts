@@ -25,7 +25,11 @@ export const broadcastPair: Pair = {
     {
       left: 'synchronization: SYNCHRONIZED',
       right: 'synchronization.awaitingSync → synchronization.receiving',
-      message: { to: 'right', kind: 'epoch' },
+      message: {
+        to: 'right',
+        kind: 'epoch',
+        or: 'synchronization.awaitingSync → synchronization.truncating',
+      },
     },
     {
       right: 'synchronization.receiving → synchronization.loggingCommitted',

@@ -5,7 +5,8 @@ import type { Level } from '../level.js'
 import { escape, num, pathData } from '../svg.js'
 import { lineHeight, type Line, lineWidth, type Style, textWidth, wrapText } from '../text-width.js'
 import { type Link, viewOf } from '../view.js'
-import { inWords, isListed, type Look, listItem, lookOf, phrasesOf } from './phrases.js'
+import { describeExceptions, requireExceptionPhrases } from './general-arrows.js'
+import { anyOf, inWords, isListed, type Look, listItem, lookOf, phrasesOf } from './phrases.js'
 import { arrowGroup, type Colour, headOf, posterSvg } from './poster-frame.js'
 import { markPhrases, stateMark } from './poster-marks.js'
 
@@ -57,6 +58,7 @@ const level: Level = {
           title: inWords(state.name),
           lines: meaningOf(state, Math.min(box, state.states.length > 0 ? 400 : 230)),
         },
+  exceptionsOf: (state) => linesOf(describeExceptions(state), 'meaning', 230, false),
   groupsOf(link, _, { label }) {
     if (link.transitions.length === 0) return []
     const style = lookOfLink(link) === 'normal' ? 'strong' : 'phrase'
@@ -88,7 +90,7 @@ function joined(links: readonly Link[]): Link[] {
     const [only, ...more] = group
     if (more.length === 0) return only!
     const names = group.map(({ from }) => inWords(from.path.split('.').at(-1)!))
-    const path = `${names.slice(0, -1).join(', ')} or ${names.at(-1)!}`
+    const path = anyOf(names)
     return {
       from: { kind: 'outside', path, copy: only!.to.path },
       to: only!.to,
@@ -97,9 +99,10 @@ function joined(links: readonly Link[]): Link[] {
   })
 }
 
-/** The SVG document. Throws an Error for an arrow without a phrase. */
+/** The SVG document. Throws an Error for an arrow, or an exception to a general arrow, without a phrase. */
 export async function machinePoster(chart: Chart, style: PosterStyle): Promise<string> {
   const { colour, closed } = style
+  requireExceptionPhrases(chart.root)
   const view = viewOf(chart, chart.root, new Set(closed))
   const drawing = await place({ ...view, links: joined(view.links.flatMap(byLook)) }, level)
   return posterSvg({

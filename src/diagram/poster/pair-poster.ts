@@ -8,7 +8,7 @@ import type { Point } from '../layout.js'
 import { wrapText, type Style } from '../text-width.js'
 import { arrowGroup, type Colour, headOf, posterSvg } from './poster-frame.js'
 import { markPhrase, markPhrases, stateMark } from './poster-marks.js'
-import { arrowName, arrowsOf, inWords, listItem, type Look, lookOf, phrasesOf } from './phrases.js'
+import { anyOf, arrowName, arrowsOf, inWords, listItem, type Look, lookOf, phrasesOf } from './phrases.js'
 
 type Side = 'left' | 'right'
 const sides: readonly Side[] = ['left', 'right']
@@ -27,6 +27,14 @@ interface PairMessage {
   readonly to: Side
   /** Its colour in the film. */
   readonly kind: 'epoch' | 'write' | 'ack'
+  /** A step of the receiver off the normal way, whose message can come instead. */
+  readonly or?: string
+}
+
+/** A message with its words. */
+interface LabelledMessage extends PairMessage {
+  readonly name: string
+  readonly lines: readonly string[]
 }
 
 export interface Pair {
@@ -74,7 +82,8 @@ export function pairPoster(machines: Readonly<Record<Side, Chart>>, pair: Pair):
     left: laneOf('left', machines.left, pair),
     right: laneOf('right', machines.right, pair),
   }
-  const y = rowPlaces(rows, lanes)
+  const messages = rows.map((row) => labelMessage(row, machines))
+  const y = rowPlaces(messages, lanes)
   const bottom = y.at(-1)! + 40
   const drawn = sides.map((side) => lanes[side].draw(y, bottom))
   const center = lanes.left.width + channel / 2
@@ -85,10 +94,8 @@ export function pairPoster(machines: Readonly<Record<Side, Chart>>, pair: Pair):
     height: Math.max(...drawn.map(({ height }) => height)),
     parts: [
       ...drawn.flatMap(({ parts }, at) => [`<g class="${pair.colours[sides[at]!]}">`, ...parts, '</g>']),
-      ...rows.flatMap(({ message, ...steps }, at) =>
-        message === undefined
-          ? []
-          : messageSvg(message, transitionsOf(machines[message.to], steps[message.to]!), center, y[at]!),
+      ...messages.flatMap((message, at) =>
+        message === undefined ? [] : messageSvg(message, center, y[at]!),
       ),
     ],
   })
@@ -96,12 +103,17 @@ export function pairPoster(machines: Readonly<Record<Side, Chart>>, pair: Pair):
 
 type Lane = ReturnType<typeof laneOf>
 
-/** The heights of the rows: a box has room for its text, and a phrase has two lines. */
-function rowPlaces(rows: readonly PairRow[], lanes: Readonly<Record<Side, Lane>>): readonly number[] {
+/** The heights of the rows: a box and a message have room for their text, and a phrase has two lines. */
+function rowPlaces(
+  messages: readonly (LabelledMessage | undefined)[],
+  lanes: Readonly<Record<Side, Lane>>,
+): readonly number[] {
   const places: number[] = []
-  rows.forEach((row, at) => {
+  messages.forEach((message, at) => {
     const needed = sides.map((side) => lanes[side].earliest(at, places))
-    places.push(Math.max((places.at(-1) ?? 40) + (row.message === undefined ? 44 : 58), ...needed))
+    const linesAbove = messages[at - 1]?.lines.length ?? 0
+    const gap = message === undefined ? 44 : 43 + Math.max(1, linesAbove) * rowHeight
+    places.push(Math.max((places.at(-1) ?? 40) + gap, ...needed))
   })
   return places
 }
@@ -345,21 +357,32 @@ function innermost(path: string, chart: Chart): string {
   return initial === undefined ? path : innermost(initial, chart)
 }
 
-function messageSvg(
-  { to, kind }: PairMessage,
-  taking: readonly ChartTransition[],
-  center: number,
-  y: number,
-): string[] {
+/** Names a row's message. If one of several packets can come, each has its own phrase. */
+function labelMessage(
+  { message, ...steps }: PairRow,
+  machines: Readonly<Record<Side, Chart>>,
+): LabelledMessage | undefined {
+  if (message === undefined) return undefined
+  const taking = [steps[message.to], message.or].flatMap((step) =>
+    step === undefined ? [] : transitionsOf(machines[message.to], step),
+  )
+  const packets = [...new Set(taking.map(({ event }) => event))]
+  const lines = packets.flatMap((packet) => {
+    const { carries } = taking.find(({ event }) => event === packet)!
+    if (carries === undefined)
+      throw new Error(`the transition on ${packet} needs meta.carries, for the poster`)
+    return wrapText(packets.length > 1 ? `${packet}: ${carries}` : carries, 'meaning', channel - 30)
+  })
+  return { ...message, name: anyOf(packets), lines }
+}
+
+function messageSvg({ to, kind, name, lines }: LabelledMessage, center: number, y: number): string[] {
   const reach = channel / 2 + arrowAt - 6
   const [from, until] = to === 'right' ? [-reach, reach] : [reach, -reach]
-  const name = [...new Set(taking.map(({ event }) => event))].join(' or ')
-  const says = taking[0]!.carries
-  if (says === undefined) throw new Error(`the transition on ${name} needs meta.carries, for the poster`)
   return [
     `<g class="message ${kind}"><path d="M${num(center + from)} ${num(y)}H${num(center + until)}" marker-end="url(#head-${kind})"/>` +
       `<text class="title" text-anchor="middle" x="${num(center)}" y="${num(y - 7)}">${escape(name)}</text>` +
-      wrapText(says, 'meaning', channel - 30)
+      lines
         .map(
           (line, at) =>
             `<text class="meaning" text-anchor="middle" x="${num(center)}" y="${num(y + 17 + at * rowHeight)}">${escape(line)}</text>`,

@@ -36,6 +36,10 @@ export function phrasesOf(transitions: readonly ChartTransition[]): readonly str
   return [...new Set(phrases)]
 }
 
+/** `a, b or c` */
+export const anyOf = (names: readonly string[]): string =>
+  names.length > 1 ? `${names.slice(0, -1).join(', ')} or ${names.at(-1)!}` : names.join('')
+
 /** A phrase as the lines of an item of a list. */
 export const listItem = (phrase: string, style: Style, width: number): string[] =>
   wrapText(phrase, style, width - 10).map((line, at) => (at === 0 ? '•\u00a0' : '\u00a0\u00a0\u00a0') + line)

@@ -27,6 +27,8 @@ export const electionRun: Runnable = {
   },
   conditions: {
     isFromLooking: 'the sender is still looking, in this round',
+    isFromNonVoter: 'the sender is an observer',
+    isIgnored: 'the vote is for a server that is no voter',
     isLagging: 'there has been an earlier round',
     isOfLaterRound: 'the vote is of a later round',
     isBetterProposal: 'some server has a better vote than this one',
@@ -67,6 +69,11 @@ export const electionRun: Runnable = {
         hears(2, 'looking', 2, 'votes for itself, in an earlier round', -1),
         hears(3, 'leading', 3, 'says that it leads'),
         hears(2, 'following', 3, 'says that it follows server 3'),
+        hears(2, 'looking', 4, 'votes for server 4, which is no voter'),
+        {
+          ...hears(4, 'looking', 3, 'is an observer, and votes for server 3'),
+          obstacle: !server.isVoter && 'There is no other observer.',
+        },
         { event: { type: 'NAMED', leader: 3 }, obstacle },
         { event: { type: 'CRASH' }, obstacle },
       ],

@@ -145,6 +145,10 @@ const tableOffers: readonly Offer<null, WatcherEvents>[] = [
   },
   { event: { type: 'SET_EXIST', relativeZxid, node: undefined }, text: 'setWatches: an exist watch' },
   { event: { type: 'SET_CHILD', relativeZxid, node: unchanged }, text: 'setWatches: a child watch' },
+  {
+    event: { type: 'SET_CHILD', relativeZxid, node: withNewChild },
+    text: 'setWatches: a child watch that has missed a change',
+  },
   { event: { type: 'SET_PERSISTENT' }, text: 'setWatches: a persistent watch' },
   { event: { type: 'SET_RECURSIVE' }, text: 'setWatches: a recursive watch' },
 ]
@@ -159,6 +163,10 @@ const tablesRun = (machine: AnyStateMachine): Runnable => ({
     succeeds: 'the read succeeds',
     succeedsOrNoNode: 'exists succeeds, or finds no znode',
     isHere: 'the watched znode itself changes',
+    isGone: 'the znode was deleted meanwhile',
+    isThere: 'the znode was created meanwhile',
+    dataChangedSince: 'the data has changed meanwhile',
+    childrenChangedSince: 'the children have changed meanwhile',
     namesData: 'the type is data or any',
     namesChild: 'the type is children or any',
     namesPersistent: 'the type is persistent or any',
