@@ -5,7 +5,7 @@ import { runInNewContext } from 'node:vm'
 import test from 'ava'
 import type { SpecIndex } from '../../src/base/rules/spec-index.js'
 import { chapters } from '../../src/site/film/chapters/index.js'
-import { sitePages } from '../../src/site/site-pages.js'
+import { programPages, sitePages } from '../../src/site/site-pages.js'
 
 const site = 'dist/site/'
 const pages = new Map(
@@ -52,7 +52,10 @@ test('the two pages of diagrams have every drawing of a machine and every poster
 })
 
 test('the sidebar marks each page, once', (t) => {
-  for (const { name } of sitePages)
+  for (const name of [
+    ...sitePages.map((page) => page.name),
+    ...programPages.map((page) => `${page.name}.html`),
+  ])
     t.is(pages.get(name)!.split(`href="${name}" aria-current`).length, 2, name)
 })
 

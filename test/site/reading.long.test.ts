@@ -19,7 +19,7 @@ readerTest('every page opens without an error, and fits a screen and a phone', a
     await go(name === 'source.html' ? 'source.html#spec/election/vote.ts:3' : name)
     t.deepEqual(complaints(), [], name)
     t.not(await page.locator('h1').first().innerText(), '', name)
-    t.is((await page.locator('h1').first().boundingBox())!.x, 220, name)
+    t.is((await page.locator('h1').first().boundingBox())!.x, name === 'run.html' ? 20 : 220, name)
     // What is drawn with letters can't be read where it is cut.
     if (drawn.includes(name)) t.is(await page.evaluate<number>(cut('pre')), 0, name)
     await page.setViewportSize({ width: 390, height: 844 })
