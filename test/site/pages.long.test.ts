@@ -1,10 +1,11 @@
 /** The site's files by themselves: each rule has its anchor, and no link leads nowhere. */
-// runner: computes
+// runner: computes, needs site
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { runInNewContext } from 'node:vm'
 import test from 'ava'
 import type { SpecIndex } from '../../src/base/rules/spec-index.js'
 import { chapters } from '../../src/site/film/chapters/index.js'
+import { runnables } from '../../src/site/run/runnables.js'
 import { programPages, sitePages } from '../../src/site/site-pages.js'
 
 const site = 'dist/site/'
@@ -135,6 +136,8 @@ function isThere(target: string, anchor: string | undefined): boolean {
     return existsSync(`${site}source/${anchor.replace(/:\d+$/, '')}.txt`)
   const file = new URLSearchParams(anchor).get('file')
   if (file !== null) return existsSync(`${site}opened/${file}`)
+  const poster = new URLSearchParams(anchor).get('poster')
+  if (poster !== null) return runnables.has(poster)
   const chapter = new URLSearchParams(anchor).get('chapter')
   if (chapter !== null) return chapters.some(({ id }) => id === chapter)
   return pages.get(target)?.includes(`id="${anchor}"`) === true

@@ -120,7 +120,13 @@ test('a term begins with its meaning and its own rules, and bytes come last', (t
 })
 
 test('other words: the rules that have all of them', (t) => {
-  t.deepEqual(idsOf('ephemeral closeSession'), ['SESSION-33', 'WIRE-50', 'SERVICE-57', 'FILES-21'])
+  t.deepEqual(idsOf('ephemeral closeSession'), [
+    'SESSION-33',
+    'SESSION-72',
+    'WIRE-50',
+    'SERVICE-57',
+    'FILES-21',
+  ])
 })
 
 test('where there is nothing, it says so, and what may have been meant', (t) => {
