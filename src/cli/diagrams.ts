@@ -1,10 +1,11 @@
 /** `zoospec diagrams`: draws the state machines into a folder. */
 import { mkdir, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { findRoot } from '../base/io/read-rules.js'
 import { draw, diagramName, formats } from '../diagram/draw.js'
-import { drawChanged } from '../diagram/io/kept-drawings.js'
+import { drawChanged, drawChangedPoster } from '../diagram/io/kept-drawings.js'
 import { machines } from '../diagram/machines.js'
+import { posterSources } from '../diagram/poster/posters.js'
 import * as flag from './arguments/flag.js'
 import { defineSyntax, parseArguments } from './arguments/syntax.js'
 import { unexpected } from './usage.js'
@@ -12,7 +13,7 @@ import { unexpected } from './usage.js'
 export const syntax = defineSyntax({
   usage: 'diagrams --out DIR [--format FORMAT] [--only NAME]',
   about:
-    'Draws every state machine of spec and implementation: states, and transitions with event, guard, actions and rules.',
+    'Draws every state machine of spec and implementation: states, and transitions with event, guard, actions and rules. With svg, it also writes the posters in plain words.',
   flags: {
     out: flag.required(
       flag.outputFolder('folder for the files; created if it is missing'),
@@ -24,14 +25,19 @@ export const syntax = defineSyntax({
       formats,
       { default: 'svg' },
     ),
-    only: flag.text('NAME', 'draw one machine, such as spec-session'),
+    only: flag.text('NAME', 'draw one machine or poster, such as spec-session or poster-session'),
   },
 })
 
 export async function main(args: readonly string[]): Promise<number> {
   const { out, format, only } = parseArguments(syntax, args).flags
   const chosen = machines.filter((machine) => only === undefined || diagramName(machine) === only)
-  if (chosen.length === 0) unexpected('--only', only!, `one of ${machines.map(diagramName).join(', ')}`)
+  const allPosters = format === 'svg' ? posterSources() : []
+  const posters = allPosters.filter(({ name }) => only === undefined || name === `${only}.svg`)
+  if (chosen.length + posters.length === 0) {
+    const names = [...machines.map(diagramName), ...allPosters.map(({ name }) => basename(name, '.svg'))]
+    unexpected('--only', only!, `one of ${names.join(', ')}`)
+  }
   await mkdir(out, { recursive: true })
   const kept = join(findRoot(), 'docs/diagrams')
   let count = 0
@@ -43,6 +49,7 @@ export async function main(args: readonly string[]): Promise<number> {
       count++
     }
   }
-  process.stdout.write(`${count} files in ${out}\n`)
+  for (const poster of posters) await writeFile(join(out, poster.name), await drawChangedPoster(poster, kept))
+  process.stdout.write(`${count + posters.length} files in ${out}\n`)
   return 0
 }

@@ -1,5 +1,5 @@
 /** A verb's output files: wrong names are refused before it starts, and a failed write doesn't lose the result. */
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { readFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'
@@ -55,6 +55,12 @@ test('a file where a folder is to be is refused before the run', async (t) => {
   ])
     await t.throwsAsync(run, { instanceOf: UsageError, message: /file is a file; expected a folder/ })
   t.deepEqual(asked, [])
+})
+
+test('diagrams writes a poster', async (t) => {
+  const out = temporaryFolder(t)
+  t.is(await diagrams(['--out', out, '--only', 'poster-leader-and-follower']), 0)
+  t.regex(readFileSync(join(out, 'poster-leader-and-follower.svg'), 'utf8'), /<g class="poster /)
 })
 
 test('a counterexample is printed where its folder has gone meanwhile', async (t) => {

@@ -4,7 +4,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { createMachine } from 'xstate'
-import { drawChanged, indexName, keptIndex } from '../../src/diagram/io/kept-drawings.js'
+import { chartOf } from '../../src/diagram/chart.js'
+import { drawChanged, drawChangedPoster, indexName, keptIndex } from '../../src/diagram/io/kept-drawings.js'
 import { machines } from '../../src/diagram/machines.js'
 import { temporaryFolder } from '../support/folders.js'
 
@@ -20,4 +21,17 @@ test('a machine is laid out again only if it has changed', async (t) => {
   writeFileSync(join(folder, indexName), keptIndex(new Map([[lamp('PRESS'), [file]]])))
   t.deepEqual(await drawChanged(lamp('PRESS'), folder), [file])
   t.regex((await drawChanged(lamp('PULL'), folder))[0]!.text, /<svg[^]*PULL/)
+})
+
+test('a poster is drawn again only if its machine has changed', async (t) => {
+  const folder = temporaryFolder(t)
+  const poster = (event: string) => ({
+    name: 'lamp.svg',
+    charts: [chartOf(lamp(event).machine)],
+    draw: () => 'new',
+  })
+  writeFileSync(join(folder, 'lamp.svg'), 'kept')
+  writeFileSync(join(folder, indexName), keptIndex(new Map(), [poster('PRESS')]))
+  t.is(await drawChangedPoster(poster('PRESS'), folder), 'kept')
+  t.is(await drawChangedPoster(poster('PULL'), folder), 'new')
 })

@@ -4,7 +4,7 @@ import { type DiagramFile, diagramName } from '../../src/diagram/draw.js'
 import { drawChanged, indexName, keptIndex } from '../../src/diagram/io/kept-drawings.js'
 import { diagramsPage } from './diagrams-page.js'
 import { drawFlows } from './message-flows.js'
-import { drawPosters } from '../../src/diagram/poster/posters.js'
+import { drawPosters, posterSources } from '../../src/diagram/poster/posters.js'
 import { machines, type RegisteredMachine } from '../../src/diagram/machines.js'
 import { indexOf, pageOf, type DrawnMachine, type ShownPicture } from './subsystem-page.js'
 
@@ -20,7 +20,7 @@ export async function committedFiles(readPage: ReadPage): Promise<Map<string, st
     for (const { name, text } of drawn) files.set(`diagrams/${name}`, text)
     pictures.set(registered, drawn)
   }
-  files.set(`diagrams/${indexName}`, keptIndex(pictures))
+  files.set(`diagrams/${indexName}`, keptIndex(pictures, posterSources()))
   for (const { name, text } of await drawPosters()) files.set(`diagrams/${name}`, text)
   for (const { name, text } of drawFlows()) files.set(`diagrams/${name}`, text)
   for (const [path, text] of subsystemPages(readPage, (registered) => pictures.get(registered)!))

@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path'
 import { chartOf } from '../chart.js'
 import { type DiagramFile, diagramName, draw } from '../draw.js'
 import type { RegisteredMachine } from '../machines.js'
+import type { PosterSource } from '../poster/posters.js'
 
 /** The file beside the drawings that lists them. */
 export const indexName = 'drawn-from.json'
@@ -19,15 +20,29 @@ interface Kept {
 export async function drawChanged(registered: RegisteredMachine, folder: string): Promise<DiagramFile[]> {
   const has = (name: string) => existsSync(join(folder, name))
   const read = (name: string) => readFileSync(join(folder, name), 'utf8')
-  const index = has(indexName) ? (JSON.parse(read(indexName)) as Record<string, Kept>) : {}
-  const kept = index[diagramName(registered)]
+  const kept = readIndex(folder)[diagramName(registered)]
   if (kept?.digest !== digestOf(registered) || !kept.files.every(({ name }) => has(name)))
     return draw(registered, 'svg')
   return kept.files.map((file) => ({ ...file, text: read(file.name) }))
 }
 
+/** A poster's SVG: that in the folder, unless its machines or the code that draws have changed. */
+export async function drawChangedPoster(poster: PosterSource, folder: string): Promise<string> {
+  const file = join(folder, poster.name)
+  const isKept = readIndex(folder)[poster.name]?.digest === posterDigest(poster) && existsSync(file)
+  return isKept ? readFileSync(file, 'utf8') : poster.draw()
+}
+
+function readIndex(folder: string): Readonly<Record<string, Kept>> {
+  const file = join(folder, indexName)
+  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Record<string, Kept>) : {}
+}
+
 /** The text of the index. */
-export function keptIndex(drawn: ReadonlyMap<RegisteredMachine, readonly DiagramFile[]>): string {
+export function keptIndex(
+  drawn: ReadonlyMap<RegisteredMachine, readonly DiagramFile[]>,
+  posters: readonly PosterSource[] = [],
+): string {
   const lines = [...drawn].map(([registered, files]) => {
     const kept: Kept = {
       digest: digestOf(registered),
@@ -35,23 +50,29 @@ export function keptIndex(drawn: ReadonlyMap<RegisteredMachine, readonly Diagram
     }
     return `  "${diagramName(registered)}": ${JSON.stringify(kept)}`
   })
+  for (const poster of posters) {
+    const kept: Kept = { digest: posterDigest(poster), files: [{ name: poster.name, part: '' }] }
+    lines.push(`  "${poster.name}": ${JSON.stringify(kept)}`)
+  }
   return `{\n${lines.join(',\n')}\n}\n`
 }
 
 let drawingCode: string | undefined
+let posterCode: string | undefined
 
-function digestOf({ machine }: RegisteredMachine): string {
-  drawingCode ??= readDrawingCode()
-  const hash = createHash('sha256').update(drawingCode)
-  return hash
-    .update(JSON.stringify(chartOf(machine)))
-    .digest('hex')
-    .slice(0, 16)
+const digestOf = ({ machine }: RegisteredMachine): string => digest(chartOf(machine))
+
+const posterDigest = ({ charts }: PosterSource): string =>
+  digest([(posterCode ??= readDrawingCode('poster')), charts])
+
+function digest(input: unknown): string {
+  drawingCode ??= readDrawingCode('.')
+  return createHash('sha256').update(drawingCode).update(JSON.stringify(input)).digest('hex').slice(0, 16)
 }
 
-function readDrawingCode(): string {
+function readDrawingCode(subfolder: string): string {
   const { version } = createRequire(import.meta.url)('elkjs/package.json') as { version: string }
-  const folder = dirname(import.meta.dirname)
+  const folder = join(dirname(import.meta.dirname), subfolder)
   const modules = readdirSync(folder).filter((name) => /(?<!machines)\.js$/.test(name))
   return [version, ...modules.sort().map((name) => readFileSync(join(folder, name), 'utf8'))].join()
 }

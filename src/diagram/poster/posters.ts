@@ -94,14 +94,29 @@ interface PosterFile {
   readonly text: string
 }
 
-/** The posters as SVG files: `poster-client.svg`. */
+export interface PosterSource {
+  /** The name of its file: `poster-client.svg`. */
+  readonly name: string
+  /** What it shows. */
+  readonly charts: readonly Chart[]
+  draw(): string | Promise<string>
+}
+
+export const posterSources = (): readonly PosterSource[] => [
+  { name: 'poster-composition.svg', charts: [compositionChart()], draw: drawComposition },
+  { name: pairFile, charts: [chartCalled('leader'), chartCalled('follower')], draw: drawPair },
+  { name: 'poster-proof.svg', charts: [proofChart()], draw: drawProof },
+  ...Object.keys(posters).map((id) => ({
+    name: posterFileOf(id)!,
+    charts: [chartCalled(id)],
+    draw: () => drawPoster(id),
+  })),
+]
+
+/** All posters as SVG files. */
 export async function drawPosters(): Promise<readonly PosterFile[]> {
-  const files: PosterFile[] = [
-    { name: 'poster-composition.svg', text: await drawComposition() },
-    { name: pairFile, text: drawPair() },
-    { name: 'poster-proof.svg', text: await drawProof() },
-  ]
-  for (const id of Object.keys(posters)) files.push({ name: posterFileOf(id)!, text: await drawPoster(id) })
+  const files: PosterFile[] = []
+  for (const source of posterSources()) files.push({ name: source.name, text: await source.draw() })
   return files
 }
 
