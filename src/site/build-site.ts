@@ -12,7 +12,7 @@ import {
 } from './drawn-machines.js'
 import { chapters } from './film/chapters/index.js'
 import { homePage } from './home-page.js'
-import { inlineDiagram, legibleWidth } from './inline-diagram.js'
+import { legibleWidth } from './inline-diagram.js'
 import { type Framed, forwardingPage, pageFrame } from './page-frame.js'
 import { plainText, type Rendering, renderMarkdown } from './render-markdown.js'
 import { openedScenarios, scenarioSection, scenarioLinks } from './scenario-links.js'
@@ -62,11 +62,7 @@ export function buildSite(sources: SiteSources, index: SpecIndex): ReadonlyMap<s
       ),
     )
   site.set('search.json', JSON.stringify(searchRows(site)))
-  for (const name of sources.diagrams.filter((each) => each.startsWith('spec-')))
-    site.set(
-      `diagrams/${name.slice('spec-'.length)}`,
-      inlineDiagram(sources.read(`docs/diagrams/${name}`), 'shown'),
-    )
+  for (const name of drawnIn(sources)) links.files.add(`docs/diagrams/poster-${name}.svg`)
   for (const path of sources.scenarios) site.set(`opened/${path.replace(/^.*\//, '')}`, sources.read(path))
   for (const [name, text] of openedScenarios(index, sources)) site.set(name, text)
   const named = index.rules.flatMap(({ places }) =>
@@ -92,9 +88,9 @@ const withoutApi = forwardingPage('../importing.html', { section: 'The API’s p
 
 const sourceMain = '<h1 id="file">Source</h1>\n<div id="source" aria-live="polite"></div>\n'
 
-/** The spec's machines that are drawn. */
+/** The names of the posters. */
 const drawnIn = ({ diagrams }: Pick<SiteSources, 'diagrams'>): readonly string[] =>
-  diagrams.flatMap((name) => /^spec-(.*)\.svg$/.exec(name)?.[1] ?? [])
+  diagrams.flatMap((name) => /^poster-(.*)\.svg$/.exec(name)?.[1] ?? [])
 
 /** Passes the names of the drawings and counterexamples to the page's script. */
 function programMain({ diagrams, scenarios }: SiteSources): string {

@@ -1,5 +1,5 @@
 /** A verb's output files: wrong names are refused before it starts, and a failed write doesn't lose the result. */
-import { readFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { InputError } from '../../src/check/model/input-error.js'

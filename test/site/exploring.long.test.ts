@@ -205,7 +205,7 @@ readerTest('a shared election opens at its end, and continues from any step', as
   await page.getByRole('button', { name: '← Back' }).click()
   const table = (await page.locator('.candidates').boundingBox())!
   t.true(table.x + table.width < (await page.locator('.allowed').boundingBox())!.x)
-  await page.locator('.allowed').getByRole('button', { name: 'server 1 crashes' }).click()
+  await page.locator('.allowed').getByRole('button', { name: 'server 1: it crashes' }).click()
   await page.waitForURL(/path=0\.2\.2\.3\.0\.1$/)
   await page.goBack()
   t.is(await leaderOn(page), '2 leading (2, 0x200000008, epoch 3)')

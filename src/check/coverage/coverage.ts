@@ -32,6 +32,7 @@ export const differenceMark = -1
 /** Counts for all machines of a model, in one thread. */
 export class Coverage {
   private readonly counts: Counted[] = []
+  private readonly definitions: Transition[] = []
   private readonly numbers = new Map<Transition, number>()
   private exercised: boolean | undefined
   /** The transitions of the step inside {@link keep}. */
@@ -83,6 +84,14 @@ export class Coverage {
     }
   }
 
+  /** The transitions that a step takes, in their order. They are not counted. */
+  observe(
+    step: () => unknown,
+  ): readonly { readonly count: TransitionCount; readonly definition: Transition }[] {
+    const numbers = this.keep(step).taken.filter((number) => number !== differenceMark)
+    return numbers.map((number) => ({ count: this.counts[number]!, definition: this.definitions[number]! }))
+  }
+
   use(taken: Taken, times: number): void {
     for (const number of taken) if (number !== differenceMark) this.counts[number]!.taken += times
   }
@@ -97,6 +106,7 @@ export class Coverage {
     const { definition, source, event, turn, guard, actions, rules } = defined
     const named = guard === undefined ? {} : { guard }
     this.numbers.set(definition, this.counts.length)
+    this.definitions.push(definition)
     const count = { machine, source, event, turn, ...named, actions, rules, taken: 0 }
     return this.counts.push(change === undefined ? count : { ...count, change }) - 1
   }

@@ -175,6 +175,7 @@ export function networkModel<Local, Event, Message, World, Note, View>(
   return {
     name: network.name,
     processes: network.processes,
+    ...(network.coverage && { coverage: network.coverage }),
     initial: () => [initialState(network)],
     actions: actionsOf,
     next(state, action) {

@@ -44,7 +44,7 @@ interface PlainSession {
   readonly connection: number | null
 }
 
-interface SessionState {
+export interface SessionState {
   /** The time since the last tick. */
   readonly phase: number
   readonly machines: readonly (PlainSession | null)[]

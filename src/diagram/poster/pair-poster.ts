@@ -7,7 +7,7 @@ import { escape, num, pathData } from '../svg.js'
 import type { Point } from '../layout.js'
 import { wrapText, type Style } from '../text-width.js'
 import { arrowGroup, type Colour, headOf, posterSvg } from './poster-frame.js'
-import { markPhrase, markPhrases, stateMark } from './poster-marks.js'
+import { markPhrase, markPhrases, stateMark, transitionId } from './poster-marks.js'
 import { anyOf, arrowName, arrowsOf, inWords, listItem, type Look, lookOf, phrasesOf } from './phrases.js'
 
 type Side = 'left' | 'right'
@@ -33,6 +33,8 @@ interface PairMessage {
 
 /** A message with its words. */
 interface LabelledMessage extends PairMessage {
+  /** The marks of the transitions that receive it. */
+  readonly arrives: readonly string[]
   readonly name: string
   readonly lines: readonly string[]
 }
@@ -373,14 +375,19 @@ function labelMessage(
       throw new Error(`the transition on ${packet} needs meta.carries, for the poster`)
     return wrapText(packets.length > 1 ? `${packet}: ${carries}` : carries, 'meaning', channel - 30)
   })
-  return { ...message, name: anyOf(packets), lines }
+  const arrives = taking.map((each) => transitionId(machines[message.to].id, each))
+  return { ...message, name: anyOf(packets), lines, arrives }
 }
 
-function messageSvg({ to, kind, name, lines }: LabelledMessage, center: number, y: number): string[] {
+function messageSvg(
+  { to, kind, name, lines, arrives }: LabelledMessage,
+  center: number,
+  y: number,
+): string[] {
   const reach = channel / 2 + arrowAt - 6
   const [from, until] = to === 'right' ? [-reach, reach] : [reach, -reach]
   return [
-    `<g class="message ${kind}"><path d="M${num(center + from)} ${num(y)}H${num(center + until)}" marker-end="url(#head-${kind})"/>` +
+    `<g class="message ${kind}" data-arrives="${arrives.join()}"><path d="M${num(center + from)} ${num(y)}H${num(center + until)}" marker-end="url(#head-${kind})"/>` +
       `<text class="title" text-anchor="middle" x="${num(center)}" y="${num(y - 7)}">${escape(name)}</text>` +
       lines
         .map(

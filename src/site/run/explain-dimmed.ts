@@ -2,7 +2,7 @@
 import { inWords } from '../../diagram/poster/phrases.js'
 import { isWithin } from '../../diagram/view.js'
 import { type Arrow, arrowsIn, type Move } from './moves.js'
-import type { Runnable, RunState } from './runnable.js'
+import type { Offer, Runnable, RunState } from './runnable.js'
 
 /** @param ids the transitions of one phrase, of which no move takes any */
 export function explainDimmed(
@@ -26,6 +26,10 @@ export function explainDimmed(
   }
   const offers = runnable.offers(state).filter(({ to = 0 }) => to === at)
   const condition = ({ guard = '' }: Arrow) => runnable.conditions[guard] ?? inWords(guard)
+  const { guards } = runnable.machines[at]!.implementations
+  const passes = ({ guard }: Arrow, { event, obstacle }: Offer): boolean =>
+    typeof obstacle !== 'string' &&
+    (guard === undefined || guards[guard]!({ context: snapshot.context as object, event }, undefined))
   const reasons = near.flatMap((arrow) => {
     const own = offers.filter(({ event }) => event.type === arrow.event)
     const rivals = taken.filter(
@@ -34,7 +38,9 @@ export function explainDimmed(
     if (own.length === 0 && rivals.length === 0) return []
     if (rivals.length === 0 && own.every(({ obstacle }) => typeof obstacle === 'string'))
       return [String(own[0]!.obstacle)]
-    const inner = rivals.find(({ source }) => source !== arrow.source)
+    const inner = rivals.find(
+      ({ source }) => source !== arrow.source && own.some((offer) => passes(arrow, offer)),
+    )
     const isOvertaken =
       rivals.length >= own.length && rivals.every(({ turn = 1 }) => turn < (arrow.turn ?? 1))
     const first = inner ?? (isOvertaken || arrow.guard === undefined ? rivals[0] : undefined)

@@ -107,7 +107,8 @@ function isPromptPacket(server: Server, packet: Packet | null): boolean {
 
 /** The plain model, which describes steps. `procedure-network-space.ts` explores the same. */
 export function withPromptSteps(network: AnyNetwork): Model<State, Action> {
-  const plain = networkModel(network) as unknown as Model<State, Action>
+  // One step here tries many of the machines' steps, so its transitions can't be observed.
+  const plain = { ...networkModel(network), coverage: undefined } as unknown as Model<State, Action>
 
   function isPrompt({ locals, channels }: State, action: Action): boolean {
     if (action.kind === 'local') return isPromptEvent(locals[action.process]!, action.event)

@@ -6,11 +6,11 @@ import { brokenIn, thrown } from '../../../check/model/findings.js'
 import type { AnyModel } from '../../../check/model/space.js'
 import { counterexampleFrom } from '../../../check/replay/model-walk.js'
 import { openingOf } from '../../../check/replay/opening.js'
+import { phraseState } from '../../run/model-phrases.js'
 import { FileDrop } from '../file-drop.js'
 import { RecipeView } from '../recipe/recipe-view.js'
 import { type Address, readAddress, writeAddress } from './address.js'
-import { Drawing } from './drawing.js'
-import { clientsIn, MachineView, runningIn } from './machine-view.js'
+import { MachineView } from './machine-view.js'
 import { type Opened, openText } from './open-file.js'
 import { PathPanes, type Position, usePosition } from './path-panes.js'
 import { RuleLinks } from './rule-links.js'
@@ -139,14 +139,11 @@ export function ExplorerPage({ first }: { first: Shown }) {
           <StateView
             state={state}
             before={before}
-            spec={inSpec === undefined ? undefined : beside!.walked.model.show(inSpec)}
+            spec={inSpec === undefined ? undefined : phraseState(beside!.walked.model, inSpec)}
           />
         )}
       </PathPanes>
-      <Drawing
-        title="Machines"
-        draw={() => <MachineView running={picture === null ? runningIn(state) : clientsIn(picture)} />}
-      />
+      <MachineView walked={walked} at={at} />
     </>
   )
 }

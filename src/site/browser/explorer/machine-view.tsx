@@ -1,99 +1,96 @@
-/** The machine of each server or client, with its current state marked. */
-import { useLayoutEffect, useRef } from 'preact/hooks'
+/** The poster of a server, client or session, with its state and its last step lit. */
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { stateId } from '../../../diagram/poster/poster-marks.js'
+import { clientsIn, findTaken, type Running, runningIn } from '../../run/model-posters.js'
 import { enlarge } from '../enlarge-drawing.js'
-import type { RecipePicture } from '../../../check/model/recipe-picture.js'
-import { isValue, type ShownState } from '../../../check/model/shown.js'
+import { lightUp, usePoster } from '../lit-poster.js'
+import { pictureAt, type Walked } from './walked-path.js'
 
-interface Running {
-  readonly name: string
-  readonly machine: string
-  /** Its path, `synchronization.receiving`. */
-  readonly state: string
+const posterOf = (machine: string): string =>
+  machine === 'leader' || machine === 'follower' ? 'leader-and-follower' : machine
+
+export function hasPoster(machine: string): boolean {
+  const posters =
+    document.querySelector<HTMLElement>('[data-diagrams]')?.dataset['diagrams']?.split(' ') ?? []
+  return posters.includes(posterOf(machine))
 }
 
-/** The machines of a state's servers; empty for models without servers. */
-export function runningIn(state: ShownState): readonly Running[] {
-  return Object.entries(state).flatMap(([server, part]): Running[] => {
-    if (isValue(part) || !/^(server|observer) \d/.test(server)) return []
-    const { role, state: at, election } = part as Readonly<Record<string, string | undefined>>
-    if (election !== undefined && (role === undefined || role === 'looking'))
-      return [{ name: server, machine: 'election', state: election }]
-    if (role === undefined) return []
-    const [life = ''] = role.split(/[ ,]/)
-    const machine = { leading: 'leader', following: 'follower', observing: 'follower' }[life]
-    return [{ name: server, machine: machine ?? 'server', state: machine === undefined ? life : (at ?? '') }]
-  })
-}
-
-/** The machines of a recipe's clients; empty if the machine has no drawing. */
-export const clientsIn = ({ machine, clients }: RecipePicture): readonly Running[] =>
-  clients
-    .map(({ name, state }) => ({ name, machine, state }))
-    .filter((running) => drawnAs(running) !== undefined)
-
-export const MachineView = ({ running }: { running: readonly Running[] }) => (
-  <div class="machines">
-    {running.length === 0 && <p>There is no drawing of this machine.</p>}
-    {running.map(({ name, machine, state: at }) => (
-      <figure key={name}>
-        <MachineDrawing name={`${name}: ${machine}, ${at}`} machine={machine} state={at} />
-      </figure>
-    ))}
-  </div>
-)
-
-interface DrawingProps {
-  readonly name: string
-  readonly machine: string
-  readonly state: string
-}
-
-/** A machine with its current state marked. */
-export function MachineDrawing({ name, machine, state }: DrawingProps) {
-  const box = useRef<HTMLDivElement>(null)
-  useLayoutEffect(() => {
-    let isOver = false
-    void drawingOf(machine, state).then((drawing) => {
-      if (!isOver && drawing !== null) box.current?.replaceChildren(drawing)
-    })
-    return () => {
-      isOver = true
-    }
-  }, [machine, state])
+/** It follows the machine that has taken the step, unless the reader has chosen another. */
+export function MachineView({ walked, at }: { walked: Walked; at: number }) {
+  const [chosen, setChosen] = useState('')
+  const { running, taken, actor } = useMemo(() => machinesAt(walked, at), [walked, at])
+  const kept = running.find(({ name }) => name === chosen)
+  const shown = kept ?? actor ?? running[0]
+  if (shown === undefined) return null
   return (
-    <>
+    <section class="machines" aria-label="Poster">
+      {running.length > 1 && (
+        <label>
+          Poster of{' '}
+          <select value={kept?.name ?? ''} onChange={({ currentTarget }) => setChosen(currentTarget.value)}>
+            <option value="">the last step</option>
+            {running.map(({ name }) => (
+              <option value={name}>{name}</option>
+            ))}
+          </select>
+        </label>
+      )}
+      {at > 0 && (
+        <p>
+          Step {at}: {walked.phrases[at - 1]}
+        </p>
+      )}
+      <MachinePoster {...shown} taken={shown === actor ? taken : []} />
+    </section>
+  )
+}
+
+function machinesAt(walked: Walked, at: number) {
+  const { model, states, steps } = walked
+  const step = steps[at - 1]
+  const taken = step === undefined ? [] : findTaken(model, states[at - 1], step.action)
+  const runningAt = (index: number) => {
+    const picture = pictureAt(walked, index)
+    const all = picture === null ? runningIn(model, states[index], taken) : clientsIn(picture)
+    return all.filter(({ machine }) => hasPoster(machine))
+  }
+  const [before, running] = [runningAt(Math.max(0, at - 1)), runningAt(at)]
+  const moved = running.filter((each, index) => each.states.join() !== before[index]?.states.join())
+  const index = step?.process ?? (step?.action as { session?: number } | undefined)?.session
+  const actor = running.length === 1 ? running[0] : index === undefined ? moved[0] : running[index]
+  // If several machines have moved, it isn't known which took which transition.
+  return { running, actor, taken: moved.length > 1 ? [] : taken.flatMap(({ id }) => id ?? []) }
+}
+
+export function MachinePoster({
+  name,
+  machine,
+  states,
+  taken = [],
+}: Running & { readonly taken?: readonly string[] }) {
+  const holder = useRef<HTMLDivElement>(null)
+  const poster = usePoster(holder, posterOf(machine))
+  useLayoutEffect(() => {
+    if (poster !== null)
+      lightUp(
+        poster,
+        states.map((path) => stateId(machine, path)),
+        taken,
+      )
+  })
+  return (
+    <figure class="lit">
       <figcaption>
         {name}{' '}
         <button
           aria-label={`${name}, larger`}
-          onClick={() => {
-            const drawing = box.current?.querySelector('svg')
-            if (drawing) enlarge(drawing, name)
-          }}
+          disabled={poster === null}
+          onClick={() => enlarge(poster!, name)}
         >
           Larger
         </button>
       </figcaption>
-      <div ref={box} />
-    </>
+      <div ref={holder} />
+    </figure>
   )
-}
-
-/** Large machines have a drawing for each part, which shows more detail. */
-function drawnAs({ machine, state }: Pick<Running, 'machine' | 'state'>): string | undefined {
-  const drawn = document.querySelector<HTMLElement>('[data-diagrams]')?.dataset['diagrams']?.split(' ') ?? []
-  return [`${machine}.${state.split('.')[0]}`, machine].find((each) => drawn.includes(each))
-}
-
-async function drawingOf(machine: string, state: string): Promise<Element | null> {
-  const [part = ''] = state.split('.')
-  const name = drawnAs({ machine, state })
-  if (name === undefined) return null
-  const holder = document.createElement('div')
-  holder.innerHTML = await (await fetch(`diagrams/${name}.svg`)).text()
-  const leaf = state.split('.').at(-1)
-  for (const title of holder.querySelectorAll('text.title'))
-    if (title.textContent === leaf || title.textContent === part)
-      title.previousElementSibling?.classList.add('is-current')
-  return holder
 }

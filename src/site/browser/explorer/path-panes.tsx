@@ -4,6 +4,7 @@ import { useLayoutEffect, useMemo, useState, useRef } from 'preact/hooks'
 import type { Opening, Violation } from '../../../check/model/counterexample.js'
 import { sequenceSvg } from '../../../diagram/sequence/sequence-svg.js'
 import { sequenceOf } from '../../../diagram/sequence/sequence.js'
+import { phraseState } from '../../run/model-phrases.js'
 import { keepAddress, onWayBack } from '../kept-addresses.js'
 import { AllowedList } from './allowed-list.js'
 import { useArrowKeys } from './arrow-keys.js'
@@ -31,8 +32,8 @@ export function usePosition<Shown extends Position>(
   useLayoutEffect(() => onWayBack(() => setShown(read(location.hash))), [])
   useArrowKeys((by) => setShown((now) => ({ ...now, at: within(now.walked, now.at + by) })))
   const go = (step: number) => setShown((now) => ({ ...now, at: within(now.walked, step) }))
-  const state = useMemo(() => model.show(states[at]), [model, states[at]])
-  return { shown, setShown, go, state, before: at === 0 ? undefined : model.show(states[at - 1]) }
+  const state = useMemo(() => phraseState(model, states[at]), [model, states[at]])
+  return { shown, setShown, go, state, before: at === 0 ? undefined : phraseState(model, states[at - 1]) }
 }
 
 interface PanesProps extends Position {
@@ -73,7 +74,7 @@ export function PathPanes({ walked, at, opening = null, violation = null, go, ex
             </span>
           </h2>
           <p class="step" aria-live="polite">
-            {steps[at - 1]?.text ??
+            {walked.phrases[at - 1] ??
               (steps.length === 0
                 ? page.hint
                 : 'The start. Next →, or the arrow key, shows the first step.')}{' '}
@@ -147,11 +148,11 @@ function PathView({ walked, at, opening, go }: PathProps) {
           </button>
         </li>
       )}
-      {walked.steps.slice(hidden).map(({ text, rules }, index) => {
+      {walked.steps.slice(hidden).map(({ rules }, index) => {
         const number = hidden + index + 1
         return (
           <li value={number} key={number}>
-            <button {...step(number)}>{text}</button> <RuleLinks rules={rules} />
+            <button {...step(number)}>{walked.phrases[number - 1]}</button> <RuleLinks rules={rules} />
           </li>
         )
       })}

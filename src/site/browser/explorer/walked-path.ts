@@ -7,6 +7,7 @@ import type { AnyModel } from '../../../check/model/space.js'
 import { ModelWalk, isRefusal } from '../../../check/replay/model-walk.js'
 import { isSameState } from '../../../check/replay/same-step.js'
 import { canonical } from '../../../check/values/canonical.js'
+import { phraseStep } from '../../run/model-phrases.js'
 
 export interface Walked {
   readonly model: AnyModel
@@ -15,6 +16,8 @@ export interface Walked {
   /** One more than steps. */
   readonly states: readonly unknown[]
   readonly steps: readonly PathStep[]
+  /** Each step in the posters' words. */
+  readonly phrases: readonly string[]
   /** The number of each step's action among those that its state allows: an address has these. */
   readonly choices: readonly number[]
 }
@@ -37,7 +40,7 @@ export function startOf(model: AnyModel, which: ShownState | number = 0): Walked
   const found =
     typeof which === 'number' ? which : states.findIndex((state) => isSameState(model.show(state), which))
   const start = found in states ? found : 0
-  return { model, start, states: [states[start]], steps: [], choices: [] }
+  return { model, start, states: [states[start]], steps: [], phrases: [], choices: [] }
 }
 
 export function allowedAfter({ model, states }: Walked): readonly Allowed[] {
@@ -52,8 +55,9 @@ export function allowedAfter({ model, states }: Walked): readonly Allowed[] {
   try {
     return model.actions(state).map((action, number) => {
       try {
-        const { text, rules, process, by } = model.tell(state, action, model.next(state, action))
-        return { number, text, rules, process, by }
+        const told = model.tell(state, action, model.next(state, action))
+        const { rules, process, by } = told
+        return { number, text: phraseStep(model, state, action, told), rules, process, by }
       } catch (error) {
         return failure(error, number)
       }
@@ -65,17 +69,19 @@ export function allowedAfter({ model, states }: Walked): readonly Allowed[] {
 
 /** The path with one more step; the same path for an invalid choice. */
 export function choose(walked: Walked, number: number): Walked {
-  const { model, start, states, steps, choices } = walked
+  const { model, start, states, steps, phrases, choices } = walked
   const action = actionsAt(walked)[number]
   if (action === undefined) return walked
   const walk = new ModelWalk(model, states.at(-1))
   const step = unlessThrown(() => walk.step(action))
   if (step === null || isRefusal(step)) return walked
+  const told = model.tell(states.at(-1), action, walk.state)
   return {
     model,
     start,
     states: [...states, walk.state],
     steps: [...steps, step],
+    phrases: [...phrases, phraseStep(model, states.at(-1), action, told)],
     choices: [...choices, number],
   }
 }
@@ -118,11 +124,12 @@ export function follow(walked: Walked, actions: readonly unknown[]): Walked {
 }
 
 /** The path up to a step. */
-export const cutAt = ({ model, start, states, steps, choices }: Walked, length: number): Walked => ({
+export const cutAt = ({ model, start, states, steps, phrases, choices }: Walked, length: number): Walked => ({
   model,
   start,
   states: states.slice(0, length + 1),
   steps: steps.slice(0, length),
+  phrases: phrases.slice(0, length),
   choices: choices.slice(0, length),
 })
 

@@ -37,11 +37,13 @@ export function ClickablePoster({ name, active, last, moves, take, explain }: Po
       phrase.setAttribute('aria-disabled', String(isDimmed))
       phrase.setAttribute('aria-description', isDimmed ? explain(transitionsAt(phrase)) : '')
     }
+    for (const packet of poster.querySelectorAll('[data-arrives]'))
+      packet.classList.toggle('is-due', movesAt(receiversOf(packet)).length > 0)
     const lit = poster.querySelectorAll('.is-current')
     const isStaying = last?.taken.every(({ target }) => target === undefined) === true
-    // With several regions, the reader is already looking at the one that has changed.
-    if (last === undefined || (!isStaying && lit.length <= last.after.snapshots.length))
-      reveal(frame.current!, lit[last?.offer.to ?? 0]!)
+    const hasRegions = last !== undefined && lit.length > last.after.snapshots.length
+    const phrase = isStaying || hasRegions ? poster.querySelector('.is-taken') : null
+    reveal(frame.current!, phrase ?? lit[last?.offer.to ?? 0]!)
   }, [poster, moves])
   useLayoutEffect(() => {
     if (note.current === null) return
@@ -97,10 +99,17 @@ export function ClickablePoster({ name, active, last, moves, take, explain }: Po
 }
 
 function phrasesUnder({ target }: Event): readonly SVGGElement[] {
-  const part = (target as Element).closest<SVGGElement>('[data-takes], [data-rules]')
+  const part = (target as Element).closest<SVGGElement>('[data-takes], [data-rules], [data-arrives]')
   if (part === null) return []
+  if (part.matches('[data-arrives]')) return receiversOf(part)
   return part.matches('[data-takes]') ? [part] : phrasesIn(part)
 }
+
+/** The phrases of the steps with which a drawn packet arrives. */
+const receiversOf = (packet: Element): readonly SVGGElement[] =>
+  phrasesIn(packet.closest('svg')!).filter((each) =>
+    transitionsAt(each).some((id) => packet.getAttribute('data-arrives')!.split(',').includes(id)),
+  )
 
 function makeButtons(poster: SVGSVGElement): void {
   poster.setAttribute('role', 'group')
@@ -110,9 +119,9 @@ function makeButtons(poster: SVGSVGElement): void {
   for (const [phrase, { x, y, width, height }] of phrasesIn(poster).map(
     (each) => [each, each.getBBox()] as const,
   )) {
-    const words = Array.from(phrase.children, ({ textContent }) => textContent.replace('•', '').trim())
+    // Screen readers would join the lines without a space.
+    for (const line of phrase.children) line.append(' ')
     phrase.setAttribute('role', 'button')
-    phrase.setAttribute('aria-label', words.join(' '))
     phrase.tabIndex = 0
     phrase.insertAdjacentHTML(
       'afterbegin',

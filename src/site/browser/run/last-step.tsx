@@ -1,6 +1,5 @@
 /** The last step of a run: its phrases, what the client notices, and the text of its rule. */
-import { useEffect, useState } from 'preact/hooks'
-import { inWords } from '../../../diagram/poster/phrases.js'
+import { useLayoutEffect, useState } from 'preact/hooks'
 import type { Move } from '../../run/moves.js'
 import type { Runnable } from '../../run/runnable.js'
 import { pageOfRule, RuleLinks } from '../explorer/rule-links.js'
@@ -12,9 +11,12 @@ export function LastStep({
   runnable: Runnable
   move: Move
 }) {
-  const phrases = taken.flatMap(({ description = text, event, source }) => {
+  const machine = runnable.machines[offer.to ?? 0]!
+  const phrases = taken.flatMap(({ description = text, source }) => {
     if (description === text) return []
-    return event === 'at once' ? `${inWords(source.split('.').at(-1)!)}: ${description}` : description
+    // A phrase such as “no” needs the question of its state.
+    const question = source === '' ? '' : machine.getStateNodeById(`#${machine.id}.${source}`).description
+    return question?.endsWith('?') === true ? `${question} ${description}` : description
   })
   const effects = taken.flatMap(({ actions }) =>
     actions.flatMap((action) => runnable.effect?.(action, offer.event) ?? []),
@@ -25,7 +27,7 @@ export function LastStep({
   return (
     <>
       <p>
-        <b>{text}</b>
+        <b>{runnable.machines.length > 1 ? `${machine.id}: ${text}` : text}</b>
       </p>
       {[...new Set([...phrases, ...effects])].map((line) => (
         <p>→ {line}</p>
@@ -37,7 +39,7 @@ export function LastStep({
 
 function RuleText({ id }: { id: string }) {
   const [text, setText] = useState('')
-  useEffect(() => {
+  useLayoutEffect(() => {
     loadRule(id).then(setText, () => setText('Its text can’t be loaded.'))
   }, [])
   return (

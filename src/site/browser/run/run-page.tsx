@@ -112,11 +112,16 @@ function RunForm({ run, show }: { run: Run; show: (run: Run) => void }) {
   )
 }
 
+/** A row for an active state, under the name of its machine or region if there are several. */
+function nameState(id: string, _: number, all: readonly string[]): readonly [name: string, state: string] {
+  const [machine, ...path] = id.split(/[/.]/)
+  const owner = all.every((each) => each.startsWith(`${machine}/`)) ? `${path.at(-2)} table` : machine
+  return [all.length === 1 ? 'State' : `The ${owner}`, inWords(path.at(-1)!)]
+}
+
 function Variables({ runnable, state, before }: { runnable: Runnable; state: RunState; before: RunState }) {
   const read = (of: RunState): Readonly<Record<string, string>> => ({
-    State: activeStates(of)
-      .map((id) => id.split(/[/.]/).slice(1).slice(-2).map(inWords).join(': '))
-      .join('; '),
+    ...Object.fromEntries(activeStates(of).map(nameState)),
     ...runnable.variables?.(of),
   })
   const earlier = read(before)

@@ -1,7 +1,7 @@
 /** The selected server or client: its commands, and its state machine. */
 import type { Doable } from '../../film/film-maker.js'
 import type { Picture, Place } from '../../film/picture.js'
-import { MachineDrawing } from '../explorer/machine-view.js'
+import { hasPoster, MachinePoster } from '../explorer/machine-view.js'
 import { roleText } from '../../film/role-text.js'
 
 interface DetailsProps {
@@ -42,13 +42,13 @@ export function Details({ picture, selected, doable, act }: DetailsProps) {
           </button>
         ))}
       </div>
-      {server !== undefined && server.machine !== 'service' && (
+      {server !== undefined && hasPoster(server.machine) && (
         <details>
           <summary>{`Its state machine: ${server.machine}, ${server.state}`}</summary>
-          <MachineDrawing
+          <MachinePoster
             name={`${server.machine}, ${server.state}`}
             machine={server.machine}
-            state={server.state}
+            states={[server.state]}
           />
         </details>
       )}
