@@ -33,6 +33,7 @@ import { brokenOf, comparison, type Broken, type Statement, violationsOf } from 
 export const sessionBounds = {
   sessions: { default: 2, min: 1, about: 'client sessions' },
   connections: { default: 2, min: 1, about: 'open connections' },
+  failovers: { default: true, about: 'a new leader takes over the sessions; in traces only with this flag' },
 } satisfies BoundOptions
 
 /** A session's machine. Times are relative to now. */
@@ -68,7 +69,7 @@ export function session(
   bounds: Partial<BoundValues<typeof sessionBounds>> = {},
   variant?: Variant,
 ): Model<SessionState, SessionAction> {
-  const { sessions, connections } = withDefaults(sessionBounds, bounds)
+  const { sessions, connections, failovers } = withDefaults(sessionBounds, bounds)
   const coverage = new Coverage()
   const machine = coveredMachine(sessionMachine, variant, coverage)
   const spec = specBeside(sessionMachine, variant)
@@ -94,7 +95,11 @@ export function session(
     const others = [
       ...kinds.map((kind) => ({ kind, session: at })),
       ...places.map((each) => ({ kind: 'learner silent' as const, session: at, connection: each })),
-      ...timeOuts.map((timeOut) => ({ kind: 'new leader' as const, session: at, timeOut })),
+      ...(failovers ? timeOuts : []).map((timeOut) => ({
+        kind: 'new leader' as const,
+        session: at,
+        timeOut,
+      })),
     ]
     const context = machineContext(state, at)
     const now = epoch + state.phase

@@ -79,8 +79,12 @@ export async function main(args: readonly string[], output: Output = terminal())
 async function requestOf(flags: Flags): Promise<ModelRequest> {
   const [request] = modelRequests(flags, systems, await givenVariant(flags))
   if (request === undefined || isModelFile(request.model)) return request!
-  const hasSymmetry = Object.hasOwn(request.bounds, 'symmetry')
-  return hasSymmetry ? { ...request, bounds: { ...request.bounds, symmetry: false } } : request
+  // A driver knows only the events that it was written for, so it must ask for failovers.
+  const unwanted = flags.given.has('failovers') ? ['symmetry'] : ['symmetry', 'failovers']
+  const off = unwanted
+    .filter((name) => Object.hasOwn(request.bounds, name))
+    .map((name) => [name, false] as const)
+  return { ...request, bounds: { ...request.bounds, ...Object.fromEntries(off) } }
 }
 
 interface TraceWriter {

@@ -97,3 +97,11 @@ test('a command line that cannot be followed says why', async (t) => {
     '--format itf writes one file for each walk, and needs --out FOLDER',
   )
 })
+
+test('SESSION-72: a driver gets new leaders only if it asks for failovers', async (t) => {
+  for (const flags of [[], ['--failovers']]) {
+    const output = kept()
+    await traces(['--model', 'session', '--sessions', '1', ...flags], output)
+    t.is(output.text().includes('"new leader"'), flags.length > 0)
+  }
+})
