@@ -66,7 +66,7 @@ test('an error is found as Java prints it', (t) => {
 })
 
 test('words that no page has find nothing', (t) => {
-  for (const typed of ['', ' ?* ', 'xylophone', 'SESSION-999']) t.deepEqual(find(typed), [], typed)
+  for (const typed of ['', ' ?* ', 'xylophone', 'session-999']) t.deepEqual(find(typed), [], typed)
 })
 
 test('an excerpt is the passage with the most terms', (t) => {
