@@ -64,6 +64,10 @@ export function phraseState(model: AnyModel, state: unknown): ShownState {
       return sessionState(state as SessionState)
     case 'acl':
       return { ...shown, acl: formatAcl(model.view!(state)['acl'] as readonly Acl[]) }
+    case 'tree': {
+      const named = (_: string, bits: string) => `anyone may ${permissionNames(Number(bits)).join(', ')}`
+      return { ...shown, nodes: (shown['nodes'] as string).replaceAll(/perms (\d+)/g, named) }
+    }
     default:
       return shown
   }

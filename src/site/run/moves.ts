@@ -40,6 +40,7 @@ export const activeStates = ({ snapshots }: RunState): readonly string[] =>
   snapshots.flatMap(({ _nodes: nodes }) =>
     nodes
       .filter(({ type }) => type === 'atomic' || type === 'final')
+      .sort((a, b) => a.order - b.order)
       .map(({ machine, path }) => stateId(machine.id, path.join('.'))),
   )
 

@@ -13,7 +13,7 @@ export function LastStep({
 }) {
   const machine = runnable.machines[offer.to ?? 0]!
   const phrases = taken.flatMap(({ description = text, source }) => {
-    if (description === text) return []
+    if (text.startsWith(description)) return []
     // A phrase such as “no” needs the question of its state.
     const question = source === '' ? '' : machine.getStateNodeById(`#${machine.id}.${source}`).description
     return question?.endsWith('?') === true ? `${question} ${description}` : description
