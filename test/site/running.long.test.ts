@@ -48,7 +48,7 @@ for (const [name, [clicks, end]] of Object.entries(walks))
       const choice = page.locator('.run-note button').first()
       if (await choice.isVisible()) await choice.click()
       const { to = 0, event } = readRun(new URL(page.url()).hash).path.at(-1)!.offer
-      snapshots[to] = transition(machines[to]!, snapshots[to], event)[0] as AnyMachineSnapshot
+      snapshots[to] = transition(machines[to]!, snapshots[to]!, event)[0] as AnyMachineSnapshot
       t.deepEqual(
         await litOn(page),
         snapshots.map(({ value }, at) => `${machines[at]!.id}/${pathOf(value as StateValue)}`),
