@@ -1,5 +1,5 @@
 /** The search over the built site, with a newcomer's words. */
-// runner: computes, needs site
+// runner: computes, alone, needs site
 import { readFileSync } from 'node:fs'
 import test from 'ava'
 import { excerpt } from '../../src/site/search/excerpt.js'

@@ -31,8 +31,8 @@ export function searchRows(site: ReadonlyMap<string, string>): readonly SearchRo
   ]
 }
 
-/** Navigation, tooltips, and the files below a rule. */
-const aroundContent = /<(nav|noscript|title)\b[^]*?<\/\1>|<details class="carried"[^]*?<\/details>/g
+/** Navigation, tooltips, the heads of tables, and the files below a rule. */
+const aroundContent = /<(nav|noscript|title|thead)\b[^]*?<\/\1>|<details class="carried"[^]*?<\/details>/g
 const drawing =
   /<span class="drawn" id="([^"]+)"[^]*?<span class="name">(.*?)<\/span>[^]*?(<svg [^]*?<\/svg>)/g
 const tableRow = /<tr id="([^"]+)">([^]*?)<\/tr>/g
