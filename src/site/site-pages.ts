@@ -192,7 +192,7 @@ interface ProgramPage {
 export const programPages: readonly ProgramPage[] = [
   {
     name: 'run',
-    title: 'Run a poster',
+    title: 'Run a diagram',
     about: 'Click through a state machine: expire a session, lose a watch, or be refused by an ACL.',
   },
   {

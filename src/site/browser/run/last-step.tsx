@@ -1,4 +1,4 @@
-/** The last step of a run: its phrases, what the client notices, and the text of its rule. */
+/** The last step of a run: its phrases, what the client notices, and the text of its rules. */
 import { useLayoutEffect, useState } from 'preact/hooks'
 import type { Move } from '../../run/moves.js'
 import type { Runnable } from '../../run/runnable.js'
@@ -23,7 +23,7 @@ export function LastStep({
   )
   // In a row of checks that ends the machine, the last one decides.
   const deciding = taken.at(after.snapshots[offer.to ?? 0]!.status === 'done' ? -1 : 0)
-  const rule = offer.worldRule ?? deciding!.rules[0]!
+  const rules = offer.worldRule === undefined ? deciding!.rules : [offer.worldRule]
   return (
     <>
       <p>
@@ -32,7 +32,9 @@ export function LastStep({
       {[...new Set([...phrases, ...effects])].map((line) => (
         <p>→ {line}</p>
       ))}
-      <RuleText key={rule} id={rule} />
+      {rules.map((rule) => (
+        <RuleText key={rule} id={rule} />
+      ))}
     </>
   )
 }

@@ -29,7 +29,7 @@ export function RunPage() {
   return (
     <>
       <div class="tools run-tools">
-        <h1>Run a poster</h1>
+        <h1>Run a diagram</h1>
         <RunForm run={run} show={show} />
         <a href={`${runnable.subsystem}.html`}>Its rules</a>
       </div>
@@ -74,6 +74,7 @@ export function RunPage() {
           </div>
           <Variables runnable={runnable} state={state} before={path.at(-2)?.after ?? start} />
           <NextSteps runnable={runnable} moves={moves} take={take} />
+          {last !== undefined && <p>The underlined phrase was the last step. Try this: {runnable.hint}</p>}
         </section>
       </div>
     </>
