@@ -1,4 +1,5 @@
 /** An arrow from "any state" or from a frame holds in each state that it covers, or the poster shows the exception. */
+// runner: computes
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'

@@ -2,6 +2,7 @@
  * The states of the server's machines decide. Each transition with a target is redirected to every other state, and the server must then
  * behave differently on the paths of its model test. A state's name in a trace doesn't count. Each test lists the redirects that are harmless.
  */
+// runner: computes
 import test from 'ava'
 import { majority } from '../../spec/quorum/quorum.js'
 import { service } from '../../spec/service/standard-service.js'

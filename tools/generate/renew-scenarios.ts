@@ -21,7 +21,9 @@ async function retold(file: string): Promise<Counterexample> {
   const walk = await engine.replayable(kept.request)
   // A finding can violate a rule only on Apache's server, not in the spec, and continue after the violation.
   const { violation } = replay(kept, walk)
-  const told = violation?.rule === kept.violation.rule ? violation : kept.violation
+  // A replay only counts the states that miss a goal; the search's words say more.
+  const told =
+    violation?.rule === kept.violation.rule && violation.kind !== 'goal' ? violation : kept.violation
   walk.start(kept.start)
   const actions = kept.steps.map(({ action }) => action)
   const again = counterexampleFrom(walk.plain, kept.request, walk.state, actions, told)
