@@ -65,7 +65,9 @@ function linkTo({ row: { to, name, about, text }, terms }: Hit): HTMLAnchorEleme
   link.href = to
   link.setAttribute('role', 'option')
   const passage = excerpt(text, terms).map((piece, at) => (at % 2 === 0 ? piece : element('mark', piece)))
-  link.append(element('b', name), ' ', element('small', about), element('div', ...passage))
+  // A table's first cell can list dozens of keys.
+  const title = name.replace(/^(.{90}\S*) .*/, '$1 …')
+  link.append(element('b', title), ' ', element('small', about), element('div', ...passage))
   return link
 }
 

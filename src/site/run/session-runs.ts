@@ -38,7 +38,13 @@ export const sessionRun: Runnable<number> = {
       sessionMachine,
       [
         { event: { type: 'TOUCH', now }, text: 'the client sends a request or a ping', obstacle },
-        { event: { type: 'DISCONNECT' }, text: 'the connection breaks', obstacle },
+        {
+          event: { type: 'DISCONNECT' },
+          text: snapshot!.matches('opening')
+            ? 'the client leaves before the answer'
+            : 'the connection breaks',
+          obstacle,
+        },
         {
           event: { ...renew, passwd: passwordOf(id) },
           text: 'the client reconnects with its id and password',
@@ -65,7 +71,7 @@ export const sessionRun: Runnable<number> = {
       Timeout: seconds(timeOut),
       Expires:
         hasEnded || snapshot!.matches('closing')
-          ? 'it is over'
+          ? 'no timeout runs'
           : `at ${seconds(expiresAt)}, the first tick after the timeout`,
       Connection: connection === null ? 'none' : 'open',
       'Ephemeral znodes': hasEnded ? 'deleted' : snapshot!.matches('opening') ? 'none yet' : 'kept',

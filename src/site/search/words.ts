@@ -53,7 +53,7 @@ export function termOf(word: string): string {
 /** Words of a question that don't help to find its answer. */
 const fillers = new Set(
   splitWords(`a about an and are as at be between by can difference do does for from happen happens how i if in is it its many me mean
-means my of on or should that the there to versus vs what what's when where which who why will with work works you`),
+means my of on or should that the there to versus vs what what's when where which who why will with without work works you`),
 )
 
 /** Leaves out fillers, and "ZooKeeper", which every page is about, unless nothing would remain. */

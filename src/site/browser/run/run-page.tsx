@@ -90,8 +90,9 @@ function RunForm({ run, show }: { run: Run; show: (run: Run) => void }) {
         value={run.poster}
         onChange={({ currentTarget }) => show(beginRun(currentTarget.value))}
       >
-        {[...runnables].map(([name, { machines }]) => (
+        {[...runnables].map(([name, { machines, subsystem }]) => (
           <option value={name}>
+            {subsystem.toUpperCase()}:{' '}
             {machines.length > 1 ? broadcastPair.title : machines[0]!.root.description}
           </option>
         ))}
