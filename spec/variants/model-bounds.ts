@@ -85,7 +85,7 @@ export const modelBounds = {
     symmetry: 'boolean',
   },
   service: { sessions: 'number', requests: 'number', symmetry: 'boolean' },
-  session: { sessions: 'number', connections: 'number' },
+  session: { sessions: 'number', connections: 'number', failovers: 'boolean' },
   watcher: { connections: 'number', paths: 'number', watches: 'number', symmetry: 'boolean' },
   tree: { requests: 'number' },
   acl: { connections: 'number', symmetry: 'boolean' },
