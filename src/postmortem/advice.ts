@@ -1,280 +1,155 @@
-/**
- * The steps from servers that disagree to an ensemble that agrees. They begin with a copy of every folder, and never empty a
- * folder that has a transaction which the kept ones lack.
- */
-import type { Zxid } from '../../spec/vocabulary/index.js'
+/** The steps to one sound ensemble. They begin with a copy of every folder, and replace a tree only by one that contains it. */
 import { shellWord } from '../base/text/shell-word.js'
-import { formatHex } from '../core/tree/zxid.js'
-import type { Compared } from './compare-servers.js'
-import { type Electorate, newestCandidate } from './electorate.js'
+import { epochOf } from '../core/tree/zxid.js'
+import { fileName } from '../server/storage/names.js'
+import { knownBugs } from './causes/known-bugs.js'
+import { newestCandidate } from './electorate.js'
+import { pathsChangedBy } from './files/read-writes.js'
 import { hasFiles, type Scanned } from './files/scan-server.js'
-import type { History } from './history.js'
-import { knownBugs } from './known-bugs.js'
-import { byZxid, formatRange, later } from './ranges.js'
-import type { Report, Step } from './report.js'
-import { named, namesOf } from './server-names.js'
+import { move } from './findings/kinds.js'
+import type { Diagnosed, Keeping } from './kept-tree.js'
+import { type Report, type Step, step } from './report.js'
+import { named, namesOf, those } from './server-names.js'
 
-type Found = Pick<Report, 'causes' | 'differences' | 'lost' | 'open' | 'orphans' | 'absent' | 'sides'>
-
-/** The servers with a fault in their data. */
-export function wrongServers({ causes, differences }: Pick<Found, 'causes' | 'differences'>): Set<string> {
-  const ofOneServer = causes.filter(({ rule }) =>
-    ['BROADCAST-34', 'BROADCAST-41', 'BROADCAST-43', 'BROADCAST-47', 'BROADCAST-26', 'SERVICE-71'].includes(
-      rule,
-    ),
-  )
-  const withHoles = causes.filter(
-    ({ rule, warning, needsChoice }) => rule === 'PROOF-38' && warning === undefined && needsChoice !== true,
-  )
-  return new Set([
-    ...differences.flatMap(({ wrong }) => wrong),
-    ...[...ofOneServer, ...withHoles].flatMap(({ servers }) => servers),
-  ])
+export interface Advice {
+  /** The steps in one short sentence. */
+  readonly gist: string | undefined
+  readonly steps: readonly Step[]
 }
 
-const step = (text: string, ...commands: string[]): Step => ({ text, commands })
+/** `savedTo`: the folder of `--recover`. */
+type Situation = Diagnosed & Keeping & Pick<Report, 'absent' | 'sides'> & { savedTo: string | undefined }
 
-export const saving = step('Save what only some servers have: run this command again with --recover DIR.')
+const comparing = step('If the servers run, compare them directly: zoospec postmortem HOST:PORT,HOST:PORT.')
+const confirming = step('No fault is certain. Continue only if a server fails, or a new copy shows the same.')
+const givingOneList = step('Stop all servers, and give them one list of members.')
+const oneAtATime = 'one at a time. Once a quorum runs, wait until it serves before you start the next.'
 
-export const givingOneList = step('Stop all servers, and give them one list of members.')
-
-/** The servers that were read, those whose trees are known, and their history. */
-interface Folders {
-  readonly servers: readonly Scanned[]
-  readonly compared: readonly Compared[]
-  readonly history: History
-  readonly electorate: Electorate
-}
-
-const pathsOf = (servers: readonly Scanned[]): string[] =>
-  servers.flatMap(({ snapshots, logs, unusedLogs = [], defects }) => {
-    const newLogs = defects.filter(({ kind }) => kind === 'logs in dataDir').map(({ file }) => file)
-    return [...new Set([snapshots, logs, ...unusedLogs, ...newLogs])]
-  })
-
-const choosing = step(
-  'Decide which of the trees above you keep; --path shows the story of a znode. Only then repair by hand, as docs/postmortem.md describes.',
-)
-
-/** @returns also whether the steps leave a choice to a person */
-export function adviceFor(found: Found, folders: Folders) {
-  const steps = stepsFor(found, folders)
-  return { steps, needsChoice: steps.includes(choosing) }
-}
-
-function stepsFor(found: Found, folders: Folders): Step[] {
-  const { causes, differences, lost, orphans, absent, sides } = found
-  if (causes.length === 0) return isHeadOnQuorum(folders) ? [] : startInOrder(folders)
-  const has = (bug: unknown) => causes.some(({ bugs }) => bugs[0] === bug)
-  const warnings = new Set(causes.flatMap(({ warning }) => warning ?? []))
-  const steps = [
-    step(
-      [
-        "Don't start or restart any server yet: a start can overwrite the only copy of a write.",
-        ...[...warnings].slice(0, 3),
-        'Save every dataDir and dataLogDir, earlier ones too. These were read:',
-      ].join(' '),
-      `tar -cf "folders-$(date +%s).tar" -- ${pathsOf(folders.servers.filter(hasFiles)).map(shellWord).join(' ')}`,
-    ),
-  ]
-  if (absent.length > 0)
-    steps.push(
-      step(
-        `Add the folders of ${named(absent)}, and run this command again: the steps below leave them out.`,
-      ),
-    )
-  const kept = lost.filter(({ paths }) => paths.length > 0)
-  const data = dataSteps(found, folders)
-  const repairs = [
-    ...causes.flatMap(({ repair }) => repair ?? []),
-    ...(sides.length > 0 ? [givingOneList] : []),
-  ]
+export function adviceFor(found: Situation): Advice {
+  const { findings, servers, history, electorate } = found
+  const isCertain = findings.some((each) => each.isCertain)
+  if (findings.length === 0) {
+    const behind = namesOf(servers.filter(({ last }) => history.upTo(last) < history.head))
+    const steps = behind.length === 0 ? [] : [comparing]
+    return { gist: undefined, steps: electorate.isQuorum(behind) ? [...steps, startInOrder(found)] : steps }
+  }
+  const data = dataSteps(found)
+  const isSplit = found.sides.length > 0
+  const needed = findings.filter(({ kind }) => !(kind === 'minority' ? data : kind === 'lists' && isSplit))
   // Settings and files are repaired before any server starts.
-  steps.push(saving, ...new Map(repairs.map((repair) => [repair.text, repair])).values())
-  steps.push(...(data.length > 0 ? data : has(knownBugs.loneCheck) ? [] : startInOrder(folders)))
-  if (kept.length > 0 && sides.length === 0)
-    steps.push(step('Check the saved writes, and send those again that are still wanted.'))
-  for (const each of lost.filter(({ paths }) => paths.length === 0).slice(0, 3))
-    steps.push(
-      step(
-        `No file has what ${formatRange(each)} wrote. Ask the owners of your applications to check their data of that time.`,
-      ),
-    )
-  if (has(knownBugs.logWithoutSnap))
-    steps.push(step('Set snapshotSizeFactor=-1 on all servers, or the log with the gap can be sent again.'))
-  if (orphans.length > 0 && differences.length === 0)
-    steps.push(step('Delete the ephemeral znodes whose session has ended, with any client.'))
-  if (has(knownBugs.longClose))
-    steps.push(
-      step(
-        'Start the servers with -Djute.maxbuffer above the size of that record, and set closeSessionTxn.enabled=false.',
-      ),
-    )
-  if (has(knownBugs.loneCheck)) steps.push(...restoreEverywhere(found, folders))
-  const fixes = causes
-    .filter(({ isLikely }) => isLikely)
-    .flatMap(({ bugs }) => bugs.slice(0, 1))
-    .filter(({ fixedIn }) => fixedIn.length > 0)
-  for (const { id, fixedIn } of new Set(fixes))
-    steps.push(step(`Upgrade: ${id} is fixed in ${fixedIn.join(' and ')}.`))
-  return steps
+  const repairs = [...(isSplit ? [givingOneList] : []), ...needed.flatMap(({ repair }) => repair ?? [])]
+  const steps = [...precautions(found), ...(isCertain ? [] : [comparing, confirming]), ...repairs]
+  steps.push(...(data?.steps ?? [startInOrder(found)]), ...aftercare(found))
+  if (!isCertain && !found.isForked) return { gist: 'save the folders, and check the running servers', steps }
+  const action = repairs.length > 0 ? 'repair as below' : 'look for backups before any restart'
+  return { gist: data?.gist ?? `keep all data, and ${action}`, steps }
 }
 
-/** None if all servers can keep their data. */
-function dataSteps(found: Found, folders: Folders): Step[] {
-  const { causes, differences, sides } = found
-  const choices = causes.filter(({ needsChoice }) => needsChoice === true)
-  if (sides.length > 0)
-    return [
-      step(
-        `Stop all servers, and empty none: ${sides.map(named).join(', and ')} each may have acknowledged writes that the others lack. Older files can have more.`,
-      ),
-      choosing,
-    ]
-  if (choices.some(({ doubt }) => doubt === undefined) || differences.some(({ wrong }) => wrong.length === 0))
-    return [step('Empty no server: the files don’t tell which data you need.'), choosing]
-  const replacing = replaceData(found, folders)
-  if (choices.length === 0 || replacing.length > 0) return replacing
-  return [
-    step(
-      'Empty no server. If nobody has changed a folder, no client was told of the saved writes, and the servers may all run. Otherwise:',
-    ),
-    choosing,
-  ]
+function pathsOf(server: Scanned): string[] {
+  const { snapshots, logs, unusedLogs = [], defects, epochFiles } = server
+  if (!hasFiles(server) && (epochFiles.current ?? epochFiles.accepted) === undefined) return []
+  const newLogs = defects.filter(({ kind }) => kind === 'logs in dataDir').map(({ file }) => file)
+  return [...new Set([snapshots, logs, ...unusedLogs, ...newLogs])]
 }
 
-/** If not, the others may be only behind, or have lost acknowledged writes: the files look the same. */
-function isHeadOnQuorum({ servers, history, electorate }: Folders): boolean {
-  return !electorate.isQuorum(namesOf(servers.filter(({ last }) => history.upTo(last) < history.head)))
+function* precautions({ findings, servers, history, absent, savedTo }: Situation): Generator<Step> {
+  const warnings = new Set(findings.flatMap(({ warning }) => warning ?? []))
+  const holders = findings.flatMap((each) => (each.data === 'forked' ? those(servers, each.servers) : []))
+  const apart = namesOf(holders.filter(({ currentEpoch }) => currentEpoch < epochOf(history.head)))
+  if (apart.length > 0) warnings.add(`Keep ${named(apart)} away from the others until you have saved.`)
+  const wait = "Don't start or restart any server yet: a start can overwrite the only copy of a write."
+  const text = [wait, ...warnings, 'Save every dataDir and dataLogDir, earlier ones too:'].join(' ')
+  yield step(
+    text,
+    `tar -cf "folders-$(date +%s).tar" -- ${servers.flatMap(pathsOf).map(shellWord).join(' ')}`,
+  )
+  if (absent.length > 0) yield step(`Add the folders of ${named(absent)}, and ask again before you continue.`)
+  if (!savedTo) yield step('Save what only some servers have: run this command again with --recover DIR.')
 }
 
 /** A quorum that has the newest voter elects it. */
-function startInOrder({ servers, history, electorate }: Folders): Step[] {
+function startInOrder({ servers, history, electorate }: Situation): Step {
   const first = newestCandidate(servers, history, electorate)
-  if (first === undefined) return keepUnelectable(history.newest.name)
-  return [
-    step(
-      `If it is stopped, start server ${first.name}, which has the newest writes. Then start the others that are stopped, one at a time. Once a quorum runs, wait until it serves before you start the next.`,
-    ),
-  ]
-}
-
-const keepUnelectable = (name: string): Step[] => [
-  step(
-    `Empty no server, and start none that is stopped. Server ${name} has no vote, so nobody elects it. No server with a vote has its data, and a leader would replace that.`,
-  ),
-  choosing,
-]
-
-/** The steps to take instead of emptying all servers but the kept ones; none if that would lose nothing. */
-function protect(kept: readonly Scanned[], found: Found, { servers, compared, history }: Folders): Step[] {
-  const reached = kept.reduce((most, { last }) => later(most, history.upTo(last)), 0n)
-  const isLacking = (zxid: Zxid) => zxid > reached || history.excludes(zxid)
-  const own = servers
-    .filter((server) => !kept.includes(server) && hasFiles(server))
-    .flatMap((server) => {
-      const { name, runs, dropped, snapshotFiles } = server
-      // A leader has had the server drop these proposals. They matter only if a quorum had them.
-      const wasOnQuorum = found.lost.some(({ servers }) => servers.includes(name))
-      const [newest] = [
-        ...[...runs, ...(wasOnQuorum ? dropped : [])].map(({ last }) => last),
-        ...snapshotFiles.map(({ zxid }) => zxid),
-        ...found.differences.flatMap(({ wrong, since }) =>
-          wrong.includes(name) && since !== null ? since : [],
-        ),
-      ]
-        .filter(isLacking)
-        .sort((a, b) => byZxid(b, a))
-      if (newest !== undefined) return `server ${name} has writes up to ${formatHex(newest)}`
-      const comparison = compared.find((each) => each.server === server)
-      if (comparison === undefined && snapshotFiles.length > 0) return `server ${name} could not be compared`
-      return comparison?.unconfirmed === undefined
-        ? []
-        : `server ${name} has a change of ${comparison.unconfirmed}`
-    })
-  if (own.length === 0) return []
-  const names = kept.map(({ name }) => name)
-  return [
-    step(
-      `Empty no server, and start none that is stopped. ${named(names).replace(/^s/, 'S')} may lack acknowledged writes: ${own.join('; ')}. If the servers ran while you copied, stop them, copy again, and ask again.`,
-    ),
-    choosing,
-  ]
-}
-
-function restoreEverywhere(found: Found, folders: Folders): Step[] {
-  const { newest } = folders.history
-  const instead = protect([newest], found, folders)
-  const what = 'Apache starts again on a backup, which has no such record.'
-  if (instead.length > 0 || found.differences.length + found.sides.length > 0)
-    return [step(`${what} The servers differ, so decide first whose backup you restore (docs/backup.md).`)]
-  return [
-    step(
-      `${what} Restore this one on every server (docs/backup.md):`,
-      `npx zoospec backup ${shellWord(newest.snapshots)} --out whole.backup`,
-    ),
-  ]
-}
-
-/** An empty server votes for any other, and gets its tree by SNAP. So it must only meet servers that are right. */
-function replaceData(found: Found, folders: Folders): Step[] {
-  const wrong = wrongServers(found)
-  if (wrong.size === 0) return []
-  const right = folders.compared.map(({ server }) => server).filter(({ name }) => !wrong.has(name))
-  if (right.length === 0)
-    return [
-      step(
-        'No server has all data and can start. Empty none, and send the saved transactions again by a client.',
-      ),
-      choosing,
-    ]
-  const newestFirst = right.toSorted((a, b) =>
-    byZxid(folders.history.upTo(b.last), folders.history.upTo(a.last)),
+  return step(
+    first === undefined
+      ? `Server ${history.newest.name} has no vote, and its copy has the newest writes. If the others are down, start none: restore the snapshot of --recover DIR (docs/postmortem.md).`
+      : `If it is down, start server ${first.name}, which has the newest writes. Then start the others that are down, ${oneAtATime}`,
   )
-  const electable = newestFirst.filter(({ name }) => folders.electorate.mayLead(name))
-  if (electable.length === 0) return keepUnelectable(newestFirst[0]!.name)
-  const instead = protect(electable, found, folders)
-  if (instead.length > 0) return instead
-  const [first, ...more] = namesOf([...new Set([...electable, ...newestFirst])])
-  const others = folders.servers.filter((server) => !right.includes(server))
-  const emptied = namesOf(others)
-  const decisive = emptied.find((name) => folders.electorate.isQuorum([name]))
-  if (decisive !== undefined)
-    return [
-      step(
-        `Empty no server: server ${decisive} is a quorum by its weight, so it can elect itself while it is empty.`,
-      ),
-      choosing,
-    ]
-  const own = [...found.lost, ...(found.open ?? [])].filter(({ servers }) =>
-    servers.some((name) => emptied.includes(name)),
-  )
-  const [written] = own.flatMap(({ paths }) => paths)
-  const dropped =
-    written === undefined
-      ? []
-      : [
-          step(
-            `The folders that the next step moves have writes that the others lack, such as one to ${written}. --recover saves them in transactions.ndjson.`,
-          ),
-        ]
-  const mayRun = folders.electorate.isListed && folders.electorate.isQuorum(namesOf(right))
+}
+
+/** Undefined if all servers can keep their data. An empty server votes for any other, so it must only meet sound ones. */
+function dataSteps(found: Situation): Advice | undefined {
+  const { source, sound, servers, electorate, history, zxid, isForked, loggedAfter, reading } = found
+  if (source === undefined) return leaveChoice(found)
+  const others = servers.filter((server) => !sound.includes(server))
+  if (others.length === 0) return undefined
+  // A copy that lacks only sessions is as good as the newest.
+  const hasAllWrites = (end: bigint) =>
+    end >= loggedAfter && pathsChangedBy({ first: end + 1n, last: zxid }, servers, reading).length === 0
+  const isCurrent = ({ last }: Scanned) => (isForked ? last >= zxid : hasAllWrites(history.upTo(last)))
+  const first = sound.find((server) => electorate.mayLead(server.name) && isCurrent(server))
+  // A server whose weight is a quorum would elect itself while it is empty.
+  const decisive = others.find(({ name }) => electorate.isQuorum([name]))
+  if (first === undefined || decisive !== undefined) return restore(decisive, found)
+  const kept = namesOf(sound)
+  const mayRun = electorate.isListed && electorate.isQuorum(kept) && (!isForked || source === history.newest)
+  const more = kept.filter((name) => name !== first.name)
   const starts = [
-    `${mayRun ? 'If it is stopped, start' : 'Start'} server ${first}, which has the right data.`,
-    ...(more.length === 0 ? [] : [`Then start ${named(more)}${mayRun ? ', if stopped' : ''}.`]),
+    `${mayRun ? 'If it is down, start' : 'Start'} server ${first.name}, which has the right data.`,
+    ...(more.length === 0 ? [] : [`Then start ${named(more)}${mayRun ? ', if down' : ''}.`]),
     mayRun ? 'Wait until they serve.' : 'A server serves only once a quorum runs.',
   ]
-  return [
-    ...dropped,
-    step(
-      `Stop ${mayRun ? named(emptied) : 'all servers'}. Move the data of ${named(emptied)} away. These paths are those of the folders that were read:`,
-      ...pathsOf(others.filter(hasFiles)).map(
-        (path) => `mv ${shellWord(path)} ${shellWord(`${path}.wrong`)}`,
-      ),
-    ),
-    step(starts.join(' ')),
-    step(
-      `Then start ${named(emptied)}${emptied.length > 1 ? ', one at a time' : ''}. The leader sends the whole tree.${emptied.length > 1 ? ' Once a quorum runs, wait until it serves before you start the next.' : ''}`,
-    ),
+  const steps = [moveAway(others, mayRun), step(starts.join(' ')), refill(others)]
+  return { gist: `keep the tree of ${named(kept)}, and empty ${named(namesOf(others))}`, steps }
+}
+
+function moveAway(servers: readonly Scanned[], mayRun: boolean): Step {
+  const who = named(namesOf(servers))
+  const stop = mayRun ? who : 'all servers. If one has served since your copy, copy again and start over'
+  const commands = servers.flatMap(pathsOf).map((path) => move(path, `${path}.wrong`))
+  return step(`Stop ${stop}. Move the data of ${who} away. These folders were read:`, ...commands)
+}
+
+const refill = (servers: readonly Scanned[]): Step =>
+  step(`Then start ${named(namesOf(servers))}${servers.length > 1 ? `, ${oneAtATime}` : '.'} `)
+
+function restore(decisive: Scanned | undefined, found: Situation): Advice {
+  const { servers, electorate, zxid, savedTo = 'DIR' } = found
+  const voters = servers.filter(({ name }) => electorate.mayLead(name))
+  const first = decisive ?? voters.find((each) => each.snapshotFiles.length > 0) ?? voters[0] ?? servers[0]!
+  const others = servers.filter(({ name }) => name !== first.name)
+  const file = fileName('snapshot', zxid)
+  const folder = shellWord(first.snapshots.replace(/([/\\]version-2)?$/, '/version-2'))
+  const commands = [`mkdir -p ${folder}`, `cp ${shellWord(`${savedTo}/${file}`)} ${folder}`]
+  const steps = [
+    step(`Keep the saved ${file}: it contains all other trees here. Writes that no tree has need a backup.`),
+    moveAway(servers, false),
+    step(`Put the saved snapshot into the dataDir of server ${first.name}:`, ...commands),
+    step(`Start server ${first.name}.`),
+    ...(others.length > 0 ? [refill(others)] : []),
   ]
+  return { gist: `keep ${file}, which --recover builds, and restore it`, steps }
+}
+
+function leaveChoice({ trees }: Situation): Advice {
+  const byHand = 'Only then repair by hand, as docs/postmortem.md describes.'
+  const gist = trees.length > 1 ? 'decide which of the trees you keep' : 'look for a better backup'
+  const steps = [step(`Empty no server: no tree has all writes. First ${gist}. ${byHand}`)]
+  return { gist: `save all, then ${gist}`, steps }
+}
+
+function* aftercare({ findings, isForked, sound }: Situation): Generator<Step> {
+  if (findings.some(({ data }) => data === 'gone'))
+    yield step('Look for the missing files in backups. Check your applications’ data of that time.')
+  if (isForked || sound.length === 0 || findings.some(({ data }) => data === 'forked' || data === 'gone')) {
+    yield step('Check the saved writes, and send those again that the ensemble lacks and still needs.')
+    yield step(
+      'Once all serve, archive the servers’ own logs, folders dropped.* and former dataLogDirs. They would show this incident again.',
+    )
+  }
+  for (const bug of new Set(findings.flatMap(({ isLikely, bugs }) => (isLikely ? bugs : [])))) {
+    if (bug.fixedIn.length > 0) yield step(`Upgrade: ${bug.id} is fixed in ${bug.fixedIn.join(' and ')}.`)
+    if (bug === knownBugs.logWithoutSnap)
+      yield step('Set snapshotSizeFactor=-1 on all servers, or the log with the gap can be sent again.')
+  }
 }

@@ -1,21 +1,19 @@
 /**
- * Compares a tree, or older logs, with a newer tree when the logs between them are purged. The newest change that both show is a point of both histories
+ * Compares a tree with a newer tree when the logs between them are purged. The newest change that both show is a point of both histories
  * (PROOF-36), so they must agree on all before it. After that point, the older tree must have the newer one's changes up to its own last zxid.
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { DataTree } from '../core/tree/data-tree.js'
 import { isDigested } from '../core/tree/digest/znode-digest.js'
 import type { Znode } from '../core/tree/znode.js'
-import type { Txn } from '../core/tree/txn.js'
-import { counterOf } from '../core/tree/zxid.js'
-import { type Piece, transactionsOf } from './files/read-transactions.js'
-import type { Run, Scanned } from './files/scan-server.js'
-import { contains, later } from './ranges.js'
-import type { ReplayPlan } from './replay.js'
+import { later } from './ranges.js'
 
 export interface Behind {
   /** Znodes on which the trees contradict each other. */
   readonly differing: readonly string[]
+  /** Znodes whose change the older tree has passed over, and those that the newer one seems to have deleted. */
+  readonly skipped: readonly string[]
+  readonly deleted: readonly string[]
   /** A znode that the older tree has changed after that point. The newer one may never have had the change. */
   readonly unconfirmed: string | undefined
 }
@@ -28,7 +26,7 @@ const isSameData = (one: Znode, other: Znode): boolean =>
 export function compareBehind(older: DataTree, newer: DataTree): Behind {
   const shared = lastShared(older, newer)
   const ephemerals = new Set([...older.ephemerals.values()].flatMap((paths) => [...paths]))
-  const differing: string[] = []
+  const [differing, skipped, deleted]: [string[], string[], string[]] = [[], [], []]
   let unconfirmed: string | undefined
   for (const [path, node] of older.entries()) {
     if (!isDigested(path)) continue
@@ -44,6 +42,7 @@ export function compareBehind(older: DataTree, newer: DataTree): Behind {
         : twin.mzxid <= shared && !isSameData(node, twin)
     )
       differing.push(path || '/')
+    else if (!isSame && !ephemerals.has(path)) deleted.push(path)
   }
   for (const [path, node] of newer.entries()) {
     if (!isDigested(path)) continue
@@ -51,13 +50,13 @@ export function compareBehind(older: DataTree, newer: DataTree): Behind {
       if (lastChildChange(older, path) > shared) unconfirmed ??= path
       else differing.push(path)
     } else if ([node.czxid, node.mzxid].some((zxid) => zxid > shared && hasSkipped(older, path, zxid)))
-      differing.push(path || '/')
+      skipped.push(path || '/')
   }
-  return { differing, unconfirmed }
+  return { differing, skipped, deleted, unconfirmed }
 }
 
 /** Whether a tree has passed a zxid, and has not changed a znode since before it. */
-function hasSkipped(tree: DataTree, path: string, zxid: Zxid): boolean {
+export function hasSkipped(tree: DataTree, path: string, zxid: Zxid): boolean {
   return zxid <= tree.lastProcessedZxid && (tree.get(path)?.mzxid ?? lastChildChange(tree, path)) < zxid
 }
 
@@ -71,63 +70,9 @@ function lastShared(older: DataTree, newer: DataTree): Zxid {
   return shared
 }
 
+export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/'
+
 /** The latest zxid at which a missing znode can have been deleted. */
 function lastChildChange(tree: DataTree, path: string): Zxid {
-  const parent = path.slice(0, path.lastIndexOf('/'))
-  return tree.get(parent || '/')?.pzxid ?? lastChildChange(tree, parent)
-}
-
-/** The end of a server's older logs, from a change on that the newer tree doesn't show. */
-export interface Unshown {
-  readonly server: Scanned
-  readonly path: string
-  readonly pieces: readonly Piece[]
-}
-
-export function unshownOf(server: Scanned, newer: DataTree, { history, reading }: ReplayPlan): Unshown[] {
-  const runs = [...olderRuns(server).map((run) => ({ run, ...run })), ...droppedCommits(server)].filter(
-    ({ last }) => !history.excludes(last) && history.knownBetween(last - 1n, last).length === 0,
-  )
-  const lacking = new Map<string, Zxid>()
-  for (const piece of runs)
-    for (const { header, txn } of transactionsOf(piece, reading))
-      for (const { op, path } of lastingChanges(txn)) {
-        const node = newer.get(path)
-        const changed = op === 'setData' ? node?.mzxid : node?.czxid
-        if (changed === header.zxid) lacking.clear()
-        else if (op.startsWith('delete') && changed === undefined) lacking.delete(path)
-        else if ((changed ?? 0n) < header.zxid) lacking.set(path, lacking.get(path) ?? header.zxid)
-      }
-  const [[path, zxid] = []] = lacking
-  if (path === undefined) return []
-  const pieces = runs
-    .filter(({ last }) => last >= zxid!)
-    .map(({ run, first, last }) => ({ run, first: later(first, zxid!), last }))
-  return [{ server, path, pieces }]
-}
-
-/** Those of a former `dataLogDir`, and those that Apache has kept from before a SNAP. */
-function olderRuns({ runs, dropped, snapshotFiles, unusedLogs = [] }: Scanned): Run[] {
-  const beforeSnap = runs.findLastIndex(({ last }, at) => {
-    const next = runs[at + 1]?.first
-    return snapshotFiles.some(
-      ({ zxid }) => zxid > last && (next === undefined || zxid < next) && counterOf(zxid) !== 0n,
-    )
-  })
-  const unused = dropped.filter(({ file }) => unusedLogs.some((folder) => file.startsWith(folder)))
-  return [...unused, ...runs.slice(0, beforeSnap + 1)]
-}
-
-/** At a SNAP, zoospec's server drops its last epoch. What a snapshot of that epoch has was committed. */
-function droppedCommits({ dropped, droppedSnapshots }: Scanned): Piece[] {
-  return dropped.flatMap((run) => {
-    const snapshot = droppedSnapshots.findLast(({ zxid }) => contains(run, zxid))
-    return snapshot === undefined ? [] : [{ run, first: run.first, last: snapshot.zxid }]
-  })
-}
-
-function lastingChanges(txn: Txn): { readonly op: string; readonly path: string }[] {
-  if (txn.op === 'multi') return txn.txns.flatMap(lastingChanges)
-  const isLasting = txn.op !== 'check' && txn.op !== 'setACL' && !('ephemeral' in txn && txn.ephemeral)
-  return isLasting && 'path' in txn && isDigested(txn.path) ? [txn] : []
+  return tree.get(parentOf(path))?.pzxid ?? lastChildChange(tree, parentOf(path))
 }

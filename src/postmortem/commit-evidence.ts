@@ -3,24 +3,18 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { Transaction } from '../core/tree/txn.js'
 import { counterOf, epochOf, formatHex } from '../core/tree/zxid.js'
 import { piecesOf, transactionsOf } from './files/read-transactions.js'
-import type { Scanned } from './files/scan-server.js'
+import { allRuns, type Scanned } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'
 import { settingIn } from './members.js'
 import { contains, type Range } from './ranges.js'
 import type { ServerEvent } from './server-logs/server-log.js'
 
 /** Milliseconds by which the clocks of two servers may differ. */
-const skew = 2000
+export const skew = 2000
 /** Milliseconds, as in Apache's sample of zoo.cfg. */
 const usualSyncLimit = 10_000
 
-const allRuns = ({ runs, dropped }: Scanned) => [...runs, ...dropped]
-
-function* transactionsIn(
-  range: Range,
-  holders: readonly Scanned[],
-  reading: Reading,
-): Generator<Transaction> {
+function* transactionsIn(range: Range, holders: readonly Scanned[], reading: Reading) {
   for (const piece of piecesOf(range, holders.flatMap(allRuns))) yield* transactionsOf(piece, reading)
 }
 
@@ -118,4 +112,11 @@ export function provenWithout(zxid: Zxid, time: number, events: readonly ServerE
 export function timeOf(range: Range, holders: readonly Scanned[], reading: Reading): number | undefined {
   for (const { header } of transactionsIn(range, holders, reading)) return header.time
   return undefined
+}
+
+/** The vote with which the leader of an epoch, or of the next one, was elected. It shows where the history before ends. */
+export function winningVote(epoch: number, events: readonly ServerEvent[]) {
+  const leads = events.find((event) => event.kind === 'leads' && event.epoch >= epoch)
+  const votes = events.filter((event) => event.kind === 'looking')
+  return votes.findLast(({ server, time }) => server === leads?.server && time <= leads.time)
 }

@@ -4,9 +4,14 @@ import type { DataTree } from '../core/tree/data-tree.js'
 import { isDigested } from '../core/tree/digest/znode-digest.js'
 import { configPath } from '../core/tree/paths.js'
 import type { Znode } from '../core/tree/znode.js'
-import { compareBehind, type Unshown, unshownOf } from './behind.js'
+import { compareBehind } from './behind.js'
+import { maxZnodes } from './files/read-writes.js'
+import { findLoggedAfter, findUnserved, findUnshown, type Unserved } from './ledger.js'
 import type { Scanned } from './files/scan-server.js'
 import { replay, type Replayed, type ReplayPlan } from './replay.js'
+import type { Report } from './report.js'
+import { groupBy } from './group-by.js'
+import { inOrder } from './server-names.js'
 
 /** What clients see of a znode. */
 export interface ZnodeState {
@@ -23,48 +28,26 @@ export interface ZnodeState {
 /** By the name of the server; null where it has no such znode. */
 export type States = ReadonlyMap<string, ZnodeState | null>
 
-export interface Compared {
+export interface Compared extends Omit<Replayed, 'tree' | 'sessions'> {
   readonly server: Scanned
-  readonly snapshot: Zxid
-  readonly agreesWithLeader: boolean | undefined
-  readonly refuted: ReadonlySet<number>
-  readonly wrongDigest: Zxid | undefined
-  /** The version of digests that could not be compared. */
-  readonly unknownDigests: number | undefined
   /** Of a server that is behind by purged logs: a znode whose change the others may never have had. */
   readonly unconfirmed: string | undefined
   /** Ephemeral znodes whose session has ended. */
-  readonly orphans: readonly { readonly path: string; readonly session: SessionId }[]
+  readonly orphans: Report['orphans']
 }
 
-export interface Comparison {
-  readonly compared: readonly Compared[]
-  readonly uncompared: readonly { readonly server: string; readonly why: string }[]
-  /** The first znodes that differ, by path. */
-  readonly differing: ReadonlyMap<string, States>
-  /** Whether more differ than are kept. */
-  readonly isCut: boolean
-  /** The znodes that were asked for, by path. */
-  readonly asked: ReadonlyMap<string, States>
-  readonly unshown: readonly Unshown[]
-  readonly znodes: number
-  /** The text of `/zookeeper/config`. */
-  readonly members: string
-}
-
-const mostDifferences = 10_000
-
-/** @param apart servers with a history of their own, which get nothing from the others */
+/** `differing` has the first znodes that differ, or that lack a write everywhere. @param apart servers with a history of their own, which get nothing from the others */
 export function compareServers(
   servers: readonly Scanned[],
   plan: ReplayPlan,
   apart: ReadonlySet<string>,
-  wanted: readonly string[],
-): Comparison {
+  wanted = '/',
+) {
   const compared: Compared[] = []
   const uncompared: { server: string; why: string }[] = []
-  const deviations = new Map<string, Map<string, ZnodeState | null>>()
-  const asked = new Map(wanted.map((path) => [path, new Map<string, ZnodeState | null>()]))
+  const differing = new Map<string, Map<string, ZnodeState | null>>()
+  const asked = new Map<string, ZnodeState | null>()
+  let unserved = new Map<string, Unserved>()
   let reference: DataTree | undefined
   let isCut = false
   for (const server of servers) {
@@ -73,56 +56,43 @@ export function compareServers(
       uncompared.push({ server: server.name, why: typeof state === 'string' ? state : state.behind! })
       continue
     }
-    const { tree, snapshot, agreesWithLeader, refuted, wrongDigest, unknownDigests } = state
+    const { tree, sessions, ...replayed } = state
+    if (reference === undefined && apart.size === 0) unserved = findUnserved(tree, servers, plan)
     reference ??= tree
     const behind = state.behind === undefined ? undefined : compareBehind(tree, reference)
     const unconfirmed = behind?.unconfirmed
-    const orphans = orphansOf(state)
-    compared.push({
-      server,
-      snapshot,
-      agreesWithLeader,
-      refuted,
-      wrongDigest,
-      unknownDigests,
-      unconfirmed,
-      orphans,
-    })
+    const orphans = [...tree.ephemerals].flatMap(([session, paths]) =>
+      sessions.has(session) ? [] : [...paths].map((path) => ({ path, session, servers: [server.name] })),
+    )
+    compared.push({ ...replayed, server, unconfirmed, orphans })
     // A leader would send a server that is behind its own tree.
     const synchronized = behind === undefined || unconfirmed !== undefined ? tree : reference
-    for (const [path, states] of asked) states.set(server.name, stateOf(synchronized.get(path)))
-    for (const at of behind?.differing ?? differingPaths(reference, tree)) {
-      if (!deviations.has(at) && deviations.size === mostDifferences) isCut = true
-      else
-        deviations.set(
-          at,
-          (deviations.get(at) ?? new Map<string, ZnodeState | null>()).set(
-            server.name,
-            stateOf(tree.get(at)),
-          ),
-        )
+    asked.set(server.name, stateOf(synchronized.get(wanted)))
+    const paths = behind ? [...behind.differing, ...behind.skipped] : differingPaths(reference, tree)
+    for (const path of [...unserved.keys(), ...paths]) {
+      if (!differing.has(path) && differing.size < maxZnodes) differing.set(path, new Map())
+      differing.get(path)?.set(server.name, stateOf(tree.get(path)))
+      isCut ||= !differing.has(path)
     }
   }
-  for (const [at, states] of deviations)
+  for (const [path, states] of differing)
     for (const { server } of compared)
-      if (!states.has(server.name)) states.set(server.name, stateOf(reference!.get(at)))
-  const members = Buffer.from(reference?.get(configPath)?.data ?? []).toString()
-  const unshown =
-    reference === undefined ? [] : servers.flatMap((server) => unshownOf(server, reference, plan))
-  return {
-    compared,
-    uncompared,
-    unshown,
-    differing: deviations,
-    isCut,
-    asked,
-    znodes: reference?.size ?? 0,
-    members,
-  }
+      if (!states.has(server.name)) states.set(server.name, stateOf(reference!.get(path)))
+  const storedMembers = Buffer.from(reference?.get(configPath)?.data ?? []).toString()
+  const unshown = reference ? servers.flatMap((server) => findUnshown(reference, server, plan)) : []
+  const ledger = { unserved, unshown, loggedAfter: findLoggedAfter(plan) }
+  const znodes = reference?.size ?? 0
+  return { ...ledger, compared, uncompared, differing, isCut, asked, znodes, storedMembers }
 }
 
+/** Servers with equal znodes, the largest group first. */
+export const groupsOf = (states: States) =>
+  groupBy(inOrder(states.keys()), (name) => keyOf(states.get(name)!))
+    .map((servers) => ({ servers, znode: states.get(servers[0]) ?? null }))
+    .sort((a, b) => b.servers.length - a.servers.length)
+
 /** Counts of children are left out: they differ wherever a child does, and old releases replay them differently. */
-function* differingPaths(one: DataTree, other: DataTree): Generator<string> {
+export function* differingPaths(one: DataTree, other: DataTree): Generator<string> {
   if (one === other || (one.size === other.size && one.digest!.value === other.digest!.value)) return
   for (const [path, node] of one.entries()) {
     const twin = other.get(path)
@@ -134,23 +104,9 @@ function* differingPaths(one: DataTree, other: DataTree): Generator<string> {
 
 function stateOf(node: Znode | undefined): ZnodeState | null {
   if (node === undefined) return null
-  const {
-    czxid,
-    mzxid,
-    version,
-    aversion,
-    ephemeralOwner: owner,
-    dataLength: bytes,
-    content: checksum,
-  } = node
-  return { czxid, mzxid, version, aversion, owner, bytes, checksum }
+  const { czxid, mzxid, version, aversion, ephemeralOwner, dataLength, content } = node
+  return { czxid, mzxid, version, aversion, owner: ephemeralOwner, bytes: dataLength, checksum: content }
 }
 
 /** Equal for equal states. */
-export const keyOf = (state: ZnodeState | null): string => (state === null ? '' : Object.values(state).join())
-
-function orphansOf({ tree, sessions }: Replayed): Compared['orphans'] {
-  return [...tree.ephemerals].flatMap(([session, paths]) =>
-    sessions.has(session) ? [] : [...paths].map((path) => ({ path, session })),
-  )
-}
+const keyOf = (state: ZnodeState | null): string => (state === null ? '' : Object.values(state).join())

@@ -3,15 +3,15 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import { firstDropped } from '../server/storage/names.js'
 import { newConfiguration } from '../core/tree/txn.js'
 import { epochOf, makeZxid } from '../core/tree/zxid.js'
-import { provenWithout, signOfCommit, timeOf } from './commit-evidence.js'
+import { provenWithout, signOfCommit, timeOf, winningVote } from './commit-evidence.js'
 import { transactionAt } from './files/read-transactions.js'
-import type { Run, Scanned } from './files/scan-server.js'
-import type { Reading } from './files/server-files.js'
-import type { History } from './history.js'
+import type { Evidence } from './evidence.js'
+import { allRuns, droppedEnds, keptEnds, reconfigsOf, type Run, type Scanned } from './files/scan-server.js'
 import { differentLists, isMajority, votersIn } from './members.js'
-import { ranStandalone } from './operator-acts.js'
+import { ranStandalone } from './causes/acts.js'
 import { byZxid, contains, earlier, later, merged, type Range } from './ranges.js'
-import { inOrder } from './server-names.js'
+import { groupBy } from './group-by.js'
+import { inOrder, namesOf } from './server-names.js'
 import type { ServerEvent } from './server-logs/server-log.js'
 
 export interface Discarded extends Range {
@@ -28,30 +28,15 @@ export interface Discarded extends Range {
 
 export const wasCommitted = ({ isOnQuorum, sign }: Discarded): boolean => isOnQuorum || sign !== undefined
 
-interface Evidence {
-  readonly servers: readonly Scanned[]
-  readonly history: History
-  readonly events: readonly ServerEvent[]
-  /** The text of the newest configuration, if a file has it. */
-  readonly members: string | undefined
-  readonly reading: Reading
-}
-
 export function discardedOf(evidence: Evidence): Discarded[] {
   const { history } = evidence
   // A server that has a transaction has had all before it (PROOF-36).
-  const excluded = holdings(evidence)
+  const held = holdings(evidence)
     .filter(({ last }) => history.excludes(last))
-    .map(({ name, last }) => ({
-      name,
-      first: later(makeZxid(epochOf(last), 1), history.upTo(last) + 1n),
-      last,
-    }))
-  const held = evidence.servers.flatMap(({ name }) =>
-    merged(excluded.filter((each) => each.name === name)).map((range) => ({ ...range, name })),
-  )
+    .map((each) => ({ ...each, first: later(makeZxid(epochOf(each.last), 1), history.upTo(each.last) + 1n) }))
+  const parts = groupBy(held, ({ name }) => name).flatMap(merged)
   // Each server's part ends somewhere else.
-  const ends = [...new Set(held.map(({ last }) => last))].sort(byZxid)
+  const ends = [...new Set(parts.map(({ last }) => last))].sort(byZxid)
   const lists = differentLists(evidence.servers)
   const found: Discarded[] = []
   for (const range of merged(held)) {
@@ -68,7 +53,8 @@ export function discardedOf(evidence: Evidence): Discarded[] {
       const sign = isOnQuorum
         ? undefined
         : ownList === undefined
-          ? signOfCommit(part, holders, (zxid) => history.excludes(zxid), evidence.reading)
+          ? (signInLogs(part, evidence) ??
+            signOfCommit(part, holders, (zxid) => history.excludes(zxid), evidence.reading))
           : 'a quorum of their own list'
       const proof =
         sign === undefined
@@ -89,33 +75,25 @@ function droppedBefore(evidence: Evidence): Discarded[] {
       .filter(({ file, last }) => file.includes(`-${last.toString(16)}/`) && !history.excludes(last))
       .filter(({ last }) => !server.runs.some((run) => contains(run, last)))
       .map((run) => afterHistory(wholeFolder(run), evidence.events))
-      .map(({ first, last }) => ({
-        first,
-        last,
+      .map((range) => ({
+        ...range,
         servers: [server.name],
-        epoch: epochOf(last) + 1,
+        epoch: epochOf(range.last) + 1,
         isOnQuorum: false,
-        isDead: isDead({ first, last }, [server], votersIn(members), evidence),
+        isDead: isDead(range, [server], votersIn(members), evidence),
       })),
   )
 }
 
 /** The name of a folder tells where its transactions begin. A snapshot may have the earlier ones in place of a log. */
 function wholeFolder({ file, first, last }: Run): Range {
-  const begin = firstDropped(file)
-  return {
-    first: begin === undefined ? first : earlier(first, later(begin, makeZxid(epochOf(last), 1))),
-    last,
-  }
+  const begin = later(firstDropped(file) ?? first, makeZxid(epochOf(last), 1))
+  return { first: earlier(first, begin), last }
 }
 
 /** After a SNAP, a dropped log has committed transactions too. The vote of the next leader shows where they end. */
 function afterHistory({ first, last }: Range, events: readonly ServerEvent[]): Range {
-  const leads = events.find((event) => event.kind === 'leads' && event.epoch > epochOf(last))
-  const vote = events.findLast(
-    ({ kind, server, time }) => kind === 'looking' && server === leads?.server && time <= leads.time,
-  )
-  const end = vote?.kind === 'looking' ? vote.zxid : undefined
+  const end = winningVote(epochOf(last) + 1, events)?.zxid
   return { first: end !== undefined && end >= first && end < last ? end + 1n : first, last }
 }
 
@@ -127,14 +105,11 @@ function isDead(
   { events, reading }: Evidence,
 ): boolean {
   const time = timeOf(range, holders, reading)
-  if (time === undefined || voters === undefined || holders.some(ranStandalone)) return false
-  const without = provenWithout(range.first, time, events).filter(
-    (name) => !holders.some((holder) => holder.name === name),
-  )
-  return !isMajority(
-    voters.filter((sid) => !without.includes(sid)),
-    voters,
-  )
+  const wasAlone = holders.some((holder) => ranStandalone(holder, range.first))
+  if (time === undefined || voters === undefined || wasAlone) return false
+  const without = provenWithout(range.first, time, events)
+  const mayHave = voters.filter((sid) => !without.includes(sid) || namesOf(holders).includes(sid))
+  return !isMajority(mayHave, voters)
 }
 
 /** What files have, and what leaders found on a learner before they had it cut its log. */
@@ -143,35 +118,38 @@ function holdings({ servers, events }: Evidence): { readonly name: string; reado
   const reported = events.flatMap((event) =>
     event.kind === 'sync' && event.from !== undefined ? [{ name: event.server, last: event.from }] : [],
   )
-  return [...inFiles, ...reported]
+  return [...inFiles, ...reported, ...committedSyncs(events)]
+}
+
+/** A learner is told that it is up to date when the history of its leader is committed. */
+function committedSyncs(events: readonly ServerEvent[]) {
+  return groupBy(events, ({ server }) => server).flatMap((own) =>
+    own.flatMap((event, at) => {
+      const isDone = event.kind === 'sync' && event.by === 'DIFF' && own[at + 1]?.kind === 'follows'
+      return isDone && event.to !== undefined ? { name: event.server, last: event.to } : []
+    }),
+  )
+}
+
+function signInLogs({ last }: Range, { events }: Evidence): string | undefined {
+  const sync = committedSyncs(events).find(
+    (each) => each.last >= last && epochOf(each.last) === epochOf(last),
+  )
+  return sync && `server ${sync.name} served them, by its log`
 }
 
 /** The last zxid of each of a server's runs and snapshots. */
-export const endsOf = ({ runs, dropped, snapshotFiles, droppedSnapshots }: Scanned): Zxid[] => [
-  ...[...runs, ...dropped].map(({ last }) => last),
-  ...[...snapshotFiles, ...droppedSnapshots].map(({ zxid }) => zxid),
-]
+export const endsOf = (server: Scanned): Zxid[] => [...keptEnds(server), ...droppedEnds(server)]
 
 /** The voters that had to acknowledge a transaction (RECONFIGURATION-21); undefined if they aren't known. */
-function configurationsAt(
-  zxid: Zxid,
-  holders: readonly string[],
-  evidence: Evidence,
-): (readonly string[])[] | undefined {
+function configurationsAt(zxid: Zxid, holders: readonly string[], evidence: Evidence) {
   const { servers, history, members, reading } = evidence
-  const changesOf = (some: readonly Scanned[]) =>
-    [
-      ...new Set(
-        some.flatMap(({ notables }) =>
-          notables.filter(({ kind }) => kind === 'reconfig').map((each) => each.zxid),
-        ),
-      ),
-    ].sort(byZxid)
+  const changesOf = (some: readonly Scanned[]) => [...new Set(some.flatMap(reconfigsOf))].sort(byZxid)
   const version = BigInt(`0x${/^version=([\da-f]+)/m.exec(members ?? '')?.[1] ?? 0}`)
   const own = changesOf(servers.filter(({ name }) => holders.includes(name))).filter((at) => at <= zxid)
   const pending = own.filter((at) => history.excludes(at) && epochOf(at) === epochOf(zxid))
   const active = changesOf(servers).findLast((at) => at <= zxid && !history.excludes(at))
-  const runs = servers.flatMap((server) => [...server.runs, ...server.dropped])
+  const runs = servers.flatMap(allRuns)
   const votersAt = (at: Zxid) => {
     const transaction = transactionAt(at, runs, reading)
     return votersIn(Buffer.from((transaction && newConfiguration(transaction)) ?? []).toString())

@@ -3,7 +3,10 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { DataTree } from '../core/tree/data-tree.js'
 import { isDigested } from '../core/tree/digest/znode-digest.js'
 import type { Scanned } from './files/scan-server.js'
-import { replay, type Replayed, type ReplayPlan } from './replay.js'
+import { fileName } from '../server/storage/names.js'
+import { replay, type ReplayPlan } from './replay.js'
+import { groupBy } from './group-by.js'
+import { inOrder, namesOf } from './server-names.js'
 
 /** One side of a choice. */
 export interface TreeSummary {
@@ -12,42 +15,38 @@ export interface TreeSummary {
   readonly isFormer: boolean
   readonly zxid: Zxid
   readonly znodes: number
-  /** The first children of the root. */
+  /** The first children of the root, and the number of the others. */
   readonly paths: readonly string[]
+  readonly morePaths?: number
+  /** Its backup in the folder of `--recover`. */
+  readonly file?: string
   /** The time of the newest znode or data; null if it has none. */
   readonly lastWrite: number | null
 }
 
 const mostPaths = 6
 
-export const identityOf = (tree: DataTree): string => `${tree.size} ${tree.digest!.value}`
+export const folderName = (kind: string, names: readonly string[]): string =>
+  `${kind}-${names.join('-').replace(/[^\w-]/g, '_')}`
 
-/**
- * One tree is in memory at a time.
- * @param former servers with the files of an earlier time
- * @param visit called with each tree once
- */
-export function distinctTrees(
-  servers: readonly Scanned[],
-  former: readonly Scanned[],
-  plan: ReplayPlan,
-  visit: (state: Replayed, server: Scanned, isFormer: boolean) => void = () => {},
-): TreeSummary[] {
-  const found = new Map<string, TreeSummary>()
-  for (const server of [...servers, ...former]) {
+/** One tree is in memory at a time. @param former servers with the files of an earlier time */
+export function distinctTrees(servers: readonly Scanned[], former: readonly Scanned[], plan: ReplayPlan) {
+  const all = [...servers, ...former].flatMap((server) => {
     const state = replay(server, plan, true)
-    if (typeof state === 'string') continue
+    if (typeof state === 'string') return []
+    const { tree } = state
+    return { server, identity: `${tree.size} ${tree.digest!.value}`, about: summarize(tree) }
+  })
+  return groupBy(all, ({ identity }) => identity).map((alike) => {
+    const [{ server, about }] = alike
     const isFormer = former.includes(server)
-    const known = found.get(identityOf(state.tree))
-    if (known === undefined) visit(state, server, isFormer)
-    const tree = known ?? { ...summarize(state.tree), servers: [], isFormer }
-    if (tree.isFormer === isFormer)
-      found.set(identityOf(state.tree), { ...tree, servers: [...new Set([...tree.servers, server.name])] })
-  }
-  return [...found.values()]
+    const having = alike.map((each) => each.server).filter((each) => former.includes(each) === isFormer)
+    const file = `${folderName(isFormer ? 'former' : 'server', [server.name])}/${fileName('snapshot', about.zxid)}`
+    return { server, summary: { ...about, servers: inOrder(namesOf(having)), isFormer, file } }
+  })
 }
 
-function summarize(tree: DataTree): Omit<TreeSummary, 'servers' | 'isFormer'> {
+function summarize(tree: DataTree) {
   const paths: string[] = []
   let lastWrite = 0
   for (const [path, { mtime }] of tree.entries()) {
@@ -55,6 +54,6 @@ function summarize(tree: DataTree): Omit<TreeSummary, 'servers' | 'isFormer'> {
     lastWrite = Math.max(lastWrite, mtime)
     if (path.length > 1 && path.lastIndexOf('/') === 0) paths.push(path)
   }
-  const zxid = tree.lastProcessedZxid
-  return { zxid, znodes: tree.size, paths: paths.sort().slice(0, mostPaths), lastWrite: lastWrite || null }
+  const upper = { paths: paths.sort().slice(0, mostPaths), morePaths: Math.max(0, paths.length - mostPaths) }
+  return { ...upper, zxid: tree.lastProcessedZxid, znodes: tree.size, lastWrite: lastWrite || null }
 }

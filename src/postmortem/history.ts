@@ -4,7 +4,7 @@
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { counterOf, epochOf, makeZxid } from '../core/tree/zxid.js'
-import type { Scanned } from './files/scan-server.js'
+import { keptEnds, type Scanned } from './files/scan-server.js'
 import { byZxid, later, overlap, type Range } from './ranges.js'
 
 /** The transactions of one epoch. `last` is before `first` if it has none. */
@@ -112,21 +112,12 @@ function endBefore(epoch: number, servers: readonly Scanned[], kind: 'log' | 'sn
 }
 
 /** Apache keeps a snapshot when TRUNC cuts its transactions, so it looks as if they had come by SNAP. */
-function endDespiteSnapshot(
-  epoch: number,
-  servers: readonly Scanned[],
-  isUnbroken: Witnesses['isUnbroken'],
-): Zxid | undefined {
+function endDespiteSnapshot(epoch: number, servers: readonly Scanned[], isUnbroken: Witnesses['isUnbroken']) {
   const next = makeZxid(epoch, 1)
   for (const server of servers) {
     const last = server.runs.find((_, at) => server.runs[at + 1]?.first === next)?.last
-    if (
-      last !== undefined &&
-      last < next &&
-      before(server, next)?.kind === 'snapshot' &&
-      isUnbroken?.(server, last, next) === true
-    )
-      return last
+    if (last === undefined || last >= next || before(server, next)?.kind !== 'snapshot') continue
+    if (isUnbroken?.(server, last, next) === true) return last
   }
   return undefined
 }
@@ -145,12 +136,6 @@ function before(
 }
 
 function latestBefore(epoch: number, servers: readonly Scanned[]): Zxid | undefined {
-  const all = servers.flatMap(({ runs, snapshotFiles }) => [
-    ...runs.map(({ last }) => last),
-    ...snapshotFiles.map(({ zxid }) => zxid),
-  ])
-  return all
-    .filter((zxid) => epochOf(zxid) < epoch)
-    .sort(byZxid)
-    .at(-1)
+  const ends = servers.flatMap(keptEnds).sort(byZxid)
+  return ends.findLast((zxid) => epochOf(zxid) < epoch)
 }

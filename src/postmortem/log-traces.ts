@@ -4,6 +4,8 @@ import { epochOf, makeZxid } from '../core/tree/zxid.js'
 import type { Run, Scanned } from './files/scan-server.js'
 import type { History } from './history.js'
 import { contains, later, overlap, type Range } from './ranges.js'
+import { groupBy } from './group-by.js'
+import { inOrder } from './server-names.js'
 
 /** Transactions of the history that a log passes over. */
 export interface Hole extends Range {
@@ -12,6 +14,8 @@ export interface Hole extends Range {
   readonly cause: 'snapshot' | 'damage' | 'unknown'
   /** Whether whole files can be missing there. */
   readonly isBetweenFiles: boolean
+  /** The server's last zxid before it, which may be of an earlier epoch. */
+  readonly after: Zxid
 }
 
 /** Transactions that a server logged again, after later ones. */
@@ -31,7 +35,7 @@ export function holesOf(server: Scanned, history: History): Hole[] {
     // BROADCAST-43: an epoch has no gaps, also where the history lacks it or doesn't know its end.
     const own = { first: later(after + 1n, makeZxid(epochOf(upTo), 1)), last: upTo }
     const isOwn = known.length === 0 && cause !== 'snapshot' && own.first <= own.last
-    for (const range of isOwn ? [own] : known) holes.push({ ...range, server, cause, isBetweenFiles })
+    for (const range of isOwn ? [own] : known) holes.push({ ...range, server, cause, isBetweenFiles, after })
   }
   let logged: Zxid | undefined
   for (const [at, run] of server.runs.entries()) {
@@ -78,6 +82,9 @@ export interface Conflict {
   readonly sides: readonly (readonly Run[])[]
 }
 
+export const sidesOf = ({ sides }: Conflict): string[][] =>
+  sides.map((runs) => inOrder(runs.map(({ server }) => server.name)))
+
 export function firstConflict(runs: readonly Run[]): Conflict | undefined {
   const ordered = runs.toSorted((a, b) => (a.first < b.first ? -1 : 1))
   let zxid: Zxid | undefined
@@ -87,12 +94,8 @@ export function firstConflict(runs: readonly Run[]): Conflict | undefined {
       if (found !== undefined && (zxid === undefined || found < zxid)) zxid = found
     }
   if (zxid === undefined) return undefined
-  const sides = new Map<number, Run[]>()
-  for (const run of runs) {
-    const mark = zxid < run.first ? undefined : run.marks[Number(zxid - run.first)]
-    if (mark !== undefined) sides.set(mark, [...(sides.get(mark) ?? []), run])
-  }
-  return { zxid, sides: [...sides.values()] }
+  const having = runs.filter((run) => contains(run, zxid))
+  return { zxid, sides: groupBy(having, ({ marks, first }) => marks[Number(zxid - first)]) }
 }
 
 /** Whether other runs have the last transaction of one, and so all before it (PROOF-36). */

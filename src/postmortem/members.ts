@@ -1,5 +1,7 @@
 /** The members of the ensemble, from the servers' configurations. */
 import type { Scanned } from './files/scan-server.js'
+import { groupBy } from './group-by.js'
+import { namesOf } from './server-names.js'
 
 const lines = (text = '') => [...text.matchAll(/^\s*server\.(\d+)\s*[=:](.*)$/gm)]
 
@@ -27,6 +29,9 @@ export const observersIn = (text: string | undefined): string[] =>
 export const isMajority = (servers: readonly string[], voters: readonly string[]): boolean =>
   2 * voters.filter((sid) => servers.includes(sid)).length > voters.length
 
+export const isStandalone = ({ configuration: text }: Scanned): boolean =>
+  text !== undefined && lines(text).length === 0 && !text.includes('dynamicConfigFile')
+
 /** A list that an operator has written. One with a version was written by `reconfig`. */
 const staticList = ({ configuration }: Scanned): string | undefined =>
   lines(configuration).length > 0 &&
@@ -38,31 +43,18 @@ const staticList = ({ configuration }: Scanned): string | undefined =>
  * The text of the newest configuration. Without `reconfig`, zoo.cfg counts: `/zookeeper/config` in a snapshot may be older.
  * @param stored the text of that znode
  */
-export function currentMembers(
-  newest: Scanned,
-  servers: readonly Scanned[],
-  stored: string,
-): string | undefined {
-  const candidates = [
-    staticList(newest),
-    stored,
-    ...[newest, ...servers].map(({ configuration }) => configuration),
-  ]
-  return candidates.find((text) => lines(text).length > 0)
+export function currentMembers(newest: Scanned, servers: readonly Scanned[], stored: string) {
+  const written = [newest, ...servers].map(({ configuration }) => configuration)
+  return [staticList(newest), stored, ...written].find((text) => lines(text).length > 0)
 }
 
 /** The servers by their lists of voters, if those differ (RECONFIGURATION-50). */
 export function differentLists(servers: readonly Scanned[]) {
-  const lists = new Map<string, { voters: readonly string[]; servers: string[] }>()
   // With `reconfig`, a server that is behind has an older list.
   if (servers.some(({ notables }) => notables.some(({ kind }) => kind === 'reconfig'))) return []
-  for (const server of servers) {
-    const voters = votersIn(staticList(server))?.toSorted()
-    if (voters === undefined) continue
-    const list = lists.get(voters.join()) ?? { voters, servers: [] }
-    lists.set(voters.join(), { voters, servers: [...list.servers, server.name] })
-  }
-  return lists.size > 1 ? [...lists.values()] : []
+  const votersOf = (server: Scanned) => votersIn(staticList(server))?.toSorted()
+  const lists = groupBy(servers.filter(votersOf), (server) => String(votersOf(server)))
+  return lists.length < 2 ? [] : lists.map((all) => ({ voters: votersOf(all[0])!, servers: namesOf(all) }))
 }
 
 /** Members that have no folder here. Without ids, the folders can only be counted. */

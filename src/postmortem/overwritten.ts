@@ -4,9 +4,9 @@
  */
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { counterOf, epochOf, makeZxid } from '../core/tree/zxid.js'
-import type { Run, Scanned } from './files/scan-server.js'
+import { allRuns, droppedEnds, keptEnds, type Run, type Scanned } from './files/scan-server.js'
 import { type Conflict, firstConflict } from './log-traces.js'
-import { byZxid, contains } from './ranges.js'
+import { byZxid, contains, later } from './ranges.js'
 
 /** A history that only older files have. */
 export interface Overwritten {
@@ -28,7 +28,7 @@ interface Chain {
 export function setAsideOverwritten(servers: readonly Scanned[]) {
   const overwritten: Overwritten[] = []
   for (;;) {
-    const conflict = firstConflict(servers.flatMap(({ runs, dropped }) => [...runs, ...dropped]))
+    const conflict = firstConflict(servers.flatMap(allRuns))
     const [, ...others] = conflict?.sides.map((runs) => runs.map(chainOf)).sort(likeliestFirst) ?? []
     const ended = others
       .map((side) => side.filter(({ isCurrent }) => !isCurrent))
@@ -43,11 +43,7 @@ export function setAsideOverwritten(servers: readonly Scanned[]) {
 
 function likeliestFirst(one: readonly Chain[], other: readonly Chain[]): number {
   const isCurrent = (side: readonly Chain[]) => Number(side.some((chain) => chain.isCurrent))
-  const reach = (side: readonly Chain[]) =>
-    side
-      .map(({ last }) => last)
-      .sort(byZxid)
-      .at(-1)!
+  const reach = (side: readonly Chain[]) => side.map(({ last }) => last).reduce(later)
   return isCurrent(other) - isCurrent(one) || byZxid(reach(other), reach(one))
 }
 
@@ -85,11 +81,8 @@ function setAside({ server, runs, last }: Chain, parted: Zxid): Scanned {
 }
 
 /** A server drops its snapshots with the transactions that they show. So one that it still has in that range is of a later history. */
-function snapshotsUpTo(
-  { snapshotFiles, dropped, droppedSnapshots }: Scanned,
-  last: Zxid,
-  isDropped: boolean,
-) {
+function snapshotsUpTo(server: Scanned, last: Zxid, isDropped: boolean) {
+  const { snapshotFiles, dropped, droppedSnapshots } = server
   let kept = last
   if (isDropped)
     for (const run of dropped.toSorted((a, b) => byZxid(b.first, a.first)))
@@ -102,7 +95,7 @@ function snapshotsUpTo(
 
 /** A server with the files that it had when `last` was its newest transaction, also those that it has dropped since. */
 export function formerState(server: Scanned, last: Zxid): Scanned {
-  const runs = [...server.runs, ...server.dropped].filter(({ first }) => first <= last)
+  const runs = allRuns(server).filter(({ first }) => first <= last)
   return {
     ...server,
     runs: runs.sort((a, b) => byZxid(a.first, b.first)),
@@ -113,15 +106,14 @@ export function formerState(server: Scanned, last: Zxid): Scanned {
 
 /** A server at each point that its own logs don't continue from: before a SNAP, and at the end of what it has dropped. */
 export function statesBeforeSnaps(server: Scanned): Scanned[] {
-  const { runs, dropped, snapshotFiles, droppedSnapshots } = server
-  const ends = [...runs.map(({ last }) => last), ...snapshotFiles.map(({ zxid }) => zxid)].sort(byZxid)
+  const { runs, dropped, snapshotFiles } = server
+  const ends = keptEnds(server).sort(byZxid)
   const beforeSnaps = snapshotFiles
     .slice(1)
     .filter(({ zxid }) => !runs.some((run) => contains(run, zxid)))
     .flatMap(({ zxid }) => ends.findLast((end) => end < zxid && end > 0n) ?? [])
-  const droppedEnds = [
-    ...dropped.map(({ last }) => last),
-    ...droppedSnapshots.map(({ zxid }) => zxid),
-  ].filter((end) => end > 0n && !dropped.some((run) => contains(run, end + 1n)))
-  return [...new Set([...beforeSnaps, ...droppedEnds])].map((end) => formerState(server, end))
+  const cuts = droppedEnds(server).filter(
+    (end) => end > 0n && !dropped.some((run) => contains(run, end + 1n)),
+  )
+  return [...new Set([...beforeSnaps, ...cuts])].map((end) => formerState(server, end))
 }

@@ -13,6 +13,8 @@ export const byZxid = (one: Zxid, other: Zxid): number => (one < other ? -1 : on
 
 export const contains = ({ first, last }: Range, zxid: Zxid): boolean => first <= zxid && zxid <= last
 export const sizeOf = ({ first, last }: Range): number => Number(last - first) + 1
+export const totalSize = (ranges: readonly Range[]): number =>
+  ranges.reduce((sum, each) => sum + sizeOf(each), 0)
 
 export function overlap(one: Range, other: Range): Range | undefined {
   const [first, last] = [later(one.first, other.first), earlier(one.last, other.last)]

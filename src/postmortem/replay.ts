@@ -4,7 +4,6 @@
  */
 import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import { inFolder } from '../server/storage/disk.js'
-import { reasonOf } from '../server/storage/errors.js'
 import type { NamedFile } from '../server/storage/names.js'
 import { readSnapshot, snapshotPieces } from '../server/storage/snapshot/read-snapshot.js'
 import { DataTree, type TreeOptions } from '../core/tree/data-tree.js'
@@ -12,10 +11,10 @@ import { crc32Of } from '../core/tree/digest/crc32.js'
 import { digestVersion } from '../core/tree/digest/znode-digest.js'
 import { counterOf, epochOf, formatHex } from '../core/tree/zxid.js'
 import { type Piece, piecesOf, transactionsOf } from './files/read-transactions.js'
-import type { Run, Scanned } from './files/scan-server.js'
+import { noteBadSnapshot, type Run, type Scanned } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'
 import type { History } from './history.js'
-import { earlier, later, type Range, sizeOf } from './ranges.js'
+import { earlier, later, totalSize } from './ranges.js'
 
 export interface Replayed {
   readonly tree: DataTree
@@ -23,7 +22,7 @@ export interface Replayed {
   /** The zxid of the snapshot that it began with. */
   readonly snapshot: Zxid
   /** Whether the digest in the last transaction that has one is that of this tree: so the leader had the same. */
-  agreesWithLeader: boolean | undefined
+  agreesWithLeader?: boolean
   /** The epochs whose first transaction has the digest of another tree. */
   readonly refuted: Set<number>
   /** The first transaction beyond the snapshot whose digest is that of another tree. */
@@ -59,7 +58,7 @@ export function replay(server: Scanned, plan: ReplayPlan, alone = false): Replay
   const reached = history.upTo(state.tree.lastProcessedZxid)
   const missing = history.between(reached, target)
   const pieces = missing?.flatMap((range) => piecesOf(range, runs))
-  if (missing === undefined || count(pieces!) < count(missing))
+  if (missing === undefined || totalSize(pieces!) < totalSize(missing))
     return {
       ...state,
       behind: `it ends at ${formatHex(reached)}, and no log has all transactions from there to ${formatHex(target)}`,
@@ -67,8 +66,6 @@ export function replay(server: Scanned, plan: ReplayPlan, alone = false): Replay
   for (const piece of pieces!) apply(state, piece, reading)
   return state
 }
-
-const count = (ranges: readonly Range[]): number => ranges.reduce((sum, range) => sum + sizeOf(range), 0)
 
 /** Whether a server has joined the epoch that excludes a transaction. */
 function hasPassed(server: Scanned, zxid: Zxid, history: History): boolean {
@@ -143,17 +140,7 @@ function load(
       : 'it has no whole snapshot'
   const tree = new DataTree(options)
   tree.lastProcessedZxid = server.runs[0]!.first - 1n
-  return {
-    state: {
-      tree,
-      sessions: new Map(),
-      snapshot: 0n,
-      reaches: 0n,
-      agreesWithLeader: undefined,
-      refuted: new Set(),
-    },
-    isNewest,
-  }
+  return { state: { tree, sessions: new Map(), snapshot: 0n, reaches: 0n, refuted: new Set() }, isNewest }
 }
 
 function read(
@@ -171,17 +158,10 @@ function read(
   }
   try {
     const { tree, sessions, trailer } = readSnapshot(pieces(), options, zxid)
-    return {
-      tree,
-      sessions: new Map(sessions),
-      snapshot: zxid,
-      reaches: later(zxid, trailer.digest?.zxid ?? newestIn(tree)),
-      agreesWithLeader: undefined,
-      refuted: new Set(),
-    }
+    const reaches = later(zxid, trailer.digest?.zxid ?? newestIn(tree))
+    return { tree, sessions: new Map(sessions), snapshot: zxid, reaches, refuted: new Set() }
   } catch (error) {
-    const problem = `${path}: no whole snapshot: ${reasonOf(error)}`
-    if (!server.problems.includes(problem)) server.problems.push(problem)
+    noteBadSnapshot(server, name, error)
     return undefined
   }
 }

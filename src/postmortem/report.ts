@@ -3,13 +3,13 @@ import type { SessionId, Zxid } from '../../spec/vocabulary/index.js'
 import type { ZnodeState } from './compare-servers.js'
 import type { Discarded } from './discarded.js'
 import type { TreeSummary } from './distinct-trees.js'
-import type { KnownBug } from './known-bugs.js'
+import type { KnownBug } from './causes/known-bugs.js'
 import type { Range } from './ranges.js'
 import type { Change } from './znode-stories.js'
 
 export const reportFormat = 'zoospec-postmortem/1'
 
-/** A fault, with the trace that shows it. */
+/** A finding in words, with its explanation. The diagnosis itself never reads it. */
 export interface Cause {
   /** What the files show. That much is certain. */
   readonly trace: string
@@ -25,11 +25,12 @@ export interface Cause {
   readonly doubt?: string
   /** The files that would tell more. */
   readonly wanted?: string
-  /** What an operator has likely done, if the protocol can't have left the trace. */
+  /** The act that the evidence points to, or else those that it can't tell apart. */
   readonly act?: string
+  readonly candidates?: readonly string[]
   /** What must not happen before the repair. */
   readonly warning?: string
-  /** Whether only a person can choose the data to keep. */
+  /** Whether its servers have or had writes that the others lack. */
   readonly needsChoice?: boolean
   readonly repair?: Step
 }
@@ -91,11 +92,17 @@ export interface Step {
   readonly commands: readonly string[]
 }
 
+export const step = (text: string, ...commands: string[]): Step => ({ text, commands })
+
 export interface Report {
   readonly format: typeof reportFormat
   /** `unknown`: the files show no fault for certain, and don't prove that there is none. */
   readonly verdict: 'clean' | 'fault' | 'unknown'
+  /** The first lines: the facts, the repair and the cause. `sentence` has them as one text. */
+  readonly summary?: readonly string[]
   readonly sentence: string
+  /** The znodes that are lost or differ, a line for each subtree. */
+  readonly subtrees?: readonly string[]
   readonly servers: readonly {
     readonly name: string
     readonly folder: string
@@ -121,7 +128,7 @@ export interface Report {
   readonly lost: readonly (Discarded & { readonly paths: readonly string[] })[]
   /** The same for writes of which the files don't show whether they were committed. */
   readonly open?: Report['lost']
-  /** The trees to choose from, if a person must choose. */
+  /** The different trees, if servers have writes that the others lack. */
   readonly trees?: readonly TreeSummary[]
   readonly orphans: readonly {
     readonly path: string

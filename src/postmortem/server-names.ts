@@ -1,4 +1,4 @@
-/** Servers in sentences. */
+/** Lists of servers, and their names in sentences. */
 
 export const inOrder = (names: Iterable<string>): string[] =>
   [...new Set(names)].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
@@ -17,3 +17,8 @@ export function doing(names: Iterable<string>, one: string, several: string): st
 
 export const namesOf = (servers: readonly { readonly name: string }[]): string[] =>
   servers.map(({ name }) => name)
+
+export const those = <Server extends { name: string }>(
+  servers: readonly Server[],
+  names: readonly string[],
+) => servers.filter(({ name }) => names.includes(name))

@@ -3,12 +3,12 @@ import type { Zxid } from '../../spec/vocabulary/index.js'
 import { numbered } from '../base/text/format-numbers.js'
 import { shellWord } from '../base/text/shell-word.js'
 import { formatHex } from '../core/tree/zxid.js'
-import type { Traces } from './causes.js'
-import type { States } from './compare-servers.js'
-import { groupsOf } from './explain-differences.js'
+import { groupsOf } from './compare-servers.js'
+import type { Evidence } from './evidence.js'
 import { piecesOf, transactionsOf } from './files/read-transactions.js'
-import type { Scanned } from './files/scan-server.js'
+import { allRuns, type Scanned } from './files/scan-server.js'
 import type { Reading } from './files/server-files.js'
+import { sidesOf } from './log-traces.js'
 import { byZxid, contains, earlier, merged } from './ranges.js'
 import type { Step, StoryLine, ZnodeStory } from './report.js'
 import { inOrder } from './server-names.js'
@@ -16,15 +16,10 @@ import { type Change, partsOf, storiesOf } from './znode-stories.js'
 
 const mostChanges = 10_000
 
-/** @param sides the servers of each history, if one zxid stands for several transactions */
-export function tellStory(
-  path: string,
-  states: States,
-  sides: readonly (readonly string[])[],
-  { servers, history, repetitions }: Traces,
-  reading: Reading,
-): ZnodeStory {
-  const runs = servers.flatMap((server) => [...server.runs, ...server.dropped])
+export function tellStory(path: string, evidence: Evidence): ZnodeStory {
+  const { servers, history, repetitions, conflict, asked, reading } = evidence
+  const sides = conflict === undefined ? [] : sidesOf(conflict)
+  const runs = servers.flatMap(allRuns)
   const histories =
     sides.length === 0 ? [runs] : sides.map((side) => runs.filter(({ server }) => side.includes(server.name)))
   const holders = new Map<string, { change: Change; names: string[] }>()
@@ -65,23 +60,18 @@ export function tellStory(
     ({ op, by, zxid }) =>
       op === 'delete' && by === undefined && (sides.length > 0 || !history.excludes(zxid)),
   )
-  const undo = deletion && undoOf(path, deletion, servers, reading)
+  const undo = deletion && undoOf(path, deletion, evidence)
   return {
     path,
     changes: lines.map(lineOf),
     omitted,
     logsBegin,
-    states: groupsOf(states),
+    states: groupsOf(asked),
     ...(undo && { undo }),
   }
 }
 
-function undoOf(
-  path: string,
-  deletion: Change,
-  servers: readonly Scanned[],
-  reading: Reading,
-): Step | undefined {
+function undoOf(path: string, deletion: Change, { servers, reading }: Evidence): Step | undefined {
   // The server whose snapshots reach back furthest.
   const [server] = servers
     .filter(

@@ -2,22 +2,23 @@
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import { numbered } from '../base/text/format-numbers.js'
 import { epochOf, formatHex } from '../core/tree/zxid.js'
-import type { Traces } from './causes.js'
+import { winningVote } from './commit-evidence.js'
+import type { Evidence } from './evidence.js'
 import { type Discarded, wasCommitted } from './discarded.js'
 import { formatRange, sizeOf } from './ranges.js'
-import type { Cause, Epoch, Moment } from './report.js'
+import type { Cause, Moment } from './report.js'
 import type { ServerEvent } from './server-logs/server-log.js'
 import { inOrder, named } from './server-names.js'
 
 /** Milliseconds before its leader is established in which events belong to an epoch. */
 const prelude = 5000
 
-export function epochsOf(traces: Traces, discarded: readonly Discarded[], causes: readonly Cause[]): Epoch[] {
-  const { servers, history, events } = traces
+export function epochsOf(evidence: Evidence, discarded: readonly Discarded[], causes: readonly Cause[]) {
+  const { servers, history, events } = evidence
   const leaders = new Map(
     events.flatMap((event) => (event.kind === 'leads' ? [[event.epoch, event] as const] : [])),
   )
-  const notes = notesOf(traces, discarded, causes)
+  const notes = [...notesOf(evidence, discarded, causes)]
   const runs = servers.flatMap((server) => server.runs)
   const numbers = new Set([
     ...runs.map(({ first }) => epochOf(first)),
@@ -30,7 +31,8 @@ export function epochsOf(traces: Traces, discarded: readonly Discarded[], causes
       const own = runs.filter(({ first }) => epochOf(first) === epoch)
       const begins = Math.min(leaders.get(epoch)?.time ?? Infinity, ...own.map(({ firstTime }) => firstTime))
       const ends = Math.max(-Infinity, ...own.map(({ lastTime }) => lastTime))
-      const elected = Math.max(begins - prelude, electionOf(leaders.get(epoch), events))
+      const vote = leaders.has(epoch) ? winningVote(epoch, events) : undefined
+      const elected = Math.max(begins - prelude, vote?.time ?? -Infinity)
       return { epoch, own, begins, elected, ends, moments: [] as Moment[] }
     })
   const timed = epochs.filter(({ begins }) => begins !== Infinity)
@@ -48,12 +50,8 @@ export function epochsOf(traces: Traces, discarded: readonly Discarded[], causes
     const loggedBy = inOrder(own.map(({ server }) => server.name))
     if (segment !== undefined && own.length > 0) {
       const text = `${numbered(sizeOf(segment), 'transaction')} up to ${formatHex(segment.last)}, in the logs of ${named(loggedBy)}`
-      moments.push({
-        time: Math.min(...own.map(({ firstTime }) => firstTime)),
-        kind: 'writes',
-        server: null,
-        text,
-      })
+      const time = Math.min(...own.map(({ firstTime }) => firstTime))
+      moments.push({ time, kind: 'writes', server: null, text })
     }
     const untimed = notes.filter((note) => note.epoch === epoch).map(({ moment }) => moment)
     return {
@@ -71,87 +69,44 @@ export function epochsOf(traces: Traces, discarded: readonly Discarded[], causes
   })
 }
 
-/** The time at which a leader began the election that it won. */
-function electionOf(leads: ServerEvent | undefined, events: readonly ServerEvent[]): number {
-  if (leads === undefined) return -Infinity
-  const before = events.slice(0, events.indexOf(leads))
-  return (
-    before.findLast(({ kind, server }) => kind === 'looking' && server === leads.server)?.time ?? -Infinity
-  )
-}
-
 /** A server without a quorum begins election after election. */
 function withoutRepeats(moments: readonly Moment[]): Moment[] {
   const last = new Map<string | null, string>()
   return moments.filter(({ server, text }) => last.get(server) !== text && last.set(server, text))
 }
 
-function notesOf({ holes }: Traces, discarded: readonly Discarded[], causes: readonly Cause[]) {
+function* notesOf({ holes }: Evidence, discarded: readonly Discarded[], causes: readonly Cause[]) {
   const note = (zxid: Zxid, kind: Moment['kind'], server: string | null, text: string) => ({
     epoch: epochOf(zxid),
     moment: { time: null, kind, server, text },
   })
-  // Doubts would distract from a fault that is certain.
-  const certain = causes.filter(({ doubt }) => doubt === undefined)
-  const marked = certain.length > 0 ? certain : causes
-  return [
-    ...holes
-      .filter(({ cause }) => cause === 'snapshot')
-      .map((hole) =>
-        note(
-          hole.first,
-          'note',
-          hole.server.name,
-          `server ${hole.server.name} got ${formatRange(hole)} in a snapshot`,
-        ),
-      ),
-    ...discarded
-      .filter((each) => !wasCommitted(each))
-      .map((each) =>
-        note(
-          each.first,
-          'note',
-          null,
-          `${formatRange(each)} reached only ${named(each.servers)}, and was discarded`,
-        ),
-      ),
-    ...marked.map(({ zxid, servers, trace }) => note(zxid, 'fault', servers[0] ?? null, trace)),
-  ]
+  for (const hole of holes.filter(({ cause }) => cause === 'snapshot')) {
+    const { name } = hole.server
+    yield note(hole.first, 'note', name, `server ${name} got ${formatRange(hole)} in a snapshot`)
+  }
+  for (const each of discarded.filter((range) => !wasCommitted(range)))
+    yield note(each.first, 'note', null, `${formatRange(each)} of ${named(each.servers)} was discarded`)
+  for (const { zxid, servers, trace, doubt } of causes)
+    yield note(zxid, doubt === undefined ? 'fault' : 'note', servers[0] ?? null, trace)
 }
 
+const plainEvents = { stop: 'is stopped', looking: 'looks for a leader', leads: 'leads', follows: 'follows' }
+
 function momentOf(event: ServerEvent): Moment {
-  const { time, server } = event
-  const moment = (kind: Moment['kind'], text: string): Moment => ({
+  const { time, server, kind } = event
+  const told = (kind: Moment['kind'], text: string) => ({
     time,
     kind,
     server,
     text: `server ${server} ${text}`,
   })
-  switch (event.kind) {
-    case 'start':
-      return moment('start', event.isStandalone === true ? 'starts standalone' : 'starts')
-    case 'stop':
-      return moment('stop', 'is stopped')
-    case 'looking':
-      return moment('looking', 'looks for a leader')
-    case 'leads':
-      return moment('leads', 'leads')
-    case 'follows':
-      return moment('follows', 'follows')
-    case 'sync': {
-      const zxid = (word: string, value: Zxid | undefined) =>
-        value === undefined ? '' : ` ${word} ${formatHex(value)}`
-      const leader = event.leader === undefined ? '' : ` with server ${event.leader}`
-      return moment(
-        'sync',
-        `synchronizes${leader} by ${event.by}${zxid('from', event.from)}${zxid('to', event.to)}`,
-      )
-    }
-    case 'fatal':
-      return moment('note', `reports: ${event.text}`)
-    case 'failed truncation':
-      return moment('stop', `can't cut its log back to ${formatHex(event.to)}, and ends`)
-    default:
-      return moment('note', 'reports that its tree has another digest than the leader’s')
-  }
+  if (kind === 'start') return told(kind, event.isStandalone === true ? 'starts standalone' : 'starts')
+  if (kind === 'stop' || kind === 'looking' || kind === 'leads' || kind === 'follows')
+    return told(kind, plainEvents[kind])
+  if (kind === 'fatal') return told('note', `reports: ${event.text}`)
+  if (kind === 'failed truncation') return told('stop', `can't cut its log back to ${formatHex(event.to)}`)
+  if (kind !== 'sync') return told('note', 'reports that its tree has another digest than the leader’s')
+  const zxid = (word: string, value?: Zxid) => (value === undefined ? '' : ` ${word} ${formatHex(value)}`)
+  const leader = event.leader === undefined ? '' : ` with server ${event.leader}`
+  return told(kind, `synchronizes${leader} by ${event.by}${zxid('from', event.from)}${zxid('to', event.to)}`)
 }

@@ -1,113 +1,112 @@
-/** The first sentence of a post-mortem, and what its files can't show. */
-import { numbered } from '../base/text/format-numbers.js'
-import type { Compared, Comparison } from './compare-servers.js'
-import type { Scanned } from './files/scan-server.js'
-import { possibleIn } from './known-bugs.js'
-import type { Cause, Report } from './report.js'
-import { doing, named } from './server-names.js'
+/** The first lines of a post-mortem: what is lost or differs, what to do, and why. Also what its files can't show. */
+import { amount, duration } from '../base/text/format-numbers.js'
+import { formatHex } from '../core/tree/zxid.js'
+import { parentOf } from './behind.js'
+import { begunLater } from './causes/acts.js'
+import { formatCause } from './causes/explain.js'
+import { maxZnodes, pathsChangedBy } from './files/read-writes.js'
+import { lastTimeOf } from './files/scan-server.js'
+import type { Diagnosed } from './kept-tree.js'
+import { earlier } from './ranges.js'
+import { groupBy } from './group-by.js'
+import { doing, named, namesOf, those } from './server-names.js'
 
-type Found = Pick<Report, 'causes' | 'differences' | 'absent'>
+const leadingSubtrees = 3
 
-/** A znode that the lost transactions of a cause have changed. */
-type Written = (cause: Cause) => string | undefined
+/** @param gist the advice in short */
+export function verdictOf(found: Diagnosed, absent: readonly string[], gist: string | undefined) {
+  const { findings, uncompared } = found
+  const { subtrees, leading } = countBySubtree(found)
+  const summary = gist ? [...withFindings(found, leading, gist)] : withoutFindings(found, absent)
+  const isOpen = findings.length + uncompared.length + absent.length > 0
+  const verdict = findings[0]?.isCertain === true ? 'fault' : isOpen ? 'unknown' : 'clean'
+  const unknowns = [...unknownsOf(found, absent)]
+  return { verdict, sentence: summary.join('. '), summary, subtrees, unknowns } as const
+}
 
-/** The first sentence has the first cause: certain ones come first, and of those an operator's acts. Each trace stands once. */
-export function rank(found: readonly Cause[], servers: readonly Scanned[]): Cause[] {
-  const place = ({ doubt, act, warning, needsChoice }: Cause) =>
-    doubt === undefined ? Number(act === undefined) : warning !== undefined || needsChoice === true ? 2 : 3
-  const releases = servers.flatMap(({ log }) => [...(log?.releases ?? [])])
-  const ranked = found.toSorted((a, b) => place(a) - place(b))
+/** Certain entries come first, and of those the largest. */
+function countBySubtree({ findings, explained, servers, reading, unserved, isCut }: Diagnosed) {
+  const znodes = new Map(explained.map(({ path, state }) => [path, { path, state, isCut, isCertain: true }]))
+  const anew = begunLater(servers)
+  for (const finding of findings) {
+    const { kind, range, isCertain, acts } = finding
+    if (kind !== 'overwritten' && kind !== 'lost' && kind !== 'unproven') continue
+    const holders = kind === 'overwritten' ? finding.former : those(servers, finding.servers)
+    // A history that began anew shares no write with theirs.
+    const isAnew = kind === 'lost' && anew.length > 0 && !anew.some((each) => holders.includes(each))
+    const paths = pathsChangedBy(isAnew ? { ...range, first: 1n } : range, holders, reading)
+    const fate = isCertain ? 'lost' : acts.length > 0 ? 'perhaps lost' : 'perhaps never committed'
+    const state = `${fate} (written on ${named(finding.servers)})`
+    for (const path of paths.filter((each) => !znodes.has(each)))
+      znodes.set(path, { path, state, isCut: paths.length === maxZnodes, isCertain })
+  }
+  const everywhere = new Set(explained.flatMap(({ path, states }) => (states.length === 1 ? path : [])))
+  const unnamedBelow = (path: string) => (everywhere.has(path) ? (unserved.get(path)?.unnamed ?? 0) : 0)
+  const groups = groupBy(znodes.values(), ({ path, state }) => `${path.split('/')[1]}/${state}`)
+  groups.sort((a, b) => Number(b[0].isCertain) - Number(a[0].isCertain) || b.length - a.length)
+  const subtrees = groups.map((group) => {
+    const [{ path, state, isCut }] = group
+    if (group.length === 1) return `${path} is ${state}`
+    let root = path
+    while (root !== '/' && !group.every((each) => `${each.path}/`.startsWith(`${root}/`)))
+      root = parentOf(root)
+    const limit = group.reduce((sum, each) => sum + 1 + unnamedBelow(each.path), 0)
+    const range = limit > group.length ? `${amount(group.length)} to ${amount(limit)}` : amount(limit)
+    return `${root}, ${isCut ? `at least ${amount(group.length)}` : range} znodes: ${state}`
+  })
+  const grave = groups.filter(([{ isCertain }]) => isCertain === findings[0]?.isCertain)
+  const leading = subtrees.slice(0, Math.min(grave.length, leadingSubtrees))
+  const total = `${grave.some(([each]) => each.isCut) ? 'at least ' : ''}${amount(grave.flat().length)} znodes`
+  if (grave.length > leading.length) leading.push(`And more: ${total} in all`)
+  return { subtrees, leading }
+}
+
+function* withFindings({ findings, uncompared }: Diagnosed, shown: readonly string[], gist: string) {
+  const { isCertain, data, kind, acts } = findings[0]!
+  const { trace, act, candidates, bugs, isLikely, doubt } = formatCause(findings[0]!)
+  const caution = uncompared.length > 0 || data !== undefined ? 'not certain:' : 'no difference, but'
+  if (shown.length > 0) yield* shown
+  else if (['lost', 'forgotten', 'cut'].includes(kind))
+    yield `writes ${isCertain ? 'are' : 'may be'} lost: ${trace}`
+  else yield isCertain ? trace : `${caution} ${trace}`
+  yield `To do: ${gist}`
+  if (shown.length > 0) yield `Evidence: ${trace}`
+  if (act !== undefined || isLikely) yield `Cause: ${act ?? bugs[0]!.id}`
+  if (candidates && (isCertain || acts.length > 0))
+    yield `Possible causes: ${[...candidates, ...(bugs.length > 0 ? ['a known bug'] : [])].join('; ')}`
+  if (doubt !== undefined) yield `But ${doubt}`
+}
+
+function withoutFindings({ servers, compared, uncompared, history }: Diagnosed, absent: readonly string[]) {
+  const who = named(compared.map(({ server }) => server.name))
+  const agree = compared.length > 1 ? `${who} agree` : `no fault in the files of ${who} alone`
+  const open = uncompared.map(({ server, why }) => `Server ${server} can't be compared: ${why}`)
+  if (absent.length > 0) open.push(`The data directories of ${named(absent)} would tell more`)
+  if (open.length > 0 || compared.length === 1) return compared.length === 0 ? open : [agree, ...open]
+  const behind = namesOf(servers.filter(({ last }) => history.upTo(last) < history.head))
+  if (behind.length === 0)
+    return ['no difference; every committed transaction in these files is on every server']
+  const common = servers.map(({ last }) => history.upTo(last)).reduce(earlier)
+  const times = servers.map(lastTimeOf).filter((time) => time > 0)
+  const seconds = (Math.max(...times) - Math.min(...times)) / 1000
+  const apart = seconds >= 1 ? `; by their last writes, the copies were taken ${duration(seconds)} apart` : ''
   return [
-    ...new Map(
-      ranked.map((cause) => [cause.trace, { ...cause, bugs: possibleIn(releases, cause.bugs) }]),
-    ).values(),
+    `no difference up to ${formatHex(common)}${apart}`,
+    `The files can't show whether ${doing(behind, 'was', 'were')} copied earlier, down, or set back`,
   ]
 }
 
-/** @param firstToStart the server with the newest writes, if a quorum lacks them */
-export function verdictOf(
-  found: Found,
-  comparison: Comparison,
-  written: Written,
-  firstToStart: string | undefined,
-): Pick<Report, 'verdict' | 'sentence'> {
-  const [first] = found.causes
-  if (found.differences.length > 0 || found.causes.some(({ doubt }) => doubt === undefined))
-    return { verdict: 'fault', sentence: faultOf(found, comparison.isCut, written) }
-  if (first !== undefined) {
-    const mayBeLoss = first.warning !== undefined || first.needsChoice === true
-    const begin = mayBeLoss
-      ? 'writes may be lost:'
-      : comparison.uncompared.length > 0
-        ? 'not known:'
-        : 'no difference, but'
-    return { verdict: 'unknown', sentence: `${begin} ${first.trace}: ${first.doubt}` }
-  }
-  const compared = comparison.compared.map(({ server }) => server.name)
-  const [uncompared] = comparison.uncompared
-  const agree =
-    compared.length > 1 ? `${named(compared)} agree` : `no fault in the files of ${named(compared)} alone`
-  const known = compared.length === 0 ? '' : `${agree}; `
-  if (uncompared !== undefined) {
-    const sentence = `${known}server ${uncompared.server} can't be compared: ${uncompared.why}. Later copies, or older logs, would tell`
-    return { verdict: 'unknown', sentence }
-  }
-  if (found.absent.length > 0)
-    return {
-      verdict: 'unknown',
-      sentence: `${known}the data directories of ${named(found.absent)} would tell more`,
-    }
-  const all =
-    'no difference; every committed transaction in these files is on every server, or will get there'
-  const condition =
-    firstToStart === undefined ? '' : ` if server ${firstToStart} takes part in the next election`
-  return { verdict: 'clean', sentence: compared.length === 1 ? agree : all + condition }
-}
-
-function faultOf({ causes, differences }: Found, isCut: boolean, written: Written): string {
-  // An operator's act explains more than any bug.
-  const byAct = causes[0]!.act !== undefined && causes[differences[0]?.cause ?? 0]!.act === undefined
-  const [difference] = byAct ? [] : differences
-  const found = causes[difference?.cause ?? 0]!
-  const { trace, bugs, isLikely, act } = found
-  const bug = isLikely && bugs[0] !== undefined ? ` (${bugs[0].id})` : ''
-  const cause = `${trace}${act === undefined ? bug : `; likely ${act}`}`
-  if (difference === undefined) {
-    const path = written(found)
-    return path === undefined ? cause : `a write to ${path} is lost: ${cause}`
-  }
-  const more = `${isCut ? 'over ' : ''}${numbered(differences.length - 1, 'other znode')}`
-  const others =
-    differences.length === 1 ? '' : `, and ${more} ${differences.length === 2 ? 'differs' : 'differ'}`
-  // A difference that no server's files explain must not hide what is known of one.
-  const hint = found.servers.length === 0 ? causes.find(({ servers }) => servers.length > 0) : undefined
-  return `${difference.path} ${difference.symptom}${others}: ${cause}${hint === undefined ? '' : `, but ${hint.trace}`}`
-}
-
-export function unknownsOf(
-  servers: readonly Scanned[],
-  compared: readonly Compared[],
-  absent: readonly string[],
-): string[] {
-  const those = (is: (server: Scanned) => boolean) => servers.filter(is).map(({ name }) => name)
-  const silent =
-    servers.length + absent.length === 1 ? [] : those(({ log }) => (log?.lines.length ?? 0) === 0)
-  const bare = those(({ snapshotFiles, runs }) => snapshotFiles.length === 0 && runs.length > 0)
+function* unknownsOf({ servers, compared, events }: Diagnosed, absent: readonly string[]) {
+  if (absent.length > 0) yield `${doing(absent, 'is a member', 'are members')} too, with no folder here`
+  const silent = namesOf(servers.filter(({ log }) => (log?.lines.length ?? 0) === 0))
+  if (silent.length > 0 && servers.length + absent.length > 1)
+    yield `there is no log of ${named(silent)} (--log). Writes that were cut off or deleted show only there`
+  const bare = namesOf(servers.filter((each) => each.snapshotFiles.length === 0 && each.runs.length > 0))
+  if (bare.length > 0) yield `${doing(bare, 'has', 'have')} no snapshot, so only logs were read`
   const unchecked = compared.filter(({ unknownDigests }) => unknownDigests !== undefined)
-  const undigested = unchecked.map(({ server }) => server.name)
-  const lines: readonly (readonly [names: readonly string[], line: () => string])[] = [
-    [absent, () => `${doing(absent, 'is a member', 'are members')} too, and not among these folders`],
-    [
-      silent,
-      () =>
-        `there is no log of ${named(silent)} (--log). Writes that Apache's servers have cut off show only there`,
-    ],
-    [bare, () => `${doing(bare, 'has', 'have')} no snapshot, so only what the transaction logs say is known`],
-    [
-      undigested,
-      () =>
-        `${doing(undigested, 'has', 'have')} digests of the unknown version ${unchecked[0]!.unknownDigests}. They would tell whether the leader had the same tree`,
-    ],
-  ]
-  return lines.filter(([names]) => names.length > 0).map(([, line]) => line())
+  const names = unchecked.map(({ server }) => server.name)
+  if (names.length > 0)
+    yield `${doing(names, 'has', 'have')} digests of the unknown version ${unchecked[0]!.unknownDigests}. They would tell whether the leader had the same tree`
+  const undated = events.flatMap(({ server, isUndated }) => (isUndated ? server : []))
+  if (undated.length > 0) yield `the log of ${named(undated)} has no clear dates, so only its order counts`
 }

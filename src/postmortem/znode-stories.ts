@@ -78,7 +78,7 @@ export function partsOf(txn: Txn): readonly (Txn | MultiTxnPart)[] {
   return txn.txns.some(({ op }) => op === 'error') ? [] : txn.txns
 }
 
-function changeOf(txn: Txn): (Pick<Change, 'op'> & Partial<Change>) | undefined {
+export function changeOf(txn: Txn): (Pick<Change, 'op'> & Partial<Change>) | undefined {
   switch (txn.op) {
     case 'create':
     case 'create2':

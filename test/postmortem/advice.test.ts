@@ -3,9 +3,10 @@ import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
+import type { Txn } from '../../src/core/tree/txn.js'
 import type { Report } from '../../src/postmortem/report.js'
 import { temporaryFolder } from '../support/folders.js'
-import { type Made, makeFolders, versionOf, writes } from './made-files.js'
+import { at, create, type Made, makeFolders, versionOf, writes } from './made-files.js'
 import { reportOf, run } from './run-postmortem.js'
 
 function emptiesNothing(t: ExecutionContext, { advice }: Report): void {
@@ -19,14 +20,35 @@ const agreed = [...writes(1, 1, 4), ...writes(2, 1, 3)]
 const odd: Readonly<Record<string, Made>> = {
   'its snapshot has writes that the next epoch lacks': { snapshot: writes(1, 1, 6), log: writes(2, 1, 3) },
   'its log has writes that the next epoch lacks': { log: [...writes(1, 1, 6), ...writes(2, 1, 3)] },
-  'its log has a hole, and the newest writes': { log: [...agreed.toSpliced(1, 1), ...writes(2, 4, 5)] },
 }
 for (const [what, server] of Object.entries(odd))
   test.serial(`a server isn't emptied if ${what}`, async (t) => {
     const report = await reportOf(makeFolders(temporaryFolder(t), { log: agreed }, { log: agreed }, server))
     emptiesNothing(t, report)
-    t.regex(report.advice.map(({ text }) => text).join(), /server 3 has writes up to 0x/)
+    t.regex(report.advice.map(({ text }) => text).join(), /decide which of the trees/)
   })
+
+test.serial(
+  'a server with a hole and the newest writes gives them to the tree that is restored',
+  async (t) => {
+    const newest = { log: [...agreed.toSpliced(1, 1), ...writes(2, 4, 5)] }
+    const folder = makeFolders(temporaryFolder(t), { log: agreed }, { log: agreed }, newest)
+    const { advice } = await reportOf(folder, '--recover', temporaryFolder(t))
+    for (const command of advice.slice(1).flatMap(({ commands }) => commands))
+      execFileSync('sh', ['-c', command])
+    const restored = readFileSync(join(versionOf(folder, 1), 'snapshot.200000005'))
+    t.true(restored.includes('/1-2') && restored.includes('/2-5'))
+  },
+)
+
+test.serial('the tree with lost writes is kept, unless the others have written since', async (t) => {
+  const holder = { log: writes(1, 1, 6) }
+  const after = (txn: Txn) =>
+    reportOf(makeFolders(temporaryFolder(t), { log: [...writes(1, 1, 4), at(2, 1, txn)] }, holder, holder))
+  t.regex((await after({ op: 'createSession', timeOut: 4000 })).sentence, /keep the tree of servers 2 and 3/)
+  for (const path of ['/1-1', '/1-4']) emptiesNothing(t, await after({ op: 'delete', path }))
+  emptiesNothing(t, await after(create('/new')))
+})
 
 test.serial('the first command saves the files of every server', async (t) => {
   const servers = [{ log: agreed }, { log: agreed }, { log: agreed.toSpliced(1, 1) }]
@@ -44,7 +66,7 @@ const threeIn = (t: ExecutionContext): string =>
 test.serial('emptied servers start after one with data, and a quorum of them gets a warning', async (t) => {
   const folder = threeIn(t)
   rmSync(versionOf(folder, 1), { recursive: true })
-  t.regex(textOf(await reportOf(folder)), /If it is stopped, start server 2, which has the newest writes/)
+  t.regex(textOf(await reportOf(folder)), /If it is down, start server 2, which has the newest writes/)
   rmSync(versionOf(folder, 2), { recursive: true })
   t.regex(textOf(await reportOf(folder)), /Don't let servers 1 and 2 elect a leader without server 3/)
 })
@@ -54,7 +76,8 @@ test.serial(
   async (t) => {
     const folder = makeFolders(temporaryFolder(t), { log: agreed }, { log: writes(1, 1, 2) }, { log: agreed })
     rmSync(versionOf(folder, 1), { recursive: true })
-    t.regex((await reportOf(folder)).sentence, /which server 3 has: server 1 was emptied/)
+    const { causes } = await reportOf(folder)
+    t.regex(causes.map(({ trace }) => trace).join(), /which server 3 has,server 1 has no data$/)
   },
 )
 
@@ -68,7 +91,7 @@ test.serial('a whole last record with a wrong checksum is repaired while the quo
   const bytes = readFileSync(log)
   writeFileSync(log, bytes.fill('x', bytes.lastIndexOf('/2-3'), bytes.lastIndexOf('/2-3') + 1))
   const report = await reportOf(folder)
-  t.regex(report.sentence, /can't start on server 3: the last record of log\.100000001 has a wrong checksum/)
+  t.regex(report.sentence, /server 3 can't start: the last record of log\.100000001 has a wrong checksum/)
   t.regex(textOf(report), /^Stop server 3\. Move the data of server 3 away/m)
 })
 
@@ -94,7 +117,10 @@ test.serial(
     const newest = { snapshot: writes(1, 1, 4), log: writes(1, 1, 6) }
     const folder = makeFolders(temporaryFolder(t), { log: writes(1, 1, 3) }, { log: writes(1, 1, 6) }, newest)
     for (const sid of [2, 3]) rot(folder, sid)
-    emptiesNothing(t, await reportOf(folder))
+    t.regex(
+      textOf(await reportOf(folder)),
+      /Keep the saved snapshot\.100000006[^]*data of servers 1, 2 and 3/,
+    )
   },
 )
 
@@ -122,7 +148,7 @@ test.serial(
   },
 )
 
-test.serial('a server whose history was overwritten bears witness for the side that it had', async (t) => {
+test.serial('two histories with different beginnings blame no side', async (t) => {
   const own = writes(1, 1, 4)
   const foreign = [...writes(1, 1, 3), ...writes(2, 1, 3)].map(({ header, txn }) => ({
     header: { ...header, time: header.time + 3_600_000 },
@@ -131,5 +157,7 @@ test.serial('a server whose history was overwritten bears witness for the side t
   const overwritten = { snapshot: foreign.slice(0, 5), log: [...own, ...foreign.slice(5)] }
   const folder = makeFolders(temporaryFolder(t), overwritten, { log: own }, { log: foreign })
   const { causes } = await reportOf(folder)
-  t.is(causes.find(({ rule }) => rule === 'BROADCAST-70')?.act, 'server 3 got the folder of another ensemble')
+  const { act, candidates } = causes.find(({ rule }) => rule === 'BROADCAST-70')!
+  t.is(act, undefined)
+  t.regex(candidates!.join(), /one side got the folder of another ensemble/)
 })

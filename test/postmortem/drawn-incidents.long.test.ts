@@ -1,11 +1,13 @@
 /**
  * Incidents that nobody chose. 1: lost writes are reported and saved. 2: the advice leads to one ensemble, and loses nothing.
- * 3: without an operator nothing is a fault. `INCIDENTS=n` takes n seeds, from `INCIDENT_SEED` on.
+ * 3: without an operator nothing is a fault. 4: a named cause has happened. 5: after the advice, the next run is clean.
+ * 6: healthy servers raise no alarm, even if they are copied minutes apart. `INCIDENTS=n` takes n seeds, from `INCIDENT_SEED` on.
  */
 // runner: computes
 import test from 'ava'
 import { firstSeed, isNight } from '../support/runs.js'
 import { judgeIncident } from './judge-incident.js'
+import { basicActs } from './operator.js'
 
 const seeds = Number(process.env['INCIDENTS'] ?? (isNight ? 1000 : 80))
 const first = Number(process.env['INCIDENT_SEED'] ?? firstSeed(seeds))
@@ -29,7 +31,7 @@ const rare: Readonly<Record<string, readonly [seed: number, lostWrites: number, 
   'beside a conflict, only files from before a SNAP have some writes': [
     5_000_344,
     38,
-    'epoch 1 had two leaders: 0x100000001',
+    '0x100000001 is one transaction',
   ],
   'a SNAP of another history has a zxid among the dropped ones': [
     524_927_007,
@@ -37,7 +39,7 @@ const rare: Readonly<Record<string, readonly [seed: number, lostWrites: number, 
     'replaced that of server 3,',
   ],
   'an overwritten history has parted again': [524_927_685, 78, 'replaced that of servers 1, 2, 3 and 5'],
-  'a server has a third history': [31_001_981, 115, 'epoch 1 had two leaders: 0x100000007'],
+  'a server has a third history': [31_001_981, 115, '0x100000007 is one transaction'],
   'all servers have lost the log of a whole epoch': [31_002_289, 8, 'by the digest in 0x200000001'],
   'a log continues the files of another ensemble': [73_000_331, 8, 'by the digest in 0x100000013'],
   'a deleted log looks like a hole that came by SNAP': [524_930_554, 45, 'server 1 lacks 0x100000032'],
@@ -70,17 +72,14 @@ const rare: Readonly<Record<string, readonly [seed: number, lostWrites: number, 
     0,
     'is not the same on servers 1 and 3 as on server 2',
   ],
-  'a server has logged writes to znodes that it lacks': [
-    250_061_239,
-    28,
-    'a quorum without the committed writes',
-  ],
+  'a server has logged writes to znodes that it lacks': [250_061_239, 28, 'lacks the writes from'],
 }
 
 for (const [what, [seed, lostWrites, words]] of Object.entries(rare))
   test.serial(`no write is lost if ${what}`, async (t) => {
-    const { failures, report, lost } = await judgeIncident(seed)
+    const { failures, report, lost } = await judgeIncident(seed, basicActs)
     t.is(lost, lostWrites, 'the seed draws another incident: find one that draws this one')
     t.deepEqual(failures, [])
-    t.true(report.sentence.includes(words), report.sentence)
+    const told = [report.sentence, ...report.causes.map(({ trace }) => trace)].join('\n')
+    t.true(told.includes(words), told)
   })

@@ -6,17 +6,14 @@ import type { Machine, OperatedEnsemble } from './operated-ensemble.js'
 import { shuffled } from './operator.js'
 
 /** Milliseconds after which an operator stops waiting for servers. */
-const patience = 20_000
+const longestWaitMs = 20_000
 const servers = String.raw`servers? ((?:zk)?\d(?:(?:, | and )(?:zk)?\d)*)`
-
-export const backupOf = ({ zxid }: { zxid: bigint }): string => `snapshot.${zxid.toString(16)}`
 
 export class Repairer {
   /** Whether a step has asked for `--recover`. */
   hasSaved = false
-  private hasChosen = false
 
-  /** @param saved the files of `--recover` */
+  /** @param saved the files of `--recover`, by their paths in its folder */
   constructor(
     private readonly ensemble: OperatedEnsemble,
     private readonly report: Report,
@@ -52,16 +49,23 @@ export class Repairer {
         machine.stop().myid = machine.number
     await this.startEach(after('(?:Start|Then start|If .*, start)'))
     if (sentence.startsWith('Then start the others')) await this.startEach(machines)
-    if (sentence.startsWith('Decide which of the trees') && !this.hasChosen) await this.repairByHand()
+    if (sentence.startsWith('Only then repair by hand')) await this.repairByHand()
+    for (const machine of after('If .*, shut down')) machine.stop()
+    if (sentence.startsWith('Once all serve, archive')) {
+      await settle(this.ensemble)
+      for (const machine of machines) machine.archive()
+    }
   }
 
   private run(command: string): void {
     const [program, ...words] = command.split(' ')
-    if (program === 'tar') return
+    if (program === 'tar' || program === 'npx' || program === 'mkdir') return
     const machine = this.ensemble.machines[Number(/\/zk(\d)\//.exec(command)![1]) - 1]!
     if (machine.process !== undefined) throw new Error(`its server still runs: ${command}`)
     const { files } = machine.stop()
     if (program === 'echo') files.set(words[2]!, Buffer.from(`${words[0]}\n`))
+    else if (program === 'cp')
+      files.set(`${words[1]}/${basename(words[0]!)}`, this.backup(words[0]!.replace('DIR/', '')))
     else if (words[0]!.endsWith('/log.*'))
       for (const [path, bytes] of [...files].filter(([each]) => each.startsWith(words[0]!.slice(0, -1)))) {
         files.delete(path)
@@ -75,21 +79,20 @@ export class Repairer {
   /** As docs/postmortem.md describes it. */
   private async repairByHand(): Promise<void> {
     const { ensemble, random } = this
-    this.hasChosen = true
     const trees = this.report.trees ?? []
     const tree = trees.length === 0 ? undefined : random.pick(trees)
     const kept = tree === undefined ? ensemble.machines[0]! : this.machineOf(random.pick(tree.servers))
-    kept.stop()
-    for (const machine of ensemble.machines) if (machine !== kept) machine.stop().files.clear()
-    if (tree?.isFormer === false) await this.startEach([kept])
-    if (kept.process === undefined) {
-      const name = tree && backupOf(tree)
-      const backup = [...this.saved].find(([path]) => basename(path) === name)?.[1]
-      if (tree !== undefined && backup === undefined) throw new Error(`--recover has not saved ${name}`)
-      kept.stop().files = new Map(backup && [[`${kept.folders.snapshots}/${name}`, backup]])
-      await this.startEach([kept])
-    }
+    for (const machine of ensemble.machines) machine.stop().files.clear()
+    if (tree !== undefined)
+      kept.stop().files.set(`${kept.folders.snapshots}/${basename(tree.file!)}`, this.backup(tree.file!))
+    await this.startEach([kept])
     await this.startEach(ensemble.machines)
+  }
+
+  private backup(file: string): Buffer {
+    const bytes = this.saved.get(file)
+    if (bytes === undefined) throw new Error(`--recover has not saved ${file}`)
+    return bytes
   }
 
   /** In any order, and slowly enough for each quorum to elect a leader. */
@@ -100,7 +103,7 @@ export class Repairer {
       await ensemble.wait(100)
       const running = ensemble.machines.flatMap(({ process }) => process ?? [])
       if (2 * running.length > ensemble.machines.length)
-        await ensemble.wait(patience, () => running.every(({ core }) => core !== undefined))
+        await ensemble.wait(longestWaitMs, () => running.every(({ core }) => core !== undefined))
     }
   }
 
@@ -113,12 +116,12 @@ export class Repairer {
 /** Waits until all serve. A server that has accepted the epoch of a failed leader needs one more election (BROADCAST-85). */
 async function settle(ensemble: OperatedEnsemble): Promise<void> {
   const isOver = () => ensemble.isServing || ensemble.machines.some(({ process }) => process === undefined)
-  await ensemble.wait(patience, isOver)
+  await ensemble.wait(longestWaitMs, isOver)
   if (!isOver()) {
     const leader = ensemble.machines.find(({ process }) => process?.isLeader === true)
     leader?.stop()
     leader?.start()
-    await ensemble.wait(patience, isOver)
+    await ensemble.wait(longestWaitMs, isOver)
   }
   await ensemble.wait(1000)
 }

@@ -1,13 +1,17 @@
 /** The properties of a post-mortem, on the incident of one seed. */
+import { relative, sep } from 'node:path'
 import { Random } from '../../src/base/random/random.js'
+import { noPaint } from '../../src/base/text/colors.js'
+import { formatReport } from '../../src/cli/postmortem/format-report.js'
 import { saveLost } from '../../src/cli/postmortem/save-lost.js'
-import { postmortem } from '../../src/postmortem/postmortem.js'
+import type { Act } from '../../src/postmortem/causes/acts.js'
+import { type Postmortem, postmortem } from '../../src/postmortem/postmortem.js'
 import { noCompression } from '../../src/simulate/ensemble/simulated-member.js'
 import { newFolder, removeFolder } from '../support/folders.js'
 import { filesIn, writesInFile, writesInTree } from './find-writes.js'
-import { backupOf, Repairer } from './follow-advice.js'
+import { Repairer } from './follow-advice.js'
 import { type Image, OperatedEnsemble } from './operated-ensemble.js'
-import { drawIncident } from './operator.js'
+import { type ActName, drawIncident, type Incident, shuffled } from './operator.js'
 
 const writesIn = (files: Iterable<readonly [string, Buffer]>): Set<string> =>
   new Set([...files].flatMap(([path, bytes]) => writesInFile(path, bytes)))
@@ -34,23 +38,85 @@ async function settledHistory(seed: number, images: readonly Image[], first: num
   return servedBy(ensemble)
 }
 
-export async function judgeIncident(seed: number) {
-  const { ensemble, done, story } = await drawIncident(seed)
+const reading = { compression: noCompression, progress: () => {} }
+
+function examine({ machines }: OperatedEnsemble, hasLogs: boolean): Postmortem {
+  const ids = machines.map(({ image }) => image.myid)
+  const names = ids.map((id, at) => (ids.indexOf(id) === ids.lastIndexOf(id) ? String(id) : `zk${at + 1}`))
+  return postmortem(
+    machines.map((machine, at) => machine.copy(names[at]!, hasLogs)),
+    reading,
+  )
+}
+
+const removals: readonly ActName[] = [
+  'empties',
+  'rolls back',
+  'restores',
+  'deletes logs',
+  'deletes snapshots',
+  'removes the newest log',
+  'restores dataDir without dataLogDir',
+  'changes dataLogDir',
+  'brings another ensemble’s folder',
+]
+
+/** The operator's acts for which the words of a cause are true. */
+const truths: Partial<Record<Act['kind'], readonly ActName[]>> = {
+  standalone: ['runs standalone'],
+  lists: ['shortens the list of members', 'scales down and up again'],
+  dataLogDir: ['changes dataLogDir'],
+  emptied: removals,
+  'set back': removals,
+}
+
+/** The simulated servers have none of Apache's bugs. */
+function falseCauses({ findings, servers }: Postmortem, done: Incident['done']): string[] {
+  return findings.flatMap(({ act, isLikely, bugs }) => {
+    if (act === undefined) return isLikely ? bugs[0]!.id : []
+    const fitting = done.filter(({ name }) => truths[act.kind]?.includes(name))
+    const touched = fitting.flatMap(({ chosen }) => chosen.map(({ number }) => servers[number - 1]!.name))
+    const isTrue =
+      act.kind === 'lists' ? fitting.length > 0 : act.servers.every((name) => touched.includes(name))
+    return isTrue ? [] : `${act.kind} on ${act.servers.join()}`
+  })
+}
+
+const alarmsIn = ({ report }: Postmortem): string[] =>
+  formatReport(report, { paint: noPaint, isWhole: true }).match(/.*\b(lost|[Ss]top|FAULT)\b.*/g) ?? []
+
+/** Clients write between the copies. Minutes pass only now and then, because they take long to simulate. */
+async function copyApart(ensemble: OperatedEnsemble, hasLogs: boolean, random: Random): Promise<Postmortem> {
+  const files = []
+  for (const machine of shuffled(ensemble.machines, random)) {
+    files.push(machine.copy(String(machine.number), hasLogs))
+    await writeFor(ensemble, random.below(3000))
+    await ensemble.wait(random.below(8) === 0 ? 120_000 : random.below(12_000))
+  }
+  return postmortem(files, reading)
+}
+
+async function writeFor(ensemble: OperatedEnsemble, milliseconds: number): Promise<void> {
+  ensemble.startClients()
+  await ensemble.wait(milliseconds)
+  ensemble.stopClients()
+  await ensemble.wait(300)
+}
+
+export async function judgeIncident(seed: number, acts?: ActName[]) {
+  const { ensemble, done, story } = await drawIncident(seed, acts)
   const { machines, acknowledged } = ensemble
   const images = machines.map(({ image }) => image)
   const hasLogs = seed % 2 === 0
-  const files = machines.map((machine, at) => {
-    const { myid } = images[at]!
-    const isShared = images.filter((image) => image.myid === myid).length > 1
-    return machine.copy(isShared ? `zk${machine.number}` : String(myid), hasLogs)
-  })
-  const found = postmortem(files, { compression: noCompression, progress: () => {} })
+  const found = examine(ensemble, hasLogs)
   const { report } = found
   const folder = newFolder()
   let recovered: Map<string, Buffer>
   try {
     saveLost(found, folder)
-    recovered = filesIn(folder)
+    recovered = new Map(
+      [...filesIn(folder)].map(([path, bytes]) => [relative(folder, path).replaceAll(sep, '/'), bytes]),
+    )
   } finally {
     removeFolder(folder)
   }
@@ -63,7 +129,8 @@ export async function judgeIncident(seed: number) {
     if (writes.length > 0) failures.push(`${what}: ${writes.length}, such as ${writes[0]}`)
   }
 
-  const voter = /if server (\S+) takes part/.exec(report.sentence)?.[1]
+  const steps = report.verdict === 'clean' ? report.advice.map(({ text }) => text).join() : ''
+  const voter = /start server (\S+), which has the newest/.exec(steps)?.[1]
   const settled = await settledHistory(
     seed,
     images,
@@ -76,9 +143,7 @@ export async function judgeIncident(seed: number) {
     '1: lost writes that are not saved',
   )
   expectNone(
-    (report.trees ?? [])
-      .map(backupOf)
-      .filter((name) => ![...recovered.keys()].some((path) => path.endsWith(name))),
+    (report.trees ?? []).map(({ file }) => file!).filter((file) => !recovered.has(file)),
     '1: trees of the report that have no backup',
   )
 
@@ -99,5 +164,15 @@ export async function judgeIncident(seed: number) {
   )
 
   if (done.length === 0 && report.verdict === 'fault') failures.push('3: a fault without an operator')
-  return { failures, report, done, story, files, hasLogs, lost: lost.length }
+  expectNone(falseCauses(found, done), '4: causes that did not happen')
+  await writeFor(ensemble, 400)
+  const next = examine(ensemble, hasLogs).report
+  if (next.verdict !== 'clean') failures.push(`5: not clean after the advice: ${next.sentence}`)
+  if (done.length === 0) {
+    const apart = await copyApart(ensemble, hasLogs, new Random(seed, 4))
+    expectNone([found, apart].flatMap(alarmsIn), '6: alarms about healthy servers')
+    if (apart.report.verdict !== 'clean')
+      failures.push(`6: copies of different times: ${apart.report.sentence}`)
+  }
+  return { failures, report, story, lost: lost.length }
 }

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test, { type ExecutionContext } from 'ava'
 import { provenWithout } from '../../src/postmortem/commit-evidence.js'
-import { knownBugs, possibleIn } from '../../src/postmortem/known-bugs.js'
+import { knownBugs, possibleIn } from '../../src/postmortem/causes/known-bugs.js'
 import { readLine } from '../../src/postmortem/server-logs/read-line.js'
 import { emptyLog } from '../../src/postmortem/server-logs/server-log.js'
 import { temporaryFolder } from '../support/folders.js'
@@ -145,8 +145,11 @@ test.serial(
     t.regex(await sentenceAfter('log.1', 'log.5'), /^no fault/)
     t.regex(
       await sentenceAfter('log.5', 'log.1'),
-      /had 0x4, started again with nothing.*server 1 was emptied$/,
+      /wrote log\.5, and started again with nothing.*server 1 was emptied/,
     )
-    t.regex(await sentenceAfter('log.5', 'log.5'), /^writes may be lost: .* created log\.5 again/)
+    t.regex(
+      await sentenceAfter('log.5', 'log.5'),
+      /^writes may be lost: .* wrote log\.5, and started again at 0x4/,
+    )
   },
 )

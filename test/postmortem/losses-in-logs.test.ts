@@ -31,15 +31,12 @@ test('BROADCAST-77: TRUNC may cut a voter’s proposals, but not what a standalo
   t.is((await after(start)).verdict, 'clean')
   const { verdict, sentence } = await after('Starting server')
   t.is(verdict, 'fault')
-  t.regex(sentence, /server 1 had committed writes after 0x100000004 .* likely server 1 ran standalone/)
+  t.regex(sentence, /server 1 cut off committed writes from 0x100000005 .*Cause: server 1 ran standalone/)
 })
 
 test('BROADCAST-77: TRUNC that cuts an observer’s writes points to the voters', async (t) => {
   const { sentence } = await reportOf(having(t, [start, newLog('100000005'), start, observing, cut]))
-  t.regex(
-    sentence,
-    /^writes may be lost: .* observer 1 had writes after 0x100000004.* voters were rolled back/,
-  )
+  t.regex(sentence, /^writes may be lost: .* server 1 cut off .* an observer/)
 })
 
 test('BROADCAST-77: the leader’s log shows what an observer had before TRUNC', async (t) => {
@@ -50,7 +47,7 @@ test('BROADCAST-77: the leader’s log shows what an observer had before TRUNC',
     ]
     return (await reportOf(having(t, [observing, cut], leader))).sentence
   }
-  t.regex(await verdictAfter('100000007'), /observer 1 had writes after 0x100000004/)
+  t.regex(await verdictAfter('100000007'), /server 1 cut off committed writes from 0x100000005/)
   t.regex(await verdictAfter('100000004'), /^no difference;/)
 })
 
@@ -59,16 +56,12 @@ test('an observer’s vote says nothing about its data', async (t) => {
   t.is((await reportOf(having(t, [start, newLog('100000003'), start, observing, diff]))).verdict, 'clean')
 })
 
-test('PROOF-38: a missing log was deleted, unless the epoch went back or the folder is empty', async (t) => {
+test('PROOF-38: a missing log is certain only if the folder has no log at all', async (t) => {
   const sentenceOf = async (folder: string) => (await reportOf(folder)).sentence
-  t.regex(await sentenceOf(having(t, [newLog('200000004')])), /the files were deleted/)
-  t.regex(
-    await sentenceOf(having(t, [newLog('300000001')], [newLog('300000009')])),
-    /and so is the newest log of server 2: servers 1 and 2 were rolled back, or restored/,
-  )
+  t.regex(await sentenceOf(having(t, [newLog('200000004')])), /^not certain: log\.200000004 is missing/)
   const emptied = having(t, [newLog('200000001')])
   rmSync(versionOf(emptied, 1), { recursive: true })
-  t.regex(await sentenceOf(emptied), /likely server 1 was emptied/)
+  t.regex(await sentenceOf(emptied), /^log\.200000001 is missing/)
 })
 
 test('PROOF-38: all servers that started with less are named, not only the leader', async (t) => {
@@ -80,5 +73,12 @@ test('PROOF-38: all servers that started with less are named, not only the leade
       lost('100000002', 'Getting a snapshot from leader 0x100000009'),
     ),
   )
-  t.regex(sentence, /likely servers 1 and 2 were rolled back/)
+  t.regex(sentence, /Cause: the newest files of servers 1 and 2 were removed/)
+})
+
+test('BROADCAST-77: writes that a follower has served are lost if the history lacks them', async (t) => {
+  const diff = 'Getting a diff from the leader 0x100000006'
+  t.is((await reportOf(having(t, [diff]))).verdict, 'clean')
+  const { sentence } = await reportOf(having(t, [diff, 'Learner received UPTODATE message']))
+  t.regex(sentence, /^writes are lost: epoch 2 began without 0x100000005 to 0x100000006/)
 })

@@ -53,8 +53,6 @@ export interface Made {
   /** The transactions of its only snapshot. */
   readonly snapshot?: readonly Transaction[]
   readonly currentEpoch?: number
-  /** The text of `/zookeeper/config` in that snapshot. */
-  readonly members?: string
 }
 
 export const versionOf = (folder: string, sid: number): string => join(folder, `zk${sid}/data/version-2`)
@@ -62,12 +60,11 @@ export const versionOf = (folder: string, sid: number): string => join(folder, `
 /** Servers 1, 2, ... */
 export function makeFolders(folder: string, ...servers: readonly Made[]): string {
   servers.forEach((made, place) => {
-    const { log, snapshot = [], currentEpoch = epochOf(log.at(-1)?.header.zxid ?? 0n), members } = made
+    const { log, snapshot = [], currentEpoch = epochOf(log.at(-1)?.header.zxid ?? 0n) } = made
     const version = versionOf(folder, place + 1)
     mkdirSync(version, { recursive: true })
     writeFileSync(join(version, '../myid'), `\uFEFF${place + 1}\r\n`)
     const tree = new DataTree()
-    if (members !== undefined) tree.setConfig(Buffer.from(members), 0n, 0)
     for (const each of snapshot) tree.apply(each, () => {})
     leaveFiles(new FileDisk(), version, {
       acceptedEpoch: currentEpoch,

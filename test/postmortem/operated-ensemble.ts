@@ -124,6 +124,16 @@ export class Machine {
     else failed('its list of members lacks its myid')
   }
 
+  /** Removes its own log, and the files that no start reads. */
+  archive(): void {
+    const { snapshots, logs } = this.folders
+    this.stopped.lines = []
+    for (const path of this.image.files.keys()) {
+      const folder = path.slice(0, path.lastIndexOf('/'))
+      if (folder !== logs && folder !== snapshots) this.disk?.remove(path)
+    }
+  }
+
   /** What `postmortem` finds in a copy of its folders. */
   copy(name: string, hasLog: boolean): ServerFiles {
     const { files, lines, myid } = this.image

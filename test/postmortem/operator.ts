@@ -90,22 +90,52 @@ const acts = {
   },
 } satisfies Record<string, Act>
 
-type ActName = keyof typeof acts
+/** The seeds of rare incidents are drawn without these. */
+const furtherActs = {
+  'removes the newest log': onEach(({ files }, { folders }) => {
+    const names = [...files.keys()].map((path) => path.replace(`${folders.logs}/`, ''))
+    files.delete(`${folders.logs}/${sorted('log', names).at(-1)?.name}`)
+  }),
+  'restores dataDir without dataLogDir': onEach((image, { number }, { earlier }) => {
+    const isLog = ([path]: readonly [string, Buffer]) => path.includes('version-2/log.')
+    const restored = [...earlier[number - 1]!.files].filter((file) => !isLog(file))
+    image.files = new Map([...restored, ...[...image.files].filter(isLog)])
+  }),
+  'scales down and up again': async ({ ensemble, random }) => {
+    const few = shuffled(ensemble.machines, random).slice(0, 2)
+    const lists = ensemble.machines.map((machine) => machine.stop().listed)
+    for (const machine of few) {
+      machine.stop().listed = few.map(({ number }) => number).sort()
+      machine.start()
+    }
+    await ensemble.wait(1000 + random.below(3000))
+    for (const machine of few) machine.stop().listed = lists[machine.number - 1]!
+  },
+} satisfies Record<string, Act>
 
-interface Incident {
+const allActs = { ...acts, ...furtherActs }
+
+export type ActName = keyof typeof allActs
+
+export const basicActs = Object.keys(acts) as ActName[]
+
+export interface Incident {
   /** As it is when its folders are copied. */
   readonly ensemble: OperatedEnsemble
-  readonly done: readonly ActName[]
+  readonly done: readonly { readonly name: ActName; readonly chosen: readonly Machine[] }[]
   readonly story: readonly string[]
 }
 
-export async function drawIncident(seed: number): Promise<Incident> {
+export async function drawIncident(
+  seed: number,
+  names = Object.keys(allActs) as ActName[],
+): Promise<Incident> {
   const random = new Random(seed, 1)
   const ensemble = new OperatedEnsemble(seed, newImages(random.pick([3, 3, 3, 5]), random.below(2) === 0))
   const { machines, network, queue } = ensemble
   const rounds = 2 + random.below(3)
   const moments = Array.from({ length: random.pick([0, 1, 1, 1, 2, 2, 2]) }, () => 1 + random.below(rounds))
-  const [done, story, images] = [[] as ActName[], [] as string[], [] as Image[][]]
+  const [done, story, images] = [[] as Incident['done'][number][], [] as string[], [] as Image[][]]
   const tell = (what: string, some: readonly Machine[]) =>
     story.push(`${Math.round(queue.now)} ms: ${what} ${some.map(({ number }) => number).join(', ')}`)
   const some = (count: number) => shuffled(machines, random).slice(0, count)
@@ -136,13 +166,13 @@ export async function drawIncident(seed: number): Promise<Incident> {
     disturb()
     await ensemble.wait(random.below(2) * random.below(4000))
     while (done.length < moments.filter((moment) => moment <= round).length) {
-      const name = random.pick(Object.keys(acts) as ActName[])
+      const name = random.pick(names)
       const chosen = some(
         random.pick([1, 1, (machines.length + 1) / 2, (machines.length + 1) / 2, machines.length]),
       )
       tell(name, chosen)
-      done.push(name)
-      await acts[name]({ ensemble, random, chosen, earlier: random.pick(images) })
+      done.push({ name, chosen })
+      await allActs[name]({ ensemble, random, chosen, earlier: random.pick(images) })
     }
     startSome(0.7)
     if (random.below(3) > 0) network.healAll()

@@ -34,5 +34,5 @@ export function packIncident(folder: string, archive: string): void {
 function tellsSomething(line: string): boolean {
   const log = emptyLog()
   readLine(log, line)
-  return log.lines.length + log.releases.size + log.addresses.size > 0
+  return log.lines.length + log.releases.size + log.addresses.size > 0 || line.includes('Unreasonable length')
 }

@@ -11,7 +11,7 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { knownBugs, possibleIn } from '../../src/postmortem/known-bugs.js'
+import { knownBugs, possibleIn } from '../../src/postmortem/causes/known-bugs.js'
 import type { Report } from '../../src/postmortem/report.js'
 import { FileDisk } from '../../src/server/io/disk/file-disk.js'
 import { leaveFiles } from '../../src/server/storage/left-files.js'
@@ -34,7 +34,7 @@ const cases: Readonly<
   'a stopped leader has proposals that nobody got': [
     [whole, whole, { log: writes(1, 1, 6) }],
     'unknown',
-    /^writes may be lost: epoch 2 began without 0x100000005 to 0x100000006, which server 3 has: .*rolled back/,
+    /^\/1-5 is perhaps never committed.* without 0x100000005 to 0x100000006, which server 3 has/,
   ],
   'a stopped leader has only sessions that nobody got': [
     [whole, whole, { log: [...writes(1, 1, 4), at(1, 5, { op: 'createSession', timeOut: 4000 })] }],
@@ -48,27 +48,27 @@ const cases: Readonly<
       { log: [...writes(1, 1, 4), at(1, 5, { op: 'createSession', timeOut: 4000 }), ...writes(1, 6, 6)] },
     ],
     'fault',
-    /^a write to \/1-6 is lost: .*created and then used\); likely servers 1 and 2 were rolled back/,
+    /^\/1-6 is lost.*Possible causes: /,
   ],
   'PROOF-41: a quorum lacks a whole epoch, and has not elected a leader yet': [
     [whole, { log: writes(1, 1, 2) }, { log: writes(1, 1, 2) }],
     'unknown',
-    /^writes may be lost: servers 2 and 3 are a quorum without the committed writes after 0x100000002/,
+    /^no difference, but a quorum \(servers 2 and 3\) lacks the writes from 0x100000003/,
   ],
   'a server is behind by purged logs, and has a znode that the others lack': [
     [purged, purged, { log: [...writes(1, 1, 1), at(1, 2, create('/mine'))] }],
     'unknown',
-    /^writes may be lost: server 3 is behind, and the others show no trace of its change of \/mine/,
+    /^not certain: files of server 3 have a change of \/mine/,
   ],
   'BROADCAST-74: a server is behind by purged logs, and lacks an earlier znode': [
     [purged, purged, { snapshot: [all[0]!, all[2]!], log: [] }],
     'fault',
-    /^\/1-2 is not the same on servers 1 and 2 as on server 3/,
+    /^\/1-2 is only on servers 1 and 2/,
   ],
   'logs from before a SNAP end with writes that no tree has': [
     [purged, purged, { ...purged, log: [...writes(1, 1, 6), ...purged.log] }],
     'unknown',
-    /^writes may be lost: older logs of server 3 have a change of \/1-5 \(0x100000005\)/,
+    /^not certain: files of server 3 have a change of \/1-5/,
   ],
   'logs from before a SNAP end with writes that the trees have': [
     [purged, purged, { ...purged, log: [...writes(1, 1, 3), ...purged.log] }],
@@ -83,7 +83,7 @@ const cases: Readonly<
   'one server has a new epoch, and less than the others': [
     [{ log: writes(1, 1, 4) }, { log: writes(1, 1, 4) }, { log: writes(1, 1, 3), currentEpoch: 2 }],
     'unknown',
-    /^writes may be lost: server 3 is behind, and would win an election with the epoch 2/,
+    /^not certain: server 3 is behind, and would win an election with the epoch 2/,
   ],
   'a repetition changes nothing': [
     [whole, whole, { log: [...all, ...writes(2, 2, 3)] }],
@@ -106,37 +106,37 @@ const cases: Readonly<
   'the oldest log files are deleted': [
     [whole, { log: all.slice(4) }],
     'fault',
-    /^\/1-1 is missing on server 2.*lacks 0x100000001 to 0x100000004; likely log files were deleted/,
+    /^\/1-1 is missing on server 2.*lacks 0x100000001 to 0x100000004\. Possible causes/,
   ],
   'BROADCAST-63: all servers have replayed a repetition': [
     [{ log: [...changed, changed[1]!] }, { snapshot: [...changed, changed[1]!], log: [] }],
     'fault',
-    /^\/1-1 has old data on servers 1 and 2: server 1 logged/,
+    /^\/1-1 is outdated on servers 1 and 2.*server 1 logged/,
   ],
   'BROADCAST-43: a log has a hole': [
     [whole, whole, { log: all.toSpliced(1, 1) }],
     'fault',
-    /^\/1-2 is missing on server 3: the log of server 3 lacks 0x100000002$/,
+    /^\/1-2 is missing on server 3.*the log of server 3 lacks 0x100000002/,
   ],
   'BROADCAST-16: two logs have the same hole': [
     [whole, { log: all.toSpliced(2, 1) }, { log: all.toSpliced(2, 1) }],
     'fault',
-    /^\/1-3 is missing on servers 2 and 3: the logs of servers 2 and 3 lack 0x100000003 \(ZOOKEEPER-4925\)$/,
+    /^\/1-3 is missing on servers 2 and 3.*lacks 0x100000003\. Possible causes/,
   ],
   'BROADCAST-63: a log keeps a proposal': [
     [whole, whole, { log: [...writes(1, 1, 5), ...writes(2, 1, 3)] }],
     'fault',
-    /^\/1-5 exists only on server 3: the log of server 3 keeps 0x100000005, although epoch 2 began without it$/,
+    /^\/1-5 is only on server 3.*the log of server 3 keeps 0x100000005, although epoch 2/,
   ],
   'BROADCAST-63: a repetition brings old data back': [
     [{ log: changed }, { log: changed }, { log: [...changed, changed[1]!] }],
     'fault',
-    /^\/1-1 has old data on server 3: server 3 logged 0x100000002 a second time \(ZOOKEEPER-4712\)$/,
+    /^\/1-1 is outdated on server 3.*logged 0x100000002 a second time\. Cause: ZOOKEEPER-4712$/,
   ],
   'BROADCAST-74: a snapshot lacks what its server has logged': [
     [whole, whole, { snapshot: all.toSpliced(1, 1), log: all }],
     'fault',
-    /^\/1-2 is missing on server 3: server 3 logged 0x100000002, but a later snapshot lacks it$/,
+    /^\/1-2 is missing on server 3.*the tree of server 3 lacks writes of 0x100000002/,
   ],
   'BROADCAST-74: snapshots differ, and the logs are purged': [
     [
@@ -144,22 +144,22 @@ const cases: Readonly<
       { snapshot: all.toSpliced(1, 1), log: [] },
     ],
     'fault',
-    /^\/1-2 is not the same on server 1 as on server 2: no log has the transaction/,
+    /^\/1-2 is only on server 1.*no log has the transaction/,
   ],
   'BROADCAST-47: a server has an epoch without its history': [
     [whole, whole, { log: writes(1, 1, 2), currentEpoch: 2 }],
     'unknown',
-    /^no difference, but server 3 votes with epoch 2 and lacks 0x100000003 to 0x100000004 from before it: a copy/,
+    /^not certain: server 3 votes with epoch 2 and lacks 0x100000003 to 0x100000004/,
   ],
   'BROADCAST-77: an epoch began without what a quorum had': [
     [whole, { log: writes(1, 1, 5) }, { log: writes(1, 1, 6) }],
     'fault',
-    /^a write to \/1-5 is lost: 0x100000005 was on servers 2 and 3, and epoch 2 began without it$/,
+    /^\/1-5 is lost.*epoch 2 began without 0x100000005, which servers 2 and 3 had/,
   ],
   'SERVICE-59: an ephemeral has no session': [
     [{ log: ephemeral }, { log: ephemeral }],
     'fault',
-    /^\/held outlives its session 0x100000000000001 on servers 1 and 2$/,
+    /^\/held outlives its session 0x100000000000001 on servers 1 and 2/,
   ],
 }
 
@@ -195,20 +195,30 @@ test('PROOF-30: proposals never committed if the logs of a quorum show that it r
   t.is(await verdictWith('Learner received UPTODATE message', 'Starting quorum peer'), 'unknown')
 })
 
-test('PROOF-41: a quorum that lacks the newest writes may be behind, but not by more than syncLimit', async (t) => {
-  const upTo = (last: number) =>
-    reportOf(makeFolders(temporaryFolder(t), ...[3, 3, last].map((end) => ({ log: writes(1, 1, end) }))))
-  t.regex((await upTo(14)).sentence, /^no difference; .* if server 3 takes part in the next election$/)
-  t.regex(
-    (await upTo(15)).sentence,
-    /^writes may be lost: servers 1 and 2 are a quorum without the committed/,
+test('PROOF-41: a quorum that lacks the newest writes was copied earlier, unless it has started since', async (t) => {
+  const folder = makeFolders(temporaryFolder(t), ...[3, 3, 33].map((end) => ({ log: writes(1, 1, end) })))
+  t.regex((await reportOf(folder)).sentence, /^no difference up to 0x100000003; .* taken 30 s apart/)
+  writeFileSync(join(folder, 'zk1/server.log'), '2026-01-01 12:30:00,000 - INFO - Starting quorum peer\n')
+  t.regex((await reportOf(folder)).sentence, /a quorum \(servers 1 and 2\) lacks the writes from 0x100000004/)
+})
+
+test('a znode that only an older snapshot has is missing, and the advice rebuilds it', async (t) => {
+  const older = makeFolders(temporaryFolder(t), { snapshot: all.slice(0, 3), log: [] })
+  const lacking = { snapshot: all.toSpliced(1, 1), log: all.slice(3) }
+  const [folder, saved] = [makeFolders(temporaryFolder(t), lacking, lacking), temporaryFolder(t)]
+  renameSync(
+    join(versionOf(older, 1), 'snapshot.100000003'),
+    join(versionOf(folder, 1), 'snapshot.100000003'),
   )
+  const { sentence } = await reportOf(folder, '--recover', saved)
+  t.regex(sentence, /^\/1-2 is missing on servers 1 and 2\. To do: keep snapshot\.200000003/)
+  t.true(readFileSync(join(saved, 'snapshot.200000003')).includes('/1-2'))
 })
 
 test('a snapshot with writes that a quorum had is no early snapshot', async (t) => {
   const holder = { snapshot: writes(1, 1, 6), log: [], currentEpoch: 2 }
   const { sentence } = await reportOf(makeFolders(temporaryFolder(t), whole, holder, holder))
-  t.regex(sentence, /0x100000005 to 0x100000006 was on servers 2 and 3, and epoch 2 began without it$/)
+  t.regex(sentence, /0x100000006, which servers 2 and 3 had committed\. Possible causes/)
 })
 
 test('a minority’s proposals are not lost where the configuration has more voters than folders are given', async (t) => {
@@ -235,7 +245,7 @@ test('a torn end is reported and harmless; damage before other records makes no 
   writeFileSync(log, readFileSync(log).fill(7, 150, 152))
   t.regex(
     (await reportOf(folder)).sentence,
-    /^no difference, but the log of server 3 lacks 0x100000002, where the file is damaged: /,
+    /^not certain: the log of server 3 lacks 0x100000002.*the file is damaged/,
   )
 })
 

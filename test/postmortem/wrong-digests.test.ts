@@ -1,6 +1,6 @@
 /** Servers can agree on a tree that their leader never had. The digests in their logs show it. */
 // runner: large
-import { cpSync, readdirSync } from 'node:fs'
+import { cpSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
@@ -25,24 +25,24 @@ test('right digests leave the verdict clean', async (t) => {
 })
 
 test('digests of an unknown version are named as not checked', async (t) => {
-  const log = withDigests(history, digestVersion + 1)
+  const log = withDigests(history, digestVersion + 1).slice(3, 4)
   const { verdict, unknowns } = await reportOf(onAll(temporaryFolder(t), { snapshot: lacking, log }))
   t.is(verdict, 'clean')
   t.regex(unknowns.join(), /servers 1, 2 and 3 have digests of the unknown version 3/)
 })
 
-test('PROOF-38: a wrong digest at the beginning of a log points to earlier files', async (t) => {
-  const report = await reportOf(onAll(temporaryFolder(t), { snapshot: lacking, log: logged.slice(3) }))
+test('PROOF-38: a wrong digest is not clean, even if no file has the missing write', async (t) => {
+  const report = await reportOf(onAll(temporaryFolder(t), { snapshot: lacking, log: logged.slice(3, 4) }))
   t.is(report.verdict, 'unknown')
-  t.regex(report.sentence, /^writes may be lost: by the digest in 0x100000004, .* earlier files were deleted/)
+  t.regex(report.sentence, /^not certain: by the digest in 0x100000004/)
 })
 
-test('PROOF-38: a wrong digest within a log is not clean, and the writes that no tree has are saved', async (t) => {
+test('PROOF-38: logged writes that all servers lack are named and saved', async (t) => {
   const folder = onAll(temporaryFolder(t), { snapshot: lacking, log: logged })
   const saved = temporaryFolder(t)
   const { code, text } = await run(folder, '--recover', saved)
-  t.is(code, 3)
-  t.regex(text, /by the digest in 0x100000004, the leader had another tree than the files of servers 1, 2/)
+  t.is(code, 1)
+  t.regex(text, /^\/1-2, 2 znodes: missing on servers 1, 2 and 3/)
   const lists = [...filesIn(saved)].filter(([path]) => path.endsWith('transactions.ndjson')).join()
   t.true(lists.includes('"/1-2"') && lists.includes('"/1-2/child"'))
 })
@@ -72,6 +72,8 @@ ifInstalled(
   t.true(readdirSync(join(own, 'version-2')).includes('snapshot.3'))
   t.is((await reportOf(own)).verdict, 'clean')
   cpSync(join(other, 'version-2/snapshot.3'), join(own, 'version-2/snapshot.3'))
+  // With this log, the missing write itself would be reported.
+  rmSync(join(own, 'version-2/log.1'))
   const { verdict, causes } = await reportOf(own)
   t.not(verdict, 'clean')
   t.regex(causes.map(({ trace }) => trace).join('\n'), /by the digest in 0x4,/)

@@ -34,9 +34,9 @@ const repairable = {
   'cp data/version-2/snapshot.0 datalog/version-2': /^server 2 can't start: its dataLogDir has a snapshot/,
   'mv data/version-2 x; mv datalog/version-2 data; mv x datalog/version-2':
     /^server 2 can't start: its logs are beside its myid/,
-  'gzip datalog/version-2/log.*': /^server 2 can't start with all its data: log\.100000001 is compressed/,
-  'echo "2 " > data/myid': /can't start on server 2: \S+myid has a blank/,
-  'echo " 1" > data/version-2/currentEpoch': /can't start on server 2: \S+currentEpoch has a blank/,
+  'gzip datalog/version-2/log.*': /^log\.100000001 of server 2 is compressed/,
+  'echo "2 " > data/myid': /server 2 can't start: its file myid has a blank/,
+  'echo " 1" > data/version-2/currentEpoch': /server 2 can't start: its file currentEpoch has a blank/,
 }
 
 for (const [command, sentence] of Object.entries(repairable))
@@ -78,9 +78,9 @@ test('a log that was renamed to .orig is read, as Apache does, but not a copy be
 
 const others = {
   'rm data/myid': /server zk2 can't start: it has no file myid/,
-  [editing('/initLimit/d')]: /can't start on server 2: its zoo\.cfg lacks initLimit/,
+  [editing('/initLimit/d')]: /server 2 can't join: its zoo\.cfg has nothing for initLimit/,
   [editing('s/zk3:2888/zk3:2889/')]:
-    /server 2 can't join: its line server\.3 has the ports 2889:3888, and the others have 2888:3888/,
+    /server 2 can't join: its zoo\.cfg has 2889:3888 for server\.3, and the others have 2888:3888/,
   [editing('s/zk2:2888:3888;2181/0.0.0.0:2888:3888:participant/')]: /^no difference; /,
 }
 
@@ -93,6 +93,6 @@ onPosix(test)('two data directories in one server’s folder are no duplicate my
   const folder = makeFolders(temporaryFolder(t), ...sids.map(() => ({ log: writes(1, 1, 5) })))
   execFileSync('cp', ['-r', 'data', 'disk2'], { cwd: join(folder, 'zk2') })
   const { sentence, advice } = await reportOf(folder)
-  t.regex(sentence, /server 2 has several data directories .*: its dataDir was changed/)
+  t.regex(sentence, /server 2 has several data directories/)
   t.notRegex(advice.map(({ text }) => text).join(), /myid/)
 })

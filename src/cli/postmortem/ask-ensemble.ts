@@ -4,6 +4,7 @@ import { ask, statusOf } from '../../base/io/four-letter-words.js'
 import { numbered } from '../../base/text/format-numbers.js'
 import { configPath } from '../../core/tree/paths.js'
 import { epochOf, formatHex } from '../../core/tree/zxid.js'
+import { groupBy } from '../../postmortem/group-by.js'
 import { sidsIn, votersIn } from '../../postmortem/members.js'
 import { type Address, RunningTree, type Seen } from './running-tree.js'
 
@@ -23,7 +24,7 @@ interface Compared {
 }
 
 /** Findings of one kind that are looked for. */
-const most = 10
+const maxFindings = 10
 
 export async function askEnsemble(addresses: readonly Address[], reads: number): Promise<Asked> {
   let roles = await rolesOf(addresses)
@@ -85,11 +86,9 @@ async function rolesOf(addresses: readonly Address[]) {
 
 /** Names of servers by what they answered; undefined if all answered the same. */
 function disagreement(answers: readonly (readonly [name: string, answer: string])[]): string | undefined {
-  const groups = new Map<string, string[]>()
-  for (const [name, answer] of answers) groups.set(answer, [...(groups.get(answer) ?? []), name])
-  return groups.size < 2
-    ? undefined
-    : [...groups].map(([answer, names]) => `${names.join(' and ')}: ${answer}`).join('; ')
+  const groups = groupBy(answers, ([, answer]) => answer)
+  if (groups.length < 2) return undefined
+  return groups.map((alike) => `${alike.map(([name]) => name).join(' and ')}: ${alike[0][1]}`).join('; ')
 }
 
 /** Servers keep the digest of the whole tree after every 128th transaction. It is 0 where digests are off. */
@@ -202,7 +201,7 @@ async function compareTrees(trees: readonly RunningTree[], reads: number) {
     return compare(await Promise.all(trees.map((tree) => tree.stat(path))))
   }
   let [count, unlisted, isCut] = [0, 0, false]
-  for (; count < Math.min(queue.length, reads) && findings.length < most; count++) {
+  for (; count < Math.min(queue.length, reads) && findings.length < maxFindings; count++) {
     const path = queue[count]!
     const read = await Promise.all(trees.map((tree) => tree.read(path)))
     if (compare(read.map(({ stat }) => stat)) !== undefined) {
@@ -244,7 +243,7 @@ async function orphansOf(
   }
   const alive = await sessions()
   if (alive === undefined) return { skipped: ['sessions of ephemerals (allow the four-letter word dump)'] }
-  const suspects = [...owned].filter(([, session]) => !alive.has(formatHex(session))).slice(0, most)
+  const suspects = [...owned].filter(([, session]) => !alive.has(formatHex(session))).slice(0, maxFindings)
   if (suspects.length === 0) return {}
   await sleep(1000)
   const stillAlive = await sessions()

@@ -43,12 +43,9 @@ export function findServers(folders: readonly string[], search = new DataSearch(
     const beside = [...filesBelow(homes[at]!, 3), ...filesOfSameOwner(homes[at]!, homes, folders)]
     const texts = beside.filter(isConfiguration).sort().reverse().map(textOf)
     return {
-      snapshots: server.snapshots,
+      ...server,
       ...logsInUse(server, texts.join('\n')),
       name: names[at]!,
-      sid: server.sid,
-      myidFile: server.myidFile,
-      isSwapped: server.isSwapped,
       disk,
       configuration: configurationOf(texts),
       logFiles: beside.filter(isServerLog),

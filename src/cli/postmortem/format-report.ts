@@ -1,4 +1,4 @@
-/** A post-mortem for people: one sentence, then a screen for each question. */
+/** A post-mortem for people: a few short lines, then a screen for each question. */
 import type { ZnodeState } from '../../postmortem/compare-servers.js'
 import type { TreeSummary } from '../../postmortem/distinct-trees.js'
 import { contains, formatRange, sizeOf } from '../../postmortem/ranges.js'
@@ -21,46 +21,38 @@ export const printable = (line: string): string =>
 
 export function formatReport(report: Report, showing: Showing): string {
   const { paint } = showing
-  const { verdict, sentence, story, problems } = report
-  const sections: readonly (readonly [string, readonly string[]])[] =
-    story === undefined
-      ? [
-          ['The servers', serverLines(report)],
-          ['What differs now', some(report.differences, 8, showing, differenceLines)],
-          ['What was lost', lostLines(report, showing)],
-          ['The trees', (report.trees ?? []).map(treeLine)],
-          [
-            'Irregular logs',
-            some(report.irregular, 6, showing, (each) => [
-              `the log of server ${each.server} ${each.kind === 'hole' ? 'lacks' : 'repeats'} ${formatRange(each)}`,
-            ]),
-          ],
-          [
-            'How it came about',
-            [...timeLines(report, showing), ...some(report.causes, 4, showing, causeLines)],
-          ],
-          [
-            'What to do',
-            report.advice.flatMap(({ text, commands }, at) => [
-              `${at + 1}. ${text}`,
-              ...commands.map((each) => `     ${each}`),
-            ]),
-          ],
-          ['Not known', report.unknowns],
-          ['Damaged files', some(problems, 8, showing, (each) => [each])],
-        ]
-      : [
-          [`The story of ${story.path}`, storyLines(story, report, showing)],
-          ['Damaged files', some(problems, 8, showing, (each) => [each])],
-        ]
+  const { verdict, sentence, summary = [sentence], story, problems } = report
+  const sections = {
+    ...(story
+      ? { [`The story of ${story.path}`]: storyLines(story, report, showing) }
+      : answers(report, showing)),
+    'Damaged files': some(problems, 8, showing, (each) => [each]),
+  }
   const dye = { clean: paint.good, fault: paint.bad, unknown: paint.old }[verdict]
-  const shown = sections
+  const shown = Object.entries(sections)
     .filter(([, lines]) => lines.length > 0)
     .map(([title, lines]) =>
       [paint.strong(printable(title)), ...lines.map((line) => `  ${printable(line)}`.trimEnd())].join('\n'),
     )
-  return `${[dye(printable(sentence)), ...shown].join('\n\n')}\n`
+  const head = summary.map((line, at) => (at === 0 ? dye(printable(line)) : printable(line))).join('\n')
+  return `${[head, ...shown].join('\n\n')}\n`
 }
+
+const answers = (report: Report, showing: Showing) => ({
+  'What is missing or differs': lostLines(report, showing),
+  'The trees': (report.trees ?? []).map(treeLine),
+  'What to do': report.advice.flatMap(({ text, commands }, at) => [
+    `${at + 1}. ${text}`,
+    ...commands.map((each) => `     ${each}`),
+  ]),
+  Why: some(report.causes, 4, showing, causeLines),
+  'The servers': serverLines(report),
+  'Irregular logs': some(report.irregular, 6, showing, (each) => [
+    `the log of server ${each.server} ${each.kind === 'hole' ? 'lacks' : 'repeats'} ${formatRange(each)}`,
+  ]),
+  'Time line': timeLines(report, showing),
+  'Not known': report.unknowns,
+})
 
 function some<Item>(
   items: readonly Item[],
@@ -89,42 +81,30 @@ function stateLines(states: Difference['states']): string[] {
   )
 }
 
-function differenceLines({ path, symptom, since, isServed, states, wrong }: Difference): string[] {
-  const seen = isServed
-    ? 'their clients see that'
-    : 'their clients see that from their next start on, at the latest'
-  const about =
-    since === null
-      ? ''
-      : `, since ${formatHex(since)}; ${wrong.length === 1 ? seen.replaceAll('their', 'its') : seen}`
+function differenceLines({ path, symptom, since, isServed, states }: Difference): string[] {
+  const seen = `clients see that${isServed ? '' : ' after the next start, at the latest'}`
+  const about = since === null ? '' : `, since ${formatHex(since)}; ${seen}`
   return [`${path} ${symptom}${about}`, ...stateLines(states).map((line) => `  ${line}`)]
 }
 
-function treeLine({ servers, isFormer, zxid, znodes, paths, lastWrite }: TreeSummary): string {
+function treeLine(tree: TreeSummary): string {
+  const { servers, isFormer, zxid, znodes, paths, morePaths, lastWrite, file } = tree
   const written = lastWrite === null ? 'no write' : `last write ${utcTime(lastWrite)}`
-  const upper = paths.length === 0 ? '' : ` (${paths.join(', ')})`
-  return `${isFormer ? 'older files of ' : ''}${named(servers)}: ${numbered(znodes, 'znode')}${upper} at ${formatHex(zxid)}, ${written}`
+  const upper = paths.length === 0 ? '' : ` (${paths.join(', ')}${morePaths ? ` and ${morePaths} more` : ''})`
+  return `${isFormer ? 'older files of ' : ''}${named(servers)}: ${numbered(znodes, 'znode')}${upper} at ${formatHex(zxid)}, ${written}; --recover saves it as ${file}`
 }
 
-function lostLines({ lost, open = [], causes, orphans, sides, verdict }: Report, showing: Showing): string[] {
-  const lines = [
-    ...some(lost, 6, showing, (each) => [
-      `${formatRange(each)}: ${numbered(sizeOf(each), 'transaction')} that ${named(each.servers)} had, ${each.isOnQuorum ? 'a quorum' : 'committed'}, so probably acknowledged`,
-      each.paths.length > 0 ? `  they changed ${each.paths.join(', ')}` : '  no file tells what they changed',
+function lostLines({ subtrees = [], differences, lost, open = [], orphans }: Report, showing: Showing) {
+  return [
+    ...some(subtrees, 8, showing, (each) => [each]),
+    ...some([...lost, ...open], 6, showing, (each) => [
+      `${formatRange(each)}: ${numbered(sizeOf(each), 'transaction')} of ${named(each.servers)}; ${each.isOnQuorum ? 'a quorum had them' : (each.sign ?? 'no file shows a commit')}`,
     ]),
-    ...some(open, 4, showing, (each) => [
-      `perhaps ${formatRange(each)}: ${numbered(sizeOf(each), 'transaction')} that ${named(each.servers)} had`,
-      `  they changed ${each.paths.join(', ')}`,
-    ]),
+    ...some(differences, 3, showing, differenceLines),
     ...some(orphans, 4, showing, ({ path, session, servers }) => [
       `${doing(servers, 'has', 'have')} ${path}, whose session ${formatHex(session)} has ended`,
     ]),
   ]
-  return lost.length + sides.length === 0 &&
-    verdict === 'fault' &&
-    causes.every(({ act }) => act === undefined)
-    ? ['No transaction that a quorum had is missing from the history, as far as the files show.', ...lines]
-    : lines
 }
 
 /** The epochs with a fault and the next ones; without a fault, the last. */
@@ -151,11 +131,11 @@ function epochLines({ epoch, leader, moments }: Epoch, { isWhole }: Showing): st
   ]
 }
 
-function causeLines({ trace, rule, bugs, isLikely, doubt, wanted, act }: Cause): string[] {
+function causeLines({ trace, rule, bugs, isLikely, doubt, wanted, act, candidates = [] }: Cause): string[] {
   return [
-    '',
     `certain:  ${trace}. That ${doubt === undefined ? 'breaks' : 'may break'} ${rule} (zoospec explain ${rule})`,
     ...(act === undefined ? [] : [`likely:   ${act}`]),
+    ...candidates.map((each) => `possible: ${each}`),
     ...bugs.map(({ id, what, fixedIn }, at) => {
       const fix = fixedIn.length === 0 ? 'no release fixes it' : `fixed in ${fixedIn.join(' and ')}`
       return `${isLikely && at === 0 ? 'likely:  ' : 'possible:'} ${id}: ${what}; ${fix}`
@@ -197,18 +177,8 @@ function storyLines(
   ]
 }
 
-function changeLines({
-  time,
-  zxid,
-  op,
-  by,
-  bytes,
-  isEphemeral,
-  session,
-  address,
-  servers,
-  remark,
-}: StoryLine): string[] {
+function changeLines(line: StoryLine): string[] {
+  const { time, zxid, op, by, bytes, isEphemeral, session, address, servers, remark } = line
   const size = numbered(bytes ?? 0, 'byte')
   const what = {
     create: `created${isEphemeral === true ? ' as an ephemeral' : ''} with ${size}`,

@@ -3,10 +3,8 @@ import { existsSync } from 'node:fs'
 import { bytes } from '../../base/text/format-numbers.js'
 import { InputError } from '../../check/model/input-error.js'
 import { formatHex } from '../../core/tree/zxid.js'
-import { saving } from '../../postmortem/advice.js'
 import type { Reading } from '../../postmortem/files/server-files.js'
 import { postmortem } from '../../postmortem/postmortem.js'
-import { undatedLogs } from '../../postmortem/server-logs/merge-events.js'
 import { nodeCompression } from '../../server/io/disk/node-compression.js'
 import { addressOf } from '../arguments/address-argument.js'
 import * as flag from '../arguments/flag.js'
@@ -24,7 +22,7 @@ import { Unpacker } from './unpack-archives.js'
 
 export const syntax = defineSyntax({
   usage: 'postmortem FOLDER... | ARCHIVE | HOST:PORT,HOST:PORT,...',
-  about: `Reports whether the servers of an ensemble have the same data, which writes were lost, the likely cause, and how to repair it.
+  about: `Reports whether the servers of an ensemble have the same data, which writes were lost, how to repair that, and the cause.
 It reads the data directories of the servers, or copies of them, or a folder or archive with a folder for each. It changes nothing.
 With addresses it queries running servers instead, and prints a line for each finding.
 Exit codes: 0: no fault; 1: a fault; 2: nothing could be read; 3: inconclusive, for example because a member is missing.`,
@@ -91,15 +89,14 @@ async function ofFiles(positional: readonly string[], flags: Flags, output: Outp
     const reading = readingWith(output)
     const warn = (problem: string) => void output.aside.write(`${shown(problem)}\n`)
     const servers = findServers(unpacker.folders(positional), search)
-    const found = postmortem(await withServerLogs(servers, logs, reading, warn), reading, path)
+    const found = postmortem(await withServerLogs(servers, logs, reading, warn), reading, path, recover)
     const saved = recover === undefined ? [] : saveLost(found, recover)
     progress(output, '')
-    const advice = found.report.advice.filter((step) => recover === undefined || step !== saving)
+    const advice = [...found.report.advice]
     if (unpacker.hasUnpacked && advice.some(({ commands }) => commands.length > 0))
       advice.push({ text: 'The paths in these steps are those inside the archive.', commands: [] })
     const unknowns = [
       ...found.report.unknowns,
-      ...undatedLogs(found.servers),
       ...search.setAside.map(
         (folder) => `${folder} was left out, because no server reads it. To examine it, name it alone`,
       ),

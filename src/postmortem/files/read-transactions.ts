@@ -11,6 +11,8 @@ export interface Piece extends Range {
   readonly run: Run
 }
 
+export const whole = (run: Run): Piece => ({ run, first: run.first, last: run.last })
+
 /** Pieces of runs that make up a range, as far as they have it. Earlier runs of the list are preferred. */
 export function piecesOf(range: Range, runs: readonly Run[]): Piece[] {
   const near = runs.filter(({ first, last }) => first <= range.last && last >= range.first)

@@ -64,6 +64,25 @@ export interface Scanned extends ServerFiles {
 export const hasFiles = ({ runs, dropped, snapshotFiles }: Scanned): boolean =>
   runs.length + dropped.length + snapshotFiles.length > 0
 
+export const allRuns = ({ runs, dropped }: Scanned): Run[] => [...runs, ...dropped]
+
+/** The last zxid of each run and snapshot that it hasn't dropped. */
+export const keptEnds = ({ runs, snapshotFiles }: Pick<Scanned, 'runs' | 'snapshotFiles'>): Zxid[] =>
+  runs.map(({ last }) => last).concat(snapshotFiles.map(({ zxid }) => zxid))
+
+export const droppedEnds = ({ dropped, droppedSnapshots }: Scanned): Zxid[] =>
+  keptEnds({ runs: dropped, snapshotFiles: droppedSnapshots })
+
+export const reconfigsOf = ({ notables }: Scanned): Zxid[] =>
+  notables.filter(({ kind }) => kind === 'reconfig').map(({ zxid }) => zxid)
+
+export const lastTimeOf = ({ runs }: Scanned): number => Math.max(0, ...runs.map(({ lastTime }) => lastTime))
+
+export function noteBadSnapshot({ snapshots, problems }: Scanned, name: string, error: unknown): void {
+  const problem = `${inFolder(snapshots, name)}: no whole snapshot: ${reasonOf(error)}`
+  if (!problems.includes(problem)) problems.push(problem)
+}
+
 /** The longest record that Apache reads with the default `jute.maxbuffer`. */
 const longestRecord = 2 * 0xf_ffff
 const everything = (1n << 63n) - 1n
@@ -73,7 +92,6 @@ export function scanServer(given: ServerFiles, { progress }: Reading): Scanned {
   const { disk, snapshots, logs, name } = files
   const names = disk.list(snapshots)
   const snapshotFiles = sorted('snapshot', names)
-  const last = snapshotFiles.at(-1)?.zxid ?? 0n
   const [problems, defects] = [[] as string[], [] as Defect[]]
   if (files !== given) defects.push({ kind: 'logs in dataDir', file: given.logs })
   const readEpoch = (name: string): number | undefined => {
@@ -97,7 +115,7 @@ export function scanServer(given: ServerFiles, { progress }: Reading): Scanned {
     ...files,
     snapshotFiles,
     droppedSnapshots,
-    last,
+    last: 0n,
     currentEpoch: 0,
     epochFiles,
     runs: [],
@@ -125,7 +143,7 @@ export function scanServer(given: ServerFiles, { progress }: Reading): Scanned {
   const isDropped = (file: string) => kept.some((folder) => file.startsWith(inFolder(snapshots, folder)))
   server.defects = defects.filter(({ file }) => !isDropped(file))
   leaveOutStrayLogs(server)
-  for (const run of server.runs) server.last = later(server.last, run.last)
+  server.last = keptEnds(server).reduce(later, 0n)
   server.currentEpoch = Math.max(epochFiles.current ?? 0, epochOf(server.last))
   return server
 }
@@ -157,9 +175,7 @@ function leaveOutStrayLogs(server: Scanned): void {
 class LogScan {
   private marks: Int32Array = new Int32Array(1024)
   private count = 0
-  private begun:
-    | { readonly header: TxnHeader; readonly at: number; readonly isAfterDamage: boolean }
-    | undefined
+  private begun: Pick<Run, 'first' | 'firstTime' | 'at' | 'isAfterDamage'> | undefined
   private latest: TxnHeader | undefined
   private isAfterDamage = false
   private told = 0
@@ -229,7 +245,7 @@ class LogScan {
     const { zxid, type } = header
     const { latest, file } = this
     if (latest !== undefined && (zxid !== latest.zxid + 1n || BigInt.asUintN(32, zxid) === 0n)) this.endRun()
-    this.begun ??= { header, at, isAfterDamage: this.isAfterDamage }
+    this.begun ??= { first: zxid, firstTime: header.time, at, isAfterDamage: this.isAfterDamage }
     this.latest = header
     this.marks = withPlace(this.marks, this.count)
     this.marks[this.count++] = markOf(header)
@@ -243,19 +259,8 @@ class LogScan {
   private endRun(): void {
     const { begun, latest, server, file } = this
     if (begun === undefined || latest === undefined) return
-    const { header, at, isAfterDamage } = begun
     const marks = this.marks.slice(0, this.count)
-    const times = { firstTime: header.time, lastTime: latest.time }
-    this.runs.push({
-      first: header.zxid,
-      last: latest.zxid,
-      server,
-      file,
-      at,
-      marks,
-      isAfterDamage,
-      ...times,
-    })
+    this.runs.push({ ...begun, last: latest.zxid, lastTime: latest.time, server, file, marks })
     this.begun = this.latest = undefined
     this.isAfterDamage = false
     this.count = 0

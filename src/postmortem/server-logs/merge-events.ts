@@ -2,7 +2,6 @@
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { epochOf } from '../../core/tree/zxid.js'
 import type { Scanned } from '../files/scan-server.js'
-import { named } from '../server-names.js'
 import type { Line, ServerEvent } from './server-log.js'
 
 const quarterHour = 900_000
@@ -25,22 +24,11 @@ export function eventsOf(servers: readonly Scanned[]): ServerEvent[] {
   })
   events.sort((a, b) => a.time - b.time)
   return events.flatMap((event, at) => {
-    if (event.kind === 'new log' || event.kind === 'learner') return []
+    if (['new log', 'takes snapshot', 'reads snapshot', 'learner'].includes(event.kind)) return []
     if (event.kind !== 'sync' || event.from !== undefined || event.isUndated === true) return [event]
     const said = leadersLine(events, at)
     return [said === undefined ? event : { ...event, ...said }]
   })
-}
-
-/** What a report must say about logs without usable dates. */
-export function undatedLogs(servers: readonly Scanned[]): string[] {
-  const begins = beginsOf(servers)
-  const names = servers
-    .filter(({ log }) => zoneOffset(log?.lines ?? [], begins) === undefined)
-    .map(({ name }) => name)
-  return names.length === 0
-    ? []
-    : [`the log of ${named(names)} has no clear dates. Only the order of the lines of one file counts`]
 }
 
 /** The times of the first transactions of runs, in UTC. */
@@ -99,21 +87,12 @@ function estimatedTimes({ log, runs }: Scanned, begins: Begins): number[] {
   return times
 }
 
-function leadersLine(
-  events: readonly ServerEvent[],
-  at: number,
-): { leader: string; from: bigint } | undefined {
+function leadersLine(events: readonly ServerEvent[], at: number) {
   const { server, time } = events[at]!
   const [nearest] = events
     .slice(Math.max(0, at - 50), at + 50)
-    .flatMap((each) =>
-      each.kind === 'learner' &&
-      each.learner === server &&
-      each.isUndated !== true &&
-      Math.abs(each.time - time) < together
-        ? [each]
-        : [],
-    )
+    .filter((each) => each.kind === 'learner')
+    .filter((each) => each.learner === server && !each.isUndated && Math.abs(each.time - time) < together)
     .sort((a, b) => Math.abs(a.time - time) - Math.abs(b.time - time))
   return nearest && { leader: nearest.server, from: nearest.from }
 }

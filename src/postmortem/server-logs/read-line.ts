@@ -35,8 +35,8 @@ const patterns: readonly Pattern[] = [
   [/(?:^| - |INFO\]? +|QuorumPeer\S* +)LOOKING$|"msg":"looking"/, () => ({ kind: 'looking' })],
   [/Learner received UPTODATE|"(?:following|observing): up to date"/, () => ({ kind: 'follows' })],
   [
-    new RegExp(`Have quorum of supporters.*zxid: (0x[\\da-f]+|\\d+)`),
-    ([, at]) => ({ kind: 'leads', epoch: epochOf(zxid(at)) }),
+    new RegExp(`Have quorum of supporters(.*)zxid: (0x[\\da-f]+|\\d+)`),
+    ([, sids, at]) => ({ kind: 'leads', epoch: epochOf(zxid(at)), supporters: sids!.match(/\d+/g)?.slice() }),
   ],
   [
     /"epoch":(\d+).*"leading: in sync with a quorum"/,
@@ -65,6 +65,12 @@ const patterns: readonly Pattern[] = [
     /Not able to truncate the log (?:0x)?([\da-f]+)/,
     ([, to]) => ({ kind: 'failed truncation', to: zxid(`0x${to}`) }),
   ],
+  [/Snapshotting: (0x[\da-f]+)/, ([, at]) => ({ kind: 'takes snapshot', zxid: zxid(at) })],
+  [
+    /Reading snapshot .*snapshot\.([\da-f]+)/,
+    ([, at]) => ({ kind: 'reads snapshot', zxid: zxid(`0x${at}`) }),
+  ],
+  [/Unreasonable length = (\d+)/, ([text, size]) => ({ kind: 'fatal', text: text!, size: Number(size) })],
   [/Creating new log file: log\.([\da-f]+)/, ([, first]) => ({ kind: 'new log', zxid: zxid(`0x${first}`) })],
   [
     /First digest mismatch on txn|digest of the tree is not the expected/,
@@ -98,10 +104,13 @@ export function readLine(log: ServerLog, whole: string): void {
   log.lines.push({ ...event, ...(stamp ?? noStamp) })
 }
 
-function happeningOf(line: string, { releases, lines }: ServerLog): Happening | undefined {
+function happeningOf(line: string, { releases, lines, lastTimed = '' }: ServerLog): Happening | undefined {
   // The release is logged at level INFO. Without that level, starts would be missing between these events.
   if (firstProposal.test(line))
     return [...releases].at(-1)?.startsWith('3.4.') === true ? { kind: 'follows' } : undefined
+  // A client's oversized request causes that message too.
+  if (line.includes('Unreasonable') && !/load database|exiting|ing the leader/.test(lastTimed))
+    return undefined
   // That exit is a part of the failed truncation.
   if (line.includes('Exiting JVM') && lines.at(-1)?.kind === 'failed truncation') return undefined
   for (const [pattern, happening] of patterns) {

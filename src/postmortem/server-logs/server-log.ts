@@ -8,9 +8,9 @@ export type Happening =
   | { readonly kind: 'start'; readonly isStandalone?: boolean }
   /** `zxid`: that of its vote. Apache's observers name none. */
   | { readonly kind: 'looking'; readonly zxid?: Zxid; readonly isObserver?: boolean }
-  /** The server ends, or can't join its leader. */
-  | { readonly kind: 'fatal'; readonly text: string }
-  | { readonly kind: 'leads'; readonly epoch: number }
+  /** The server ends, or can't join its leader. `size`: that of a record which is too long for it. */
+  | { readonly kind: 'fatal'; readonly text: string; readonly size?: number }
+  | { readonly kind: 'leads'; readonly epoch: number; readonly supporters?: readonly string[] | undefined }
   /** `from`: the learner's last zxid before. */
   | {
       readonly kind: 'sync'
@@ -22,7 +22,7 @@ export type Happening =
   /** A leader's line about a learner. */
   | { readonly kind: 'learner'; readonly learner: string; readonly from: Zxid }
   | { readonly kind: 'failed truncation'; readonly to: Zxid }
-  | { readonly kind: 'new log'; readonly zxid: Zxid }
+  | { readonly kind: 'new log' | 'takes snapshot' | 'reads snapshot'; readonly zxid: Zxid }
 
 export interface Stamp {
   readonly time: number

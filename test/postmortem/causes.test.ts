@@ -1,4 +1,4 @@
-/** Several acts lose writes in the same way. The first sentence names the one that the files point to. */
+/** Several acts lose writes in the same way. The report names one only with evidence. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
@@ -22,26 +22,14 @@ const tails = {
   'writes under the zxids of others': [{ log: writes(1, 1, 6) }, [at(1, 5, create('/alone'), 99)]],
 } as const
 
-for (const [name, [others, tail]] of Object.entries(tails)) {
-  test(`${name} that begin a log point to a standalone run, unless the server’s own log shows its starts`, async (t) => {
+for (const [name, [others, tail]] of Object.entries(tails))
+  test(`${name} get no cause until a server’s own log shows a standalone run`, async (t) => {
     const folder = makeFolders(temporaryFolder(t), others, others, { log: common })
     addLog(folder, 3, 1, [...tail])
-    t.regex((await reportOf(folder)).sentence, /server 3 ran standalone, or servers 1 and 2 were rolled back/)
-    writeFileSync(join(folder, 'zk3/server.log'), '2026-01-01 12:00:00,000 - INFO - Starting quorum peer\n')
-    t.regex((await reportOf(folder)).sentence, /(likely|unless) servers 1 and 2 were rolled back/)
+    t.notRegex((await reportOf(folder)).sentence, /Cause:|standalone/)
+    writeFileSync(join(folder, 'zk3/server.log'), '2026-01-01 12:00:00,000 - INFO - Starting server\n')
+    t.regex((await reportOf(folder)).sentence, /server 3 ran standalone/)
   })
-
-  test(`${name} that no quorum of the earlier members lacks point to the change of members`, async (t) => {
-    const sentenceAfter = async (members: string) => {
-      const servers = [others, others, { log: [...common, ...tail] }].map((each) => ({ ...each, members }))
-      const folder = makeFolders(temporaryFolder(t), ...servers)
-      for (const sid of [1, 2, 3]) writeFileSync(join(folder, `zk${sid}/zoo.cfg`), listOf(1, 2, 3))
-      return (await reportOf(folder)).sentence
-    }
-    t.regex(await sentenceAfter(listOf(1, 2, 3, 4, 5)), /changed from 1, 2, 3, 4, 5 to 1, 2, 3 too early/)
-    t.regex(await sentenceAfter(listOf(1, 2, 4)), /(likely|unless) servers 1 and 2 were rolled back/)
-  })
-}
 
 const logging = { 'with digests': withDigests, 'without digests': (log: typeof common) => log }
 
@@ -55,10 +43,10 @@ for (const [name, logged] of Object.entries(logging))
     writeFileSync(log, bytes.fill(0, header + 4 * record, header + 5 * record))
     t.notRegex((await reportOf(folder)).sentence, /started from/)
     addLog(folder, 1, 2, next.slice(common.length))
-    t.regex((await reportOf(folder)).sentence, /\/1-5 .*likely server 1 started from a log that is damaged/)
+    t.regex((await reportOf(folder)).sentence, /\/1-5 .*Cause: server 1 started from a log that is damaged/)
   })
 
-test('a snapshot that lacks many transactions is one fault, which snapshot.trust.empty explains', async (t) => {
+test('a snapshot that lacks many transactions is one fault, which snapshot.trust.empty may explain', async (t) => {
   const whole = { log: writes(1, 1, 52) }
   const folder = makeFolders(temporaryFolder(t), whole, whole, {
     snapshot: writes(1, 50, 50),
@@ -66,7 +54,7 @@ test('a snapshot that lacks many transactions is one fault, which snapshot.trust
   })
   const { causes, differences, sentence } = await reportOf(folder)
   t.deepEqual([causes.length, differences.length], [1, 49])
-  t.regex(sentence, /lacks 0x100000001, and likewise 48 later transactions up to 0x100000031$/)
+  t.regex(sentence, /49 znodes in all.*lacks writes of 0x100000001 to 0x100000031/)
   writeFileSync(join(folder, 'zk3/zoo.cfg'), `snapshot.trust.empty=true\n${listOf(1, 2, 3)}`)
-  t.regex((await reportOf(folder)).sentence, /likely server 3 started without a snapshot/)
+  t.regex((await reportOf(folder)).sentence, /Possible causes: server 3 started without a snapshot/)
 })

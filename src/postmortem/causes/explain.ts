@@ -1,0 +1,148 @@
+/** A finding gets a cause only if the evidence points to that one alone. Otherwise it gets candidates, or nothing. */
+import type { Zxid } from '../../../spec/vocabulary/index.js'
+import { epochOf } from '../../core/tree/zxid.js'
+import type { Evidence } from '../evidence.js'
+import { reconfigsOf } from '../files/scan-server.js'
+import type { Finding } from '../findings/finding.js'
+import { describe, type Description } from '../findings/kinds.js'
+import { contains } from '../ranges.js'
+import type { Cause } from '../report.js'
+import { those } from '../server-names.js'
+import { type Act, actsOfDamage, actsOfLoss, formatAct, isProven } from './acts.js'
+import { type KnownBug, knownBugs as bugs, possibleIn } from './known-bugs.js'
+
+interface Suspects {
+  readonly bugs: readonly KnownBug[]
+  /** Whether the evidence singles out the one bug. */
+  readonly isLikely: boolean
+}
+
+/** `acts`: all that have evidence. `act`: the only one, if it is proven. */
+export type Diagnosis = Finding & Description & Suspects & { acts: readonly Act[]; act: Act | undefined }
+
+const likely = (bug: KnownBug): Suspects => ({ bugs: [bug], isLikely: true })
+const possible = (...some: KnownBug[]): Suspects => ({ bugs: some, isLikely: false })
+const isGap = ({ kind }: Finding): boolean => kind === 'hole' || kind === 'missed' || kind === 'digest'
+const isLoss = ({ data }: Description): boolean => data === 'forked' || data === 'gone'
+
+export function diagnose(finding: Finding, evidence: Evidence): Diagnosis {
+  const description = describe(finding)
+  const acts = isLoss(description) ? actsOfLoss(finding, evidence) : []
+  if (isGap(finding)) acts.push(...actsOfDamage(finding, evidence))
+  const releases = evidence.servers.flatMap(({ log }) => [...(log?.releases ?? [])])
+  const suspects = suspectsOf(finding, evidence)
+  // Changed folders can imitate these traces, so the servers' own logs must be there, and be Apache's.
+  const isImitable = ['hole', 'extra', 'lost'].includes(finding.kind) && !isAfterReconfig(suspects)
+  const unfixed = possibleIn(releases, isImitable && acts.some(isProven) ? [] : suspects.bugs)
+  const isLikely = suspects.isLikely && unfixed.length > 0 && (!isImitable || releases.length > 0)
+  const act = acts.length === 1 && finding.isCertain && !isLikely ? acts.find(isProven) : undefined
+  return { ...finding, ...description, acts: isLikely ? [] : acts, act, bugs: unfixed, isLikely }
+}
+
+export const isAfterReconfig = (suspects: Suspects): boolean => suspects.bugs[0] === bugs.forgottenMembers
+
+export function formatCause(diagnosis: Diagnosis): Cause {
+  const { trace, rule, servers, range, bugs, isLikely, isCertain, doubt, act, acts, warning, repair } =
+    diagnosis
+  const isOpen = (isGap(diagnosis) || isLoss(diagnosis)) && act === undefined && !isLikely && !repair
+  const unrecorded = ['files were deleted, restored or rolled back']
+  if (diagnosis.data === 'forked' && acts.length === 0)
+    unrecorded.push('a server ran alone or with other members')
+  const candidates = [...acts.map(formatAct), ...(acts.some(isProven) ? [] : unrecorded)]
+  const cause = { trace, rule, servers, zxid: range.first, bugs, isLikely }
+  return {
+    ...cause,
+    ...(!isCertain && { doubt: doubt! }),
+    ...(act && { act: formatAct(act) }),
+    ...(isOpen && { candidates, wanted: 'all servers’ own logs at level INFO (--log), and older backups' }),
+    ...(isLoss(diagnosis) && { needsChoice: true }),
+    ...(warning && { warning }),
+    ...(repair && { repair }),
+  }
+}
+
+function suspectsOf(finding: Finding, evidence: Evidence): Suspects {
+  const zxid = finding.range.first
+  const lastReconfig = (names: readonly string[]) =>
+    those(evidence.servers, names)
+      .flatMap(reconfigsOf)
+      .findLast((each) => each < zxid)
+  switch (finding.kind) {
+    case 'hole':
+      return finding.isCertain ? suspectsOfHole(finding, evidence) : possible()
+    case 'lost':
+      return finding.isOnQuorum ? suspectsOfLoss(finding, evidence) : possible(bugs.earlyEpoch, bugs.earlyAck)
+    case 'conflict': {
+      // One side never heard of the last change of the members, or it did and went on with the old ones.
+      const known = new Set(finding.sides.map(lastReconfig))
+      if (known.size > 1) return likely(bugs.pendingMembers)
+      return known.has(undefined) ? possible() : likely(bugs.forgottenMembers)
+    }
+    case 'extra':
+      if (!finding.isLogged) return likely(bugs.earlySnapshot)
+      return possible(bugs.logThread, bugs.keptInLog, bugs.truncKeepsOne, bugs.committedLog)
+    case 'missed':
+      return finding.isLogged ? possible(bugs.logThread, bugs.keptInLog, bugs.partialSnap) : possible()
+    default:
+      return suspectsByKind[finding.kind] ?? possible()
+  }
+}
+
+const suspectsByKind: Partial<Record<Finding['kind'], Suspects>> = {
+  repetition: likely(bugs.logThread),
+  'lone check': likely(bugs.loneCheck),
+  'long closeSession': likely(bugs.longClose),
+  'failed truncation': likely(bugs.truncFails),
+  'epoch without history': possible(bugs.earlyEpoch, bugs.earlyAck),
+  orphan: possible(bugs.orphan),
+}
+
+function suspectsOfHole({ servers, range, isBetweenFiles }: Finding<'hole'>, evidence: Evidence): Suspects {
+  // Its leader was lost before NEWLEADER, and it claimed them in its next synchronization: so it had them in memory.
+  const own = evidence.events.filter(
+    ({ server, kind }) => server === servers[0] && ['sync', 'follows'].includes(kind),
+  )
+  for (const [at, next] of own.entries()) {
+    const sync = own[at - 1]
+    const isClaimed = next.kind === 'sync' && contains(range, next.from ?? -1n)
+    if (sync?.kind === 'sync' && sync.by !== 'DIFF' && isClaimed)
+      return likely(sync.by === 'TRUNC' ? bugs.keptAfterTrunc : bugs.keptAfterSnap)
+  }
+  if (hasLeaderCutItsOwn(range.first, evidence)) return likely(bugs.committedLog)
+  const bySnap = evidence.holes.filter((hole) => hole.cause === 'snapshot' && contains(hole, range.first))
+  const leaders = own.flatMap((event) => (event.kind === 'sync' && event.by === 'DIFF' ? event.leader : []))
+  if (bySnap.some(({ server }) => leaders.includes(server.name))) return likely(bugs.logWithoutSnap)
+  const within = isBetweenFiles ? [] : [bugs.keptAfterTrunc, bugs.keptAfterSnap, bugs.logWithoutSnap]
+  return possible(bugs.committedLog, bugs.diskError, bugs.lostLogThread, ...within)
+}
+
+function suspectsOfLoss({ servers, range: { first } }: Finding, evidence: Evidence): Suspects {
+  const reconfigs = evidence.servers.filter(({ name }) => !servers.includes(name)).flatMap(reconfigsOf)
+  if (reconfigs.some((at) => at < first && epochOf(at) === epochOf(first)))
+    return likely(bugs.forgottenMembers)
+  if (hasLeaderCutItsOwn(first, evidence)) return likely(bugs.committedLog)
+  // The leader that proposed it had a learner cut it off, and still counted that learner.
+  const proposer = evidence.events.find((event) => event.kind === 'leads' && event.epoch === epochOf(first))
+  const cuts = evidence.events.filter((event) => event.kind === 'sync').filter(({ by }) => by === 'TRUNC')
+  return cuts.some(
+    ({ leader, from = -1n, to }) => leader === proposer?.server && from >= first && to! < first,
+  )
+    ? likely(bugs.lostAck)
+    : possible(bugs.earlyEpoch, bugs.earlyAck, bugs.lostAck, bugs.committedLog)
+}
+
+/** A leader has a transaction from an earlier epoch, and still has learners cut it off. Its proposer may do that (BROADCAST-32). */
+function hasLeaderCutItsOwn(zxid: Zxid, { events }: Evidence): boolean {
+  const has = new Set<string>()
+  const leads = new Map<string, number>()
+  for (const event of events) {
+    if (event.kind === 'leads') leads.set(event.server, event.epoch)
+    if (event.kind !== 'sync' || event.leader === undefined || event.to === undefined) continue
+    const { leader, server, by, from = -1n, to } = event
+    if (to >= zxid && epochOf(to) === epochOf(zxid)) has.add(leader)
+    if (by !== 'TRUNC' || from < zxid || to >= zxid) continue
+    if (has.has(leader) && (leads.get(leader) ?? 0) > epochOf(zxid)) return true
+    has.delete(server)
+  }
+  return false
+}

@@ -1,0 +1,68 @@
+/** Scans the files, settles the history and compares the trees. All findings and causes rest on the result. */
+import type { Zxid } from '../../spec/vocabulary/index.js'
+import { compareServers } from './compare-servers.js'
+import { electorateOf } from './electorate.js'
+import { transactionAt } from './files/read-transactions.js'
+import { type Scanned, scanServer } from './files/scan-server.js'
+import type { Reading, ServerFiles } from './files/server-files.js'
+import { History } from './history.js'
+import { holesOf, repetitionsOf, sidesOf } from './log-traces.js'
+import { currentMembers } from './members.js'
+import { setAsideOverwritten } from './overwritten.js'
+import { later } from './ranges.js'
+import type { ReplayPlan } from './replay.js'
+import { eventsOf } from './server-logs/merge-events.js'
+
+export type Evidence = Readonly<ReturnType<typeof gatherEvidence>>
+
+export function gatherEvidence(files: readonly ServerFiles[], reading: Reading, path: string | undefined) {
+  const servers = files.map((each) => scanServer(each, reading))
+  const { conflict, overwritten } = setAsideOverwritten(servers)
+  const apart = new Set(conflict && sidesOf(conflict).flat())
+  const { plan, comparison } = settleHistory(servers, apart, reading, path)
+  const members = currentMembers(plan.history.newest, servers, comparison.storedMembers)
+  const holes = conflict === undefined ? servers.flatMap((server) => holesOf(server, plan.history)) : []
+  const traces = { conflict, overwritten, holes, repetitions: servers.flatMap(repetitionsOf) }
+  const electorate = electorateOf(members, servers)
+  return { ...plan, ...comparison, ...traces, servers, members, electorate, events: eventsOf(servers) }
+}
+
+/**
+ * Finds the history and the zxid at which most servers can be compared, and compares them there.
+ * @param apart servers with a history of their own @param wanted a znode whose states are asked for
+ */
+function settleHistory(servers: readonly Scanned[], apart: Set<string>, reading: Reading, wanted?: string) {
+  const attempt = (history: History, target: Zxid) => {
+    const ordered = [history.newest, ...servers.filter((server) => server !== history.newest)]
+    const plan: ReplayPlan = { history, target, runs: ordered.flatMap(({ runs }) => runs), reading }
+    return { plan, comparison: compareServers(ordered, plan, apart, wanted) }
+  }
+  const isUnbroken = (server: Scanned, last: Zxid, next: Zxid): boolean => {
+    if (server.log?.lines.some((line) => line.kind === 'sync' && line.by === 'TRUNC' && line.to === last))
+      return true
+    // An epoch often begins with a session's transaction, which leaves the tree's digest as it is.
+    const [before, after] = [last, next].map((zxid) => transactionAt(zxid, server.runs, reading)?.digest)
+    return before !== undefined && before.low === after?.low && before.high === after.high
+  }
+  const history = new History(servers, { isUnbroken })
+  let best = attempt(history, history.head)
+  // A copy of a running server can have a snapshot that is later than all logs.
+  const logged = best.plan.runs.reduce(
+    (most, { last }) => (last <= history.head ? later(most, history.upTo(last)) : most),
+    0n,
+  )
+  if (best.comparison.uncompared.length > 0 && logged > 0n && logged < history.head) {
+    const other = attempt(history, logged)
+    if (other.comparison.compared.length > best.comparison.compared.length) best = other
+  }
+  // Where logs differ, the digests of later transactions show which of them the leader had.
+  const leaders = best.comparison.compared
+    .filter(({ agreesWithLeader }) => agreesWithLeader === true)
+    .map(({ server }) => server)
+  if (best.comparison.differing.size === 0) return best
+  const isRefuted = (server: Scanned, epoch: number) =>
+    best.comparison.compared.some((each) => each.server === server && each.refuted.has(epoch))
+  const byLeader = new History(servers, { trusted: leaders, isRefuted, isUnbroken })
+  const ends = ({ segments }: History) => segments.map(({ last }) => last).join()
+  return ends(byLeader) === ends(history) ? best : attempt(byLeader, best.plan.target)
+}

@@ -1,0 +1,69 @@
+/** The changes of znodes that logs and snapshots record. */
+import type { Zxid } from '../../../spec/vocabulary/index.js'
+import type { StoredZnode } from '../../core/tree/znode.js'
+import { epochOf } from '../../core/tree/zxid.js'
+import { inFolder } from '../../server/storage/disk.js'
+import type { NamedFile } from '../../server/storage/names.js'
+import { feed, snapshotPieces } from '../../server/storage/snapshot/read-snapshot.js'
+import { SnapshotIntake } from '../../server/storage/snapshot/snapshot-stream.js'
+import { byZxid, contains, type Range } from '../ranges.js'
+import { changeOf, partsOf } from '../znode-stories.js'
+import { type Piece, piecesOf, transactionsOf } from './read-transactions.js'
+import { allRuns, noteBadSnapshot, type Scanned } from './scan-server.js'
+import type { Reading } from './server-files.js'
+
+type Visitor = (path: string, node: StoredZnode, server: Scanned) => unknown
+
+/** The most znodes that are kept in one list. */
+export const maxZnodes = 10_000
+
+export function* writesIn(pieces: readonly Piece[], reading: Reading) {
+  for (const piece of pieces)
+    for (const { header, txn } of transactionsOf(piece, reading))
+      for (const part of partsOf(txn)) {
+        const change = changeOf(part)
+        if (change === undefined || !('path' in part)) continue
+        yield { op: change.op, isEphemeral: change.isEphemeral, path: part.path, zxid: header.zxid, part }
+      }
+}
+
+/** The znodes that some transactions have changed, as far as a log or a snapshot shows. */
+export function pathsChangedBy(range: Range, servers: readonly Scanned[], reading: Reading): string[] {
+  const paths = new Set<string>()
+  const add = (path: string) => paths.size < maxZnodes && paths.add(path)
+  for (const { path } of writesIn(piecesOf(range, servers.flatMap(allRuns)), reading)) if (!add(path)) break
+  visitLostZnodes(range, servers, reading, add)
+  return [...paths]
+}
+
+/** Visits the znodes that lost transactions wrote last, in the latest snapshot that was taken at one of them. */
+export function visitLostZnodes(lost: Range, servers: readonly Scanned[], reading: Reading, visit: Visitor) {
+  const isAmong = (zxid: Zxid) => zxid >= lost.first && epochOf(zxid) <= epochOf(lost.last)
+  const file = snapshotsOf(servers).findLast(({ zxid }) => isAmong(zxid))
+  if (file !== undefined)
+    visitSnapshot(file, reading, (path, node) => contains(lost, node.mzxid) && visit(path, node, file.server))
+}
+
+/** Oldest first, dropped ones too. */
+export const snapshotsOf = (servers: readonly Scanned[]) =>
+  servers
+    .flatMap((server) =>
+      [...server.snapshotFiles, ...server.droppedSnapshots].map((file) => ({ ...file, server })),
+    )
+    .sort((a, b) => byZxid(a.zxid, b.zxid))
+
+/** @returns whether the snapshot is intact. If not, the visited znodes may be garbage */
+export function visitSnapshot(file: NamedFile & { server: Scanned }, reading: Reading, visit: Visitor) {
+  const { server, name, zxid } = file
+  const visitor = (path: string, node: StoredZnode) => void visit(path || '/', node, server)
+  const intake = new SnapshotIntake(zxid, { extendedTypes: true }, Infinity, 'file', visitor)
+  try {
+    const pieces = snapshotPieces(server.disk, inFolder(server.snapshots, name), reading.compression)
+    const steps = feed(intake, pieces)
+    while (steps.next().done !== true);
+    return true
+  } catch (error) {
+    noteBadSnapshot(server, name, error)
+    return false
+  }
+}

@@ -1,0 +1,162 @@
+/** Servers that would not start (BROADCAST-80), or would not join their leader (BROADCAST-85). */
+import { decodeLeniently } from '../../base/text/decode-text.js'
+import { epochOf } from '../../core/tree/zxid.js'
+import { inFolder } from '../../server/storage/disk.js'
+import { logsAfter, sorted } from '../../server/storage/names.js'
+import type { Evidence } from '../evidence.js'
+import { lastTimeOf, type Scanned } from '../files/scan-server.js'
+import { logsAmong, unpackedName } from '../files/server-files.js'
+import { differentLists, isStandalone, portsIn, settingIn, sidsIn, votersIn } from '../members.js'
+import { groupBy } from '../group-by.js'
+import { namesOf } from '../server-names.js'
+import { fault, type Finding, finding, type Trace } from './finding.js'
+
+export function* failingStarts(evidence: Evidence): Generator<Finding> {
+  const { servers, history } = evidence
+  const known = [...unreadableRecords(servers), ...failedTruncations(evidence), ...sharedIds(evidence)]
+  yield* known
+  const tooLong = new Map<string, number>()
+  for (const server of servers) {
+    const { name, last, defects } = server
+    const others = servers.filter((other) => other !== server)
+    const traces = [...inEpochs(server, others, evidence), ...inFiles(server), ...inSettings(server, others)]
+    const fatal = known.some((each) => each.servers.includes(name)) ? [] : lastFatalLines(server, evidence)
+    const size = fatal.find((line) => line.size !== undefined)?.size
+    // A fatal line confirms what the files suggest.
+    for (const trace of traces) yield (fatal.length > 0 ? fault : finding)([name], last, trace)
+    // Damaged bytes can look like a length too.
+    if (size !== undefined && defects.length === 0) tooLong.set(name, size)
+    else if (fatal[0] && traces.length === 0)
+      yield fault([name], last, { kind: 'fatal', text: fatal[0].text })
+  }
+  if (tooLong.size > 0)
+    yield fault([...tooLong.keys()], history.head, { kind: 'too long', size: Math.max(...tooLong.values()) })
+  const lists = differentLists(servers)
+  const isCertain = lists.some((one) => lists.some((other) => canSplit(one.voters, other.voters)))
+  if (lists.length > 0) yield finding(namesOf(servers), history.head, { kind: 'lists', lists, isCertain })
+}
+
+/** Whether two lists of voters have quorums that share no server. */
+const canSplit = (one: readonly string[], other: readonly string[]): boolean =>
+  Math.floor(one.length / 2) + Math.floor(other.length / 2) + 2 <= new Set([...one, ...other]).size
+
+function logsOfStart({ disk, logs, snapshotFiles }: Scanned): string[] {
+  const read = logsAfter(logsAmong(disk.list(logs).map(unpackedName)), snapshotFiles.at(-1)?.zxid ?? -1n)
+  return read.map(({ name }) => inFolder(logs, name))
+}
+
+/** The fatal lines after which the server has neither started, served nor logged a transaction. */
+function lastFatalLines(server: Scanned, { events }: Evidence) {
+  const own = events.filter((event) => event.server === server.name && event.time > lastTimeOf(server))
+  const worked = own.findLastIndex(({ kind }) => kind === 'follows' || kind === 'leads' || kind === 'start')
+  return own.slice(worked + 1).filter((event) => event.kind === 'fatal')
+}
+
+/** PROOF-32: a server has accepted its currentEpoch and the epochs of its writes. */
+function inEpochs(server: Scanned, others: readonly Scanned[], { history }: Evidence): Trace[] {
+  const { name, snapshots, epochFiles, defects, last, currentEpoch, configuration } = server
+  const { current, accepted } = epochFiles
+  const epoch = Math.max(...others.map((other) => other.currentEpoch))
+  const currentFile = inFolder(snapshots, 'currentEpoch')
+  const bad = (file: string, flaw: 'empty' | 'low'): Trace => {
+    // The lowest epoch that is true for its writes, or the latest that it can have promised.
+    const right = String(file === currentFile ? currentEpoch : Math.max(currentEpoch, epoch))
+    return { kind: 'bad number', file, flaw, right, isCertain: flaw === 'empty' }
+  }
+  const empty = defects.filter(({ kind }) => kind === 'epoch file')
+  if (empty.length > 0) return empty.map(({ file }) => bad(file, 'empty'))
+  const low = (current ?? Infinity) < epochOf(last) ? [currentFile] : []
+  if ((accepted ?? epochOf(last)) < currentEpoch) low.push(inFolder(snapshots, 'acceptedEpoch'))
+  if (low.length > 0 || others.length === 0) return low.map((file) => bad(file, 'low'))
+  const promised = Math.max(...others.map((other) => other.epochFiles.accepted ?? other.currentEpoch))
+  const isVoter = votersIn(configuration)?.includes(name) !== false
+  if (isVoter && currentEpoch > promised && history.upTo(last) < history.head)
+    return [{ kind: 'epoch ahead', epoch: currentEpoch }]
+  return accepted && accepted > Math.max(promised, currentEpoch)
+    ? [{ kind: 'accepted ahead', accepted, epoch }]
+    : []
+}
+
+function* inFiles(server: Scanned): Generator<Trace> {
+  const { disk, snapshots, logs, defects, runs, snapshotFiles, log } = server
+  const [read, names] = [logsOfStart(server), disk.list(logs)]
+  for (const { kind, file } of new Map(defects.map((each) => [each.kind + each.file, each])).values()) {
+    if (kind === 'logs in dataDir') yield { kind, from: logs, to: file, isCertain: true }
+    else if (kind !== 'epoch file' && read.includes(file)) yield { kind, file }
+    else if (kind === 'unreadable') yield { kind: 'old damage', file }
+  }
+  const releases = [...(log?.releases ?? [])]
+  const isOld = releases.length > 0 && releases.every((release) => release.startsWith('3.4.'))
+  if (snapshotFiles.length === 0 && runs.length > 0 && !isOld) yield { kind: 'no snapshot' }
+  // Log rotation may take transaction logs for text.
+  const file = sorted('log', names.map(unpackedName)).findLast(({ name }) => !names.includes(name))?.name
+  if (file) yield { kind: 'compressed', file, logs, isCertain: read.includes(inFolder(logs, file)) }
+  if (logs === snapshots) return
+  if (server.isSwapped === true) yield { kind: 'swapped', snapshots, logs, isCertain: true }
+  else if (sorted('snapshot', names).length > 0) yield { kind: 'stray snapshot', logs, isCertain: true }
+}
+
+function* inSettings(server: Scanned, others: readonly Scanned[]): Generator<Trace> {
+  const { sid, configuration, disk, snapshots, myidFile } = server
+  const epochFiles = disk.list(snapshots).filter((name) => /^(current|accepted)Epoch$/.test(name))
+  // Apache reads the first line of these files as a number, and trims nothing.
+  for (const file of epochFiles.map((name) => inFolder(snapshots, name)).concat(myidFile ?? [])) {
+    const text = decodeLeniently(disk.read(file))
+    if (/^\s*\d+\s*$/.test(text) && !/^\d+(\r|\n|$)/.test(text))
+      yield { kind: 'bad number', file, flaw: 'blank', right: text.trim() }
+  }
+  if (isStandalone(server) && !others.every(isStandalone)) yield { kind: 'standalone', isCertain: true }
+  if (sidsIn(configuration).length === 0) return
+  if (sid !== undefined && !sidsIn(configuration).includes(sid)) yield { kind: 'unlisted' }
+  if (sid === undefined && others.some((other) => other.sid !== undefined)) yield { kind: 'no myid' }
+  for (const key of settingIn(configuration, 'dataDir') === undefined ? [] : ['initLimit', 'syncLimit']) {
+    const [usual] = others.flatMap((other) => settingIn(other.configuration, key) ?? [])
+    if (usual && !settingIn(configuration, key)) yield { kind: 'setting', key, own: undefined, usual }
+  }
+  // Hosts have several names, so only ports are compared, and only with lists that agree.
+  const lists = others.map((other) => portsIn(other.configuration)).filter(({ size }) => size > 0)
+  for (const [id, own] of lists.length < 2 ? [] : portsIn(configuration)) {
+    const [usual, ...more] = new Set(lists.map((list) => list.get(id)))
+    if (usual && usual !== own && more.length === 0)
+      yield { kind: 'setting', key: `server.${id}`, own, usual }
+  }
+}
+
+function* sharedIds({ servers, history }: Evidence): Generator<Finding> {
+  const homeOf = ({ snapshots }: Scanned) => snapshots.replace(/[^/\\]+[/\\][^/\\]+$/, '')
+  for (const twins of groupBy(servers, ({ sid }) => sid)) {
+    const [{ sid, configuration }, home] = [twins[0], homeOf(twins[0])]
+    if (sid === undefined || twins.length === 1) continue
+    const others = servers.filter((server) => server.sid !== sid)
+    const isOwnHome = others.length > 0 && !others.some((other) => homeOf(other).startsWith(home))
+    const unused = sidsIn(configuration).filter((id) => !servers.some((server) => server.sid === id))
+    const kind = isOwnHome && twins.every((twin) => homeOf(twin) === home) ? 'two dataDirs' : 'same myid'
+    const isCertain = kind === 'same myid' && unused.length > 0
+    yield finding(namesOf(twins), history.head, { kind, sid, unused, isCertain })
+  }
+}
+
+function* unreadableRecords(servers: readonly Scanned[]): Generator<Finding> {
+  const records = servers.flatMap((server) => {
+    const read = logsOfStart(server)
+    return server.notables.filter(({ file }) => read.includes(file)).map((each) => ({ ...server, ...each }))
+  })
+  for (const alike of groupBy(records, ({ kind }) => kind)) {
+    const [{ kind, zxid, size }] = alike.sort((a, b) => b.size - a.size)
+    if (kind !== 'reconfig') yield fault(namesOf(alike), zxid, { kind, size })
+  }
+}
+
+/** A log at level WARN, or of release 3.4, may lack the lines that a server joined again. Its files show it. */
+function* failedTruncations({ servers, events, history }: Evidence): Generator<Finding> {
+  for (const server of servers) {
+    const own = events.filter((event) => event.server === server.name)
+    const line = own.findLast(({ kind }) => ['failed truncation', 'follows', 'leads'].includes(kind))
+    if (line?.kind !== 'failed truncation') continue
+    // It fails before NEWLEADER, so its server has neither the leader's epoch nor its later transactions.
+    const isCurrent = servers.every(({ currentEpoch }) => currentEpoch <= server.currentEpoch)
+    const hasJoined = history.upTo(server.last) > line.to || (isCurrent && server.last === history.head)
+    if (servers.length === 1 ? lastTimeOf(server) <= line.time : !hasJoined)
+      yield fault([server.name], line.to, { kind: line.kind })
+  }
+}

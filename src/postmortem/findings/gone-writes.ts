@@ -1,0 +1,90 @@
+/** Writes that the servers' own logs name, and that no file may have any more. */
+import { counterOf, epochOf, makeZxid } from '../../core/tree/zxid.js'
+import type { Evidence } from '../evidence.js'
+import type { Scanned } from '../files/scan-server.js'
+import { logsAmong, unpackedName } from '../files/server-files.js'
+import { settingIn } from '../members.js'
+import { contains, later } from '../ranges.js'
+import { linesOf, regressionsOf } from '../server-logs/setbacks.js'
+import { groupBy } from '../group-by.js'
+import { namesOf, those } from '../server-names.js'
+import { type Finding, finding } from './finding.js'
+
+export function* goneWrites(evidence: Evidence): Generator<Finding> {
+  const { servers, events } = evidence
+  yield* forgotten(evidence)
+  for (const server of servers) yield* [...cutCommits(server, evidence), ...beyondFiles(server, evidence)]
+  for (const alike of groupBy(servers, missingLog)) {
+    const zxid = missingLog(alike[0])
+    const isCertain = alike.every(
+      (each) => each.runs.length === 0 && !settingIn(each.configuration, 'dataLogDir'),
+    )
+    if (zxid !== undefined) yield finding(namesOf(alike), zxid, { kind: 'missing log', isCertain })
+  }
+  // PROOF-34: an epoch has one leader, and only once. A log may be given twice.
+  const leads = events.filter((event) => event.kind === 'leads')
+  const twice = groupBy(leads, ({ epoch }) => epoch).find((all) => all[0].time !== all.at(-1)!.time)
+  const leaders = twice?.map(({ server }) => server) ?? []
+  if (twice !== undefined) yield finding(leaders, makeZxid(twice[0].epoch), { kind: 'epoch twice' })
+}
+
+const logsOf = ({ disk, logs }: Scanned) =>
+  logsAmong(disk.list(logs).map(unpackedName)).map(({ zxid }) => zxid)
+
+function* forgotten({ servers, history, electorate }: Evidence): Generator<Finding> {
+  const silent = namesOf(servers.filter((server) => linesOf(server).length === 0))
+  for (const alike of groupBy(servers.flatMap(regressionsOf), ({ had }) => epochOf(had))) {
+    const lacking = alike.find(({ had, isUnrepaired }) => isUnrepaired || history.excludes(had))
+    if (lacking === undefined) continue
+    const [{ had, has, log }, names] = [lacking, namesOf(alike)]
+    // A crash leaves an empty file in place, and a start may fail on it.
+    const isRemoved = those(servers, names).every(
+      (server) => !logsOf(server).includes(had) && linesOf(server).every(({ kind }) => kind !== 'fatal'),
+    )
+    const isCertain =
+      alike.some(({ isUnrepaired, mayBeEmpty }) => isUnrepaired && !mayBeEmpty) ||
+      (isRemoved && history.excludes(had) && electorate.isQuorum(names))
+    if (isCertain || electorate.isQuorum([...names, ...silent]))
+      yield finding(names, had, { kind: 'forgotten', has, log, isCertain })
+  }
+}
+
+/** No election has happened yet that would show the loss. */
+function* beyondFiles({ name, last, currentEpoch }: Scanned, { events, history }: Evidence) {
+  let [reached, offered] = [0n, 0n]
+  for (const event of events.filter(({ server }) => server === name)) {
+    if (event.kind === 'sync') [reached, offered] = [event.by === 'DIFF' ? reached : 0n, event.to ?? 0n]
+    const zxid = event.kind === 'looking' ? event.zxid : event.kind === 'follows' ? offered : 0n
+    if (zxid && counterOf(zxid) > 0n) reached = later(reached, zxid)
+    if (event.kind === 'leads' && event.epoch > currentEpoch) reached = later(reached, makeZxid(event.epoch))
+  }
+  if (reached > later(last, history.head)) yield finding([name], reached, { kind: 'beyond files' })
+}
+
+/** A purge never removes the newest log. */
+function missingLog(server: Scanned): bigint | undefined {
+  const line = linesOf(server).findLast(
+    (each) => each.kind === 'new log' || ('by' in each && each.by !== 'DIFF'),
+  )
+  if (line?.kind !== 'new log') return undefined
+  return line.zxid > server.last && !logsOf(server).includes(line.zxid) ? line.zxid : undefined
+}
+
+/** BROADCAST-77: standalone servers and observers log committed writes only, and Apache's TRUNC leaves no file with them. */
+function* cutCommits(server: Scanned, { events }: Evidence): Generator<Finding> {
+  const syncs = events.filter((event) => event.kind === 'sync').filter((sync) => sync.server === server.name)
+  let [isAlone, isObserver, logged, wasAlone] = [false, false, 0n, false]
+  for (const line of linesOf(server)) {
+    if (line.kind === 'start') isAlone = line.isStandalone === true
+    if (line.kind === 'looking') isObserver = line.isObserver ?? (isObserver && line.zxid === undefined)
+    if (line.kind === 'new log') [logged, wasAlone] = [line.zxid, isAlone]
+    if (line.kind !== 'sync') continue
+    const { by, to = logged } = line
+    const isCertain = wasAlone && logged > to && !server.dropped.some((run) => contains(run, logged))
+    const hadMore =
+      logged > to || syncs.some((sync) => sync.by === by && sync.to === to && (sync.from ?? 0n) > to)
+    if (by === 'TRUNC' && (isCertain || (isObserver && hadMore)))
+      yield finding([server.name], to + 1n, { kind: 'cut', isCertain })
+    logged = 0n
+  }
+}

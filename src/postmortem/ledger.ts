@@ -1,0 +1,125 @@
+/** The ledger: a tree serves each committed write that a file shows, or a later write has undone it, or the write is missing. */
+import type { Zxid } from '../../spec/vocabulary/index.js'
+import type { DataTree } from '../core/tree/data-tree.js'
+import { isDigested } from '../core/tree/digest/znode-digest.js'
+import { counterOf } from '../core/tree/zxid.js'
+import { hasSkipped, parentOf } from './behind.js'
+import { type Piece, piecesOf, whole } from './files/read-transactions.js'
+import { snapshotsOf, visitSnapshot, writesIn } from './files/read-writes.js'
+import type { Run, Scanned } from './files/scan-server.js'
+import { contains, earlier, merged, type Range } from './ranges.js'
+import type { ReplayPlan } from './replay.js'
+import type { Change } from './znode-stories.js'
+
+/** `unnamed`: the children of a missing znode that only its counter shows. Some may have been deleted. */
+export type Unserved = Pick<Change, 'op' | 'zxid'> & { readonly unnamed?: number }
+
+/** The zxid after which the logs of all servers together have each transaction of the history. */
+export function findLoggedAfter({ history, runs, target }: ReplayPlan): Zxid {
+  const logged = merged(runs)
+  for (const { first, last, isJoined } of history.segments.toReversed()) {
+    if (first - 1n > target) continue
+    const end = earlier(last, target)
+    const begin = logged.find((range) => contains(range, end))?.first ?? end + 1n
+    if (begin > first || !isJoined) return begin - 1n
+  }
+  return target
+}
+
+/** The oldest snapshot from which the logs lead to the target. */
+export function baseSnapshot(servers: readonly Scanned[], plan: ReplayPlan) {
+  const range = { first: findLoggedAfter(plan), last: plan.target }
+  const files = snapshotsOf(servers.map((server) => ({ ...server, droppedSnapshots: [] })))
+  return files.find(({ zxid }) => contains(range, zxid) && !plan.history.excludes(zxid))
+}
+
+/** The first missing write of each znode. Ephemerals are left out, because not every log records their end. */
+export function findUnserved(tree: DataTree, servers: readonly Scanned[], plan: ReplayPlan) {
+  const { history, target, runs, reading } = plan
+  const loggedAfter = findLoggedAfter(plan)
+  const missing = new Map(unservedOfSnapshot(tree, servers, plan))
+  const earlierChildren = new Map<string, number>()
+  const pieces = history.knownBetween(0n, target).flatMap((range) => piecesOf(range, runs))
+  for (const { op, path, zxid, part, isEphemeral } of writesIn(pieces, reading)) {
+    if (!isDigested(path) || zxid < (missing.get(path)?.zxid ?? 0n)) continue
+    const node = tree.get(path)
+    // A deletion may hide in purged logs, unless the parent has not changed since.
+    const isLasting = op === 'create' && zxid > loggedAfter && isEphemeral !== true
+    const hasChange =
+      part.op === 'setACL' ? (node?.aversion ?? 0) >= part.version : (node?.mzxid ?? 0n) >= zxid
+    const isMissing =
+      node === undefined
+        ? op !== 'delete' && (isLasting || hasSkipped(tree, path, zxid))
+        : node.czxid < zxid && (op === 'delete' || !hasChange)
+    if (op === 'delete') missing.delete(path)
+    if (!isMissing || isEphemeral === true || missing.has(path)) continue
+    missing.set(path, { op: node === undefined ? 'create' : op, zxid })
+    if ('parentCVersion' in part && !earlierChildren.has(parentOf(path)))
+      earlierChildren.set(parentOf(path), Math.max(0, part.parentCVersion - 1))
+  }
+  // The loop also reaches the parents that it adds.
+  for (const [path, { zxid }] of missing) {
+    const parent = parentOf(path)
+    if (tree.get(parent) === undefined && !missing.has(parent))
+      missing.set(parent, { op: 'create', zxid, unnamed: earlierChildren.get(parent) ?? 0 })
+  }
+  return missing
+}
+
+function unservedOfSnapshot(tree: DataTree, servers: readonly Scanned[], plan: ReplayPlan) {
+  const found: [string, Unserved][] = []
+  const base = baseSnapshot(servers, plan)
+  if (base === undefined) return found
+  const isIntact = visitSnapshot(base, plan.reading, (path, { czxid, mzxid, ephemeralOwner }) => {
+    if (!isDigested(path) || ephemeralOwner !== 0n || mzxid > base.zxid || plan.history.excludes(mzxid))
+      return
+    const node = tree.get(path)
+    if (node === undefined) found.push([path, { op: 'create', zxid: czxid }])
+    else if (node.mzxid < mzxid) found.push([path, { op: 'setData', zxid: mzxid }])
+  })
+  return isIntact ? found : []
+}
+
+/** The end of a server's older logs, from a change on that the tree doesn't show. The history doesn't reach back to it. */
+export interface Unshown {
+  readonly server: Scanned
+  readonly path: string
+  readonly range: Range
+}
+
+export function findUnshown(tree: DataTree, server: Scanned, { history, reading }: ReplayPlan): Unshown[] {
+  const pieces = [...olderRuns(server).map(whole), ...droppedCommits(server)].filter(
+    ({ last }) => !history.excludes(last) && history.knownBetween(last - 1n, last).length === 0,
+  )
+  const lacking = new Map<string, Zxid>()
+  for (const { op, path, zxid, isEphemeral } of writesIn(pieces, reading)) {
+    if (op === 'setACL' || isEphemeral === true || !isDigested(path)) continue
+    const changed = op === 'setData' ? tree.get(path)?.mzxid : tree.get(path)?.czxid
+    if (changed === zxid) lacking.clear()
+    else if (op === 'delete' && changed === undefined) lacking.delete(path)
+    else if ((changed ?? 0n) < zxid) lacking.set(path, lacking.get(path) ?? zxid)
+  }
+  const [[path, first = 0n] = []] = lacking
+  const last = pieces.findLast((piece) => piece.last >= first)?.last
+  return path === undefined ? [] : [{ server, path, range: { first, last: last! } }]
+}
+
+/** Those of a former `dataLogDir`, and those that Apache has kept from before a SNAP. */
+function olderRuns({ runs, dropped, snapshotFiles, unusedLogs = [] }: Scanned): Run[] {
+  const beforeSnap = runs.findLastIndex(({ last }, at) => {
+    const next = runs[at + 1]?.first
+    return snapshotFiles.some(
+      ({ zxid }) => zxid > last && (next === undefined || zxid < next) && counterOf(zxid) !== 0n,
+    )
+  })
+  const unused = dropped.filter(({ file }) => unusedLogs.some((folder) => file.startsWith(folder)))
+  return [...unused, ...runs.slice(0, beforeSnap + 1)]
+}
+
+/** At a SNAP, zoospec's server drops its last epoch. What a snapshot of that epoch has was committed. */
+function droppedCommits({ dropped, droppedSnapshots }: Scanned): Piece[] {
+  return dropped.flatMap((run) => {
+    const snapshot = droppedSnapshots.findLast(({ zxid }) => contains(run, zxid))
+    return snapshot === undefined ? [] : [{ run, first: run.first, last: snapshot.zxid }]
+  })
+}
