@@ -134,7 +134,7 @@ function restore(decisive: Scanned | undefined, found: Situation): Advice {
 function leaveChoice({ trees }: Situation): Advice {
   const byHand = 'Only then repair by hand, as docs/postmortem.md describes.'
   const gist = trees.length > 1 ? 'decide which of the trees you keep' : 'look for a better backup'
-  const steps = [step(`Empty no server: no tree has all writes. First ${gist}. ${byHand}`)]
+  const steps = [step(`Empty no server: no tree is known to have all writes. First ${gist}. ${byHand}`)]
   return { gist: `save all, then ${gist}`, steps }
 }
 

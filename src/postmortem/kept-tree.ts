@@ -1,6 +1,6 @@
 /** Finds the tree that contains all others, and the servers that can keep their folders. */
 import type { DataTree } from '../core/tree/data-tree.js'
-import { compareBehind } from './behind.js'
+import { compareBehind, hasSkipped } from './behind.js'
 import type { Diagnosis } from './causes/explain.js'
 import { differingPaths } from './compare-servers.js'
 import { distinctTrees, type TreeSummary } from './distinct-trees.js'
@@ -109,7 +109,12 @@ function amongForks(undamaged: readonly Scanned[], found: Diagnosed): Keeping {
 function covers(tree: DataTree, source: Scanned, other: Scanned, found: Diagnosed): boolean {
   const theirs = treeOf(other, found)!
   const { differing, unconfirmed, deleted } = compareBehind(theirs, tree)
-  if (differing.length > 0 || unconfirmed !== undefined) return false
+  const isWrong = ({ name }: Scanned) => found.explained.some(({ wrong }) => wrong.includes(name))
+  const isWorse = isWrong(other) && !isWrong(source)
+  // The other server can't have deleted the znode, or it alone is known to have missed writes.
+  const isMissed = (path: string) =>
+    theirs.get(path) === undefined && (hasSkipped(theirs, path, tree.get(path)!.czxid) || isWorse)
+  if (!differing.every(isMissed) || unconfirmed !== undefined) return false
   const writesOf = (server: Scanned) => writesIn(server.runs.map(whole), found.reading)
   const unproven = new Set(deleted)
   for (const { op, path } of writesOf(source)) if (op === 'delete') unproven.delete(path)

@@ -50,6 +50,12 @@ test.serial('the tree with lost writes is kept, unless the others have written s
   emptiesNothing(t, await after(create('/new')))
 })
 
+test.serial('without logs, a parent that never changed shows which server has missed a znode', async (t) => {
+  const all = [...writes(1, 1, 1), at(1, 2, create('/1-1/child')), ...writes(1, 3, 4)]
+  const servers = [all.toSpliced(1, 1), all].map((snapshot) => ({ snapshot, log: writes(1, 5, 5) }))
+  t.regex((await reportOf(makeFolders(temporaryFolder(t), ...servers))).sentence, /keep the tree of server 2/)
+})
+
 test.serial('the first command saves the files of every server', async (t) => {
   const servers = [{ log: agreed }, { log: agreed }, { log: agreed.toSpliced(1, 1) }]
   const { advice } = await reportOf(makeFolders(join(temporaryFolder(t), "an operator's copy"), ...servers))

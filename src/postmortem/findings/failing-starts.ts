@@ -32,13 +32,8 @@ export function* failingStarts(evidence: Evidence): Generator<Finding> {
   if (tooLong.size > 0)
     yield fault([...tooLong.keys()], history.head, { kind: 'too long', size: Math.max(...tooLong.values()) })
   const lists = differentLists(servers)
-  const isCertain = lists.some((one) => lists.some((other) => canSplit(one.voters, other.voters)))
-  if (lists.length > 0) yield finding(namesOf(servers), history.head, { kind: 'lists', lists, isCertain })
+  if (lists.length > 0) yield finding(namesOf(servers), history.head, { kind: 'lists', lists })
 }
-
-/** Whether two lists of voters have quorums that share no server. */
-const canSplit = (one: readonly string[], other: readonly string[]): boolean =>
-  Math.floor(one.length / 2) + Math.floor(other.length / 2) + 2 <= new Set([...one, ...other]).size
 
 function logsOfStart({ disk, logs, snapshotFiles }: Scanned): string[] {
   const read = logsAfter(logsAmong(disk.list(logs).map(unpackedName)), snapshotFiles.at(-1)?.zxid ?? -1n)

@@ -222,7 +222,7 @@ const kinds: { readonly [K in Kind]: (finding: Finding<K> & Words) => Descriptio
   lists: ({ lists }) => ({
     rule: 'RECONFIGURATION-84',
     trace: `the lists of members differ: ${lists.map(({ servers, voters }) => `${doing(servers, 'lists', 'list')} ${voters.join(', ')}`).join('; ')}`,
-    doubt: 'any two quorums share a server, as in a rolling change',
+    doubt: 'that is safe during a rolling change in which any two quorums share a server',
     repair: step('Give all servers one list of members, and restart one at a time.'),
   }),
   setting: ({ who, key, own, usual }) => ({
