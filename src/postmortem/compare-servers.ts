@@ -9,7 +9,6 @@ import { maxZnodes } from './files/read-writes.js'
 import { findLoggedAfter, findUnserved, findUnshown, type Unserved } from './ledger.js'
 import type { Scanned } from './files/scan-server.js'
 import { replay, type Replayed, type ReplayPlan } from './replay.js'
-import type { Report } from './report.js'
 import { groupBy } from './group-by.js'
 import { inOrder } from './server-names.js'
 
@@ -33,7 +32,7 @@ export interface Compared extends Omit<Replayed, 'tree' | 'sessions'> {
   /** Of a server that is behind by purged logs: a znode whose change the others may never have had. */
   readonly unconfirmed: string | undefined
   /** Ephemeral znodes whose session has ended. */
-  readonly orphans: Report['orphans']
+  readonly orphans: readonly { path: string; session: SessionId; servers: readonly string[] }[]
 }
 
 /** `differing` has the first znodes that differ, or that lack a write everywhere. @param apart servers with a history of their own, which get nothing from the others */

@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
+import { knownBugs, possibleIn } from '../../src/postmortem/causes/known-bugs.js'
 import { FileDisk } from '../../src/server/io/disk/file-disk.js'
 import { leaveFiles } from '../../src/server/storage/left-files.js'
 import { temporaryFolder } from '../support/folders.js'
@@ -57,4 +58,15 @@ test('a snapshot that lacks many transactions is one fault, which snapshot.trust
   t.regex(sentence, /49 znodes in all.*lacks writes of 0x100000001 to 0x100000031/)
   writeFileSync(join(folder, 'zk3/zoo.cfg'), `snapshot.trust.empty=true\n${listOf(1, 2, 3)}`)
   t.regex((await reportOf(folder)).sentence, /Possible causes: server 3 started without a snapshot/)
+})
+
+test('bugs that all releases of the logs have fixed are left out, and the page names every bug', (t) => {
+  const possible = (...releases: string[]) => possibleIn(releases, [knownBugs.earlyEpoch]).length
+  t.deepEqual(
+    [possible(), possible('3.7.2'), possible('3.8.4'), possible('3.9.1'), possible('3.9.2', '3.8.0')],
+    [1, 1, 1, 1, 1],
+  )
+  t.deepEqual([possible('3.8.5'), possible('3.9.2'), possible('3.10.0')], [0, 0, 0])
+  const page = readFileSync('src/postmortem/README.md', 'utf8')
+  for (const { id } of Object.values(knownBugs)) t.true(page.includes(id), id)
 })

@@ -11,7 +11,6 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import test from 'ava'
-import { knownBugs, possibleIn } from '../../src/postmortem/causes/known-bugs.js'
 import type { Report } from '../../src/postmortem/report.js'
 import { FileDisk } from '../../src/server/io/disk/file-disk.js'
 import { leaveFiles } from '../../src/server/storage/left-files.js'
@@ -354,15 +353,4 @@ test('what is no ensemble’s data is refused with what to do', async (t) => {
     verdict: 'unknown',
     servers: [{ name: '1' }, { name: '2', uncompared: 'its folder has no data' }],
   })
-})
-
-test('bugs that all releases of the logs have fixed are left out, and the page names every bug', (t) => {
-  const possible = (...releases: string[]) => possibleIn(releases, [knownBugs.earlyEpoch]).length
-  t.deepEqual(
-    [possible(), possible('3.7.2'), possible('3.8.4'), possible('3.9.1'), possible('3.9.2', '3.8.0')],
-    [1, 1, 1, 1, 1],
-  )
-  t.deepEqual([possible('3.8.5'), possible('3.9.2'), possible('3.10.0')], [0, 0, 0])
-  const page = readFileSync('src/postmortem/README.md', 'utf8')
-  for (const { id } of Object.values(knownBugs)) t.true(page.includes(id), id)
 })

@@ -79,7 +79,7 @@ const kinds: { readonly [K in Kind]: (finding: Finding<K> & Words) => Descriptio
   'missing log': ({ who, range }) => ({
     ...gone('PROOF-38', `${fileName('log', range.first)} is missing, which ${who} created`),
     doubt: 'this copy may lack dataLogDir, or be older than the server’s own log',
-    warning: inMemory,
+    warning: `${inMemory} Its next restart needs that tree, or the missing file.`,
   }),
   'beyond files': ({ who, zxids }) => ({
     ...gone('PROOF-38', `by its own log, ${who} reached ${zxids}, which no file has`),

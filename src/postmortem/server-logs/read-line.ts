@@ -36,7 +36,7 @@ const patterns: readonly Pattern[] = [
   [/Learner received UPTODATE|"(?:following|observing): up to date"/, () => ({ kind: 'follows' })],
   [
     new RegExp(`Have quorum of supporters(.*)zxid: (0x[\\da-f]+|\\d+)`),
-    ([, sids, at]) => ({ kind: 'leads', epoch: epochOf(zxid(at)), supporters: sids!.match(/\d+/g)?.slice() }),
+    ([, sids, at]) => ({ kind: 'leads', epoch: epochOf(zxid(at)), supporters: sids!.match(/\d+/g) ?? [] }),
   ],
   [
     /"epoch":(\d+).*"leading: in sync with a quorum"/,

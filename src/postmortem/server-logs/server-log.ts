@@ -10,7 +10,7 @@ export type Happening =
   | { readonly kind: 'looking'; readonly zxid?: Zxid; readonly isObserver?: boolean }
   /** The server ends, or can't join its leader. `size`: that of a record which is too long for it. */
   | { readonly kind: 'fatal'; readonly text: string; readonly size?: number }
-  | { readonly kind: 'leads'; readonly epoch: number; readonly supporters?: readonly string[] | undefined }
+  | { readonly kind: 'leads'; readonly epoch: number; readonly supporters?: readonly string[] }
   /** `from`: the learner's last zxid before. */
   | {
       readonly kind: 'sync'
