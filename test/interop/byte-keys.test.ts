@@ -115,6 +115,11 @@ async function tryKeys(t: ExecutionContext, keys: string, sids = [1, 2, 3]): Pro
   renameSync(ours, `${apaches}.next`)
   renameSync(apaches, ours)
   renameSync(`${apaches}.next`, apaches)
+  // Without this key, Apache 3.9 with digests off refuses a snapshot that has a digest, even its own.
+  if (keys === 'digest.enabled=false')
+    ensemble.configure((sid) =>
+      sids.includes(sid) ? [keys, 'serializeLastProcessedZxid.enabled=false'] : [],
+    )
   for (const sid of [1, 2]) ensemble.start(sid)
   await ensemble.untilServing(1, 2)
   t.deepEqual(await agreedTree(t, ensemble, [1, 2]), tree)
