@@ -81,7 +81,7 @@ for (const each of [...safe, ...largerWorlds.filter(({ verdict }) => verdict ===
       const own = flagsBeyond(bounds, {}).split(' ').filter(Boolean)
       const { code, text } = await run(t, fileOf(t, each), '--model', model, ...own)
       t.is(code, ruleBeyond === undefined ? 0 : 1, text)
-      t.is(/violates ([A-Z]+-\d+)/.exec(text)?.[1], ruleBeyond, text)
+      t.is(/^(?:violated|unreachable) after step \d+: ([A-Z]+-\d+)/m.exec(text)?.[1], ruleBeyond, text)
     },
   )
 }
