@@ -14,8 +14,9 @@ import type { ClientName } from './client-loads.js'
 export const versions = { 'node-zookeeper-client': '1.1.3', zookeeper: '7.3.0' }
 export type NpmClient = keyof typeof versions
 
+/** An addon is compiled for one version of Node's binary interface. */
 export const folderOf = (name: NpmClient): string =>
-  join(tmpdir(), 'zoospec-bench-clients', `${name}-${versions[name]}`)
+  join(tmpdir(), 'zoospec-bench-clients', `${name}-${versions[name]}-abi${process.versions.modules}`)
 
 /** Loads a client that {@link missing} has found or installed. */
 export function load(name: NpmClient): unknown {
@@ -41,7 +42,8 @@ export async function missing(name: ClientName, say: (line: string) => void): Pr
     const { stderr = String(error) } = error as { readonly stderr?: string }
     return `npm can't install it: ${stderr.trim().split('\n').slice(0, 3).join(' ')}`
   }
-  return (await isLoadable(name)) ? undefined : `it is installed in ${folder}, but can't be loaded`
+  if (await isLoadable(name)) return undefined
+  return `Node ${process.version} can't load it from ${folder}; delete that folder, and check that npm's nodedir isn't another Node's`
 }
 
 /** In another process, since an addon can end its process. */
