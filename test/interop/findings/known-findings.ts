@@ -1,5 +1,5 @@
 /** The rows of the table of releases in docs/findings.md, each with the run that shows it. */
-import { conforming, type Probe, replaying, staging, testing } from './probes.js'
+import { conforming, killing, type Probe, replaying, staging, testing } from './probes.js'
 import { refusesEmptyLog, refusesReader } from './situations.js'
 
 export interface Finding {
@@ -27,6 +27,8 @@ const inTest = (rule: string, title: string, file: string, pattern = `${rule}: *
 
 const racing = (finding: Finding): Finding => ({ ...finding, tries: 5 })
 
+const racingWithKill = (finding: Finding): Finding => racing({ ...finding, probe: killing(finding.probe) })
+
 // oxfmt-ignore
 export const findings: readonly Finding[] = [
   inPeerCase('BROADCAST-61', 'a leader counts the ACK of a lost learner', 'does not outlive its connection'),
@@ -37,8 +39,8 @@ export const findings: readonly Finding[] = [
   inPeerCase('BROADCAST-41', 'a learner exits at TRUNC after its whole log', 'TRUNC to a zxid after the log'),
   inPeerCase('BROADCAST-64', 'transactions after TRUNC stay in memory', 'writes after TRUNC are discarded'),
   { rule: 'BROADCAST-80', title: 'no start with an empty newest log', probe: staging(refusesEmptyLog) },
-  racing(inPeerCase('BROADCAST-46', 'NEWLEADER is acknowledged before the disk', 'all writes before NEWLEADER')),
-  racing(inPeerCase('BROADCAST-47', 'the epoch is stored before its writes', 'a crash during NEWLEADER')),
+  racingWithKill(inPeerCase('BROADCAST-46', 'NEWLEADER is acknowledged before the disk', 'all writes before NEWLEADER')),
+  racingWithKill(inPeerCase('BROADCAST-47', 'the epoch is stored before its writes', 'a crash during NEWLEADER')),
   inPeerCase('BROADCAST-63', 'a vote lacks the writes of DIFF', 'after DIFF, the leader is lost'),
   inCase('FILES-46', 'replay leaves a child out', 'delete and create again'),
   inCase('ACL-25', 'replay fails at a missing ACL', 'while other ACLs disappear'),

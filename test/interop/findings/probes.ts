@@ -29,12 +29,32 @@ async function outputOf(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
   return { stdout, stderr }
 }
 
+class NoVerdict extends Error {
+  constructor(
+    rule: string,
+    readonly results: readonly CaseResult[],
+  ) {
+    super(`no verdict on ${rule}: ${JSON.stringify(results, undefined, 2)}`)
+  }
+}
+
+/** A probe that kills a server while it begins a log. Before 3.9 an empty log prevents the start (BROADCAST-80): that run misses the race. */
+export function killing(probe: Probe): Probe {
+  const observe = (release: ApacheRelease) =>
+    probe.observe(release).catch((error: unknown) => {
+      const isDown = error instanceof NoVerdict && error.results.some(({ rule }) => rule === 'BROADCAST-80')
+      if (isDown && release.startsWith('3.8.')) return false
+      throw error
+    })
+  return { ...probe, observe }
+}
+
 /** Whether the cases violate the rule. They must all run, and violate no other. */
 export function judgeCases(results: readonly CaseResult[], rule: string): boolean {
   const broken = results.filter(({ outcome }) => outcome === 'broken')
   if (broken.some((each) => each.rule === rule)) return true
   if (results.length > 0 && results.every(({ outcome }) => outcome === 'kept')) return false
-  throw new Error(`no verdict on ${rule}: ${JSON.stringify(results, undefined, 2)}`)
+  throw new NoVerdict(rule, results)
 }
 
 const quoted = (word: string): string => (/^[\w./-]+$/.test(word) ? word : `"${word}"`)

@@ -15,6 +15,7 @@ import {
   sendDiff,
 } from '../synchronizing.js'
 import { write, writes } from '../transactions.js'
+import { waitUntil } from '../../suite/wait-until.js'
 import { placesIn } from '../../suite/judge/failure-code.js'
 
 /** So many transactions that the server is killed before it has logged all. */
@@ -42,7 +43,8 @@ export const synchronizationCases = peerCases('synchronization-cases.ts', {
     // Writes of an earlier epoch: only currentEpoch puts epoch 3 into the vote.
     sendDiff(learner, writes(1, 1, 3), 0n)
     learner.send({ type: 'NEWLEADER', epoch: 3, config: null })
-    await stage.pause(150)
+    // The ACK ends NEWLEADER. A fast server would have written everything after a fixed pause.
+    await waitUntil(() => learner.acks[0], 150, 1)
     await stage.kill()
     await stage.start()
     const vote = await firstVote(stage)
