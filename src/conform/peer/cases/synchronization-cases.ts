@@ -44,7 +44,7 @@ export const synchronizationCases = peerCases('synchronization-cases.ts', {
     sendDiff(learner, writes(1, 1, 3), 0n)
     learner.send({ type: 'NEWLEADER', epoch: 3, config: null })
     // The ACK ends NEWLEADER. A fast server would have written everything after a fixed pause.
-    await waitUntil(() => learner.acks[0], 150, 1)
+    await waitUntil(() => learner.acks.find((zxid) => zxid === makeZxid(3, 0)), 150, 1)
     await stage.kill()
     await stage.start()
     const vote = await firstVote(stage)
