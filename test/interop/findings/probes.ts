@@ -38,15 +38,21 @@ class NoVerdict extends Error {
   }
 }
 
-/** A probe that kills a server while it begins a log. Before 3.9 an empty log prevents the start (BROADCAST-80): that run misses the race. */
+const maxRunsWithoutVerdict = 20
+
+/**
+ * A probe that kills a server while it begins a log. Before 3.9 an empty log prevents the start (BROADCAST-80).
+ * Such a run says nothing about the race, so it doesn't count.
+ */
 export function killing(probe: Probe): Probe {
-  const observe = (release: ApacheRelease) =>
+  const observe = (release: ApacheRelease, run: number): Promise<boolean> =>
     probe.observe(release).catch((error: unknown) => {
       const isDown = error instanceof NoVerdict && error.results.some(({ rule }) => rule === 'BROADCAST-80')
-      if (isDown && release.startsWith('3.8.')) return false
+      if (isDown && release.startsWith('3.8.') && run < maxRunsWithoutVerdict)
+        return observe(release, run + 1)
       throw error
     })
-  return { ...probe, observe }
+  return { ...probe, observe: (release) => observe(release, 1) }
 }
 
 /** Whether the cases violate the rule. They must all run, and violate no other. */

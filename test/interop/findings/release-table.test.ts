@@ -6,7 +6,7 @@ import { readCases } from '../../../src/conform/suite/conform.js'
 import { atNight, ifInstalled, rotate } from '../../support/skips.js'
 import { apacheRelease, isApacheInstalled } from '../apache.js'
 import { type Finding, findings } from './known-findings.js'
-import { judgeCases } from './probes.js'
+import { judgeCases, killing } from './probes.js'
 import { absent, findingsPage, observeCell, present, readCell, withTable } from './release-table.js'
 
 const page = readFileSync(findingsPage, 'utf8')
@@ -32,6 +32,23 @@ test('a case that was skipped, or that violates another rule, gives no verdict o
   t.deepEqual([judge('broken'), judge('kept')], [true, false])
   for (const run of [() => judge('skipped'), () => judge('broken', 'ACL-61'), () => judgeCases([], 'ACL-25')])
     t.throws(run, { message: /^no verdict on ACL-25/ })
+})
+
+test('a run in which the kill keeps 3.8 from starting is neither a hit nor a miss', async (t) => {
+  const violating = (...rules: string[]) =>
+    killing({
+      shownBy: 'a case',
+      observe: async () =>
+        judgeCases(
+          [{ name: 'a case', outcome: 'broken', rule: rules.shift() ?? 'BROADCAST-80' }],
+          'BROADCAST-47',
+        ),
+    })
+  const noVerdict = { message: /^no verdict on BROADCAST-47/ }
+  t.true(await violating('BROADCAST-80', 'BROADCAST-47').observe('3.8.7'))
+  await t.throwsAsync(violating().observe('3.8.7'), noVerdict)
+  await t.throwsAsync(violating('BROADCAST-80', 'BROADCAST-47').observe('3.9.6'), noVerdict)
+  await t.throwsAsync(violating('ACL-25', 'BROADCAST-47').observe('3.8.7'), noVerdict)
 })
 
 /** A busy machine misses most races, so one that the page has seen gets more runs. */
