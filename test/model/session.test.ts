@@ -11,7 +11,7 @@ import { sessionLifeMachine } from '../../src/core/session/session-life-machine.
 import { runs } from '../support/runs.js'
 import { compare } from './session/comparison.js'
 import { localSessionPaths, sessionPaths } from './session/paths.js'
-import { plainPrograms, programs } from './session/programs.js'
+import { plainPrograms, programs, regressions } from './session/programs.js'
 import { standalonePrograms } from './session/standalone.js'
 import { sideBySide } from './support/side-by-side.js'
 import { TransitionCoverage } from './support/transition-coverage.js'
@@ -54,3 +54,8 @@ test.serial(
     t.pass()
   },
 )
+
+for (const [seed, program] of Object.entries(regressions))
+  test.serial(`SESSION-31, SESSION-56: the program of seed ${seed} has the spec’s results`, (t) =>
+    t.notThrowsAsync(compare(program, new TransitionCoverage())),
+  )

@@ -83,9 +83,9 @@ export class LearnerLinks {
 
   tick(): void {
     const now = this.parts.clock.steady()
-    for (const [id, { link, brake, reports, isPaused, resumeSnapshot }] of this.links) {
+    for (const [id, { link, stream, brake, reports, isPaused, resumeSnapshot }] of this.links) {
       if (isPaused) this.leader.progress(id) // WIRE-86
-      reports.tick(now, isPaused || link.unsent > 0)
+      reports.tick(now, isPaused || link.unsent > 0, stream.incomplete > 0)
       brake.tick()
       resumeSnapshot?.()
     }

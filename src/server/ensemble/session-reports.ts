@@ -7,7 +7,11 @@ export class SessionReports {
   private reportedAt: number
   private coveredUntil: number
   private tickedAt: number
-  private excusedUntil = -Infinity
+  /** The ends of the two excuses: the leader's own delay, and the learner's other packets. */
+  private stalledUntil = -Infinity
+  private congestedUntil = -Infinity
+  /** The last tick at which the learner was sending. */
+  private busyAt = -Infinity
   /** Whether bytes have arrived since the last tick. */
   private isHeard = false
 
@@ -20,7 +24,7 @@ export class SessionReports {
 
   /** Sessions of this learner that are due later don't expire yet. */
   get heardUntil(): number {
-    return this.tickedAt < this.excusedUntil ? this.coveredUntil : Infinity
+    return this.isExcused ? this.coveredUntil : Infinity
   }
 
   heard(): void {
@@ -33,14 +37,26 @@ export class SessionReports {
     this.coveredUntil = Math.min(now, this.coveredUntil + this.tickTime)
   }
 
-  /** Called several times in half a tick. @param isBackedUp whether packets wait at the leader, in either direction */
-  tick(now: number, isBackedUp: boolean): void {
+  /**
+   * Called several times in half a tick.
+   * @param isBackedUp whether packets wait at the leader, in either direction
+   * @param isMidPacket whether only a part of the learner's last packet has arrived
+   */
+  tick(now: number, isBackedUp: boolean, isMidPacket: boolean): void {
     const { tickTime } = this
     const hasPaused = now - this.tickedAt > tickTime / 2
-    const isBehindOtherPackets = this.isHeard && now - this.reportedAt > tickTime * 0.75
-    if (hasPaused || isBackedUp || isBehindOtherPackets) this.excusedUntil = now + 2 * tickTime
-    else if (now >= this.excusedUntil) this.coveredUntil = this.reportedAt
+    const isReportLate = now - this.reportedAt > tickTime * 0.75
+    if (hasPaused || isBackedUp) this.stalledUntil = now + 2 * tickTime
+    if (this.isHeard && isReportLate) this.congestedUntil = now + 2 * tickTime
+    if (this.isHeard || isMidPacket) this.busyAt = now
+    // No report waits on an idle connection. Otherwise a single ACK or request would prolong dead sessions by two ticks.
+    if (now - this.busyAt >= tickTime / 2) this.congestedUntil = -Infinity
     this.tickedAt = now
     this.isHeard = false
+    if (!this.isExcused) this.coveredUntil = this.reportedAt
+  }
+
+  private get isExcused(): boolean {
+    return this.tickedAt < Math.max(this.stalledUntil, this.congestedUntil)
   }
 }

@@ -104,3 +104,15 @@ export const plainPrograms: readonly Program[] = Object.values(blocks).flatMap((
     ] as const
   ).map(([kind, chosen]) => ({ kind, commands: block({ ...chosen, requests: ['write', 'read'] }) })),
 )
+
+/** Programs on which server and spec have differed, by the seed that found each. */
+export const regressions: Readonly<Record<number, Program>> = {
+  // A lagging follower's ACK is no reason to keep its overdue session.
+  700008: { kind: 'global', commands: [hold, open('a', 3), lag(3), wait(6), commit, wait(2)] },
+  // Neither is a request that it forwards, whether the session has moved there or was opened there.
+  700009: {
+    kind: 'global',
+    commands: [open('a', 3), lag(2), wait(2), renew('b', 2), wait(2), open('a', 2), wait(2)],
+  },
+  868128: { kind: 'global', commands: [lag(3), open('a', 3), wait(2), open('a', 3), wait(2)] },
+}
