@@ -19,9 +19,9 @@ test.before(() => {
 })
 
 test('the packed package.json has no scripts, and the checkout keeps its own', (t) => {
-  const { scripts, devDependencies, ...rest } = readManifest(readFileSync('package.json'))
+  const { scripts, allowScripts, devDependencies, ...rest } = readManifest(readFileSync('package.json'))
   t.deepEqual(readManifest(execFileSync('tar', ['-xzOf', archive, 'package/package.json'])), rest)
-  t.truthy(scripts && devDependencies)
+  t.truthy(scripts && allowScripts && devDependencies)
 })
 
 test('packing never touches the checkout’s package.json, so npm can be killed at any time', (t) => {

@@ -75,13 +75,3 @@ const { outputFiles } = await build({
   },
 })
 writeFileSync(bundle, outputFiles[0]!.contents)
-process.stdout.write(`${bundle}: ${Math.round(outputFiles[0]!.contents.length / 1000)} kB\n`)
-
-await build({
-  ...commonJs,
-  entryPoints: ['server/io/embedded-server.js', 'client/io/connect.js'].map((name) => join(built, name)),
-  outdir: built,
-  outExtension: { '.js': '.cjs' },
-})
-
-writeFileSync(builtScript, await bashScript(verbs))

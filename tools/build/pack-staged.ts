@@ -34,5 +34,9 @@ export function packWithoutScripts(checkout: string, args: readonly string[]): P
     for (const path of [...paths, 'README.md', 'LICENSE'])
       cpSync(join(checkout, path), join(folder, path), { recursive: true })
   }
-  return packStaged({ ...manifest, scripts: undefined, devDependencies: undefined }, fill, args)
+  return packStaged(
+    { ...manifest, scripts: undefined, allowScripts: undefined, devDependencies: undefined },
+    fill,
+    args,
+  )
 }

@@ -1,6 +1,6 @@
 /**
- * Writes the site, for `zoospec explore` or any web server: the build into `dist/site/`, `npm run site` into `site/`. Prints
- * the size of its programs. `SITE_ADDRESS` is where it will be published, for previews of links.
+ * Writes the site, for `zoospec explore` or any web server: the build into `dist/site/`, `npm run site` into `site/`.
+ * `SITE_ADDRESS` is where it will be published, for previews of links.
  */
 import {
   copyFileSync,
@@ -9,7 +9,6 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
-  statSync,
   writeFileSync,
 } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
@@ -81,7 +80,4 @@ await build({
   ],
 })
 if (process.argv[2] === undefined) writeSiteArchive(out)
-const programs = readdirSync(out)
-  .filter((name) => name.endsWith('.js'))
-  .map((name) => `${name} ${Math.round(statSync(join(out, name)).size / 1000)} kB`)
-process.stdout.write(`${out}: ${files.size} files; ${programs.join(', ')}\n`)
+else process.stdout.write(`${out}: ${files.size} files\n`)
