@@ -1,4 +1,4 @@
-/** What `npm run task NAME` and `npm run generate NAME` run. The daily tasks also have a script of their name. */
+/** What `npm run task NAME` and `npm run generate NAME` run. Most also have a script of their name. */
 import { allSteps, type BuildStep } from './build/build-steps.js'
 
 export interface Task {
@@ -28,6 +28,10 @@ export const tasks: Readonly<Record<string, Task>> = {
   types: { about: 'checks the types', needs: ['types'] },
   test: { about: 'runs the quick tests, or the named ones', command: tests() },
   watch: { about: 'runs tests whenever a file is saved', command: tool('test-runner/watch-tests') },
+  soak: {
+    about: 'runs the seeded tests with fresh seeds, for --minutes N',
+    command: tool('test-runner/soak-tests'),
+  },
   coverage: {
     about: 'measures the coverage of the quick tests',
     needs: allSteps,

@@ -42,7 +42,7 @@ const { values } = parseArgs({
     help: { type: 'boolean', default: false },
   },
 })
-const seed = chooseSeed(process.env['SEED'] ?? '1')
+const seed = chooseSeed(process.env['SEED'])
 const [seconds, jobs] = [Number(values.seconds), Number(values.jobs)]
 const generated = values.generated === undefined ? undefined : Number(values.generated)
 

@@ -1,13 +1,15 @@
 /** The one seed of a test run. */
-import { randomInt } from 'node:crypto'
 
 /** fast-check and the simulator take seeds of 32 bits. */
-const largest = 2 ** 31 - 1
+const maxSeed = 2 ** 31 - 1
 
-/** @param given the variable SEED. Without it the seed is random, and short enough to type */
+/** A newcomer's first run must be the run that the gate has passed. */
+const fixedSeed = 1
+
+/** @param given the variable SEED */
 export function chooseSeed(given: string | undefined): number {
-  if (given === undefined || given === '') return randomInt(1_000_000)
-  if (/^\d+$/.test(given) && Number(given) <= largest) return Number(given)
-  console.error(`SEED must be a whole number from 0 to ${largest}, found ${JSON.stringify(given)}`)
+  if (given === undefined || given === '') return fixedSeed
+  if (/^\d+$/.test(given) && Number(given) <= maxSeed) return Number(given)
+  console.error(`SEED must be a whole number from 0 to ${maxSeed}, found ${JSON.stringify(given)}`)
   return process.exit(2)
 }

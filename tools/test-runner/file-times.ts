@@ -20,9 +20,6 @@ export function parseFileTimes(text: string): readonly FileTime[] {
     })
 }
 
-/** The processor time that `npm test` should stay within. */
-const quickAimMs = 300_000
-
 const timeOf = (files: readonly FileTime[]): string =>
   duration(files.reduce((sum, { milliseconds }) => sum + milliseconds, 0) / 1000)
 
@@ -32,21 +29,6 @@ function rowsOf(files: readonly FileTime[]): readonly string[] {
   return [...files]
     .sort((a, b) => b.milliseconds - a.milliseconds)
     .map(({ file, milliseconds, lasted }) => `${column(milliseconds)} of ${column(lasted)}  ${file}`)
-}
-
-/** @returns nothing if all quick files together stay within the aim */
-export function slowestFiles(files: readonly FileTime[], isLong = false): string {
-  const taken = files.reduce((sum, { milliseconds }) => sum + milliseconds, 0)
-  if (!isLong && taken <= quickAimMs) return ''
-  const used = `${isLong ? 'The tests' : 'npm test'} used ${timeOf(files)} of processor time`
-  const rows = rowsOf(files).slice(0, 10)
-  return isLong
-    ? [`${used}. The slowest files:`, ...rows, ''].join('\n')
-    : [
-        `${used}; ${duration(quickAimMs / 1000)} is the aim. The slowest files:`,
-        ...rows,
-        'Leave large runs to the gate: see docs/how-zoospec-is-tested.md#adding-a-test.\n',
-      ].join('\n')
 }
 
 /** What `--times` prints: processor time and duration of every file. */

@@ -4,6 +4,8 @@ import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { createInterface } from 'node:readline'
+import { pathToFileURL } from 'node:url'
+import { root } from '../checkout.js'
 import { type FileTime, parseFileTimes } from './file-times.js'
 import { ownProcess, shareProcesses } from './shared-processes.js'
 import { TapResults, type TestResult } from './tap-results.js'
@@ -23,6 +25,9 @@ export interface AvaEnding {
   readonly code: number | null
   readonly times: readonly FileTime[]
 }
+
+/** An argument for ava that saves the time of loading source maps. */
+export const withoutMaps = `--node-arguments=--import=${pathToFileURL(resolve(root, 'dist/test/support/without-maps.js')).href}`
 
 // By default, these signals end the process without its `exit` event.
 process.once('SIGINT', () => process.exit(130)).once('SIGTERM', () => process.exit(143))

@@ -8,13 +8,15 @@
  * `--times` lists the processor time of all files.
  * `NAME=VALUE` sets a variable, which npm's shell on Windows can't. Other arguments go to ava.
  */
-import { pathToFileURL } from 'node:url'
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { numbered } from '../../src/base/text/format-numbers.js'
 import { exitForBuild } from '../build/compile-changed.js'
 import { root } from '../checkout.js'
 import { chooseSeed } from './choose-seed.js'
-import { slowestFiles, timesOfAll } from './file-times.js'
-import { runAva } from './run-ava.js'
+import { timesOfAll } from './file-times.js'
+import { runAva, withoutMaps } from './run-ava.js'
 import { buildForTests, listTests, readTestFile, selectTests, setOf, type TestSet } from './test-files.js'
 import { summarize, TestProgress } from './test-progress.js'
 
@@ -51,13 +53,14 @@ async function runTests(given: readonly string[]): Promise<boolean> {
   if (process.env['ZOOSPEC_BUILT'] === undefined)
     buildForTests(!isSelected ? files.map(({ path }) => path) : named.length > 0 ? named : tests)
 
-  const withoutMaps = `--node-arguments=--import=${pathToFileURL('dist/test/support/without-maps.js').href}`
   const args = [
     ...(set === 'night' ? ['--timeout=20m'] : []),
     ...(isSelected ? [] : [withoutMaps]),
     ...compiled,
   ]
+  const isAllQuick = set === 'quick' && named.every((path) => setOf(path) === 'quick')
   const env = {
+    ...(isAllQuick && process.platform === 'linux' ? { TMPDIR: linkTemporaryFolder() } : {}),
     // Node 20 reads them at each start, which takes longer than the rest of it. Only long tests install packages.
     ...(isQuickSet ? { NODE_EXTRA_CA_CERTS: undefined } : {}),
     ...(set === 'night' ? { NIGHT: '1' } : {}),
@@ -73,7 +76,6 @@ async function runTests(given: readonly string[]): Promise<boolean> {
   progress.end()
 
   if (has('--times')) process.stdout.write(timesOfAll(times))
-  else if (!isSelected) process.stdout.write(slowestFiles(times, !isSmall))
   if (files.length < inSet.length)
     console.log(`${numbered(inSet.length - files.length, 'more file')} in npm test -- --gate`)
   for (const slower of isSelected ? [] : slowerSets[set]) {
@@ -83,6 +85,15 @@ async function runTests(given: readonly string[]): Promise<boolean> {
   const { text, isGreen } = summarize(progress, { code, seed, needsAllPackages: has('--all-installed') })
   process.stdout.write(text)
   return isGreen
+}
+
+/** On macOS the temporary folder lies behind a symbolic link. With this one, a test that would fail there fails on Linux too. */
+function linkTemporaryFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'tests-'))
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }))
+  mkdirSync(join(folder, 'private/var'), { recursive: true })
+  symlinkSync('private/var', join(folder, 'var'))
+  return join(folder, 'var')
 }
 
 process.chdir(root)

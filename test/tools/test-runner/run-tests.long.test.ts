@@ -190,6 +190,7 @@ test('the printed seed repeats a counterexample', (t) => {
   const first = run(undefined)
   const seed = /^SEED=(\d+) repeats/m.exec(first.text)![1]!
   t.is(first.status, 1)
+  t.is(seed, '1', 'the seed of a plain run is fixed')
   t.is(counterexample(run(seed).text), counterexample(first.text))
   t.not(counterexample(run(String(Number(seed) + 1)).text), counterexample(first.text))
   t.like(run('seven'), {
@@ -220,4 +221,27 @@ SEED=4 repeats this run.
   const gate = run('5', '--all-installed')
   t.is(gate.status, 1)
   t.is(gate.read('ran'), 'bc')
+})
+
+test('soak runs the seeded files with fresh seeds, and lists the failing seeds of each', (t) => {
+  const { save, node, npmTest } = checkoutWith(t, `test('steady', (t) => t.pass())`)
+  const withoutSeed = `import test from 'ava'\nimport { inGate } from './support/skips.js'\n`
+  const withSeed = `${withoutSeed}import { isOdd } from './parity.js'\n`
+  save('test/parity.ts', `import { seed } from './support/runs.js'\nexport const isOdd = seed % 2 === 1`)
+  save('test/odd.test.ts', `${withSeed}inGate(test)('odd', (t) => t.false(isOdd))`)
+  save(
+    'test/dies.test.ts',
+    `// runner: alone\n${withSeed}test('dies', (t) => isOdd ? t.pass() : process.kill(process.pid, 9))`,
+  )
+  save('test/unseeded.test.ts', `${withoutSeed}inGate(test)('unseeded', (t) => t.fail())`)
+  const soak = (...args: string[]) => node(['tools/run.js', 'soak', ...args])
+  const { status, text } = soak('--seeds', '2')
+  t.is(status, 1)
+  t.regex(text, /^test\/planted\.test\.ts: 2 seeds passed$/m)
+  t.regex(text, /^test\/dies\.test\.ts: 1 of 2 seeds FAILED: \d+[02468]$/m)
+  t.notRegex(text, /unseeded/)
+  const [, seed] = /^test\/odd\.test\.ts: 1 of 2 seeds FAILED: (\d+)$/m.exec(text)!
+  t.is(npmTest(seed, 'test/odd.test.ts').status, 1)
+  t.is(soak('--minutes', '0.02', planted).status, 0)
+  for (const args of [[], ['--minutes', 'ten'], ['--seeds', '1', 'src']]) t.is(soak(...args).status, 2)
 })

@@ -1,7 +1,7 @@
-/** The output of `npm test`: failures, a count of passed tests, and the slowest files of a slow run. */
+/** The output of `npm test`: failures, a count of passed tests, and the times of files. */
 // runner: computes
 import test from 'ava'
-import { parseFileTimes, slowestFiles, timesOfAll } from '../../../tools/test-runner/file-times.js'
+import { parseFileTimes, timesOfAll } from '../../../tools/test-runner/file-times.js'
 import { TapResults } from '../../../tools/test-runner/tap-results.js'
 import { summarize, TestProgress } from '../../../tools/test-runner/test-progress.js'
 
@@ -44,19 +44,6 @@ test('on a terminal: a line that is written over, and taken away before anything
   const text = printed(true, 1000)
   t.true(text.includes(`${clear}2.0 s: 2 tests passed${clear}\n✘ `))
   t.true(text.endsWith(`3 tests passed${clear}`))
-})
-
-test('a run over the aim lists its ten slowest files, the slowest first', (t) => {
-  const times = Array.from({ length: 12 }, (_, at) => `${(at + 20) * 1000}\ttest/${at}.test.ts\t90000`)
-  const files = parseFileTimes(`${times.join('\n')}\n`)
-  t.is(files.length, 12)
-  const text = slowestFiles(files)
-  t.regex(text, /^npm test used 5 min 6 s of processor time; 5 min 0 s is the aim/)
-  t.true(text.includes('      31 s of       90 s  test/11.test.ts\n'), text)
-  const listed = [...text.matchAll(/test\/(\d+)\.test\.ts/g)].map(([, at]) => Number(at))
-  t.deepEqual(listed, [11, 10, 9, 8, 7, 6, 5, 4, 3, 2])
-  t.is(slowestFiles(files.slice(1)), '')
-  t.regex(slowestFiles(files.slice(1), true), /^The tests used .* The slowest files:\n/)
 })
 
 test('--times lists every file, the slowest first', (t) => {
