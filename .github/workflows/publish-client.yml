@@ -1,6 +1,9 @@
 # Publishes zoospec-client to npm. To start it: Actions, "Publish the client", "Run workflow".
 # Before, set the version in tools/build/pack-client/package.json, and describe it in the CHANGELOG.md beside it.
-# The secret NPM_TOKEN is a token that may publish the package.
+# It uses npm's trusted publishing, which only an existing package can have. So publish the first version by hand:
+#   npm run task pack:client && npm login && npm publish ./zoospec-client-VERSION.tgz --access public
+# Then trust this workflow, with npm 11.15 or later:
+#   npm trust github zoospec-client --repo OWNER/NAME --file publish-client.yml --allow-publish
 name: Publish the client
 on:
   workflow_dispatch:
@@ -11,20 +14,17 @@ on:
         default: false
 permissions:
   contents: read
-  id-token: write # for npm's provenance
+  id-token: write # for npm's trusted publishing and provenance
 jobs:
   publish:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24
+          node-version: 24 # trusted publishing needs npm 11.5.1 or later
       - run: npm ci
+      - run: npm run check
       - run: npm test -- test/tools/build/pack-client.long.test.ts
       - run: npm run task pack:client
-      - if: inputs.publish
-        run: npm config set "//$(npm config get registry | cut -d / -f 3)/:_authToken" "$NPM_TOKEN"
-        env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
       - run: npm publish ./zoospec-client-*.tgz --access public --provenance ${{ !inputs.publish && '--dry-run' || '' }}

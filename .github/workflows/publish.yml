@@ -1,13 +1,16 @@
 # Publishes zoospec to npm when a tag such as v0.1.0 is pushed.
 # Before, set that version in package.json, describe it in CHANGELOG.md, and run .ci/run.
-# The secret NPM_TOKEN is a token that may publish the package.
+# It uses npm's trusted publishing, which only an existing package can have. So publish the first version by hand:
+#   npm run pack && npm login && npm publish ./zoospec-VERSION.tgz --access public
+# Then trust this workflow, with npm 11.15 or later:
+#   npm trust github zoospec --repo OWNER/NAME --file publish.yml --allow-publish
 name: Publish
 on:
   push:
     tags: ['v[0-9]*']
 permissions:
   contents: read
-  id-token: write # for npm's provenance
+  id-token: write # for npm's trusted publishing and provenance
 jobs:
   publish:
     runs-on: ubuntu-latest
@@ -16,19 +19,17 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24
+          node-version: 24 # trusted publishing needs npm 11.5.1 or later
       - name: Compare the tag with package.json and the changelog
         run: |
           version=$(node -p "require('./package.json').version")
           test "$GITHUB_REF_NAME" = "v$version" || { echo "the tag is $GITHUB_REF_NAME, expected v$version"; exit 1; }
           grep -qxF "## $version" CHANGELOG.md || { echo "CHANGELOG.md has no section $version"; exit 1; }
       - run: npm ci
+      - run: npm run check
       - run: npm test
       - run: npm test -- test/docs/packed-manifest.long.test.ts test/docs/pages-in-projects.long.test.ts
       # npm checks that a package with provenance names the repository that has built it.
       - run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - run: npm run pack
-      - run: npm config set "//$(npm config get registry | cut -d / -f 3)/:_authToken" "$NPM_TOKEN"
-        env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
       - run: npm publish "./zoospec-${GITHUB_REF_NAME#v}.tgz" --access public --provenance

@@ -25,9 +25,9 @@ function pack(): Package {
   const folder = mkdtempSync(join(tmpdir(), 'zoospec-packed-'))
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
   const args = ['pack', '--ignore-scripts', '--json', '--pack-destination', folder]
-  const [{ filename, files }] = JSON.parse(execFileSync('npm', args, { encoding: 'utf8' })) as [
-    Pick<Package, 'files'> & { filename: string },
-  ]
+  // npm 12 prints an object by package name, and earlier versions an array.
+  const printed = JSON.parse(execFileSync('npm', args, { encoding: 'utf8' })) as Record<string, Pick<Package, 'files'> & { filename: string }>
+  const { filename, files } = Object.values(printed)[0]!
   return { archive: join(folder, filename), files }
 }
 

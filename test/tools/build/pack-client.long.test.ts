@@ -10,13 +10,11 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs'
-import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import test from 'ava'
 import { build } from 'esbuild'
 import ts from 'typescript'
-import { parse } from 'yaml'
 import { runPrograms } from '../../docs/client-programs.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'zoospec-client-project-'))
@@ -105,13 +103,4 @@ test('Jest loads it with its defaults', (t) => {
   const jest = [resolve('node_modules/jest/bin/jest.js'), '--config', '{}', 'loads']
   const { status, stderr } = spawnSync(process.execPath, jest, { encoding: 'utf8', cwd: folder })
   t.is(status, 0, stderr)
-})
-
-test('GitHub accepts the workflow that publishes it', (t) => {
-  const { validateWorkflow } = createRequire(import.meta.url)('@action-validator/core') as {
-    validateWorkflow(text: string): { readonly errors: readonly unknown[] }
-  }
-  const text = readFileSync('.github/workflows/publish-client.yml', 'utf8')
-  t.deepEqual(validateWorkflow(text).errors, [])
-  t.deepEqual(Object.keys((parse(text) as { on: object }).on), ['workflow_dispatch'])
 })

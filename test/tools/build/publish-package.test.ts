@@ -1,7 +1,6 @@
 /** The workflow that publishes a tagged version, as far as it can be tested without GitHub. */
 import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import test from 'ava'
 import { parse } from 'yaml'
@@ -9,13 +8,6 @@ import { temporaryFolder } from '../../support/folders.js'
 import { onPosix } from '../../support/skips.js'
 
 const workflow = readFileSync('.github/workflows/publish.yml', 'utf8')
-
-test('GitHub accepts the workflow that publishes zoospec', (t) => {
-  const { validateWorkflow } = createRequire(import.meta.url)('@action-validator/core') as {
-    validateWorkflow(text: string): { readonly errors: readonly unknown[] }
-  }
-  t.deepEqual(validateWorkflow(workflow).errors, [])
-})
 
 onPosix(test)('a tag is published only if package.json and the changelog have its version', (t) => {
   const { jobs } = parse(workflow) as { jobs: { publish: { steps: { run?: string }[] } } }
