@@ -2,7 +2,8 @@
  * Reserves loopback ports for processes that start later. They lie below the range of outgoing connections, which could take
  * them meanwhile.
  */
-import { createServer } from 'node:net'
+import { createServer, type Server } from 'node:net'
+import { listen } from './listening.js'
 
 /** Ports are reserved in blocks. Linux uses ports from 32768 on for outgoing connections, other systems from 49152 on. */
 const firstPort = 12_000
@@ -42,25 +43,24 @@ async function claimBlock(): Promise<readonly number[]> {
   for (let tries = 0; tries < blocks; tries++) {
     const first = firstPort + blockSize * nextBlock
     nextBlock = (nextBlock + 1) % blocks
-    if (await hold(first)) return Array.from({ length: blockSize - 1 }, (_, at) => first + 1 + at)
+    const claim = await hold(first)
+    claim?.unref()
+    if (claim !== undefined) return Array.from({ length: blockSize - 1 }, (_, at) => first + 1 + at)
   }
   const last = firstPort + blockSize * blocks - 1
   throw new Error(`no ports are left from ${firstPort} to ${last}: other processes have all blocks of them`)
 }
 
-/** Listens on a port until the process ends, without keeping it alive. Whether the port could be had. */
-function hold(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const server = createServer((socket) => socket.destroy()).unref()
-    server.once('error', () => resolve(false))
-    server.listen(port, '127.0.0.1', () => resolve(true))
-  })
+/** Listens on a port; undefined if it is in use. */
+function hold(port: number): Promise<Server | undefined> {
+  const server = createServer((socket) => socket.destroy())
+  return listen(server, { host: '127.0.0.1', port }).then(
+    () => server,
+    () => undefined,
+  )
 }
 
-export function isFree(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const server = createServer()
-    server.once('error', () => resolve(false))
-    server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)))
-  })
+export async function isFree(port: number): Promise<boolean> {
+  const server = await hold(port)
+  return server !== undefined && new Promise((resolve) => server.close(() => resolve(true)))
 }

@@ -3,7 +3,7 @@
  * server listens on all.
  */
 import { lookup } from 'node:dns/promises'
-import { isIP, isIPv4, type ListenOptions, type Server } from 'node:net'
+import { connect, isIP, isIPv4, type ListenOptions, type Server } from 'node:net'
 
 /** All addresses of a name, in the system's order. */
 export type Resolve = (name: string) => Promise<readonly string[]>
@@ -75,9 +75,28 @@ async function addressesOf(host: string | null, resolve: Resolve): Promise<reado
   return [first, ...found.filter((address) => address !== first)]
 }
 
-function listen(server: Server, options: ListenOptions): Promise<void> {
+/** Rejects with EADDRINUSE if another program has the port, on every system. */
+export async function listen(server: Server, options: ListenOptions & { port: number }): Promise<void> {
+  // Except on Linux, a listener on one address may share its port with a listener on all, and takes its connections.
+  if (process.platform !== 'linux' && options.port !== 0) await refuseAnsweredPort(options)
   return new Promise((resolve, reject) => {
     server.on('error', reject) // for good: accepting may fail later
     server.listen(options, resolve)
   })
+}
+
+/** Probes only loopback addresses: any other may belong to another machine. */
+async function refuseAnsweredPort({ host = '::', port }: ListenOptions & { port: number }): Promise<void> {
+  const address = everywhere.includes(host) ? '127.0.0.1' : host
+  if (!/^(127\.[\d.]+|::1|localhost)$/.test(address) || !(await isAnswered(address, port))) return
+  const error = new Error(`listen EADDRINUSE: address already in use ${host}:${port}`)
+  throw Object.assign(error, { code: 'EADDRINUSE', syscall: 'listen', address: host, port })
+}
+
+function isAnswered(host: string, port: number): Promise<boolean> {
+  const socket = connect({ host, port, timeout: 1000 })
+  return new Promise<boolean>((resolve) => {
+    socket.on('connect', () => resolve(true))
+    socket.on('error', () => resolve(false)).on('timeout', () => resolve(false))
+  }).finally(() => socket.destroy())
 }

@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { extname, posix } from 'node:path'
 import { InputError } from '../../check/model/input-error.js'
 import { siteReader } from './site-archive.js'
+import { listen } from '../../base/io/listening.js'
 
 export interface ServedSite {
   /** With a slash at its end. */
@@ -80,11 +81,8 @@ function decode(path: string): string {
 }
 
 function listening(server: Server, port: number): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once('error', (error: NodeJS.ErrnoException) => {
-      const why = error.code === 'EADDRINUSE' ? 'something else listens there' : error.message
-      reject(new InputError(`port ${port} can't be used: ${why}. Choose another one, or leave --port out`))
-    })
-    server.listen(port, '127.0.0.1', () => resolve())
+  return listen(server, { host: '127.0.0.1', port }).catch((error: NodeJS.ErrnoException) => {
+    const why = error.code === 'EADDRINUSE' ? 'something else listens there' : error.message
+    throw new InputError(`port ${port} can't be used: ${why}. Choose another one, or leave --port out`)
   })
 }

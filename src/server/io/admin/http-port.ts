@@ -10,6 +10,7 @@ import { subjectName } from '../../../base/tls/subject-name.js'
 import { firstByte } from '../tls/first-byte.js'
 import { handshakeFault, type Refused } from '../tls/handshakes.js'
 import { peerOf } from './one-at-a-time.js'
+import { listen } from '../../../base/io/listening.js'
 
 /** Milliseconds in which a request's headers must arrive. */
 const headersTimeout = 10_000
@@ -72,7 +73,7 @@ export async function openHttpPort(options: HttpOptions, listener: RequestListen
     'connection',
     guardFiles('operators', (peer, why) => refused({ peer }, why)),
   )
-  await listening(port, options)
+  await listen(port, { host: options.host, port: options.port })
   port.unref()
   return {
     port: (port.address() as AddressInfo).port,
@@ -91,14 +92,4 @@ async function sort(socket: Socket, https: HttpsServer, http: HttpServer): Promi
   const server = kind === 'tls' ? https : http
   server.emit('connection', socket)
   socket.resume()
-}
-
-function listening(server: Server, { port, host }: HttpOptions): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once('error', reject)
-    server.listen(port, host, () => {
-      server.off('error', reject)
-      resolve()
-    })
-  })
 }
