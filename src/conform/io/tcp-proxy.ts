@@ -1,5 +1,6 @@
 /** A TCP proxy that reports the bytes it has passed on. */
 import { createConnection, createServer, type AddressInfo, type Socket } from 'node:net'
+import { listen } from '../../base/io/listening.js'
 
 export interface Onlooker {
   /** Bytes that were passed on. */
@@ -16,13 +17,14 @@ interface TcpProxy {
 
 /** Rejects when the port can't be had. */
 export async function startTcpProxy(
-  listen: { readonly host: string; readonly port: number },
+  at: { readonly host: string; readonly port: number },
   target: { readonly host: string; readonly port: number },
   onlooker: Onlooker,
 ): Promise<TcpProxy> {
   const sockets = new Set<Socket>()
   let connections = 0
-  const server = createServer({ noDelay: true }, (client) => {
+  // A client may half-close after a four-letter word, and still read the answer.
+  const server = createServer({ noDelay: true, allowHalfOpen: true }, (client) => {
     const connection = ++connections
     const behind = createConnection({ ...target, noDelay: true })
     const unreached = (error: Error) => onlooker.unreached(error)
@@ -36,10 +38,7 @@ export async function startTcpProxy(
     }
     client.on('close', () => onlooker.closed(connection))
   })
-  await new Promise<void>((resolve, reject) => {
-    server.on('error', reject) // for good: accepting may fail later
-    server.listen(listen, resolve)
-  })
+  await listen(server, at)
   return {
     port: (server.address() as AddressInfo).port,
     close: () =>

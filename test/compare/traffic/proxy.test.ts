@@ -1,6 +1,8 @@
 /** The proxy changes no bytes, reports nothing on a conformant server, and finds each kind of mistake on a faulty one. */
 import { readFileSync } from 'node:fs'
+import { connect } from 'node:net'
 import { join } from 'node:path'
+import { text as readAll } from 'node:stream/consumers'
 import test from 'ava'
 import fc from 'fast-check'
 import { service } from '../../../spec/service/standard-service.js'
@@ -128,6 +130,12 @@ test('other protocols are forwarded and reported', async (t) => {
   t.is(code, 0, text)
   t.regex(text, /1 > ruok/)
   t.regex(text, /2 > not ZooKeeper's protocol, forwarded unread/)
+})
+
+test('a client that half-closes gets its answer through the proxy', async (t) => {
+  await through((await server).port, async (port) => {
+    t.regex(await readAll(connect(port, '127.0.0.1').end('srvr')), /^Mode: standalone$/m)
+  })
 })
 
 test('an unreachable server is reported once', async (t) => {
