@@ -1,5 +1,5 @@
 /** Reads counterexamples in any format, and writes them in all formats. */
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
@@ -58,10 +58,18 @@ export function counterexampleName({ request, violation }: Counterexample, numbe
 export function requestFrom(request: ModelRequest, folder: string): ModelRequest {
   const near = (path: string) => {
     const found = relative(resolve(folder), resolve(path)).split(sep).join('/')
+    // Behind a link, such as /tmp of macOS, `..` depends on the path by which a reader comes.
+    if (followLinks(resolve(followLinks(folder), found)) !== followLinks(path)) return resolve(path)
     // On Windows no relative path leads to another drive.
     return found.startsWith('.') || isAbsolute(found) ? found : `./${found}`
   }
   return withPaths(request, near)
+}
+
+/** The real path of a file that may not exist yet. */
+function followLinks(path: string): string {
+  if (existsSync(path)) return realpathSync(path)
+  return dirname(path) === path ? path : resolve(followLinks(dirname(path)), basename(path))
 }
 
 /** The request with another path for each file that it names. */

@@ -1,5 +1,5 @@
 /** Loads a TypeScript or JavaScript file by its path, on the main thread or a worker. Errors name file and line. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import * as modules from 'node:module'
 import { basename, dirname, extname, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -61,7 +61,8 @@ function checkReadable(file: string, shown: string, what: string): void {
 /** The line and column at which an error was thrown, as `:12:3`. */
 function lineIn(error: unknown, file: string): string {
   const stack = error instanceof Error ? (error.stack ?? '') : ''
-  for (const name of [pathToFileURL(file).href, file]) {
+  // Node names a module by its real path, unless it runs with --preserve-symlinks.
+  for (const name of [realpathSync(file), file].flatMap((path) => [pathToFileURL(path).href, path])) {
     const at = stack.indexOf(`${name}:`)
     const found = at === -1 ? null : /^:\d+(:\d+)?/.exec(stack.slice(at + name.length))
     if (found !== null) return found[0]

@@ -295,7 +295,7 @@ export const systems: readonly System[] = all
 /** Makes a model of one's own known beside the others, where a page shows it. */
 export const addSystem = (system: System): void => void all.push(system)
 
-const baseOf = (file: string): string => file.replace(/^.*\//, '')
+const baseOf = (file: string): string => file.replace(/^.*[/\\]/, '')
 
 /** Counterexamples name a file from their own folder, so its last part decides. */
 export const systemNamed = (name: string): System | undefined =>

@@ -7,6 +7,7 @@ import { InputError } from '../../check/model/input-error.js'
 import type { AdminAddress } from '../../server/io/admin-client/admin-client.js'
 import { adminTls } from '../../server/io/admin-client/admin-tls.js'
 import type { StoppedData } from '../../server/io/disk/stopped-data.js'
+import { isVersionFolder } from '../../server/storage/named-folder.js'
 import * as flag from '../arguments/flag.js'
 import type { Values } from '../arguments/syntax.js'
 import { UsageError } from '../usage.js'
@@ -39,8 +40,9 @@ export async function backupTarget(named: string | undefined, flags: Flags): Pro
     if (certified !== undefined)
       throw new UsageError(`--${certified} is for an admin server, and ${target} is a folder`)
     const logs = flags['log-dir']
-    // A link can lead to a folder version-2.
-    const dataDir = found === undefined ? resolve(target) : realpathSync(target)
+    // A link can lead to a folder version-2. Any other path stays as the operator knows it.
+    const real = found === undefined ? resolve(target) : realpathSync(target)
+    const dataDir = isVersionFolder(real) === isVersionFolder(resolve(target)) ? resolve(target) : real
     const logger = { debug() {}, info() {}, warn: report, error: report }
     const dataLogDir = logs !== undefined ? resolve(logs) : null
     return { kind: 'stopped', data: { dataDir, dataLogDir, logger } }

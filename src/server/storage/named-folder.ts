@@ -21,8 +21,16 @@ export const isVersionFolder = (path: string): boolean => parentOf(path) !== und
 
 /** The `dataDir` of a folder `version-2`; undefined for another folder. */
 export function parentOf(path: string): string | undefined {
-  const found = /^(.*\/)?version-2\/*$/.exec(path)
-  return found === null ? undefined : (found[1] ?? './').replace(/(?<=.)\/+$/, '')
+  const { parent, name } = splitPath(path)
+  return name === versionFolder ? parent : undefined
+}
+
+/** Splits off a path's last name, at a slash or at Windows' backslash. `prefix` is all that stands before the name. */
+export function splitPath(path: string): { parent: string; prefix: string; name: string } {
+  const [, prefix = '', name = ''] = /^(.*[/\\])?([^/\\]+)[/\\]*$/.exec(path) ?? []
+  // A root keeps its separator: `C:` alone is the drive's current folder.
+  const parent = prefix.replace(/(?<!^|^[a-z]:)[/\\]+$/i, '')
+  return { parent: parent === '' ? '.' : parent, prefix, name }
 }
 
 /** Undefined if there is no such folder. */

@@ -6,7 +6,15 @@ import { type Disk, inFolder } from './disk.js'
 import { StorageError } from './errors.js'
 import { type Folders, foldersOf } from './folders.js'
 import { lastLogged } from './last-zxid.js'
-import { folderWith, hasData, isVersionFolder, namesIn, parentOf, serversBelow } from './named-folder.js'
+import {
+  folderWith,
+  hasData,
+  isVersionFolder,
+  namesIn,
+  parentOf,
+  serversBelow,
+  splitPath,
+} from './named-folder.js'
 import { sorted, versionFolder } from './names.js'
 
 /** The folders that an operator names. */
@@ -75,10 +83,10 @@ function nothingIn(disk: Disk, path: string, kind: string, expected: string): St
 }
 
 function missing(disk: Disk, path: string, otherwise = ''): StorageError {
-  const [, parent = '', name = ''] = /^(.*)\/([^/]+)\/*$/.exec(path) ?? []
-  const others = (namesIn(disk, parent === '' ? '/' : parent) ?? []).filter((other) => other !== name)
+  const { parent, prefix, name } = splitPath(path)
+  const others = (namesIn(disk, parent) ?? []).filter((other) => other !== name)
   const meant = nearest(name, others)
-  const hint = meant === undefined ? 'Check the path.' : `Did you mean ${inFolder(parent, meant)}?`
+  const hint = meant === undefined ? 'Check the path.' : `Did you mean ${prefix}${meant}?`
   return new StorageError(path, 'there is no such folder', hint + otherwise)
 }
 

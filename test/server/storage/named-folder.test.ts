@@ -1,0 +1,31 @@
+/** The folders that an operator names, in the notations of POSIX and of Windows. */
+// runner: computes
+import test from 'ava'
+import type { Disk } from '../../../src/server/storage/disk.js'
+import { parentOf } from '../../../src/server/storage/named-folder.js'
+import { foldersToBackUp } from '../../../src/server/storage/stopped-folders.js'
+
+test('a folder version-2 leads to its dataDir, with slashes or backslashes', (t) => {
+  const parents = {
+    '/zk//version-2/': '/zk',
+    '/version-2': '/',
+    'version-2': '.',
+    'D:\\zk\\version-2\\': 'D:\\zk',
+    'D:\\zk/version-2': 'D:\\zk',
+    'D:\\version-2': 'D:\\',
+    '\\\\host\\share\\version-2': '\\\\host\\share',
+    'D:\\old-version-2': undefined,
+    'D:\\version-2\\zk': undefined,
+  }
+  for (const [path, parent] of Object.entries(parents)) t.is(parentOf(path), parent, path)
+})
+
+test('a mistyped folder of Windows gets a suggestion', (t) => {
+  const list = (folder: string): readonly string[] => {
+    if (folder !== 'D:\\zk') throw new Error('ENOENT')
+    return ['data']
+  }
+  t.throws(() => foldersToBackUp({ list } as Disk, { dataDir: 'D:\\zk\\dtaa', dataLogDir: null }, false), {
+    message: /Did you mean D:\\zk\\data\?/,
+  })
+})
