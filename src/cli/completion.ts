@@ -30,9 +30,14 @@ export const completionOf = (verbs: readonly Verb[]): VerbModule => ({
   },
 })
 
+/** bashcompinit needs compinit, but a second compinit would forget other completions. `-i` skips insecure folders without asking. */
+const zshPrelude = `(( $+functions[compdef] )) || { autoload -Uz compinit && compinit -i; }
+autoload -U +X bashcompinit && bashcompinit
+`
+
 export async function completionScript(shell: 'bash' | 'zsh', verbs: readonly Verb[]): Promise<string> {
   const script = isCurrent(builtScript) ? readFileSync(builtScript, 'utf8') : await bashScript(verbs)
-  return shell === 'zsh' ? `autoload -U +X bashcompinit && bashcompinit\n${script}` : script
+  return shell === 'zsh' ? zshPrelude + script : script
 }
 
 export async function bashScript(verbs: readonly Verb[]): Promise<string> {
@@ -45,7 +50,7 @@ export async function bashScript(verbs: readonly Verb[]): Promise<string> {
   const seconds = verbs.filter(({ name }) => name.includes(' ')).map(({ name }) => name.split(' '))
   const first = [...new Set(verbs.map(({ name }) => name.split(' ')[0]))].join(' ')
   return `_zoospec() {
-  local words='' written="\${COMP_WORDS[*]:1:COMP_CWORD-1} " current="\${COMP_WORDS[COMP_CWORD]}"
+  local words='' written="\${COMP_WORDS[*]:1:$((COMP_CWORD-1))} " current="\${COMP_WORDS[COMP_CWORD]}"
   case "$written" in
     ' ') words='${first}' ;;
 ${cases.join('\n')}

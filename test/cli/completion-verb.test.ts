@@ -1,10 +1,11 @@
-/** `zoospec completion`: bash's suggestions. */
-import { execFileSync } from 'node:child_process'
+/** `zoospec completion`: the suggestions of bash and zsh. */
+import { execFileSync, spawnSync } from 'node:child_process'
 import test from 'ava'
 import { bashScript, completionOf, completionScript } from '../../src/cli/completion.js'
 import { UsageError } from '../../src/cli/usage.js'
 import { verbs } from '../../src/cli/verbs.js'
-import { onPosix } from '../support/skips.js'
+import { temporaryFolder } from '../support/folders.js'
+import { ifInstalled, onPosix } from '../support/skips.js'
 
 /** What bash completes the last word to. */
 async function offered(...words: readonly string[]): Promise<readonly string[]> {
@@ -32,7 +33,18 @@ test('the printed script is that of the declared flags', async (t) => {
   t.is(await completionScript('bash', verbs), await bashScript(verbs))
 })
 
-test('zsh runs the same, and other shells are refused', async (t) => {
-  t.regex(await completionScript('zsh', verbs), /^autoload -U \+X bashcompinit && bashcompinit\n_zoospec\(\)/)
+const withZsh = ifInstalled(spawnSync('zsh', ['--version']).status === 0, 'zsh', test)
+
+withZsh('zsh completes with or without an earlier compinit, and keeps other completions', async (t) => {
+  const env = { ...process.env, ZDOTDIR: temporaryFolder(t) }
+  const script = await completionScript('zsh', verbs)
+  const commands = `${script}compdef _files other\n${script}print $_comps[other] $_comps[zoospec]
+COMP_WORDS=(zoospec check --trans); COMP_CWORD=2; compgen -F _zoospec`
+  const { stdout, stderr } = spawnSync('zsh', ['-fc', commands], { env, encoding: 'utf8' })
+  t.is(stderr, '')
+  t.regex(stdout, /^_files .*-F _zoospec\n[^]*^--transactions$/m)
+})
+
+test('other shells are refused', async (t) => {
   await t.throwsAsync(completionOf(verbs).main(['fish']), { instanceOf: UsageError, message: /found "fish"/ })
 })
