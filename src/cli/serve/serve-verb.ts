@@ -69,7 +69,7 @@ async function run(args: ServeArguments, logger: Logger, places: Map<string, str
   const trace = traceFile !== undefined ? openTrace(traceFile, name, traceFailed) : undefined
   const common = { config, logger, ...(trace && { tracer: trace.tracer }) }
   const dataDir = resolve(config.dataDir)
-  if (member === undefined) logger.info({ data: dataDir, pid: process.pid }, 'server starts')
+  if (member === undefined) logger.info({ data: dataDir }, 'server starts')
   else if (trace !== undefined && config.localSessionsEnabled)
     logger.warn(
       {},

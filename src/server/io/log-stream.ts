@@ -130,6 +130,18 @@ export const writeTo =
   (bytes) =>
     writeSync(fd, bytes)
 
+/**
+ * Node makes writes to a terminal block, so Ctrl-S would freeze the server. After this they fail with EAGAIN, as on a full pipe.
+ * Node has no public API for it, and Windows' console always blocks.
+ */
+export function unblockTerminals(): void {
+  if (process.platform === 'win32') return
+  for (const stream of [process.stdout, process.stderr]) {
+    const { _handle: handle } = stream as { _handle?: { setBlocking?(blocks: boolean): void } }
+    if (stream.isTTY) handle?.setBlocking?.(false)
+  }
+}
+
 /** Keeps the server alive when the reader of its output exits. Node's own warnings go to standard error too. */
 export function outliveReaders(): void {
   for (const stream of [process.stdout, process.stderr]) {

@@ -3,12 +3,16 @@ import { Buffer } from 'node:buffer'
 import { pino } from 'pino'
 import type { Logger } from '../../base/platform/logger.js'
 import { supportsColor } from '../../base/text/colors.js'
-import { LogStream, writeTo } from './log-stream.js'
+import { LogStream, unblockTerminals, writeTo } from './log-stream.js'
 
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'silent'
 
+/** The server reports its pid to any logger, and pino has it in each line already. */
+const formatters = { log: (fields: object) => ({ ...fields, pid: undefined }) }
+
 /** A logger on standard output, whose failures never stop the server. */
 export async function consoleLogger(level: LogLevel): Promise<Logger> {
+  unblockTerminals()
   const stream = new LogStream(
     writeTo(1),
     (lines, reason) => logger.warn({ lines, reason }, 'log lines were lost: they could not be written'),
@@ -16,7 +20,7 @@ export async function consoleLogger(level: LogLevel): Promise<Logger> {
   )
   process.once('exit', () => stream.end())
   const format = process.stdout.isTTY ? await loadPrettyFormat() : (json: string) => json
-  const logger = pino({ level }, { write: (json) => stream.write(format(json)) })
+  const logger = pino({ level, formatters }, { write: (json) => stream.write(format(json)) })
   const audit = pino({ level: 'info' }, { write: (json) => stream.writeRecord(format(json)) })
   return Object.assign(logger, { audit })
 }
