@@ -1,16 +1,16 @@
 /** ZOOKEEPER-3104: NEWLEADER is sent directly after a snapshot, before the transactions committed in the meantime. */
 import { send } from '../broadcast/effects.js'
 import { named } from '../notation/named.js'
-import { newLeader, snapshotFor } from '../broadcast/leader-actions.js'
+import { newLeader, sendSynchronization, snapshotFor } from '../broadcast/leader-actions.js'
 import { at, learnerOf, type LeaderContext, type LeaderEvent, type On } from '../broadcast/leader-context.js'
 import { provide } from './provide.js'
 import { defineVariant } from './variant.js'
 
 const { does } = named<LeaderContext, LeaderEvent>()
 
-const sendSynchronization = (leader: LeaderContext, event: On<'SYNCHRONIZED'>): LeaderContext => {
+const sendNewLeaderEarly = (leader: LeaderContext, event: On<'SYNCHRONIZED'>): LeaderContext => {
   const learner = learnerOf(leader, event.to)
-  if (learner === undefined) return leader
+  if (learner === undefined || learner.snapshot === null) return sendSynchronization(leader, event)
   const packets = [...snapshotFor(leader, learner, event), newLeader(leader), ...learner.queue]
   return packets.reduce(
     (sending, packet) => send(sending, event.to, packet),
@@ -24,6 +24,6 @@ export const variant = defineVariant({
   forbidden: ['BROADCAST-37'],
   bounds: { epochs: 1, transactions: 1, crashes: 0, snap: true },
   machines: {
-    leader: provide({ actions: { sendSynchronization: does<'SYNCHRONIZED'>(sendSynchronization) } }),
+    leader: provide({ actions: { sendSynchronization: does<'SYNCHRONIZED'>(sendNewLeaderEarly) } }),
   },
 })

@@ -5,6 +5,7 @@ import { farBounds, usualBounds } from '../mutate/mutation-bounds.js'
 import { type System, systems } from '../systems/systems-table.js'
 import type { MutantVerdict } from '../mutate/run-mutants.js'
 import { defaultsOf } from '../model/model-options.js'
+import { spaceOrFailedStart } from '../systems/failed-start.js'
 
 /** The state limit for one set of bounds. */
 const most = 300_000
@@ -23,7 +24,7 @@ export async function checkMutant(variant: Variant, signal: AbortSignal, id: str
   let isExercised = false
   for (const { system, bounds, maxStates } of triesOf(id, Object.keys(variant.machines))) {
     const all = { ...defaultsOf(system), ...bounds }
-    const space = system.make(all, variant)
+    const space = spaceOrFailedStart(system.name, () => system.make(all, variant))
     const request = { model: system.name, bounds: all }
     const ends = AbortSignal.any([
       signal,

@@ -8,6 +8,7 @@ import type { Space, SpaceSource } from '../model/space.js'
 import { loadVariant } from './variant-file.js'
 import { forGoal } from '../systems/variant-checks.js'
 import { systemNamed } from '../systems/systems-table.js'
+import { spaceOrFailedStart } from '../systems/failed-start.js'
 
 /** Throws an {@link InputError} for an unknown model or bound, or an invalid file. */
 export async function spaceOf(argument: unknown): Promise<Space> {
@@ -32,7 +33,7 @@ export async function spaceOf(argument: unknown): Promise<Space> {
     throw new InputError(
       `in the model ${system.name} majorities decide, since its members change; it can't check the quorums of ${variant.id}`,
     )
-  return system.make(bounds, forGoal(variant, goal))
+  return spaceOrFailedStart(system.name, () => system.make(bounds, forGoal(variant, goal)))
 }
 
 /** The source from which other threads make the space. */

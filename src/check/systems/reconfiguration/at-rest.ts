@@ -8,6 +8,7 @@ import type { OwnView } from '../../../../spec/reconfiguration/own-elections.js'
 import { type InParts, inParts } from '../../model/in-parts.js'
 import type { Told } from '../../model/model.js'
 import type { Network, Step } from '../../model/network.js'
+import { StartFailure } from '../failed-start.js'
 
 type Ensemble = Pick<
   Network<Server, Event, Packet, World, Seen, never>,
@@ -20,8 +21,23 @@ interface AtRest<Known = World> {
   readonly world: Known
 }
 
-/** @param electors the servers that elect the leader; the others find it later */
+/** Far more steps than the largest ensemble needs to synchronize. */
+const maxSteps = 5000
+
+/** Throws a {@link StartFailure} if a variant keeps the servers from coming to rest. @param electors the servers that elect the leader; the others find it later */
 export function atRest(network: Ensemble, leader: Sid, electors: readonly Sid[]): AtRest {
+  try {
+    return synchronize(network, leader, electors)
+  } catch (cause) {
+    const reason = cause instanceof Error ? cause.message : String(cause)
+    throw new StartFailure(
+      `this model starts with synchronized servers, but their synchronization fails: ${reason}. Use --model ensemble to explore it`,
+      { cause },
+    )
+  }
+}
+
+function synchronize(network: Ensemble, leader: Sid, electors: readonly Sid[]): AtRest {
   const first = network.initial()
   const locals = [...first.locals]
   let { world } = first
@@ -29,14 +45,14 @@ export function atRest(network: Ensemble, leader: Sid, electors: readonly Sid[])
 
   function take(process: number, event: Event): void {
     const step = network.step(process, locals[process]!, event)
-    if (step === null) throw new Error(`server ${process + 1} takes no ${event.type}`)
+    if (step === null) throw new Error(`server ${process + 1} has no rule for ${event.type}`)
     locals[process] = step.local
     for (const { to, message } of step.sends) waiting.push({ from: process, to, packet: message })
     for (const note of step.notes) world = network.learn(world, process, note)
   }
 
   function untilRest(): void {
-    for (;;) {
+    for (let steps = 0; steps < maxSteps; steps++) {
       const own = locals.findIndex((local, process) => network.events(process, local).length > 0)
       if (own !== -1) take(own, network.events(own, locals[own]!)[0]!)
       else {
@@ -45,6 +61,7 @@ export function atRest(network: Ensemble, leader: Sid, electors: readonly Sid[])
         take(next.to, network.arrival(next.from, 0, next.packet))
       }
     }
+    throw new Error(`it has not ended after ${maxSteps} steps`)
   }
 
   const all = locals.map((_, at) => at + 1)
