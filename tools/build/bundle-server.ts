@@ -75,3 +75,12 @@ const { outputFiles } = await build({
   },
 })
 writeFileSync(bundle, outputFiles[0]!.contents)
+
+await build({
+  ...commonJs,
+  entryPoints: ['server/io/embedded-server.js', 'client/io/connect.js'].map((name) => join(built, name)),
+  outdir: built,
+  outExtension: { '.js': '.cjs' },
+})
+
+writeFileSync(builtScript, await bashScript(verbs))
