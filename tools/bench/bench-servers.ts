@@ -18,32 +18,30 @@ import { benchNeighbours } from './overload/bench-neighbours.js'
 import { benchOverload } from './overload/bench-overload.js'
 import { hasHeld, overloadReport } from './overload/overload-report.js'
 import { benchProxy } from './proxy-rounds.js'
-import { fallen, remember, rememberedRatios } from './remembered-ratios.js'
 import { type Row, rows, table } from './report.js'
 import { type BenchOptions, runRounds } from './rounds.js'
 import { benchTls } from './tls-rounds.js'
 
 const help = `npm run bench -- [ensemble | disks | large | proxy | clients | tls | growth | neighbours | overload] [options]
   ensemble          three servers of each in place of one: loads, a killed leader, a follower far behind, memory
-  disks             writes with syncs of 0.5, 2 and 10 ms, on one server and three; needs Linux and gcc.
-                    Its defaults are 3 rounds of 1 second, after a warm-up of 0.5
+  disks             writes with syncs of 0.5, 2 and 10 ms, on one server and three; needs Linux and gcc
   large             a million znodes: start, memory, the longest read during a snapshot
   proxy             what \`zoospec proxy\` adds to a request, and how many get through
   clients           zoospec/client and other clients on one server; npm installs them into a folder for temporary files
   tls               the port for TLS beside the plain one
   growth            each request, word, command and periodic job at N and 10 N; ends with 1 if one grows by more than 15.
                     Its options are --only, for rows whose name contains TEXT, and --json
-  neighbours        the latency of a quiet client beside each kind of rude client, in one round
+  neighbours        the latency of a quiet client beside each kind of rude client
   overload          three servers with 512 MB each take all rude clients for --seconds (600); ends with 1 if they don't hold
-  --quick           one round, short loads, a tenth of the sessions and znodes
-  --rounds N        rounds of each contender (5)
-  --seconds N       how long each load is measured (3)
-  --warm-up N       seconds each load runs before that (2)
+  --quick           one round, short loads, cold servers, a tenth of the sessions and znodes
+  --rounds N        rounds of each contender (5; disks and neighbours: 3)
+  --seconds N       how long each load is measured (3; disks and neighbours: 1)
+  --max-warm-up N   each server first warms up until its rate stops rising, for at most N seconds (180)
+  --warm-up N       further seconds that a load runs before each round (0.1; clients: 2)
   --processes N     generator processes that share a load (2 with one request outstanding, else 1)
   --only TEXT       only loads whose name contains TEXT; memory and start are measures of their own. Of ensembles: only
                     rows whose name contains TEXT; what is measured after the loads still runs them first
   --zoospec-only    without Apache
-  --remember        renews tools/bench/ratios.json. Every run reports the ratios that are a tenth below it
   --json            the rows and every round's values, as JSON on standard output
 `
 
@@ -56,6 +54,7 @@ const { values, positionals } = parseArgs({
     rounds: { type: 'string' },
     seconds: { type: 'string' },
     'warm-up': { type: 'string' },
+    'max-warm-up': { type: 'string' },
     processes: { type: 'string' },
     only: { type: 'string' },
     'zoospec-only': { type: 'boolean', default: false },
@@ -78,19 +77,24 @@ async function main(): Promise<void> {
     return
   }
   const say = (line: string) => process.stderr.write(`${line}\n`)
+  if (values.remember) say('--remember is obsolete: save the output of --json to compare runs')
   const isAlone = values['zoospec-only'] || !hasApache
   const [what, ...more] = positionals
   if (!hasApache && what !== 'clients' && what !== 'growth' && what !== 'overload')
     say(`Apache ZooKeeper ${currentRelease} is not installed (.ci/install java): zoospec is measured alone`)
   const { only, quick } = values
   const isAsked = (name: string) => only === undefined || name.includes(only)
-  const usual =
-    what === 'disks' ? { rounds: 3, warmUp: 0.5, seconds: 1 } : { rounds: 5, warmUp: 2, seconds: 3 }
+  const usual = ['disks', 'neighbours'].includes(what ?? '')
+    ? { rounds: 3, seconds: 1 }
+    : { rounds: 5, seconds: 3 }
+  // Each round of a client library has a new process, which needs a warm-up of its own.
+  const leadIn = what !== 'clients' ? 0.1 : quick ? 1 : 2
   const plan: BenchOptions = {
     contenders: isAlone ? ['zoospec'] : ['apache', 'zoospec'],
     loads: loads.filter(({ name }) => isAsked(name)),
     rounds: number(values.rounds, 'rounds', quick ? 1 : usual.rounds),
-    warmUpMs: number(values['warm-up'], 'warm-up', quick ? usual.warmUp / 2 : usual.warmUp) * 1000,
+    leadInMs: number(values['warm-up'], 'warm-up', leadIn) * 1000,
+    maxWarmUpMs: number(values['max-warm-up'], 'max-warm-up', quick ? 1 : 180) * 1000,
     measureMs: number(values.seconds, 'seconds', quick ? 1 : usual.seconds) * 1000,
     processes: values.processes === undefined ? null : number(values.processes, 'processes', 1),
     scale: quick ? 0.1 : 1,
@@ -143,8 +147,7 @@ async function measure(
     const lines = await (what === 'large'
       ? benchLarge(plan)
       : benchEnsembles({ ...plan, loads: ensembleLoads }, isAsked))
-    print(lines, withoutCeiling)
-    return compare(lines)
+    return print(lines, withoutCeiling)
   }
   const results = await runRounds(plan)
   const lines = rows(plan, results)
@@ -152,12 +155,6 @@ async function measure(
     value instanceof Map ? (Object.fromEntries(value) as unknown) : value
   const json = JSON.stringify({ rows: lines, rounds: results }, plainly, 2)
   process.stdout.write(values.json ? `${json}\n` : `\n${table(lines, results)}`)
-  compare(lines)
-}
-
-function compare(lines: readonly Row[]): void {
-  for (const line of fallen(lines, rememberedRatios())) process.stderr.write(`${line}\n`)
-  if (values.remember) remember(lines)
 }
 
 try {

@@ -21,8 +21,14 @@ export const hasApache = isReleaseInstalled(currentRelease)
 
 export type ContenderName = 'apache' | 'zoospec'
 
+/** The ports that a load connects to in turn, and the processes whose CPU time it is charged. */
+export interface Servers {
+  readonly ports: readonly number[]
+  readonly pids: readonly number[]
+}
+
 /** A running server. */
-export interface Contender {
+export interface Contender extends Servers {
   readonly name: ContenderName
   readonly port: number
   /** Milliseconds from the process's start to the first answered request. */
@@ -72,6 +78,8 @@ export async function startContender(
   return {
     name,
     port,
+    ports: [port],
+    pids: [child.pid!],
     startMs,
     memory: () => residentAfterCollection(name, child.pid!),
     stop: () => end(child),

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { ensembleProcesses, freeMembers, type Member } from '../../src/base/io/ensemble-processes.js'
 import { statusOf } from '../../src/base/io/four-letter-words.js'
 import { execCommand, type ServerProcess } from '../../src/base/io/server-process.js'
-import { apache, type ContenderName, residentAfterCollection, zoospec } from './contenders.js'
+import { apache, type ContenderName, residentAfterCollection, type Servers, zoospec } from './contenders.js'
 
 /** Timeout in milliseconds for each step. */
 const patience = 120_000
@@ -62,6 +62,12 @@ export class EnsembleContender {
 
   get pids(): readonly number[] {
     return this.servers.map(pidOf)
+  }
+
+  /** The leader's port comes last, so that a lone client has a follower in every ensemble. */
+  async followersFirst(): Promise<Servers> {
+    const leader = this.portOf(await this.leader())
+    return { ports: [...this.ports.filter((port) => port !== leader), leader], pids: this.pids }
   }
 
   portOf(sid: number): number {

@@ -8,9 +8,11 @@ import { fileName, sorted } from '../../src/server/storage/names.js'
 import { writeSnapshot } from '../../src/server/storage/snapshot/snapshot-format.js'
 import { DataTree } from '../../src/core/tree/data-tree.js'
 import { type ContenderName, startContender } from './contenders.js'
+import { megabytes, type WarmUp } from './figures.js'
 import { dataSize, large, root } from './loads.js'
 import { type Row, row } from './report.js'
-import { type BenchOptions, expectNodes, megabytes } from './rounds.js'
+import { type BenchOptions, expectNodes } from './rounds.js'
+import { warmUpServer } from './run-generators.js'
 import { target } from './traffic.js'
 
 /** Writes after which both servers have begun a snapshot. */
@@ -27,13 +29,15 @@ export async function benchLarge(plan: BenchOptions): Promise<Row[]> {
   const znodes = Math.round(large.znodes * plan.scale)
   const folder = mkdtempSync(join(tmpdir(), 'zoospec-bench-'))
   const rounds = new Map<ContenderName, Measured[]>(plan.contenders.map((name) => [name, []]))
+  const warmUps: Partial<Record<ContenderName, WarmUp>> = {}
   try {
     const size = writeData(join(folder, 'written'), znodes)
     for (let round = 0; round < plan.rounds; round++)
       for (const name of plan.contenders) {
         const own = join(folder, name)
         cpSync(join(folder, 'written'), join(own, 'data/version-2'), { recursive: true })
-        const { start, memory, pause } = await measure(name, own, znodes, size)
+        const { start, memory, pause, warmUp } = await measure(name, own, { znodes, size }, plan)
+        if (warmUps[name]?.isSteady !== false) warmUps[name] = warmUp
         rmSync(own, { recursive: true })
         rounds.get(name)!.push({ start, memory, pause })
         plan.progress(
@@ -48,7 +52,11 @@ export async function benchLarge(plan: BenchOptions): Promise<Row[]> {
     const title = `${name}, ${znodes.toLocaleString('en-US')} znodes`
     return row(title, key === 'memory' ? 'bytes' : 'ms', of('apache'), of('zoospec'), large[key])
   }
-  return [line('start', 'start'), line('memory', 'memory'), line('longest read in a snapshot', 'pause')]
+  return [
+    line('start', 'start'),
+    line('memory', 'memory'),
+    { ...line('longest read in a snapshot', 'pause'), warmUp: warmUps },
+  ]
 }
 
 /** A snapshot with a thousand children in each folder. @returns its size */
@@ -71,13 +79,19 @@ function writeData(folder: string, znodes: number): number {
   return statSync(file).size
 }
 
-async function measure(name: ContenderName, folder: string, znodes: number, size: number): Promise<Measured> {
+async function measure(
+  name: ContenderName,
+  folder: string,
+  { znodes, size }: Readonly<Record<'znodes' | 'size', number>>,
+  plan: BenchOptions,
+): Promise<Measured & { readonly warmUp: WarmUp }> {
   const contender = await startContender(name, folder, [`snapCount=${snapCount}`])
   try {
     const memory = await contender.memory()
     await expectNodes(contender.port, znodes)
+    const warmUp = await warmUpServer(contender, 'getData', plan)
     const pause = await longestRead(contender.port, join(folder, 'data/version-2'), size)
-    return { start: contender.startMs, memory, pause }
+    return { start: contender.startMs, memory, pause, warmUp }
   } finally {
     await contender.stop()
   }

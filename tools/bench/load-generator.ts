@@ -1,12 +1,13 @@
 /** A load generator in its own process: raw sockets and prepared frames. It checks every reply's xid and error. */
 import { connect, type Socket } from 'node:net'
 import { connect as connectByTls } from 'node:tls'
+import type { Request } from '../../spec/vocabulary/index.js'
 import { Random } from '../../src/base/random/random.js'
 import { FrameSplitter, JuteWriter, writeConnectRequest, writeRequest } from '../../src/core/wire/index.js'
 import { Histogram } from './histogram.js'
 import { idleSessions } from './idle-sessions.js'
 import type { Order, Report } from './messages.js'
-import { Traffic } from './traffic.js'
+import { credentials, Traffic } from './traffic.js'
 
 type LoadOrder = Extract<Order, { type: 'load' }>
 
@@ -28,7 +29,7 @@ export const hello = frame((writer) =>
     readOnly: false,
   }),
 )
-const goodbye = frame((writer) => writeRequest(writer, 0, { op: 'closeSession' }))
+const authXid = -4
 
 /** One load on one server. */
 class Generation {
@@ -37,6 +38,8 @@ class Generation {
   private measuring = false
   private stopping = false
   private from = 0
+  private allReplies = 0
+  private pacer: NodeJS.Timeout | undefined
   private cpu: NodeJS.CpuUsage | undefined
   /** Requests that may still be sent. */
   left: number
@@ -63,14 +66,14 @@ class Generation {
     setTimeout(() => {
       this.begin()
       setTimeout(() => this.end(), this.order.measureMs)
-    }, this.order.warmUpMs)
+    }, this.order.leadInMs)
   }
 
   /** A Poisson process, as independent clients make one. Each millisecond sends the requests that are due. */
   private sendAtRate(rate: number): void {
     const random = new Random(1)
     let due = this.now
-    setInterval(() => {
+    this.pacer = setInterval(() => {
       this.now = performance.now()
       for (; due <= this.now; due -= (Math.log(1 - random.part()) * 1000) / rate) {
         const line = random.pick(this.lines)
@@ -91,17 +94,24 @@ class Generation {
     const { user, system } = process.cpuUsage(this.cpu)
     this.measuring = false
     this.stopping = true
+    clearInterval(this.pacer)
     say({
       type: 'result',
       replies: this.latencies.total,
+      allReplies: this.allReplies,
       ms,
       latencies: this.latencies.sparse(),
       cpu: (user + system) / 1000 / ms,
     })
-    for (const line of this.lines) line.leaveWhenIdle()
+  }
+
+  async leave(): Promise<void> {
+    await Promise.all(this.lines.map((line) => line.leave()))
+    say({ type: 'ready' })
   }
 
   answered(ms: number): void {
+    this.allReplies++
     if (this.measuring) this.latencies.add(ms)
   }
 
@@ -122,8 +132,8 @@ class Line {
   private readonly traffic: Traffic
   private readonly times: Float64Array
   private readonly splitter = new FrameSplitter(0x7fff_ffff)
-  private greeted!: () => void
-  private isGreeted = false
+  /** Takes the next reply that isn't part of the load. */
+  private onReply: ((error: number) => void) | undefined
   private isLeaving = false
   private answered = 0
 
@@ -134,7 +144,6 @@ class Line {
     const { ports, request, name, outstanding, isSecure = false } = generation.order
     this.traffic = new Traffic(request, `${name}-${index}`, outstanding)
     this.times = new Float64Array(outstanding)
-    this.established = new Promise((resolve) => (this.greeted = resolve))
     const options = {
       port: ports[index % ports.length]!,
       host: '127.0.0.1',
@@ -148,10 +157,12 @@ class Line {
     this.socket = isSecure
       ? connectByTls({ ...options, rejectUnauthorized: false }).setNoDelay(true) // Node ignores the option here
       : connect(options)
-    this.socket.on(isSecure ? 'secureConnect' : 'connect', () => this.socket.write(hello))
+    this.established = this.greet()
     this.socket.on('error', (error) => fail(error))
     this.socket.on('close', () => {
-      if (!this.isLeaving) fail(new Error('the server closed a connection'))
+      // A server may close the connection in place of answering `closeSession`.
+      if (this.isLeaving) this.onReply!(0)
+      else fail(new Error('the server closed a connection'))
     })
   }
 
@@ -168,9 +179,29 @@ class Line {
     this.traffic.next(allowed, (bytes) => this.socket.write(bytes))
   }
 
-  leaveWhenIdle(): void {
+  async leave(): Promise<void> {
+    // Otherwise a faster server, or one with a longer warm-up, would be measured with a larger tree.
+    if (this.generation.order.requests === undefined)
+      for (const deletion of this.traffic.deletions()) await this.ask(0, deletion)
     this.isLeaving = true
-    if (this.waiting === 0) this.socket.end(goodbye)
+    await this.ask(0, { op: 'closeSession' })
+    this.socket.destroy()
+  }
+
+  private async greet(): Promise<void> {
+    await this.exchange(hello)
+    if (this.generation.order.request === 'getProtected')
+      await this.ask(authXid, { op: 'auth', authType: 0, scheme: 'digest', auth: credentials })
+  }
+
+  private async ask(xid: number, request: Request): Promise<void> {
+    const error = await this.exchange(frame((writer) => writeRequest(writer, xid, request)))
+    if (error !== 0) throw new Error(`${request.op} failed with error ${error}`)
+  }
+
+  private exchange(bytes: Uint8Array): Promise<number> {
+    this.socket.write(bytes)
+    return new Promise((resolve) => (this.onReply = resolve))
   }
 
   private received(bytes: Buffer): boolean {
@@ -181,13 +212,10 @@ class Line {
     splitter.push(bytes)
     while (splitter.next()) {
       const { bytes: chunk, start } = splitter
-      if (!this.isGreeted) {
-        this.isGreeted = true
-        this.greeted()
+      if (this.waiting === 0) {
+        this.onReply!(chunk.readInt32BE(start + 12))
         continue
       }
-      // The closing handshake's answer has xid 0.
-      if (this.isLeaving && this.waiting === 0) continue
       const xid = ++this.answered
       if (chunk.readInt32BE(start) !== xid || chunk.readInt32BE(start + 12) !== 0)
         fail(
@@ -197,10 +225,7 @@ class Line {
         )
       generation.answered(generation.now - (this.times[this.traffic.slotOf(xid)] as number))
     }
-    if (this.answered > before) {
-      if (generation.order.rate === undefined) this.send(this.answered - before)
-      if (this.isLeaving && this.waiting === 0) this.socket.end(goodbye)
-    }
+    if (this.answered > before && generation.order.rate === undefined) this.send(this.answered - before)
     return true
   }
 }
@@ -212,14 +237,13 @@ function fail(error: Error): void {
   setImmediate(() => process.exit(1))
 }
 
-let start: () => void = () => {}
+let generation: Generation | undefined
 process.on('message', (order: Order) => {
-  if (order.type === 'go') start()
-  if (order.type === 'leave') process.exit(0)
+  if (order.type === 'go') generation!.start()
+  if (order.type === 'leave') generation!.leave().catch(fail)
   if (order.type === 'idle') idleSessions(order).then(() => say({ type: 'ready' }), fail)
   if (order.type === 'load') {
-    const generation = new Generation(order)
-    start = () => generation.start()
+    generation = new Generation(order)
     generation.connect().catch(fail)
   }
 })

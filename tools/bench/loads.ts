@@ -1,7 +1,7 @@
 /** The measured loads, and the ratio to Apache ZooKeeper that each must reach. */
 
 /** The requests of loads. */
-export type LoadRequest = 'getData' | 'exists' | 'setData' | 'create' | 'mixed'
+export type LoadRequest = 'getData' | 'getProtected' | 'exists' | 'setData' | 'create' | 'mixed'
 
 /** A load: a number of connections, each with a number of outstanding requests. */
 export interface Load {
@@ -30,9 +30,10 @@ function single(request: LoadRequest, target: number): Load {
   return { name: `${request} 32x1`, request, connections: 32, outstanding: 1, target, boundsP99: true }
 }
 
-/** In the order of running: loads that grow the tree come last. */
+/** Loads of one server, in the order of running. */
 export const loads: readonly Load[] = [
   pipelined('getData', 4),
+  { ...pipelined('getProtected', 4), name: 'getData 16x32, digest ACL' },
   pipelined('exists', 4),
   single('getData', 1.2),
   pipelined('setData', 5),
@@ -40,22 +41,18 @@ export const loads: readonly Load[] = [
   pipelined('create', 4),
 ]
 
+function onEnsemble(request: LoadRequest, target: number): Load {
+  return { name: `${request} 18x32`, request, connections: 18, outstanding: 32, target, boundsP99: true }
+}
+
 /** Loads of an ensemble of three: connections to each server in turn. */
-export const ensembleLoads: readonly Load[] = (
-  [
-    ['getData', 2.5],
-    ['setData', 6],
-    ['mixed', 2],
-    ['create', 2],
-  ] as const
-).map(([request, target]) => ({
-  name: request === 'mixed' ? '3 of 32 write 18x32' : `${request} 18x32`,
-  request,
-  connections: 18,
-  outstanding: 32,
-  target,
-  boundsP99: true,
-}))
+export const ensembleLoads: readonly Load[] = [
+  onEnsemble('getData', 2.5),
+  onEnsemble('setData', 6),
+  { ...single('setData', 1), name: 'setData 1x1', connections: 1 },
+  { ...onEnsemble('mixed', 2), name: '3 of 32 write 18x32' },
+  onEnsemble('create', 2),
+]
 
 /** Other measurements of an ensemble: the factor by which each must be better than Apache's. */
 export const ensembleTargets = { failover: 2, catchUp: 3, memory: 1.2 }

@@ -16,7 +16,8 @@ export type Order =
       readonly rate?: number
       /** By TLS, whatever the server's certificate. */
       readonly isSecure?: boolean
-      readonly warmUpMs: number
+      /** The time in which the queues fill, before the measurement. */
+      readonly leadInMs: number
       readonly measureMs: number
       /** Stops after this many requests instead of by the clock. */
       readonly requests?: number
@@ -29,7 +30,7 @@ export type Order =
     }
   /** Start sending. */
   | { readonly type: 'go' }
-  /** Close the idle sessions and end. */
+  /** Close the load's sessions, and say `ready`. A load that ran by the clock first deletes its znodes. */
   | { readonly type: 'leave' }
 
 /** From a generator. */
@@ -39,6 +40,8 @@ export type Report =
       readonly type: 'result'
       /** Replies in the measured time. */
       readonly replies: number
+      /** Replies since `go`. */
+      readonly allReplies: number
       /** The measured time, in milliseconds. */
       readonly ms: number
       /** Latencies: pairs of microseconds and the number of requests with this latency. */

@@ -9,9 +9,10 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { freePort } from '../../src/base/io/free-ports.js'
 import { end, startContender } from './contenders.js'
-import { generate, type Measured } from './run-generators.js'
-import { median } from './histogram.js'
-import { perSecond, type BenchOptions, prepare } from './rounds.js'
+import { formatSummary, perSecond, summarize, type Summary } from './figures.js'
+import { type BenchOptions, prepare } from './rounds.js'
+import { Generators } from './run-generators.js'
+import { measureWarm } from './warm-rounds.js'
 
 const cli = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
 
@@ -32,26 +33,26 @@ export async function benchProxy(plan: BenchOptions): Promise<string> {
   const proxy = spawn(process.execPath, [cli, ...args], { stdio: ['ignore', 'pipe', 'inherit'] })
   await new Promise((resolve) => proxy.stdout.once('data', resolve))
   proxy.stdout.resume()
-  const ways = { directly: server.port, 'through the proxy': port }
-  const all = new Map<string, Measured[]>()
+  const ways = {
+    directly: server,
+    'through the proxy': { ports: [port], pids: [...server.pids, proxy.pid!] },
+  }
+  const all = new Map<string, Summary>()
   try {
     await prepare(server.port)
-    for (let round = 0; round < plan.rounds; round++)
-      for (const [name, load] of Object.entries(loads))
-        for (const [way, to] of Object.entries(ways)) {
-          const measured = await generate(to, load, { ...plan, processes: 1, name: `${name}-${round}` })
-          all.set(`${name} ${way}`, [...(all.get(`${name} ${way}`) ?? []), measured])
-          plan.progress(
-            `round ${round + 1}/${plan.rounds}  ${name} ${way}: ${perSecond(measured.throughput)}, p50 ${measured.p50.toFixed(3)} ms`,
-          )
-        }
+    await Generators.during(1, async (generators) => {
+      const trials = Object.entries(loads).flatMap(([name, load]) =>
+        Object.entries(ways).map(([way, to]) => generators.trial(`${name} ${way}`, to, load, plan.leadInMs)),
+      )
+      for (const [at, rounds] of (await measureWarm(trials, plan)).entries())
+        all.set(trials[at]!.title, summarize(rounds))
+    })
   } finally {
     await end(proxy)
     await server.stop()
     rmSync(folder, { recursive: true, force: true })
   }
-  const of = (name: string, value: keyof Measured) =>
-    median(all.get(name)!.map((each) => each[value] as number))
+  const of = (name: string, figure: 'p50' | 'throughput') => all.get(name)![figure]
   const [direct, through] = [of('alone directly', 'p50'), of('alone through the proxy', 'p50')]
   const [most, passed] = [of('busy directly', 'throughput'), of('busy through the proxy', 'throughput')]
   const verdict = (isMet: boolean) => (isMet ? 'met' : 'MISSED')
@@ -59,6 +60,7 @@ export async function benchProxy(plan: BenchOptions): Promise<string> {
     `in front of ${server.name}, medians of ${plan.rounds} rounds`,
     `one request at a time: ${direct.toFixed(3)} ms directly, ${through.toFixed(3)} ms through the proxy; it adds ${(through - direct).toFixed(3)} ms (under ${targets.added} ms: ${verdict(through - direct < targets.added)})`,
     `16 connections, 32 outstanding: ${perSecond(most)} directly, ${perSecond(passed)} through the proxy (${perSecond(targets.throughput)}: ${verdict(passed >= targets.throughput)})`,
+    ...[...all].map(([title, summary]) => `  ${title}: ${formatSummary(summary)}`),
     '',
   ].join('\n')
 }

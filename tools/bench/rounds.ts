@@ -1,34 +1,31 @@
-/**
- * The rounds: each starts new processes on new folders, and runs every load on one server right after the other. So both meet
- * the same disk and the same other load on the machine.
- */
+/** `npm run bench`: compares one server of Apache and of zoospec by their loads, their memory and their start. */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { digestOf } from '../../spec/acl/identities.js'
 import { connectClient } from '../../src/client/io/client-socket.js'
-import { type Contender, type ContenderName, startContender, startEcho } from './contenders.js'
-import { generate, type Measured, whileIdle } from './run-generators.js'
+import { type Contender, type ContenderName, type Servers, startContender, startEcho } from './contenders.js'
+import { type Measured, megabytes, perSecond, type Round } from './figures.js'
+import { Generators, sendWrites, whileIdle } from './run-generators.js'
 import { dataSize, type Load, root, startup } from './loads.js'
-import { target } from './traffic.js'
+import { credentials, protectedTarget, target } from './traffic.js'
+import { measureWarm, type Schedule } from './warm-rounds.js'
 
-export interface BenchOptions {
+export interface BenchOptions extends Schedule {
   readonly contenders: readonly ContenderName[]
   readonly loads: readonly Load[]
-  readonly rounds: number
-  readonly warmUpMs: number
-  readonly measureMs: number
+  /** How long a load runs before each measurement, so that its queues are full. */
+  readonly leadInMs: number
   /** Number of generator processes; null: as many as the load needs. */
   readonly processes: number | null
   /** 1, or the share of idle sessions, watches and znodes for a quick run. */
   readonly scale: number
   readonly measures: { readonly memory: boolean; readonly startup: boolean }
-  /** Called with the progress. */
-  readonly progress: (line: string) => void
 }
 
 /** All measurements: per server and load, one value for each round. */
 export interface Results {
-  readonly loads: Map<string, Map<ContenderName, Measured[]>>
+  readonly loads: Map<string, Map<ContenderName, Round[]>>
   /** The growth of resident memory by idle sessions and watches, and the total; bytes. */
   readonly memory: Map<ContenderName, { growth: number; total: number }[]>
   /** Milliseconds. */
@@ -44,9 +41,7 @@ export async function runRounds(plan: BenchOptions): Promise<Results> {
   const folder = mkdtempSync(join(tmpdir(), 'zoospec-bench-'))
   try {
     await ceilings(plan, results)
-    for (let round = 0; round < plan.rounds; round++) {
-      await loadRound(plan, results, join(folder, `load-${round}`), round)
-    }
+    await loadRounds(plan, results, join(folder, 'loads'))
     if (plan.measures.memory) {
       for (let round = 0; round < Math.min(3, plan.rounds); round++) {
         for (const name of plan.contenders)
@@ -71,15 +66,10 @@ async function ceilings(plan: BenchOptions, results: Results): Promise<void> {
   try {
     const shapes = new Map(plan.loads.map((load) => [`${load.connections}x${load.outstanding}`, load]))
     for (const [shape, load] of shapes) {
-      const measured = await generate(
-        echo.port,
-        { ...load, request: 'exists' },
-        {
-          ...plan,
-          processes: processesFor(plan, load),
-          warmUpMs: Math.min(500, plan.warmUpMs),
-          name: 'echo',
-        },
+      const measured = await Generators.during(processesFor(plan, load), (generators) =>
+        generators
+          .trial('echo', { ports: [echo.port], pids: [] }, { ...load, request: 'exists' }, 500)
+          .measure(plan.measureMs),
       )
       results.ceiling.set(shape, measured)
       plan.progress(`generator against an echo, ${shape}: ${perSecond(measured.throughput)}`)
@@ -110,6 +100,8 @@ export async function prepare(port: number): Promise<void> {
   for (const path of [root, target]) {
     await client.request({ op: 'create', path, data, acl: open, flags: 0 })
   }
+  const acl = [{ perms: 31, id: { scheme: 'digest', id: digestOf(credentials) } }]
+  await client.request({ op: 'create', path: protectedTarget, data, acl, flags: 0 })
   await client.close()
 }
 
@@ -119,35 +111,29 @@ function entries<K, V>(map: Map<K, V[]>, key: K): V[] {
   return found
 }
 
-/** Both servers run, and each load goes to one right after the other, so that other processes on the machine affect both. */
-async function loadRound(plan: BenchOptions, results: Results, folder: string, round: number): Promise<void> {
-  const running: Contender[] = []
+/** Warms each contender up under a load, and measures them in alternating rounds. */
+export async function compareLoad(
+  plan: BenchOptions,
+  load: Load,
+  contenders: ReadonlyMap<ContenderName, Servers>,
+): Promise<Map<ContenderName, Round[]>> {
+  const rounds = await Generators.during(processesFor(plan, load), (generators) => {
+    const trials = [...contenders].map(([name, servers]) =>
+      generators.trial(`${load.name}, ${name}`, servers, load, plan.leadInMs),
+    )
+    return measureWarm(trials, plan)
+  })
+  return new Map([...contenders.keys()].map((name, at) => [name, rounds[at]!]))
+}
+
+async function loadRounds(plan: BenchOptions, results: Results, folder: string): Promise<void> {
+  const running = new Map<ContenderName, Contender>()
   try {
-    for (const name of plan.contenders) running.push(await startContender(name, join(folder, name)))
-    for (const { port } of running) await prepare(port)
-    // The second one starts with the machine as the first left it, so the order alternates.
-    if (round % 2 === 1) running.reverse()
-    for (const load of plan.loads) {
-      for (const { name, port } of running) {
-        const measured = await generate(port, load, {
-          ...plan,
-          processes: processesFor(plan, load),
-          name: load.name.replace(' ', '-'),
-        })
-        const byName = results.loads.get(load.name) ?? new Map<ContenderName, Measured[]>()
-        results.loads.set(load.name, byName)
-        entries(byName, name).push(measured)
-        plan.progress(
-          `round ${round + 1}/${plan.rounds}  ${load.name.padEnd(13)} ${name.padEnd(8)} ` +
-            `${perSecond(measured.throughput).padStart(11)}  p50 ${measured.p50.toFixed(2)} ms  p99 ${measured.p99.toFixed(2)} ms` +
-            (measured.generatorCpu > 0.95
-              ? `  (generator busy ${(measured.generatorCpu * 100).toFixed(0)}%)`
-              : ''),
-        )
-      }
-    }
+    for (const name of plan.contenders) running.set(name, await startContender(name, join(folder, name)))
+    for (const { port } of running.values()) await prepare(port)
+    for (const load of plan.loads) results.loads.set(load.name, await compareLoad(plan, load, running))
   } finally {
-    await Promise.all(running.map((contender) => contender.stop()))
+    await Promise.all([...running.values()].map((contender) => contender.stop()))
     rmSync(folder, { recursive: true, force: true })
   }
 }
@@ -174,11 +160,7 @@ async function startups(plan: BenchOptions, results: Results, folder: string): P
   const writer = await startContender(plan.contenders[0]!, written)
   try {
     await prepare(writer.port)
-    await generate(
-      writer.port,
-      { request: 'create', connections: 16, outstanding: 32 },
-      { processes: 1, warmUpMs: 0, measureMs: 0, requests: znodes, name: 'start' },
-    )
+    await sendWrites(writer.port, 'create', znodes)
   } finally {
     await writer.stop()
   }
@@ -202,12 +184,4 @@ export async function expectNodes(port: number, least: number): Promise<void> {
   await client.close()
   const found = result?.op === 'getAllChildrenNumber' ? result.totalNumber : 0
   if (found < least) throw new Error(`a server started with ${found} of ${least} znodes`)
-}
-
-export function perSecond(throughput: number): string {
-  return `${Math.round(throughput).toLocaleString('en-US')}/s`
-}
-
-export function megabytes(bytes: number): string {
-  return `${(bytes / 1e6).toFixed(0)} MB`
 }

@@ -1,22 +1,25 @@
 /** Starts the load generators, sends them commands, and sums up their reports. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
+import type { Contender, Servers } from './contenders.js'
+import { type CpuTime, startCpuMeter } from './cpu-time.js'
+import { cpuFigures, type Measured, type WarmUp } from './figures.js'
 import { Histogram } from './histogram.js'
 import { idle, type Load } from './loads.js'
 import type { Order, Report } from './messages.js'
+import { type Schedule, type Trial, warmUp } from './warm-rounds.js'
 
 const script = fileURLToPath(new URL('./load-generator.js', import.meta.url))
 
-/** The result of a load. */
-export interface Measured {
-  /** Replies a second. */
-  readonly throughput: number
-  /** Milliseconds. */
-  readonly p50: number
-  readonly p99: number
-  /** CPU share of the busiest generator process; near 1, the generator is the limit. */
-  readonly generatorCpu: number
+/** A step of a generator that takes this much longer than its load has stalled. */
+const timeoutMs = 300_000
+
+export interface LoadShape extends Pick<Load, 'request' | 'connections' | 'outstanding'> {
+  readonly isSecure?: boolean
+  readonly rate?: number
 }
+
+type Extent = Pick<Extract<Order, { type: 'load' }>, 'name' | 'leadInMs' | 'measureMs' | 'requests'>
 
 class Generator {
   private readonly child: ChildProcess
@@ -36,12 +39,17 @@ class Generator {
     })
   }
 
-  tell(order: Order): void {
-    this.child.send(order)
+  /** Sends an order, and returns its report. Throws if the generator fails or stalls. */
+  async ask(order: Order, loadMs = 0): Promise<Report> {
+    this.child.send(order, () => {})
+    const timer = setTimeout(() => {
+      this.reports.push({ type: 'failed', message: `the server has stalled for ${timeoutMs / 1000} s` })
+      this.wake?.()
+    }, loadMs + timeoutMs)
+    return this.report().finally(() => clearTimeout(timer))
   }
 
-  /** The next report; throws when the generator has failed. */
-  async report(): Promise<Report> {
+  private async report(): Promise<Report> {
     while (this.reports.length === 0) {
       if (this.isGone) throw new Error('a load generator ended without a result')
       await new Promise<void>((resolve) => (this.wake = resolve))
@@ -60,57 +68,81 @@ class Generator {
   }
 }
 
-/** Runs a load on a port, or on several, from `processes` generators that share its connections. */
-export async function generate(
-  port: number | readonly number[],
-  load: Pick<Load, 'request' | 'connections' | 'outstanding'> & {
-    readonly isSecure?: boolean
-    readonly rate?: number
-  },
-  options: {
-    readonly processes: number
-    readonly warmUpMs: number
-    readonly measureMs: number
-    readonly requests?: number
-    readonly name: string
-  },
-): Promise<Measured> {
-  const generators = Array.from({ length: options.processes }, () => new Generator())
-  try {
-    generators.forEach((generator, index) => {
-      const { requests } = options
-      generator.tell({
-        type: 'load',
-        ports: typeof port === 'number' ? [port] : port,
-        request: load.request,
-        name: `${options.name}-${index}`,
-        connections: load.connections / options.processes,
-        outstanding: load.outstanding,
-        isSecure: load.isSecure ?? false,
-        warmUpMs: options.warmUpMs,
-        measureMs: options.measureMs,
-        ...(load.rate === undefined ? {} : { rate: load.rate / options.processes }),
-        ...(requests === undefined ? {} : { requests: requests / options.processes }),
-      })
-    })
-    for (const generator of generators) await generator.report()
-    for (const generator of generators) generator.tell({ type: 'go' })
-    const latencies = new Histogram()
-    let throughput = 0
-    let generatorCpu = 0
-    for (const generator of generators) {
-      const result = await generator.report()
-      if (result.type !== 'result') throw new Error('a load generator reported out of turn')
-      latencies.merge(result.latencies)
-      throughput += result.replies / (result.ms / 1000)
-      generatorCpu = Math.max(generatorCpu, result.cpu)
+/** Processes that share a load's connections. They serve one measurement after the other, so they are warm too. */
+export class Generators {
+  private constructor(private readonly generators: readonly Generator[]) {}
+
+  static async during<T>(processes: number, use: (generators: Generators) => Promise<T>): Promise<T> {
+    const generators = Array.from({ length: processes }, () => new Generator())
+    try {
+      return await use(new Generators(generators))
+    } finally {
+      await Promise.all(generators.map((generator) => generator.end()))
     }
-    // Time for the server to close the sessions, so that the next load starts equally.
-    await new Promise((resolve) => setTimeout(resolve, 100))
-    return { throughput, p50: latencies.percentile(0.5), p99: latencies.percentile(0.99), generatorCpu }
-  } finally {
-    await Promise.all(generators.map((generator) => generator.end()))
   }
+
+  trial(title: string, servers: Servers, load: LoadShape, leadInMs: number): Trial {
+    return { title, measure: (measureMs) => this.run(servers, load, { name: 'timed', leadInMs, measureMs }) }
+  }
+
+  async run({ ports, pids }: Servers, load: LoadShape, extent: Extent): Promise<Measured> {
+    const generators = this.generators.slice(0, load.connections)
+    const share = (total: number, at: number): number => Math.floor((total + at) / generators.length)
+    const askAll = (order: (at: number) => Order): Promise<Report[]> =>
+      Promise.all(generators.map((each, at) => each.ask(order(at), extent.leadInMs + extent.measureMs)))
+    await askAll((at) => ({
+      ...load,
+      ...extent,
+      type: 'load',
+      ports,
+      name: `${extent.name}-${at}`,
+      connections: share(load.connections, at),
+      ...(load.rate === undefined ? {} : { rate: share(load.rate, at) }),
+      ...(extent.requests === undefined ? {} : { requests: share(extent.requests, at) }),
+    }))
+    const readCpu = startCpuMeter(pids)
+    const results = await askAll(() => ({ type: 'go' }))
+    const cpu = readCpu()
+    await askAll(() => ({ type: 'leave' }))
+    return addUp(results, cpu)
+  }
+}
+
+function addUp(results: readonly Report[], cpu: CpuTime): Measured {
+  const latencies = new Histogram()
+  let [throughput, replies, generatorCpu] = [0, 0, 0]
+  for (const result of results) {
+    if (result.type !== 'result') throw new Error('a load generator reported out of turn')
+    latencies.merge(result.latencies)
+    throughput += result.replies / (result.ms / 1000)
+    replies += result.allReplies
+    generatorCpu = Math.max(generatorCpu, result.cpu)
+  }
+  const [p50, p99] = [latencies.percentile(0.5), latencies.percentile(0.99)]
+  return { throughput, p50, p99, generatorCpu, ...cpuFigures(cpu, replies) }
+}
+
+/** Sends a number of writes as fast as possible. The created znodes stay. */
+export async function sendWrites(
+  port: number,
+  request: 'create' | 'setData',
+  requests: number,
+): Promise<void> {
+  const load = { request, connections: 16, outstanding: 32 }
+  const extent = { name: 'kept', leadInMs: 0, measureMs: 0, requests }
+  await Generators.during(1, (generators) => generators.run({ ports: [port], pids: [] }, load, extent))
+}
+
+/** Warms a server up for a benchmark that has clients of its own. */
+export function warmUpServer(
+  server: Contender,
+  request: Load['request'],
+  schedule: Schedule,
+): Promise<WarmUp> {
+  const load = { request, connections: 16, outstanding: 32 }
+  return Generators.during(1, (generators) =>
+    warmUp(generators.trial(server.name, server, load, 0), schedule),
+  )
 }
 
 /** Keeps idle sessions with watches open while `during` measures the server. */
@@ -118,8 +150,7 @@ export async function whileIdle<T>(port: number, scale: number, during: () => Pr
   const generator = new Generator()
   try {
     const sessions = Math.round(idle.sessions * scale)
-    generator.tell({ type: 'idle', port, sessions, watchesEach: idle.watches / idle.sessions })
-    await generator.report()
+    await generator.ask({ type: 'idle', port, sessions, watchesEach: idle.watches / idle.sessions })
     return await during()
   } finally {
     await generator.end()

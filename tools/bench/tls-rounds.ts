@@ -5,9 +5,10 @@ import { join } from 'node:path'
 import { freePort } from '../../src/base/io/free-ports.js'
 import { Authority } from '../../test/support/certificates.js'
 import { startContender } from './contenders.js'
-import { median } from './histogram.js'
-import { perSecond, type BenchOptions, prepare } from './rounds.js'
-import { generate } from './run-generators.js'
+import { formatSummary, summarize } from './figures.js'
+import { type BenchOptions, prepare } from './rounds.js'
+import { Generators } from './run-generators.js'
+import { measureWarm } from './warm-rounds.js'
 
 /** The share of the plain port's replies that must be left. */
 const target = 0.6
@@ -25,29 +26,30 @@ export async function benchTls(plan: BenchOptions): Promise<string> {
     `ssl.trustStore.location=${authority.trusted}`,
     'ssl.clientAuth=none',
   ])
-  const all = loads.map((request) => ({ request, plain: [] as number[], secure: [] as number[] }))
+  const lines: string[] = []
   try {
     await prepare(server.port)
-    for (let round = 0; round < plan.rounds; round++)
-      for (const { request, plain, secure } of all)
-        for (const [port, values] of [
-          [server.port, plain],
-          [securePort, secure],
-        ] as const) {
-          const load = { request, connections: 16, outstanding: 32, isSecure: port === securePort }
-          const { throughput } = await generate(port, load, { ...plan, processes: 1, name: `tls-${round}` })
-          values.push(throughput)
-          const way = load.isSecure ? 'by TLS' : 'plain'
-          plan.progress(`round ${round + 1}/${plan.rounds}  ${request} ${way}: ${perSecond(throughput)}`)
-        }
+    for (const request of loads) {
+      const load = { request, connections: 16, outstanding: 32 }
+      const secured = { ports: [securePort], pids: server.pids }
+      const rounds = await Generators.during(1, (generators) => {
+        const trials = [
+          generators.trial(`${request} plain`, server, load, plan.leadInMs),
+          generators.trial(`${request} by TLS`, secured, { ...load, isSecure: true }, plan.leadInMs),
+        ]
+        return measureWarm(trials, plan)
+      })
+      const [plain, secure] = [summarize(rounds[0]!), summarize(rounds[1]!)]
+      const share = secure.throughput / plain.throughput
+      lines.push(
+        `${request} 16x32: TLS reaches ${share.toFixed(2)} of plain text (${target}: ${share >= target ? 'met' : 'MISSED'})`,
+        `  plain: ${formatSummary(plain)}`,
+        `  by TLS: ${formatSummary(secure)}`,
+      )
+    }
   } finally {
     await server.stop()
     rmSync(folder, { recursive: true, force: true })
   }
-  const lines = all.map(({ request, plain, secure }) => {
-    const share = median(secure) / median(plain)
-    const verdict = share >= target ? 'met' : 'MISSED'
-    return `${request} 16x32: ${perSecond(median(plain))} plain, ${perSecond(median(secure))} by TLS, ${share.toFixed(2)} of it (${target}: ${verdict})\n`
-  })
-  return lines.join('')
+  return `${lines.join('\n')}\n`
 }

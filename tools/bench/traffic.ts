@@ -5,9 +5,17 @@ import { dataSize, type LoadRequest, root } from './loads.js'
 
 const open = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]
 const digits = 10
+const deletesPerMulti = 200
 
 /** The path for getData, exists and setData; the bench creates it. */
 export const target = `${root}/node`
+
+/** A znode that only clients with these digest credentials may read. */
+export const protectedTarget = `${root}/protected`
+export const credentials = Buffer.from('bench:secret')
+
+const createdPath = (name: string, xid: number): string =>
+  `${root}/${name}-${String(xid).padStart(digits, '0')}`
 
 /** The repeated request of a load. */
 export function requestOf(kind: LoadRequest, name: string): Request {
@@ -16,12 +24,14 @@ export function requestOf(kind: LoadRequest, name: string): Request {
     case 'getData':
     case 'mixed':
       return { op: 'getData', path: target, watch: false }
+    case 'getProtected':
+      return { op: 'getData', path: protectedTarget, watch: false }
     case 'exists':
       return { op: kind, path: target, watch: false }
     case 'setData':
       return { op: kind, path: target, data, version: -1 }
     case 'create':
-      return { op: kind, path: `${root}/${name}-${'0'.repeat(digits)}`, data, acl: open, flags: 0 }
+      return { op: kind, path: createdPath(name, 0), data, acl: open, flags: 0 }
   }
 }
 
@@ -40,7 +50,7 @@ export class Traffic {
 
   constructor(
     kind: LoadRequest,
-    name: string,
+    private readonly name: string,
     private readonly slots: number,
   ) {
     const request = requestOf(kind, name)
@@ -68,6 +78,16 @@ export class Traffic {
     const before = Math.min(count, this.slots - first)
     write(this.ring.subarray(this.starts[first], this.starts[first + before]))
     if (count > before) write(this.ring.subarray(0, this.starts[count - before]))
+  }
+
+  /** The requests that delete all znodes that this traffic has created. */
+  *deletions(): Generator<Request> {
+    if (this.counter === 0) return
+    for (let done = 0; done < this.sent; done += deletesPerMulti) {
+      const length = Math.min(deletesPerMulti, this.sent - done)
+      const paths = Array.from({ length }, (_, at) => createdPath(this.name, done + at + 1))
+      yield { op: 'multi', ops: paths.map((path) => ({ op: 'delete', path, version: -1 })) }
+    }
   }
 
   private number(xid: number): void {

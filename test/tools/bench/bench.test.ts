@@ -67,12 +67,20 @@ test('of mixed frames, three of 32 write, and each goes out whole', (t) => {
 })
 
 test('the table sets medians side by side, and says what is met and what is missed', (t) => {
-  const measured = (throughput: number, p99: number) => ({ throughput, p50: 1, p99, generatorCpu: 0.5 })
+  const measured = (throughput: number, p99: number) => ({
+    throughput,
+    p50: 1,
+    p99,
+    cpuPerRequest: 10 * p99,
+    compilerShare: 0,
+    warmUp: { ms: 9000, isSteady: p99 < 3 },
+  })
   const plan: BenchOptions = {
     contenders: ['apache', 'zoospec'],
     loads: loads.filter(({ name }) => name === 'setData 32x1'),
     rounds: 3,
-    warmUpMs: 0,
+    leadInMs: 0,
+    maxWarmUpMs: 0,
     measureMs: 0,
     processes: 1,
     scale: 1,
@@ -102,12 +110,14 @@ test('the table sets medians side by side, and says what is met and what is miss
     [
       [1.9, true],
       [2 / 3, false],
+      [2 / 3, null],
       [6, true],
       [null, null],
     ],
   )
   const text = table(lines, results)
-  t.regex(text, /setData 32x1 +100\/s +190\/s +1\.90x +1\.8x +met/)
-  t.regex(text, /setData 32x1 p99 +2\.00 ms +3\.00 ms +0\.67x +no worse +MISSED/)
+  t.regex(text, /setData 32x1 +100\/s ±10 % +190\/s ±50 % +1\.90x +1\.8x +met +9 s, 9 s \(NOT WARM\)/)
+  t.regex(text, /setData 32x1 CPU per request +20\.0 µs ±200 % +30\.0 µs ±0 % +0\.67x\n/)
+  t.regex(text, /setData 32x1 p99 +2\.00 ms ±200 % +3\.00 ms ±0 % +0\.67x +no worse +MISSED/)
   t.regex(text, /the generator reaches 1,000,000\/s on an echo with 32x1/)
 })

@@ -24,7 +24,7 @@ test('a client that answers more, or needs less memory, has the greater ratio', 
   const table = clientTable([requests, memory])
   t.regex(
     table,
-    /getData, 256 outstanding +200\/s +50\/s +4\.0x +- +100\/s +2\.0x +MISSED: node-zookeeper-client/,
+    /getData, 256 outstanding +200\/s ±75 % +50\/s +4\.0x +- +100\/s +2\.0x +MISSED: node-zookeeper-client/,
   )
   t.regex(table, /memory .* 2 MB +- +1 MB +0\.5x +3 MB +1\.5x +MISSED: zookeeper/)
 })

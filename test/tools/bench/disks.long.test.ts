@@ -12,7 +12,8 @@ withGcc('SERVICE-26: a real server’s writes wait for the delayed sync', async 
   const plan = {
     contenders: ['zoospec'] as const,
     rounds: 1,
-    warmUpMs: 50,
+    leadInMs: 50,
+    maxWarmUpMs: 600,
     measureMs: 3000,
     progress: () => {},
   }
@@ -22,15 +23,20 @@ withGcc('SERVICE-26: a real server’s writes wait for the delayed sync', async 
 })
 
 test('a row of disks has its share of the limit, and the flushDelay that is best for its load', (t) => {
+  const rest = {
+    cpuPerRequest: 200,
+    spread: { throughput: 0.1, p99: Number.NaN },
+    warmUp: { ms: 7000, isSteady: true },
+  }
   const apache = [
-    { flushDelay: 0, throughput: 2000, p50: 3, p99: 4 },
-    { flushDelay: 1, throughput: 2500, p50: 3, p99: 6 },
+    { flushDelay: 0, throughput: 2000, p50: 3, p99: 4, ...rest },
+    { flushDelay: 1, throughput: 2500, p50: 3, p99: 6, ...rest },
   ]
-  const zoospec = { throughput: 3000, p50: 2, p99: 5 }
+  const zoospec = { throughput: 3000, p50: 2, p99: 5, ...rest, cpuPerRequest: 100 }
   const text = diskTable(diskLoads.map((load) => ({ ...load, apache, zoospec }))).replaceAll(/ +/g, ' ')
   t.true(
     text.includes(
-      '1 server, 2 ms, 8 clients 2,000/s (50 %) 1: 2,500/s (63 %) 3,000/s (75 %) 1.50x 1.20x 1.6x MISSED',
+      '1 server, 2 ms, 8 clients 2,000/s ±10 % (50 %) 1: 2,500/s ±10 % (63 %) 3,000/s ±10 % (75 %) 1.50x 1.20x 1.6x MISSED 200 µs, 100 µs',
     ),
   )
   t.true(

@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { startContender } from '../contenders.js'
-import type { BenchOptions } from '../rounds.js'
+import { type BenchOptions, prepare as prepareLoads } from '../rounds.js'
+import { warmUpServer } from '../run-generators.js'
 import { clientLoads, type ClientName, clientNames, type ClientLoad } from './client-loads.js'
 import { clientRow, type ClientRow, shown } from './client-table.js'
 import { missing } from './installed-clients.js'
@@ -13,9 +14,10 @@ import { measure, prepare } from './measure-client.js'
 const lockless: readonly ClientName[] = ['node-zookeeper-client', 'zookeeper']
 
 export async function benchClients(
-  { rounds, warmUpMs, measureMs, progress }: BenchOptions,
+  plan: BenchOptions,
   isAsked: (name: string) => boolean,
 ): Promise<ClientRow[]> {
+  const { rounds, leadInMs: warmUpMs, measureMs, progress } = plan
   const loads = clientLoads.filter(({ name }) => isAsked(name))
   const clients: ClientName[] = []
   for (const name of clientNames) {
@@ -29,6 +31,8 @@ export async function benchClients(
   const server = await startContender('zoospec', folder, ['forceSync=no'])
   try {
     await prepare(server.port)
+    await prepareLoads(server.port)
+    await warmUpServer(server, 'mixed', plan)
     for (let round = 0; round < rounds; round++)
       for (const load of loads)
         for (const client of round % 2 === 0 ? clients : clients.toReversed()) {

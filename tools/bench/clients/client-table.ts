@@ -1,7 +1,7 @@
 /** The results of `npm run bench -- clients`, for people and for programs. */
 import { alignColumns } from '../../../src/base/text/wrap-lines.js'
 import { median } from '../histogram.js'
-import { megabytes, perSecond } from '../rounds.js'
+import { formatSpread, megabytes, perSecond, spread } from '../figures.js'
 import { type ClientLoad, type ClientName, clientNames, noWorse } from './client-loads.js'
 
 /** One load: the median of each client's rounds. */
@@ -9,6 +9,8 @@ export interface ClientRow {
   readonly name: string
   readonly unit: 'a second' | 'bytes'
   readonly values: Partial<Record<ClientName, number>>
+  /** Half the range of the rounds, as a share of the median. */
+  readonly spreads: Partial<Record<ClientName, number>>
   /** How many times better zoospec is, whatever the unit. */
   readonly ratios: Partial<Record<ClientName, number>>
   /** The ratios that are lower than they must be. */
@@ -35,18 +37,19 @@ export function clientRow(load: ClientLoad, rounds: ReadonlyMap<ClientName, read
     name: load.name,
     unit,
     values,
+    spreads: Object.fromEntries([...rounds].map(([name, all]) => [name, spread(all)])),
     ratios: Object.fromEntries(ratios),
     missed: ratios.flatMap(([name, ratio]) => (ratio < (load.targets?.[name] ?? noWorse) ? [name] : [])),
   }
 }
 
 export function clientTable(rows: readonly ClientRow[]): string {
-  const cells = rows.map(({ name, unit, values, ratios, missed }) => [
+  const cells = rows.map(({ name, unit, values, spreads, ratios, missed }) => [
     name,
     ...clientNames.map((client) => {
       const [value, ratio] = [values[client], ratios[client]]
       if (value === undefined) return '-'
-      return `${inUnit(value, unit)}${ratio === undefined ? '' : `  ${ratio.toFixed(1)}x`}`
+      return `${inUnit(value, unit)}${formatSpread(spreads[client])}${ratio === undefined ? '' : `  ${ratio.toFixed(1)}x`}`
     }),
     missed.length === 0 ? 'met' : `MISSED: ${missed.join(', ')}`,
   ])
@@ -57,7 +60,7 @@ export function clientTable(rows: readonly ClientRow[]): string {
     '-'.repeat(Math.max(...lines.map(({ length }) => length))),
     ...lines.slice(1),
     '',
-    "Medians over the rounds, on zoospec's server without fsync. A ratio says how many times better zoospec/client is: more a second, or less memory.",
+    "Medians over the rounds, ± half their range, on zoospec's server without fsync. A ratio says how many times better zoospec/client is: more a second, or less memory.",
     'Targets: 5x node-zookeeper-client with many outstanding requests, and no worse than any client in all else.',
     '',
   ].join('\n')

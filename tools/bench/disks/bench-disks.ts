@@ -2,32 +2,30 @@
 import { join } from 'node:path'
 import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
 import { execCommand } from '../../../src/base/io/server-process.js'
-import { type ContenderName, startContender } from '../contenders.js'
+import { type ContenderName, type Servers, startContender } from '../contenders.js'
 import { EnsembleContender, usualSettings } from '../ensemble-contender.js'
-import { median } from '../histogram.js'
-import { type BenchOptions, perSecond, prepare } from '../rounds.js'
-import { generate } from '../run-generators.js'
-import { type DiskLoad, diskLoads, type DiskRow, type Figures } from './disk-table.js'
+import { type Round, summarize, type WarmUp } from '../figures.js'
+import { type BenchOptions, prepare } from '../rounds.js'
+import { Generators, type LoadShape } from '../run-generators.js'
+import { alternate, type Schedule, warmUp } from '../warm-rounds.js'
+import { type DiskLoad, diskLoads, type DiskRow } from './disk-table.js'
 import { SlowDisk } from './slow-disk.js'
 
 /** Apache takes whole milliseconds. */
 const flushDelays = [0, 1, 2, 4]
 /** The ring of a connection that writes at a fixed rate: enough for a stall of seconds. */
 const pacedSlots = 256
-/** A JVM reaches its speed after this many usual warm-ups, and the servers of an ensemble share the processor. */
-const firstWarmUps = 12
 
 interface Setup {
   readonly name: ContenderName
   readonly flushDelay: number
 }
 
-interface Running extends Setup {
-  readonly ports: readonly number[]
+interface Running extends Setup, Servers {
   stop(): Promise<void>
 }
 
-type Plan = Pick<BenchOptions, 'contenders' | 'rounds' | 'warmUpMs' | 'measureMs' | 'progress'>
+type Plan = Schedule & Pick<BenchOptions, 'contenders' | 'leadInMs'>
 
 export async function benchDisks(plan: Plan, isAsked: (name: string) => boolean): Promise<DiskRow[]> {
   const asked = diskLoads.filter(({ name }) => isAsked(name))
@@ -53,23 +51,23 @@ async function measureServers(servers: number, loads: readonly DiskLoad[], plan:
   const running: Running[] = []
   try {
     const disk = new SlowDisk(folder.path)
-    for (const [at, setup] of setups.entries()) {
-      plan.progress(`warming up ${formatSetup(setup)}`)
-      const started = await start(setup, servers, disk, join(folder.path, String(at)))
-      running.push(started)
-      await prepare(started.ports[0]!)
-      await write(
-        started,
-        { clients: 32 },
-        { warmUpMs: 0, measureMs: firstWarmUps * servers * plan.warmUpMs },
-      )
-    }
-    const rows: DiskRow[] = []
-    for (const load of loads) {
-      disk.setSyncMs(load.syncMs)
-      rows.push(await measureRow(load, running, plan))
-    }
-    return rows
+    for (const [at, setup] of setups.entries())
+      running.push(await start(setup, servers, disk, join(folder.path, String(at))))
+    for (const { ports } of running) await prepare(ports[0]!)
+    return await Generators.during(1, async (generators) => {
+      const trials = (name: string, load: LoadShape) =>
+        running.map((each) => generators.trial(`${name}, ${formatSetup(each)}`, each, load, plan.leadInMs))
+      // On a slow disk the rate is flat even while the code is cold, so the warm-up has no delay.
+      const warmUps: WarmUp[] = []
+      for (const trial of trials('no delay', buildLoad({ clients: 32 })))
+        warmUps.push(await warmUp(trial, plan))
+      const rows: DiskRow[] = []
+      for (const load of loads) {
+        disk.setSyncMs(load.syncMs)
+        rows.push(buildRow(load, setups, await alternate(trials(load.name, buildLoad(load)), warmUps, plan)))
+      }
+      return rows
+    })
   } finally {
     await Promise.all(running.map((each) => each.stop()))
     folder.remove()
@@ -87,59 +85,35 @@ async function start(
   const settings = flushDelay === 0 ? [] : [`flushDelay=${flushDelay}`, 'maxWriteQueuePollTime=1']
   if (servers === 1) {
     const server = await startContender(name, folder, settings, variables)
-    return { ...setup, ports: [server.port], stop: () => server.stop() }
+    return { ...setup, ports: server.ports, pids: server.pids, stop: () => server.stop() }
   }
   const assignments = Object.entries(variables).map(([key, value]) => `${key}=${value}`)
   const ensemble = await EnsembleContender.start(name, folder, {
     settings: [...usualSettings, ...settings],
     command: (...words) => execCommand('env', ...assignments, ...words),
   })
-  // The leader comes last, so that a lone client has a follower in every ensemble.
-  const leader = ensemble.portOf(await ensemble.leader())
-  const ports = [...ensemble.ports.filter((port) => port !== leader), leader]
-  return { ...setup, ports, stop: () => ensemble.stop() }
+  return { ...setup, ...(await ensemble.followersFirst()), stop: () => ensemble.stop() }
 }
 
-/** The setups take turns, so that all meet the same other load on the machine. */
-async function measureRow(load: DiskLoad, running: readonly Running[], plan: Plan): Promise<DiskRow> {
-  const results = running.map((setup) => ({ setup, rounds: [] as Figures[] }))
-  for (let round = 0; round < plan.rounds; round++) {
-    for (const { setup, rounds } of round % 2 === 0 ? results : results.toReversed()) {
-      const figures = await write(setup, load, plan)
-      const title = `${load.name}, ${formatSetup(setup)}`
-      if (figures.p50 < load.syncMs)
-        throw new Error(`${title}: writes take ${figures.p50} ms, so they don't wait for the delayed sync`)
-      plan.progress(`${title}: ${perSecond(figures.throughput)}, p99 ${figures.p99.toFixed(2)} ms`)
-      rounds.push(figures)
-    }
-  }
-  const resultsOf = (name: ContenderName) => results.filter(({ setup }) => setup.name === name)
+function buildLoad({ clients, rate }: Pick<DiskLoad, 'clients' | 'rate'>): LoadShape {
+  const pace = rate === undefined ? { outstanding: 1 } : { outstanding: pacedSlots, rate }
+  return { request: 'setData', connections: clients, ...pace }
+}
+
+function buildRow(load: DiskLoad, setups: readonly Setup[], rounds: readonly Round[][]): DiskRow {
+  const results = setups.map((setup, at) => {
+    const early = rounds[at]!.find(({ p50 }) => p50 < load.syncMs)
+    if (early !== undefined)
+      throw new Error(
+        `${load.name}, ${formatSetup(setup)}: writes take ${early.p50} ms, so they don't wait for the delayed sync`,
+      )
+    return { ...setup, ...summarize(rounds[at]!) }
+  })
   return {
     ...load,
-    zoospec: medians(resultsOf('zoospec')[0]!.rounds),
-    apache: resultsOf('apache').map(({ setup, rounds }) => ({
-      ...medians(rounds),
-      flushDelay: setup.flushDelay,
-    })),
+    zoospec: results.find(({ name }) => name === 'zoospec')!,
+    apache: results.filter(({ name }) => name === 'apache'),
   }
-}
-
-function write(
-  { ports }: Running,
-  { clients, rate }: Pick<DiskLoad, 'clients' | 'rate'>,
-  times: Pick<Plan, 'warmUpMs' | 'measureMs'>,
-): Promise<Figures> {
-  const pace = rate === undefined ? { outstanding: 1 } : { outstanding: pacedSlots, rate }
-  return generate(
-    ports,
-    { request: 'setData', connections: clients, ...pace },
-    { ...times, processes: 1, name: 'disks' },
-  )
-}
-
-function medians(rounds: readonly Figures[]): Figures {
-  const of = (figure: keyof Figures) => median(rounds.map((round) => round[figure]))
-  return { throughput: of('throughput'), p50: of('p50'), p99: of('p99') }
 }
 
 const formatSetup = ({ name, flushDelay }: Setup): string =>

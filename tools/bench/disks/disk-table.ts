@@ -2,8 +2,7 @@
 import { numbered } from '../../../src/base/text/format-numbers.js'
 import { alignColumns } from '../../../src/base/text/wrap-lines.js'
 import { currentRelease } from '../../install/apache-releases.js'
-import { perSecond } from '../rounds.js'
-import type { Measured } from '../run-generators.js'
+import { formatSpread, formatWarmUp, microseconds, perSecond, type Summary } from '../figures.js'
 
 export interface DiskLoad {
   readonly name: string
@@ -14,13 +13,11 @@ export interface DiskLoad {
   readonly rate?: number
 }
 
-export type Figures = Pick<Measured, 'throughput' | 'p50' | 'p99'>
-
 /** Medians over the rounds. */
 export interface DiskRow extends DiskLoad {
-  readonly zoospec: Figures
+  readonly zoospec: Summary
   /** One for each value that was tried. Apache's default is 0. */
-  readonly apache: readonly (Figures & { readonly flushDelay: number })[]
+  readonly apache: readonly (Summary & { readonly flushDelay: number })[]
 }
 
 const rate = 1000
@@ -43,29 +40,48 @@ export function diskTable(rows: readonly DiskRow[]): string {
   return [
     ...formatRows('setData, clients that wait', waiting),
     ...formatRows(`setData at ${perSecond(rate)}: p50, p99`, paced),
-    'Medians over the rounds. Percentages are shares of the limit, clients ÷ sync time.',
+    ...new Set(rows.map(formatWarmUps)),
+    'Medians over the rounds, ± half their range. In parentheses: the share of the limit, clients ÷ sync time.',
+    'CPU time is that of all servers: Apache with its default, then zoospec.',
     'A ratio says how many times better zoospec is: more replies, or a shorter p99.',
     '',
   ].join('\n')
 }
 
+function formatWarmUps({ servers, apache, zoospec }: DiskRow): string {
+  const others = apache.map(({ flushDelay, warmUp }) => `, flushDelay=${flushDelay} ${formatWarmUp(warmUp)}`)
+  return `Warm-up of ${numbered(servers, 'server')}: zoospec ${formatWarmUp(zoospec.warmUp)}${others.join('')}.`
+}
+
 function formatRows(title: string, rows: readonly DiskRow[]): string[] {
   if (rows.length === 0) return []
-  const head = [title, `Apache ${currentRelease}`, 'best flushDelay', 'zoospec', 'ratio', 'to best', 'target']
+  const head = [
+    title,
+    `Apache ${currentRelease}`,
+    'best flushDelay',
+    'zoospec',
+    'ratio',
+    'to best',
+    'target',
+    'CPU per write',
+  ]
   return [...alignColumns([head, ...rows.map(formatCells)], (at) => at > 0).map((line) => line.trimEnd()), '']
 }
 
 function formatCells(row: DiskRow): string[] {
   const isPaced = row.rate !== undefined
-  const merit = ({ throughput, p99 }: Figures) => (isPaced ? 1 / p99 : throughput)
-  const format = ({ throughput, p50, p99 }: Figures) =>
+  const merit = ({ throughput, p99 }: Summary) => (isPaced ? 1 / p99 : throughput)
+  const format = ({ throughput, p50, p99, spread }: Summary) =>
     isPaced
-      ? `${p50.toFixed(2)}, ${p99.toFixed(2)} ms`
-      : `${perSecond(throughput)} (${Math.round((100 * throughput) / diskLimit(row))} %)`
+      ? `${p50.toFixed(2)}, ${p99.toFixed(2)} ms${formatSpread(spread.p99)}`
+      : `${perSecond(throughput)}${formatSpread(spread.throughput)} (${Math.round((100 * throughput) / diskLimit(row))} %)`
   const usual = row.apache.find(({ flushDelay }) => flushDelay === 0)
-  if (usual === undefined) return [row.name, '-', '-', format(row.zoospec), '-', '-', '']
+  const cpu = [...(usual === undefined ? [] : [usual]), row.zoospec]
+    .map((each) => microseconds(each.cpuPerRequest))
+    .join(', ')
+  if (usual === undefined) return [row.name, '-', '-', format(row.zoospec), '-', '-', '', cpu]
   const best = row.apache.reduce((one, other) => (merit(other) > merit(one) ? other : one))
-  const ratioTo = (other: Figures) => merit(row.zoospec) / merit(other)
+  const ratioTo = (other: Summary) => merit(row.zoospec) / merit(other)
   const target = targetOf(row)
   return [
     row.name,
@@ -74,6 +90,7 @@ function formatCells(row: DiskRow): string[] {
     format(row.zoospec),
     ...[usual, best].map((other) => `${ratioTo(other).toFixed(2)}x`),
     target === undefined ? '' : `${target}x ${ratioTo(usual) >= target ? 'met' : 'MISSED'}`,
+    cpu,
   ]
 }
 

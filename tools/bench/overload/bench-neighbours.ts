@@ -1,11 +1,14 @@
 /** `npm run bench -- neighbours`: the latency of a quiet client beside each kind of rude client (WIRE-85). */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ScratchFolder } from '../../../src/base/io/scratch-folder.js'
-import { amount } from '../../../src/base/text/format-numbers.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
-import { type ContenderName, startContender } from '../contenders.js'
-import { type Row, row } from '../report.js'
-import type { BenchOptions } from '../rounds.js'
+import { type Contender, type ContenderName, startContender } from '../contenders.js'
+import { startCpuMeter } from '../cpu-time.js'
+import { cpuFigures, type Measured, type Round } from '../figures.js'
+import { figureRows, type Row } from '../report.js'
+import { type BenchOptions, prepare } from '../rounds.js'
+import { warmUpServer } from '../run-generators.js'
+import { measureWarm } from '../warm-rounds.js'
 import { rudeKinds } from './rude-clients.js'
 import { RudeProcess } from './rude-process.js'
 import { paths, plantTree } from './rude-tree.js'
@@ -16,64 +19,63 @@ const readEveryMs = 5
 /** Sessions expire within a measurement. */
 const settings = ['tickTime=500', '4lw.commands.whitelist=*']
 
-/** Milliseconds. */
-type Latency = Readonly<Record<'p50' | 'p99', number>>
-
-/** Measures each kind once on each contender. */
+/** The contenders run one after the other, because a flood's leftover work would delay the other server. */
 export async function benchNeighbours(
   plan: BenchOptions,
   isAsked: (name: string) => boolean,
 ): Promise<Row[]> {
   const kinds = rudeKinds.map(({ name }) => name).filter(isAsked)
-  const found = new Map<ContenderName, readonly Latency[]>()
+  const found = new Map<ContenderName, readonly Round[][]>()
   for (const name of plan.contenders) found.set(name, await measureContender(name, kinds, plan))
-  return kinds.flatMap((kind, at) =>
-    (['p50', 'p99'] as const).map((share) => {
-      const valuesOf = (name: ContenderName) => (found.has(name) ? [found.get(name)![at]![share]] : undefined)
-      return row(`beside ${kind} ${share}`, 'ms', valuesOf('apache'), valuesOf('zoospec'), 1)
-    }),
-  )
+  return kinds.flatMap((kind, at) => {
+    const rounds = new Map([...found].map(([name, byKind]) => [name, byKind[at]!]))
+    return figureRows(`beside ${kind}`, rounds, { p50: 1, p99: 1, cpuPerRequest: 0 })
+  })
 }
 
 async function measureContender(
   name: ContenderName,
   kinds: readonly string[],
   plan: BenchOptions,
-): Promise<Latency[]> {
+): Promise<Round[][]> {
   const folder = new ScratchFolder('bench')
   const server = await startContender(name, folder.path, settings)
   try {
+    await prepare(server.port)
+    await warmUpServer(server, 'mixed', plan)
     await plantTree(server.port, size)
-    const latencies: Latency[] = []
-    for (const kind of kinds) {
-      const { done, ...latency } = await measureBeside(kind, server.port, plan)
-      latencies.push(latency)
-      plan.progress(
-        `${name} beside ${kind}: p50 ${latency.p50.toFixed(2)} ms, p99 ${latency.p99.toFixed(2)} ms; ${amount(done)} rude requests done`,
-      )
-    }
-    return latencies
+    const byKind: Round[][] = []
+    for (const kind of kinds) byKind.push(await measureBeside(kind, server, plan))
+    return byKind
   } finally {
     await server.stop()
     folder.remove()
   }
 }
 
+/** The latencies are the quiet client's. The rate and the CPU time count the requests of all clients. */
 async function measureBeside(
   kind: string,
-  port: number,
-  { warmUpMs, measureMs }: BenchOptions,
-): Promise<Latency & { readonly done: number }> {
+  { name, port, pids }: Contender,
+  plan: BenchOptions,
+): Promise<Round[]> {
   // A new session is a write, so it also waits for the rest of the previous load.
   const quiet = await connectClient({ port, timeOut: 60_000 })
   const read = () => quiet.request({ op: 'getData', path: paths.small, watch: false })
   const rude = new RudeProcess({ kinds: [kind], ports: [port], size, rests: false })
-  try {
-    await rude.tallies()
-    await timeReads(read, warmUpMs)
-    const sorted = (await timeReads(read, measureMs)).sort((a, b) => a - b)
+  const countDone = async (): Promise<number> => (await rude.tallies())[kind]!.done
+  const measure = async (ms: number): Promise<Measured> => {
+    const before = await countDone()
+    const [began, readCpu] = [performance.now(), startCpuMeter(pids)]
+    const sorted = (await timeReads(read, ms)).sort((a, b) => a - b)
+    const requests = (await countDone()) - before + sorted.length
     const percentile = (share: number): number => sorted[Math.ceil(sorted.length * share) - 1]!
-    return { p50: percentile(0.5), p99: percentile(0.99), done: (await rude.tallies())[kind]!.done }
+    const throughput = (1000 * requests) / (performance.now() - began)
+    return { throughput, p50: percentile(0.5), p99: percentile(0.99), ...cpuFigures(readCpu(), requests) }
+  }
+  try {
+    await timeReads(read, plan.leadInMs)
+    return (await measureWarm([{ title: `${name} beside ${kind}`, measure }], plan))[0]!
   } finally {
     await rude.stop()
     await quiet.close()
