@@ -77,6 +77,6 @@ function lastShared(older: DataTree, newer: DataTree): Zxid {
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/'
 
 /** The latest zxid at which a missing znode can have been deleted. */
-function lastChildChange(tree: DataTree, path: string): Zxid {
+export function lastChildChange(tree: DataTree, path: string): Zxid {
   return tree.get(parentOf(path))?.pzxid ?? lastChildChange(tree, parentOf(path))
 }

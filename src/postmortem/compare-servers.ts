@@ -81,7 +81,9 @@ export function compareServers(
   const unshown = reference ? servers.flatMap((server) => findUnshown(reference, server, plan)) : []
   const ledger = { unserved, unshown, loggedAfter: findLoggedAfter(plan) }
   const znodes = reference?.size ?? 0
-  return { ...ledger, compared, uncompared, differing, isCut, asked, znodes, storedMembers }
+  let maxDataLength = 0
+  for (const [, node] of reference?.entries() ?? []) maxDataLength = Math.max(maxDataLength, node.dataLength)
+  return { ...ledger, maxDataLength, compared, uncompared, differing, isCut, asked, znodes, storedMembers }
 }
 
 /** Servers with equal znodes, the largest group first. */

@@ -2,13 +2,13 @@
 import type { Zxid } from '../../spec/vocabulary/index.js'
 import type { DataTree } from '../core/tree/data-tree.js'
 import { isDigested } from '../core/tree/digest/znode-digest.js'
-import { counterOf } from '../core/tree/zxid.js'
-import { hasSkipped, parentOf } from './behind.js'
+import { counterOf, epochOf } from '../core/tree/zxid.js'
+import { hasSkipped, lastChildChange, parentOf } from './behind.js'
 import { type Piece, piecesOf, whole } from './files/read-transactions.js'
 import { snapshotsOf, visitSnapshot, writesIn } from './files/read-writes.js'
 import type { Run, Scanned } from './files/scan-server.js'
 import { endsWithin } from './log-traces.js'
-import { contains, earlier, merged, type Range } from './ranges.js'
+import { contains, earlier, later, merged, overlap, type Range } from './ranges.js'
 import type { ReplayPlan } from './replay.js'
 import type { Change } from './znode-stories.js'
 
@@ -36,21 +36,30 @@ export function baseSnapshot(servers: readonly Scanned[], plan: ReplayPlan) {
 
 /** The first missing write of each znode. Ephemerals are left out, because not every log records their end. */
 export function findUnserved(tree: DataTree, servers: readonly Scanned[], plan: ReplayPlan) {
-  const { history, target, runs, reading } = plan
+  const { runs, reading } = plan
+  const committed = committedRanges(tree, plan)
   const loggedAfter = findLoggedAfter(plan)
+  const loggedBefore = new Map<Zxid, Zxid>()
+  // A deletion may hide in purged logs, but not after the last change of the parent's children.
+  const isDeletionLogged = (path: string, created: Zxid): boolean => {
+    if (created > loggedAfter) return true
+    const target = lastChildChange(tree, path)
+    if (!committed.some((range) => contains(range, target))) return false
+    if (!loggedBefore.has(target)) loggedBefore.set(target, findLoggedAfter({ ...plan, target }))
+    return created > loggedBefore.get(target)!
+  }
   const missing = new Map(unservedOfSnapshot(tree, servers, plan))
   const earlierChildren = new Map<string, number>()
-  const pieces = history.knownBetween(0n, target).flatMap((range) => piecesOf(range, runs))
+  const pieces = committed.flatMap((range) => piecesOf(range, runs))
   for (const { op, path, zxid, part, isEphemeral } of writesIn(pieces, reading)) {
     if (!isDigested(path) || zxid < (missing.get(path)?.zxid ?? 0n)) continue
     const node = tree.get(path)
-    // A deletion may hide in purged logs, unless the parent has not changed since.
-    const isLasting = op === 'create' && zxid > loggedAfter && isEphemeral !== true
     const hasChange =
       part.op === 'setACL' ? (node?.aversion ?? 0) >= part.version : (node?.mzxid ?? 0n) >= zxid
     const isMissing =
       node === undefined
-        ? op !== 'delete' && (isLasting || hasSkipped(tree, path, zxid))
+        ? op !== 'delete' &&
+          (hasSkipped(tree, path, zxid) || (op === 'create' && isDeletionLogged(path, zxid)))
         : node.czxid < zxid && (op === 'delete' || !hasChange)
     if (op === 'delete') missing.delete(path)
     if (!isMissing || isEphemeral === true || missing.has(path)) continue
@@ -65,6 +74,20 @@ export function findUnserved(tree: DataTree, servers: readonly Scanned[], plan: 
       missing.set(parent, { op: 'create', zxid, unnamed: earlierChildren.get(parent) ?? 0 })
   }
   return missing
+}
+
+/** PROOF-36: an epoch whose end is unknown was committed at least up to its last change that the tree shows. */
+function committedRanges(tree: DataTree, { history, target }: ReplayPlan): Range[] {
+  const shown = new Map<number, Zxid>()
+  if (history.segments.slice(1).some(({ isJoined }) => !isJoined))
+    for (const [path, { mzxid, pzxid }] of tree.entries())
+      for (const zxid of isDigested(path) ? [mzxid, pzxid] : [])
+        shown.set(epochOf(zxid), later(zxid, shown.get(epochOf(zxid)) ?? 0n))
+  return history.segments.flatMap((segment, at) => {
+    const isEnded = history.segments[at + 1]?.isJoined ?? true
+    const last = isEnded ? target : earlier(target, shown.get(segment.epoch) ?? 0n)
+    return overlap(segment, { first: 1n, last }) ?? []
+  })
 }
 
 function unservedOfSnapshot(tree: DataTree, servers: readonly Scanned[], plan: ReplayPlan) {

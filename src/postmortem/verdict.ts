@@ -4,6 +4,7 @@ import { formatHex } from '../core/tree/zxid.js'
 import { parentOf } from './behind.js'
 import { begunLater } from './causes/acts.js'
 import { formatCause } from './causes/explain.js'
+import { findCaveats } from './caveats.js'
 import { maxZnodes, pathsChangedBy } from './files/read-writes.js'
 import { lastTimeOf } from './files/scan-server.js'
 import type { Diagnosed } from './kept-tree.js'
@@ -17,10 +18,13 @@ const leadingSubtrees = 3
 export function verdictOf(found: Diagnosed, absent: readonly string[], gist: string | undefined) {
   const { findings, uncompared } = found
   const { subtrees, leading } = countBySubtree(found)
-  const summary = gist ? [...withFindings(found, leading, gist)] : withoutFindings(found, absent)
+  const caveats = [...findCaveats(found)]
+  const summary = gist
+    ? [...withFindings(found, leading, gist)]
+    : [...withoutFindings(found, absent), ...caveats.map((each) => `Warning: ${each}`)]
   const isOpen = findings.length + uncompared.length + absent.length > 0
   const verdict = findings[0]?.isCertain === true ? 'fault' : isOpen ? 'unknown' : 'clean'
-  const unknowns = [...unknownsOf(found, absent)]
+  const unknowns = [...unknownsOf(found, absent), ...(gist ? caveats : [])]
   return { verdict, sentence: summary.join('. '), summary, subtrees, unknowns } as const
 }
 
@@ -64,7 +68,9 @@ function countBySubtree({ findings, explained, servers, reading, unserved, isCut
 function* withFindings({ findings, uncompared }: Diagnosed, shown: readonly string[], gist: string) {
   const { isCertain, data, kind, acts } = findings[0]!
   const { trace, act, candidates, bugs, isLikely, doubt } = formatCause(findings[0]!)
-  const caution = uncompared.length > 0 || data !== undefined ? 'not certain:' : 'no difference, but'
+  const mayDiffer =
+    uncompared.length > 0 || data !== undefined || findings.some((each) => each.kind === 'fatal')
+  const caution = mayDiffer ? 'not certain:' : 'no difference, but'
   if (shown.length > 0) yield* shown
   else if (['lost', 'forgotten', 'cut'].includes(kind))
     yield `writes ${isCertain ? 'are' : 'may be'} lost: ${trace}`

@@ -29,7 +29,7 @@ export interface Run extends Range {
 
 /** A record that is more than a change of znodes. */
 export interface Notable {
-  readonly kind: 'reconfig' | 'lone check' | 'long closeSession'
+  readonly kind: 'reconfig' | 'lone check' | 'long closeSession' | 'long write'
   readonly zxid: Zxid
   readonly file: string
   readonly size: number
@@ -84,7 +84,7 @@ export function noteBadSnapshot({ snapshots, problems }: Scanned, name: string, 
 }
 
 /** The longest record that Apache reads with the default `jute.maxbuffer`. */
-const longestRecord = 2 * 0xf_ffff
+export const maxRecordSize = 2 * 0xf_ffff
 const everything = (1n << 63n) - 1n
 
 export function scanServer(given: ServerFiles, { progress }: Reading): Scanned {
@@ -270,7 +270,8 @@ class LogScan {
 function notableKind(type: number, size: number): Notable['kind'] | undefined {
   if (type === OpCode.reconfig) return 'reconfig'
   if (type === OpCode.check) return 'lone check'
-  return type === OpCode.closeSession && size > longestRecord ? 'long closeSession' : undefined
+  if (size <= maxRecordSize) return undefined
+  return type === OpCode.closeSession ? 'long closeSession' : 'long write'
 }
 
 function markOf({ clientId, cxid, time }: TxnHeader): number {

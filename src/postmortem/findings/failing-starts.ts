@@ -8,11 +8,12 @@ import { lastTimeOf, type Scanned } from '../files/scan-server.js'
 import { logsAmong, unpackedName } from '../files/server-files.js'
 import { differentLists, isStandalone, portsIn, settingIn, sidsIn, votersIn } from '../members.js'
 import { groupBy } from '../group-by.js'
+import { type FatalLine, findFatalLines } from '../server-logs/fatal-lines.js'
 import { namesOf } from '../server-names.js'
 import { fault, type Finding, finding, type Trace } from './finding.js'
 
 export function* failingStarts(evidence: Evidence): Generator<Finding> {
-  const { servers, history } = evidence
+  const { servers, history, events } = evidence
   const known = [...unreadableRecords(servers), ...failedTruncations(evidence), ...sharedIds(evidence)]
   yield* known
   const tooLong = new Map<string, number>()
@@ -20,14 +21,14 @@ export function* failingStarts(evidence: Evidence): Generator<Finding> {
     const { name, last, defects } = server
     const others = servers.filter((other) => other !== server)
     const traces = [...inEpochs(server, others, evidence), ...inFiles(server), ...inSettings(server, others)]
-    const fatal = known.some((each) => each.servers.includes(name)) ? [] : lastFatalLines(server, evidence)
+    const lines = known.some((each) => each.servers.includes(name)) ? [] : findFatalLines(server, events)
+    const fatal = lines.filter(isLasting)
     const size = fatal.find((line) => line.size !== undefined)?.size
     // A fatal line confirms what the files suggest.
     for (const trace of traces) yield (fatal.length > 0 ? fault : finding)([name], last, trace)
     // Damaged bytes can look like a length too.
     if (size !== undefined && defects.length === 0) tooLong.set(name, size)
-    else if (fatal[0] && traces.length === 0)
-      yield fault([name], last, { kind: 'fatal', text: fatal[0].text })
+    else if (traces.length === 0) yield* ofFatalLines(server, lines, evidence)
   }
   if (tooLong.size > 0)
     yield fault([...tooLong.keys()], history.head, { kind: 'too long', size: Math.max(...tooLong.values()) })
@@ -35,17 +36,24 @@ export function* failingStarts(evidence: Evidence): Generator<Finding> {
   if (lists.length > 0) yield finding(namesOf(servers), history.head, { kind: 'lists', lists })
 }
 
-function logsOfStart({ disk, logs, snapshotFiles }: Scanned): string[] {
+export function logsOfStart({ disk, logs, snapshotFiles }: Scanned): string[] {
   const read = logsAfter(logsAmong(disk.list(logs).map(unpackedName)), snapshotFiles.at(-1)?.zxid ?? -1n)
   return read.map(({ name }) => inFolder(logs, name))
 }
 
-/** The fatal lines after which the server has neither started, served nor logged a transaction. */
-function lastFatalLines(server: Scanned, { events }: Evidence) {
-  const own = events.filter((event) => event.server === server.name && event.time > lastTimeOf(server))
-  const worked = own.findLastIndex(({ kind }) => kind === 'follows' || kind === 'leads' || kind === 'start')
-  return own.slice(worked + 1).filter((event) => event.kind === 'fatal')
+/** A server that seems to have recovered is still suspect if it is behind, and has logged nothing since. */
+function* ofFatalLines({ name, last }: Scanned, lines: readonly FatalLine[], { history }: Evidence) {
+  const isBehind = history.upTo(last) < history.head
+  const line =
+    lines.find(isLasting) ??
+    lines.find(({ hasRecovered, hasLogged }) => !hasRecovered || (isBehind && !hasLogged))
+  if (line === undefined) return
+  const isCertain = isLasting(line)
+  const mayServe = line.mayServe === true || !isCertain
+  yield finding([name], last, { kind: 'fatal', text: line.text, mayServe, isCertain })
 }
+
+const isLasting = ({ hasRecovered, hasLogged }: FatalLine): boolean => !hasRecovered && !hasLogged
 
 /** PROOF-32: a server has accepted its currentEpoch and the epochs of its writes. */
 function inEpochs(server: Scanned, others: readonly Scanned[], { history }: Evidence): Trace[] {
@@ -138,7 +146,7 @@ function* unreadableRecords(servers: readonly Scanned[]): Generator<Finding> {
   })
   for (const alike of groupBy(records, ({ kind }) => kind)) {
     const [{ kind, zxid, size }] = alike.sort((a, b) => b.size - a.size)
-    if (kind !== 'reconfig') yield fault(namesOf(alike), zxid, { kind, size })
+    if (kind !== 'reconfig' && kind !== 'long write') yield fault(namesOf(alike), zxid, { kind, size })
   }
 }
 

@@ -48,7 +48,7 @@ interface Details {
   standalone: object
   lists: { lists: readonly { servers: readonly string[]; voters: readonly string[] }[] }
   setting: { key: string; own: string | undefined; usual: string }
-  fatal: { text: string }
+  fatal: { text: string; mayServe: boolean }
   empty: object
   orphan: { path: string; session: SessionId }
 }

@@ -236,10 +236,16 @@ const kinds: { readonly [K in Kind]: (finding: Finding<K> & Words) => Descriptio
     doubt: 'it may use another file or a proxy, or have missed a reconfig',
     repair: step(`Compare the zoo.cfg of ${who} with that of the others.`),
   }),
-  fatal: ({ who, text }) => ({
+  fatal: ({ who, text, zxids, mayServe }) => ({
     rule: 'BROADCAST-80',
-    trace: `${who} doesn't serve: its log ends with "${text}"`,
-    repair: step(`Read the lines around that one in the log of ${who}, and keep its files as they are.`),
+    trace: mayServe
+      ? `${who} reported "${text}", and its files end at ${zxids}`
+      : `${who} doesn't serve: its log ends with "${text}"`,
+    doubt: 'it may have recovered since',
+    ...(mayServe && { warning: inMemory }),
+    repair: step(
+      `Read the lines around that one in the log of ${who}, and remove the cause. Keep its files as they are${mayServe ? ', and stop it if it still runs' : ''}.`,
+    ),
   }),
   empty: ({ whoHas }) => ({ rule: 'PROOF-41', trace: `${whoHas} no data`, doubt: 'a new member has none' }),
   orphan: ({ who, path, session }) => ({

@@ -6,6 +6,8 @@ import type { Happening, ServerLog, SyncWay } from './server-log.js'
 type Pattern = readonly [RegExp, (found: readonly string[]) => Happening]
 
 const hex = '(0x[\\da-f]+)'
+const diskErrors =
+  'No space left on device|not enough space on the disk|Disk quota exceeded|File too large|Read-only file system|Input/output error'
 const zxid = (text: string | undefined): bigint => BigInt.asIntN(64, BigInt(text!))
 const syncBy =
   (by: SyncWay) =>
@@ -28,8 +30,18 @@ const patterns: readonly Pattern[] = [
     ([, apaches, own]) => ({ kind: 'looking', zxid: zxid(apaches ?? own) }),
   ],
   [
-    /Unable to load database on disk|Leaders epoch, \w+ is less than accepted epoch, \w+|DIFF sync got proposal \w+, last queued \w+|Invalid config, exiting|exiting abnormally|Severe unrecoverable error|won't be able to participate in leader election|Exiting JVM with code [1-9]\d*/,
+    /Unable to load database on disk|Leaders epoch, \w+ is less than accepted epoch, \w+|DIFF sync got proposal \w+, last queued \w+|Invalid config, exiting|exiting abnormally|won't be able to participate in leader election|Exiting JVM with code [1-9]\d*/,
     ([text]) => ({ kind: 'fatal', text: text! }),
+  ],
+  [
+    /the server has stopped: (?:[^"\\]|\\.)*|(?<="msg":").*(?=; acknowledged writes are safe)/,
+    ([text]) => ({ kind: 'fatal', text: text! }),
+  ],
+  [
+    new RegExp(
+      `Severe unrecoverable error|java\\.lang\\.OutOfMemoryError[\\w: ]*|java\\.n?io\\.[\\w.]+: .*(?:${diskErrors})\\)?`,
+    ),
+    ([text]) => ({ kind: 'fatal', text: text!, mayServe: true }),
   ],
   [/"signal received"/, () => ({ kind: 'stop' })],
   [/(?:^| - |INFO\]? +|QuorumPeer\S* +)LOOKING$|"msg":"looking"/, () => ({ kind: 'looking' })],
@@ -89,6 +101,7 @@ const any = new RegExp(
 const longest = 2000
 /** Kafka's pattern puts the logger's name after the message. */
 const logger = / \(org\.apache\.[\w.$]+\)$/
+const exception = /^(?:\w+\.)+[\w$]*(?:Exception|Error)\b.{0,200}/
 
 export function readLine(log: ServerLog, whole: string): void {
   const line = whole.slice(0, longest).trimEnd().replace(logger, '')
@@ -98,6 +111,14 @@ export function readLine(log: ServerLog, whole: string): void {
   if (release !== undefined) log.releases.add(release)
   if (/\d:\d\d:\d\d|"time":\d/.test(line)) log.lastTimed = line
   const event = any.test(line) ? happeningOf(line, log) : undefined
+  const fatal = log.isAfterFatal === true ? log.lines.at(-1) : undefined
+  const reason = fatal && exception.exec(line)?.[0]
+  log.isAfterFatal = event?.kind === 'fatal' && reason === undefined
+  if (fatal?.kind === 'fatal' && reason !== undefined) {
+    const size = event?.kind === 'fatal' && event.size !== undefined ? { size: event.size } : {}
+    log.lines.splice(-1, 1, { ...fatal, ...size, text: `${fatal.text}: ${reason}` })
+    return
+  }
   if (event === undefined) return
   // The message of an exception is on a line of its own, without a time.
   const stamp = stampOf(line) ?? (event.kind === 'fatal' ? stampOf(log.lastTimed ?? '') : undefined)

@@ -8,8 +8,11 @@ export type Happening =
   | { readonly kind: 'start'; readonly isStandalone?: boolean }
   /** `zxid`: that of its vote. Apache's observers name none. */
   | { readonly kind: 'looking'; readonly zxid?: Zxid; readonly isObserver?: boolean }
-  /** The server ends, or can't join its leader. `size`: that of a record which is too long for it. */
-  | { readonly kind: 'fatal'; readonly text: string; readonly size?: number }
+  /**
+   * The server ends, or can't join its leader. `size`: that of a record which is too long for it.
+   * `mayServe`: a thread, the disk or the memory has failed, and the rest of the process may continue.
+   */
+  | { readonly kind: 'fatal'; readonly text: string; readonly size?: number; readonly mayServe?: boolean }
   | { readonly kind: 'leads'; readonly epoch: number; readonly supporters?: readonly string[] }
   /** `from`: the learner's last zxid before. */
   | {
@@ -51,6 +54,8 @@ export interface ServerLog {
   sid: string | undefined
   /** The last line that was read with a time of day. */
   lastTimed?: string
+  /** Whether the last line was fatal, so that its exception may follow. */
+  isAfterFatal?: boolean
 }
 
 export const emptyLog = (): ServerLog => ({

@@ -1,0 +1,31 @@
+/** The fatal errors in a server's own log, and whether the server has recovered from them. */
+import { lastTimeOf, type Scanned } from '../files/scan-server.js'
+import type { ServerEvent } from './server-log.js'
+
+export type FatalLine = Extract<ServerEvent, { kind: 'fatal' }> & {
+  /** Whether its files have a later transaction, by the leader's clock. */
+  readonly hasLogged: boolean
+  readonly hasRecovered: boolean
+}
+
+/** Milliseconds by which a server's clock may be behind that of its leader. */
+const maxSkew = 60_000
+
+export function findFatalLines(server: Scanned, events: readonly ServerEvent[]): FatalLine[] {
+  const own = events.filter((event) => event.server === server.name)
+  const lastOf = (...kinds: ServerEvent['kind'][]) => own.findLastIndex(({ kind }) => kinds.includes(kind))
+  const [started, followed] = [lastOf('start', 'leads'), lastOf('follows')]
+  const rejoined = own.findLastIndex(
+    ({ kind }, at) => at < followed && (kind === 'looking' || kind === 'sync'),
+  )
+  const logged = lastTimeOf(server)
+  // A log at level WARN has no line for a recovery, so there a later transaction has to do.
+  const skew = started === -1 && followed === -1 ? 0 : maxSkew
+  return own.flatMap((event, at) => {
+    if (event.kind !== 'fatal') return []
+    // Apache's learner completes its synchronization without a failed thread. Only the next one replaces that thread.
+    const resumed = event.mayServe === true && event.time >= logged ? rejoined : followed
+    const hasRecovered = at < Math.max(started, resumed) || event.time <= logged - skew
+    return [{ ...event, hasLogged: event.time <= logged, hasRecovered }]
+  })
+}
