@@ -30,7 +30,7 @@ class DigestMismatches implements DigestCheck {
     this.nextLogged *= 10
     this.logger.error(
       { zxid: formatHex(zxid), mismatches: this.mismatches },
-      'the digest of the tree is not the expected one: compare this server with the others by the four-letter word hash, and replace its data by theirs',
+      'the digest of the tree is not the expected one: copy the folders of all servers before any restart, and run zoospec postmortem, which tells whose data to keep',
     )
   }
 }

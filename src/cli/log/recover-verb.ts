@@ -16,7 +16,7 @@ export const syntax = defineSyntax({
   usage: 'log recover FILE [--out NEW]',
   about: `Copies all intact records of a damaged log to a new file, and lists the omitted parts. FILE doesn't change.
 A missing transaction between two others is replaced by a no-op, so that servers accept the log. Its change is lost, and so are
-later changes that depend on it. In an ensemble, empty the server's data directory instead: it then synchronizes from the leader.
+later changes that depend on it. In an ensemble, run zoospec postmortem instead: it tells whether the other servers have all writes.
 Exit codes: 0: nothing was omitted; 1: parts were omitted; 2: a file can't be read or written.`,
   positional: { min: 1, max: 1, missing: 'zoospec log recover needs a FILE' },
   flags: { out: flag.text('NEW', 'the new file (default FILE.recovered); it must not exist') },

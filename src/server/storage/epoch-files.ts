@@ -34,7 +34,7 @@ export class EpochFiles {
     throw new StorageError(
       inFolder(this.folder, names.accepted),
       `epoch ${this.accepted} is earlier than currentEpoch ${this.current} (last zxid ${formatHex(last)})`,
-      'Restore all files of the folder from one backup, or empty dataDir and dataLogDir to get the data from the ensemble',
+      'Restore all files of the folder from one backup, or run zoospec postmortem on the folders of all servers, which prints the repair',
     )
   }
 
@@ -80,7 +80,7 @@ export class EpochFiles {
     throw new StorageError(
       path,
       `expected an epoch from 0 to ${lastEpoch}, found ${JSON.stringify(text.slice(0, 40))}`,
-      'Restore it from a backup, or empty dataDir and dataLogDir to get the data from the ensemble',
+      'Restore it from a backup, or run zoospec postmortem on the folders of all servers, which prints the repair',
     )
   }
 

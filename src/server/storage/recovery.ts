@@ -124,7 +124,7 @@ function checkWithoutSnapshot(
       : `${snapshots}, and no readable transaction in the logs of ${folders.logs}`,
     isLogged
       ? `Restore the snapshots${elsewhere}, or set snapshot.trust.empty=true if the logs are complete from the first transaction on`
-      : 'Restore one from a backup, or start with an empty dataDir',
+      : 'Restore one from a backup, or start with an empty dataDir. In an ensemble, first run zoospec postmortem on the folders of all servers',
   )
 }
 
