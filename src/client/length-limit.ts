@@ -56,7 +56,7 @@ export class LengthLimit {
       return `it has ${length} bytes, and ${mostLosses} connections have ended at requests that were no longer. The servers' jute.maxbuffer is probably lower: send less or raise it, and pass it to connect as maxBuffer`
     const stored = length + bytesAdded(request, this.names)
     if (stored > 2 * longest)
-      return `servers store the client's names in each list of permissions, ${stored} bytes together, and can load only ${2 * longest} (twice jute.maxbuffer, here maxBuffer): divide it`
+      return `servers store the client's names in each list of permissions, ${stored} bytes together, and the limit is ${2 * longest} (twice jute.maxbuffer, here maxBuffer): divide it`
     return undefined
   }
 }

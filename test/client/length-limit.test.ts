@@ -1,4 +1,4 @@
-/** CLIENT-38: no `multi` becomes a transaction that servers can't load again. CLIENT-28: no request ends connections for ever. */
+/** CLIENT-38: no `multi` becomes a transaction above the limit. CLIENT-28: no request ends connections for ever. */
 import { createServer } from 'node:net'
 import test from 'ava'
 import { type Client, connect } from '../../src/client/io/connect.js'

@@ -109,7 +109,7 @@ if (!isApacheInstalled) {
     ['closeSessionTxn.enabled=false', { closeSessionTxn: false }, 3],
   ] as const) {
     test.serial(
-      `ZOOKEEPER-4306: Apache opens the log of a session closed with its ephemerals: ${says}`,
+      `TREE-89: Apache opens the log of a session closed with its ephemerals: ${says}`,
       async (t) => {
         t.timeout(120_000)
         const dataDir = temporaryFolder(t)

@@ -10,7 +10,7 @@ export const incidents = {
   'log-without-snap': /is missing on server 4.*Cause: ZOOKEEPER-2846$/,
   'pending-members': /on servers 1 and 2, and another on servers 3 and 4.*Cause: pending-members-activated$/,
   'forgotten-members': /Cause: pravega-66$/,
-  'lone-check': /logged a check outside of a multi .*Cause: ZOOKEEPER-2623$/,
+  'lone-check': /logged a record .* of a type .*Cause: ZOOKEEPER-2623$/,
   'long-close': /logged the end of a session in .*Cause: ZOOKEEPER-4306$/,
 } as const
 

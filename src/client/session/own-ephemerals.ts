@@ -1,6 +1,6 @@
 /**
- * The paths of the session's ephemeral znodes (CLIENT-38). The session's end is one transaction that names them all, and a transaction that is
- * longer than the servers' buffer stops them.
+ * The paths of the session's ephemeral znodes (CLIENT-38). The session's end is one transaction that names them all, and its length
+ * is limited.
  */
 import type { MultiResult, Request, Result } from '../../../spec/vocabulary/index.js'
 import { ZooKeeperError } from '../zookeeper-error.js'

@@ -253,7 +253,7 @@ export class Operations {
     if (envelopeSize + body > (this.options.transactionBytes ?? Infinity)) throw tooLong
   }
 
-  /** Apache can't read a log with a larger record. Without the paths a reader finds the ephemerals by their owner. */
+  /** TREE-89: the length of a record is limited. Without the paths a reader finds the ephemerals by their owner. */
   private fits(paths: readonly string[]): boolean {
     const maxBytes = this.options.closeSessionBytes ?? Infinity
     return paths.reduce((sum, path) => sum + 4 + Buffer.byteLength(path), 0) <= maxBytes

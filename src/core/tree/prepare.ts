@@ -72,7 +72,7 @@ export class Preparer {
           return this.operations.closeSession(by.sessionId, place)
         case 'deleteContainer':
           return this.operations.deleteContainer(request.path, place)
-        // WIRE-54: Apache can't read a log with a check as a transaction. An error of 0 has no effect either.
+        // WIRE-54: a check is never logged as a transaction. An error of 0 has no effect either.
         case 'check':
           this.operations.check(request.path, request.version, by)
           return { op: 'error', err: ErrorCode.Ok }

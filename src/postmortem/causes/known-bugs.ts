@@ -85,16 +85,8 @@ export const knownBugs = {
     '3.5.4',
     '3.6.0',
   ),
-  loneCheck: bug(
-    'ZOOKEEPER-2623',
-    'a check outside of a multi is logged, and can’t be read again',
-    '3.8.5',
-    '3.9.3',
-  ),
-  longClose: bug(
-    'ZOOKEEPER-4306',
-    'the end of a session with very many ephemeral znodes is logged, and can’t be read again',
-  ),
+  loneCheck: bug('ZOOKEEPER-2623', 'a record of a type that a start rejects is logged', '3.8.5', '3.9.3'),
+  longClose: bug('ZOOKEEPER-4306', 'a record above jute.maxbuffer is logged'),
 } as const
 
 const numbersOf = (release: string): number[] => release.split('.').map(Number)

@@ -139,7 +139,7 @@ const kinds: { readonly [K in Kind]: (finding: Finding<K> & Words) => Descriptio
     return { ...noStart(who, reason, 'write that file again', `echo ${right} > ${shellWord(file)}`), doubt }
   },
   'lone check': ({ who, zxids }) =>
-    damaged('BROADCAST-80', `${who} logged a check outside of a multi (${zxids}), which Apache can't read`),
+    damaged('BROADCAST-80', `${who} logged a record (${zxids}) of a type that Apache can't read`),
   'long closeSession': ({ who, size }) => ({
     rule: 'BROADCAST-80',
     trace: `${who} logged the end of a session in ${bytes(size)}, more than the default jute.maxbuffer`,

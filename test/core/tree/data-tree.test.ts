@@ -71,7 +71,7 @@ function contents(tree: DataTree): unknown {
   }
 }
 
-test('ZOOKEEPER-4306: a session’s end lists its ephemerals only where they fit into a record', (t) => {
+test('TREE-89: a session’s end lists its ephemerals only where they fit into a record', (t) => {
   const pathsAt = (closeSessionBytes: number): readonly string[] | null | undefined => {
     const tree = new DataTree(options)
     const preparer = new Preparer(tree, new Access(), { enforceQuota: false, closeSessionBytes })
@@ -90,7 +90,7 @@ test('ZOOKEEPER-4306: a session’s end lists its ephemerals only where they fit
   t.is(pathsAt(-1), null)
 })
 
-test('WIRE-54: a lone check leaves no transaction that Apache cannot read', (t) => {
+test('WIRE-54: a lone check is not logged as a check', (t) => {
   const log = run(new DataTree(options), [
     { op: 'check', path: '/', version: -1 },
     { op: 'check', path: '/none', version: -1 },

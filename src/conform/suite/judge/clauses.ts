@@ -28,7 +28,7 @@ export const testedClauses: Readonly<Record<string, TestedClause>> = {
   'SESSION-22': { words: 'Client and server MUST both use the negotiated timeout' },
   'SESSION-63': { words: 'MUST have no effect' },
   'WIRE-53': { words: 'a server SHOULD treat it as an unknown type' },
-  // A check that stops the server violates WIRE-44.
+  // Failures of the whole server belong to WIRE-44.
   'WIRE-54': { words: 'A server SHOULD answer it with a header only', found: /^(?!the server ).*\bcheck\b/ },
 }
 
