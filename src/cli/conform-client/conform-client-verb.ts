@@ -1,6 +1,7 @@
 /** `zoospec conform client`: reports which rules a client library violates. */
 import { fileURLToPath } from 'node:url'
 import { allClientCases } from '../../conform/client/cases/index.js'
+import { nameIncludes } from '../../conform/suite/earlier-titles.js'
 import { AdapterFault } from '../../conform/client/io/adapter.js'
 import { runClientPrograms } from '../../conform/client/random/run-programs.js'
 import { runClientSuite } from '../../conform/client/run-client-suite.js'
@@ -58,7 +59,7 @@ export async function conformClientWith(args: readonly string[], output: Output)
   const { launch, only, minutes = 0, seed = Math.floor(Math.random() * 1e6) } = flags
   if (!launch.includes('{servers}')) throw new UsageError(needsLaunch)
   const command = launch.replaceAll('{adapters}', adapters)
-  const cases = allClientCases.filter(({ name }) => only === undefined || name.includes(only))
+  const cases = allClientCases.filter(({ name }) => only === undefined || nameIncludes(name, only))
   if (cases.length === 0) throw new UsageError(`no case has "${only}" in its name`)
   const random = { seed, milliseconds: 60_000 * minutes }
   const waivers = waiversOf(flags.waive)

@@ -4,6 +4,7 @@ import type { PartFinding } from '../../base/shards/part-report.js'
 import { formatShard, ownOf } from '../../base/shards/shard.js'
 import { digestOfFiles, digestOfFolders } from '../../check/io/source-digest.js'
 import { UnusableTarget } from '../../conform/io/unusable-target.js'
+import { nameIncludes } from '../../conform/suite/earlier-titles.js'
 import { allPeerCases, casesOfLevel } from '../../conform/peer/cases/index.js'
 import type { PeerCase } from '../../conform/peer/peer-case.js'
 import { runPeerSuite } from '../../conform/peer/run-peer-suite.js'
@@ -96,7 +97,7 @@ async function playScripted(flags: PeerFlags, output: Output): Promise<number> {
 
 function casesOf({ level, only }: PeerFlags): readonly PeerCase[] {
   const all = level === undefined ? allPeerCases : casesOfLevel(level)
-  const cases = all.filter(({ name }) => only === undefined || name.includes(only))
+  const cases = all.filter(({ name }) => only === undefined || nameIncludes(name, only))
   if (cases.length > 0) return cases
   const where = level === undefined ? '' : ` of level ${level}`
   throw new UsageError(`no case${where} has "${only}" in its name`)

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { decodeText } from '../../base/text/decode-text.js'
 import { commandedTarget, namesServer } from '../../conform/io/commanded-target.js'
+import { nameIncludes } from '../../conform/suite/earlier-titles.js'
 import { usualPatience } from '../../conform/suite/ask-within.js'
 import { CaseFileError, parseProgram } from '../../conform/suite/case-file.js'
 import type { Case } from '../../conform/suite/case.js'
@@ -198,7 +199,7 @@ type Named = Pick<Case, 'name' | 'rules'>
 
 /** Applies `--only` and `--except`. Throws `UsageError`. */
 export function selected<Each extends Named>(all: readonly Each[], { only, except }: Flags): readonly Each[] {
-  const named = all.filter(({ name }) => only === undefined || name.includes(only))
+  const named = all.filter(({ name }) => only === undefined || nameIncludes(name, only))
   if (named.length === 0) throw new UsageError(`no case has "${only}" in its name`)
   if (except === undefined) return named
   const remaining = named.filter((each) => !isNamed(each, except))
@@ -209,7 +210,7 @@ export function selected<Each extends Named>(all: readonly Each[], { only, excep
 
 /** A rule's id has to match completely, other text only a part of the name. */
 function isNamed({ name, rules }: Named, text: string): boolean {
-  return /^[A-Z]+-\d+$/.test(text) ? rules.includes(text) : name.includes(text)
+  return /^[A-Z]+-\d+$/.test(text) ? rules.includes(text) : nameIncludes(name, text)
 }
 
 function ownCases(file: string): readonly Case[] {

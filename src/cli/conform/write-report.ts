@@ -7,6 +7,7 @@ import { findNotTested } from '../../conform/suite/report/not-tested.js'
 import type { Report } from '../../conform/suite/report/report.js'
 import { tapReport } from '../../conform/suite/report/tap-report.js'
 import { formatReport } from '../../conform/suite/report/terminal-report.js'
+import { withholdDetails } from '../../conform/suite/report/withhold-details.js'
 import type { Result, Suite } from '../../conform/suite/result.js'
 import { isWorse, verdictOf } from '../../conform/suite/verdict.js'
 import * as flag from '../arguments/flag.js'
@@ -76,7 +77,8 @@ export function writeReportFiles(report: Report, flags: ReportFlags, output: Out
   const formats = { junit: junitReport, tap: tapReport, html: htmlReport }
   for (const name of ['junit', 'tap', 'html'] as const) {
     const file = flags[name]
-    if (file !== undefined) writeOrReport(file, formats[name](withSuitesInFiles(report)), output)
+    if (file !== undefined)
+      writeOrReport(file, formats[name](withSuitesInFiles(withholdDetails(report))), output)
   }
 }
 
@@ -89,7 +91,7 @@ export function exitCodeOf({ verdict }: Report): number {
 export function printReport(run: Run, flags: ReportFlags, output: Output): number {
   const report = judgeRun(run)
   writeReportFiles(report, flags, output)
-  if (flags.json) output.write(jsonReport(report))
+  if (flags.json) output.write(jsonReport(withholdDetails(report)))
   else output.write(formatReport(withSuitesInFiles(report), output.look, flags.details))
   return exitCodeOf(report)
 }

@@ -17,7 +17,7 @@ import { UnusableTarget } from '../io/unusable-target.js'
 import { acceptsLongFrames } from './target/probe.js'
 import type { Outages } from './target/outages.js'
 import { CasePlay, type Played, type PlayOptions } from './play-case.js'
-import { interrupted, type Result, skipped } from './result.js'
+import { interrupted, mayHarm, type Result, skipped } from './result.js'
 import { historyRoot } from './storage/history.js'
 import { reapsOften } from './judge/reaping.js'
 import { reaping } from './storage/settings.js'
@@ -164,7 +164,7 @@ export class CasesOnTarget {
     const lack = unconfigured(each, this.target.settings, configuredFor(each, this.options))
     if (lack !== undefined) return lack
     const { control, destructive = control?.renew !== undefined } = this.options
-    if (each.destructive !== undefined && !destructive) return 'the server may be harmed (use --destructive)'
+    if (each.destructive !== undefined && !destructive) return mayHarm
     const actions = serverActionsOf(each)
     if (actions.length === 0) return undefined
     if (control === undefined)

@@ -7,6 +7,8 @@ export interface Result {
   readonly outcome: 'kept' | 'broken' | 'skipped'
   /** The line of the deviation. */
   readonly deviation?: Deviation
+  /** Set if the words of the deviation, which otherwise decide its level, are withheld. */
+  readonly level?: 'must' | 'should'
   /** Why it was skipped. */
   readonly why?: string
   /** The transcript: requests and outputs, one line each, with the case's own paths. */
@@ -32,6 +34,9 @@ export type Suite = (typeof suites)[number]
 
 /** Why the cases after Ctrl-C are skipped. */
 export const interrupted = 'the run was interrupted'
+
+/** Why destructive cases are skipped. */
+export const mayHarm = 'the server may be harmed (use --destructive)'
 
 const generated = [
   [/^schedule \d+ of seed \d+/, 'a schedule'],

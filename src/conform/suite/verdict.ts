@@ -1,6 +1,7 @@
 /** Whether a target is conformant: violations of a MUST count unless they are waived or known, deviations from a SHOULD don't. */
+import { titlesOf } from './earlier-titles.js'
 import { levelOf } from './judge/clauses.js'
-import { type Result, titleOf } from './result.js'
+import type { Result } from './result.js'
 
 /** `incomplete`: nothing is broken, and nothing was tried either. */
 export type Verdict = 'conformant' | 'conformant with deviations' | 'not conformant' | 'incomplete'
@@ -13,8 +14,8 @@ export type Waivers = ReadonlyMap<string, string>
 
 /** The keys of the waivers that cover a result, the narrowest first. */
 function keysOf({ case: of, suite }: Result, rules: readonly string[]): readonly string[] {
-  const title = `"${titleOf(of.name)}"`
-  const places = [...(suite === undefined ? [] : [` in ${suite} ${title}`]), ` in ${title}`, '']
+  const scopes = suite === undefined ? [' in'] : [` in ${suite}`, ' in']
+  const places = [...scopes.flatMap((scope) => titlesOf(of.name).map((title) => `${scope} "${title}"`)), '']
   return places.flatMap((place) => rules.map((rule) => rule + place))
 }
 
@@ -40,6 +41,15 @@ export function unusedWaivers(results: readonly Result[], waivers: Waivers): rea
     new Set(results.flatMap((each) => (each.outcome === outcome ? keysOf(each, rulesOf(each)) : [])))
   const [passed, failed] = [covering('kept'), covering('broken')]
   return [...waivers.keys()].filter((key) => passed.has(key) && !failed.has(key))
+}
+
+/** Waivers with a title that no result has: the case is of another suite, was not selected, or doesn't exist. */
+export function unmatchedWaivers(results: readonly Result[], waivers: Waivers): readonly string[] {
+  const titles = new Set(results.flatMap(({ case: { name } }) => titlesOf(name)))
+  return [...waivers.keys()].filter((key) => {
+    const title = /"(.*)"$/.exec(key)?.[1]
+    return title !== undefined && !titles.has(title)
+  })
 }
 
 export const isWorse = ({ baseline }: Result): boolean => baseline?.standing === 'worse'

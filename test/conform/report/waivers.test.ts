@@ -30,6 +30,15 @@ test('all generated schedules have one title', (t) => {
   )
 })
 
+test('a waiver whose title no case has is reported', (t) => {
+  const args = waive(t, 'BROADCAST-41 in "TRUNC": known\nBROADCAST-41 in "TRUNK": known\nTREE-49: all')
+  t.regex(report([two], args).text, /^the waiver for BROADCAST-41 in "TRUNK" names no case of this run$/m)
+  t.deepEqual(
+    /"unmatchedWaivers": \[([^\]]*)/.exec(report([two], [...args, '--json']).text)![1]!.match(/TR\w+/g),
+    ['TRUNK'],
+  )
+})
+
 test('a file includes others, each once', (t) => {
   const [, file] = waive(t, 'include waivers.txt\nBROADCAST-41: all')
   t.is(report([one], waive(t, `include ${file!}`)).code, 0)

@@ -127,7 +127,7 @@ test('a server that loses its data in a crash is not conformant', async (t) => {
 })
 
 test('destructive cases are only played on a server that the suite has started', async (t) => {
-  const only = 'a check outside a multi'
+  const only = 'an operation for tests'
   const { code, text } = await runConform('--launch', serve, '--only', only)
   t.is(code, 0, text)
   t.regex(text, /1 case passed/)

@@ -161,13 +161,13 @@ export const frameExchanges: Exchanges = (at) => [
   },
   {
     rule: 'WIRE-56, SERVICE-36',
-    title: 'a truncated reconfig takes no zxid',
+    title: 'an invalid administrative request takes no zxid',
     isDestructive: true,
     ...takingNoZxid(at, ask(6, 16), ask(7, 16, buffer(null), buffer(null))),
   },
   {
     rule: 'WIRE-45',
-    title: 'a multi with a null path takes no zxid',
+    title: 'an invalid write takes no zxid',
     isDestructive: true,
     ...takingNoZxid(at, ask(6, 14, part(2, -1), buffer(null), int(-1), end)),
   },

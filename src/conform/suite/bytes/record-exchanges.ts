@@ -148,7 +148,7 @@ export const recordExchanges: Exchanges = (at) => [
   ...nullAcls(at),
   {
     rule: 'TREE-88',
-    title: 'deleteContainer is a bad argument, whatever its record',
+    title: 'the service’s own operation is a bad argument, whatever its record',
     isDestructive: true,
     type: 19,
     sent: [

@@ -32,7 +32,8 @@ export const testedClauses: Readonly<Record<string, TestedClause>> = {
   'WIRE-54': { words: 'A server SHOULD answer it with a header only', found: /^(?!the server ).*\bcheck\b/ },
 }
 
-export function levelOf({ case: { rules }, deviation }: Result): 'must' | 'should' {
+export function levelOf({ case: { rules }, deviation, level }: Result): 'must' | 'should' {
+  if (level !== undefined) return level
   if (deviation === undefined) return 'must'
   const { rule, why, cause = why } = deviation
   const isRecommended = (id: string): boolean => {

@@ -1,4 +1,6 @@
 /** Compares the results of a run with those of earlier runs, so that only changes for the worse fail it. */
+import type { Step } from '../case.js'
+import { titlesOf } from '../earlier-titles.js'
 import {
   type Choice,
   choicesOf,
@@ -11,7 +13,8 @@ import {
 } from '../result.js'
 import { waiverOf, type Waivers } from '../verdict.js'
 import { type BehavioursBySuite, changedBehaviours } from './behaviours.js'
-import { ascii, type Failure, isSameWay } from './way-of-failing.js'
+import { isLaterSkip } from './later-skips.js'
+import { ascii, type Failure, isSameText, isSameWay } from './way-of-failing.js'
 
 /** A case in an earlier report. */
 export interface EarlierResult {
@@ -21,6 +24,8 @@ export interface EarlierResult {
   readonly failure: Failure | undefined
   /** Reports of earlier releases have only the choices of the whole run. */
   readonly choices: readonly Choice[]
+  /** Its report has neither behaviours nor codes, so it is older than the skips of `later-skips.ts`. */
+  readonly isFirstFormat?: boolean
 }
 
 export interface EarlierRun {
@@ -39,7 +44,7 @@ export class Baseline {
   constructor(private readonly runs: readonly EarlierRun[]) {
     this.choices = runs.flatMap(({ choices }) => choices)
     for (const each of runs.flatMap(({ results }) => results)) {
-      const key = keyOf(each.suite, each.name)
+      const key = keyOf(each.suite, titleOf(each.name))
       this.cases.set(key, [...(this.cases.get(key) ?? []), each])
     }
   }
@@ -48,7 +53,7 @@ export class Baseline {
   compare(results: readonly Result[], waivers: Waivers): readonly Result[] {
     const made = choicesOf(results)
     return results.map((result) => {
-      const earlier = this.cases.get(keyOf(result.suite, result.case.name)) ?? []
+      const earlier = keysOf(result).flatMap((key) => this.cases.get(key) ?? [])
       const found = compareOutcomes(result, earlier)
       const isWaived = found?.standing === 'worse' && waiverOf(result, waivers) !== undefined
       const baseline = this.compareChoices(result, earlier, made, waivers) ?? (isWaived ? undefined : found)
@@ -71,7 +76,7 @@ export class Baseline {
   /** The number of its played cases that a run of the same suites lacks: they were not selected, or no longer exist. */
   countAbsent(results: readonly Result[]): number {
     const played = new Set(results.map(({ suite }) => suite))
-    const present = new Set(results.map(({ suite, case: { name } }) => keyOf(suite, name)))
+    const present = new Set(results.flatMap(keysOf))
     const isDue = ({ suite, outcome }: EarlierResult) => played.has(suite) && outcome !== 'skipped'
     return [...this.cases].filter(([key, earlier]) => !present.has(key) && earlier.some(isDue)).length
   }
@@ -100,7 +105,13 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Com
   const failures = earlier.flatMap(({ failure }) => failure ?? [])
   if (outcome === 'skipped') {
     const wasAlwaysPlayed = played.length > 0 && played.length === earlier.length
-    const isLost = wasAlwaysPlayed && why !== interrupted && !isGenerated(of.name)
+    // A client that passed has not used the freedom for which it is skipped now.
+    const isBySuite =
+      isLaterSkip(result) &&
+      played.some(
+        (each) => each.isFirstFormat === true && (each.suite !== 'client' || each.outcome === 'broken'),
+      )
+    const isLost = wasAlwaysPlayed && !isBySuite && why !== interrupted && !isGenerated(of.name)
     return isLost ? worse(`played in the baseline, and skipped now: ${why!}`) : undefined
   }
   if (played.length === 0) return { standing: 'new', text: 'the baseline has not played this case' }
@@ -109,7 +120,9 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Com
     return failures.length === played.length
       ? { standing: 'better', text: 'failed in the baseline' }
       : undefined
-  if (failures.some((each) => isSameWay(each, failure)))
+  // A step that the case no longer has can't be compared.
+  const exists = ({ step = '' }: Failure) => of.steps.some((each) => isSameText(step, formatStep(each)))
+  if (failures.some((each) => isSameWay(exists(each) ? each : { ...each, step: undefined }, failure)))
     return { standing: 'known', text: 'fails as in the baseline' }
   const [other] = failures
   if (other === undefined) return worse('passed in the baseline')
@@ -121,12 +134,16 @@ function compareOutcomes(result: Result, earlier: readonly EarlierResult[]): Com
 export function failureOf({ case: { steps }, deviation }: Result): Failure | undefined {
   if (deviation === undefined) return undefined
   const step = steps.findLast(({ line }) => line <= (deviation.line ?? 0))
-  return { ...deviation, step: step?.text.map((line) => line.trim()).join('; ') }
+  return { ...deviation, step: step && formatStep(step) }
 }
+
+export const formatStep = ({ text }: Step): string => text.map((line) => line.trim()).join('; ')
 
 const worse = (text: string): Comparison => ({ standing: 'worse', text })
 
-const keyOf = (suite: Suite | undefined, name: string): string => `${suite ?? ''} ${ascii(titleOf(name))}`
+const keyOf = (suite: Suite | undefined, title: string): string => `${suite ?? ''} ${ascii(title)}`
+
+const keysOf = ({ suite, case: { name } }: Result) => titlesOf(name).map((title) => keyOf(suite, title))
 
 const includes = (choices: readonly Choice[], { rule, text }: Choice): boolean =>
   choices.some((each) => each.rule === rule && ascii(each.text) === ascii(text))

@@ -42,8 +42,9 @@ function parseReport({ verdict, isPartial, target, results, choices, behaviours 
   const entries = results.map(fieldsOf)
   if (isPartial === true || entries.some(({ why }) => why === interrupted)) throw unfinished()
   const usual = suiteOf(fieldsOf(target))
+  const isFirstFormat = behaviours === undefined && entries.every(({ code }) => code === undefined)
   return {
-    results: entries.map((entry, at) => parseResult({ suite: usual, ...entry }, at)),
+    results: entries.map((entry, at) => ({ ...parseResult({ suite: usual, ...entry }, at), isFirstFormat })),
     choices: parseChoices(choices),
     behaviours: Object.fromEntries(
       suites.map((suite) => [suite, parseBehaviours(fieldsOf(behaviours)[suite])]),

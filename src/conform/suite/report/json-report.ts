@@ -2,7 +2,7 @@
 import { causesOf } from '../causes.js'
 import { levelOf } from '../judge/clauses.js'
 import { choicesOf } from '../result.js'
-import { unusedWaivers, waiverOf } from '../verdict.js'
+import { unmatchedWaivers, unusedWaivers, waiverOf } from '../verdict.js'
 import { failureOf } from './baseline.js'
 import type { Report } from './report.js'
 
@@ -33,6 +33,7 @@ export function jsonReport({
       waived,
     })),
     needlessWaivers: unusedWaivers(results, waivers),
+    unmatchedWaivers: unmatchedWaivers(results, waivers),
     choices: choicesOf(results),
     notTested,
     results: results.map((result) => {

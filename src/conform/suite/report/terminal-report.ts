@@ -6,7 +6,7 @@ import { indentedText } from '../../../base/io/read-rules.js'
 import { type Cause, causesOf } from '../causes.js'
 import { levelOf } from '../judge/clauses.js'
 import { choicesOf, type Result } from '../result.js'
-import { isWorse, unusedWaivers } from '../verdict.js'
+import { isWorse, unmatchedWaivers, unusedWaivers } from '../verdict.js'
 import type { NotTested } from './not-tested.js'
 import { headlineOf, otherChanges, type Report } from './report.js'
 
@@ -42,6 +42,10 @@ export function formatSummary(report: Report, { paint, width }: Look): string {
   if (unused.length > namesShown)
     lines.push(`${unused.length} waivers are not needed in this run (--json has them)`)
   else for (const key of unused) lines.push(`the waiver for ${key} is not needed: its cases pass`)
+  const unmatched = unmatchedWaivers(results, waivers)
+  if (unmatched.length > namesShown)
+    lines.push(`${unmatched.length} waivers name no case of this run (--json has them)`)
+  else for (const key of unmatched) lines.push(`the waiver for ${key} names no case of this run`)
   if (notTested !== undefined) lines.push(...notTestedLines(notTested, width))
   const counts = [
     `${numbered(of('kept').length, 'case')} passed`,

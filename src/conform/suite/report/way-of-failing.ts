@@ -1,4 +1,5 @@
 /** Decides whether a case has failed in the same way in two runs, whose sessions, zxids, ports and times differ. */
+import { createHash } from 'node:crypto'
 
 /** A failure, as a JSON report has it. */
 export interface Failure {
@@ -13,13 +14,20 @@ export interface Failure {
   readonly step?: string | undefined
 }
 
+/** @param one the earlier failure */
 export function isSameWay(one: Failure, other: Failure): boolean {
-  const isSameStep =
-    one.step === undefined || other.step === undefined || ascii(one.step) === ascii(other.step)
+  const isSameStep = one.step === undefined || other.step === undefined || isSameText(one.step, other.step)
   if (one.rule !== other.rule || !isSameStep) return false
   if (one.code === undefined || other.code === undefined) return steadyMessage(one) === steadyMessage(other)
-  return ascii(one.code) === ascii(other.code)
+  return isSameText(one.code, other.code)
 }
+
+/** Stands in for a code or a step that a report withholds. */
+export const hashText = (text: string): string =>
+  `sha256:${createHash('sha256').update(ascii(text)).digest('hex').slice(0, 16)}`
+
+export const isSameText = (reported: string, text: string): boolean =>
+  ascii(reported) === ascii(text) || reported === hashText(text)
 
 /** PowerShell's `>` garbles all other characters. */
 export const ascii = (text: string): string => text.replaceAll(/[^ -~]|'/g, '')

@@ -1,0 +1,97 @@
+/**
+ * Waivers and baselines of earlier releases still find their cases. If you rename a case, add its title to `earlier-titles.ts`.
+ * `waivers.txt.gz` names each rule of each case of its release. `full-baseline.json.gz` is that release's report on its own server.
+ */
+import { readFileSync } from 'node:fs'
+import { basename } from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import test, { type ExecutionContext } from 'ava'
+import { conformArguments } from '../../src/cli/conform/conform-arguments.js'
+import { waiversOf } from '../../src/cli/conform/waivers-argument.js'
+import { allClientCases } from '../../src/conform/client/cases/index.js'
+import { allPeerCases } from '../../src/conform/peer/cases/index.js'
+import { shippedScenarios } from '../../src/cli/conform-peer/conform-real.js'
+import { readCases } from '../../src/conform/suite/io/read-cases.js'
+import { headingOf } from '../../src/conform/suite/played-cases.js'
+import { mayHarm, skipped } from '../../src/conform/suite/result.js'
+import { unusedWaivers } from '../../src/conform/suite/verdict.js'
+import { startServer } from '../../src/server/io/embedded-server.js'
+import { baseline, fails, isSkipped, passes, report } from '../conform/report/runs.js'
+import { runConform } from '../conform/suite/run-conform.js'
+import { temporaryFile } from '../support/folders.js'
+
+const unpack = (t: ExecutionContext, release: string, name: string): string =>
+  temporaryFile(t, name, gunzipSync(readFileSync(`test/earlier/files/${release}/${name}.gz`)).toString())
+
+const cases = readCases()
+const server = { suite: 'server' } as const
+
+for (const release of ['fecbd58d', '5ab5cf12']) {
+  test(`each waiver of ${release} covers a case`, (t) => {
+    const waivers = waiversOf(unpack(t, release, 'waivers.txt'))
+    const scenarios = [3, 5]
+      .flatMap(shippedScenarios)
+      .map(({ file }) => ({ name: basename(file), rules: ['BROADCAST-74'], file }))
+    const all = [...cases, ...allPeerCases, ...allClientCases, ...scenarios]
+    const covering = new Set(
+      unusedWaivers(
+        all.map((each) => passes(each.name, { case: headingOf(each) })),
+        waivers,
+      ),
+    )
+    t.deepEqual(
+      [...waivers.keys()].filter((key) => !covering.has(key)),
+      [],
+    )
+  })
+
+  test(`a run without destructive cases has every case of a baseline of ${release}, and is no worse`, (t) => {
+    const results = cases.map((each) =>
+      each.destructive === undefined ? passes(each.name) : skipped(each, mayHarm),
+    )
+    const { code, text } = report(results, ['--baseline', unpack(t, release, 'full-baseline.json')], server)
+    t.is(code, 0, text)
+    t.notRegex(text, /not in this run/)
+  })
+
+  test(`the server's behaviours and skips are no worse than in a baseline of ${release}`, async (t) => {
+    const own = await startServer({ config: { maxClientCnxns: 0 } })
+    t.teardown(() => own.stop())
+    const file = unpack(t, release, 'full-baseline.json')
+    const { code, text } = await runConform(`${own.port}`, '--only', 'WIRE-42', '--baseline', file)
+    t.is(code, 0, text)
+  })
+}
+
+test('a baseline that was taken with --destructive still needs that flag', (t) => {
+  const marked = cases.filter(({ destructive }) => destructive !== undefined)
+  const codes = (more: object) => {
+    const args = baseline(
+      t,
+      marked.map(({ name }) => passes(name)),
+      { ...server, ...more },
+    )
+    return new Set(
+      marked.map((each) => report([passes('TREE-49: other'), skipped(each, mayHarm)], args, server).code),
+    )
+  }
+  t.deepEqual(codes({ behaviours: {} }), new Set([1]))
+  t.deepEqual(codes({}), new Set([0, 1]))
+})
+
+test('a client that failed before CLIENT-85 allowed its own clock may be skipped for it', (t) => {
+  const [name, client] = ['CLIENT-16: a case', { suite: 'client' }] as const
+  const now = [passes('CLIENT-10: other'), isSkipped(name, 'by its own clock (CLIENT-85)')]
+  t.deepEqual(
+    [fails(name), passes(name)].map((before) => report(now, baseline(t, [before], client), client).code),
+    [0, 1],
+  )
+})
+
+test('an earlier title selects its case, and its failure stays known', (t) => {
+  const earlier = 'TREE-70, TREE-72: exists needs no permission'
+  const [{ name } = { name: '' }] = conformArguments(['2181', '--only', earlier]).cases
+  t.regex(name, /exists needs READ/)
+  t.is(conformArguments(['2181', '--except', earlier]).cases.length, cases.length - 1)
+  t.is(report([fails(name)], baseline(t, [fails(earlier)])).code, 0)
+})
