@@ -30,7 +30,7 @@ for (const [reason, messages] of Object.entries({
   test(`a fatal error is a fault, with its reason: ${reason}`, async (t) => {
     const { verdict, summary } = await reportWith(t, 4, [start, ...messages])
     t.is(verdict, 'fault')
-    t.regex(summary[0]!, new RegExp(`^server 1 .*${reason}`))
+    t.regex(summary![0]!, new RegExp(`^server 1 .*${reason}`))
   })
 
 test('a server that rejoins after a fatal error has recovered only if it has caught up', async (t) => {
