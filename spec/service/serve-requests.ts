@@ -6,6 +6,7 @@ import { ErrorCode, OpCode, Xid, type Reply, type Request, type Result } from '.
 import type { Evaluation } from '../tree/tree-types.js'
 import type { Asked, ConnectionId, Malformed, ServiceOutput } from './service-events.js'
 import { outcomeOfMalformed } from './malformed.js'
+import type { Fired } from '../watcher/watcher-model.js'
 import type { Submodels } from './submodels.js'
 import { hangUp, replyOf, say, success, take } from './take-request.js'
 import { commit, endSession, notify, type On } from './serve-sessions.js'
@@ -188,15 +189,32 @@ export function serveWatchRequest(
     service.tree,
     service.settings,
   )
-  const outputs: ServiceOutput[] = notifications.map(({ connection, event: watcherEvent }) => ({
+  const heard = notifications.filter((fired) => mayHearMissed(service, fired, submodels))
+  const outputs: ServiceOutput[] = heard.map(({ connection, event: watcherEvent }) => ({
     type: 'notification',
     connection,
     notification: { zxid: -1n, event: watcherEvent },
   }))
   const reply: Reply = { xid: waiting.xid, zxid: service.zxid, err }
   const done = err === ErrorCode.Ok ? { ...reply, result: { op: request.op } as Result } : reply
-  const rules = notifications.length > 0 ? ['SERVICE-43', rule] : [rule]
-  return say({ ...rest, watches, outputs }, from, done, rules)
+  const rules = heard.length > 0 ? ['SERVICE-43', rule] : [rule]
+  const withheld = heard.length < notifications.length ? ['WATCHER-67'] : []
+  return say({ ...rest, watches, outputs }, from, done, [...rules, ...withheld])
+}
+
+/** WATCHER-67: a missed change needs the permission that a change of the current znode needs. */
+function mayHearMissed(
+  { tree, connections, settings }: Service,
+  { connection, event: { path } }: Fired,
+  submodels: Submodels<unknown>,
+): boolean {
+  const acl = tree.get(path)?.acl
+  if (acl === undefined || settings.missedNeedsRead !== true) return true
+  return submodels.mayHear(
+    { type: 'dataChanged', path, acl },
+    connections.get(connection)!.identities,
+    settings,
+  )
 }
 
 /**

@@ -2,7 +2,13 @@
 import type { Settings } from './tree-types.js'
 
 /** What 3.9 adds to 3.8, or mends. */
-const additions = { keepsWatchesByMode: true, tellsZxid: true, multiKeepsTypes: true, takesIpv6: true }
+const additions = {
+  keepsWatchesByMode: true,
+  tellsZxid: true,
+  multiKeepsTypes: true,
+  takesIpv6: true,
+  missedNeedsRead: true,
+}
 
 /** `compatible` has the additions of 3.9, and refuses nothing that 3.8.0 allows. zoospec's server is so by default. */
 export const releaseSettings = {

@@ -60,6 +60,8 @@ export interface Settings {
   readonly tellsZxid?: boolean
   /** From 3.8.4 and 3.9.2 on: `exists` needs READ too (TREE-72). */
   readonly existsNeedsRead?: boolean
+  /** From 3.8.7 and 3.9.6 on: the notifications of `setWatches` need READ too (WATCHER-67). */
+  readonly missedNeedsRead?: boolean
   /** From 3.8.2 on: a creation in a multi keeps its type unless its flags ask for another (TREE-82). */
   readonly multiKeepsTypes?: boolean
   /** From 3.9.4 on: an `ip` entry can have an IPv6 address (ACL-43). */

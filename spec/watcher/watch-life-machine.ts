@@ -30,10 +30,13 @@ export type WatchLifeEvent =
       readonly type: 'RECONNECTED'
       readonly relativeZxid: Zxid
       readonly node: { readonly mzxid: Zxid; readonly pzxid: Zxid } | undefined
+      /** Whether the owner may READ that znode (WATCHER-67). The default is true. */
+      readonly isReadable?: boolean
     }
   | { readonly type: 'REMOVE_WATCHES' | 'CLOSE' | 'CONNECTION_LOST' | 'EXPIRED' }
 
 type Change = Extract<WatchLifeEvent, { type: 'CHANGE' }>
+type Reconnected = Extract<WatchLifeEvent, { type: 'RECONNECTED' }>
 
 /** The changes that reach each kind of watch (WATCHER-30 to WATCHER-34). */
 export const reaching: Readonly<Record<WatchKind, readonly Change['change'][]>> = {
@@ -46,11 +49,19 @@ export const reaching: Readonly<Record<WatchKind, readonly Change['change'][]>> 
 const reaches = ({ kind }: WatchLifeContext, { change, at }: Change): boolean =>
   reaching[kind!].includes(change) && (at === 'here' || kind === 'recursive')
 
+/** Whether an existing znode shows a change that the watch waited for (WATCHER-61 to WATCHER-63). */
+function hasMissed({ kind }: WatchLifeContext, { node, relativeZxid }: Reconnected): boolean {
+  if (node === undefined) return false
+  return kind === 'exist' || (kind === 'data' ? node.mzxid : node.pzxid) > relativeZxid
+}
+
 const { when, does } = named<WatchLifeContext, WatchLifeEvent>()
 const firesBy = (change: Change['change']) =>
   when<'CHANGE'>((context, event) => event.change === change && reaches(context, event) && event.isReadable)
 const firesAs = (kind: WatchKind) =>
   when<'CHANGE'>((context, event) => context.kind === kind && reaches(context, event) && event.isReadable)
+const missedAs = (kind: WatchKind) =>
+  when<'RECONNECTED'>((context, event) => context.kind === kind && hasMissed(context, event))
 const keepAs = (kind: WatchKind) => does(() => ({ kind }))
 const tell = (): void => {}
 
@@ -78,14 +89,13 @@ export const watchLifeMachine = setup({
     firesDeleted: firesBy('deleted'),
     firesPersistent: firesAs('persistent'),
     firesRecursive: firesAs('recursive'),
-    missedCreation: when<'RECONNECTED'>(({ kind }, { node }) => kind === 'exist' && node !== undefined),
+    missedUnreadable: when<'RECONNECTED'>(
+      (context, event) => event.isReadable === false && hasMissed(context, event),
+    ),
+    missedCreation: missedAs('exist'),
     missedDeletion: when<'RECONNECTED'>(({ kind }, { node }) => kind !== 'exist' && node === undefined),
-    missedData: when<'RECONNECTED'>(
-      ({ kind }, { node, relativeZxid }) => kind === 'data' && node!.mzxid > relativeZxid,
-    ),
-    missedChildren: when<'RECONNECTED'>(
-      ({ kind }, { node, relativeZxid }) => kind === 'child' && node!.pzxid > relativeZxid,
-    ),
+    missedData: missedAs('data'),
+    missedChildren: missedAs('child'),
   },
   actions: {
     keepAsData: keepAs('data'),
@@ -205,6 +215,12 @@ export const watchLifeMachine = setup({
         'the server forgets the watch, but the client keeps it, and sends it again when it reconnects',
       on: {
         RECONNECTED: [
+          {
+            guard: 'missedUnreadable',
+            target: 'usedUp',
+            description: 'reconnected without READ on the changed znode: no event',
+            meta: { rule: 'WATCHER-67' },
+          },
           {
             guard: 'missedCreation',
             target: 'usedUp',

@@ -26,7 +26,13 @@ export function acceptsTls({ secureClientPort, clientPortUnification }: ServerCo
 
 /** Where Apache's releases differ, the server has the additions of 3.9. It has the refusals only with `release=3.9`. */
 export function behaviourOf({ release }: Pick<ServerConfig, 'release'>) {
-  const additions = { keepsWatchesByMode: true, tellsZxid: true, multiKeepsTypes: true, takesIpv6: true }
+  const additions = {
+    keepsWatchesByMode: true,
+    tellsZxid: true,
+    multiKeepsTypes: true,
+    takesIpv6: true,
+    missedNeedsRead: true,
+  }
   const refuses = release === '3.9'
   return { ...additions, existsNeedsRead: refuses, refusesCheck: refuses, findsAnyWatch: !refuses }
 }

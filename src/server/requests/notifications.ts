@@ -76,9 +76,10 @@ export class Notifications {
     for (const id of this.watchersOf(change)) this.send(this.connections.get(id), encoded, true)
   }
 
-  /** SERVICE-43: notifies a client of a change that it has missed. */
+  /** SERVICE-43: notifies a client of a change that it has missed, if it may read the znode (WATCHER-67). */
   readonly missed = (id: ConnectionNumber, event: WatcherEvent): void => {
-    this.send(this.connections.get(id), this.encode(event, -1n, undefined), true)
+    const acl = this.context.parts.state.tree.get(event.path)?.acl
+    this.send(this.connections.get(id), this.encode(event, -1n, acl), true)
   }
 
   /** The output of an input has left. */

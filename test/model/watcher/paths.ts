@@ -19,7 +19,10 @@ interface WatcherPath {
 /** An event, with the actions that cause it. */
 type Caused = WatcherEvents & { readonly actions: readonly Action[] }
 
-const byA = (event: WatcherEvents, request: string): Caused => ({ ...event, actions: [send('a', request)] })
+const byA = (event: WatcherEvents, ...asked: string[]): Caused => ({
+  ...event,
+  actions: [send('a', ...asked)],
+})
 const byB = (event: WatcherEvents, ...writes: string[]): Caused => ({
   ...event,
   actions: [send('b', ...writes)],
@@ -69,6 +72,13 @@ function changes(isPresent: boolean): Caused[] {
     withParentWatched(byB({ type: 'DELETED', at: 'here' }, 'delete /p')),
     byB({ type: 'CHILDREN_CHANGED', at: 'here' }, 'create /p/y'),
     byB({ type: 'DATA_CHANGED', at: 'below' }, 'multi create /p/y; create /p/y/z; setData /p/y/z'),
+    // WATCHER-67: a missed change sets no watch, and sends no notification.
+    byA(
+      { type: 'SET_EXIST', relativeZxid: 0n, node: zxids },
+      'setACL /p acl=world:anyone:cdwa',
+      'setWatches since=0 data=/p,/p/gone exist=/p child=/p',
+      'setACL /p',
+    ),
     // WATCHER-39: the change uses up a watch, without a notification.
     byB({ type: 'DATA_CHANGED', at: 'here' }, 'setACL /p acl=world:anyone:cdwa', 'setData /p', 'setACL /p'),
   ]

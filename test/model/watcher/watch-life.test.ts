@@ -135,7 +135,7 @@ class Life {
       persistentWatches: list('persistent'),
       persistentRecursiveWatches: list('recursive'),
     })
-    this.tell({ type: 'RECONNECTED', relativeZxid: this.seen, node: this.node })
+    this.tell({ type: 'RECONNECTED', relativeZxid: this.seen, node: this.node, isReadable: this.isReadable })
   }
 
   /** The states of the machine that fit what the server has. `checkWatches` sees every connection's watches (WATCHER-52). */

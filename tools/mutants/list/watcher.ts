@@ -168,6 +168,13 @@ export const watcherMutants: readonly Mutant[] = [
     rules: ['WATCHER-63'],
   },
   {
+    id: 'set-watches-ignores-the-acl',
+    file: 'src/server/requests/notifications.ts',
+    find: 'this.encode(event, -1n, acl)',
+    replace: 'this.encode(event, -1n, undefined)',
+    rules: ['WATCHER-67'],
+  },
+  {
     id: 'watches-outlive-the-connection',
     file: 'src/server/requests/client-sessions.ts',
     find: 'this.parts.state.watches.forget(connection.id);',

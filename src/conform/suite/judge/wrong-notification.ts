@@ -17,13 +17,13 @@ export interface Listener {
 /** One that no watch is for. */
 export function unexpectedNotification({ event }: Notification, { pending, mayRead }: Listener): Mistake {
   const name = nameOf(EventType, event.type)
+  const missed = ofSetWatches(event, pending)
   if (!mayRead)
     return {
-      rule: 'WATCHER-39',
+      rule: missed === undefined ? 'WATCHER-39' : 'WATCHER-67',
       code: `notification-unexpected ${name}`,
       cause: `${name} is sent to a client that may not read the znode`,
     }
-  const missed = ofSetWatches(event, pending)
   if (missed !== undefined)
     return {
       rule: missed,

@@ -18,6 +18,7 @@ const headings: Readonly<Record<Name, string>> = {
   keepsWatchesByMode: 'WATCHER-12: a path has a watch of each mode',
   findsAnyWatch: 'WATCHER-53: checkWatches finds a watch of any mode',
   tellsUnreadable: 'WATCHER-39: clients are notified of znodes that they may not read',
+  missedNeedsRead: 'WATCHER-67: the notifications of setWatches need READ',
   existsNeedsRead: 'TREE-72: exists needs READ',
   multiKeepsTypes: 'TREE-82: create2 in a multi returns the Stat',
   takesIpv6: 'ACL-43: an ACL may have an IPv6 address',

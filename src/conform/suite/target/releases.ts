@@ -17,6 +17,8 @@ export interface Behaviour {
   readonly keepsWatchesByMode: boolean
   /** WATCHER-53: beside that, the types of watches that 3.8 knows succeed wherever they do there. */
   readonly findsAnyWatch: boolean
+  /** WATCHER-67: the notifications of `setWatches` need READ. */
+  readonly missedNeedsRead: boolean
   /** TREE-72: `exists` needs READ. */
   readonly existsNeedsRead: boolean
   /** TREE-82: a `create2` in a multi answers the Stat. */
@@ -32,6 +34,7 @@ export function behaviourOf(release: Release): Behaviour {
     tellsZxid: isLater,
     keepsWatchesByMode: isLater,
     findsAnyWatch: false,
+    missedNeedsRead: true,
     existsNeedsRead: true,
     multiKeepsTypes: true,
     takesIpv6: isLater,
@@ -68,18 +71,23 @@ export async function detectBehaviour(
   const existsNeedsRead = isMissing('exists')
     ? usual.existsNeedsRead
     : (await ask({ op: 'exists', path: `${path}/hidden`, watch: false })).err === ErrorCode.NoAuth
+  const missed = { relativeZxid: 0n, dataWatches: [], existWatches: [`${path}/hidden`], childWatches: [] }
+  if (!isMissing('setWatches')) await ask({ op: 'setWatches', ...missed })
   const part = { op: 'create2', path: `${path}/part`, data, acl: openAcl, flags: 0 } as const
   const { result } = isMissing('multi', 'create2') ? {} : await ask({ op: 'multi', ops: [part] })
   const local = [{ perms: Perms.ALL, id: { scheme: 'ip', id: '::1' } }]
   const { err: refusal } = await ask(creation(`${path}/local`, '', local))
   await disconnect(client)
-  const changes = client.heard('notification').filter(({ notification: { event } }) => event.path === path)
+  const heardOf = (at: string) =>
+    client.heard('notification').filter(({ notification: { event } }) => event.path === at)
+  const changes = heardOf(path)
   // If the read has replaced the persistent watch, the second change triggers none.
   const keepsWatchesByMode = changes.filter(({ notification: { event } }) => event.type === 3).length > 1
   return {
     tellsZxid: changes.some(({ notification }) => notification.zxid !== -1n),
     keepsWatchesByMode,
     findsAnyWatch: keepsWatchesByMode && checked?.err === ErrorCode.Ok,
+    missedNeedsRead: heardOf(`${path}/hidden`).length === 0,
     existsNeedsRead,
     multiKeepsTypes: result?.op === 'multi' && result.results[0]?.op === 'create2',
     takesIpv6: refusal === ErrorCode.Ok,
