@@ -12,8 +12,20 @@ const additions = {
 
 /** `compatible` has the additions of 3.9, and refuses nothing that 3.8.0 allows. zoospec's server is so by default. */
 export const releaseSettings = {
-  '3.9': { ...additions, existsNeedsRead: true, refusesCheck: true, findsAnyWatch: false },
-  compatible: { ...additions, existsNeedsRead: false, refusesCheck: false, findsAnyWatch: true },
+  '3.9': {
+    ...additions,
+    existsNeedsRead: true,
+    refusesCheck: true,
+    findsAnyWatch: false,
+    removesHalves: false,
+  },
+  compatible: {
+    ...additions,
+    existsNeedsRead: false,
+    refusesCheck: false,
+    findsAnyWatch: true,
+    removesHalves: true,
+  },
 } as const satisfies Readonly<Record<string, Partial<Settings>>>
 
 /** Those of zoospec's server without a `zoo.cfg`. */

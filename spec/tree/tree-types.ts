@@ -56,6 +56,8 @@ export interface Settings {
   readonly keepsWatchesByMode?: boolean
   /** With `keepsWatchesByMode`: checking and removing watches still succeeds where it does in 3.8 (WATCHER-53). */
   readonly findsAnyWatch?: boolean
+  /** With `findsAnyWatch`: the types 1 and 2 remove half of a persistent or recursive watch (WATCHER-54). */
+  readonly removesHalves?: boolean
   /** From 3.9.0 on: a notification's header has the zxid of the write that fired it (WATCHER-37), not -1 (WATCHER-92). */
   readonly tellsZxid?: boolean
   /** From 3.8.4 and 3.9.2 on: `exists` needs READ too (TREE-72). */

@@ -2,6 +2,7 @@
 import { type Invariant, statement } from '../notation/invariant.js'
 import { EventType } from '../vocabulary/index.js'
 import type { Change } from '../tree/tree-types.js'
+import { waitsFor } from './watch-halves.js'
 import { tableIn, tableNames } from './watch-tables.js'
 import { modeIn, type ConnectionId, type Fired, type Watches } from './watcher-model.js'
 
@@ -18,9 +19,7 @@ export type ReturnInvariant = Invariant<[missed: readonly Change[], told: readon
 
 const tables = (watches: Watches) => tableNames.map((name) => tableIn(watches, name))
 
-/** Whether a table's watches react to a kind of change (WATCHER-30 to WATCHER-33). */
-export const waitsFor = (table: 'data' | 'child', change: Pick<Change, 'type'>): boolean =>
-  change.type === 'deleted' || (change.type === 'childrenChanged') === (table === 'child')
+export { waitsFor }
 
 export const watcherInvariants: readonly WatcherInvariant[] = [
   statement('WATCHER-81', 'a connection that is gone has no watches', (watches, alive) =>

@@ -30,6 +30,7 @@ import {
   type Watches,
 } from './watch-tables.js'
 import type { EffectOf, WatcherEvents } from './watch-events.js'
+import { removeHalf, resetHalves, splitModes } from './watch-halves.js'
 import { effectOf } from './watch-transitions.js'
 import { watchesEffect } from './watches-machine.js'
 
@@ -59,7 +60,7 @@ export type ZxidsOf = (path: string) => { readonly mzxid: Zxid; readonly pzxid: 
 /** A read that can set a watch. */
 export type WatchingRead = Extract<Request, { op: 'exists' | 'getData' | 'getChildren' | 'getChildren2' }>
 
-export type WatchSettings = Pick<Settings, 'keepsWatchesByMode' | 'findsAnyWatch'>
+export type WatchSettings = Pick<Settings, 'keepsWatchesByMode' | 'findsAnyWatch' | 'removesHalves'>
 
 /** The machine that a release follows. */
 export const effectFor = ({ keepsWatchesByMode }: WatchSettings = {}): EffectOf =>
@@ -75,11 +76,17 @@ function happen(
 ): Watched {
   const { modes, tells, rules } = effect(modesOf(watches, path, connection), event)
   return {
-    watches: withModes(watches, path, connection, modes),
+    watches: resetHalves(withModes(watches, path, connection, modes), path, connection, lastingSetBy(event)),
     notifications: tells.map((type) => ({ connection, event: eventOf(type, path) })),
     err: ErrorCode.Ok,
     rule: rules[0] ?? 'WATCHER-20',
   }
+}
+
+function lastingSetBy(event: WatcherEvents): 'persistent' | 'recursive' | undefined {
+  if (event.type === 'ADD_WATCH') return event.mode === AddWatchMode.persistent ? 'persistent' : 'recursive'
+  if (event.type === 'SET_PERSISTENT') return 'persistent'
+  return event.type === 'SET_RECURSIVE' ? 'recursive' : undefined
 }
 
 const reads = {
@@ -132,8 +139,9 @@ export function fire(watches: Watches, { type, path }: Change, effect = effectOf
   for (const at of withAncestors(path)) {
     const event = { type: changes[type], at: at === path ? 'here' : 'below' } as const
     for (const connection of watchersOf(watches, at)) {
-      const { modes, tells, rules } = effect(modesOf(next, at, connection), event)
-      next = withModes(next, at, connection, modes)
+      const { reached, skipped } = splitModes(next, at, connection, { type })
+      const { modes, tells, rules } = effect(reached, event)
+      next = withModes(next, at, connection, { ...modes, ...skipped })
       for (const each of tells) told.set(`${connection} ${each}`, { connection, event: eventOf(each, path) })
       if (tells.length > 0) rule ??= rules[0]
     }
@@ -171,7 +179,12 @@ export function checkOwn(
   settings: WatchSettings = {},
 ): Watched {
   const { err, rule } = removeWatches(watches, connection, path, type, effectFor(settings), settings)
-  return { watches, notifications: [], err, rule: rule === 'WATCHER-51' ? 'WATCHER-52' : rule }
+  return { watches, notifications: [], err, rule: checkingRules[rule] ?? rule }
+}
+
+const checkingRules: Readonly<Record<string, string>> = {
+  'WATCHER-51': 'WATCHER-52',
+  'WATCHER-54': 'WATCHER-53',
 }
 
 /** `removeWatches`: removes the connection's watches of the type on the path (WATCHER-50, WATCHER-51). */
@@ -181,16 +194,20 @@ export function removeWatches(
   path: string,
   type: number,
   effect = effectOf,
-  { keepsWatchesByMode, findsAnyWatch }: WatchSettings = {},
+  { keepsWatchesByMode, findsAnyWatch, removesHalves }: WatchSettings = {},
 ): Watched {
   if (!isOneOf(keepsWatchesByMode === true ? WatcherType : typesOf38, type))
     return refused(watches, ErrorCode.MarshallingError, 'WATCHER-50')
   const after = happen(watches, connection, path, { type: 'REMOVE_WATCHES', kind: type }, effect)
   if (after.watches !== watches) return after
-  const { persistent, recursive } = modesOf(watches, path, connection)
-  const isSpared =
-    findsAnyWatch === true && typesOf38.includes(type) && (persistent ?? recursive) !== undefined
-  return isSpared ? unchanged(watches, 'WATCHER-53') : refused(watches, ErrorCode.NoWatcher, 'WATCHER-51')
+  const halved =
+    findsAnyWatch === true && typesOf38.includes(type)
+      ? removeHalf(watches, path, connection, type === WatcherType.data ? 'data' : 'child')
+      : watches
+  if (halved === watches) return refused(watches, ErrorCode.NoWatcher, 'WATCHER-51')
+  return removesHalves === true
+    ? { ...after, watches: halved, rule: 'WATCHER-54' }
+    : unchanged(watches, 'WATCHER-53')
 }
 
 const typesOf38: readonly number[] = [WatcherType.children, WatcherType.data, WatcherType.any]

@@ -6,6 +6,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import { defaultSettings, releaseSettings } from '../../spec/tree/default-settings.js'
+import { type Half, halfOf } from '../../spec/watcher/watch-halves.js'
 import { modesOf, setIn, tableIn, type TableName } from '../../spec/watcher/watch-tables.js'
 import { watchesMachine } from '../../spec/watcher/watches-machine.js'
 import type { Watches } from '../../spec/watcher/watcher-model.js'
@@ -41,7 +42,7 @@ const agree = (actions: readonly Action[], release: object): void =>
   play(new Lockstep(service, { ...defaultSettings, ...release }), [connect('a'), connect('b'), ...actions])
 
 test.serial(
-  'WATCHER-35, WATCHER-40, WATCHER-53, WATCHER-60: random programs get the spec’s notifications, in its order',
+  'WATCHER-35, WATCHER-40, WATCHER-53, WATCHER-54, WATCHER-60: random programs get the spec’s notifications, in its order',
   (t) => {
     fc.assert(fc.property(programs, releases, agree), { numRuns: runs(600), includeErrorInReport: true })
     t.pass()
@@ -65,11 +66,19 @@ function play(pair: Lockstep, actions: readonly Action[]): void {
 
 /** A leftover watch notifies nobody, so only the tables show it (WATCHER-81, WATCHER-82). */
 function compareTables(pair: Lockstep): void {
-  const entriesIn = (...tables: readonly TableName[]): string[] => [
+  const expected = pair.state.watches as Watches
+  const entriesIn = (half: Half, ...tables: readonly TableName[]): string[] => [
     ...new Set(
-      tables.flatMap((table) =>
-        [...tableIn(pair.state.watches as Watches, table)].flatMap(([path, watchers]) =>
-          [...watchers.keys()].map((watcher) => `${watcher} ${path}`),
+      [half, ...tables].flatMap((table) =>
+        [...tableIn(expected, table)].flatMap(([path, watchers]) =>
+          [...watchers.keys()]
+            .filter(
+              (watcher) =>
+                table === 'data' ||
+                table === 'child' ||
+                (halfOf(expected, table, path, watcher) ?? half) === half,
+            )
+            .map((watcher) => `${watcher} ${path}`),
         ),
       ),
     ),

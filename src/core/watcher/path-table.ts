@@ -38,6 +38,11 @@ export class PathTable implements WatchContext {
     return hasValue(this.watchers.get(path), watcher)
   }
 
+  /** Whether a watcher, or any, watches a path. */
+  isWatched(path: string, watcher?: Watcher): boolean {
+    return watcher === undefined ? this.watchers.has(path) : this.has(path, watcher)
+  }
+
   hasPathOfLength(length: number): boolean {
     return this.lengths.has(length)
   }

@@ -1,6 +1,7 @@
 /** The watches of all connections by path, in four tables (WATCHER-10, WATCHER-11, WATCHER-13, WATCHER-14). Carries the rules of `spec/watcher`. */
 import { EventType } from '../../../spec/vocabulary/index.js'
 import { JointIndex } from './joint-index.js'
+import { type Half, LastingTable } from './lasting-table.js'
 import { PathTable, type Watcher } from './path-table.js'
 import { countOf } from './small-set.js'
 import type { WatchEvent } from './watch-machine.js'
@@ -16,12 +17,13 @@ export class WatchTable {
   private readonly tables = {
     data: new PathTable('standard'),
     child: new PathTable('standard'),
-    persistent: new PathTable('persistent'),
-    recursive: new PathTable('recursive'),
+    persistent: new LastingTable('persistent'),
+    recursive: new LastingTable('recursive'),
   }
+  private readonly lasting = [this.tables.persistent, this.tables.recursive]
   /** Apache's statistics count these as one table, in which a watcher has a path once. */
-  private readonly ofData = [this.tables.data, this.tables.persistent, this.tables.recursive]
-  private readonly ofChildren = [this.tables.child, this.tables.persistent]
+  private readonly ofData = [this.tables.data, ...this.lasting.flatMap(({ withHalf }) => withHalf.data)]
+  private readonly ofChildren = [this.tables.child, ...this.tables.persistent.withHalf.child]
 
   /** WATCHER-12: sets a watch, beside those of the watcher in other tables. */
   add(table: Table, path: string, watcher: Watcher): void {
@@ -30,14 +32,22 @@ export class WatchTable {
 
   /** Whether a watcher, or any, watches a path in a table. */
   isWatched(table: Table, path: string, watcher?: Watcher): boolean {
-    return watcher === undefined
-      ? this.tables[table].watchers.has(path)
-      : this.tables[table].has(path, watcher)
+    return this.tables[table].isWatched(path, watcher)
+  }
+
+  /** Whether any persistent or recursive watch on a path has this half. */
+  hasHalf(half: Half, path: string): boolean {
+    return this.lasting.some(({ withHalf }) => withHalf[half].some((table) => table.isWatched(path)))
   }
 
   /** Removes a watch; false if there was none. */
   remove(table: Table, path: string, watcher: Watcher): boolean {
     return this.tables[table].drop(path, watcher)
+  }
+
+  /** WATCHER-54: removes a half of the persistent and of the recursive watch; false if there was none. */
+  removeHalf(half: Half, path: string, watcher: Watcher): boolean {
+    return this.lasting.map((table) => table.dropHalf(half, path, watcher)).includes(true)
   }
 
   /** WATCHER-70, WATCHER-81: a connection's watches end with it. */
@@ -72,7 +82,7 @@ export class WatchTable {
   /** The persistent and recursive watches that a change fires: those of one watcher, or all. */
   countLasting(type: EventType, path: string, watcher?: Watcher): number {
     const { persistent, recursive } = this.tables
-    if (persistent.watchers.size === 0 && recursive.watchers.size === 0) return 0
+    if (persistent.isEmpty && recursive.isEmpty) return 0
     let count = 0
     this.eachLasting(type, path, (table, at) => {
       count += watcher === undefined ? countOf(table.watchers.get(at)) : Number(table.has(at, watcher))
@@ -81,7 +91,7 @@ export class WatchTable {
   }
 
   hasLasting(watcher: Watcher): boolean {
-    return this.tables.persistent.paths.has(watcher) || this.tables.recursive.paths.has(watcher)
+    return this.lasting.some(({ all }) => all.some(({ paths }) => paths.has(watcher)))
   }
 
   private eachLasting(
@@ -89,16 +99,19 @@ export class WatchTable {
     path: string,
     visit: (table: PathTable, at: string, change: WatchEvent) => void,
   ): void {
-    const { persistent, recursive } = this.tables
-    if (type === EventType.NodeChildrenChanged) return visit(persistent, path, CHILDREN_CHANGED) // WATCHER-33
-    visit(persistent, path, CHANGED)
-    if (recursive.watchers.size === 0) return
-    // WATCHER-34
-    visit(recursive, path, CHANGED)
-    if (path !== '/') visit(recursive, '/', CHANGED_BELOW)
-    // Looking up every ancestor would cost the square of the path's length.
-    for (let end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1))
-      if (recursive.hasPathOfLength(end)) visit(recursive, path.slice(0, end), CHANGED_BELOW)
+    const change = type === EventType.NodeChildrenChanged ? CHILDREN_CHANGED : CHANGED
+    for (const persistent of this.tables.persistent.firing(type))
+      if (persistent.watchers.size > 0) visit(persistent, path, change)
+    if (change === CHILDREN_CHANGED) return // WATCHER-33
+    for (const recursive of this.tables.recursive.firing(type)) {
+      if (recursive.watchers.size === 0) continue
+      // WATCHER-34
+      visit(recursive, path, CHANGED)
+      if (path !== '/') visit(recursive, '/', CHANGED_BELOW)
+      // Looking up every ancestor would cost the square of the path's length.
+      for (let end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1))
+        if (recursive.hasPathOfLength(end)) visit(recursive, path.slice(0, end), CHANGED_BELOW)
+    }
   }
 
   /** How many connections watch how many paths, and the watches in all, without those of children, as Apache's `wchs` counts. */

@@ -34,7 +34,13 @@ export function behaviourOf({ release }: Pick<ServerConfig, 'release'>) {
     missedNeedsRead: true,
   }
   const refuses = release === '3.9'
-  return { ...additions, existsNeedsRead: refuses, refusesCheck: refuses, findsAnyWatch: !refuses }
+  return {
+    ...additions,
+    existsNeedsRead: refuses,
+    refusesCheck: refuses,
+    findsAnyWatch: !refuses,
+    removesHalves: !refuses,
+  }
 }
 
 /** SESSION-21: the session timeouts that a server grants, where -1 has been resolved. */

@@ -42,19 +42,20 @@ export class WatchRequests {
     const tables = tablesByType.get(type)
     if (tables === undefined) return { err: ErrorCode.MarshallingError }
     const isFound = this.isLenient(type)
-      ? [...tables, ...lasting].some((table) => this.watches.isWatched(table, path))
+      ? tables.some((table) => this.watches.isWatched(table, path)) ||
+        this.watches.hasHalf(halfOf(type), path)
       : tables.some((table) => this.watches.isWatched(table, path, connection))
     return isFound ? done.checkWatches : { err: ErrorCode.NoWatcher }
   }
 
-  // WATCHER-50, WATCHER-51
+  // WATCHER-50, WATCHER-51, WATCHER-54
   removeWatches(path: string, type: number, connection: ConnectionNumber): Outcome {
     const tables = tablesByType.get(type)
     if (tables === undefined) return { err: ErrorCode.MarshallingError }
     const removed = tables.filter((table) => this.watches.remove(table, path, connection))
-    const isSpared =
-      this.isLenient(type) && lasting.some((table) => this.watches.isWatched(table, path, connection))
-    return removed.length > 0 || isSpared ? done.removeWatches : { err: ErrorCode.NoWatcher }
+    const isFound =
+      removed.length > 0 || (this.isLenient(type) && this.watches.removeHalf(halfOf(type), path, connection))
+    return isFound ? done.removeWatches : { err: ErrorCode.NoWatcher }
   }
 
   /** WATCHER-53: the types that 3.8 knows succeed wherever they do there. */
@@ -101,6 +102,8 @@ const tableByMode = new Map<number, Table>([
 ])
 
 const lasting: readonly Table[] = ['persistent', 'recursive']
+
+const halfOf = (type: number) => (type === WatcherType.data ? 'data' : 'child')
 
 const tablesByType = new Map<number, readonly Table[]>([
   [WatcherType.children, ['child']],

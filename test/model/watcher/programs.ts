@@ -58,6 +58,23 @@ const watchThenWrite: Block = path.chain((target) =>
     .map((parts) => parts.flat().map(([who, request]) => send(who, request))),
 )
 
+/** WATCHER-54: one client sets lasting watches, removes their halves, and sets them again. */
+const halveThenWrite: Block = path.chain((target) => {
+  const add = at([
+    'addWatch PATH',
+    'addWatch PATH mode=persistentRecursive',
+    'setWatches2 persistent=PATH recursive=PATH',
+  ])(target)
+  const halve = at(['removeWatches PATH type=1', 'removeWatches PATH type=2'])(target)
+  const later = fc.array(fc.oneof(add, halve, askAbout(target), writeTo(target)), {
+    minLength: 4,
+    maxLength: 8,
+  })
+  return fc
+    .tuple(client, add, halve, later)
+    .map(([who, ...requests]) => requests.flat().map((request) => send(who, request)))
+})
+
 /** WATCHER-40 to WATCHER-43: reads that wait behind writes, and notifications between the replies. */
 const inOnePiece: Block = fc
   .tuple(
@@ -93,6 +110,7 @@ export const programs: Block = fc
       { weight: 6, arbitrary: watchThenWrite },
       { weight: 3, arbitrary: inOnePiece },
       { weight: 2, arbitrary: missThenReturn },
+      { weight: 2, arbitrary: halveThenWrite },
       { weight: 1, arbitrary: ownThenClose },
     ),
     { minLength: 2, maxLength: 8 },

@@ -49,12 +49,50 @@ test('WATCHER-12, WATCHER-90, WATCHER-92: a read leaves the persistent watch, an
   t.deepEqual(told({ keepsWatchesByMode: false, tellsZxid: false }, ...requests), [`${NodeDataChanged} -1`])
 })
 
-test('WATCHER-51, WATCHER-53, WATCHER-91: the type for data takes half of a persistent watch only in 3.8', (t) => {
+test('WATCHER-51, WATCHER-53, WATCHER-91: the type for data takes half of a persistent watch, except in 3.9', (t) => {
   const requests = [create(31), watchAll, { op: 'removeWatches', path: '/a', type: 2 }, change] as const
   const notification = `${EventType.NodeDataChanged} 3`
   t.deepEqual(told({}, ...requests), [`error ${ErrorCode.NoWatcher}`, notification])
   t.deepEqual(told({ findsAnyWatch: true }, ...requests), [notification])
   t.deepEqual(told({ keepsWatchesByMode: false }, ...requests), [])
+})
+
+test('WATCHER-54: the types 1 and 2 do to a persistent or recursive watch what they do in 3.8', (t) => {
+  const writes = [
+    change,
+    { ...create(31), path: '/a/b' },
+    { op: 'delete', path: '/a/b', version: -1 },
+    { op: 'delete', path: '/a', version: -1 },
+  ] as Request[]
+  for (const mode of [0, 1]) {
+    const add: Request = { op: 'addWatch', path: '/a', mode }
+    const asked = (['removeWatches', 'checkWatches'] as const).flatMap((op) =>
+      [1, 2, 3].map((type) => ({ op, path: '/a', type })),
+    )
+    for (const first of asked.slice(0, 2))
+      for (const second of [add, ...asked])
+        for (const third of asked) {
+          const requests = [create(31), add, first, second, third, ...writes]
+          t.deepEqual(
+            told({ findsAnyWatch: true, removesHalves: true }, ...requests),
+            told({ keepsWatchesByMode: false }, ...requests),
+          )
+        }
+  }
+})
+
+test('WATCHER-67: setWatches withholds what the client may not read, except in early releases', (t) => {
+  const paths = ['/a']
+  const again: Request = {
+    op: 'setWatches',
+    relativeZxid: 0n,
+    dataWatches: paths,
+    existWatches: paths,
+    childWatches: paths,
+  }
+  t.deepEqual(told({}, create(30), again), [])
+  t.deepEqual(told({}, create(31), again), ['3 -1', '1 -1', '4 -1'])
+  t.deepEqual(told({ missedNeedsRead: false }, create(30), again), ['3 -1', '1 -1', '4 -1'])
 })
 
 test('TREE-72: exists needs READ, except in early releases', (t) => {

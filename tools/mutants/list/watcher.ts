@@ -128,9 +128,16 @@ export const watcherMutants: readonly Mutant[] = [
   {
     id: 'remove-watches-never-fails',
     file: 'src/server/requests/watch-requests.ts',
-    find: 'return removed.length > 0 || isSpared ? done.removeWatches : { err: ErrorCode.NoWatcher };',
+    find: 'return isFound ? done.removeWatches : { err: ErrorCode.NoWatcher };',
     replace: 'return done.removeWatches;',
     rules: ['WATCHER-51'],
+  },
+  {
+    id: 'remove-watches-keeps-the-named-half',
+    file: 'src/core/watcher/lasting-table.ts',
+    find: "half === 'data' ? 'child' : 'data'",
+    replace: 'half',
+    rules: ['WATCHER-54'],
   },
   {
     id: 'watch-types-always-lenient',

@@ -17,6 +17,7 @@ const headings: Readonly<Record<Name, string>> = {
   tellsZxid: 'WATCHER-37: a notification has the zxid of its write',
   keepsWatchesByMode: 'WATCHER-12: a path has a watch of each mode',
   findsAnyWatch: 'WATCHER-53: checkWatches finds a watch of any mode',
+  removesHalves: 'WATCHER-54: removeWatches removes half of a persistent watch',
   tellsUnreadable: 'WATCHER-39: clients are notified of znodes that they may not read',
   missedNeedsRead: 'WATCHER-67: the notifications of setWatches need READ',
   existsNeedsRead: 'TREE-72: exists needs READ',

@@ -17,6 +17,8 @@ export interface Behaviour {
   readonly keepsWatchesByMode: boolean
   /** WATCHER-53: beside that, the types of watches that 3.8 knows succeed wherever they do there. */
   readonly findsAnyWatch: boolean
+  /** WATCHER-54: and they remove half of a persistent watch. */
+  readonly removesHalves: boolean
   /** WATCHER-67: the notifications of `setWatches` need READ. */
   readonly missedNeedsRead: boolean
   /** TREE-72: `exists` needs READ. */
@@ -34,6 +36,7 @@ export function behaviourOf(release: Release): Behaviour {
     tellsZxid: isLater,
     keepsWatchesByMode: isLater,
     findsAnyWatch: false,
+    removesHalves: false,
     missedNeedsRead: true,
     existsNeedsRead: true,
     multiKeepsTypes: true,
@@ -64,9 +67,10 @@ export async function detectBehaviour(
   if (!isMissing('persistentWatches')) await ask({ op: 'addWatch', path, mode: 0 })
   await ask({ op: 'getData', path, watch: true })
   for (let times = 0; times < 2; times++) await ask({ op: 'setData', path, data, version: -1 })
-  const checked = isMissing('removeWatches')
-    ? undefined
-    : await ask({ op: 'checkWatches', path, type: WatcherType.data })
+  const findsData = async (op: 'checkWatches' | 'removeWatches') =>
+    !isMissing('removeWatches') && (await ask({ op, path, type: WatcherType.data })).err === ErrorCode.Ok
+  const isFound = await findsData('checkWatches')
+  const isRemoved = isFound && (await findsData('removeWatches')) && !(await findsData('checkWatches'))
   await ask(creation(`${path}/hidden`, '', hidden))
   const existsNeedsRead = isMissing('exists')
     ? usual.existsNeedsRead
@@ -86,7 +90,8 @@ export async function detectBehaviour(
   return {
     tellsZxid: changes.some(({ notification }) => notification.zxid !== -1n),
     keepsWatchesByMode,
-    findsAnyWatch: keepsWatchesByMode && checked?.err === ErrorCode.Ok,
+    findsAnyWatch: keepsWatchesByMode && isFound,
+    removesHalves: keepsWatchesByMode && isRemoved,
     missedNeedsRead: heardOf(`${path}/hidden`).length === 0,
     existsNeedsRead,
     multiKeepsTypes: result?.op === 'multi' && result.results[0]?.op === 'create2',

@@ -1,0 +1,78 @@
+/** Persistent and recursive watches of which a program for Apache 3.8 has removed one half (WATCHER-54). */
+import { changedMap } from '../notation/changed-map.js'
+import type { Change } from '../tree/tree-types.js'
+import { type ConnectionId, type Modes, modesOf, type Watches, withModes } from './watch-tables.js'
+
+export type Half = 'data' | 'child'
+
+const lasting = ['persistent', 'recursive'] as const
+type Lasting = (typeof lasting)[number]
+
+interface HalvedWatches extends Watches {
+  /** The remaining half of each watch that has only one. */
+  readonly halves?: ReadonlyMap<string, Half>
+}
+
+const keyOf = (table: Lasting, path: string, connection: ConnectionId) => `${table} ${connection} ${path}`
+
+/** Whether a table's watches react to a kind of change (WATCHER-30 to WATCHER-33). */
+export const waitsFor = (table: Half, change: Pick<Change, 'type'>): boolean =>
+  change.type === 'deleted' || (change.type === 'childrenChanged') === (table === 'child')
+
+/** A watch's only half; undefined if it has both. */
+export const halfOf = (
+  { halves }: HalvedWatches,
+  table: Lasting,
+  path: string,
+  connection: ConnectionId,
+): Half | undefined => halves?.get(keyOf(table, path, connection))
+
+function withHalf(watches: HalvedWatches, key: string, half: Half | undefined): HalvedWatches {
+  const { halves = new Map<string, Half>() } = watches
+  return halves.get(key) === half ? watches : { ...watches, halves: changedMap(halves, [key, half]) }
+}
+
+/** Removes a half of a connection's watches on a path. Returns the same object if none has that half. */
+export function removeHalf(watches: Watches, path: string, connection: ConnectionId, half: Half): Watches {
+  let next = watches
+  for (const table of lasting) {
+    const modes = modesOf(next, path, connection)
+    if (modes[table] === undefined) continue
+    if (halfOf(next, table, path, connection) === half)
+      next = withModes(next, path, connection, { ...modes, [table]: 'none' })
+    else next = withHalf(next, keyOf(table, path, connection), half === 'data' ? 'child' : 'data')
+  }
+  return resetHalves(next, path, connection)
+}
+
+/** Forgets the halves of watches that have ended, and of the one that is set again. */
+export function resetHalves(
+  watches: Watches,
+  path: string,
+  connection: ConnectionId,
+  setAgain?: Lasting,
+): Watches {
+  if (!('halves' in watches)) return watches
+  const modes = modesOf(watches, path, connection)
+  return lasting
+    .filter((table) => table === setAgain || modes[table] === undefined)
+    .reduce<Watches>((next, table) => withHalf(next, keyOf(table, path, connection), undefined), watches)
+}
+
+/** Separates the watches that a change can reach from those that have lost their half for it. */
+export function splitModes(
+  watches: Watches,
+  path: string,
+  connection: ConnectionId,
+  change: Pick<Change, 'type'>,
+): { readonly reached: Modes; readonly skipped: Partial<Modes> } {
+  const reached = { ...modesOf(watches, path, connection) }
+  const skipped: Partial<typeof reached> = {}
+  for (const table of lasting) {
+    const half = halfOf(watches, table, path, connection)
+    if (half === undefined || waitsFor(half, change)) continue
+    skipped[table] = reached[table]!
+    reached[table] = 'none'
+  }
+  return { reached, skipped }
+}

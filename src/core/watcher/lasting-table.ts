@@ -1,0 +1,57 @@
+/** The persistent or the recursive watches. A watch has both halves, unless a program for Apache 3.8 has removed one (WATCHER-54). */
+import { EventType } from '../../../spec/vocabulary/index.js'
+import { PathTable, type Watcher } from './path-table.js'
+
+export type Half = 'data' | 'child'
+
+export class LastingTable {
+  /** Each watch is in exactly one of these tables. */
+  readonly all: readonly PathTable[]
+  readonly withHalf: Readonly<Record<Half, readonly PathTable[]>>
+  private readonly whole: PathTable
+  private readonly only: Readonly<Record<Half, PathTable>>
+
+  constructor(mode: 'persistent' | 'recursive') {
+    const [whole, data, child] = [new PathTable(mode), new PathTable(mode), new PathTable(mode)]
+    this.whole = whole
+    this.only = { data, child }
+    this.all = [whole, data, child]
+    this.withHalf = { data: [whole, data], child: [whole, child] }
+  }
+
+  get isEmpty(): boolean {
+    return this.whole.paths.size + this.only.data.paths.size + this.only.child.paths.size === 0
+  }
+
+  isWatched(path: string, watcher?: Watcher): boolean {
+    return this.all.some((table) => table.isWatched(path, watcher))
+  }
+
+  /** The tables whose watches fire for a type of event. */
+  firing(type: EventType): readonly PathTable[] {
+    if (type === EventType.NodeDeleted) return this.all
+    return type === EventType.NodeChildrenChanged ? this.withHalf.child : this.withHalf.data
+  }
+
+  set(path: string, watcher: Watcher): void {
+    this.only.data.drop(path, watcher)
+    this.only.child.drop(path, watcher)
+    this.whole.set(path, watcher)
+  }
+
+  /** Removes a watch; false if there was none. */
+  drop(path: string, watcher: Watcher): boolean {
+    return this.all.some((table) => table.drop(path, watcher))
+  }
+
+  /** Removes a half of a watch; false if there was none. */
+  dropHalf(half: Half, path: string, watcher: Watcher): boolean {
+    if (!this.whole.drop(path, watcher)) return this.only[half].drop(path, watcher)
+    this.only[half === 'data' ? 'child' : 'data'].set(path, watcher)
+    return true
+  }
+
+  forget(watcher: Watcher): void {
+    for (const table of this.all) table.forget(watcher)
+  }
+}
