@@ -19,7 +19,10 @@ const transitionKeys = 'target guard actions reenter description meta'.split(' '
 export function patch<Machine extends AnyStateMachine = never, Brought extends string = never>(
   change: [Machine] extends [never] ? StatePatch : MachinePatch<Machine, Brought>,
 ): Change {
-  return (machine) => remade(machine, patchedState(machine, '', machine.config, change as Fields))
+  return (machine) => {
+    const config = patchedState(machine, '', machine.config, change as Fields)
+    return remade(machine, withoutOrphans(machine.root, config, config))
+  }
 }
 
 /**
@@ -58,6 +61,40 @@ function patchedState(machine: AnyStateMachine, path: string, config: Fields, ch
     else made[key] = value
   }
   return made
+}
+
+/** Rules of side paths that a variant needn't know: their transitions don't keep it from removing a state or adding an event. */
+const optionalRules: readonly unknown[] = [
+  'SESSION-72',
+  'CLIENT-85',
+  'LOCK-16',
+  'SEMAPHORE-17',
+  'BARRIER-15',
+  'QUEUE-12',
+  'TOPIC-12',
+]
+
+const isOptional = ({ meta }: Fields): boolean =>
+  [fields(meta)['rule']].flat().some((rule) => optionalRules.includes(rule))
+
+/** A state's patched definition, without the unchanged optional transitions whose target is gone from `root`. */
+function withoutOrphans(node: AnyStateNode, config: Fields, root: Fields): Fields {
+  const isGone = ({ path }: AnyStateNode): boolean =>
+    path.reduce<unknown>((state, name) => fields(fields(state)['states'])[name], root) === undefined
+  const on = { ...fields(config['on']) }
+  for (const [event, resolved] of node.transitions) {
+    const orphans = transitionList(fields(node.config.on)[event]).filter(
+      (transition, at) => isOptional(transition) && resolved[at]?.target?.some(isGone),
+    )
+    if (orphans.length === 0) continue
+    const kept = transitionList(on[event]).filter((transition) => !orphans.includes(transition))
+    if (kept.length === 0) delete on[event]
+    else on[event] = kept
+  }
+  const states = { ...fields(config['states']) }
+  for (const [name, inner] of Object.entries<AnyStateNode>(node.states))
+    if (name in states) states[name] = withoutOrphans(inner, fields(states[name]), root)
+  return { ...config, ...('on' in config && { on }), ...('states' in config && { states }) }
 }
 
 /** Fields are merged into the context, also into one that a function makes of the input. */
@@ -133,10 +170,13 @@ function extendedState(machine: AnyStateMachine, path: string, config: Fields, a
       }
       made[key] = states
     } else if (key === 'on') {
-      const events = fields(config[key])
-      for (const event of Object.keys(fields(value)))
-        if (Object.hasOwn(events, event)) throw alreadyThere(machine, `${place(path)} on ${event}`)
-      made[key] = { ...events, ...fields(value) }
+      const events = { ...fields(config[key]) }
+      for (const [event, added] of Object.entries(fields(value))) {
+        const before = transitionList(events[event])
+        if (!before.every(isOptional)) throw alreadyThere(machine, `${place(path)} on ${event}`)
+        events[event] = before.length === 0 ? added : [...transitionList(added), ...before]
+      }
+      made[key] = events
     } else {
       if (Object.hasOwn(config, key)) throw alreadyThere(machine, `${key} of ${place(path)}`)
       made[key] = value
