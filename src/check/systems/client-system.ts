@@ -16,6 +16,11 @@ import type { Model } from '../model/model.js'
 
 export const clientBounds = {
   requests: { default: 3, about: 'requests of the application' },
+  'self-expiry': {
+    default: true,
+    about: 'the client gives up its session after a timeout of silence; in traces only with this flag',
+    onlyIfGiven: true,
+  },
 } satisfies BoundOptions
 
 const progress: readonly ClientStep['kind'][] = ['attempt', 'serve', 'answer', 'report']
@@ -24,7 +29,7 @@ export function client(
   bounds: Partial<BoundValues<typeof clientBounds>> = {},
   variant?: Variant,
 ): Model<ClientWorld, ClientStep> {
-  const { requests } = withDefaults(clientBounds, bounds)
+  const { requests, 'self-expiry': expiresItself } = withDefaults(clientBounds, bounds)
   const coverage = new Coverage()
   const machine = coveredMachine(clientMachine, variant, coverage)
 
@@ -41,7 +46,10 @@ export function client(
     coverage,
     processes: [],
     initial: () => [{ ...firstWorld, ...machine.initial() }],
-    actions: (world) => stepsOf(world).filter(({ kind }) => kind !== 'ask' || world.asked < requests),
+    actions: (world) =>
+      stepsOf(world).filter(
+        ({ kind }) => (kind !== 'ask' || world.asked < requests) && (kind !== 'time out' || expiresItself),
+      ),
     next: (world, step) => stepped(world, step).world,
     invariants: clientInvariants,
     mayEnd: ({ value }) => value === 'closed',

@@ -25,6 +25,7 @@ import {
   changes,
   happen,
   watchActions,
+  watchActionsOf38,
   nameOf,
   paths,
   formatAction,
@@ -37,6 +38,12 @@ export const watcherBounds = {
   paths: { default: 2, min: 1, max: 4, about: 'paths, each the child of the one before' },
   // In Apache 3.8's machine a persistent one is in two tables, and counts twice.
   watches: { default: 3, about: 'watches set at the same time' },
+  'two-tables': {
+    default: false,
+    about: "Apache 3.8's watches: only a data and a child table (WATCHER-90)",
+    demands: true,
+    onlyIfGiven: true,
+  },
   symmetry: clientSymmetry,
 } satisfies BoundOptions
 
@@ -74,7 +81,8 @@ export function watcher(
   const size = withDefaults(watcherBounds, bounds)
   const places = Array.from({ length: size.paths }, (_, at) => at)
   const coverage = new Coverage()
-  const release = watchRelease(variant)
+  const release = watchRelease(variant, size['two-tables'])
+  const requests = size['two-tables'] ? watchActionsOf38 : watchActions
   const effects = effectsOf(release, coverage)
   const judgeChange = changeJudge(effects.preview, release.expected)
   const fresh = places.map(() => noModes)
@@ -122,7 +130,7 @@ export function watcher(
       // Connections know nothing of each other: the others wait meanwhile. What a client has missed stays as it is.
       const own = watches.flatMap((_, connection): WatcherAction[] => [
         ...places.flatMap((path) =>
-          watchActions.map((deed) => ({ kind: 'deed' as const, connection, path, deed })),
+          requests.map((deed) => ({ kind: 'deed' as const, connection, path, deed })),
         ),
         { kind: 'lost', connection },
       ])

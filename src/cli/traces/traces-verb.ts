@@ -53,7 +53,7 @@ export async function main(args: readonly string[], output: Output = terminal())
   const checkOut = format === 'itf' ? checkWritableFolder : checkWritable
   if (out !== undefined) checkOut(out, '--out')
   const request = await requestOf(flags)
-  const space = await spaceOf(request)
+  const space = await spaceOf(withoutSelfExpiry(request))
   const { names, ways, isWhole } = findStepKinds(space, flags.states)
   const walks = coveringWalks(space, ways, { seed, count: flags.count, steps: flags.steps })
   const keep =
@@ -86,6 +86,10 @@ async function requestOf(flags: Flags): Promise<ModelRequest> {
     .map((name) => [name, false] as const)
   return { ...request, bounds: { ...request.bounds, ...Object.fromEntries(off) } }
 }
+
+/** A driver must ask for this event too. The header names the bound only if it is given. */
+const withoutSelfExpiry = (request: ModelRequest): ModelRequest =>
+  request.model === 'client' ? { ...request, bounds: { 'self-expiry': false, ...request.bounds } } : request
 
 interface TraceWriter {
   write(number: number, trace: readonly TracedState[]): Promise<void>

@@ -1,4 +1,4 @@
-/** The machine that a model runs for watches: that of today, or Apache 3.8's if a variant changes that one. */
+/** The machine that a model runs for watches: that of today, or Apache 3.8's if a bound asks for it or a variant changes it. */
 import type { AnyStateMachine } from 'xstate'
 import { type Variant, varied } from '../../../../spec/variants/variant.js'
 import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
@@ -6,6 +6,7 @@ import { effectOf } from '../../../../spec/watcher/watch-transitions.js'
 import { watcherMachine } from '../../../../spec/watcher/watcher-machine.js'
 import { watchesEffect, watchesMachine } from '../../../../spec/watcher/watches-machine.js'
 import { MachineFailure } from '../../coverage/pure-steps.js'
+import { InputError } from '../../model/input-error.js'
 
 export interface WatchRelease {
   /** The spec's machine, and the variant's. */
@@ -15,10 +16,15 @@ export interface WatchRelease {
   readonly expected: EffectOf
 }
 
-export function watchRelease(variant: Variant | undefined): WatchRelease {
-  if (variant?.machines[watcherMachine.id] === undefined)
+export function watchRelease(variant: Variant | undefined, hasTwoTables = false): WatchRelease {
+  const changesWatches = variant?.machines[watchesMachine.id] !== undefined
+  if (hasTwoTables && changesWatches)
+    throw new InputError(
+      '--two-tables runs the machine watcher, but the variant changes watches; leave out the flag',
+    )
+  if (!hasTwoTables && variant?.machines[watcherMachine.id] === undefined)
     return { usual: watchesMachine, machine: varied(watchesMachine, variant), expected: watchesEffect }
-  if (variant.machines[watchesMachine.id] !== undefined)
+  if (changesWatches)
     throw new MachineFailure('the machines watches and watcher describe two releases; change one of them')
   return { usual: watcherMachine, machine: varied(watcherMachine, variant), expected: effectOf }
 }

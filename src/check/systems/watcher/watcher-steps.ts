@@ -61,6 +61,10 @@ export const watchActions: readonly WatchAction[] = [
   ),
   ...(['persistent', 'recursive'] as const).map((list) => ({ kind: 'set' as const, list, node: null })),
 ]
+/** WATCHER-91: Apache 3.8 knows only the types 1 to 3. */
+export const watchActionsOf38 = watchActions.filter(
+  (action) => action.kind !== 'remove' || action.type <= WatcherType.any,
+)
 export const changes = ['dataChanged', 'childrenChanged', 'deleted', 'created'] as const
 
 /** The action in the model, with the effects of a machine. */
