@@ -5,7 +5,16 @@
 import { setup } from 'xstate'
 import { named } from '../notation/named.js'
 import type { Acl, AskedAcl, Bytes, Id } from '../vocabulary/index.js'
-import { type AclSettings, digestOf, isAnyone, isValidId, matches, userSchemesOf } from './identities.js'
+import {
+  type AclSettings,
+  digestOf,
+  isAnyone,
+  isOwnEnsemble,
+  isValidId,
+  matches,
+  namesEnsemble,
+  userSchemesOf,
+} from './identities.js'
 
 /** A client, and the settings that matter for what it asks. */
 export interface Client {
@@ -58,6 +67,8 @@ export const guards = {
   certificateIsKnown: when<'PROVE'>(
     ({ identities }, proof) => proof.scheme === 'x509' && identities.some(({ scheme }) => scheme === 'x509'),
   ),
+  namesNoEnsemble: when<'PROVE'>(({ settings }, { scheme }) => !namesEnsemble(scheme, settings)),
+  ensembleIsOwn: when<'PROVE'>(({ settings }, { auth }) => isOwnEnsemble(auth, settings)),
   listHasNoEntry: when<'GIVE'>((_, { acl }) => acl === null || acl.length === 0),
   someWorldIsNotAnyone: someId(({ scheme, id }) => scheme === 'world' && id !== 'anyone'),
   someUserIsMalformed: someId(
@@ -123,7 +134,23 @@ const decisions = {
       description: 'auth with x509, after a certificate',
       meta: { rule: 'TLS-33' },
     },
-    { target: 'refused', description: 'any other auth: AuthFailed', meta: { rule: 'ACL-33', way: 'error' } },
+    {
+      guard: 'namesNoEnsemble',
+      target: 'refused',
+      description: 'other auth, except ensemble: AuthFailed',
+      meta: { rule: 'ACL-33', way: 'error' },
+    },
+    {
+      guard: 'ensembleIsOwn',
+      target: 'proved',
+      description: 'auth names this ensemble',
+      meta: { rule: 'ACL-34' },
+    },
+    {
+      target: 'refused',
+      description: 'auth names another ensemble: no answer',
+      meta: { rule: 'ACL-35', way: 'error' },
+    },
   ],
   GIVE: [
     {

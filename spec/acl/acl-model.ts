@@ -36,12 +36,12 @@ export function fixup(
   }
 }
 
-/** The identities of a connection after an auth request; undefined when it proves nothing (ACL-30 to ACL-33). */
+/** The identities of a connection after an auth request; undefined when it proves nothing (ACL-30 to ACL-35). */
 export function authenticate(
   scheme: string,
   auth: Bytes | null,
   known: readonly Id[],
-  settings: Pick<AclSettings, 'superDigest' | 'userSchemes'>,
+  settings: Pick<AclSettings, 'superDigest' | 'userSchemes' | 'ensembleNames'>,
 ): readonly Id[] | undefined {
   const answer = decide({ identities: known, settings }, { type: 'PROVE', scheme, auth })
   if (answer === 'refused') return undefined

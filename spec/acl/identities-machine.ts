@@ -6,7 +6,7 @@ import { setup } from 'xstate'
 import { named } from '../notation/named.js'
 import type { Bytes, Id } from '../vocabulary/index.js'
 import type { AclContext } from './acl-machine.js'
-import { adding, authenticate } from './acl-model.js'
+import { adding, authenticate, isOwnEnsemble, namesEnsemble } from './acl-model.js'
 
 export type IdentitiesEvent =
   | { readonly type: 'AUTH'; readonly scheme: string; readonly auth: Bytes | null }
@@ -26,6 +26,13 @@ const provesNothing = {
   target: 'AuthFailed',
   description: 'auth proves nothing: its scheme is unknown, for example',
   meta: { rule: ['ACL-33', 'SERVICE-37'], way: 'error' },
+} as const
+
+const otherEnsemble = {
+  guard: 'namesOtherEnsemble',
+  target: 'closed',
+  description: 'auth names another ensemble',
+  meta: { rule: 'ACL-35', way: 'error' },
 } as const
 
 const superDigest = {
@@ -58,6 +65,10 @@ export const identitiesMachine = setup({
       after(context, event)!.some(({ scheme }) => scheme === 'super'),
     ),
     schemeIsIp: when<'AUTH'>((_, { scheme }) => scheme === 'ip'),
+    namesEnsemble: when<'AUTH'>(({ settings }, { scheme }) => namesEnsemble(scheme, settings)),
+    namesOtherEnsemble: when<'AUTH'>(
+      ({ settings }, { scheme, auth }) => namesEnsemble(scheme, settings) && !isOwnEnsemble(auth, settings),
+    ),
   },
   actions: { add: does((context, event) => ({ identities: after(context, event)! })) },
 }).createMachine({
@@ -70,12 +81,18 @@ export const identitiesMachine = setup({
       description: 'before any proof, a connection has only its ip identity, also after a reconnection',
       on: {
         AUTH: [
+          otherEnsemble,
           provesNothing,
           superDigest,
           {
             guard: 'schemeIsIp',
             description: 'auth with the scheme ip adds nothing',
             meta: { rule: 'ACL-32' },
+          },
+          {
+            guard: 'namesEnsemble',
+            description: 'the name of this ensemble adds nothing',
+            meta: { rule: 'ACL-34' },
           },
           {
             target: 'proved',
@@ -98,12 +115,13 @@ export const identitiesMachine = setup({
     proved: {
       description:
         "it has a user's identity. A wrong digest password is no error: it proves another identity, and requests that need the right one get NoAuth",
-      on: { AUTH: [provesNothing, superDigest, addsMore], PROVED: [superName, addsMore] },
+      on: { AUTH: [otherEnsemble, provesNothing, superDigest, addsMore], PROVED: [superName, addsMore] },
     },
     superUser: {
       description: 'every request is permitted, whatever the ACL',
-      on: { AUTH: [provesNothing, addsMore], PROVED: addsMore },
+      on: { AUTH: [otherEnsemble, provesNothing, addsMore], PROVED: addsMore },
     },
+    closed: { type: 'final', description: 'the server closes the connection without an answer' },
     AuthFailed: {
       type: 'final',
       description: 'the server answers AuthFailed and closes the connection; the session continues',

@@ -17,6 +17,8 @@ export interface AclSettings {
   readonly userSchemes?: readonly string[]
   /** `letAnySaslUserDoX`: an entry with this id is for every `sasl` identity (ACL-24). */
   readonly anySaslUser?: string
+  /** `ensembleAuthName`, if the scheme `ensemble` is offered; empty for any name (ACL-34). */
+  readonly ensembleNames?: readonly string[]
 }
 
 /** The schemes whose ids are users. */
@@ -56,4 +58,16 @@ export function isValidId(
 export function digestOf(auth: Bytes): string {
   const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(auth)
   return `${text.split(':')[0]!}:${base64(sha1(new TextEncoder().encode(text)))}`
+}
+
+type EnsembleNames = Pick<AclSettings, 'ensembleNames'>
+
+/** Whether an `auth` request names an ensemble instead of proving an identity (ACL-34). */
+export const namesEnsemble = (scheme: string, { ensembleNames }: EnsembleNames): boolean =>
+  scheme === 'ensemble' && ensembleNames !== undefined
+
+/** Whether the server accepts the name of an ensemble (ACL-34). */
+export function isOwnEnsemble(auth: Bytes | null, { ensembleNames = [] }: EnsembleNames): boolean {
+  if (auth === null || auth.length === 0 || ensembleNames.length === 0) return true
+  return ensembleNames.includes(new TextDecoder('utf-8', { ignoreBOM: true }).decode(auth))
 }

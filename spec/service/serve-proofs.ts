@@ -1,5 +1,6 @@
 /** Serves the requests by which a client proves who it is, and refuses others until it has. Rules SERVICE-13, 35, 37 and WIRE-58. */
 import { ErrorCode, type Id, type Reply, type Request } from '../vocabulary/index.js'
+import { namesEnsemble } from '../acl/identities.js'
 import { answerToken } from '../authentication/answer-token.js'
 import { hangUp, say, take } from './take-request.js'
 import type { On } from './serve-sessions.js'
@@ -12,12 +13,16 @@ export function serveAuth(service: Service, event: On<'serve'>, submodels: Submo
   const { scheme, auth } = waiting.request as Extract<Request, { op: 'auth' }>
   const identities = submodels.authenticate(scheme, auth, from.identities, service.settings)
   const reply = { xid: waiting.xid, zxid: 0n }
+  const isName = namesEnsemble(scheme, service.settings)
   if (identities === undefined) {
+    if (isName) return { ...hangUp(rest, from, submodels), rules: ['ACL-35'] }
     const failed = say(rest, from, { ...reply, err: ErrorCode.AuthFailed }, ['SERVICE-37'])
     return hangUp(failed, from, submodels)
   }
   const proved = withIdentities(rest, from.id, identities)
-  return say(proved, from, { ...reply, err: ErrorCode.Ok, result: { op: 'auth' } }, ['SERVICE-13'])
+  return say(proved, from, { ...reply, err: ErrorCode.Ok, result: { op: 'auth' } }, [
+    isName ? 'ACL-34' : 'SERVICE-13',
+  ])
 }
 
 /** SERVICE-35, WIRE-55: adds the identities that the exchange proves, or closes the connection. The reply's zxid is 0. */

@@ -41,6 +41,8 @@ export interface Settings {
   readonly userSchemes?: readonly string[]
   /** `letAnySaslUserDoX` (ACL-24). */
   readonly anySaslUser?: string
+  /** `ensembleAuthName`, if the scheme `ensemble` is offered; empty for any name (ACL-34). */
+  readonly ensembleNames?: readonly string[]
   /** `allowSaslFailedClients` (AUTHENTICATION-41). */
   readonly allowsFailed?: boolean
   /** The values of `superUser` and `superUser.NAME` (AUTHENTICATION-23). */

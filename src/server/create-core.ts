@@ -10,7 +10,7 @@ import { authenticator, type Hash } from './requests/authenticate.js'
 import { acceptsTls, behaviourOf, type ServerConfig } from './config/config.js'
 import { ServerCore } from './core.js'
 import { Database } from './database.js'
-import { deriveLimits } from './limits.js'
+import { deriveLimits, minExtraSize } from './limits.js'
 import type { Outside } from './outside.js'
 import type { ProposerParts } from './replication/proposer.js'
 import type { Replication } from './replication/replication.js'
@@ -119,9 +119,9 @@ export function assemble(
   return { state, sessions }
 }
 
-/** Apache reads records of its log up to twice `jute.maxbuffer`. */
+/** The longest record that Apache reads from its log. */
 function longestRecord({ juteMaxBuffer }: ServerConfig): number {
-  return 2 * juteMaxBuffer
+  return juteMaxBuffer + Math.max(juteMaxBuffer, minExtraSize)
 }
 
 /** Bytes of a transaction's header and digest, and some to spare. */

@@ -19,6 +19,9 @@ export const entryOverhead = 256
 /** WIRE-15: a frame's length is an `int`. */
 export const longestReply = 2 ** 31 - 1
 
+/** Apache reads records and packets that exceed `jute.maxbuffer` by its value, and at least by this. */
+export const minExtraSize = 1024
+
 /** File descriptors that no client gets. @param max the limit of open files */
 export const reservedFiles = (max: number): number => Math.min(64, Math.ceil(max / 4))
 
@@ -139,7 +142,7 @@ export function deriveLimits(
     transaction,
     standaloneTransaction: 2 * proposals,
     packet: transaction + unit,
-    sessionsPerPing: Math.floor(frame / 12),
+    sessionsPerPing: Math.floor(Math.max(frame, minExtraSize) / 12),
 
     connectionInput: unit / 64,
     readAhead: unit,

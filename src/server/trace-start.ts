@@ -69,6 +69,7 @@ function authentication(config: ServerConfig) {
     ...(enforcedSchemes === undefined ? {} : { enforcedSchemes }),
     ...(userSchemes.join() === 'digest' ? {} : { userSchemes }),
     ...(anySaslUser === null ? {} : { anySaslUser }),
+    ...(config.hasEnsembleScheme ? { ensembleNames: config.ensembleNames } : {}),
     ...(allowSaslFailedClients ? { allowsFailed: true } : {}),
     ...(saslSuperUsers.length === 0 ? {} : { superUsers: saslSuperUsers }),
   }

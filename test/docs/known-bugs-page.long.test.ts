@@ -23,6 +23,7 @@ function reproduce(id: string): Promise<{ code: unknown; stdout: string; stderr:
 
 for (const [declare, id] of [...rotate(test.serial, small, 20), ...large.map((each) => [atNight(test.serial), each] as const)])
   declare(`${id}: the documented command reports its violation, and no model fails`, async (t) => {
+    t.timeout(900_000)
     const { rule } = readCounterexampleFile(`docs/bugs/${id}.txt`).violation
     const { code, stdout, stderr } = await reproduce(id)
     t.is(code, 1, stderr)

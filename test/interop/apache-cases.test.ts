@@ -7,6 +7,7 @@ import { serverActionsOf, serversOf } from '../../src/conform/suite/case.js'
 import { superDigest } from '../../src/conform/suite/target/configured.js'
 import { runSuite } from '../../src/conform/suite/run-suite.js'
 import { waiverOf } from '../../src/conform/suite/verdict.js'
+import { ensembleProvider } from '../../src/server/config/settings/server-settings.js'
 import { apacheRelease, isApacheInstalled, startApache } from './apache.js'
 import { skipMissing } from '../support/skips.js'
 
@@ -14,11 +15,21 @@ if (!isApacheInstalled) {
   skipMissing('cases', 'zookeeper')
 } else {
   test(`Apache ZooKeeper ${apacheRelease} breaks no rule in any case, but for those of its waivers`, async (t) => {
-    const known = ['enforceQuota=true', `DigestAuthenticationProvider.superDigest=${superDigest}`]
+    const known = [
+      'enforceQuota=true',
+      'ensembleAuthName=zoospec',
+      `DigestAuthenticationProvider.superDigest=${superDigest}`,
+    ]
     const interval = 'znode.container.checkIntervalMs=300'
     const apache = await startApache(
       undefined,
-      ['maxClientCnxns=0', 'extendedTypesEnabled=true', 'tickTime=500', ...known],
+      [
+        'maxClientCnxns=0',
+        'extendedTypesEnabled=true',
+        'tickTime=500',
+        `authProvider.1=${ensembleProvider}`,
+        ...known,
+      ],
       [`-D${interval}`],
     )
     t.teardown(() => apache.stop())

@@ -122,7 +122,7 @@ test('a number out of range is reported with the limit that it misses', (t) => {
   for (const [line, limit] of [
     ['jute.maxbuffer=4294967296', 'of at most 2147483647'],
     ['jute.maxbuffer=0x80000000', 'of at most 2147483647'],
-    ['jute.maxbuffer=1023', 'of at least 1024'],
+    ['jute.maxbuffer=0', 'of at least 1'],
     ['tickTime=99999999999', 'of at most 2147483647'],
     ['maxClientCnxns=-99999999999', 'of at least -2147483648'],
     ['clientPort=65536', 'from 0 to 65535'],

@@ -7,7 +7,7 @@ import '../support/runs.js'
 
 const anyLimits = fc
   .tuple(
-    fc.integer({ min: 11, max: 31 }).chain((bits) => fc.integer({ min: 1024, max: 2 ** bits - 1 })),
+    fc.integer({ min: 1, max: 31 }).chain((bits) => fc.integer({ min: 1, max: 2 ** bits - 1 })),
     fc.integer({ min: 11, max: 20 }),
     fc.integer({ min: 1, max: 60_000 }),
   )
@@ -32,7 +32,8 @@ const relations: Record<string, (limits: Limits) => boolean> = {
     limits.proposals + limits.transaction <= Math.min(limits.unlogged, limits.learnerBacklog),
   "WIRE-87: the committed log and all proposals fit a new learner's backlog": (limits) =>
     limits.committedLog + limits.proposals + 2 * limits.transaction <= limits.learnerBacklog,
-  'WIRE-87: a PING fits a frame': ({ sessionsPerPing, frame }) => 12 * sessionsPerPing <= frame,
+  'WIRE-87: a PING fits a frame, or Apache’s smallest packet': ({ sessionsPerPing, frame }) =>
+    12 * sessionsPerPing <= Math.max(frame, 1024),
   "WIRE-87: a learner's requests in progress fit at its leader": ({
     requests,
     forwardedAhead,

@@ -19,6 +19,7 @@ import { defineSyntax, parseArguments, type Values } from '../arguments/syntax.j
 import { requireShell, UsageError } from '../usage.js'
 import { waiversOf } from './waivers-argument.js'
 import { reportFlags } from './write-report.js'
+import { ensembleProvider } from '../../server/config/settings/server-settings.js'
 
 const execFlags = serverActions.map((action) => `exec-${action}` as const)
 const launchesItself = '--launch starts the server itself: omit HOST:PORT and --compare'
@@ -243,11 +244,13 @@ function readConfigured(given: string): ConfiguredArgument {
       throw new UsageError(`--configured has "${line}"; expected KEY=VALUE, where KEY is one of ${keys}`)
     }),
   )
+  if ('ensembleAuthName' in configured) lines.push(`authProvider.ensemble=${ensembleProvider}`)
   return { configured, lines }
 }
 
 function valueOf(name: keyof Configured, text: string): string | number | boolean | undefined {
   if (name === 'enforceQuota') return ['true', 'false'].includes(text) ? text === 'true' : undefined
+  if (name === 'ensembleAuthName') return text === '' ? undefined : text
   if (name === 'superDigest') return text.includes(':') ? text : undefined
   return (numbers[name] ?? /^[1-9]\d{0,9}$/).test(text) ? Number(text) : undefined
 }

@@ -39,7 +39,6 @@ export const knownKeys: readonly KnownKey[] = [
     'leader.maxConcurrentSnapshotTimeout',
     'follower.skipLearnerRequestToNextProcessor',
     'forward_learner_requests_to_commit_processor_disabled',
-    'ensembleAuthName',
   ),
   ...known('fast leader election is the only algorithm', 'electionAlg'),
   ...known('a server may always have several addresses', 'multiAddress.enabled'),
@@ -70,7 +69,7 @@ export const knownKeys: readonly KnownKey[] = [
   {
     key: 'authProvider.',
     prefix: true,
-    why: 'the schemes digest, ip, sasl and x509 need no provider, and no others are supported',
+    why: 'the schemes digest, ip, sasl and x509 need no provider, and the only other one is ensemble',
     met: /^org\.apache\.zookeeper\.server\.auth\.(Digest|IP|SASL|X509)AuthenticationProvider$/,
   },
   ...known(

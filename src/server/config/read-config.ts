@@ -21,6 +21,7 @@ import { knownKey, knownKeys } from './known-keys.js'
 import { parseProperties } from './properties.js'
 import { isOfMembers, type MemberLine, readMembers } from './read-members.js'
 import { harmlessMeaning, isHarmless, refusalOf, refusedKeys } from './refused-keys.js'
+import { ensembleProvider } from './settings/server-settings.js'
 import { isExact, mustBeValid, restrictsAccess, mustBeNamed } from './strict-keys.js'
 
 export { ConfigError } from './config-error.js'
@@ -41,8 +42,9 @@ const offered = new Map([...offeredKeys, ...memberKeys].map((key) => [key.key, k
 /** Keys whose names end as the operator likes: `superUser.2` is `superUser.*`. */
 const openEnded = [...offered.values()].filter(({ key }) => key.endsWith('*'))
 
-function offeredKey(name: string): OfferedKey | undefined {
-  return offered.get(name) ?? openEnded.find(({ key }) => name.startsWith(key.slice(0, -1)))
+function offeredKey(name: string, value: string): OfferedKey | undefined {
+  const found = offered.get(name) ?? openEnded.find(({ key }) => name.startsWith(key.slice(0, -1)))
+  return found?.onlyValue === undefined || found.onlyValue === value.trim() ? found : undefined
 }
 
 /**
@@ -68,7 +70,7 @@ export function readConfig(
   )
   for (const { key, value, place } of counting.lines) {
     const name = bareKey(key)
-    const found = offeredKey(name)
+    const found = offeredKey(name, value)
     if (name === 'dataDir' || name === 'dataLogDir') checkPath(name, value.trim(), place)
     try {
       if (found === undefined) warnings.push(...notesOn(key, value.trim(), place))
@@ -107,7 +109,7 @@ export function readConfig(
 
 /** Sets one key from a flag or a program, as if it were in a file. Throws {@link ConfigError}. */
 export function setKey(config: ServerConfig, key: string, value: string, origin: string): void {
-  const found = offeredKey(bareKey(key))
+  const found = offeredKey(bareKey(key), value)
   if (found === undefined) {
     const [note] = notesOn(key, value, origin)
     if (note === undefined) return
@@ -152,6 +154,8 @@ function checkTogether(config: ServerConfig, file: string, warnings: string[]): 
       `${file}: minSessionTimeout is ${min} and maxSessionTimeout ${max}; expected a minimum up to the maximum`,
     )
   }
+  if (config.ensembleNames.length > 0 && !config.hasEnsembleScheme)
+    warnings.push(`${file}: ensembleAuthName is ignored without authProvider.NAME=${ensembleProvider}`)
   if (config.snapRetainCount < 3) {
     warnings.push(`${file}: autopurge.snapRetainCount is ${config.snapRetainCount}; 3 is used`)
     config.snapRetainCount = 3

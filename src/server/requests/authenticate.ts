@@ -5,20 +5,29 @@ import type { Authenticator } from '../database.js'
 /** The base64 of a text's hash; the names of the algorithms are Node's. */
 export type Hash = (algorithm: string, text: string) => string
 
-/** The `digest` and `ip` schemes. */
+/** The schemes `digest`, `ip`, `x509` and `ensemble`. */
 export function authenticator(
   hash: Hash,
   {
     superDigest,
     digestAlgorithm,
     lacksDigest,
-  }: Pick<ServerConfig, 'superDigest' | 'digestAlgorithm' | 'lacksDigest'>,
+    hasEnsembleScheme,
+    ensembleNames,
+  }: Pick<
+    ServerConfig,
+    'superDigest' | 'digestAlgorithm' | 'lacksDigest' | 'hasEnsembleScheme' | 'ensembleNames'
+  >,
 ): Authenticator {
   return (scheme, auth, known) => {
     // ACL-32, TLS-33: the connection itself has proved them.
     if (scheme === 'ip' || scheme === 'x509') {
       const own = known.filter((identity) => identity.scheme === scheme)
       return own.length === 0 ? undefined : own
+    }
+    if (scheme === 'ensemble' && hasEnsembleScheme) {
+      const name = Buffer.from(auth ?? []).toString('utf8')
+      return name === '' || ensembleNames.length === 0 || ensembleNames.includes(name) ? [] : undefined // ACL-34
     }
     if (scheme !== 'digest' || lacksDigest || auth === null) return undefined // ACL-30, ACL-33
     const text = Buffer.from(auth).toString('utf8')

@@ -231,6 +231,8 @@ export class RequestDispatch {
     if (request.op !== 'auth') return
     const { scheme, auth } = request
     const proved = this.parts.state.authenticate(scheme, auth, connection.credentials.current)
+    if (proved === undefined && scheme === 'ensemble' && this.context.config.hasEnsembleScheme)
+      return this.rejectOtherEnsemble(connection)
     const reply: Reply =
       proved === undefined
         ? { xid, zxid: 0n, err: ErrorCode.AuthFailed }
@@ -244,6 +246,16 @@ export class RequestDispatch {
       'auth',
       { ...connection.about, scheme },
       `authentication failed (scheme ${scheme}); connection closed`,
+    )
+    connection.step({ type: 'FINISH' })
+  }
+
+  /** ACL-35: AuthFailed would end the client, which should try another server. */
+  private rejectOtherEnsemble(connection: Client): void {
+    this.context.complain(
+      'auth',
+      connection.about,
+      'the client expects another ensemble than ensembleAuthName; connection closed',
     )
     connection.step({ type: 'FINISH' })
   }

@@ -18,7 +18,12 @@ const mistyped = user('alice:wrong')
 const anyone = { scheme: 'world', id: 'anyone' }
 const address = { scheme: 'ip', id: '10.0.0.7' }
 const superUser = { scheme: 'super', id: '' }
-const settings = { skipAcl: false, superDigest: user('super:secret').id, existsNeedsRead: true }
+const settings = {
+  skipAcl: false,
+  superDigest: user('super:secret').id,
+  existsNeedsRead: true,
+  ensembleNames: ['east'],
+}
 
 const onlyAlice: readonly Acl[] = [{ perms: Perms.ALL, id: alice }]
 const readable: readonly Acl[] = [...onlyAlice, { perms: Perms.READ, id: anyone }]
@@ -109,6 +114,8 @@ const proofs = [
   ['digest', 'super:secret', 'auth as super, with the configured password'],
   ['ip', '', 'auth with the scheme ip'],
   ['x509', '', 'auth with the scheme x509'],
+  ['ensemble', 'east', 'auth with the name of this ensemble'],
+  ['ensemble', 'west', 'auth with the name of another ensemble'],
   ['magic', '', 'auth with an unknown scheme'],
 ] as const
 
@@ -124,6 +131,8 @@ export const identitiesRun: Runnable = {
   },
   conditions: {
     provesNothing: 'the auth request proves nothing',
+    namesEnsemble: 'the scheme is ensemble',
+    namesOtherEnsemble: 'the client expects another ensemble',
     isSuperAfterwards: 'the proof is that of a super user',
     schemeIsIp: 'the scheme is ip',
   },
@@ -155,6 +164,8 @@ export const aclRun: Runnable<readonly Acl[]> = {
     schemeIsDigest: 'the scheme is digest',
     schemeIsIp: 'the scheme is ip',
     certificateIsKnown: 'the client has shown a certificate',
+    namesNoEnsemble: 'the scheme is not ensemble',
+    ensembleIsOwn: 'the client expects this ensemble',
     listHasNoEntry: 'the new ACL has no entry',
     someWorldIsNotAnyone: 'a world id is not anyone',
     someUserIsMalformed: 'a user’s id is malformed',

@@ -3,7 +3,7 @@
 import test from 'ava'
 import { rules } from '../../../src/base/io/read-rules.js'
 import { serverActionsOf, serversOf } from '../../../src/conform/suite/case.js'
-import { superDigest } from '../../../src/conform/suite/target/configured.js'
+import { ensembleAuthName, superDigest } from '../../../src/conform/suite/target/configured.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import type { Result } from '../../../src/conform/suite/result.js'
 import { undecided } from './undecided-rules.js'
@@ -18,10 +18,14 @@ async function played(): Promise<readonly Result[]> {
   const dataDir = newFolder()
   const known = { enforceQuota: true, superDigest }
   const config = { maxClientCnxns: 0, extendedTypes: true, tickTime: 500, containerCheckIntervalMs: 300 }
-  const server = await startServer({ port: 0, dataDir, config: { ...config, ...known } })
+  const server = await startServer({
+    port: 0,
+    dataDir,
+    config: { ...config, ...known, hasEnsembleScheme: true, ensembleNames: [ensembleAuthName] },
+  })
   try {
     const address = { host: '127.0.0.1', port: server.port }
-    const configured = { ...known, checkInterval: config.containerCheckIntervalMs }
+    const configured = { ...known, ensembleAuthName, checkInterval: config.containerCheckIntervalMs }
     return (await runSuite(address, cases, { destructive: true, patience: 60_000, configured })).results
   } finally {
     await server.stop()

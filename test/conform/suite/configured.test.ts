@@ -9,11 +9,12 @@ import { cliPath } from '../../support/cli.js'
 import { OwnEnsemble } from '../../support/own-ensemble.js'
 import { runConform } from './run-conform.js'
 import { onPosix } from '../../support/skips.js'
+import { ensembleProvider } from '../../../src/server/config/settings/server-settings.js'
 
 /** Runs the cases that have a text in them on a server of that configuration. */
 async function judged(
   t: ExecutionContext,
-  config: Readonly<Record<string, number | boolean>>,
+  config: Readonly<Record<string, number | boolean | string>>,
   only: string,
   configured?: string,
 ) {
@@ -80,6 +81,17 @@ onPosix(test)('a server that the suite starts gets the stated configuration', as
   const { code, text } = await runConform(...launch, '--only', 'the super user', '--configured', superUser)
   t.is(code, 0, text)
 })
+
+test.serial(
+  'ACL-34, ACL-35: the scheme ensemble is tested if the configuration names the ensemble',
+  async (t) => {
+    const codeOf = async (config: Parameters<typeof judged>[1]) =>
+      (await judged(t, config, 'the name of another ensemble', 'ensembleAuthName=zoospec')).code
+    t.is(await codeOf({ 'authProvider.1': ensembleProvider, ensembleAuthName: 'zoospec' }), 0)
+    t.is(await codeOf({ 'authProvider.1': ensembleProvider }), 1)
+    t.is(await codeOf({}), 1)
+  },
+)
 
 test('an unknown setting or value is rejected', async (t) => {
   const refused = (configured: string, message: RegExp) =>

@@ -16,6 +16,8 @@ const auths = [
   proof('ip', ''),
   proof('x509', ''),
   proof('world', ''),
+  proof('ensemble', 'east'),
+  proof('ensemble', 'west'),
 ]
 const events: readonly IdentitiesEvent[] = [
   ...auths.map(({ scheme, auth }) => ({ type: 'AUTH', scheme, auth }) as const),
@@ -30,7 +32,7 @@ const stateWith = (identities: readonly Id[]): string =>
       ? 'proved'
       : 'addressOnly'
 
-test('ACL-12, ACL-30 to ACL-33: the server has the identities and the state of the machine, on every transition', (t) => {
+test('ACL-12, ACL-30 to ACL-35: the server has the identities and the state of the machine, on every transition', (t) => {
   const coverage = new TransitionCoverage()
   const bench = new Bench({ ...withTls.config, maxClientCnxns: 0 })
   const sequences = events.flatMap((a) => events.flatMap((b) => events.map((c) => [a, b, c])))
@@ -45,9 +47,10 @@ test('ACL-12, ACL-30 to ACL-33: the server has the identities and the state of t
       // The server passes the result of a TLS handshake or a SASL exchange to `take`.
       if (event.type === 'PROVED') credentials.take(event.identities)
       else bench.send(id, -4, { op: 'auth', authType: 0, scheme: event.scheme, auth: event.auth })
-      const hasFailed = bench.errors(id).includes(ErrorCode.AuthFailed) && bench.ended.includes(id)
+      const hasFailed = bench.ended.includes(id)
+      const end = bench.errors(id).includes(ErrorCode.AuthFailed) ? 'AuthFailed' : 'closed'
       const about = `sequence ${at}`
-      t.is(machine.state, hasFailed ? 'AuthFailed' : stateWith(credentials.identities), about)
+      t.is(machine.state, hasFailed ? end : stateWith(credentials.identities), about)
       t.deepEqual(machine.context.identities, credentials.identities, about)
       if (hasFailed) break
     }

@@ -69,18 +69,20 @@ const kindsOfProof = [
 /** Every pair of proofs, with and without a certificate. A later connection of the session starts anew (SESSION-45). */
 export const proofSequences: readonly (readonly Action[])[] = [{}, { certified }].flatMap((origin) =>
   kindsOfProof.flatMap((first) =>
-    [...kindsOfProof, proof('digest', 'bob:secret'), proof('digest', null)].map((second) => [
-      ...opening,
-      send('root', 'setACL /g acl=x509:CN=ann:r'),
-      connect('a', origin),
-      send('a', first),
-      showIdentities,
-      // SERVICE-13: the reads wait for the write, and don't profit from the proof behind them.
-      send('a', 'setData /', 'getData /g', 'whoAmI', second),
-      showIdentities,
-      connect('a', { renews: true }),
-      showIdentities,
-    ]),
+    [...kindsOfProof, proof('digest', 'bob:secret'), proof('digest', null), proof('ensemble', 'west')].map(
+      (second) => [
+        ...opening,
+        send('root', 'setACL /g acl=x509:CN=ann:r'),
+        connect('a', origin),
+        send('a', first),
+        showIdentities,
+        // SERVICE-13: the reads wait for the write, and don't profit from the proof behind them.
+        send('a', 'setData /', 'getData /g', 'whoAmI', second),
+        showIdentities,
+        connect('a', { renews: true }),
+        showIdentities,
+      ],
+    ),
   ),
 )
 

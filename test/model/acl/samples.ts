@@ -33,12 +33,17 @@ function setup(userSchemes: readonly string[], skipAcl = false, anySaslUser?: st
   }
 }
 
-export const withTls = setup(['digest', 'x509'])
+const withEnsemble = ({ settings, config }: Setup, ensembleNames: readonly string[]): Setup => ({
+  settings: { ...settings, ensembleNames },
+  config: { ...config, hasEnsembleScheme: true, ensembleNames },
+})
+
+export const withTls = withEnsemble(setup(['digest', 'x509']), ['east', 'süd'])
 export const setups: readonly Setup[] = [
   withTls,
   setup(['digest']),
   setup(['digest', 'sasl', 'x509'], false, 'anybody'),
-  setup(['sasl']),
+  withEnsemble(setup(['sasl']), []),
   setup(['digest'], true),
 ]
 
@@ -76,6 +81,7 @@ export const askedIds: readonly AskedAcl['id'][] = [
   ...ofScheme('sasl', ['a@b@c', 'a/b/c@d', 'a@b/c', null]),
   ...ofScheme('x509', ['ann', 'CN=ann,', 'CN=#not hexadecimal', null]),
   ...ofScheme('super', ['', null]),
+  ...ofScheme('ensemble', ['east', null]),
   ...ofScheme('unknown', ['anyone', null]),
 ]
 
@@ -93,6 +99,7 @@ export const proofs: readonly Proof[] = [
   ),
   ...['ip', 'x509', 'sasl', 'super', 'world'].map((scheme) => proof(scheme, 'root:secret')),
   proof('ip', null),
+  ...['süd', 'East', '', null].map((name) => proof('ensemble', name)),
 ]
 
 export const permissionBits = [1, 2, 4, 8, 16]

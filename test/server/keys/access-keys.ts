@@ -3,6 +3,9 @@ import { createHash } from 'node:crypto'
 import { ErrorCode, type Acl, type Request } from '../../../spec/vocabulary/index.js'
 import { get } from '../../support/requests.js'
 import { create, type Effects, errOf, run } from './keyed-server.js'
+import { ensembleProvider } from '../../../src/server/config/settings/server-settings.js'
+
+const expecting = (name: string) => ({ ...auth(name), scheme: 'ensemble' })
 
 const nobody: readonly Acl[] = [{ perms: 31, id: { scheme: 'digest', id: 'nobody:x' } }]
 
@@ -39,6 +42,17 @@ export const accessKeys: Effects = {
     t.is(await errOf(client, get('/closed')), ErrorCode.NoAuth)
     await client.request(auth('super:secret'), -4)
     t.is(await errOf(client, get('/closed')), ErrorCode.Ok)
+  },
+  async 'authProvider.*'(t) {
+    const answer = async (provider: string) =>
+      errOf((await run(t, [`authProvider.1=${provider}`])).client, expecting('east'))
+    t.is(await answer(ensembleProvider), ErrorCode.Ok)
+    t.is(await answer(ensembleProvider.replace('Ensemble', 'IP')), ErrorCode.AuthFailed)
+  },
+  async ensembleAuthName(t) {
+    const { client } = await run(t, [`authProvider.1=${ensembleProvider}`, 'ensembleAuthName=east, west'])
+    t.is(await errOf(client, expecting('west')), ErrorCode.Ok)
+    await t.throwsAsync(client.request(expecting('north'), -4))
   },
   async 'DigestAuthenticationProvider.digestAlg'(t) {
     const { client } = await run(t, ['DigestAuthenticationProvider.digestAlg=SHA-512'])

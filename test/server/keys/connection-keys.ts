@@ -56,9 +56,9 @@ export const connectionKeys: Effects = {
     t.is(await say(server.port, Buffer.from([0])), '')
   },
   async 'jute.maxbuffer'(t) {
-    const { client } = await run(t, ['jute.maxbuffer=0x800'])
-    t.is(await errOf(client, create('/small')), ErrorCode.Ok)
-    await t.throwsAsync(client.request(create('/large', 0, openAcl, Buffer.alloc(3000))))
+    const { client } = await run(t, ['jute.maxbuffer=0x64'])
+    t.is(await errOf(client, create('/small', 0, openAcl, Buffer.alloc(40))), ErrorCode.Ok)
+    await t.throwsAsync(client.request(create('/large', 0, openAcl, Buffer.alloc(100))))
   },
   async globalOutstandingLimit(t) {
     t.false(isHeld([]))

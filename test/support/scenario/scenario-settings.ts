@@ -10,6 +10,7 @@ const setters: Readonly<Record<string, (value: string) => Partial<Settings>>> = 
   'DigestAuthenticationProvider.superDigest': (value) => ({ superDigest: value }),
   'znode.container.maxNeverUsedIntervalMs': (value) => ({ neverUsedInterval: Number(value) }),
   'enforce.auth.schemes': (value) => ({ enforcedSchemes: value.split(',') }),
+  ensembleAuthName: (value) => ({ ensembleNames: value.split(',') }),
   tickTime: (value) => ({ tickTime: Number(value) }),
   minSessionTimeout: (value) => ({ minSessionTimeout: Number(value) }),
   maxSessionTimeout: (value) => ({ maxSessionTimeout: Number(value) }),

@@ -11,6 +11,7 @@ export function stillOpen(
 }
 
 const endings = [
+  ['ACL-35', ' after its client named another ensemble'],
   ['SERVICE-34', ' after an unknown operation'],
   ['SERVICE-37', ' after a failed auth'],
   ['SERVICE-52', ' after its session was refused'],

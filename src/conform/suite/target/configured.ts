@@ -15,6 +15,8 @@ export interface Configured {
   readonly enforceQuota?: boolean
   /** ACL-22: the super user, as `user:digest`. */
   readonly superDigest?: string
+  /** ACL-34: the only name of its ensemble. The scheme `ensemble` is offered. */
+  readonly ensembleAuthName?: string
   /** SERVICE-60: how often it looks for znodes to delete, in milliseconds. */
   readonly checkInterval?: number
   /** WIRE-18: the maximum number of connections from one address; 0: unlimited. */
@@ -27,6 +29,9 @@ export interface Configured {
 export const superUser = 'super:secret'
 export const superDigest = digestOf(Buffer.from(superUser))
 
+/** The ensemble that cases name. */
+export const ensembleAuthName = 'zoospec'
+
 /** Longest interval at which cases can wait for a server to delete containers, in milliseconds. */
 const longestInterval = 1000
 
@@ -36,6 +41,7 @@ export const configuredKeys: Readonly<Record<string, keyof Configured>> = {
   maxSessionTimeout: 'maxSessionTimeout',
   enforceQuota: 'enforceQuota',
   'DigestAuthenticationProvider.superDigest': 'superDigest',
+  ensembleAuthName: 'ensembleAuthName',
   'znode.container.checkIntervalMs': 'checkInterval',
   maxClientCnxns: 'maxClientCnxns',
   'jute.maxbuffer': 'maxBuffer',
@@ -50,8 +56,11 @@ export function unconfigured(
   const { steps } = each
   if (settings.reconfigEnabled === true && featuresOf(each).has('reconfig'))
     return 'reconfigEnabled is set, and the suite changes no ensemble'
-  const needsSuperUser = steps.some(({ text }) => text.some((line) => line.includes(` ${superUser}`)))
-  if (needsSuperUser && settings.superDigest !== superDigest)
+  const mentions = (words: string) =>
+    steps.some(({ text }) => text.some((line) => line.includes(` ${words}`)))
+  if (mentions('auth ensemble') && settings.ensembleNames?.join() !== ensembleAuthName)
+    return `the scheme ensemble is needed (use --configured ensembleAuthName=${ensembleAuthName})`
+  if (mentions(superUser) && settings.superDigest !== superDigest)
     return `a super user is needed (use --configured DigestAuthenticationProvider.superDigest=${superDigest})`
   if (needsReaping(each) && (checkInterval === undefined || checkInterval > longestInterval))
     return `the server has to reap every second (use --configured znode.container.checkIntervalMs=N, at most ${longestInterval})`

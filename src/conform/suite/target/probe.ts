@@ -60,6 +60,7 @@ export async function probe(
     ...timeouts,
     enforceQuota,
     superDigest: configured.superDigest ?? null,
+    ...(configured.ensembleAuthName === undefined ? {} : { ensembleNames: [configured.ensembleAuthName] }),
     tellsUnreadable: unreadable,
     refusesCheck: isCheckRefused,
     reconfigEnabled: isReconfigEnabled(tried),

@@ -4,6 +4,8 @@ import { areRules } from '../../../base/sasl/principal-name.js'
 import { address, decodedInt, flag, int, optional, parsed, text, listOf, either, decimal } from './setting.js'
 import { tlsSettings } from './tls-settings.js'
 
+export const ensembleProvider = 'org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider'
+
 /**
  * The settings that limit how much clients may ask for.
  * In the order of the documentation.
@@ -269,6 +271,20 @@ const accessSettings = {
     about: 'The super user, who may do everything.',
     read: (value) => (/^[^:]+:.+$/.test(value) ? value : undefined),
   }),
+  /** ACL-34 */
+  hasEnsembleScheme: parsed('authProvider.*', false, {
+    default: 'none',
+    expects: ensembleProvider,
+    about: 'Offers the scheme `ensemble`, by which a client names the ensemble that it expects.',
+    onlyValue: ensembleProvider,
+    read: () => true,
+  }),
+  ensembleNames: parsed<readonly string[]>('ensembleAuthName', [], {
+    default: 'any name',
+    expects: 'names separated by commas',
+    about: 'With the scheme `ensemble`: a client that names another ensemble is disconnected.',
+    read: (value) => value.split(',').map((name) => name.trim()),
+  }),
   /** By its name in Node. */
   digestAlgorithm: parsed('DigestAuthenticationProvider.digestAlg', 'sha1', {
     default: 'SHA1',
@@ -367,7 +383,7 @@ export const serverSettings = {
     about: 'Requests in progress. At this limit the server stops reading from connections that have some.',
   }),
   juteMaxBuffer: decodedInt('jute.maxbuffer', 0xfffff, {
-    min: 1024,
+    min: 1,
     about: 'The largest request, in bytes.',
   }),
   snapCount: decodedInt('snapCount', 100_000, {

@@ -18,6 +18,8 @@ export interface DescribedKey {
   readonly about: string
   /** The value that Apache makes of an invalid one; undefined for the default. */
   readonly otherwise?: string
+  /** For an open-ended key: lines with another value don't belong to this setting. */
+  readonly onlyValue?: string
 }
 
 export interface Key<T> extends DescribedKey {
@@ -31,7 +33,7 @@ type Description = Pick<DescribedKey, 'about'> & Partial<Pick<DescribedKey, 'def
 export function parsed<T>(
   key: string,
   initial: T,
-  description: Description & Pick<Key<T>, 'expects' | 'missedLimit' | 'read'>,
+  description: Description & Pick<Key<T>, 'expects' | 'missedLimit' | 'onlyValue' | 'read'>,
 ): Setting<T> {
   return { initial, keys: [{ key, default: String(initial ?? 'none'), ...description }] }
 }

@@ -1,7 +1,7 @@
 /** The port of the admin server: HTTP, HTTPS, or both on one port. */
 import type { RequestListener, Server as HttpServer } from 'node:http'
 import { createServer as createHttps, type Server as HttpsServer } from 'node:https'
-import { type AddressInfo, createServer as createTcp, type Server, type Socket } from 'node:net'
+import { type AddressInfo, createServer as createTcp, type Socket } from 'node:net'
 import { createHttpServer } from '../http.js'
 import { guardFiles } from '../open-files.js'
 import type { TlsContext } from '../tls/tls-context.js'
