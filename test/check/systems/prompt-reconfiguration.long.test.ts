@@ -12,6 +12,7 @@ const changesServers = ({ machines, quorums }: (typeof shippedVariants)[number])
 const shown = [
   'paper-commit-ld',
   'zookeeper-2845',
+  'zookeeper-3104',
   'zookeeper-4394',
   'zookeeper-4646',
   'zookeeper-4685',
