@@ -62,6 +62,10 @@ function lifeOffers(exists: boolean): readonly LifeOffer[] {
     back(withNewData, '/app got new data'),
     back(withNewChild, '/app got a child'),
     back(undefined, '/app was deleted'),
+    {
+      event: { type: 'RECONNECTED', relativeZxid, node: withNewData, isReadable: false },
+      text: 'the client reconnects; meanwhile /app got new data, and the client lost READ on it',
+    },
   ]
   const ifMissing: readonly LifeOffer[] = [
     { event: { ...change, change: 'created' }, text: 'create /app', world: true },
@@ -103,6 +107,7 @@ export const watchLifeRun: Runnable<boolean> = {
     firesDeleted: 'the watch is a data or child watch',
     firesPersistent: 'the watch covers only its own znode',
     firesRecursive: 'the watch is recursive',
+    missedUnreadable: 'the watch has missed a change of a znode that the client may not read',
     missedCreation: 'the watch is an exist watch, and the znode exists',
     missedDeletion: 'the watch is a data or child watch, and the znode is gone',
     missedData: 'the watch is a data watch, and the data has changed',
