@@ -1,4 +1,5 @@
 /** A variant can break the steps that lead to a model's first state. That model then fails, and the others keep their verdicts. */
+import { MachineFailure } from '../coverage/pure-steps.js'
 import type { Model } from '../model/model.js'
 import type { Space } from '../model/space.js'
 import { spaceOfModel } from './recipes/recipe-space.js'
@@ -7,12 +8,15 @@ export class StartFailure extends Error {
   override readonly name = 'StartFailure'
 }
 
-/** After a {@link StartFailure}, returns a space whose only step throws it, which every search reports as a failure. */
+/** If the start fails, returns a space whose only step throws that error, which every search reports as a failure. */
 export function spaceOrFailedStart(name: string, make: () => Space): Space {
   try {
-    return make()
+    const space = make()
+    // Some models start their machines only here.
+    space.plain.initial()
+    return space
   } catch (error) {
-    if (!(error instanceof StartFailure)) throw error
+    if (!(error instanceof StartFailure || error instanceof MachineFailure)) throw error
     const failed: Model<unknown, unknown> = {
       name,
       processes: [],
@@ -22,7 +26,7 @@ export function spaceOrFailedStart(name: string, make: () => Space): Space {
       next() {
         throw error
       },
-      tell: () => ({ text: 'the servers start', rules: [] }),
+      tell: () => ({ text: 'the model starts', rules: [] }),
       show: () => ({}),
     }
     return spaceOfModel(failed)

@@ -1,4 +1,4 @@
-/** Variants that break the synchronization with which some models start. */
+/** Variants that break the steps to a model's first state. */
 // runner: large
 import test from 'ava'
 import { engine } from '../../../src/check/io/engine.js'
@@ -35,3 +35,15 @@ for (const [model, action, reason] of mistakes)
       new RegExp(`synchronization fails: .*${reason}.*verdict on x: failed`),
     )
   })
+
+test('a variant whose first context throws gets a verdict', async (t) => {
+  const variant = `import { patch } from 'zoospec/variant'
+const election = patch({ context() { throw new Error('on purpose') } })
+export const variant = { id: 'x', title: 'x', forbidden: [], bounds: {}, machines: { election } }`
+  const args = ['--variant', temporaryFile(t, 'x.mjs', variant), '--model', 'election']
+  const { code, text } = await runVerb((output) =>
+    checkWith(engine, args, output, new AbortController().signal),
+  )
+  t.is(code, 2)
+  t.regex(text, /on purpose[^]*verdict on x: failed/)
+})
