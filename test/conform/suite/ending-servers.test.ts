@@ -1,5 +1,5 @@
 /** Servers that end during a case: the report names the case, and the others are played. */
-import test from 'ava'
+import anyTest from 'ava'
 import { parseCases } from '../../../src/conform/suite/case-file.js'
 import { readCases } from '../../../src/conform/suite/io/read-cases.js'
 import { runSuite } from '../../../src/conform/suite/run-suite.js'
@@ -7,6 +7,9 @@ import { Interrupted } from '../../../src/conform/suite/visit-target.js'
 import { connectClient } from '../../../src/client/io/client-socket.js'
 import { startFaultyServer } from '../../support/faulty-server.js'
 import { runConformUntil } from './run-conform.js'
+
+// Suites and servers share one event loop, so concurrent tests would use up each other's short timeouts.
+const test = anyTest.serial
 
 const cases = parseCases(
   `# TREE-41: one that goes well

@@ -1,9 +1,12 @@
 /** The suite on unfinished servers and on ones with unreadable replies: it ends, and the headline names the cause. */
-import test, { type ExecutionContext } from 'ava'
+import anyTest, { type ExecutionContext } from 'ava'
 import { ErrorCode } from '../../../spec/vocabulary/index.js'
 import { type Faults, mistakes, startFaultyServer } from '../../support/faulty-server.js'
 import { runConform } from './run-conform.js'
 import { inGate } from '../../support/skips.js'
+
+// Suites and servers share one event loop, so concurrent tests would use up each other's short timeouts.
+const test = anyTest.serial
 
 /** The exit code, the report and its headline without the address, for a server with these faults. */
 async function judged(t: ExecutionContext, faults: Faults, ...flags: string[]) {
