@@ -26,7 +26,7 @@ async function judged(
 
 const quotas = 'a hard limit allows that many'
 
-test('quotas are tested if the configuration enforces them', async (t) => {
+test.serial('quotas are tested if the configuration enforces them', async (t) => {
   t.is((await judged(t, {}, quotas)).code, 0)
   t.is((await judged(t, { enforceQuota: true }, quotas)).code, 0)
   const { code, text } = await judged(t, {}, quotas, 'enforceQuota=true')
@@ -34,27 +34,30 @@ test('quotas are tested if the configuration enforces them', async (t) => {
   t.regex(text, /Ok instead of QuotaExceeded/)
 })
 
-test('a session timeout above the configured maximum is reported', async (t) => {
+test.serial('a session timeout above the configured maximum is reported', async (t) => {
   const only = 'a timeout that is too long is lowered'
   t.is((await judged(t, {}, only)).code, 0)
   t.is((await judged(t, {}, only, 'maxSessionTimeout=10000')).code, 0)
   t.is((await judged(t, {}, only, 'maxSessionTimeout=9000')).code, 1)
 })
 
-test('a server that never deletes containers is reported if its check interval is configured', async (t) => {
-  const only = 'a container that lost its last child is reaped'
-  const skipped = await judged(t, {}, only)
-  t.is(skipped.code, 2)
-  t.regex(skipped.text, /the server has to reap every second/)
-  t.is((await judged(t, {}, only, 'znode.container.checkIntervalMs=60000')).code, 2)
-  const told = 'znode.container.checkIntervalMs=100'
-  t.is((await judged(t, { 'znode.container.checkIntervalMs': 100 }, only, told)).code, 0)
-  const { text } = await judged(t, {}, only, told)
-  t.regex(text, /^SHOULD TREE-86, SERVICE-60: /m)
-  t.regex(text, /\/used may be reaped, and still exists after 5\d{3} ms/)
-})
+test.serial(
+  'a server that never deletes containers is reported if its check interval is configured',
+  async (t) => {
+    const only = 'a container that lost its last child is reaped'
+    const skipped = await judged(t, {}, only)
+    t.is(skipped.code, 2)
+    t.regex(skipped.text, /the server has to reap every second/)
+    t.is((await judged(t, {}, only, 'znode.container.checkIntervalMs=60000')).code, 2)
+    const told = 'znode.container.checkIntervalMs=100'
+    t.is((await judged(t, { 'znode.container.checkIntervalMs': 100 }, only, told)).code, 0)
+    const { text } = await judged(t, {}, only, told)
+    t.regex(text, /^SHOULD TREE-86, SERVICE-60: /m)
+    t.regex(text, /\/used may be reaped, and still exists after 5\d{3} ms/)
+  },
+)
 
-test('WIRE-16: the configured jute.maxbuffer is tested', async (t) => {
+test.serial('WIRE-16: the configured jute.maxbuffer is tested', async (t) => {
   const only = 'a length above the limit closes'
   const larger = { 'jute.maxbuffer': 0x200000 }
   t.is((await judged(t, larger, only, 'jute.maxbuffer=0x200000')).code, 0)
@@ -64,7 +67,7 @@ test('WIRE-16: the configured jute.maxbuffer is tested', async (t) => {
   t.regex(text, /ping is not answered, and the connection closed/)
 })
 
-test('WIRE-18: the configured maxClientCnxns replaces the measured one', async (t) => {
+test.serial('WIRE-18: the configured maxClientCnxns replaces the measured one', async (t) => {
   const server = await startServer({ config: { maxClientCnxns: 9 } })
   t.teardown(() => server.stop())
   const connectionsOf = async (configured: Configured) => {
@@ -93,7 +96,7 @@ test.serial(
   },
 )
 
-test('an unknown setting or value is rejected', async (t) => {
+test.serial('an unknown setting or value is rejected', async (t) => {
   const refused = (configured: string, message: RegExp) =>
     t.throwsAsync(runConform('2181', '--configured', configured), { message })
   await refused(
@@ -105,16 +108,19 @@ test('an unknown setting or value is rejected', async (t) => {
   await refused('jute.maxbuffer=4M', /--configured has "jute.maxbuffer=4M"/)
 })
 
-test('an expiring client may only send requests', (t) => {
+test.serial('an expiring client may only send requests', (t) => {
   const wrong = () => parseCases('# SESSION-25: x\nexpire a: connect', 'own.txt')
   t.throws(wrong, { message: 'own.txt:2: an expiring client may only send requests' })
 })
 
-test('SERVICE-36: an ensemble whose members can change is not expected to refuse reconfig', async (t) => {
-  const ensemble = await OwnEnsemble.start(2, {}, { reconfigEnabled: true })
-  t.teardown(() => ensemble.remove())
-  const target = ensemble.addresses.map(({ port }) => port).join()
-  const { text } = await runConform(target, '--only', 'reconfig', '--patience', '5')
-  t.regex(text, /reconfigEnabled is set/)
-  t.notRegex(text, /ReconfigDisabled/)
-})
+test.serial(
+  'SERVICE-36: an ensemble whose members can change is not expected to refuse reconfig',
+  async (t) => {
+    const ensemble = await OwnEnsemble.start(2, {}, { reconfigEnabled: true })
+    t.teardown(() => ensemble.remove())
+    const target = ensemble.addresses.map(({ port }) => port).join()
+    const { text } = await runConform(target, '--only', 'reconfig', '--patience', '5')
+    t.regex(text, /reconfigEnabled is set/)
+    t.notRegex(text, /ReconfigDisabled/)
+  },
+)
