@@ -1,4 +1,5 @@
 /** Invariants of the service, for every reachable state and every step. Each names its rule. */
+import { namesEnsemble } from '../acl/identities.js'
 import type { ServiceEvent, ServiceOutput } from './service-events.js'
 import type { Service } from './service-state.js'
 
@@ -73,11 +74,16 @@ export function stepInvariants(before: Service, event: ServiceEvent, after: Serv
 function replyInvariants(before: Service, asker: number, outputs: readonly ServiceOutput[]): Broken[] {
   const replies = outputs.filter((output) => output.type === 'reply')
   const connection = before.connections.get(asker)!
-  const expected = connection.life === 'open' ? 1 : 0
+  const { xid, request } = connection.waiting[0]!
+  // ACL-35: a client that names another ensemble is disconnected without a reply.
+  const isTurnedAway =
+    request.op === 'auth' &&
+    namesEnsemble(request.scheme, before.settings) &&
+    outputs.some((output) => output.type === 'closed' && output.connection === asker)
+  const expected = connection.life === 'open' && !isTurnedAway ? 1 : 0
   if (replies.length !== expected) {
     return [{ rule: 'SERVICE-12', found: `${replies.length} replies to one request` }]
   }
-  const { xid, request } = connection.waiting[0]!
   const wrong = replies.find(
     (output) => output.connection !== asker || (output.reply.xid !== xid && request.op !== 'ping'),
   )

@@ -27,6 +27,7 @@ export const testedClauses: Readonly<Record<string, TestedClause>> = {
   'SERVICE-60': { words: 'the service SHOULD look for such nodes', found: /may be reaped, and still exists/ },
   'SESSION-22': { words: 'Client and server MUST both use the negotiated timeout' },
   'SESSION-63': { words: 'MUST have no effect' },
+  'WATCHER-54': { words: 'SHOULD remove that' },
   'WIRE-53': { words: 'a server SHOULD treat it as an unknown type' },
   // Failures of the whole server belong to WIRE-44.
   'WIRE-54': { words: 'A server SHOULD answer it with a header only', found: /^(?!the server ).*\bcheck\b/ },
