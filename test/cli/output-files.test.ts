@@ -12,6 +12,7 @@ import { checkWritable, writeOrReport } from '../../src/cli/arguments/output-fil
 import { main as simulate } from '../../src/cli/simulate/simulate-verb.js'
 import { main as traces } from '../../src/cli/traces/traces-verb.js'
 import { UsageError } from '../../src/cli/usage.js'
+import { runCli } from '../support/cli.js'
 import { temporaryFile, temporaryFolder } from '../support/folders.js'
 import { kept } from '../support/output.js'
 import { type Asked, smallEngine } from '../support/small-engine.js'
@@ -57,9 +58,9 @@ test('a file where a folder is to be is refused before the run', async (t) => {
   t.deepEqual(asked, [])
 })
 
-test('diagrams writes a poster', async (t) => {
+test.serial('diagrams writes a poster', (t) => {
   const out = temporaryFolder(t)
-  t.is(await diagrams(['--out', out, '--only', 'poster-leader-and-follower']), 0)
+  t.is(runCli(['diagrams', '--out', out, '--only', 'poster-leader-and-follower']).status, 0)
   t.regex(readFileSync(join(out, 'poster-leader-and-follower.svg'), 'utf8'), /<g class="poster /)
 })
 
