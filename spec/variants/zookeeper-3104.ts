@@ -8,9 +8,9 @@ import { defineVariant } from './variant.js'
 
 const { does } = named<LeaderContext, LeaderEvent>()
 
-const sendNewLeaderEarly = (leader: LeaderContext, event: On<'SYNCHRONIZED'>): LeaderContext => {
+export const sendNewLeaderEarly = (leader: LeaderContext, event: On<'SYNCHRONIZED'>): LeaderContext => {
   const learner = learnerOf(leader, event.to)
-  if (learner === undefined || learner.snapshot === null) return sendSynchronization(leader, event)
+  if (learner === undefined) return leader
   const packets = [...snapshotFor(leader, learner, event), newLeader(leader), ...learner.queue]
   return packets.reduce(
     (sending, packet) => send(sending, event.to, packet),
@@ -18,12 +18,17 @@ const sendNewLeaderEarly = (leader: LeaderContext, event: On<'SYNCHRONIZED'>): L
   )
 }
 
+const synchronize = (leader: LeaderContext, event: On<'SYNCHRONIZED'>): LeaderContext =>
+  learnerOf(leader, event.to)?.snapshot === null
+    ? sendSynchronization(leader, event)
+    : sendNewLeaderEarly(leader, event)
+
 export const variant = defineVariant({
   id: 'zookeeper-3104',
   title: 'NEWLEADER arrives before the writes that were committed during the snapshot',
   forbidden: ['BROADCAST-37'],
   bounds: { epochs: 1, transactions: 1, crashes: 0, snap: true },
   machines: {
-    leader: provide({ actions: { sendSynchronization: does<'SYNCHRONIZED'>(sendNewLeaderEarly) } }),
+    leader: provide({ actions: { sendSynchronization: does<'SYNCHRONIZED'>(synchronize) } }),
   },
 })

@@ -8,7 +8,14 @@ import type { Packet } from '../../../../spec/broadcast/broadcast-types.js'
 import { type EnsembleSetup, ensembleNetwork } from '../../../../spec/ensemble/ensemble-network.js'
 import type { Event, Life, Machines, Server } from '../../../../spec/ensemble/ensemble-server.js'
 import { serverMachine } from '../../../../spec/ensemble/server-machine.js'
-import { varied, type Variant } from '../../../../spec/variants/variant.js'
+import type { LeaderContext, LeaderEvent } from '../../../../spec/broadcast/leader-context.js'
+import { named } from '../../../../spec/notation/named.js'
+import { provide } from '../../../../spec/variants/provide.js'
+import { defineVariant, varied, type Variant } from '../../../../spec/variants/variant.js'
+import {
+  sendNewLeaderEarly,
+  variant as earlyAfterSnapshot,
+} from '../../../../spec/variants/zookeeper-3104.js'
 import type { UnboundedEnsemble } from '../../../check/systems/ensemble-system.js'
 import { shippedVariants } from '../../../check/variants/shipped-variants.js'
 import { compilePure } from '../../../core/machine/compile-pure.js'
@@ -55,9 +62,20 @@ export interface Divergence {
 
 const ofEnsemble: readonly string[] = [serverMachine, followerMachine, leaderMachine].map(({ id }) => id)
 
-/** Mistakes that servers of an ensemble may have. */
+const { does } = named<LeaderContext, LeaderEvent>()
+
+/** ZOOKEEPER-3104 concerns only snapshots, but another implementation can make that mistake in a DIFF too. */
+const earlyNewLeader = defineVariant({
+  ...earlyAfterSnapshot,
+  machines: {
+    leader: provide({ actions: { sendSynchronization: does<'SYNCHRONIZED'>(sendNewLeaderEarly) } }),
+  },
+})
+
+/** Mistakes that servers of an ensemble may have. They steer the generator, so changing one changes each seed's schedules. */
 export function knownMistakes(setup: EnsembleSetup): readonly KnownMistake[] {
   return shippedVariants
+    .map((variant) => (variant.id === earlyNewLeader.id ? earlyNewLeader : variant))
     .filter(({ machines }) => Object.keys(machines).some((id) => ofEnsemble.includes(id)))
     .map((variant) => ({
       id: variant.id,
