@@ -167,4 +167,9 @@ export const betweenServers: readonly Reason[] = [
     forms: ['machine'],
     because: 'it limits memory, and the machines count no bytes',
   },
+  {
+    rules: ['BROADCAST-86', 'BROADCAST-87', 'SESSION-57'],
+    forms: ['machine'],
+    because: 'it sets deadlines, and the machines have no clock',
+  },
 ]

@@ -20,7 +20,7 @@ export const withoutCase: readonly Reason[] = (
     ],
     [
       "it needs a moment that a client can't cause",
-      'SERVICE-58 SESSION-35 SESSION-64 SESSION-27 SESSION-28 SESSION-30 SESSION-56 WIRE-71',
+      'SERVICE-58 SESSION-35 SESSION-64 SESSION-27 SESSION-28 SESSION-30 SESSION-56 SESSION-57 WIRE-71',
     ],
     [
       "it leaves the server a choice, or doesn't concern servers",
