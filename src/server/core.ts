@@ -6,7 +6,7 @@ import type { ConnectionNumber } from './effects.js'
 import { ClientSessions } from './requests/client-sessions.js'
 import { ClientInput } from './requests/client-input.js'
 import { RequestDispatch } from './requests/request-dispatch.js'
-import { Turns } from './flow/turns.js'
+import { TimeSlicer } from './flow/time-slicer.js'
 import { WordAnswers } from './four-letter/word-answers.js'
 import { Notifications } from './requests/notifications.js'
 import type { Client, Pending, SessionOrder } from './pipeline/session-order.js'
@@ -24,7 +24,7 @@ export class ServerCore {
   readonly connections = new Map<ConnectionNumber, Client>()
   readonly notifications: Notifications
   private readonly words: WordAnswers
-  private readonly turns: Turns
+  private readonly slicer: TimeSlicer
   private readonly parts: ServerParts
   private readonly clientSessions: ClientSessions
   private readonly input: ClientInput
@@ -36,13 +36,13 @@ export class ServerCore {
     this.parts = parts
     this.context = new ServerContext(parts)
     this.writes = new WriteMeter(parts.metrics, parts.wall)
-    this.turns = new Turns(parts.clock, parts.limits, () => this.takeTurn())
+    this.slicer = new TimeSlicer(parts.clock, parts.limits.clientSliceMs, () => this.takeTurn())
     this.notifications = new Notifications(this.context, this.connections, this.writes)
     this.replies = new Replies(this.context, this.notifications, (id) => this.clientSessions.endLocal(id))
     this.words = new WordAnswers(this.context)
     this.clientSessions = new ClientSessions(this.context, this.notifications, this.words)
     const requests = new RequestDispatch(this.context, this.replies, this.settled)
-    this.input = new ClientInput(this.context, this.clientSessions, requests, this.notifications, this.turns)
+    this.input = new ClientInput(this.context, this.clientSessions, requests, this.notifications, this.slicer)
   }
 
   get state(): Database {
@@ -224,7 +224,7 @@ export class ServerCore {
       this.connectionClosed(connection.id)
       this.parts.transport.drop(connection.id)
     }
-    if (this.needsTurn) this.turns.schedule()
+    if (this.needsTurn) this.slicer.request()
   }
 
   // --- decisions ---
@@ -283,14 +283,14 @@ export class ServerCore {
 
   /** WIRE-85: each kind of waiting work gets some time. */
   private takeTurn(): void {
-    const { context, turns } = this
+    const { context, slicer } = this
     if (!this.needsTurn) return
     context.beginInput()
     this.input.serveWaiting(true)
-    turns.begin()
-    this.notifications.fanOut(turns.hasTime)
-    turns.begin()
-    context.outlet.sendLater(turns.hasTime)
+    slicer.begin()
+    this.notifications.fanOut(slicer.hasTime)
+    slicer.begin()
+    context.outlet.sendLater(slicer.hasTime)
     this.words.takeTurn()
     this.flush()
   }

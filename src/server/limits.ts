@@ -7,11 +7,11 @@ import type { ServerConfig } from './config/config.js'
 /** The measures of all limits. A simulation chooses small ones, so that its clients reach the limits. */
 export interface Scale {
   readonly unit: number
-  /** With 0, each step of work waits for a turn of its own. */
-  readonly turnMs: number
+  /** With 0, each step of work waits for a time slice of its own. */
+  readonly clientSliceMs: number
 }
 
-export const fullScale: Scale = { unit: 1 << 20, turnMs: 1 }
+export const fullScale: Scale = { unit: 1 << 20, clientSliceMs: 1 }
 
 /** The memory of an entry in a queue, beside its bytes. */
 export const entryOverhead = 256
@@ -67,8 +67,8 @@ export interface Limits {
   /** Input that is read ahead while the client receives replies, so that its pings arrive. */
   readonly readAhead: number
   /** Output that is handed to the transport in one write. */
-  readonly outputPiece: number
-  /** Output that is sent in one turn, or expected of the reads behind a write. */
+  readonly outputChunk: number
+  /** Output that is sent in one time slice, or expected of the reads behind a write. */
   readonly connectionOutput: number
   /** A reply that never waits for the output of other connections. */
   readonly shortReply: number
@@ -116,25 +116,34 @@ export interface Limits {
 
   // Time.
 
-  /** The work for one connection, before the others have their turn. */
-  readonly turnMs: number
-  /** One piece of any other long work. */
-  readonly pieceMs: number
-  /** Notifications of one input, beyond which the changes wait for turns. */
+  /** The time slice of one connection. */
+  readonly clientSliceMs: number
+  /** The time slice of all connections together, and of any other long work. */
+  readonly timeSliceMs: number
+  /** Notifications of one input, beyond which the changes wait for time slices. */
   readonly eventsAtOnce: number
   /** How long a connection may make no progress while others wait for its memory. */
   readonly stallMs: number
+  /** WIRE-86: how long a paused connection counts as touched, after its client's last sign of life. */
+  readonly pauseGraceMs: number
+  /** WIRE-92: how long a connection may wait without progress, unless its session's timeout is longer. */
+  readonly maxWaitMs: number
+  /** WIRE-92: a client that reads so many bytes a second has not stalled. */
+  readonly minReadRate: number
+  /** The most time that a client gets for the bytes in its own receive buffer, or to catch up with its notifications. */
+  readonly maxReadLagMs: number
 }
 
 export function deriveLimits(
   { juteMaxBuffer: frame, tickTime }: Pick<ServerConfig, 'juteMaxBuffer' | 'tickTime'>,
-  { unit, turnMs }: Scale = fullScale,
+  { unit, clientSliceMs }: Scale = fullScale,
 ): Limits {
   // Apache reads records of twice `jute.maxbuffer`.
   const transaction = frame + Math.max(frame, unit - 1)
   const proposals = Math.max(8 * unit, transaction)
   const requests = Math.max(8 * unit, 2 * frame)
   const replies = Math.max(32 * unit, 4 * frame)
+  const stallMs = Math.max(tickTime, 2000)
   return {
     frame,
     identityCount: unit / 256,
@@ -146,7 +155,7 @@ export function deriveLimits(
 
     connectionInput: unit / 64,
     readAhead: unit,
-    outputPiece: unit / 16,
+    outputChunk: unit / 16,
     connectionOutput: unit / 4,
     shortReply: unit / 64,
     hugeReply: replies / 2,
@@ -170,9 +179,13 @@ export function deriveLimits(
     snapshotAhead: unit,
     oldVersions: 4 * proposals,
 
-    turnMs,
-    pieceMs: 10 * turnMs,
+    clientSliceMs,
+    timeSliceMs: 10 * clientSliceMs,
     eventsAtOnce: unit / 2048,
-    stallMs: Math.max(tickTime, 2000),
+    stallMs,
+    pauseGraceMs: 2 * stallMs,
+    maxWaitMs: 20 * stallMs,
+    minReadRate: unit / 16,
+    maxReadLagMs: 5 * stallMs,
   }
 }

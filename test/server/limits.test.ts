@@ -12,7 +12,7 @@ const anyLimits = fc
     fc.integer({ min: 1, max: 60_000 }),
   )
   .map(([juteMaxBuffer, bits, tickTime]) =>
-    deriveLimits({ juteMaxBuffer, tickTime }, { unit: 2 ** bits, turnMs: 1 }),
+    deriveLimits({ juteMaxBuffer, tickTime }, { unit: 2 ** bits, clientSliceMs: 1 }),
   )
 
 const relations: Record<string, (limits: Limits) => boolean> = {
@@ -23,7 +23,8 @@ const relations: Record<string, (limits: Limits) => boolean> = {
     limits.replies < limits.notifications && limits.notifications < limits.output,
   'WIRE-84: the output of one connection leaves room for others': ({ connectionOutput, frame, replies }) =>
     connectionOutput + frame < replies / 2,
-  'WIRE-85: a turn and a piece take less than 50 ms together': ({ turnMs, pieceMs }) => turnMs + pieceMs < 50,
+  'WIRE-85: a turn and a piece take less than 50 ms together': ({ clientSliceMs, timeSliceMs }) =>
+    clientSliceMs + timeSliceMs < 50,
   'WIRE-87: a frame fits the requests in progress, and a transaction': ({ frame, requests, transaction }) =>
     frame < requests && frame + 1024 <= transaction,
   'WIRE-87: a transaction and the identities fit a packet': ({ transaction, identities, packet }) =>

@@ -10,7 +10,7 @@ import { get } from '../support/requests.js'
 
 const unit = 1 << 14
 const config = { juteMaxBuffer: unit, tickTime: 2000, maxClientCnxns: 0 }
-const limits = deriveLimits(config, { unit, turnMs: 1 })
+const limits = deriveLimits(config, { unit, clientSliceMs: 1 })
 const long = unit - 100
 const times = <T>(count: number, make: (at: number) => T): T[] =>
   Array.from({ length: count }, (_, at) => make(at))
@@ -25,8 +25,13 @@ const ping: Request = { op: 'ping' }
 const watchAll: Request = { op: 'addWatch', path: '/', mode: AddWatchMode.persistentRecursive }
 
 /** Clients from 1 on, and long znodes from `/0` on. */
-function benchWith({ clients = 2, znodes = 1, turnMs = 1, globalOutstandingLimit = 1000 } = {}): Bench {
-  const bench = new Bench({ ...config, globalOutstandingLimit, scale: { unit, turnMs } })
+function benchWith({
+  clients = 2,
+  znodes = 1,
+  clientSliceMs = 1,
+  globalOutstandingLimit = 1000,
+} = {}): Bench {
+  const bench = new Bench({ ...config, globalOutstandingLimit, scale: { unit, clientSliceMs } })
   for (const id of numbers(clients)) bench.connect(id)
   for (let at = 0; at < znodes; at++) {
     bench.send(1, 1, { op: 'create', path: `/${at}`, data: Buffer.alloc(long, at), acl: openAcl, flags: 0 })
@@ -185,7 +190,7 @@ test('WIRE-84: a stalled watcher is closed at the limit of output, and a reading
 })
 
 test('WIRE-85: pipelined requests wait for their turn, and a quiet client does not', (t) => {
-  const bench = benchWith({ turnMs: 0 })
+  const bench = benchWith({ clientSliceMs: 0 })
   bench.send(1, 1, ...times(100, () => get('/')))
   bench.send(2, 1, get('/'))
   t.true(bench.xids(1).length < 50 && bench.core.awaitsTurn(1))
@@ -195,7 +200,7 @@ test('WIRE-85: pipelined requests wait for their turn, and a quiet client does n
 })
 
 test('WIRE-85: an invalid frame closes the connection only after the requests that wait before it', (t) => {
-  const bench = benchWith({ turnMs: 0 })
+  const bench = benchWith({ clientSliceMs: 0 })
   receive(bench, 1, Buffer.concat([encode(...times(90, () => get('/'))), Buffer.alloc(4, 0xff)]))
   bench.work()
   t.deepEqual([bench.xids(1), bench.ended], [numbers(90), [1]])

@@ -9,7 +9,7 @@ import { LocalReplication } from '../../src/server/replication/local-replication
 import { Bench } from '../support/bench.js'
 import { create } from '../support/requests.js'
 
-const limits = deriveLimits({ ...defaultConfig(), juteMaxBuffer: 4096 }, { unit: 4096, turnMs: 0 })
+const limits = deriveLimits({ ...defaultConfig(), juteMaxBuffer: 4096 }, { unit: 4096, clientSliceMs: 0 })
 const set = (bytes: number): Request => ({ op: 'setData', path: '/', data: Buffer.alloc(bytes), version: -1 })
 const remove = (path: string): Request => ({ op: 'delete', path, version: -1 })
 

@@ -20,7 +20,7 @@ import type { ServerConfig } from '../config/config.js'
 import { type Clock, pause } from '../../base/platform/clock.js'
 import { addressText, reasonOf, ignoreEvents } from '../../base/platform/connect-first.js'
 import type { RoleParts } from './role.js'
-import { Pieces } from '../replication/pieces.js'
+import { TimeSlicer } from '../flow/time-slicer.js'
 import type { RoleBytes } from './held-bytes.js'
 
 /** Takes what the connection reports. */
@@ -33,7 +33,7 @@ export interface LeaderListener {
 
 export class LeaderLink {
   private readonly stream: QuorumPacketStream
-  private readonly pieces: Pieces
+  private readonly slicer: TimeSlicer
   private link: Link | undefined
   /** A snapshot that is coming in. */
   private intake: SnapshotIntake | undefined
@@ -48,7 +48,7 @@ export class LeaderLink {
     private readonly listener: LeaderListener,
   ) {
     this.stream = new QuorumPacketStream(parts.limits.packet)
-    this.pieces = new Pieces(parts.clock, parts.limits.pieceMs, () => this.readOn())
+    this.slicer = new TimeSlicer(parts.clock, parts.limits.timeSliceMs, () => this.readOn())
   }
 
   get heldBytes(): Pick<RoleBytes, 'backlog' | 'unread'> {
@@ -138,7 +138,7 @@ export class LeaderLink {
     this.listener.flush()
     // Pausing makes the leader wait for this server's disk.
     const isTaking = this.intake !== undefined || (this.learner.isReading && !this.stream.mayHavePacket)
-    if (isTaking && !this.pieces.isWaiting) this.link?.resume()
+    if (isTaking && !this.slicer.isWaiting) this.link?.resume()
     else this.link?.pause()
   }
 
@@ -184,7 +184,7 @@ export class LeaderLink {
   private mayStep(): boolean {
     if (!this.isOpen) return true
     const waitsForDisk = this.learner.isServing && this.parts.data.directory.isCongested
-    return !waitsForDisk && this.pieces.mayStep()
+    return !waitsForDisk && this.slicer.mayStep()
   }
 
   private logSynchronization({ type, zxid }: { readonly type: string; readonly zxid: Zxid }): void {

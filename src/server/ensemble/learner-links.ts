@@ -14,7 +14,7 @@ import { leastIdentity, QuorumPacketStream } from '../../core/wire/peer/quorum-p
 import type { AckSample } from '../metrics/ack-sample.js'
 import { LearnerTraffic } from './learner-view.js'
 import type { RoleParts } from './role.js'
-import { Pieces } from '../replication/pieces.js'
+import { TimeSlicer } from '../flow/time-slicer.js'
 import type { RoleBytes } from './held-bytes.js'
 import { RequestBrake } from './request-brake.js'
 import { SessionReports } from './session-reports.js'
@@ -32,7 +32,7 @@ interface LearnerLink {
   readonly traffic: LearnerTraffic
   /** -1 until the learner has identified itself. */
   sid: bigint
-  readonly pieces: Pieces
+  readonly slicer: TimeSlicer
   readonly brake: RequestBrake
   readonly reports: SessionReports
   /** Whether the leader doesn't read it, for reasons of its own. */
@@ -94,8 +94,8 @@ export class LearnerLinks {
 
   /** Reads the paused connections again, as far as their requests have room. */
   readOn(): void {
-    for (const { isPaused, brake, pieces } of this.links.values())
-      if (!brake.isOn() && isPaused) pieces.request()
+    for (const { isPaused, brake, slicer } of this.links.values())
+      if (!brake.isOn() && isPaused) slicer.request()
   }
 
   sidOf(id: number): bigint {
@@ -115,7 +115,7 @@ export class LearnerLinks {
       stream: new QuorumPacketStream(limits.packet, Math.floor(limits.packet / leastIdentity)),
       traffic: new LearnerTraffic(link, clock.now()),
       sid: -1n,
-      pieces: new Pieces(clock, limits.pieceMs, () => this.takePackets(id, accepted)),
+      slicer: new TimeSlicer(clock, limits.timeSliceMs, () => this.takePackets(id, accepted)),
       brake: new RequestBrake(limits.forwardedAhead, () => this.host.forwardedBy(accepted.sid)),
       reports: new SessionReports(config.tickTime, clock.steady()),
       isPaused: false,
@@ -228,9 +228,9 @@ export class LearnerLinks {
   }
 
   private takePackets(id: number, learner: LearnerLink): void {
-    const { link, stream, brake, pieces } = learner
+    const { link, stream, brake, slicer } = learner
     try {
-      while (this.links.has(id) && stream.mayHavePacket && !brake.isOn() && pieces.mayStep()) {
+      while (this.links.has(id) && stream.mayHavePacket && !brake.isOn() && slicer.mayStep()) {
         const packet = stream.next()
         if (packet !== undefined) this.take(id, learner, readLearnerMessage(packet))
       }

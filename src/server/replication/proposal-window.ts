@@ -8,7 +8,7 @@ import { Fifo } from '../../base/collections/fifo.js'
 import type { Cancel, Clock } from '../../base/platform/clock.js'
 import type { Limits } from '../limits.js'
 import { GroupCommit, type SyncTime } from './group-commit.js'
-import { Pieces } from './pieces.js'
+import { TimeSlicer } from '../flow/time-slicer.js'
 
 /** The server around a window. */
 export interface Pacing {
@@ -61,7 +61,7 @@ export class ProposalWindow {
   private readonly passing = new Tally<SessionId>()
   /** The weight that has passed since there was room. Its limit keeps the queue from starving, and a backlog from growing. */
   private passed = 0
-  private readonly pieces: Pieces | undefined
+  private readonly slicer: TimeSlicer | undefined
   private readonly groups: GroupCommit | undefined
   /** The number of entries at the head of the queue whose group is complete. */
   private released = 0
@@ -69,7 +69,8 @@ export class ProposalWindow {
 
   /** @param pacing without it, nothing waits */
   constructor(private readonly pacing?: Pacing) {
-    this.pieces = pacing && new Pieces(pacing.clock, pacing.limits.pieceMs, () => pacing.run(this.drain))
+    this.slicer =
+      pacing && new TimeSlicer(pacing.clock, pacing.limits.timeSliceMs, () => pacing.run(this.drain))
     this.groups = pacing && new GroupCommit(pacing.clock, pacing.syncTime)
   }
 
@@ -124,7 +125,7 @@ export class ProposalWindow {
 
   /** Continues with the waiting entries soon, if there is room and their group is complete. */
   wake(): void {
-    if (this.canAdvance && !this.awaitGroup()) this.pieces?.request()
+    if (this.canAdvance && !this.awaitGroup()) this.slicer?.request()
   }
 
   private readonly drain = (): void => {
@@ -170,7 +171,7 @@ export class ProposalWindow {
   }
 
   private mayStep(): boolean {
-    return this.pieces?.mayStep() ?? true
+    return this.slicer?.mayStep() ?? true
   }
 
   private hasRoomFor(kind: Entry['kind']): boolean {

@@ -10,7 +10,7 @@ import type { Wait } from '../connection/connection.js'
 import { Admission } from '../flow/admission.js'
 import { ReadControl } from '../flow/read-control.js'
 import { ThrottleError } from '../flow/throttle.js'
-import type { Turns } from '../flow/turns.js'
+import type { TimeSlicer } from '../flow/time-slicer.js'
 import { wordOf } from '../four-letter/commands.js'
 import { isHot } from '../pipeline/hot-reads.js'
 import type { Client } from '../pipeline/session-order.js'
@@ -43,7 +43,7 @@ export class ClientInput {
     private readonly clientSessions: ClientSessions,
     private readonly requests: RequestDispatch,
     private readonly notifications: Notifications,
-    private readonly turns: Turns,
+    private readonly slicer: TimeSlicer,
   ) {
     this.parts = context.parts
     this.admission = new Admission(context, notifications)
@@ -58,6 +58,10 @@ export class ClientInput {
     return false
   }
 
+  private get isBusy(): boolean {
+    return this.slicer.usedMs >= this.parts.limits.timeSliceMs
+  }
+
   /** Ignores all further requests. */
   stop(): void {
     this.isStopped = true
@@ -66,24 +70,24 @@ export class ClientInput {
   receive(connection: Client, bytes: Buffer): void {
     if (connection.word !== '' || connection.backlog?.fault !== undefined) return
     if (connection.isAwaitingHandshake) connection.heardAt = this.context.now() // WIRE-19
-    this.turns.begin()
+    this.slicer.begin()
     const rest = connection.splitter === undefined ? this.greet(connection, bytes) : bytes
     if (rest !== undefined) this.feed(connection, rest)
-    this.turns.end()
+    this.slicer.end()
   }
 
   /** Serves each line that has room, for one turn. @param isScheduled whether the line of those that lacked time is due */
   serveWaiting(isScheduled: boolean): void {
-    const { admission, turns } = this
+    const { admission, slicer } = this
     for (const [wait, line] of this.context.waiting.lines) {
-      if (line.size === 0 || (!isScheduled && (wait === 'turn' || turns.isSpent))) continue
-      turns.begin()
+      if (line.size === 0 || (!isScheduled && (wait === 'turn' || this.isBusy))) continue
+      slicer.begin()
       for (const connection of line) {
         if (!admission.hasRoom(wait)) break
         this.resume(connection)
-        if (!turns.hasTime()) break
+        if (!slicer.hasTime()) break
       }
-      turns.end()
+      slicer.end()
     }
   }
 
@@ -130,14 +134,14 @@ export class ClientInput {
     }
     connection.word = word
     this.context.received(connection)
-    if (this.turns.isSpent) this.context.waiting.set(connection, 'turn')
+    if (this.isBusy) this.context.waiting.set(connection, 'turn')
     else connection.step({ type: 'WORD' })
     return undefined
   }
 
   private feed(connection: Client, bytes: Buffer): void {
     const splitter = connection.splitter!
-    this.beginServing(this.turns.isSpent)
+    this.beginServing(this.isBusy)
     try {
       splitter.push(bytes)
       while (this.takesRequests(connection) && splitter.next()) {
@@ -252,7 +256,7 @@ export class ClientInput {
     if (this.isRoundSpent) return this.work + work <= stride
     if (this.work < this.nextLook) return true
     this.nextLook = this.work + stride
-    return this.turns.hasTime()
+    return this.slicer.hasTime()
   }
 
   private wait(connection: Client, wait: Wait): false {

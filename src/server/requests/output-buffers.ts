@@ -59,7 +59,7 @@ export class OutputBuffers {
     // A client that is behind may keep its writer for long, so it gets a small one.
     const isBehind = connection.queue !== undefined
     const out = (isBehind ? undefined : this.spare.pop()) ?? new OutputWriter(512)
-    out.copiesUpTo = isBehind ? this.limits.outputPiece / 2 : this.limits.outputPiece
+    out.copiesUpTo = isBehind ? this.limits.outputChunk / 2 : this.limits.outputChunk
     return (connection.output = out)
   }
 
@@ -73,7 +73,7 @@ export class OutputBuffers {
       connection.isDirty = true
       this.dirty.push(connection)
     }
-    if (2 * length < this.limits.outputPiece && this.bytes <= this.limits.output) return
+    if (2 * length < this.limits.outputChunk && this.bytes <= this.limits.output) return
     if (!this.sendWhole(connection)) this.enqueue(connection)
     if (this.bytes > this.limits.output) this.evictLargest(this.behind, this.limits.notifications, 'output')
   }
@@ -152,9 +152,9 @@ export class OutputBuffers {
     const rest = Math.max(0, queue.length - this.limits.connectionOutput)
     while (queue.length > rest && !queue.isBlocked) {
       const { isAtFrame } = queue
-      const piece = this.spare.pop() ?? new OutputWriter(this.limits.outputPiece)
+      const piece = this.spare.pop() ?? new OutputWriter(this.limits.outputChunk)
       piece.copiesUpTo = Infinity
-      queue.takePiece(piece, this.limits.outputPiece)
+      queue.takePiece(piece, this.limits.outputChunk)
       this.hand(connection, piece, !isAtFrame)
     }
     if (queue.isBlocked) return
@@ -166,7 +166,7 @@ export class OutputBuffers {
   /** Sends the gathered output, if it is one piece and nothing is before it. */
   private sendWhole(connection: Client): boolean {
     const { length, position } = connection.output!
-    if (connection.queue !== undefined || length !== position || length > this.limits.outputPiece)
+    if (connection.queue !== undefined || length !== position || length > this.limits.outputChunk)
       return false
     this.hand(connection, this.takeWriter(connection)!)
     return true

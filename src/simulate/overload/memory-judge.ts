@@ -32,7 +32,7 @@ export class MemoryJudge {
     let input = 0
     for (const { backlog, splitter } of connections.values()) {
       // Each connection may have one more read than it asked for.
-      const own = limits.connectionInput + limits.outputPiece + 2 * entryOverhead
+      const own = limits.connectionInput + limits.outputChunk + 2 * entryOverhead
       input += Math.max(0, (backlog?.bytes ?? 0) + (splitter?.buffered ?? 0) - own)
     }
     atMost(sid, 'input', input, limits.input)

@@ -48,7 +48,7 @@ export class Overload {
     readonly limits: Limits,
   ) {
     const { faults, servers, observers } = ensemble.schedule
-    ensemble.network.readSizes = { client: limits.outputPiece, server: limits.frame }
+    ensemble.network.readSizes = { client: limits.outputChunk, server: limits.frame }
     this.isMild = faults.every(({ fault }) => isMild(fault))
     this.memory = new MemoryJudge(limits, servers + observers - 1)
   }

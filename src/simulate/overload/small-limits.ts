@@ -16,7 +16,7 @@ export function drawLimits(seed: number): {
   const unit = random.pick([2048, 4096, 8192])
   return {
     // A simulated clock stands still during work, so a turn ends either after each step or never.
-    scale: { unit, turnMs: random.pick([0, 1]) },
+    scale: { unit, clientSliceMs: random.pick([0, 1]) },
     keys: {
       'jute.maxbuffer': unit * random.pick([0.5, 1, 4]),
       globalOutstandingLimit: random.pick([10, 1000]),

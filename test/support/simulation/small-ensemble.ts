@@ -17,7 +17,7 @@ import { SimulatedDisk } from '../../../src/simulate/simulated-disk.js'
 import { logMessagesTo } from '../loggers.js'
 import { fixedConfiguration } from '../members.js'
 
-const scale: Scale = { unit: 4096, turnMs: 0 }
+const scale: Scale = { unit: 4096, clientSliceMs: 0 }
 const keys = { 'jute.maxbuffer': 4096, syncLimit: 20, initLimit: 20, maxClientCnxns: 0 }
 /** Server 4 is an observer. */
 const { config, ensemble } = readConfig(configFile([1, 2, 3, 4], 3, keys), 'zoo.cfg')

@@ -37,6 +37,7 @@ export const ofService: readonly Reason[] = [
       'WIRE-85',
       'WIRE-86',
       'WIRE-87',
+      'WIRE-92',
       'TLS-41',
     ],
     forms: ['machine'],

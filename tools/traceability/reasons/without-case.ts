@@ -29,6 +29,7 @@ export const withoutCase: readonly Reason[] = (
     ['`conform peer` has its cases', 'SERVICE-62'],
     ['it concerns clients', 'SESSION-22'],
     ['it concerns resources, which no answer shows', 'WATCHER-82 WIRE-12 WIRE-81 WIRE-84 WIRE-85 WIRE-87'],
+    ['it needs an overloaded server, or a disk that hangs', 'WIRE-92'],
     ['the server has other data and other users', 'TREE-15'],
     ['it takes 2^31 creations', 'TREE-44'],
     ['each write of a case would show it', 'SERVICE-28'],
