@@ -61,10 +61,15 @@ export const failing = (op: string, error: string): NoAnswer =>
 /** The reply to a request. Throws {@link NoAnswer}. */
 export async function askWithin(client: Client, request: Request, patience: number): Promise<Reply> {
   const before = client.heard('reply').length
+  const sent = performance.now()
   const answer = client.request(request).catch(() => undefined)
   const reply = await inTime(answer, patience, () => explainSilence(client, request, before, patience))
-  if (reply === undefined) throw closingOf(client, request)
-  return validReply(reply, request)
+  if (reply !== undefined) return validReply(reply, request)
+  const closing = closingOf(client, request)
+  // The session expires while its request is ignored. Clients give up after two thirds of its timeout.
+  const readTimeout = Math.floor((2 * (client.response?.timeOut || Infinity)) / 3)
+  const hasTimedOut = closing.isClosed && performance.now() - sent >= readTimeout
+  throw hasTimedOut ? explainSilence(client, request, before, readTimeout) : closing
 }
 
 /** Errors are negative; any other value belongs to another field. */
