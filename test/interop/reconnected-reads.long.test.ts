@@ -98,8 +98,15 @@ test.serial('SERVICE-55: zoospec’s servers answer a sync after the session’s
   }),
 )
 
-test.serial.failing('WIRE-32: a write gets its own answer, even if its xid is that of a lost one', (t) =>
+test.serial('WIRE-32, ANSWERS-15: a write gets its own answer, even if its xid is that of a lost one', (t) =>
   withWrites(zoospecCommand, async (writes) => {
+    t.is(await errorOfSameXid(writes), ErrorCode.NoNode)
+  }),
+)
+
+ifApache('ANSWERS-15: so it does at zoospec’s follower of Apache’s leader', (t) =>
+  withWrites(`if [ {sid} = 3 ]; then ${apacheCommand()}; else ${zoospecCommand}; fi`, async (writes) => {
+    t.is(writes.leader, 3)
     t.is(await errorOfSameXid(writes), ErrorCode.NoNode)
   }),
 )

@@ -3,11 +3,20 @@
  * transactions.
  */
 import { OpCode, type SessionId } from '../../../spec/vocabulary/index.js'
+import { Fifo } from '../../base/collections/fifo.js'
 import type { Forwarded } from '../../core/broadcast/learner-event.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import type { Client, Pending } from '../pipeline/session-order.js'
 import { sessionRecord } from './forwarded-request.js'
 import type { Committed, Decision, Origin, OwnOrigin, Replication } from './replication.js'
+
+/** ANSWERS-15: a SYNC of the learner itself. All transactions before its answer are older than the write behind it. */
+interface Barrier {
+  readonly write: Pending
+}
+
+/** The record of a `sync` of `/`. */
+const syncRoot = Buffer.from('\0\0\0\x01/')
 
 export class LearnerReplication implements Replication {
   readonly leads = false
@@ -16,7 +25,10 @@ export class LearnerReplication implements Replication {
   /** Writes under way, by session, oldest first. */
   private readonly writes = new Map<SessionId, Pending[]>()
   private readonly opening = new Map<SessionId, Client>()
-  private readonly syncs: Pending[] = []
+  private readonly syncs = new Fifo<Pending | Barrier>()
+  /** Sessions that haven't written since they reconnected. */
+  private readonly reconnected = new Set<SessionId>()
+  private readonly behindBarrier = new Set<Pending>()
   private waiting = 0
 
   constructor(private readonly forward: (message: Forwarded) => void) {}
@@ -31,6 +43,7 @@ export class LearnerReplication implements Replication {
     if (earlier === undefined) this.writes.set(sessionId, [pending])
     else earlier.push(pending)
     this.waiting++
+    if (this.reconnected.delete(sessionId)) this.sendBarrier(pending)
     // SERVICE-28: never again, since nobody knows whether a lost one was proposed.
     this.forward({ type: 'REQUEST', sessionId, cxid, op, body, identities })
   }
@@ -65,11 +78,14 @@ export class LearnerReplication implements Replication {
 
   /** The leader has confirmed or denied a session. */
   revalidated(sessionId: SessionId, isAlive: boolean): readonly Decision[] {
+    if (isAlive) this.reconnected.add(sessionId)
     return [{ type: 'REVALIDATED', sessionId, isAlive }]
   }
 
   /** The leader has committed a transaction. They arrive in the order of their zxids. */
   committed(transaction: Transaction): readonly Committed[] {
+    const { type, clientId } = transaction.header
+    if (type === OpCode.closeSession) this.reconnected.delete(clientId)
     const origin = this.originOf(transaction)
     if (origin.cause !== 'elsewhere') this.waiting--
     return [{ type: 'COMMITTED', transaction, origin }]
@@ -77,10 +93,21 @@ export class LearnerReplication implements Replication {
 
   /** ANSWERS-20: the leader has answered the oldest sync. */
   synced(): readonly Decision[] {
-    const pending = this.syncs.shift()
-    if (pending === undefined) return []
+    const oldest = this.syncs.shift()
+    if (oldest === undefined) return []
+    if ('write' in oldest) {
+      this.behindBarrier.delete(oldest.write)
+      return []
+    }
     this.waiting--
-    return [{ type: 'SYNCED', pending }]
+    return [{ type: 'SYNCED', pending: oldest }]
+  }
+
+  /** A lost write of the previous connection may be uncommitted, and have the xid of a new one. */
+  private sendBarrier(write: Pending): void {
+    this.syncs.push({ write })
+    this.behindBarrier.add(write)
+    this.forward({ type: 'SYNC', sessionId: write.sessionId, cxid: 0, body: syncRoot })
   }
 
   private originOf({ header: { clientId, cxid, type } }: Transaction): Origin {
@@ -93,6 +120,8 @@ export class LearnerReplication implements Replication {
     const pending = writes?.[0]
     // Another xid: the session sent the request through its previous server.
     if (writes === undefined || pending?.xid !== cxid) return { cause: 'elsewhere' }
+    const isOtherType = type !== pending.type && type !== OpCode.error
+    if (isOtherType || this.behindBarrier.has(pending)) return { cause: 'elsewhere' }
     writes.shift()
     if (writes.length === 0) this.writes.delete(clientId)
     return { cause: 'request', pending }

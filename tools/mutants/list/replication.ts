@@ -53,6 +53,14 @@ export const replicationMutants: readonly Mutant[] = [
     tests,
   },
   {
+    id: 'learner-answers-with-a-lost-write',
+    file: 'src/server/replication/learner-replication.ts',
+    find: 'this.behindBarrier.add(write);',
+    replace: '',
+    rules: ['ANSWERS-15'],
+    tests: ['dist/test/server/replication/repeated-xids.test.js'],
+  },
+  {
     id: 'learner-takes-any-write-for-its-own',
     file: 'src/server/replication/learner-replication.ts',
     find: 'if (writes === undefined || pending?.xid !== cxid)',
