@@ -4,9 +4,7 @@
  */
 import { lookup } from 'node:dns/promises'
 import { connect, isIP, isIPv4, type ListenOptions, type Server } from 'node:net'
-
-/** All addresses of a name, in the system's order. */
-export type Resolve = (name: string) => Promise<readonly string[]>
+import type { Resolve } from '../platform/peer-network.js'
 
 export const systemResolve: Resolve = async (name) =>
   (await lookup(name, { all: true })).map(({ address }) => address)

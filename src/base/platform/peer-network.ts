@@ -8,6 +8,9 @@ export interface PeerAddress {
   readonly names?: readonly string[]
 }
 
+/** All addresses of a name, in the system's order. */
+export type Resolve = (name: string) => Promise<readonly string[]>
+
 /** A connection. Bytes arrive in order or not at all, and it ends for both sides. */
 export interface Link {
   /** The other side's address, for the log. */

@@ -22,6 +22,7 @@ import {
   unnumberedObserver,
 } from '../wire/peer/initial-message.js'
 import { type Notification, notificationBytes, readNotification } from '../wire/peer/notification.js'
+import { ElectionPeer } from './election-peer.js'
 import { seenFrom, without, namedBy } from './known-addresses.js'
 
 /** The first byte of a server's first message: of a sid, of the largest one, or of a version (ELECTION-71). */
@@ -134,10 +135,22 @@ export class ElectionConnections {
     for (const [sid, peer] of this.peers) {
       if (peer.isAwaited && peer.link === undefined) this.dial(sid)
       peer.isAwaited = false
+      peer.silentSince ??= now
     }
     for (const link of this.unused.overdue(now, introductionTimeout))
       if (this.accepted.has(link)) this.refuse(link, `no initial message within ${introductionTimeout} ms`)
       else link.close()
+  }
+
+  /** ELECTION-39: connects again to those of some servers that have been silent for `timeout` milliseconds. */
+  reconnectSilent(sids: Iterable<bigint>, now: number, timeout: number): void {
+    for (const sid of sids) {
+      const peer = this.peers.get(sid)
+      if (peer?.silentSince === undefined || now - peer.silentSince < timeout) continue
+      peer.silentSince = now
+      if (peer.link !== undefined) peer.disconnect()
+      this.dial(sid)
+    }
   }
 
   private dial(to: bigint): void {
@@ -301,7 +314,9 @@ export class ElectionConnections {
   }
 
   private receive(from: bigint, bytes: Buffer): void {
-    this.peerOf(from).isFresh = false
+    const peer = this.peerOf(from)
+    peer.isFresh = false
+    peer.silentSince = undefined
     try {
       this.options.heard(from, readNotification(bytes))
     } catch (error) {
@@ -387,67 +402,5 @@ class UnusedLinks {
       else if (now - since >= timeout) links.push(link)
     }
     return links
-  }
-}
-
-/** Another server on the election port: its connection, and the notification that waits for it. */
-class ElectionPeer {
-  link: Link | undefined
-  /** The current attempts to connect; the first that succeeds ends the others. */
-  attempt: { count: number } | undefined
-  /** The addresses that it announced. Its configuration may be newer than this server's (ELECTION-71). */
-  announced: readonly PeerAddress[] = []
-  /** Whether the last attempt to connect failed. */
-  isLost = false
-  /** Whether a connection that ends is made again at once: one time for each notification, or two servers could reconnect for ever. */
-  mayReconnect = false
-  /**
-   * Whether nothing has arrived on the connection yet. An initial message may be older than it, and doesn't end it then; the
-   * next one does.
-   */
-  isFresh = false
-  /** Whether the other server, which has the larger sid, should connect again. */
-  isAwaited = false
-  /** A notification that could not be sent yet: the newest alone (ELECTION-75). */
-  private waiting: Buffer | undefined
-  /** The last notification sent. */
-  private sent: Buffer | undefined
-
-  /** Sends a notification, now or once connected. */
-  send(message: Buffer): void {
-    this.waiting = message
-    this.mayReconnect = true
-    this.flush()
-  }
-
-  /** Sends the last notification again, if no other waits. */
-  repeat(): void {
-    this.waiting ??= this.sent
-    this.flush()
-  }
-
-  /** Uses a connection in place of the earlier one, and of an attempt to make another: a greeting would end this one. */
-  use(link: Link): void {
-    this.attempt = undefined
-    this.link?.close()
-    this.link = link
-    this.isFresh = true
-    this.repeat() // ELECTION-76
-  }
-
-  /** Ends the connection, and ignores the current attempt to make one. */
-  disconnect(): void {
-    this.link?.close()
-    this.link = undefined
-    this.isFresh = false
-    this.attempt = undefined
-  }
-
-  flush(): void {
-    const { link, waiting } = this
-    if (link === undefined || waiting === undefined || link.unsent > 0) return
-    this.sent = waiting
-    this.waiting = undefined
-    link.send(waiting)
   }
 }

@@ -18,12 +18,15 @@ import { ElectionPort } from './election-port.js'
 import type { ElectionService } from './ensemble-options.js'
 import { bothQuorums } from './membership.js'
 import type { MemberTrace } from './member-trace.js'
+import type { NameCache } from './name-cache.js'
 
 interface ElectionServiceOptions {
   readonly sid: bigint
   readonly configuration: Configuration
   readonly config: ServerConfig
   readonly network: PeerNetwork
+  /** The network's cache of names, which this service keeps fresh. */
+  readonly names?: NameCache
   readonly clock: Clock
   readonly logger: Logger
   /** Absent without a trace. */
@@ -34,6 +37,10 @@ interface ElectionServiceOptions {
 const tick = 20
 /** Milliseconds between checks for connections that have not identified themselves. */
 const checkInterval = 1000
+/** ELECTION-39: milliseconds that voters have to answer a new search on their old connections. */
+const answerTimeout = 1000
+/** ENSEMBLE-25: milliseconds between look-ups of all members. */
+const refreshInterval = 10_000
 
 /** Milliseconds without a leader after which the log explains why. */
 const firstWarning = 5000
@@ -75,6 +82,7 @@ class MemberElection implements ElectionService {
   private lookingSince = 0
   /** Milliseconds of the search until the next warning. */
   private nextWarning = 0
+  private nextRefresh = 0
   /** The last notification of each server during the search. */
   private readonly lastNotifications = new Map<bigint, Notification>()
   private readonly logger: LimitedLogger
@@ -108,6 +116,8 @@ class MemberElection implements ElectionService {
         const earlier = this.lastNotifications.get(from)
         const { vote } = this.election
         this.lastNotifications.set(from, notification)
+        // The sender may have restarted at another address.
+        if (notification.state === 'LOOKING') this.nextRefresh = 0
         const { active } = configuration
         this.adoptNewer(from, notification)
         if (configuration.active !== active) this.membersChanged()
@@ -165,8 +175,11 @@ class MemberElection implements ElectionService {
 
   async open(): Promise<void> {
     await this.port.open()
+    this.refreshNames()
     this.stopWatching = this.options.clock.every(checkInterval, () => {
       this.connections.tick(this.now())
+      this.reconnectSilent()
+      this.refreshNames()
       this.logger.tick()
       this.followPort()
       this.warnOfSearch()
@@ -209,6 +222,20 @@ class MemberElection implements ElectionService {
     if (!this.isLooking || !looksNow) return
     const isLed = [...this.lastNotifications.values()].some((last) => last.state === 'LEADING')
     if (!isLed) this.connections.repeat(to)
+  }
+
+  /** ELECTION-39: a firewall drops idle connections without telling either end. */
+  private reconnectSilent(): void {
+    if (!this.isLooking || this.now() - this.lookingSince < answerTimeout) return
+    const { configuration, config } = this.options
+    const { voters } = bothQuorums(configuration.active, configuration.seen)
+    this.connections.reconnectSilent(voters, this.now(), config.syncLimit * config.tickTime)
+  }
+
+  private refreshNames(): void {
+    if (this.now() < this.nextRefresh) return
+    this.nextRefresh = this.now() + refreshInterval
+    this.options.names?.refresh()
   }
 
   /** ELECTION-77, RECONFIGURATION-43 */

@@ -9,6 +9,7 @@ import { Configuration } from '../ensemble/configuration.js'
 import { openElection } from '../ensemble/election-service.js'
 import { EnsembleServer } from '../ensemble/ensemble-server.js'
 import { MemberTrace } from '../ensemble/member-trace.js'
+import { NameCache } from '../ensemble/name-cache.js'
 import { LimitedLogger } from '../repeat-limit.js'
 import { reportOpenAccess } from '../report-open-access.js'
 import type { Tracer } from '../trace/trace-event.js'
@@ -17,6 +18,7 @@ import { ConfigurationFolder } from './disk/configuration-files.js'
 import { startMeasured } from './prometheus/start-measured.js'
 import { outsideOf } from './server.js'
 import { peerNetworks } from './peers/peer-security.js'
+import { systemNames } from './tls/named-host.js'
 import { decodeLeniently } from '../../base/text/decode-text.js'
 
 interface MemberOptions {
@@ -55,19 +57,21 @@ export async function startMember({
     : undefined
   const [active, seen] = [files?.active(), files?.seen()]
   const configuration = new Configuration(ensemble, { isVersioned, logger, files, active, seen })
-  const networks = await peerNetworks(
-    whole,
-    () => hostsOf(configuration),
-    clock,
-    new LimitedLogger(logger, clock),
-  )
+  const hosts = () => hostsOf(configuration)
+  const limitedLogger = new LimitedLogger(logger, clock)
+  const names = new NameCache(systemNames.resolve, hosts, clock, limitedLogger)
+  const reverseNames = new NameCache(systemNames.reverse, hosts, clock, limitedLogger)
+  const networks = await peerNetworks(whole, hosts, clock, limitedLogger, {
+    resolve: names.resolve,
+    reverse: reverseNames.resolve,
+  })
   const server = new EnsembleServer(
     {
       ...outside,
       network: networks.quorum,
       elect: (decided, deserted) =>
         openElection(
-          { sid, configuration, config, network: networks.election, clock, logger, trace },
+          { sid, configuration, config, network: networks.election, names, clock, logger, trace },
           decided,
           deserted,
         ),

@@ -1,6 +1,7 @@
 /** The port on which a server accepts clients. It can move to another address while accepted connections stay. */
 import type { Server } from 'node:net'
-import { listenOn, type Place, portOf, type Resolve } from '../../base/io/listening.js'
+import { listenOn, type Place, portOf } from '../../base/io/listening.js'
+import type { Resolve } from '../../base/platform/peer-network.js'
 
 export class MovablePort {
   /** One for each address. */

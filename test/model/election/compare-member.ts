@@ -50,7 +50,9 @@ export async function compareMember(program: Program, reached: Reached): Promise
 
 async function openMember(ensemble: Ensemble) {
   const { voters } = serverOf(sid, ensemble)
-  const read = readConfig(configFile([...voters, ...ensemble.observers], voters.length, {}), 'zoo.cfg')
+  // The scripted connections never fail, so ELECTION-39 must not replace them.
+  const keys = { syncLimit: 10_000 }
+  const read = readConfig(configFile([...voters, ...ensemble.observers], voters.length, keys), 'zoo.cfg')
   const configuration = new Configuration(read.ensemble!, { isVersioned: false, logger: silent })
   const network = new ScriptedNetwork((bytes) => formatSent(fromWire(readNotification(bytes.subarray(4)))))
   const clock = new SimulatedClock(0)

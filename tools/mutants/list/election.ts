@@ -46,6 +46,22 @@ export const electionMutants: readonly Mutant[] = [
     tests: ['dist/test/core/election/election-connections.test.js'],
   },
   {
+    id: 'dropped-election-connection-kept',
+    file: 'src/server/ensemble/election-service.ts',
+    find: 'this.reconnectSilent();',
+    replace: '',
+    rules: ['ELECTION-39'],
+    tests: ['dist/test/server/ensemble/dropped-connections.test.js'],
+  },
+  {
+    id: 'addresses-of-members-forgotten',
+    file: 'src/server/ensemble/name-cache.ts',
+    find: 'this.answers.set(host, answer);',
+    replace: '',
+    rules: ['ENSEMBLE-25'],
+    tests: ['dist/test/server/ensemble/name-cache.test.js'],
+  },
+  {
     id: 'observers-look-at-once',
     file: 'src/server/ensemble/leader-search.ts',
     find: 'if (wait > 0)',

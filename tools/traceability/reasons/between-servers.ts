@@ -75,7 +75,7 @@ export const betweenServers: readonly Reason[] = [
   {
     rules: [
       ...['ELECTION-70', 'ELECTION-71', 'ELECTION-72', 'ELECTION-73', 'ELECTION-74', 'ELECTION-79'],
-      'ENSEMBLE-62',
+      ...['ELECTION-39', 'ENSEMBLE-25', 'ENSEMBLE-62'],
     ],
     forms: ['machine'],
     because: 'it concerns connections and bytes, and the machines work on decoded notifications',
@@ -84,6 +84,11 @@ export const betweenServers: readonly Reason[] = [
     rules: ['ELECTION-38'],
     forms: ['machine'],
     because: 'it only saves time: the machines send the notification again by ELECTION-35',
+  },
+  {
+    rules: ['ANSWERS-15'],
+    forms: ['machine'],
+    because: "it concerns xids, and the machines' writes are unique",
   },
   {
     rules: ['ENSEMBLE-60'],

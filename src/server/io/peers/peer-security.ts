@@ -13,6 +13,7 @@ import { TlsError } from '../../../base/tls/tls-settings.js'
 import { peerMechanisms } from './peer-mechanisms.js'
 import { PeerTls } from './peer-tls.js'
 import { SocketPeerNetwork } from './socket-peer-network.js'
+import { type NameService, systemNames } from '../tls/named-host.js'
 import { TlsContext } from '../tls/tls-context.js'
 
 /** One network for each kind of port. */
@@ -27,9 +28,10 @@ export async function peerNetworks(
   hosts: () => readonly string[],
   clock: Clock,
   logger: Logger,
+  names = systemNames,
 ): Promise<PeerNetworks> {
   const { quorumSasl, serverRequireSasl } = config
-  const network = new SocketPeerNetwork(undefined, await tlsOf(config, hosts, logger))
+  const network = new SocketPeerNetwork(names.resolve, await tlsOf(config, hosts, names, logger))
   if (!quorumSasl) return { election: network, quorum: network }
   const shared = {
     ...(await peerMechanisms(config, hosts)),
@@ -46,6 +48,7 @@ export async function peerNetworks(
 async function tlsOf(
   { sslQuorum, portUnification, sslQuorumReloadCertFiles, quorumTls }: ServerConfig,
   hosts: () => readonly string[],
+  names: NameService,
   logger: Logger,
 ): Promise<PeerTls | undefined> {
   if (!sslQuorum && !portUnification) return undefined
@@ -57,6 +60,7 @@ async function tlsOf(
       acceptsPlain: portUnification,
       reloads: sslQuorumReloadCertFiles,
       hosts,
+      names,
       timeout: quorumTls.handshakeTimeoutMs,
       logger,
     })

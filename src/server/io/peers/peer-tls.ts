@@ -7,6 +7,7 @@ import { PeerRefusal } from '../../../base/platform/peer-network.js'
 import { resetSocket } from '../../../base/io/reset-socket.js'
 import type { SocketSecurity } from './socket-peer-network.js'
 import { firstByte } from '../tls/first-byte.js'
+import type { NameService } from '../tls/named-host.js'
 import type { TlsContext } from '../tls/tls-context.js'
 
 interface PeerTlsOptions {
@@ -19,6 +20,8 @@ interface PeerTlsOptions {
   readonly reloads: boolean
   /** The hosts of all `server.N` lines. */
   readonly hosts: () => readonly string[]
+  /** The system's by default. */
+  readonly names?: NameService
   /** Milliseconds that a handshake may take. */
   readonly timeout: number
   readonly logger: Logger
@@ -41,13 +44,13 @@ export class PeerTls implements SocketSecurity {
 
   async accept(socket: Socket): Promise<Socket | undefined> {
     const peer = `${socket.remoteAddress}:${socket.remotePort}`
-    const { context, hosts } = this.options
+    const { context, hosts, names } = this.options
     let accepted: TLSSocket | undefined
     try {
       const first = await this.firstAllowed(socket)
       if (first !== 'tls') return first && socket
       accepted = await handshake(socket, context)
-      const refusal = await context.refusalOf(accepted, undefined, hosts()) // TLS-63
+      const refusal = await context.refusalOf(accepted, undefined, hosts(), names) // TLS-63
       if (refusal !== undefined) throw new PeerRefusal(refusal)
       return accepted
     } catch (error) {
@@ -71,14 +74,14 @@ export class PeerTls implements SocketSecurity {
   }
 
   async connect(socket: Socket, host: string): Promise<Socket> {
-    const { context, isEncrypted, hosts } = this.options
+    const { context, isEncrypted, hosts, names } = this.options
     if (!isEncrypted) return socket
     const secured = connect({ ...context.clientOptions(host), socket })
     await new Promise<void>((resolve, reject) => {
       secured.once('secureConnect', resolve)
       secured.on('error', (error) => reject(handshakeFailed(error)))
     })
-    const refusal = await context.refusalOf(secured, host, hosts())
+    const refusal = await context.refusalOf(secured, host, hosts(), names)
     if (refusal !== undefined) throw new PeerRefusal(refusal)
     this.explainReset(secured)
     return secured

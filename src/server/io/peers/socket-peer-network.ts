@@ -7,9 +7,10 @@ import type {
   PeerAddress,
   PeerNetwork,
   PeerPort,
+  Resolve,
 } from '../../../base/platform/peer-network.js'
 import { JuteWriter } from '../../../core/wire/jute-writer.js'
-import { listenOn, type Resolve, systemResolve } from '../../../base/io/listening.js'
+import { listenOn, systemResolve } from '../../../base/io/listening.js'
 
 const options = { noDelay: true, keepAlive: true, allowHalfOpen: false }
 

@@ -1,7 +1,9 @@
 /** Whether a certificate names the host that shows it: by its address, or by a name that belongs to the address (TLS-64). */
 import type { X509Certificate } from 'node:crypto'
-import { lookup, lookupService } from 'node:dns/promises'
+import { lookupService } from 'node:dns/promises'
 import { isIP } from 'node:net'
+import { systemResolve } from '../../../base/io/listening.js'
+import type { Resolve } from '../../../base/platform/peer-network.js'
 import { certificateFields } from '../../../base/tls/certificate-fields.js'
 import { isForHost } from '../../../base/tls/certified-hosts.js'
 import { javaAddress } from '../java-address.js'
@@ -14,32 +16,28 @@ interface Host {
   readonly others?: readonly string[]
 }
 
-/** Finds the name of an address. */
-type Reverse = (address: string) => Promise<string | undefined>
+/** Look-ups of a name's addresses, and of an address's name. */
+export interface NameService {
+  readonly resolve: Resolve
+  readonly reverse: Resolve
+}
 
 /** The name that an address leads back to, if that name leads to the address too; else anybody could claim any name. */
-export async function nameOf(address: string): Promise<string | undefined> {
-  try {
-    const { hostname } = await lookupService(address, 0)
-    return (await addressesOf(hostname)).includes(address) ? hostname : undefined
-  } catch {
-    return undefined // it has none
-  }
+export const systemReverse: Resolve = async (address) => {
+  const { hostname } = await lookupService(address, 0)
+  return (await systemResolve(hostname)).includes(address) ? [hostname] : []
 }
 
-async function addressesOf(name: string): Promise<readonly string[]> {
-  try {
-    return (await lookup(name, { all: true })).map(({ address }) => address)
-  } catch {
-    return [] // it has none
-  }
-}
+export const systemNames: NameService = { resolve: systemResolve, reverse: systemReverse }
+
+const none = (): readonly string[] => []
 
 /** Why a certificate doesn't fit; undefined if it does. @param reverse for hosts without a name; undefined: not allowed */
 export async function misnamed(
   certificate: X509Certificate,
   { address, name, others = [] }: Host,
-  reverse: Reverse | undefined,
+  reverse: Resolve | undefined,
+  resolve = systemResolve,
 ): Promise<string | undefined> {
   const fields = certificateFields(certificate.raw)
   const isFor = (host: string | undefined): boolean =>
@@ -48,11 +46,12 @@ export async function misnamed(
   if (isForHost(fields, javaAddress(plain.replace(/%.*/, ''))) || isFor(name)) return undefined
   const elsewhere: string[] = []
   for (const other of new Set(others.filter(isFor))) {
-    const addresses = await addressesOf(other)
+    const addresses = await resolve(other).catch(none)
     if (addresses.includes(plain)) return undefined
     elsewhere.push(`${other} leads to ${addresses.join(', ') || 'no address'}`)
   }
-  const known = name !== undefined && isIP(name) === 0 ? name : await reverse?.(plain)
+  const [known] =
+    name !== undefined && isIP(name) === 0 ? [name] : ((await reverse?.(plain).catch(none)) ?? [])
   if (isFor(known)) return undefined
   const names = certificate.subjectAltName ?? certificate.subject.replaceAll('\n', ', ')
   const found = [plain, ...(known === undefined ? [] : [known])].join(' or ')

@@ -6,7 +6,7 @@ import type { Logger } from '../../../base/platform/logger.js'
 import { reasonOf } from '../../storage/errors.js'
 import type { TlsSettings } from '../../../base/tls/tls-settings.js'
 import { type Material, readMaterial } from './key-material.js'
-import { misnamed, nameOf } from './named-host.js'
+import { misnamed, systemNames } from './named-host.js'
 
 /** Milliseconds between looks at the files. */
 const watchInterval = 500
@@ -88,6 +88,7 @@ export class TlsContext {
     socket: TLSSocket,
     host?: string,
     others: readonly string[] = [],
+    { resolve, reverse } = systemNames,
   ): Promise<string | undefined> {
     const { hostnameVerification, clientHostnameVerification, allowReverseDnsLookup } = this.settings
     const isAccepted = host === undefined
@@ -95,7 +96,7 @@ export class TlsContext {
     if (refusal !== undefined || certificate === undefined) return refusal
     if (!hostnameVerification || (isAccepted && !clientHostnameVerification)) return undefined
     const from = { address: socket.remoteAddress ?? '', name: host, others }
-    return misnamed(certificate, from, allowReverseDnsLookup ? nameOf : undefined) // TLS-21
+    return misnamed(certificate, from, allowReverseDnsLookup ? reverse : undefined, resolve) // TLS-21
   }
 
   /** The same without the host's name, which takes no time. */

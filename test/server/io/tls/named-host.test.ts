@@ -3,7 +3,7 @@ import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { isIP } from 'node:net'
 import test from 'ava'
-import { misnamed, nameOf } from '../../../../src/server/io/tls/named-host.js'
+import { misnamed, systemReverse } from '../../../../src/server/io/tls/named-host.js'
 import { Authority } from '../../../support/certificates.js'
 import { temporaryFolder } from '../../../support/folders.js'
 import { namedHosts } from '../../../support/named-hosts.js'
@@ -14,7 +14,7 @@ test('TLS-64: a certificate names the host by address, by its known name, or by 
   const certificateFor = (...names: string[]) =>
     new X509Certificate(readFileSync(authority.issue('server', { names })))
   const here = { address: '::ffff:127.0.0.1' }
-  const reverse = async () => 'b.example'
+  const reverse = async () => ['b.example']
   t.is(await misnamed(certificateFor('IP:127.0.0.1'), here, undefined), undefined)
   t.is(
     await misnamed(certificateFor('DNS:*.hosts.example'), { ...here, name: 'a.hosts.example' }, undefined),
@@ -41,7 +41,7 @@ test('TLS-64: a certificate may have another server’s name if that one leads t
   const file = new Authority(folder).issue('server', { names: ['DNS:localhost', 'DNS:zk2.invalid'] })
   const certificate = new X509Certificate(readFileSync(file))
   const others = ['zk1.invalid', 'zk2.invalid', 'localhost']
-  const back = async () => 'container.invalid'
+  const back = async () => ['container.invalid']
   t.is(await misnamed(certificate, { address: '::ffff:127.0.0.1', others }, back), undefined)
   t.is(await misnamed(certificate, { address: '127.0.0.1', name: '127.0.0.1', others }, undefined), undefined)
   t.is(
@@ -63,5 +63,5 @@ test('TLS-27: a certificate names the hosts that it names for Apache', async (t)
 })
 
 test('an address leads back to a name', async (t) => {
-  t.is(await nameOf('127.0.0.1'), 'localhost')
+  t.deepEqual(await systemReverse('127.0.0.1'), ['localhost'])
 })
