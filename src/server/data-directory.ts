@@ -19,7 +19,9 @@ import { treeOptions } from './tree-options.js'
 import { type DiskMetrics, measuredRecovery } from './metrics/disk-metrics.js'
 import type { Outside } from './outside.js'
 import { deriveLimits, type Limits } from './limits.js'
-import { SyncTime } from './replication/group-commit.js'
+import { FsyncWatch } from './storage/fsync-watch.js'
+import { deriveTimeouts, type Timeouts } from './timeouts.js'
+import { GroupCommit, SyncTime } from './replication/group-commit.js'
 import { SnapshotMemory } from './storage/snapshot/snapshot-memory.js'
 
 export interface DataDirectoryOptions {
@@ -43,7 +45,8 @@ export class DataDirectory {
   readonly folders: Folders
   readonly limits: Limits
   readonly snapshotMemory: SnapshotMemory
-  readonly syncTime = new SyncTime()
+  readonly timeouts: Timeouts
+  readonly fsyncs: FsyncWatch
   readonly treeOptions: TreeOptions
   /** Where snapshots go, and how. */
   readonly place: SnapshotPlace
@@ -51,6 +54,7 @@ export class DataDirectory {
   log: LogWriter
   /** Of the tree that it follows. */
   snapshots!: SnapshotPolicy
+  private readonly syncTime = new SyncTime()
   private readonly claim = new FolderClaim()
 
   constructor(private readonly options: DataDirectoryOptions) {
@@ -60,19 +64,28 @@ export class DataDirectory {
     this.folders = foldersOf(config.dataDir, config.dataLogDir)
     this.treeOptions = { ...treeOptions(config, compression, logger), seed: outside.pathSeed }
     this.limits = deriveLimits(config, outside.scale)
+    this.timeouts = deriveTimeouts(config)
+    this.fsyncs = new FsyncWatch(this.timeouts.readiness, logger)
     const memory = (this.snapshotMemory = new SnapshotMemory(this.limits.snapshotPiece))
     this.place = { disk, clock, compression, method, withZxid, memory, folder: this.folders.snapshots }
     this.log = this.newLog()
   }
 
-  /** WIRE-84: whether further transactions have to wait for the log or for a snapshot. */
-  get isCongested(): boolean {
-    return this.log.unlogged >= this.limits.unlogged || this.isSnapshotBehind
+  /** WIRE-84: what further transactions have to wait for. */
+  get congestion(): 'log' | 'snapshot' | undefined {
+    if (this.log.unlogged >= this.limits.unlogged) return 'log'
+    return this.isSnapshotBehind ? 'snapshot' : undefined
   }
 
   /** Whether unfinished snapshots keep too many earlier versions of znodes. */
   get isSnapshotBehind(): boolean {
     return this.snapshotMemory.oldVersions >= this.limits.oldVersions
+  }
+
+  /** Group commit for this log, unless it is switched off. */
+  createBatching(): GroupCommit | undefined {
+    const { config, outside } = this.options
+    return config.groupCommit ? new GroupCommit(outside.clock, this.syncTime) : undefined
   }
 
   /** Creates the folders and claims them until `release`. @returns the ids of this server's sessions */
@@ -164,6 +177,7 @@ export class DataDirectory {
       preAllocSize: config.preAllocSizeInKb * 1024,
       sizeLimit: Math.max(0, config.txnLogSizeLimitInKb) * 1024,
       syncWarningMs: config.fsyncWarningThresholdMs,
+      fsyncs: this.fsyncs,
       onSynced: (ms, transactions) => {
         this.syncTime.add(ms)
         metrics.synced(ms, transactions)

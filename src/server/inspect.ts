@@ -37,6 +37,8 @@ export interface Location {
   /** They may move. */
   readonly ports: ClientPorts
   readonly folders: Folders
+  /** As {@link Inspection.stall}. */
+  stall(): string | undefined
   /** Undefined for a standalone server. */
   readonly member?: MemberView
 }
@@ -65,6 +67,7 @@ export class ServerInspection implements Inspection {
   lastZxid = () => this.state.tree.lastProcessedZxid
   digests = () => this.state.tree.digest?.history ?? []
   mode = () => this.location.member?.mode ?? 'standalone'
+  stall = () => this.location.stall()
   nodeCount = () => shownSize(this.state.tree)
   connectionCount = () => this.core.connections.size
   environment = () => this.outside.process.environment()

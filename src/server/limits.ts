@@ -96,7 +96,7 @@ export interface Limits {
 
   /** Transactions that are proposed and not applied. Further writes wait for their zxid. */
   readonly proposals: number
-  /** Short writes that have passed the waiting ones, beside `proposals`. */
+  /** Short writes that have passed the waiting ones, beside `proposals`. Expiries have as much again. */
   readonly passingProposals: number
   /** A learner's requests that wait for a zxid, beyond which the leader pauses its connection. */
   readonly forwardedAhead: number

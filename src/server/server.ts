@@ -26,6 +26,8 @@ import { LocalReplication } from './replication/local-replication.js'
 import { ServerEnd } from './server-end.js'
 import { ServerTimers } from './server-timers.js'
 import { startTrace, stopTrace } from './trace-start.js'
+import { Stopwatch } from './timeouts.js'
+import { WaitMonitor } from './replication/wait-monitor.js'
 import type { Pacing } from './replication/proposal-window.js'
 
 export interface RunningServer extends ClientPorts {
@@ -187,9 +189,14 @@ export class Server implements RunningServer, LifeContext {
     const reap = (now: number): void => this.core.reap(now)
     const purge = (): void => directory.snapshots.purge()
     startMaintenance(timers, { clock, config, logger, metrics, reap, purge })
+    const stopwatch = new Stopwatch(config.tickTime)
+    const waits = new WaitMonitor(metrics.quorum, logger)
     // SESSION-31: requests that arrived while the process was paused still count.
     timers.every(Math.max(10, Math.min(config.tickTime / 4, 250)), () => {
       const heardUntil = clock.steady()
+      const passedMs = stopwatch.lap(clock.elapsed())
+      directory.fsyncs.sample(passedMs)
+      waits.sample(passedMs, this.replication.window)
       afterArrivals(clock, () => this.tick(heardUntil))
     })
   }
@@ -210,7 +217,7 @@ export class Server implements RunningServer, LifeContext {
       logger,
       metrics,
       tracer,
-      location: { ports: this, folders: directory.folders },
+      location: { ports: this, folders: directory.folders, stall: () => directory.fsyncs.stall },
     })
     const { sessions } = this.core.context.parts
     directory.follow(tree, () => sessions.entries())
@@ -222,8 +229,8 @@ export class Server implements RunningServer, LifeContext {
     return {
       limits: directory.limits,
       clock: this.outside.clock,
-      syncTime: directory.syncTime,
-      isCongested: () => directory.isCongested,
+      batching: directory.createBatching(),
+      congestion: () => directory.congestion,
       run: (work) => {
         this.core.replicate(work)
         this.core.flush()

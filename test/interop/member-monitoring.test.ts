@@ -1,4 +1,5 @@
 /** What a leader and its observer tell monitoring tools, on zoospec and on Apache ZooKeeper: the same names, and the same figures. */
+import { readFileSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import test from 'ava'
 import { openAcl } from '../../spec/vocabulary/index.js'
@@ -22,6 +23,8 @@ const figures = [
   'pending_syncs',
 ]
 const absent = [...absentCounters, ...absentSummaries]
+/** The section on the metrics that only zoospec has. */
+const waits = /## Waits[^#]+/.exec(readFileSync('docs/metrics.md', 'utf8'))![0]
 
 /** The metric of a line of `mntr`: without the figure's prefix, and without the server or namespace that it is for. */
 const metricOf = (line: string): string =>
@@ -88,7 +91,11 @@ else
       const apache = apaches[at]!
       for (const figure of figures)
         t.is(our.metrics.get(`zk_${figure}`), apache.metrics.get(`zk_${figure}`), figure)
-      t.deepEqual(without(our.metrics, apache.metrics), [], 'no name that Apache does not have')
+      t.deepEqual(
+        without(our.metrics, apache.metrics).filter((metric) => !waits.includes(`\`${metric}\``)),
+        [],
+        'no name that Apache does not have, unless the docs say so',
+      )
       t.deepEqual(
         without(apache.metrics, our.metrics).filter((metric) => !absent.includes(metric)),
         [],

@@ -34,6 +34,7 @@ const server: Inspection = {
   outstanding: () => 0,
   lastZxid: () => 0x1a3n,
   mode: () => 'standalone',
+  stall: () => undefined,
   nodeCount: () => 7,
   connectionCount: () => 2,
   connections: () => [

@@ -4,7 +4,7 @@ import test from 'ava'
 import { Random } from '../../src/base/random/random.js'
 import { defaultConfig } from '../../src/server/config/config.js'
 import { deriveLimits } from '../../src/server/limits.js'
-import { SyncTime } from '../../src/server/replication/group-commit.js'
+import { GroupCommit, SyncTime } from '../../src/server/replication/group-commit.js'
 import { ProposalWindow } from '../../src/server/replication/proposal-window.js'
 import { EventQueue } from '../../src/simulate/ensemble/event-queue.js'
 import { MachineClock } from '../../src/simulate/ensemble/machine-clock.js'
@@ -25,11 +25,12 @@ class Rig {
   longestHold = 0
   held = 0
   private readonly syncTime = new SyncTime()
+  private readonly clock = new MachineClock(this.queue, { rate: 1, ahead: 0, skipped: 0 })
   readonly window = new ProposalWindow({
     limits: deriveLimits(defaultConfig()),
-    clock: new MachineClock(this.queue, { rate: 1, ahead: 0, skipped: 0 }),
-    syncTime: this.syncTime,
-    isCongested: () => false,
+    clock: this.clock,
+    batching: new GroupCommit(this.clock, this.syncTime),
+    congestion: () => undefined,
     run: (work) => work(),
   })
   private readonly unsynced: (() => void)[] = []

@@ -4,7 +4,6 @@ import test from 'ava'
 import { CreateMode, type Request } from '../../spec/vocabulary/index.js'
 import { defaultConfig } from '../../src/server/config/config.js'
 import { deriveLimits } from '../../src/server/limits.js'
-import { SyncTime } from '../../src/server/replication/group-commit.js'
 import { LocalReplication } from '../../src/server/replication/local-replication.js'
 import { Bench } from '../support/bench.js'
 import { create } from '../support/requests.js'
@@ -22,9 +21,8 @@ class Paced {
     (journal, parts) =>
       (this.replication = new LocalReplication(journal, parts, {
         limits,
-        clock: { elapsed: () => 0, soon: (action) => void this.later.push(action), every: () => () => {} },
-        syncTime: new SyncTime(),
-        isCongested: () => this.isCongested,
+        clock: { elapsed: () => 0, soon: (action) => void this.later.push(action) },
+        congestion: () => (this.isCongested ? 'log' : undefined),
         run: (work) => this.bench.core.replicate(work),
       })),
   )
@@ -101,4 +99,19 @@ test('WIRE-84, SERVICE-23: writes beyond the window wait, and a short one of the
     bench.logged.map(({ header }) => header.cxid),
     [0, 1, 2, 3, 4],
   )
+})
+
+test('SESSION-57, SERVICE-23: an expiry passes the waiting writes of other sessions, and follows those of its own', (t) => {
+  const paced = new Paced()
+  const { bench } = paced
+  for (const id of [1, 2]) bench.connect(id)
+  paced.isCongested = true
+  bench.send(1, 1, set(1000), create('/lock', CreateMode.ephemeral))
+  for (const id of [1, 2]) bench.core.connectionClosed(id)
+  bench.wait(20_000)
+  const logged = () => bench.logged.slice(2).map(({ txn }) => txn.op)
+  t.deepEqual(logged(), ['closeSession'])
+  paced.settle()
+  t.deepEqual(logged(), ['closeSession', 'setData', 'create', 'closeSession'])
+  t.falsy(bench.core.state.tree.get('/lock'))
 })

@@ -5,6 +5,9 @@ import type { Mutant } from './mutant.js'
 /** Each of these has a model test. */
 const modelled = ['election', 'broadcast', 'session', 'watcher', 'acl'] as const
 
+/** The machines have no clock, so no model test covers these rules. */
+const liveness = ['BROADCAST-86', 'BROADCAST-87', 'SESSION-57']
+
 export const isModelled = (subsystem: string): boolean => modelled.some((name) => name === subsystem)
 
 /**
@@ -13,6 +16,7 @@ export const isModelled = (subsystem: string): boolean => modelled.some((name) =
  */
 export function subsystemOf({ file, rules }: Mutant): string {
   const folder = file.replace(/^src\/(core\/|server\/(?=storage))?/, '').split('/')[0]!
+  if (rules.some((rule) => liveness.includes(rule))) return folder
   if (folder !== 'server' && folder !== 'tree') return folder
   return rules.map((rule) => rule.split('-')[0]!.toLowerCase()).find(isModelled) ?? folder
 }

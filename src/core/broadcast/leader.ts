@@ -87,6 +87,10 @@ export class Leader {
     return this.role.proposals.lastProposed
   }
 
+  get lastCommitted(): Zxid {
+    return this.role.lastCommitted
+  }
+
   /** This server and its followers that are up to date. */
   get upToDate(): ReadonlySet<bigint> {
     const followers = this.role.learners.followers.filter(({ stage }) => stage === stages.uptodate)
@@ -164,6 +168,16 @@ export class Leader {
   waitsFor(id: number, unsent: number, limit: number): boolean {
     const learner = this.role.learners.get(id)
     return learner !== undefined && Math.max(unsent, learner.keptSize) > limit && this.role.isAwaited(learner)
+  }
+
+  /** Bytes that were sent or queued for a learner before its UPTODATE. It may keep them all in memory until then. */
+  keptBy(id: number): number {
+    return this.role.learners.get(id)?.keptSize ?? 0
+  }
+
+  /** BROADCAST-69: closes the connection of a learner that the host finds too slow. */
+  drop(id: number, why: string): readonly LeaderEffect[] {
+    return this.ofLearner(id, (learner) => this.role.drop(learner, why))
   }
 
   /** Bytes that are held back until the end of a learner's snapshot, or until its UPTODATE. */

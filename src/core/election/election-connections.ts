@@ -118,6 +118,11 @@ export class ElectionConnections {
     if (peer.link === undefined) this.dial(to)
   }
 
+  /** BROADCAST-87: the last notifications are out of date, so no new connection repeats them. */
+  retract(): void {
+    for (const peer of this.peers.values()) peer.retract()
+  }
+
   /** ELECTION-38: the last notification didn't count there. */
   repeat(to: bigint): void {
     this.peers.get(to)?.repeat()

@@ -32,6 +32,10 @@ export class ElectionPeer {
     this.flush()
   }
 
+  retract(): void {
+    this.waiting = this.sent = undefined
+  }
+
   /** Sends the last notification again, if no other waits. */
   repeat(): void {
     this.waiting ??= this.sent

@@ -2,14 +2,13 @@
 import { type Id } from '../../../spec/vocabulary/index.js'
 import type { Logger } from '../../base/platform/logger.js'
 import type { ServerCore } from '../core.js'
+import { notServing } from '../four-letter/format-answer.js'
 import type { Administered } from './administered.js'
 import { type AdminRequest, type AdminResponse, plainText } from './admin-message.js'
 import { backupCommands } from './backup-commands.js'
 import { type Command, longResult, type Parameters, result } from './command.js'
 import { ensembleCommands } from './ensemble-commands.js'
 import { serverCommands } from './server-commands.js'
-
-const notServing = 'This ZooKeeper instance is not currently serving requests'
 
 interface AdminOptions {
   readonly server: Administered

@@ -1,7 +1,7 @@
 /** The commands about one server: its figures, clients, watches and files. */
 import { mapLazily } from '../../base/collections/lazily.js'
 import type { ConnectionView, Figure, Inspection } from '../four-letter/inspection.js'
-import { javaDouble, readOnlyMode } from '../four-letter/format-answer.js'
+import { javaDouble, notServing, readOnlyMode } from '../four-letter/format-answer.js'
 import type { Sizes } from '../stats.js'
 import type { AnyTimeCommand, Fields, ServedCommand } from './command.js'
 import { type Json, objectOf } from './format-json.js'
@@ -113,6 +113,8 @@ function configuration(server: Inspection): Fields {
 }
 
 function serverStats(server: Inspection): Fields {
+  const stall = server.stall()
+  if (stall !== undefined) return { error: `${notServing}: ${stall}` }
   const figures = new Map(server.metrics())
   const { snapshots, logs } = server.directorySizes()
   const { min, mean, max } = server.latency()

@@ -79,6 +79,7 @@ export function electionOptions(sid: bigint, ensemble: EnsembleConfig, seen = en
 class MemberElection implements ElectionService {
   private readonly election: Election
   private isLooking = false
+  private isWithdrawn = false
   private lookingSince = 0
   /** Milliseconds of the search until the next warning. */
   private nextWarning = 0
@@ -113,6 +114,7 @@ class MemberElection implements ElectionService {
       introductionTimeout: introductionTimeout(config),
       logger,
       heard: (from, notification) => {
+        if (this.isWithdrawn) return
         const earlier = this.lastNotifications.get(from)
         const { vote } = this.election
         this.lastNotifications.set(from, notification)
@@ -188,6 +190,7 @@ class MemberElection implements ElectionService {
 
   look({ zxid, epoch }: { readonly zxid: bigint; readonly epoch: number }): void {
     this.isLooking = true
+    this.isWithdrawn = false
     this.lookingSince = this.now()
     this.nextWarning = firstWarning
     this.lastNotifications.clear()
@@ -195,7 +198,13 @@ class MemberElection implements ElectionService {
     this.tell({ type: 'LOOK', history: { zxid, peerEpoch: BigInt(epoch) } })
   }
 
+  withdraw(): void {
+    this.isWithdrawn = true
+    this.connections.retract()
+  }
+
   named(leader: bigint): void {
+    this.isWithdrawn = false
     this.tell({ type: 'NAMED', leader })
   }
 

@@ -16,6 +16,8 @@ export interface ElectionService {
   established(epoch: number): void
   /** The active or the seen configuration has changed: its connections, voters and quorums follow it (ELECTION-42). */
   membersChanged(): void
+  /** BROADCAST-87: sends no notification until `look` or `named`. Absent where a test or a path of the spec decides elections. */
+  withdraw?(): void
   close(): Promise<void>
 }
 

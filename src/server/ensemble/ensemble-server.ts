@@ -9,6 +9,7 @@ import { BackupService } from '../backup/backup-service.js'
 import type { ServerCore } from '../core.js'
 import { startMaintenance } from '../maintenance.js'
 import { ServerEnd } from '../server-end.js'
+import { Stopwatch } from '../timeouts.js'
 import { ServerTimers } from '../server-timers.js'
 import { Availability } from '../metrics/availability.js'
 import type { Family } from '../metrics/family.js'
@@ -42,6 +43,8 @@ export class EnsembleServer implements MemberContext {
   private readonly loop = new EffectLoop<never>(() => {})
   private leader = -1n
   private leaving: (Leaving & { readonly startsOver?: boolean }) | undefined
+  /** Milliseconds that it has waited for its disk after a role; undefined at other times. */
+  private settlingMs: number | undefined
   private startsOver = false
   readonly backup: Backup
   private readonly memberBackup: MemberBackup
@@ -131,12 +134,13 @@ export class EnsembleServer implements MemberContext {
   /** The bytes in its queues, once it is started. */
   get heldBytes(): HeldBytes {
     const { log, snapshotMemory } = this.data.directory
+    const snapshots = [snapshotMemory, ...(this.role?.snapshots ?? [])]
     return {
       ...(this.role?.heldBytes ?? withoutRole),
       unlogged: log.unlogged,
       committedLog: this.data.committedLog.bytes,
-      oldVersions: snapshotMemory.oldVersions,
-      snapshotPiece: snapshotMemory.longestPiece,
+      oldVersions: snapshots.reduce((sum, { oldVersions }) => sum + oldVersions, 0),
+      snapshotPiece: Math.max(...snapshots.map(({ longestPiece }) => longestPiece)),
     }
   }
 
@@ -256,9 +260,11 @@ export class EnsembleServer implements MemberContext {
     this.options.logger.info({ role: this.role!.name }, `role ended: ${why}`)
     this.clients.end(this.role?.core)
     this.role = this.data.role = undefined
-    const settled = this.data
-      .settle(database)
-      .then(() => this.search.prepare(this.members.isObserver, nextLeader))
+    this.settlingMs = 0
+    const settled = this.data.settle(database).then(() => {
+      this.settlingMs = undefined
+      return this.search.prepare(this.members.isObserver, nextLeader)
+    })
     settled.then(
       () => this.step({ type: 'SETTLED' }),
       (error: unknown) => this.fail(error),
@@ -301,6 +307,7 @@ export class EnsembleServer implements MemberContext {
       metrics: this.metrics.quorum,
       aheadOfLeader: this.search.aheadOfLeader,
       limits: this.data.directory.limits,
+      timeouts: this.data.directory.timeouts,
       serve: (replicate) => this.clients.serve(this.role!, replicate),
       established: (epoch) => {
         this.data.mustBeOnDisk(makeZxid(epoch))
@@ -330,14 +337,22 @@ export class EnsembleServer implements MemberContext {
     const purge = (): void => this.data.directory.snapshots.purge()
     startMaintenance(this.timers, { clock, config, logger, metrics, reap, purge })
     this.timers.every(1000, () => this.configuration.tick())
-    this.timers.every(Math.max(10, Math.min(config.tickTime / 8, 250)), () => this.tick())
+    const stopwatch = new Stopwatch(config.tickTime)
+    this.timers.every(Math.max(10, Math.min(config.tickTime / 8, 250)), () =>
+      this.tick(stopwatch.lap(clock.elapsed())),
+    )
   }
 
-  private tick(): void {
+  private tick(passedMs: number): void {
     const { clock } = this.outside
     const heardUntil = clock.steady()
     this.clients.tick()
-    this.role?.tick(clock.elapsed())
+    this.data.directory.fsyncs.sample(passedMs)
+    this.role?.tick(clock.elapsed(), passedMs)
+    this.resignIfStuck()
+    // BROADCAST-87: whatever has ended its role, its answers in elections are out of date.
+    if (this.settlingMs !== undefined && (this.settlingMs += passedMs) >= this.options.config.tickTime)
+      this.search.withdraw()
     const core = this.core ?? this.readOnly
     // SESSION-31: requests that arrived while the process was paused still count.
     afterArrivals(clock, () => {
@@ -346,6 +361,22 @@ export class EnsembleServer implements MemberContext {
       core.flush()
     })
     if (this.search.isInVain) this.step({ type: 'LOOKED_IN_VAIN' })
+  }
+
+  /** BROADCAST-87: `settle` then waits for the disk, and so keeps this server out of elections. */
+  private resignIfStuck(): void {
+    const { role, search } = this
+    const { fsyncs, timeouts } = this.data.directory
+    if (role === undefined) return
+    const why =
+      fsyncs.pendingMs >= timeouts.fsync
+        ? `the disk is stuck: an fsync takes more than ${timeouts.fsync} ms`
+        : role.health?.failure
+    if (why === undefined || search.isWithdrawn) return
+    this.metrics.quorum.resignations.value++
+    this.options.logger.warn({ role: role.name }, `this server resigns: ${why}`)
+    search.withdraw(role.name === 'leading' ? timeouts.abstention : 0)
+    role.giveUp(why)
   }
 
   private fail(error: unknown): void {

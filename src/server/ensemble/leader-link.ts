@@ -183,7 +183,7 @@ export class LeaderLink {
   /** WIRE-84, WIRE-85. The last packets of a closed connection can't wait: they may be those of a handover (ENSEMBLE-61). */
   private mayStep(): boolean {
     if (!this.isOpen) return true
-    const waitsForDisk = this.learner.isServing && this.parts.data.directory.isCongested
+    const waitsForDisk = this.learner.isServing && this.parts.data.directory.congestion !== undefined
     return !waitsForDisk && this.slicer.mayStep()
   }
 

@@ -23,6 +23,8 @@ export class LeaderSearch {
   /** When the search began, in milliseconds of a monotonic clock. */
   private began = 0
   private roleBegan = 0
+  /** Milliseconds that the next search waits; undefined while this server takes part in elections. */
+  private abstention: number | undefined
   private endWait: Cancel = () => {}
 
   constructor(
@@ -42,9 +44,20 @@ export class LeaderSearch {
     return this.election !== undefined
   }
 
+  get isWithdrawn(): boolean {
+    return this.abstention !== undefined
+  }
+
+  /** BROADCAST-87: sends no notification until the next search. @param ms delays that search */
+  withdraw(ms = 0): void {
+    this.abstention ??= ms
+    this.election!.withdraw?.()
+  }
+
   /** BROADCAST-15 */
   begin({ tree, epochs }: MemberData): void {
     this.began = this.outside.clock.elapsed()
+    this.abstention = undefined
     this.availability.looks()
     const { nextLeader } = this
     this.nextLeader = undefined
@@ -78,7 +91,9 @@ export class LeaderSearch {
     const rest = this.roleBegan + shortestRole - clock.elapsed()
     if (rest > 0) await pause(clock, rest)
     // ELECTION-64: observers wait at random, so that they don't all ask at once.
-    const wait = isObserver ? Math.floor(random() * this.options.config.observerElectionDelayMs) : 0
+    const wait = isObserver
+      ? Math.floor(random() * this.options.config.observerElectionDelayMs)
+      : (this.abstention ?? 0)
     if (wait > 0) await new Promise<void>((resolve) => (this.endWait = clock.every(wait, resolve)))
     this.endWait()
   }

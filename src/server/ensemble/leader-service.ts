@@ -16,6 +16,9 @@ import { LeaderConfiguration } from './leader-configuration.js'
 import { LeaderReplication } from '../replication/leader-replication.js'
 import type { Sizes } from '../stats.js'
 import type { PeerPort } from '../../base/platform/peer-network.js'
+import { WaitMonitor } from '../replication/wait-monitor.js'
+import type { SnapshotMemory } from '../storage/snapshot/snapshot-memory.js'
+import { LeaderHealth } from './leader-health.js'
 import { LeaderMetrics } from './leader-metrics.js'
 import { LearnerLinks } from './learner-links.js'
 import type { LearnerView } from './learner-view.js'
@@ -36,6 +39,8 @@ export class LeaderService implements Role {
   private readonly loop = new EffectLoop<LeaderEffect>((effect) => this.do(effect))
   private readonly links: LearnerLinks
   private readonly measured: LeaderMetrics
+  readonly health: LeaderHealth
+  private readonly waits: WaitMonitor
   private isOver = false
   private readonly configuration: LeaderConfiguration
   /** RECONFIGURATION-31, ENSEMBLE-61: its learners leave it once they have its last packets. */
@@ -81,6 +86,8 @@ export class LeaderService implements Role {
     })
     this.configuration = new LeaderConfiguration(parts.configuration, parts, this.leader)
     this.measured = new LeaderMetrics(parts)
+    this.health = new LeaderHealth(parts, this.leader)
+    this.waits = new WaitMonitor(parts.metrics, parts.logger)
     this.links = new LearnerLinks(parts, this.leader, this.loop, this.measured.acks, {
       flush: () => this.flush(),
       forwardedBy: (sid) => this.replication?.window.forwarded.of(sid) ?? 0,
@@ -104,6 +111,10 @@ export class LeaderService implements Role {
       const traffic = this.links.trafficOf(id)
       return traffic === undefined ? [] : [{ ...learner, traffic }]
     })
+  }
+
+  get snapshots(): readonly SnapshotMemory[] {
+    return this.links.snapshots
   }
 
   get heldBytes(): RoleBytes {
@@ -132,9 +143,17 @@ export class LeaderService implements Role {
     else this.tell({ type: 'LEAD' })
   }
 
-  tick(now: number): void {
-    this.links.tick()
-    if (this.core !== undefined) this.core.context.parts.sessions.delayedReports = this.links.delayedReports
+  tick(now: number, passedMs: number): void {
+    const { core, links, replication } = this
+    links.tick(passedMs)
+    if (core !== undefined && replication !== undefined && !this.isOver) {
+      const { waitCause } = replication.window
+      this.waits.sample(passedMs, replication.window)
+      this.health.sample(passedMs, waitCause === 'log')
+      links.slow.tick(passedMs, waitCause === 'learner')
+      const delayed = (core.context.parts.sessions.delayedReports = links.delayedReports)
+      if (delayed.size > 0) this.parts.metrics.reportWaits.value += Math.round(passedMs)
+    }
     this.loop.run(() => this.leader.tick(now))
     this.flush()
   }
@@ -180,8 +199,8 @@ export class LeaderService implements Role {
     return {
       limits,
       clock,
-      syncTime: data.directory.syncTime,
-      isCongested: () => data.directory.isCongested || this.links.isCongested,
+      batching: data.directory.createBatching(),
+      congestion: () => data.directory.congestion ?? (this.links.slow.isCongested ? 'learner' : undefined),
       run: (work) => {
         if (this.isOver) return
         try {
@@ -324,6 +343,7 @@ export class LeaderService implements Role {
   }
 
   private close(id: number, why: string): void {
+    if (!this.leader.hasLeft && this.links.sidOf(id) >= 0n) this.parts.metrics.droppedLearners.value++
     if (this.last !== undefined) return // all of them at once, when it is done
     if (this.endsInOrder) this.links.end(id, why)
     else this.links.close(id, why)
@@ -367,6 +387,7 @@ export class LeaderService implements Role {
 
   /** Ends an input, which may have made room for writes. */
   private flush(): void {
+    this.links.slow.enforceLimits()
     this.replication?.window.wake()
     this.core?.flush()
   }

@@ -17,6 +17,9 @@ import type { RoleParts } from './role.js'
 import { TimeSlicer } from '../flow/time-slicer.js'
 import type { RoleBytes } from './held-bytes.js'
 import { RequestBrake } from './request-brake.js'
+import { SnapshotMemory } from '../storage/snapshot/snapshot-memory.js'
+import { LearnerLag } from './learner-lag.js'
+import { SlowLearners, type WatchedLearner } from './slow-learners.js'
 import { SessionReports } from './session-reports.js'
 
 interface LinksHost {
@@ -26,15 +29,14 @@ interface LinksHost {
   forwardedBy(sid: bigint): number
 }
 
-interface LearnerLink {
-  readonly link: Link
+interface LearnerLink extends WatchedLearner {
   readonly stream: QuorumPacketStream
   readonly traffic: LearnerTraffic
   /** -1 until the learner has identified itself. */
   sid: bigint
   readonly slicer: TimeSlicer
-  readonly brake: RequestBrake
-  readonly reports: SessionReports
+  /** Undefined until the learner serves: before that it has no clients. */
+  reports: SessionReports | undefined
   /** Whether the leader doesn't read it, for reasons of its own. */
   isPaused: boolean
   /** Continues a snapshot that waits for the connection. */
@@ -42,6 +44,7 @@ interface LearnerLink {
 }
 
 export class LearnerLinks {
+  readonly slow: SlowLearners
   private readonly links = new Map<number, LearnerLink>()
   /** Connections that close once the learners have all that was sent, and who waits for that. */
   private readonly ending = new Set<Link>()
@@ -56,21 +59,20 @@ export class LearnerLinks {
     private readonly loop: EffectLoop<LeaderEffect>,
     private readonly acks: AckSample,
     private readonly host: LinksHost,
-  ) {}
-
-  /** BROADCAST-69: whether writes have to wait for a learner. */
-  get isCongested(): boolean {
-    const limit = this.parts.limits.learnerLag
-    for (const [id, { link }] of this.links) if (this.leader.waitsFor(id, link.unsent, limit)) return true
-    return false
+  ) {
+    this.slow = new SlowLearners(parts, leader, this.links, (id, why) => loop.run(() => leader.drop(id, why)))
   }
 
   /** SESSION-56: the time up to which each learner's clients are known to be silent. */
   get delayedReports(): ReadonlyMap<bigint, number> {
-    const delayed = [...this.links.values()].filter(
-      ({ sid, reports }) => sid >= 0n && reports.heardUntil < Infinity,
-    )
-    return new Map(delayed.map(({ sid, reports }) => [sid, reports.heardUntil]))
+    const delayed = new Map<bigint, number>()
+    for (const { sid, reports } of this.links.values())
+      if (reports !== undefined && reports.heardUntil < Infinity) delayed.set(sid, reports.heardUntil)
+    return delayed
+  }
+
+  get snapshots(): readonly SnapshotMemory[] {
+    return [...this.links.values()].map(({ snapshot }) => snapshot)
   }
 
   get heldBytes(): Pick<RoleBytes, 'backlog' | 'unread'> {
@@ -81,11 +83,12 @@ export class LearnerLinks {
     }
   }
 
-  tick(): void {
+  tick(passedMs: number): void {
     const now = this.parts.clock.steady()
     for (const [id, { link, stream, brake, reports, isPaused, resumeSnapshot }] of this.links) {
       if (isPaused) this.leader.progress(id) // WIRE-86
-      reports.tick(now, isPaused || link.unsent > 0, stream.incomplete > 0)
+      reports?.tick(now, isPaused || link.unsent > 0, stream.incomplete > 0)
+      if (brake.isOn()) this.parts.metrics.forwardWaits.value += Math.round(passedMs)
       brake.tick()
       resumeSnapshot?.()
     }
@@ -108,7 +111,7 @@ export class LearnerLinks {
 
   accept(link: Link): LinkListener {
     const id = this.nextId++
-    const { clock, config, limits } = this.parts
+    const { clock, limits } = this.parts
     const accepted: LearnerLink = {
       link,
       // Apache's learners forward any number of identities, so only their bytes are limited.
@@ -117,7 +120,9 @@ export class LearnerLinks {
       sid: -1n,
       slicer: new TimeSlicer(clock, limits.timeSliceMs, () => this.takePackets(id, accepted)),
       brake: new RequestBrake(limits.forwardedAhead, () => this.host.forwardedBy(accepted.sid)),
-      reports: new SessionReports(config.tickTime, clock.steady()),
+      reports: undefined,
+      lag: new LearnerLag(),
+      snapshot: new SnapshotMemory(limits.snapshotPiece),
       isPaused: false,
       resumeSnapshot: undefined,
     }
@@ -157,6 +162,12 @@ export class LearnerLinks {
     if (this.encoded?.message !== message) this.encoded = { message, bytes: leaderPacket(message) }
     learner.link.send(this.encoded.bytes)
     learner.traffic.sends(message)
+    learner.lag.sent += this.encoded.bytes.length
+    if (message.type === 'PING') learner.lag.pings++
+    else if (message.type === 'UPTODATE') {
+      const { clock, config, timeouts } = this.parts
+      learner.reports = new SessionReports(config.tickTime, timeouts.report, clock.steady())
+    }
     const { unsent } = learner.link
     if (unsent > this.parts.limits.learnerBacklog) this.loop.run(() => this.leader.backlog(id, unsent))
   }
@@ -199,7 +210,7 @@ export class LearnerLinks {
 
   async sendSnapshot(id: number, upTo: Zxid): Promise<void> {
     this.send(id, { type: 'SNAP', zxid: upTo })
-    for (const chunk of this.parts.data.snapshotChunks()) {
+    for (const chunk of this.parts.data.snapshotChunks(this.links.get(id)?.snapshot)) {
       const learner = this.links.get(id)
       if (learner === undefined) return
       learner.link.send(chunk)
@@ -223,7 +234,7 @@ export class LearnerLinks {
     const learner = this.links.get(id)
     if (learner === undefined) return
     learner.stream.push(bytes)
-    learner.reports.heard()
+    learner.reports?.heard()
     this.takePackets(id, learner)
   }
 
@@ -250,8 +261,10 @@ export class LearnerLinks {
     if ('sid' in message) learner.sid = message.sid
     else if (message.type === 'ACK') this.acks.acknowledged(learner.sid, message.zxid)
     // The rest of a report follows a full PING.
-    else if (message.type === 'PING' && message.touched.length !== limits.sessionsPerPing)
-      learner.reports.reported(clock.steady())
+    else if (message.type === 'PING' && message.touched.length !== limits.sessionsPerPing) {
+      learner.reports?.reported(clock.steady())
+      learner.lag.reported()
+    }
     learner.traffic.receives(message)
     this.loop.run(() => this.leader.received(id, message))
   }

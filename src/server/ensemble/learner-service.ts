@@ -78,11 +78,13 @@ export class LearnerService implements Role, LeaderListener {
   }
 
   /** Without a connection only `start` has a timeout: a leader that was never connected isn't silent. */
-  tick(now: number): void {
+  tick(now: number, passedMs: number): void {
     if (this.learner.isServing) {
       // WIRE-86: the leader's PING may wait behind other packets, or behind this server's own snapshot.
       if (this.link.takeIsBusy() && now >= this.reportDue) this.report(0.5)
       if (this.parts.data.directory.isSnapshotBehind) this.learner.progress()
+      if (this.parts.data.directory.congestion !== undefined)
+        this.parts.metrics.diskWaits.value += Math.round(passedMs)
       this.link.readOn()
     }
     if (this.link.isOpen) this.loop.run(() => this.learner.tick(now))

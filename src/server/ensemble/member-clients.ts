@@ -143,7 +143,12 @@ export class MemberClients implements ClientPorts {
       logger,
       metrics,
       tracer,
-      location: { ports: this, folders: directory.folders, member: memberView(config, members, role) },
+      location: {
+        ports: this,
+        folders: directory.folders,
+        stall: () => directory.fsyncs.stall ?? role?.health?.stall,
+        member: memberView(config, members, role),
+      },
       isReadOnly,
       epochZxid: makeZxid(epochs.current),
     })

@@ -13,6 +13,7 @@ import { keepAll, keepLater, reportDropped } from '../storage/log/keep-dropped.j
 import { readLogFrom } from '../storage/log/read-log-from.js'
 import { reportUnknownAcls } from '../storage/recovery.js'
 import type { SessionEntry } from '../storage/snapshot/snapshot-format.js'
+import type { SnapshotMemory } from '../storage/snapshot/snapshot-memory.js'
 import { SnapshotIntake, writeSnapshotStream } from '../storage/snapshot/snapshot-stream.js'
 import { truncateLog } from '../storage/log/truncate-log.js'
 import { DataTree } from '../../core/tree/data-tree.js'
@@ -61,7 +62,7 @@ export class MemberData {
       },
     })
     this.committedLog = new CommittedLog(config.commitLogCount, this.directory.limits.committedLog)
-    this.epochs = new EpochFiles(outside.disk, this.directory.folders.snapshots)
+    this.epochs = new EpochFiles(outside.disk, this.directory.folders.snapshots, this.directory.fsyncs)
   }
 
   /** Reads the disk, as a restart would (BROADCAST-13, BROADCAST-14). */
@@ -154,8 +155,8 @@ export class MemberData {
   }
 
   /** The tree as a stream for a learner. */
-  snapshotChunks(): Generator<Buffer> {
-    return writeSnapshotStream(this.tree, this.sessionEntries(), this.directory.snapshotMemory)
+  snapshotChunks(memory?: SnapshotMemory): Generator<Buffer> {
+    return writeSnapshotStream(this.tree, this.sessionEntries(), memory)
   }
 
   /** BROADCAST-34: transactions of the log on disk, if sending them is faster than a snapshot. */

@@ -3,12 +3,12 @@ import type { Logger } from '../../base/platform/logger.js'
 import type { ServerConfig } from '../config/config.js'
 import type { ConnectionNumber } from '../effects.js'
 import { isAllowed, notAllowed, wordOf } from '../four-letter/commands.js'
+import { notServing } from '../four-letter/format-answer.js'
 import { detectNonClient } from '../../core/wire/foreign-protocol.js'
 import type { Inbound, Listener, Secured } from '../outside.js'
 import { kindOf, RepeatLimit } from '../repeat-limit.js'
 
 const text = new TextEncoder()
-const notServing = 'This ZooKeeper instance is not currently serving requests\n'
 
 /** ENSEMBLE-63: milliseconds for which clients wait for the next leader. */
 const patience = 1000
@@ -118,6 +118,6 @@ export class NotServing implements Inbound {
   private answer(word: string): string {
     if (!isAllowed(word, this.config)) return notAllowed(word)
     if (word === 'ruok') return 'imok'
-    return word === 'isro' ? 'null' : notServing
+    return word === 'isro' ? 'null' : `${notServing}\n`
   }
 }

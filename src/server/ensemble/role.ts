@@ -19,6 +19,8 @@ import type { MemberData } from './member-data.js'
 import type { MemberTrace } from './member-trace.js'
 import type { PeerAddress, PeerNetwork } from '../../base/platform/peer-network.js'
 import type { Limits } from '../limits.js'
+import type { SnapshotMemory } from '../storage/snapshot/snapshot-memory.js'
+import type { Timeouts } from '../timeouts.js'
 import type { RoleBytes } from './held-bytes.js'
 
 /** The ensemble as a role needs it. */
@@ -71,6 +73,7 @@ export interface RoleParts {
   readonly metrics: QuorumMetrics
   readonly aheadOfLeader: AheadOfLeader
   readonly limits: Limits
+  readonly timeouts: Timeouts
   /** Clients are served from now on, with this replication. */
   serve(replicate: (proposer: ProposerParts) => Replication): ServerCore
   /** The leader's epoch is this server's (ELECTION-58). */
@@ -96,10 +99,14 @@ export interface Role {
   readonly proposalSizes?: Sizes
   /** Its learners, if it leads. */
   readonly learners?: readonly LearnerView[]
+  /** The snapshots for its learners, if it leads. */
+  readonly snapshots?: readonly SnapshotMemory[]
+  /** BROADCAST-87, if it leads: the reason why it can't commit for now, and the reason to resign. */
+  readonly health?: { readonly stall: string | undefined; readonly failure: string | undefined }
   readonly heldBytes: RoleBytes
   start(): Promise<void>
-  /** Time has passed. @param now milliseconds of a monotonic clock */
-  tick(now: number): void
+  /** Time has passed. @param now milliseconds of a monotonic clock @param passedMs since the last call, without pauses */
+  tick(now: number, passedMs: number): void
   /** The log is durable up to a zxid. */
   logged(zxid: Zxid): void
   /** The log can't be written. */

@@ -6,6 +6,8 @@
 export class SessionReports {
   private reportedAt: number
   private coveredUntil: number
+  /** SESSION-57: sessions that were due by this time expire without a report. */
+  private timedOutUntil: number
   private tickedAt: number
   /** The ends of the two excuses: the leader's own delay, and the learner's other packets. */
   private stalledUntil = -Infinity
@@ -17,14 +19,16 @@ export class SessionReports {
 
   constructor(
     private readonly tickTime: number,
+    private readonly timeout: number,
     now: number,
   ) {
+    this.timedOutUntil = now - timeout
     this.reportedAt = this.coveredUntil = this.tickedAt = now
   }
 
   /** Sessions of this learner that are due later don't expire yet. */
   get heardUntil(): number {
-    return this.isExcused ? this.coveredUntil : Infinity
+    return this.isExcused ? Math.max(this.coveredUntil, this.timedOutUntil) : Infinity
   }
 
   heard(): void {
@@ -51,6 +55,9 @@ export class SessionReports {
     if (this.isHeard || isMidPacket) this.busyAt = now
     // No report waits on an idle connection. Otherwise a single ACK or request would prolong dead sessions by two ticks.
     if (now - this.busyAt >= tickTime / 2) this.congestedUntil = -Infinity
+    // The timeout skips the leader's own pause, and then catches up at twice the speed.
+    const ran = Math.min(now - this.tickedAt, tickTime / 2)
+    this.timedOutUntil = Math.min(now - this.timeout, this.timedOutUntil + 2 * ran)
     this.tickedAt = now
     this.isHeard = false
     if (!this.isExcused) this.coveredUntil = this.reportedAt

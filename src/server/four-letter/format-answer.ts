@@ -5,6 +5,9 @@ import type { ConnectionView, Inspection } from './inspection.js'
 /** The mode of a server without a quorum that serves reads. */
 export const readOnlyMode = 'read-only'
 
+/** Apache's answer of a server without a quorum. */
+export const notServing = 'This ZooKeeper instance is not currently serving requests'
+
 const days = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat']
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 
@@ -24,6 +27,12 @@ export function javaDouble(value: number): string {
 
 /** The lines of `srvr`, and with the connections those of `stat`. */
 export function* describeServer(server: Inspection, withConnections: boolean): Generator<string> {
+  const stall = server.stall()
+  // Probes look for the line `Mode:`.
+  if (stall !== undefined) {
+    yield `${notServing}: ${stall}\n`
+    return
+  }
   yield `Zookeeper version: ${server.version()}\n`
   if (server.mode() === readOnlyMode) yield 'READ-ONLY mode; serving only read-only clients\n'
   if (withConnections) {

@@ -45,6 +45,8 @@ export interface Inspection {
   outstanding(): number
   lastZxid(): Zxid
   mode(): string
+  /** The reason why the server can't commit writes; undefined while it can. */
+  stall(): string | undefined
   nodeCount(): number
   connectionCount(): number
   connections(): Iterable<ConnectionView>

@@ -28,6 +28,34 @@ export class QuorumMetrics extends MetricGroup {
     'quit_leading_due_to_disloyal_voter',
     'Times that voters left this leader for another',
   )
+  readonly resignations = this.counter(
+    'resignation_count',
+    'Roles that this server left because it was too slow',
+  )
+  readonly slowLearners = this.counter(
+    'slow_learner_count',
+    'Times that writes stopped waiting for a learner',
+  )
+  readonly droppedLearners = this.counter('dropped_learner_count', 'Learners that this leader disconnected')
+  readonly writeWaits = {
+    commit: this.counter('write_wait_commit_ms', 'Time that writes waited for the commit of earlier ones'),
+    log: this.counter('write_wait_log_ms', "Time that writes waited for this server's log"),
+    snapshot: this.counter('write_wait_snapshot_ms', "Time that writes waited for this server's snapshot"),
+    learner: this.counter('write_wait_learner_ms', 'Time that writes waited for a learner'),
+    batch: this.counter('write_wait_batch_ms', 'Time that writes waited for group commit'),
+  }
+  readonly reportWaits = this.counter(
+    'session_report_wait_ms',
+    "Time that a learner's late report could delay expiries",
+  )
+  readonly forwardWaits = this.counter(
+    'learner_request_wait_ms',
+    "Time that this leader paused a learner's requests",
+  )
+  readonly diskWaits = this.counter(
+    'learner_disk_wait_ms',
+    "Time that this learner's disk paused its leader's packets",
+  )
   readonly followerSyncs = this.summary(
     'follower_sync_time',
     'Time to synchronize with the leader, as a follower',

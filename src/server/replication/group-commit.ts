@@ -1,15 +1,16 @@
 /**
- * Decides when writes wait for each other, so that they share a sync. `proposal-window.ts` holds them back.
+ * Decides when writes wait for each other, so that they share a sync. They wait for their zxid, so all logs get the same group.
  *
  * If a sync starts as soon as the last one ends, the clients that were just answered miss it. Clients that wait for each reply then
  * form two groups, and each write takes two syncs. So while most writes come from such clients, the next group waits for them.
  */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
-import type { Clock } from '../../base/platform/clock.js'
+import type { Cancel, Clock } from '../../base/platform/clock.js'
+import type { Batching } from './proposal-window.js'
 
 /** Milliseconds below which a sync is too short to wait for anything. */
 const fastSyncMs = 0.4
-/** Gathering needs this share of prompt writes. */
+/** Batching needs this share of prompt writes. */
 const leastPromptShare = 0.75
 /** The weight of one write in that share. */
 const smoothing = 1 / 128
@@ -17,6 +18,8 @@ const smoothing = 1 / 128
 const longestRequest = 16 << 10
 /** In syncs: the credit at first, its maximum, the most that one stall costs, and the pause once the credit is used up. */
 const credit = { first: 4, most: 16, stall: 2, pause: 128 }
+/** Node has no shorter timer. A group that is complete doesn't wait for it. */
+const timerMs = 1
 
 /** A session with writes that are not committed. */
 interface Writer {
@@ -37,7 +40,7 @@ export class SyncTime {
   }
 }
 
-export class GroupCommit {
+export class GroupCommit implements Batching {
   private readonly writers = new Map<SessionId, Writer>()
   /** The time until which an answered session's next write counts as prompt. Oldest first. */
   private readonly deadlines = new Map<SessionId, number>()
@@ -48,21 +51,35 @@ export class GroupCommit {
   private saved = credit.first
   private releasedAt: number | undefined
   private pausedUntil = 0
+  /** The number of entries at the head of the queue whose group is complete. */
+  private ready = 0
+  private cancelTimer: Cancel | undefined
 
   constructor(
-    private readonly clock: Pick<Clock, 'elapsed'>,
+    private readonly clock: Pick<Clock, 'elapsed' | 'every'>,
     private readonly sync: SyncTime,
   ) {}
 
   /** Whether writes are proposed in groups, one group at a time. A lone client has nobody to wait for. */
-  get isGathering(): boolean {
+  get isActive(): boolean {
     return this.promptShare >= leastPromptShare && this.writers.size + this.expected.size > 1
   }
 
-  /** Whether the next group still waits for a client. */
-  isExpecting(): boolean {
-    this.expire(this.clock.elapsed())
-    return this.expected.size > 0
+  /** A group waits for the previous group's commit, and then for its clients. A timer limits the wait for clients. */
+  holds(uncommitted: number, wake: () => void): boolean {
+    const isForming = this.ready === 0 && this.isActive
+    const isExpecting = isForming && uncommitted === 0 && this.isExpecting()
+    if (isExpecting) this.startTimer(wake)
+    else this.stopTimer()
+    return isExpecting || (isForming && uncommitted > 0)
+  }
+
+  dequeued(waiting: number): void {
+    if (this.ready === 0) {
+      this.ready = waiting
+      if (this.isActive) this.released()
+    }
+    this.ready--
   }
 
   /** A client's write of some bytes has arrived. */
@@ -83,7 +100,7 @@ export class GroupCommit {
     this.writers.set(sessionId, { writes: 1, since: now, isWaiting: size <= longestRequest, isPrompt })
   }
 
-  /** A group is proposed. Without gathering each client has a turn every two syncs, so slower groups are a loss. */
+  /** A group is proposed. Without batching each client has a turn every two syncs, so slower groups are a loss. */
   released(): void {
     const now = this.clock.elapsed()
     const syncs = this.releasedAt === undefined ? 2 : (now - this.releasedAt) / this.sync.ms
@@ -103,7 +120,7 @@ export class GroupCommit {
     this.writers.delete(sessionId)
     const now = this.clock.elapsed()
     if (!writer.isWaiting || !this.isBoundByDisk(now - writer.since)) return
-    // Before gathering begins, groups are half as large. And writes at even intervals can't all fall into half a sync.
+    // Before batching begins, groups are half as large. And writes at even intervals can't all fall into half a sync.
     const syncs = this.promptShare >= leastPromptShare ? 1 : 0.5
     this.deadlines.set(sessionId, now + syncs * this.sync.ms)
     if (writer.isPrompt) this.expected.add(sessionId)
@@ -113,6 +130,24 @@ export class GroupCommit {
   private isBoundByDisk(latency: number): boolean {
     const { ms } = this.sync
     return ms >= fastSyncMs && latency >= ms / 2 && latency <= 3 * ms
+  }
+
+  /** Whether the next group still waits for a client. */
+  private isExpecting(): boolean {
+    this.expire(this.clock.elapsed())
+    return this.expected.size > 0
+  }
+
+  private startTimer(wake: () => void): void {
+    this.cancelTimer ??= this.clock.every(timerMs, () => {
+      this.stopTimer()
+      wake()
+    })
+  }
+
+  private stopTimer(): void {
+    this.cancelTimer?.()
+    this.cancelTimer = undefined
   }
 
   private expire(now: number): void {

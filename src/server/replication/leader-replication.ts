@@ -168,8 +168,10 @@ export class LeaderReplication extends OrderingReplication implements Replicatio
       { session: formatHex(sessionId), learner: String(from) },
       `write refused: more than ${limit} bytes of requests from server ${from} wait for a zxid`,
     )
-    const take = () =>
-      this.order(elsewhere, (zxid) => this.proposer.error(sessionId, xid, ErrorCode.ThrottledOp, zxid))
+    // SESSION-51: the session's new server could take any other error for the reply to one of its own requests.
+    const sessionErr = this.parts.sessions.check(sessionId, from)
+    const err = sessionErr === ErrorCode.Ok ? ErrorCode.ThrottledOp : sessionErr
+    const take = () => this.order(elsewhere, (zxid) => this.proposer.error(sessionId, xid, err, zxid))
     this.offer({ kind: 'write', sessionId, size: requestHeadSize, from, take })
   }
 }

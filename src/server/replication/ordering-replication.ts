@@ -48,7 +48,7 @@ export abstract class OrderingReplication {
     if (origin.cause === 'reap' && this.reaping.has(origin.path)) return
     const order = () => this.order(origin, (zxid) => this.proposer.own(request, sessionId, zxid))
     const take = origin.cause === 'reap' ? this.guardReaping(origin.path, order) : order
-    this.offer({ kind: 'own', sessionId, size: 0, from: undefined, take })
+    this.offer({ kind: origin.cause, sessionId, size: 0, from: undefined, take })
   }
 
   /** Builds a transaction with the next zxid, and begins to make it final. @returns undefined if there is no next zxid */

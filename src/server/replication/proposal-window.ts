@@ -1,22 +1,36 @@
 /**
  * WIRE-84, WIRE-85, BROADCAST-69: bounds the transactions that are proposed and not applied. Further writes wait in order for their
- * zxid. A few short writes of other sessions may pass them, so that a flood delays its own clients. Writes also wait here for their
- * group (`group-commit.ts`), so that all logs of an ensemble get the same writes at once.
+ * zxid. A few short writes of other sessions may pass them, so that a flood delays its own clients. Expiries have a queue
+ * of their own, which comes first (SESSION-57).
  */
 import type { SessionId } from '../../../spec/vocabulary/index.js'
 import { Fifo } from '../../base/collections/fifo.js'
-import type { Cancel, Clock } from '../../base/platform/clock.js'
+import type { Clock } from '../../base/platform/clock.js'
 import type { Limits } from '../limits.js'
-import { GroupCommit, type SyncTime } from './group-commit.js'
 import { TimeSlicer } from '../flow/time-slicer.js'
+
+/** What has to catch up before further writes. */
+export type Congestion = 'log' | 'snapshot' | 'learner'
+
+/** Holds writes back, so that they are proposed together. */
+export interface Batching {
+  /** Whether a new write has to join the queue. */
+  readonly isActive: boolean
+  arrived(sessionId: SessionId, size: number): void
+  /** Whether the head of the queue has to wait. @param wake called when a timeout may have ended the wait */
+  holds(uncommitted: number, wake: () => void): boolean
+  /** The first of so many entries leaves the queue. */
+  dequeued(waiting: number): void
+  committed(sessionId: SessionId): void
+}
 
 /** The server around a window. */
 export interface Pacing {
   readonly limits: Limits
-  readonly clock: Pick<Clock, 'elapsed' | 'soon' | 'every'>
-  readonly syncTime: SyncTime
-  /** Whether the disk or a learner has to catch up first. `wake` is called when that may have changed. */
-  isCongested(): boolean
+  readonly clock: Pick<Clock, 'elapsed' | 'soon'>
+  readonly batching?: Batching | undefined
+  /** `wake` is called when it may have changed. */
+  congestion(): Congestion | undefined
   /** Runs delayed work as an input of the server. */
   run(work: () => void): void
 }
@@ -24,10 +38,10 @@ export interface Pacing {
 /** Something that has a place in the order of its session's writes. */
 export interface Entry {
   /**
-   * `own` is a write of the server itself, of which any number come at once. A `sync` keeps its order among syncs, and the `end` comes
-   * after all entries. These two need no room.
+   * `expire` and `reap` are writes of the server itself, of which any number come at once. A `sync` keeps its order among syncs, and
+   * the `end` comes after all entries. These two need no room.
    */
-  readonly kind: 'write' | 'own' | 'sync' | 'end'
+  readonly kind: 'write' | 'expire' | 'reap' | 'sync' | 'end'
   readonly sessionId: SessionId
   /** Bytes of its request. */
   readonly size: number
@@ -37,56 +51,63 @@ export interface Entry {
   take(): number
 }
 
+/** Each lane has a capacity of its own. */
+type Lane = 'regular' | 'passing' | 'expiry'
+
 interface Proposal {
   readonly weight: number
   /** The session of a client's write. */
   readonly writer: SessionId | undefined
-  /** Whether it has passed the queue. */
-  readonly hasPassed: boolean
+  readonly lane: Lane
 }
-
-/** Node has no shorter timer. A group that is complete doesn't wait for it. */
-const groupTimerMs = 1
 
 export class ProposalWindow {
   /** Bytes of waiting requests, by the learner that has forwarded them. */
   readonly forwarded = new Tally<bigint>()
   private readonly queue = new Fifo<Entry>()
+  private readonly expiries = new Fifo<Entry>()
+  /** SERVICE-23: expiries that follow so many queued entries of their own session. */
+  private readonly deferred = new Map<SessionId, { readonly expiry: Entry; ahead: number }>()
   private readonly queuedBySession = new Tally<SessionId>()
   private queuedSyncs = 0
   /** Oldest first. */
   private readonly proposals = new Fifo<Proposal>()
-  /** The weight of the proposals that had their turn, and of those that have passed. */
+  /** The weight of the proposals in each lane. */
   private regular = 0
+  private expiring = 0
   private readonly passing = new Tally<SessionId>()
   /** The weight that has passed since there was room. Its limit keeps the queue from starving, and a backlog from growing. */
   private passed = 0
   private readonly slicer: TimeSlicer | undefined
-  private readonly groups: GroupCommit | undefined
-  /** The number of entries at the head of the queue whose group is complete. */
-  private released = 0
-  private cancelGroupTimer: Cancel | undefined
+  private readonly batching: Batching | undefined
 
   /** @param pacing without it, nothing waits */
   constructor(private readonly pacing?: Pacing) {
     this.slicer =
       pacing && new TimeSlicer(pacing.clock, pacing.limits.timeSliceMs, () => pacing.run(this.drain))
-    this.groups = pacing && new GroupCommit(pacing.clock, pacing.syncTime)
+    this.batching = pacing?.batching
   }
 
   /** The weight of all proposals. */
   get weight(): number {
-    return this.regular + this.passing.total
+    return this.regular + this.passing.total + this.expiring
   }
 
   /** The number of entries that wait. */
   get waiting(): number {
-    return this.queue.length
+    return this.queue.length + this.expiries.length + this.deferred.size
+  }
+
+  /** What the queue waits for, other than a time slice. */
+  get waitCause(): Congestion | 'commit' | 'batch' | undefined {
+    if (this.pacing === undefined || this.isEmpty) return undefined
+    if (this.regular >= this.pacing.limits.proposals) return 'commit'
+    return this.pacing.congestion() ?? (this.isBatching ? 'batch' : undefined)
   }
 
   /** Whether a client's write would be proposed at once. */
   get isOpen(): boolean {
-    return this.queue.length === 0 && this.hasRoomFor('write') && !this.isGathering
+    return this.isEmpty && this.hasRoomFor('write') && !this.isBatching
   }
 
   /** Whether an entry of a session waits. */
@@ -97,77 +118,84 @@ export class ProposalWindow {
   /** Takes an entry now or later. It takes no other entry during the call. */
   offer(entry: Entry): void {
     const { kind, sessionId, size } = entry
-    if (kind === 'write') this.groups?.arrived(sessionId, size)
+    if (kind === 'expire') return this.offerExpiry(entry)
+    if (kind === 'write') this.batching?.arrived(sessionId, size)
     const hasRoom = this.hasRoomFor(kind)
-    if (kind === 'write' && hasRoom && this.isGathering) this.enqueue(entry)
-    else if (this.queue.length === 0 && hasRoom && (kind !== 'own' || this.mayStep())) this.take(entry)
-    else if (this.mayPass(entry)) this.take(entry, true)
+    if (kind === 'write' && hasRoom && this.isBatching) this.enqueue(entry)
+    else if (this.isEmpty && hasRoom && (kind !== 'reap' || this.mayStep())) this.take(entry, 'regular')
+    else if (this.mayPass(entry)) this.take(entry, 'passing')
     else this.enqueue(entry)
     if (kind === 'write') this.wake()
   }
 
   /** Counts a client's write that was proposed without an entry, because the window was open. */
   proposed(sessionId: SessionId, size: number, weight: number): void {
-    this.groups?.arrived(sessionId, size)
-    this.add({ weight, writer: sessionId, hasPassed: false })
+    this.batching?.arrived(sessionId, size)
+    this.add({ weight, writer: sessionId, lane: 'regular' })
   }
 
   /** The oldest proposals are final. @param left how many are not */
   shrinkTo(left: number): void {
     while (this.proposals.length > left) {
-      const { weight, writer, hasPassed } = this.proposals.shift()!
-      if (hasPassed) this.passing.add(writer!, -weight)
+      const { weight, writer, lane } = this.proposals.shift()!
+      if (lane === 'passing') this.passing.add(writer!, -weight)
+      else if (lane === 'expiry') this.expiring -= weight
       else this.regular -= weight
-      if (writer !== undefined) this.groups?.committed(writer)
+      if (writer !== undefined) this.batching?.committed(writer)
     }
     this.wake()
   }
 
-  /** Continues with the waiting entries soon, if there is room and their group is complete. */
-  wake(): void {
-    if (this.canAdvance && !this.awaitGroup()) this.slicer?.request()
+  /** Continues with the waiting entries soon, if the next one may be taken. */
+  readonly wake = (): void => {
+    if (this.canAdvance()) this.slicer?.request()
   }
 
   private readonly drain = (): void => {
-    while (this.canAdvance && !this.awaitGroup() && this.mayStep()) {
-      if (this.released === 0) this.release()
-      this.released--
-      const entry = this.queue.shift()!
+    while (this.canAdvance() && this.mayStep()) {
+      const entry = this.expiries.shift() ?? this.dequeue()
       this.count(entry, -1)
-      this.take(entry)
+      this.take(entry, this.laneOf(entry.kind))
     }
   }
 
-  private release(): void {
-    this.released = this.queue.length
-    if (this.isGathering) this.groups!.released()
+  private offerExpiry(expiry: Entry): void {
+    const ahead = this.queuedBySession.of(expiry.sessionId)
+    if (ahead === 0 && this.expiries.length === 0 && this.hasRoomFor('expire') && this.mayStep())
+      return this.take(expiry, this.laneOf('expire'))
+    this.count(expiry, 1)
+    if (ahead === 0) this.expiries.push(expiry)
+    else this.deferred.set(expiry.sessionId, { expiry, ahead })
   }
 
-  /** Whether the queue waits for the previous group's commit, or for its clients. A timer limits the wait for clients. */
-  private awaitGroup(): boolean {
-    const isForming = this.released === 0 && this.isGathering
-    const isExpecting = isForming && this.proposals.length === 0 && this.groups!.isExpecting()
-    if (isExpecting) this.cancelGroupTimer ??= this.pacing!.clock.every(groupTimerMs, this.onGroupTimer)
-    else this.stopGroupTimer()
-    return isExpecting || (isForming && this.proposals.length > 0)
+  private dequeue(): Entry {
+    this.batching?.dequeued(this.queue.length)
+    const entry = this.queue.shift()!
+    const deferred = this.deferred.size > 0 ? this.deferred.get(entry.sessionId) : undefined
+    if (deferred !== undefined && --deferred.ahead === 0) {
+      this.deferred.delete(entry.sessionId)
+      this.expiries.push(deferred.expiry)
+    }
+    return entry
   }
 
-  private readonly onGroupTimer = (): void => {
-    this.stopGroupTimer()
-    this.wake()
+  private get isEmpty(): boolean {
+    return this.queue.length === 0 && this.expiries.length === 0
   }
 
-  private stopGroupTimer(): void {
-    this.cancelGroupTimer?.()
-    this.cancelGroupTimer = undefined
+  private get isBatching(): boolean {
+    return this.batching?.isActive === true
   }
 
-  private get isGathering(): boolean {
-    return this.groups?.isGathering === true
+  private canAdvance(): boolean {
+    if (this.expiries.length > 0) return this.hasRoomFor('expire')
+    if (this.queue.length === 0 || !this.hasRoomFor(this.queue.peek()!.kind)) return false
+    return this.batching?.holds(this.proposals.length, this.wake) !== true
   }
 
-  private get canAdvance(): boolean {
-    return this.queue.length > 0 && this.hasRoomFor(this.queue.peek()!.kind)
+  /** Expiries use their own lane only while writes have to wait. */
+  private laneOf(kind: Entry['kind']): Lane {
+    return kind === 'expire' && !this.hasRoomFor('write') ? 'expiry' : 'regular'
   }
 
   private mayStep(): boolean {
@@ -177,11 +205,12 @@ export class ProposalWindow {
   private hasRoomFor(kind: Entry['kind']): boolean {
     const { pacing } = this
     if (pacing === undefined || kind === 'sync' || kind === 'end') return true
-    return this.regular < pacing.limits.proposals && !pacing.isCongested()
+    if (kind === 'expire' && this.expiring < pacing.limits.passingProposals) return true
+    return this.regular < pacing.limits.proposals && pacing.congestion() === undefined
   }
 
   private mayPass({ kind, sessionId, size }: Entry): boolean {
-    if (kind === 'own' || kind === 'end' || this.holds(sessionId)) return false // SERVICE-23
+    if (kind === 'reap' || kind === 'end' || this.holds(sessionId)) return false // SERVICE-23
     if (kind === 'sync') return this.queuedSyncs === 0 // ANSWERS-20
     const { proposals, passingProposals, connectionInput } = this.pacing!.limits
     const isShort = this.passing.of(sessionId) + size <= connectionInput
@@ -193,16 +222,16 @@ export class ProposalWindow {
     this.count(entry, 1)
   }
 
-  private take(entry: Entry, hasPassed = false): void {
+  private take(entry: Entry, lane: Lane): void {
     const weight = entry.take()
-    if (weight > 0)
-      this.add({ weight, writer: entry.kind === 'write' ? entry.sessionId : undefined, hasPassed })
+    if (weight > 0) this.add({ weight, writer: entry.kind === 'write' ? entry.sessionId : undefined, lane })
   }
 
   private add(proposal: Proposal): void {
-    const { weight, writer, hasPassed } = proposal
+    const { weight, writer, lane } = proposal
     this.proposals.push(proposal)
-    if (hasPassed) {
+    if (lane === 'expiry') this.expiring += weight
+    else if (lane === 'passing') {
       this.passing.add(writer!, weight)
       this.passed += weight
     } else {

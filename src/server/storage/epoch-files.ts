@@ -6,6 +6,7 @@ import { epochOf, formatHex, lastEpoch } from '../../core/tree/zxid.js'
 import type { Zxid } from '../../../spec/vocabulary/index.js'
 import { type Disk, inFolder } from './disk.js'
 import { reasonOf, StorageError } from './errors.js'
+import type { FsyncWatch } from './fsync-watch.js'
 import { prepareFile, removeDraft, replaceFile } from './replace-file.js'
 import { decodeLeniently } from '../../base/text/decode-text.js'
 
@@ -19,6 +20,7 @@ export class EpochFiles {
     private readonly disk: Disk,
     /** The folder of the snapshots. */
     private readonly folder: string,
+    private readonly fsyncs?: FsyncWatch,
   ) {}
 
   /**
@@ -85,6 +87,7 @@ export class EpochFiles {
   }
 
   private async write(which: keyof typeof names, epoch: number): Promise<void> {
+    this.fsyncs?.begin()
     try {
       await replaceFile(this.disk, this.folder, names[which], String(epoch))
     } catch (error) {
@@ -93,6 +96,8 @@ export class EpochFiles {
         `can't write the epoch (${reasonOf(error)})`,
         'Free or repair the disk, then restart the server',
       )
+    } finally {
+      this.fsyncs?.finish()
     }
   }
 }

@@ -51,10 +51,15 @@ export class MemoryJudge {
     const { limits, heaviest } = this
     const window = 2 * (limits.proposals + heaviest)
     // A learner keeps all of its synchronization, until it may log and apply it.
-    const synchronization = 2 * limits.committedLog + limits.learnerLag
+    const synchronization = limits.learnerBacklog
     atMost(sid, 'proposals', held.proposals, window + synchronization)
     atMost(sid, 'forwarded requests', held.forwarded, this.learners * limits.forwardedAhead)
-    atMost(sid, "a learner's backlog", held.backlog, limits.learnerBacklog + window + synchronization)
+    atMost(
+      sid,
+      "a learner's backlog",
+      held.backlog,
+      limits.learnerBacklog + window + 2 * limits.committedLog + limits.learnerLag,
+    )
     atMost(sid, 'unread packets', held.unread, 2 * limits.packet)
     atMost(sid, 'unlogged records', held.unlogged, window + synchronization)
     atMost(sid, 'the committed log', held.committedLog, limits.committedLog + heaviest)

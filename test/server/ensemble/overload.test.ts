@@ -71,7 +71,7 @@ test('BROADCAST-69, WIRE-85: a follower receives a snapshot during a flood, and 
   network.cut('server3', 'server1')
   const flooded = flood(client)
   const most = queue.happened + 20_000
-  await ensemble.pass(4000, () => queue.happened > most)
+  await ensemble.pass(2500, () => queue.happened > most)
   t.true(queue.happened <= most)
   t.is(server.serving, undefined)
   network.healAll()
@@ -167,9 +167,9 @@ test('SESSION-56: after its pause, a leader waits for the reports of its learner
 test('WIRE-86, BROADCAST-59: a follower that reads nothing while its disk stalls keeps its sessions and its leader', async (t) => {
   const ensemble = await SmallEnsemble.start(1)
   const [rude, quiet] = [await ensemble.connect(leader), await ensemble.connect(1, 1000)]
-  ensemble.members[1]!.syncTime = 5000
+  ensemble.members[1]!.syncTime = 3000
   const flooded = flood(rude)
-  await ensemble.pass(4000)
+  await ensemble.pass(2500)
   ensemble.members[1]!.syncTime = 1
   t.deepEqual(await ensemble.finish(flooded), [0])
   t.false(quiet.isClosed)

@@ -9,7 +9,7 @@ type Connection = 'idle' | 'packet' | 'partial' | 'backedUp'
 
 /** The first and last time at which a learner that never reports is excused, within ten ticks. */
 function excused(connectionAt: (now: number) => Connection) {
-  const reports = new SessionReports(tickTime, 0)
+  const reports = new SessionReports(tickTime, 10 * tickTime, 0)
   const times = []
   for (let now = 100; now <= 10 * tickTime; now += 100) {
     const connection = connectionAt(now)
@@ -43,4 +43,19 @@ test('SESSION-56: the leader’s own backlog excuses an idle learner for two tic
     excused((now) => (now === 2000 ? 'backedUp' : 'idle')),
     [2000, 3500],
   )
+})
+
+test('SESSION-57: packets without a report delay expiries until the timeout, which skips the leader’s pause', (t) => {
+  const reports = new SessionReports(tickTime, 4000, 0)
+  const delayAfter = (from: number, to: number) => {
+    for (let now = from; now <= to; now += 100) {
+      reports.heard()
+      reports.tick(now, true, true)
+    }
+    return to - reports.heardUntil
+  }
+  t.is(delayAfter(100, 3000), 3000)
+  t.is(delayAfter(3100, 20_000), 4000)
+  t.true(delayAfter(30_000, 30_000) > 10_000)
+  t.is(delayAfter(30_100, 40_000), 4000)
 })

@@ -15,8 +15,25 @@ import { SystemClock } from '../../../src/base/io/system-clock.js'
 import { Server } from '../../../src/server/server.js'
 import { temporaryFolder } from '../../support/folders.js'
 import { get } from '../../support/requests.js'
+import { SmallEnsemble } from '../../support/simulation/small-ensemble.js'
 import { eventually } from '../../support/until.js'
 import { configOf, create, type Effects, errOf, fill, named, run } from './keyed-server.js'
+
+/** The simulated time for 200 writes of each of four clients that wait for their replies, on slow disks. */
+async function timeWrites(groupCommit: string): Promise<number> {
+  const ensemble = new SmallEnsemble()
+  for (const sid of [2, 3]) ensemble.add(sid, 1 << 20, { 'groupCommit.enabled': groupCommit }).syncTime = 60
+  await ensemble.pass(3000)
+  const clients = []
+  while (clients.length < 4) clients.push(await ensemble.connect(3))
+  const began = ensemble.queue.now
+  const writes = clients.map(async (client) => {
+    for (let at = 0; at < 200; at++)
+      await client.request({ op: 'setData', path: '/', data: null, version: -1 })
+  })
+  await ensemble.finish(Promise.all(writes))
+  return ensemble.queue.now - began
+}
 
 /** The number of syncs during ten writes. */
 async function syncs(t: ExecutionContext, line: string): Promise<number> {
@@ -93,6 +110,9 @@ export const storageKeys: Effects = {
   async forceSync(t) {
     t.true((await syncs(t, 'forceSync=yes')) >= 10)
     t.true((await syncs(t, 'forceSync=no')) < 3)
+  },
+  async 'groupCommit.enabled'(t) {
+    t.true((await timeWrites('true')) < 0.9 * (await timeWrites('false')))
   },
   async 'fsync.warningthresholdms'(t) {
     const running = await run(t, ['fsync.warningthresholdms=0'])

@@ -7,6 +7,7 @@ import { EnsembleServer } from '../../../src/server/ensemble/ensemble-server.js'
 import type { HeldBytes } from '../../../src/server/ensemble/held-bytes.js'
 import { nodeHash } from '../../../src/server/io/hash.js'
 import { deriveLimits, type Scale } from '../../../src/server/limits.js'
+import { figuresOf } from '../../../src/server/metrics/figures.js'
 import { ClientPort } from '../../../src/simulate/ensemble/client-port.js'
 import { clientPort, configFile } from '../../../src/simulate/ensemble/config-file.js'
 import { EventQueue } from '../../../src/simulate/ensemble/event-queue.js'
@@ -20,7 +21,8 @@ import { fixedConfiguration } from '../members.js'
 const scale: Scale = { unit: 4096, clientSliceMs: 0 }
 const keys = { 'jute.maxbuffer': 4096, syncLimit: 20, initLimit: 20, maxClientCnxns: 0 }
 /** Server 4 is an observer. */
-const { config, ensemble } = readConfig(configFile([1, 2, 3, 4], 3, keys), 'zoo.cfg')
+const configure = (more = {}) => readConfig(configFile([1, 2, 3, 4], 3, { ...keys, ...more }), 'zoo.cfg')
+export const { config } = configure()
 export const limits = deriveLimits(config, scale)
 
 interface Member {
@@ -28,6 +30,8 @@ interface Member {
   readonly clockError: ClockError
   /** Milliseconds that a sync of its disk takes. */
   syncTime: number
+  /** Holds all further syncs. @returns releases them */
+  hangDisk(): () => void
 }
 
 export class SmallEnsemble {
@@ -48,13 +52,23 @@ export class SmallEnsemble {
     return started
   }
 
-  add(number: number, unit = scale.unit): Member {
+  add(number: number, unit = scale.unit, moreKeys: Readonly<Record<string, string>> = {}): Member {
+    const { config, ensemble } = configure(moreKeys)
     const sid = BigInt(number)
     const clockError = { rate: 1, ahead: 0, skipped: 0 }
     const clock = new MachineClock(this.queue, clockError)
     const network = this.network.of(`server${sid}`)
     const disk = new SimulatedDisk()
-    disk.syncBegins = () => this.queue.after(member.syncTime, () => disk.finishSync())
+    const sync = () => this.queue.after(member.syncTime, () => disk.finishSync())
+    disk.syncBegins = sync
+    const hangDisk = () => {
+      let held = 0
+      disk.syncBegins = () => void held++
+      return () => {
+        disk.syncBegins = sync
+        while (held-- > 0) sync()
+      }
+    }
     const logger = logMessagesTo(this.log, 'info', 'warn', 'error')
     const options = { sid, config, logger, configuration: fixedConfiguration(ensemble!) }
     const server = new EnsembleServer(
@@ -77,9 +91,14 @@ export class SmallEnsemble {
       },
       options,
     )
-    const member = (this.members[number] = { server, clockError, syncTime: 1 })
+    const member = (this.members[number] = { server, clockError, syncTime: 1, hangDisk })
     void server.start()
     return member
+  }
+
+  /** The value of a member's counter. */
+  counted(sid: number, name: string): number {
+    return Number(new Map(figuresOf(this.members[sid]!.server.metricFamilies())).get(name))
   }
 
   logged(pattern: RegExp): string[] {

@@ -16,6 +16,7 @@ import { overloadMutants } from './overload.js'
 import { readOnlyMutants } from './read-only.js'
 import { bugMutants } from './replayed.js'
 import { replicationMutants } from './replication.js'
+import { slowMemberMutants } from './slow-members.js'
 import { storageMutants } from './storage.js'
 import { treeMutants } from './tree.js'
 import { watcherMutants } from './watcher.js'
@@ -43,6 +44,7 @@ export const mutants: readonly Mutant[] = [
   ...electionMutants,
   ...zabMutants,
   ...lostOrderMutants,
+  ...slowMemberMutants,
   ...simulatedMutants,
   ...overloadMutants,
   ...bugMutants,

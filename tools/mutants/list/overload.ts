@@ -108,8 +108,8 @@ const mistakes: readonly OverloadMutant[] = [
   {
     id: 'writes-outrun-a-learner',
     file: 'src/server/ensemble/leader-service.ts',
-    find: ' || this.links.isCongested',
-    replace: '',
+    find: 'this.links.slow.isCongested',
+    replace: 'false',
     rules: ['WIRE-84', 'WIRE-87'],
     schedule: schedule(seeds.usual, slowLearner, rude('longWrites', 10)),
   },

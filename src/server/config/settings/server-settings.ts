@@ -404,6 +404,10 @@ export const serverSettings = {
     word: 'yes',
     about: 'Whether a write is on disk before it is acknowledged. `no` can lose acknowledged writes.',
   }),
+  groupCommit: flag('groupCommit.enabled', true, {
+    about:
+      'Whether a leader or standalone server may delay writes by up to one fsync, so that more clients share the next one. Only zoospec has this key.',
+  }),
   fsyncWarningThresholdMs: decodedInt('fsync.warningthresholdms', 1000, {
     about: 'Milliseconds. A slower sync of the log is reported as a warning.',
   }),

@@ -12,8 +12,11 @@ export type Finding =
   | { readonly kind: 'alive'; readonly reason: string }
   | { readonly kind: 'silent'; readonly reason: string }
 
-/** The finding for a member that looks for a leader. */
-export const withoutQuorum: Finding = { kind: 'alive', reason: 'no quorum' }
-
-/** Both the four-letter words and the admin server answer so without a quorum. */
+/** Both the four-letter words and the admin server answer so without a quorum, or with the reason why they can't commit. */
 export const notServing = 'not currently serving requests'
+
+/** The finding for such an answer. */
+export function parseNotServing(answer: string): Finding {
+  const reason = new RegExp(`${notServing}: ([^"\\n]+)`).exec(answer)?.[1]
+  return { kind: 'alive', reason: reason ?? 'no quorum' }
+}

@@ -2,7 +2,7 @@
 import type { ConnectionOptions } from 'node:tls'
 import { reasonOf } from '../../../base/platform/connect-first.js'
 import { createRequest, readText, sendRequest } from '../http.js'
-import { type Finding, notServing, withoutQuorum } from './finding.js'
+import { type Finding, notServing, parseNotServing } from './finding.js'
 
 /** @param commands the address of the commands: `http://127.0.0.1:8080/commands` @param timeout milliseconds */
 export async function probeAdmin(
@@ -18,7 +18,7 @@ export async function probeAdmin(
   }
   const mode = /"server_state"\s*:\s*"([^"]+)"/.exec(text)?.[1]
   if (mode !== undefined) return { kind: 'mode', mode, answer: text }
-  if (text.includes(notServing)) return withoutQuorum
+  if (text.includes(notServing)) return parseNotServing(text)
   const found = JSON.stringify(text.slice(0, 60))
   return { kind: 'silent', reason: `${commands} is no admin server of ZooKeeper: it answers ${found}` }
 }

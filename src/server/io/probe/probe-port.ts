@@ -2,7 +2,7 @@
 import { connect as connectPlain, type Socket } from 'node:net'
 import { connect as connectSecurely, type ConnectionOptions } from 'node:tls'
 import { addressText, reasonOf } from '../../../base/platform/connect-first.js'
-import { type Finding, notServing, withoutQuorum } from './finding.js'
+import { type Finding, notServing, parseNotServing } from './finding.js'
 
 export interface ProbedPort {
   readonly host: string
@@ -39,7 +39,7 @@ export async function probePort(probed: ProbedPort, timeout: number): Promise<Fi
 function findingOf({ answer, speaksTls, failure }: Conversation, where: string): Finding {
   const mode = /^Mode: (.+)$/m.exec(answer)?.[1]
   if (mode !== undefined) return { kind: 'mode', mode, answer }
-  if (answer.includes(notServing)) return withoutQuorum
+  if (answer.includes(notServing)) return parseNotServing(answer)
   if (answer.includes('not in the whitelist'))
     return { kind: 'alive', reason: `${where} doesn't answer srvr; expected it in 4lw.commands.whitelist` }
   if (answer !== '') {

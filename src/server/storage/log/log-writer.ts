@@ -9,6 +9,7 @@ import type { Transaction } from '../../../core/tree/txn.js'
 import { JuteWriter } from '../../../core/wire/index.js'
 import { type Disk, inFolder, type WriteFile } from '../disk.js'
 import { reasonOf, StorageError } from '../errors.js'
+import type { FsyncWatch } from '../fsync-watch.js'
 import { logHeader, writeRecord } from './log-format.js'
 import { fileName } from '../names.js'
 import { mustBeLater, mustBeWithin } from '../../../core/tree/zxid.js'
@@ -26,6 +27,7 @@ interface LogWriterOptions {
   /** Bytes after which a new file begins; 0: never. */
   readonly sizeLimit: number
   readonly syncWarningMs: number
+  readonly fsyncs?: FsyncWatch
   /** A sync took so many milliseconds, and brought so many transactions to disk. */
   readonly onSynced?: ((ms: number, transactions: number) => void) | undefined
   /** Records up to this one are on disk. */
@@ -137,7 +139,7 @@ export class LogWriter {
   }
 
   private sync(file: WriteFile, then: () => void): void {
-    const { forceSync, clock, logger, syncWarningMs, onSynced } = this.options
+    const { forceSync, clock, logger, syncWarningMs, onSynced, fsyncs } = this.options
     const transactions = this.unsynced
     this.unsynced = 0
     if (!forceSync) return then()
@@ -145,7 +147,9 @@ export class LogWriter {
     const waited = () => clock.elapsed() - (clock.stoodStill?.() ?? 0)
     const started = waited()
     const { path } = this
+    fsyncs?.begin()
     file.sync((error) => {
+      fsyncs?.finish()
       if (this.isFailed) return
       if (error !== null) return this.fail('synced', error)
       const took = waited() - started

@@ -1,4 +1,4 @@
-/** WIRE-84: the memory that a server's unfinished snapshots take, for files and for learners. */
+/** WIRE-84: the memory that unfinished snapshots take: those of a server's files, or the one for a learner. */
 import type { FrozenTree } from '../../../core/tree/frozen-tree.js'
 import type { JuteWriter } from '../../../core/wire/index.js'
 
@@ -11,6 +11,7 @@ export class SnapshotMemory {
 
   /** Bytes of the earlier versions of znodes that are still to be written. */
   get oldVersions(): number {
+    if (this.trees.size === 0) return 0
     let bytes = 0
     for (const { keptBytes } of this.trees) bytes += keptBytes
     return bytes

@@ -1,0 +1,47 @@
+/** BROADCAST-87: notices that a leader holds up its ensemble, by its slow log or because its proposals don't commit. */
+import type { Zxid } from '../../../spec/vocabulary/index.js'
+import type { Leader } from '../../core/broadcast/leader.js'
+import { QueueAge } from '../../base/collections/queue-age.js'
+import type { RoleParts } from './role.js'
+
+export class LeaderHealth {
+  private readonly uncommitted = new QueueAge<Zxid>()
+  private lastCommitted: Zxid = 0n
+  /** Milliseconds for which proposals have waited without any commit. */
+  private stalledMs = 0
+  /** Milliseconds that writes have waited for slow fsyncs, less those in which they haven't. */
+  private logDelay = 0
+
+  constructor(
+    private readonly parts: RoleParts,
+    private readonly leader: Leader,
+  ) {}
+
+  /** The reason why probes fail. */
+  get stall(): string | undefined {
+    if (this.stalledMs < this.parts.timeouts.readiness || this.leader.lastCommitted !== this.lastCommitted)
+      return undefined
+    return `no quorum has acknowledged a proposal for ${Math.round(this.stalledMs)} ms`
+  }
+
+  /** The reason to resign. */
+  get failure(): string | undefined {
+    const { commit, logDelay } = this.parts.timeouts
+    if (this.logDelay >= logDelay)
+      return `the disk is too slow: writes have waited ${logDelay} ms for the log`
+    return this.uncommitted.ms >= commit ? `a proposal is not committed after ${commit} ms` : undefined
+  }
+
+  /** @param waitsForLog whether the followers have committed so much without this server's log that writes wait for it */
+  sample(passedMs: number, waitsForLog: boolean): void {
+    const { config, data } = this.parts
+    const { lastCommitted, lastProposed } = this.leader
+    this.uncommitted.sample(passedMs, lastCommitted, lastProposed)
+    const isStalled = lastCommitted === this.lastCommitted && lastCommitted < lastProposed
+    this.stalledMs = isStalled ? this.stalledMs + passedMs : 0
+    this.lastCommitted = lastCommitted
+    const { pendingMs, lastMs } = data.directory.fsyncs
+    const isSlow = waitsForLog && Math.max(pendingMs, lastMs) > config.tickTime
+    this.logDelay = Math.max(0, this.logDelay + (isSlow ? passedMs : -passedMs))
+  }
+}

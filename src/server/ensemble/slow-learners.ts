@@ -1,0 +1,122 @@
+/**
+ * BROADCAST-69, BROADCAST-86: decides for which learners writes wait, and which are dropped.
+ *
+ * A learner runs up a debt while writes wait for it, and repays it while it keeps up. Beyond the timeout it is on probation: nothing
+ * waits for it, and it is dropped at its limit of memory. Both belong to its sid, so a new connection gains it nothing.
+ */
+import type { Link } from '../../base/platform/peer-network.js'
+import type { ConnectedLearner, Leader } from '../../core/broadcast/leader.js'
+import type { SnapshotMemory } from '../storage/snapshot/snapshot-memory.js'
+import type { LearnerLag } from './learner-lag.js'
+import type { RequestBrake } from './request-brake.js'
+import type { RoleParts } from './role.js'
+
+export interface WatchedLearner {
+  readonly link: Link
+  readonly sid: bigint
+  readonly lag: LearnerLag
+  readonly snapshot: SnapshotMemory
+  readonly brake: RequestBrake
+}
+
+export class SlowLearners {
+  /** Milliseconds that writes have waited, by sid. */
+  private readonly debts = new Map<bigint, number>()
+  /** Milliseconds that a learner still has to keep up, by sid. */
+  private readonly probations = new Map<bigint, number>()
+
+  constructor(
+    private readonly parts: RoleParts,
+    private readonly leader: Leader,
+    private readonly learners: ReadonlyMap<number, WatchedLearner>,
+    private readonly drop: (id: number, why: string) => void,
+  ) {}
+
+  /** Whether writes have to wait for a learner. */
+  get isCongested(): boolean {
+    for (const [id, learner] of this.learners)
+      if (this.isFull(id, learner) && this.mayDelayWrites(learner.sid)) return true
+    return false
+  }
+
+  /** WIRE-84: called after each input, because no back pressure bounds the memory of a learner on probation. */
+  enforceLimits(): void {
+    if (this.probations.size === 0) return
+    const { learnerBacklog, oldVersions } = this.parts.limits
+    for (const [id, { sid, link, snapshot }] of this.learners) {
+      const bytes = Math.max(link.unsent, this.leader.keptBy(id))
+      if ((bytes > learnerBacklog || snapshot.oldVersions >= oldVersions) && !this.mayDelayWrites(sid))
+        this.drop(id, `server ${sid} reads too slowly: ${bytes + snapshot.oldVersions} bytes are waiting`)
+    }
+  }
+
+  /** @param isDelaying whether writes wait for nothing but learners */
+  tick(passedMs: number, isDelaying: boolean): void {
+    const learners = this.leader.learners.filter(({ id }) => this.learners.has(id))
+    // Observers without a number share a sid, and a quick one must not repay the debt of a slow one.
+    const full = learners.filter(({ id }) => this.isFull(id, this.learners.get(id)!))
+    for (const learner of learners) {
+      const { sid, isServing } = learner
+      const isFull = full.includes(learner)
+      const credit = isServing ? this.watch(learner, passedMs) : 0
+      if (isFull) this.charge(sid, (isDelaying ? passedMs : 0) - credit)
+      else if (isServing && !full.some((other) => other.sid === sid)) this.charge(sid, -passedMs - credit)
+    }
+  }
+
+  /** Drops a serving learner that stays behind. @returns the milliseconds of delay that its reading has earned */
+  private watch(learner: ConnectedLearner, passedMs: number): number {
+    const { config, limits, timeouts } = this.parts
+    const { id, sid } = learner
+    const { link, lag, brake } = this.learners.get(id)!
+    // While the leader doesn't read, late answers are its own fault.
+    const read = lag.sample(brake.isOn() ? 0 : passedMs, link.unsent, learner, this.leader)
+    const left = this.probations.get(sid)
+    if (left !== undefined)
+      setPositive(this.probations, sid, lag.ms < config.tickTime ? left - passedMs : timeouts.probation)
+    if (lag.ms > timeouts.learnerLag && !this.isNeeded(sid)) {
+      const why = `server ${sid} is more than ${timeouts.learnerLag} ms behind`
+      this.beginProbation(sid, why)
+      this.drop(id, why)
+    }
+    // A learner that reads a window of proposals in a tick is healthy, even if the others are faster.
+    return (read / limits.proposals) * config.tickTime
+  }
+
+  private charge(sid: bigint, ms: number): void {
+    if (this.probations.has(sid)) return
+    const debt = (this.debts.get(sid) ?? 0) + ms
+    setPositive(this.debts, sid, debt)
+    if (debt >= this.parts.timeouts.learnerDelay && !this.isNeeded(sid))
+      this.beginProbation(sid, `server ${sid} has delayed writes by ${Math.round(debt)} ms`)
+  }
+
+  private beginProbation(sid: bigint, why: string): void {
+    const { logger, metrics, timeouts } = this.parts
+    if (this.probations.has(sid)) return
+    this.debts.delete(sid)
+    this.probations.set(sid, timeouts.probation)
+    metrics.slowLearners.value++
+    logger.warn({ learner: String(sid) }, `${why}: writes don't wait for it until it keeps up`)
+  }
+
+  private isFull(id: number, { link, snapshot }: WatchedLearner): boolean {
+    const { learnerLag, oldVersions } = this.parts.limits
+    return this.leader.waitsFor(id, link.unsent, learnerLag) || snapshot.oldVersions >= oldVersions
+  }
+
+  private mayDelayWrites(sid: bigint): boolean {
+    return !this.probations.has(sid) || this.isNeeded(sid)
+  }
+
+  private isNeeded(sid: bigint): boolean {
+    const { quorums } = this.parts.members
+    const others = [...this.leader.upToDate].filter((other) => other !== sid)
+    return quorums.isVoter(sid) && !quorums.isQuorum(new Set(others))
+  }
+}
+
+function setPositive(times: Map<bigint, number>, sid: bigint, ms: number): void {
+  if (ms > 0) times.set(sid, ms)
+  else times.delete(sid)
+}

@@ -1,0 +1,36 @@
+/** Measures how long writes wait for their zxid, and logs the cause of a long wait. A timer samples it, so requests pay nothing. */
+import type { Logger } from '../../base/platform/logger.js'
+import type { QuorumMetrics } from '../metrics/quorum-metrics.js'
+import type { ProposalWindow } from './proposal-window.js'
+
+type Cause = NonNullable<ProposalWindow['waitCause']>
+
+const longWaitMs = 2000
+
+/** A batch is complete within one fsync, so samples in a row are no long wait. */
+const descriptions: Readonly<Record<Exclude<Cause, 'batch'>, string>> = {
+  commit: 'the commit of earlier writes',
+  log: "this server's log",
+  snapshot: "this server's snapshot",
+  learner: 'a learner that is behind',
+}
+
+export class WaitMonitor {
+  private cause: Cause | undefined
+  private waited = 0
+
+  constructor(
+    private readonly metrics: QuorumMetrics,
+    private readonly logger: Logger,
+  ) {}
+
+  sample(passedMs: number, { waitCause: cause, waiting }: ProposalWindow): void {
+    const before = cause === this.cause ? this.waited : 0
+    this.cause = cause
+    this.waited = before + passedMs
+    if (cause === undefined) return
+    this.metrics.writeWaits[cause].value += Math.round(passedMs)
+    if (cause !== 'batch' && before < longWaitMs && this.waited >= longWaitMs)
+      this.logger.warn({ waiting }, `writes have waited ${longWaitMs} ms for ${descriptions[cause]}`)
+  }
+}

@@ -1,0 +1,45 @@
+/** BROADCAST-87: notices an fsync of the log or of an epoch that doesn't return. A large snapshot's may take any time. */
+import type { Logger } from '../../base/platform/logger.js'
+import { QueueAge } from '../../base/collections/queue-age.js'
+
+export class FsyncWatch {
+  /** The duration of the last finished fsync, as far as samples have seen it. */
+  lastMs = 0
+  private begun = 0
+  private finished = 0
+  private sampled = 0
+  private readonly age = new QueueAge<number>()
+
+  constructor(
+    private readonly stallMs: number,
+    private readonly logger: Logger,
+  ) {}
+
+  /** How long the current fsync has taken so far. */
+  get pendingMs(): number {
+    return this.finished === this.sampled ? this.age.ms : 0
+  }
+
+  /** The reason why the server can't commit; undefined while its disk works. */
+  get stall(): string | undefined {
+    const ms = Math.round(this.pendingMs)
+    return ms < this.stallMs ? undefined : `the disk is stuck: an fsync has not returned for ${ms} ms`
+  }
+
+  begin(): void {
+    this.begun++
+  }
+
+  finish(): void {
+    this.lastMs = this.pendingMs
+    this.finished++
+  }
+
+  sample(passedMs: number): void {
+    const wasStalled = this.stall !== undefined
+    this.sampled = this.finished
+    this.age.sample(passedMs, this.finished, this.begun)
+    const { stall } = this
+    if (stall !== undefined && !wasStalled) this.logger.warn({}, stall)
+  }
+}

@@ -1,0 +1,153 @@
+/** An ensemble with one member that is slow or stuck for good. All times are simulated. */
+// runner: large
+import test from 'ava'
+import { openAcl, type Request } from '../../../spec/vocabulary/index.js'
+import type { Client } from '../../../src/client/recording-client.js'
+import { deriveTimeouts } from '../../../src/server/timeouts.js'
+import { create } from '../../support/requests.js'
+import { config, limits, SmallEnsemble } from '../../support/simulation/small-ensemble.js'
+
+const leader = 3
+const { tickTime } = config
+const timeouts = deriveTimeouts(config)
+const large = Buffer.alloc(4000)
+const set = (path = '/'): Request => ({ op: 'setData', path, data: large, version: -1 })
+
+function write(client: Client, count: number, make: (at: number) => Request = () => set()) {
+  return Promise.all(Array.from({ length: count }, (_, at) => client.request(make(at))))
+}
+
+/** For writes whose connection ends. */
+const ignore = (writes: Promise<unknown>) => void writes.catch(() => {})
+const roles = ({ members }: SmallEnsemble) => [1, 2, 3].map((sid) => members[sid]!.server.serving)
+const stall = ({ members }: SmallEnsemble) => members[leader]!.server.core!.context.parts.inspection.stall()
+
+for (const [role, sid] of Object.entries({ following: 1, observing: 4 })) {
+  test(`BROADCAST-69, BROADCAST-86: writes wait once for a slow server that is ${role}, however often it returns`, async (t) => {
+    const ensemble = await SmallEnsemble.start(1, 4)
+    const client = await ensemble.connect(leader)
+    const slow = ensemble.members[sid]!
+    const waited = () => ensemble.counted(leader, 'write_wait_learner_ms')
+    const round = async () => {
+      slow.syncTime = timeouts.learnerDelay + 4 * tickTime
+      await ensemble.finish(write(client, 150), slow.syncTime)
+      slow.syncTime = 1
+      await ensemble.pass(timeouts.learnerDelay + 8 * tickTime)
+      t.is(slow.server.serving as string, role)
+    }
+    for (let count = 0; count < 3; count++) await round()
+    t.is(ensemble.counted(leader, 'dropped_learner_count'), 3)
+    t.true(Math.abs(waited() - timeouts.learnerDelay) < tickTime, `${waited()}`)
+    t.is(ensemble.logged(/writes have waited .* for a learner/).length, 1)
+    t.true(ensemble.most.backlog! <= limits.learnerBacklog + 2 * limits.proposals)
+    await ensemble.pass(timeouts.probation)
+    await round()
+    t.is(ensemble.counted(leader, 'slow_learner_count'), 2)
+  })
+
+  test(`BROADCAST-87: a server that is ${role} leaves while its disk hangs`, async (t) => {
+    const ensemble = await SmallEnsemble.start(1, 4)
+    const member = ensemble.members[sid]!
+    const release = member.hangDisk()
+    await ensemble.connect(leader)
+    await ensemble.pass(timeouts.fsync + tickTime / 2)
+    t.falsy(member.server.serving)
+    release()
+    await ensemble.pass(4 * tickTime)
+    t.is(member.server.serving as string, role)
+  })
+}
+
+test('BROADCAST-69: a follower that stays behind is dropped, even if few bytes wait for it', async (t) => {
+  const ensemble = await SmallEnsemble.start(1)
+  ensemble.members[1]!.syncTime = 0.9 * timeouts.fsync
+  await ensemble.finish(write(await ensemble.connect(leader), 1))
+  await ensemble.pass(timeouts.learnerLag + tickTime)
+  t.is(ensemble.logged(/connection closed: server 1 is more than \d+ ms behind/).length, 1)
+})
+
+/** Server 1 is sent a snapshot that doesn't arrive. */
+async function stallSnapshot() {
+  const ensemble = await SmallEnsemble.start(1)
+  const [client, dead] = [await ensemble.connect(leader), await ensemble.connect(1, 4 * tickTime)]
+  dead.destroy()
+  await ensemble.finish(ensemble.members[1]!.server.kill())
+  await ensemble.finish(write(client, 120, (at) => create(`/n${at}`, 0, openAcl, large)))
+  const snapshots = () => ensemble.counted(leader, 'snap_count')
+  const before = snapshots()
+  ensemble.add(1)
+  await ensemble.pass(5000, () => snapshots() > before)
+  ensemble.network.cut('server3', 'server1')
+  return { ensemble, client }
+}
+
+test('BROADCAST-86, WIRE-84: a stalled snapshot ends when it keeps too many old versions of znodes', async (t) => {
+  const { ensemble, client } = await stallSnapshot()
+  const deletions = write(client, 120, (at) => ({ op: 'delete', path: `/n${at}`, version: -1 }))
+  await ensemble.finish(deletions, timeouts.learnerDelay + 2 * tickTime)
+  t.is(ensemble.logged(/server 1 reads too slowly/).length, 1)
+  await ensemble.pass(tickTime)
+  t.is(ensemble.members[leader]!.server.heldBytes.oldVersions, 0)
+})
+
+test('SESSION-57: a session expires in time while its former server synchronizes and writes wait', async (t) => {
+  const { ensemble, client } = await stallSnapshot()
+  const { sessions } = ensemble.members[leader]!.server.core!.context.parts
+  ignore(write(client, 150))
+  t.is(sessions.count, 2)
+  await ensemble.pass(5.5 * tickTime)
+  t.is(sessions.count, 1)
+})
+
+test('BROADCAST-87: a leader whose disk hangs fails its probes, resigns, and follows when the disk returns', async (t) => {
+  const ensemble = await SmallEnsemble.start(1)
+  const release = ensemble.members[leader]!.hangDisk()
+  await ensemble.connect(1)
+  t.is(stall(ensemble), undefined)
+  await ensemble.pass(timeouts.readiness + tickTime)
+  t.regex(stall(ensemble)!, /the disk is stuck/)
+  // Server 1 notices the end later, so server 2 would find a quorum that names the old leader.
+  ensemble.network.cut('server3', 'server1')
+  await ensemble.pass(timeouts.fsync - timeouts.readiness)
+  t.notRegex(ensemble.members[2]!.server.state, /following/)
+  ensemble.network.healAll()
+  await ensemble.pass(4 * tickTime)
+  t.deepEqual(roles(ensemble), ['following', 'leading', undefined])
+  release()
+  await ensemble.pass(timeouts.abstention + 2 * tickTime)
+  t.deepEqual(roles(ensemble), ['following', 'leading', 'following'])
+  t.is(ensemble.counted(leader, 'resignation_count'), 1)
+})
+
+test('BROADCAST-87: a leader resigns if writes keep waiting for its slow disk', async (t) => {
+  const ensemble = await SmallEnsemble.start(1)
+  const client = await ensemble.connect(1)
+  ensemble.members[leader]!.syncTime = 4 * tickTime
+  ignore(write(client, 150))
+  await ensemble.pass(timeouts.logDelay + 6 * tickTime)
+  t.is(ensemble.logged(/resigns: the disk is too slow/).length, 1)
+  t.true(roles(ensemble).slice(0, 2).includes('leading'))
+})
+
+test('BROADCAST-87: a server that is too slow to write its epoch wins one election only', async (t) => {
+  const ensemble = await SmallEnsemble.start(1)
+  ensemble.members[leader]!.syncTime = timeouts.fsync + 100
+  ensemble.members[leader]!.server.leaveRole()
+  await ensemble.pass(timeouts.fsync + 6 * tickTime)
+  t.is(ensemble.counted(leader, 'resignation_count'), 1)
+  t.true(roles(ensemble).slice(0, 2).includes('leading'))
+})
+
+test('BROADCAST-87: a leader whose only follower pings and never acknowledges fails its probes, and resigns', async (t) => {
+  const ensemble = new SmallEnsemble()
+  const follower = ensemble.add(2, undefined, { syncLimit: '1000' })
+  ensemble.add(leader)
+  await ensemble.pass(2000)
+  const client = await ensemble.connect(leader)
+  follower.hangDisk()
+  ignore(write(client, 1))
+  await ensemble.pass(timeouts.commit - tickTime)
+  t.regex(stall(ensemble)!, /no quorum has acknowledged/)
+  await ensemble.pass(2 * tickTime)
+  t.is(ensemble.logged(/resigns: a proposal is not committed/).length, 1)
+})
