@@ -22,12 +22,15 @@ export class SimulatedDisk implements Disk {
   private readonly durableNames = new Map<string, SimulatedFile>()
   private nameChanges: NameChange[] = []
   private readonly syncs: (() => void)[] = []
+  private readonly hungSyncs: (() => void)[] = []
   private readonly claimed = new Set<string>()
   /** How often a folder was synced after its names had changed. */
   nameSyncs = 0
   fault: Fault = () => {}
   /** Called when a sync begins; {@link finishSync} ends it. */
   syncBegins = (): void => {}
+  /** Whether a file's fsync hangs instead of ending, until {@link resumeSyncs}. */
+  hangs: (path: string) => boolean = () => false
   /** Called after each sync of a file or a folder. */
   synced = (): void => {}
 
@@ -48,6 +51,10 @@ export class SimulatedDisk implements Disk {
     this.syncs.shift()?.()
   }
 
+  resumeSyncs(): void {
+    for (let left = this.hungSyncs.length; left > 0; left--) this.hungSyncs.shift()?.()
+  }
+
   /** The disk after a crash of the machine, partly random. */
   afterCrash(random: Pick<Random, 'part'>, kind: CrashKind): SimulatedDisk {
     const found = new SimulatedDisk(this.folders)
@@ -66,7 +73,7 @@ export class SimulatedDisk implements Disk {
 
   /** The disk after the server was killed: all writes survive. */
   afterKill(): void {
-    this.syncs.length = 0
+    this.syncs.length = this.hungSyncs.length = 0
     this.claimed.clear()
     this.fault = () => {}
   }
@@ -184,7 +191,8 @@ export class SimulatedDisk implements Disk {
       resize: (size) => file.change({ kind: 'size', size }),
       sync: (done) => {
         const finish = file.beginSync()
-        this.syncs.push(() => {
+        const complete = (): void => {
+          if (this.hangs(path)) return void this.hungSyncs.push(complete)
           try {
             this.fault('sync', path)
           } catch (error) {
@@ -193,7 +201,8 @@ export class SimulatedDisk implements Disk {
           finish()
           this.synced()
           done(null)
-        })
+        }
+        this.syncs.push(complete)
         this.syncBegins()
       },
       close() {},

@@ -4,6 +4,8 @@ import type { ProofResult } from '../../simulate/ensemble/judge/proof-steps.js'
 import type { Violation } from '../../simulate/ensemble/judge/violation.js'
 import type { RunResult } from '../../simulate/ensemble/run-schedule.js'
 import { shrink } from '../../simulate/ensemble/shrink.js'
+import type { WaitSummary } from '../../simulate/liveness/deadlines.js'
+import type { LivenessResult } from '../../simulate/liveness/liveness.js'
 import type { Output } from '../terminal/output.js'
 
 /** The limit of runs for shrinking. */
@@ -21,9 +23,9 @@ export function reportRun(
   if (isJson) {
     const broken = violation === undefined ? null : { rule: violation.rule, message: violation.message }
     const line = { seed, faults: faults.length, time: Math.round(time), events, elections, commits, answers }
-    const { reconfigurations, proof } = result
+    const { reconfigurations, proof, liveness } = result
     const counts = { judgedReads: judged, unjudgedReads: unjudged, expired, reconfigurations }
-    const end = { recovery: Math.round(recovery), proof, violation: broken }
+    const end = { recovery: Math.round(recovery), proof, liveness, violation: broken }
     return output.write(`${JSON.stringify({ ...line, ...counts, ...end })}\n`)
   }
   const verdict = violation === undefined ? 'no rule broken' : `${ruleOf(violation)} broken`
@@ -33,6 +35,20 @@ export function reportRun(
       `${answers} answers, ${reads}, ${expired} sessions expired${more}\n`,
   )
   if (result.proof !== undefined) output.write(`  ${describeProof(result.proof)}\n`)
+  if (result.liveness !== undefined)
+    for (const line of describeLiveness(result.liveness)) output.write(`  ${line}\n`)
+}
+
+function describeLiveness(result: LivenessResult): readonly string[] {
+  const { quorum, faults, probes, waits, hungSyncs, droppedConnections, failedLookups, reusedXids } = result
+  const list = (names: readonly (string | number)[]) => names.join(', ') || 'none'
+  const timed = (what: string, { count, longest }: WaitSummary) =>
+    count === 0 ? `no ${what}` : `${count} ${what} (longest wait: ${longest} ticks)`
+  return [
+    `quorum: ${list(quorum)}; permanent faults: ${list(faults)}; probes: ${list(probes)}`,
+    `exercised: ${hungSyncs} hung fsyncs, ${droppedConnections} dropped connections, ${failedLookups} failed look-ups, ${reusedXids} reused xids, socket buffers of ${result.socketBuffer} bytes`,
+    `timed: ${timed('rounds of writes', waits.commit)}, ${timed('expiries', waits.expiry)}, ${timed('replies', waits.answer)}`,
+  ]
 }
 
 function describeProof({ steps, epochs, truncations, snapshots, departure, excluded }: ProofResult): string {

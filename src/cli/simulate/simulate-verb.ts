@@ -6,7 +6,7 @@ import { formatShard, isOwn } from '../../base/shards/shard.js'
 import { decodeText, EncodingError } from '../../base/text/decode-text.js'
 import { digestOfFiles, digestOfFolders } from '../../check/io/source-digest.js'
 import { encodeEvent } from '../../server/trace/trace-codec.js'
-import { faultTypes, type Size } from '../../simulate/ensemble/draw-schedule.js'
+import { faultTypes, type Size, stallingTypes } from '../../simulate/ensemble/draw-schedule.js'
 import type { Schedule } from '../../simulate/ensemble/fault.js'
 import type { Violation } from '../../simulate/ensemble/judge/violation.js'
 import { type RunOptions, runSchedule, type RunResult } from '../../simulate/ensemble/run-schedule.js'
@@ -45,12 +45,15 @@ export const syntax = defineSyntax({
     overload: flag.toggle(
       'rude clients, slow learners and small limits; other faults only if --faults names them',
     ),
+    liveness: flag.toggle(
+      'after 20 s of faults, or --minutes, heal only a quorum and check that it makes progress',
+    ),
     minutes: flag.whole('M', 'simulated minutes of load and faults in each run', {
       max: 100_000,
       default: 2,
     }),
     faults: flag.custom('NAMES', 'only these kinds of faults, such as powerLoss,slowDisk', (text, name) =>
-      readNames(text, name, faultTypes()),
+      readNames(text, name, [...faultTypes(), ...stallingTypes]),
     ),
     proof: flag.toggle('also check that the servers take only steps of the proved protocol (slower)'),
     schedule: flag.inputFile('FILE', 'replay the schedule of an earlier run'),
@@ -81,6 +84,11 @@ export const syntax = defineSyntax({
       message: "--overload can't be combined with {other}, whose checks need the tree for themselves",
     },
     {
+      flag: 'liveness',
+      excludes: ['recipes', 'overload'],
+      message: "--liveness can't be combined with {other}, because it has clients of its own",
+    },
+    {
       flag: ['shard', 'report'],
       excludes: ['out', 'trace', 'log'],
       message: '{other} is for a single run; a part writes its schedules into the folder of --report',
@@ -90,15 +98,19 @@ export const syntax = defineSyntax({
 
 type Flags = Values<typeof syntax.flags>
 
+/** Milliseconds of faults before a liveness phase. Each run has one such phase, so many short runs find more. */
+const beforeLiveness = 20_000
+
 export async function main(args: readonly string[], output: Output = terminal()): Promise<number> {
   const { flags } = parseArguments(syntax, args)
   if (flags.schedule !== undefined) return again(flags.schedule, flags, output)
-  const { after, seeds, recipes, faults: only } = flags
+  const { after, seeds, recipes, liveness, faults: only } = flags
+  checkFaults(flags)
   const size = {
     servers: flags.servers,
     observers: flags.observers,
     clients: flags.clients,
-    duration: flags.minutes * 60_000,
+    duration: liveness && !flags.given.has('minutes') ? beforeLiveness : flags.minutes * 60_000,
     ...(flags['local-sessions'] ? { localSessions: true } : {}),
     ...(flags.overload ? { overload: true } : {}),
     ...(recipes && { recipes }),
@@ -120,7 +132,7 @@ export async function main(args: readonly string[], output: Output = terminal())
   const progress = (time: number) => {
     if (process.stderr.isTTY) output.aside.write(`\r${(time / 60_000).toFixed(1)} simulated minutes `)
   }
-  for await (const run of search(size, seed, seeds, { ...options, progress, only, earlier })) {
+  for await (const run of search(size, seed, seeds, { ...options, progress, only, earlier, liveness })) {
     simulated += run.result.time
     reached = run.reached
     changes += run.result.reconfigurations
@@ -137,6 +149,14 @@ export async function main(args: readonly string[], output: Output = terminal())
       `${reached} different steps under faults, ${changes} changes of members\n`,
   )
   return 0
+}
+
+function checkFaults({ faults = [], liveness }: Flags): void {
+  const stalling = faults.find((type) => stallingTypes.includes(type))
+  if (!liveness && stalling !== undefined)
+    throw new UsageError(`--faults has "${stalling}", which needs --liveness`)
+  if (liveness && faults.includes('reconfigure'))
+    throw new UsageError("--faults reconfigure can't be combined with --liveness, whose quorum is fixed")
 }
 
 /** The options for `--proof`, `--log` and `--trace`. */
@@ -248,10 +268,10 @@ async function simulatePart(part: Part, work: SimulatedSeeds, flags: Flags, outp
   const schedules = [...(earlier?.schedules ?? [])]
   record.covers(() => ({ reached: [...reached], schedules }))
   const rules = new Set<string>()
-  const options = { only, earlier, shard, followsProof: flags.proof }
+  const options = { only, earlier, shard, liveness: flags.liveness, followsProof: flags.proof }
   for await (const { schedule, result, added } of search(size, seed, seeds, options)) {
     for (const step of result.reached) reached.add(step)
-    if (added > 0) schedules.push(schedule)
+    if (added > 0 && !flags.liveness) schedules.push(schedule)
     reportRun(schedule, result, flags.json, output, '')
     const { violation } = result
     if (violation === undefined) {

@@ -1,6 +1,6 @@
 /** Starts a fault, and ends it when its time is over. */
 import type { EnsembleClient } from './ensemble-client.js'
-import type { Fault, OverloadFault } from './fault.js'
+import { type Fault, isLivenessFault, type LivenessFault, type OverloadFault } from './fault.js'
 import { setRate } from './machine-clock.js'
 import { usualLatency } from './network.js'
 import type { SimulatedEnsemble } from './simulated-ensemble.js'
@@ -9,7 +9,7 @@ import type { SimulatedMember } from './simulated-member.js'
 /** A fault of one server's process, disk or clock. */
 type MachineFault = Exclude<
   Extract<Fault, { readonly sid: number }>,
-  { readonly type: 'isolate' } | OverloadFault
+  { readonly type: 'isolate' } | LivenessFault | OverloadFault
 >
 
 export function applyFault(ensemble: SimulatedEnsemble, fault: Fault): void {
@@ -26,6 +26,7 @@ export function applyFault(ensemble: SimulatedEnsemble, fault: Fault): void {
     fault.type === 'pauseLeader'
   )
     return applyOverload(ensemble, fault)
+  if (isLivenessFault(fault)) return applyLiveness(ensemble, fault, later)
   if ('sid' in fault && fault.type !== 'isolate')
     return applyToMachine(ensemble.member(fault.sid), fault, later)
   switch (fault.type) {
@@ -118,19 +119,73 @@ function applyOverload(ensemble: SimulatedEnsemble, fault: OverloadFault): void 
   }
 }
 
+function applyLiveness(
+  ensemble: SimulatedEnsemble,
+  fault: LivenessFault,
+  later: (action: () => void) => void,
+): void {
+  const { network, liveness, queue } = ensemble
+  switch (fault.type) {
+    case 'hungDisk':
+      ensemble.member(fault.sid).hungFiles = fault.files
+      return later(() => ensemble.member(fault.sid).resumeDisk())
+    case 'thinLink':
+      for (const [from, to] of pairs(ensemble, [fault.sid])) {
+        if (fault.direction === (from === ensemble.host(fault.sid) ? 'in' : 'out')) continue
+        network.setRate(from, to, fault.rate)
+        later(() => network.setRate(from, to, Infinity))
+      }
+      return
+    case 'dropConnections':
+      for (const sid of fault.sids) network.drop(ensemble.host(sid), fault.idle)
+      return
+    case 'failLookups':
+      for (const sid of fault.sids) {
+        network.names!.failing.set(ensemble.host(sid), fault.delay)
+        later(() => network.names!.failing.delete(ensemble.host(sid)))
+      }
+      return
+    case 'probeClients':
+      for (let count = 0; count < fault.count; count++)
+        liveness!.addProbe(fault.kind, ensemble.member(fault.sid), queue.now + fault.for)
+      return
+    case 'restartXids':
+      return liveness!.addRestartingClient(queue.now + fault.for)
+  }
+}
+
+/** Ends the faults of some servers, and those of the links between them. */
+export function healQuorum(ensemble: SimulatedEnsemble, sids: readonly number[]): void {
+  const { network } = ensemble
+  const members = sids.map((sid) => ensemble.member(sid))
+  network.latency = usualLatency
+  network.names?.heal()
+  for (const { host: from } of members) {
+    network.slowHosts.delete(from)
+    for (const { host: to } of members) {
+      network.heal(from, to)
+      network.setRate(from, to, Infinity)
+    }
+  }
+  members.forEach(healMachine)
+}
+
 /** Ends all faults. */
 export function healAll(ensemble: SimulatedEnsemble): void {
   const { network, members, clients } = ensemble
   for (const client of clients) client.endFaults()
   network.healAll()
   network.latency = usualLatency
-  for (const member of members) {
-    member.diskFactor = 1
-    member.isDiskFull = false
-    setRate(member.clockError, 1, ensemble.queue)
-    member.disarm()
-    member.startIfDown()
-  }
+  members.forEach(healMachine)
+}
+
+function healMachine(member: SimulatedMember): void {
+  member.diskFactor = 1
+  member.isDiskFull = false
+  setRate(member.clockError, 1, member.options.network.queue)
+  member.disarm()
+  member.resumeDisk()
+  member.startIfDown()
 }
 
 type Way = readonly [from: string, to: string]

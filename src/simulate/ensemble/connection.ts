@@ -10,9 +10,13 @@ export interface Wires {
   readonly queue: EventQueue
   /** Bytes that the systems at both ends hold for a program that does not read. */
   readonly room: number
+  /** The bytes of a socket's send buffer. If set, it replaces `room`, and sockets report progress and close as on Linux. */
+  readonly socketBuffer: number | undefined
   readonly pausedUntil: ReadonlyMap<string, number>
   /** The most bytes that arrive at once. */
   readSize(from: string, to: string): number
+  /** The bytes per second of each connection; Infinity unless the link is thin. */
+  rate(from: string, to: string): number
   /** Milliseconds until the next piece arrives. */
   delay(): number
   /** How much of so many bytes arrives at once. */
@@ -22,8 +26,15 @@ export interface Wires {
   forget(connection: Connection): void
 }
 
+/** A thin link delivers this many chunks per second. */
+const chunksPerSecond = 2
+
 export class Connection {
   readonly ends: readonly [End, End]
+  /** A firewall discards its packets, and notifies neither end. */
+  isDropped = false
+  /** The time of its last packet. */
+  activeAt: number
 
   constructor(
     readonly network: Wires,
@@ -35,6 +46,7 @@ export class Connection {
     first.other = second
     second.other = first
     this.ends = [first, second]
+    this.activeAt = network.queue.now
   }
 
   isBetween(a: string, b: string): boolean {
@@ -71,6 +83,10 @@ export class End implements Link {
   private listener: LinkListener | undefined
   private readonly queue: Item[] = []
   private queued = 0
+  /** The queued bytes that the socket's send buffer has accepted. */
+  private buffered = 0
+  /** A thin link is busy with the previous chunk until this time. */
+  private busyUntil = 0
   private isOver = false
   private isPaused = false
   private isSending = false
@@ -87,7 +103,8 @@ export class End implements Link {
   }
 
   get unsent(): number {
-    return Math.max(0, this.queued - this.connection.network.room)
+    const { room, socketBuffer } = this.connection.network
+    return Math.max(0, this.queued - (socketBuffer === undefined ? room : this.buffered))
   }
 
   attach(listener: (link: Link) => LinkListener): void {
@@ -101,6 +118,7 @@ export class End implements Link {
     if (this.isOver || this.isClosing || bytes.length === 0) return
     this.put(Buffer.from(bytes))
     this.queued += bytes.length
+    if (!this.hasOverflowed) this.fillBuffer()
     if (this.unsent > 0) this.hasOverflowed = true
   }
 
@@ -122,6 +140,7 @@ export class End implements Link {
 
   close(): void {
     if (this.isOver) return
+    if (this.connection.network.socketBuffer !== undefined) this.discardUnsent()
     this.end()
     this.endLater()
   }
@@ -165,7 +184,27 @@ export class End implements Link {
       this.isSending = false
       this.deliver(isOverdue)
     }
-    network.queue.after(network.delay(), () => arrive(false))
+    network.queue.after(Math.max(network.delay(), this.busyUntil - network.queue.now), () => arrive(false))
+  }
+
+  private fillBuffer(): void {
+    this.buffered = Math.min(this.queued, this.connection.network.socketBuffer ?? 0)
+  }
+
+  /** A closed socket sends only its buffer, and rejects further input. */
+  private discardUnsent(): void {
+    const kept = this.takeBytes(Infinity).subarray(0, this.buffered)
+    if (kept.length > 0) this.queue.unshift(kept)
+    this.queued = this.buffered = kept.length
+    this.isGone = true
+  }
+
+  /** Bytes have left. Linux wakes the writer only when a third of the buffer is free. */
+  private release(length: number): void {
+    const { socketBuffer = 0 } = this.connection.network
+    this.queued -= length
+    this.buffered -= length
+    if (3 * this.buffered <= 2 * socketBuffer) this.fillBuffer()
   }
 
   private put(item: Item): void {
@@ -176,7 +215,7 @@ export class End implements Link {
   private deliver(isOverdue: boolean): void {
     const { other } = this
     const { network } = this.connection
-    if (network.isCut(this.host, other.host) || network.isOff(other.host)) return
+    if (this.connection.isDropped || network.isCut(this.host, other.host) || network.isOff(other.host)) return
     if (other.isOver) {
       // No program is there: the other system rejects it.
       this.queue.length = 0
@@ -196,14 +235,17 @@ export class End implements Link {
       return
     }
     const { network } = this.connection
-    const most = network.readSize(this.host, other.host)
+    const rate = network.rate(this.host, other.host)
+    const most = Math.min(network.readSize(this.host, other.host), Math.ceil(rate / chunksPerSecond))
     const whole = this.takeBytes(most)
     const readable = Math.min(most, whole.length)
     const length = isOverdue ? readable : network.pieceOf(readable)
     if (length < whole.length) this.queue.unshift(whole.subarray(length))
-    this.queued -= length
+    this.release(length)
+    this.connection.activeAt = network.queue.now
+    this.busyUntil = network.queue.now + (1000 * length) / rate
     other.listener!.received(whole.subarray(0, length))
-    if (this.queued === 0 && this.hasOverflowed && !this.isOver) {
+    if (this.queued === this.buffered && this.hasOverflowed && !this.isOver) {
       this.hasOverflowed = false
       const until = network.pausedUntil.get(this.host) ?? 0
       if (until > network.queue.now) network.queue.at(until, () => this.isOver || this.listener?.drained())

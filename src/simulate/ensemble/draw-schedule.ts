@@ -1,11 +1,13 @@
 /** Draws a schedule of faults from a seed. */
 import { Random } from '../../base/random/random.js'
-import { rudeKinds, rudeLoads } from '../overload/rude-loads.js'
-import { longestPause, slowestDisk } from '../overload/small-limits.js'
+import { observationTime, sparesQuorum } from '../liveness/phase.js'
+import { probeKinds, probeLoads } from '../liveness/probe-loads.js'
+import { rudeKinds, type RudeLoad, rudeLoads } from '../overload/rude-loads.js'
+import { drawLimits, longestPause, slowestDisk } from '../overload/small-limits.js'
 import type { Fault, Schedule, Timed } from './fault.js'
 
 /** The parameters that all runs of a search share. */
-export type Size = Omit<Schedule, 'seed' | 'faults'>
+export type Size = Omit<Schedule, 'seed' | 'faults' | 'liveness'>
 
 /** Every kind of fault, by name. */
 export const faultTypes = (): readonly Fault['type'][] => [
@@ -107,6 +109,68 @@ export function drawSchedule(seed: number, size: Size, only?: readonly Fault['ty
   return { seed, ...size, faults }
 }
 
+/** Faults that a server can't wait out. @param unit that of the run's limits, in bytes */
+const stallingKinds = (unit: number): readonly Kind[] => [
+  lasting('hungDisk', 40, ({ random, sid }) => ({ sid, files: random.pick(['log', 'all'] as const) })),
+  lasting('thinLink', 50, ({ random, sid }) => ({
+    sid,
+    direction: random.pick(['in', 'out', 'both'] as const),
+    rate: unit * random.pick([1 / 16, 1 / 4, 1, 4]),
+  })),
+  once('dropConnections', 15, ({ random, size, sid }) =>
+    random.below(4) === 0 ? { sids: [sid], idle: 0 } : { sids: allSids(size), idle: 2500 },
+  ),
+  lasting('failLookups', 15, ({ random, size }) => ({
+    sids: random.below(2) === 0 ? allSids(size) : sideOf(random, size),
+    delay: random.pick([0, 10_000, 30_000]),
+  })),
+]
+
+/** Their names. */
+export const stallingTypes = stallingKinds(0).map(({ type }) => type)
+
+/** Floods are short, because they are expensive to simulate. */
+const loadKinds: readonly Kind[] = [
+  once('probeClients', 6, ({ random, size, sid }) => {
+    const kind = random.pick(probeKinds)
+    return { kind, count: 1 + random.below(probeLoads[kind].maxCount), sid, for: observationTime(size) }
+  }),
+  once('rudeClients', 2, ({ random, sid }) => {
+    const kind = random.pick(rudeKinds)
+    const { most, reads, stallsInFrame }: RudeLoad = rudeLoads[kind]
+    const stalls = reads === 'never' || stallsInFrame === true
+    return { kind, count: 1 + random.below(most), sid, for: stalls ? 20_000 : 2000 }
+  }),
+  lasting('restartXids', 1, () => ({})),
+]
+const livenessStream = 7
+/** Milliseconds of the liveness phase in which further faults begin, after a calm in which restarted servers look up the others. */
+const onset = 6000
+
+/** Draws a schedule with a liveness phase. @param only the kinds of the servers' faults; all by default */
+export function drawLivenessSchedule(seed: number, size: Size, only?: readonly Fault['type'][]): Schedule {
+  const random = new Random(seed, livenessStream)
+  const { unit } = drawLimits(seed).scale
+  const quorum = allSids(size).slice(0, size.servers)
+  // The highest sid usually leads, and a faulty leader is the hardest case.
+  while (2 * (quorum.length - 1) > size.servers)
+    quorum.splice(random.below(3) === 0 ? -1 : random.below(quorum.length), 1)
+  const socketBuffer = unit * random.pick([1 / 16, 1, 4])
+  const chosen = [...kinds, ...stallingKinds(unit)].filter(
+    ({ type, isFor }) => isFor(size) && (only?.includes(type) ?? true),
+  )
+  const drawLate = (from: readonly Kind[], every: number, span: number) =>
+    drawFaults(random, { ...size, duration: calm + span }, from, every)
+      .filter(({ fault }) => sparesQuorum(fault, quorum))
+      .map(({ at, fault }) => ({ at: size.duration + at, fault }))
+  const faults = [
+    ...drawFaults(random, size, [...chosen, ...loadKinds], random.pick([2500, 8000, 30_000])),
+    ...drawLate(chosen, random.pick([800, 2000]), onset),
+    ...drawLate(loadKinds, 3000, 2 * onset),
+  ].sort((a, b) => a.at - b.at)
+  return { seed, ...size, liveness: { quorum, socketBuffer }, faults }
+}
+
 function drawFailures(
   seed: number,
   size: Size,
@@ -142,8 +206,12 @@ function drawFault(random: Random, size: Size, chosen: readonly Kind[]): Fault {
   return kind.draw({ random, size, sid, other, for: span })
 }
 
-function sideOf(random: Random, { servers, observers }: Size): number[] {
-  return Array.from({ length: servers + observers }, (_, at) => at + 1).filter(() => random.below(2) === 0)
+function allSids({ servers, observers }: Size): number[] {
+  return Array.from({ length: servers + observers }, (_, at) => at + 1)
+}
+
+function sideOf(random: Random, size: Size): number[] {
+  return allSids(size).filter(() => random.below(2) === 0)
 }
 
 // Draws changes of an ensemble's members. They have a stream of their own, so other faults of a seed stay the same.

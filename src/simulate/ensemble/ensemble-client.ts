@@ -43,6 +43,8 @@ export interface EnsembleClientOptions extends ClientMachine {
   readonly name: string
   /** The session timeout that it requests, in milliseconds. */
   readonly timeOut: number
+  /** Milliseconds between two rounds of the usual requests, at least. Long runs are cheaper with it. */
+  readonly minPause?: number
   /** Its requests, instead of the usual ones. */
   readonly requests?: Requests
   historyOf(session: SessionId, connection: number): ClientHistory

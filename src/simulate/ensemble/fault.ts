@@ -1,4 +1,5 @@
 /** Faults and schedules as plain values. */
+import type { ProbeKind } from '../liveness/probe-loads.js'
 import type { RudeKind } from '../overload/rude-loads.js'
 
 /** Servers are named by their sid. All times are milliseconds. */
@@ -49,6 +50,7 @@ export type Fault =
   /** A client's connection breaks. */
   | { readonly type: 'resetClient'; readonly client: number }
   | OverloadFault
+  | LivenessFault
 
 /** The faults that only a schedule with `overload` has. */
 export type OverloadFault =
@@ -65,6 +67,58 @@ export type OverloadFault =
   | { readonly type: 'stopLearner'; readonly sid: number; readonly for: number }
   /** The leader's process is stopped in the middle of its work. */
   | { readonly type: 'pauseLeader'; readonly for: number }
+
+/** The faults that only a schedule with `liveness` has. */
+export type LivenessFault =
+  /** The fsyncs of a server's log, or of all its files, don't return. */
+  | { readonly type: 'hungDisk'; readonly sid: number; readonly files: 'log' | 'all'; readonly for: number }
+  /** Each connection between a server and the others carries `rate` bytes per second. */
+  | {
+      readonly type: 'thinLink'
+      readonly sid: number
+      readonly direction: 'in' | 'out' | 'both'
+      readonly rate: number
+      readonly for: number
+    }
+  /** A firewall silently drops the connections of these servers to any other that have been idle for `idle`. */
+  | { readonly type: 'dropConnections'; readonly sids: readonly number[]; readonly idle: number }
+  /** Each look-up of these servers' names fails after `delay`. */
+  | {
+      readonly type: 'failLookups'
+      readonly sids: readonly number[]
+      readonly delay: number
+      readonly for: number
+    }
+  /** Clients of one server whose waits are timed. */
+  | {
+      readonly type: 'probeClients'
+      readonly kind: ProbeKind
+      readonly count: number
+      readonly sid: number
+      readonly for: number
+    }
+  /** A client changes servers with a write in flight, and restarts its xids on each connection. */
+  | { readonly type: 'restartXids'; readonly for: number }
+
+export const livenessTypes: readonly LivenessFault['type'][] = [
+  'hungDisk',
+  'thinLink',
+  'dropConnections',
+  'failLookups',
+  'probeClients',
+  'restartXids',
+]
+
+export const isLivenessFault = (fault: Fault): fault is LivenessFault =>
+  livenessTypes.some((type) => type === fault.type)
+
+/** The phase that follows a schedule's `duration`. Each fault that is active in it lasts until its end, except in the quorum. */
+export interface LivenessPhase {
+  /** The voters that are healed. */
+  readonly quorum: readonly number[]
+  /** The bytes of each socket's send buffer. A larger one reports progress later. */
+  readonly socketBuffer: number
+}
 
 export interface Timed {
   /** Milliseconds since the simulation's start. */
@@ -88,5 +142,7 @@ export interface Schedule {
   readonly recipes?: readonly string[]
   /** The servers have small limits, and their memory is judged. */
   readonly overload?: boolean
+  /** It implies the limits and the faults of `overload`. */
+  readonly liveness?: LivenessPhase
   readonly faults: readonly Timed[]
 }

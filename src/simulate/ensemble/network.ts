@@ -12,6 +12,7 @@ import type {
 import type { Random } from '../../base/random/random.js'
 import type { EventQueue } from './event-queue.js'
 import { Connection, type End, type Wires } from './connection.js'
+import type { NameService } from './name-service.js'
 
 interface Latency {
   /** Milliseconds. */
@@ -35,7 +36,14 @@ export class SimulatedNetwork implements Wires {
   /** The number of times that a machine's programs have exited. */
   private readonly lives = new Map<string, number>()
   private readonly connections = new Set<Connection>()
+  /** `from to`: the bytes per second of a thin link. */
+  private readonly rates = new Map<string, number>()
   latency = usualLatency
+  socketBuffer: number | undefined
+  /** Without it, servers connect without a look-up. */
+  names: NameService | undefined
+  /** The number of connections that were silently dropped. */
+  dropped = 0
   /** The bytes that a program reads at once, from a client and from a server. Without them, it reads all that has arrived. */
   readSizes: { readonly client: number; readonly server: number } | undefined
   /** Servers that get the packets of other servers in short pieces. */
@@ -68,8 +76,32 @@ export class SimulatedNetwork implements Wires {
   readSize(from: string, to: string): number {
     const { readSizes } = this
     if (readSizes === undefined) return Infinity
-    if (!from.startsWith('server')) return readSizes.client
+    if (!isServer(from)) return readSizes.client
     return this.slowHosts.has(to) ? readSizes.client / 4 : readSizes.server
+  }
+
+  rate(from: string, to: string): number {
+    return this.rates.size === 0 ? Infinity : (this.rates.get(`${from} ${to}`) ?? Infinity)
+  }
+
+  isIntact(from: string, to: string): boolean {
+    return !this.isCut(from, to) && this.rate(from, to) === Infinity && !this.slowHosts.has(to)
+  }
+
+  setRate(from: string, to: string, rate: number): void {
+    if (rate === Infinity) this.rates.delete(`${from} ${to}`)
+    else this.rates.set(`${from} ${to}`, rate)
+  }
+
+  /** Silently drops a server's connections to other servers, if they have been idle for some milliseconds. */
+  drop(host: string, idle: number): void {
+    for (const connection of this.connections) {
+      const hosts = connection.ends.map((end) => end.host)
+      if (!hosts.includes(host) || !hosts.every(isServer)) continue
+      if (connection.isDropped || this.queue.now - connection.activeAt < idle) continue
+      connection.isDropped = true
+      this.dropped++
+    }
   }
 
   /** The network for the programs of a machine. After they exit, their pending connections never open. */
@@ -98,6 +130,8 @@ export class SimulatedNetwork implements Wires {
 
   healAll(): void {
     this.slowHosts.clear()
+    this.rates.clear()
+    this.names?.heal()
     for (const cut of [...this.cuts]) {
       const [from, to] = cut.split(' ') as [string, string]
       this.heal(from, to)
@@ -204,6 +238,8 @@ export class SimulatedNetwork implements Wires {
     })
   }
 }
+
+const isServer = (host: string): boolean => host.startsWith('server')
 
 function never<T>(): Promise<T> {
   return new Promise(() => {})

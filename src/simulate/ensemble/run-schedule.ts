@@ -1,15 +1,18 @@
-/** Runs a schedule: load with faults, then without, then the final checks. */
+/** Runs a schedule: load with faults, its liveness phase if it has one, load without faults, then the final checks. */
 import { formatHex } from '../../core/tree/zxid.js'
 import { isDeepStrictEqual } from 'node:util'
 import { nodesOf } from '../../server/trace-start.js'
+import { tickTime } from '../liveness/bounds.js'
+import type { LivenessResult } from '../liveness/liveness.js'
+import { extendFaults } from '../liveness/phase.js'
 import { longestPause } from '../overload/small-limits.js'
-import { applyFault, healAll } from './apply-fault.js'
+import { applyFault, healAll, healQuorum } from './apply-fault.js'
 import { copyFilesRegularly } from './copy-files.js'
 import type { Schedule } from './fault.js'
 import type { ProofResult } from './judge/proof-steps.js'
 import { Violation } from './judge/violation.js'
 import { type EnsembleOptions, SimulatedEnsemble } from './simulated-ensemble.js'
-import type { SimulatedMember } from './simulated-member.js'
+import { isLeftOut, type SimulatedMember } from './simulated-member.js'
 
 /** Milliseconds without faults until all servers and clients must be served. */
 const recoveryBound = 90_000
@@ -42,6 +45,8 @@ export interface RunResult {
   readonly reached: ReadonlySet<string>
   /** Undefined unless `followsProof` is set. */
   readonly proof: ProofResult | undefined
+  /** Undefined without a liveness phase. */
+  readonly liveness: LivenessResult | undefined
   /** The last faults, and what clients told meanwhile. */
   readonly story: readonly string[]
 }
@@ -59,12 +64,13 @@ export async function runSchedule(schedule: Schedule, options: RunOptions = {}):
   ensemble.start()
   options.prepare?.(ensemble)
   if (ensemble.administrator !== undefined) copyFilesRegularly(ensemble)
-  for (const { at, fault } of schedule.faults) queue.after(at, () => applyFault(ensemble, fault))
+  for (const { at, fault } of extendFaults(schedule)) queue.after(at, () => applyFault(ensemble, fault))
   for (let time = 0; time < schedule.duration && ensemble.violation === undefined;) {
     time = Math.min(schedule.duration, time + 10_000)
     await ensemble.runUntil(time)
     options.progress?.(time)
   }
+  await runLivenessPhase(ensemble)
   healAll(ensemble)
   const recovery = await recover(ensemble)
   await endOverload(ensemble)
@@ -99,7 +105,23 @@ export async function runSchedule(schedule: Schedule, options: RunOptions = {}):
     recovery,
     reached: ensemble.reached.turns,
     proof: ensemble.proof?.result,
+    liveness: ensemble.liveness?.result,
     story: ensemble.story.lines,
+  }
+}
+
+/** Heals only a quorum, and checks that it makes progress beside the faults of the others. */
+async function runLivenessPhase(ensemble: SimulatedEnsemble): Promise<void> {
+  const { liveness, queue, story } = ensemble
+  if (liveness === undefined || ensemble.violation !== undefined) return
+  const { quorum } = liveness.phase
+  story.add('liveness', `servers ${quorum.join(', ')} are healed, and all other faults are permanent`)
+  healQuorum(ensemble, quorum)
+  liveness.begin()
+  while (!liveness.isOver && ensemble.violation === undefined) {
+    await ensemble.runUntil(queue.now + tickTime / 2)
+    ensemble.judge(() => liveness.check())
+    liveness.endIfStable()
   }
 }
 
@@ -145,15 +167,6 @@ async function untilServed(ensemble: SimulatedEnsemble): Promise<void> {
 
 function leaderOf({ members }: SimulatedEnsemble): SimulatedMember | undefined {
   return members.find(({ server }) => server?.mode === 'leading')
-}
-
-/** The exception of BROADCAST-85. */
-function isLeftOut({ server }: SimulatedMember, leader: SimulatedMember): boolean {
-  return (
-    server?.isStarted === true &&
-    server.core === undefined &&
-    server.epochs.accepted > leader.server!.epochs.current
-  )
 }
 
 function isAnyLeftOut({ members }: SimulatedEnsemble, leader: SimulatedMember): boolean {

@@ -1,7 +1,16 @@
 /** Reads and writes a schedule as JSON with one fault a line. */
+import { sparesQuorum } from '../liveness/phase.js'
+import { probeKinds } from '../liveness/probe-loads.js'
 import { rudeKinds } from '../overload/rude-loads.js'
 import { workloads } from '../recipes/workloads.js'
-import type { Fault, OverloadFault, Schedule, Timed } from './fault.js'
+import {
+  type Fault,
+  isLivenessFault,
+  type LivenessPhase,
+  type OverloadFault,
+  type Schedule,
+  type Timed,
+} from './fault.js'
 
 /** An invalid schedule file, with the place of the error. */
 export class ScheduleError extends Error {
@@ -40,6 +49,12 @@ const fields: Readonly<Record<Fault['type'], Readonly<Record<string, Field>>>> =
   isolateClient: { client: 'place', for: 'time' },
   resetClient: { client: 'place' },
   ...overloadFields,
+  hungDisk: { sid: 'sid', files: ['log', 'all'], for: 'time' },
+  thinLink: { sid: 'sid', direction: ['in', 'out', 'both'], rate: 'count', for: 'time' },
+  dropConnections: { sids: 'sids', idle: 'time' },
+  failLookups: { sids: 'sids', delay: 'time', for: 'time' },
+  probeClients: { kind: probeKinds, count: 'clients', sid: 'sid', for: 'time' },
+  restartXids: { for: 'time' },
 }
 
 type Field = 'sid' | 'sids' | 'time' | 'count' | 'clients' | 'place' | 'number' | 'rate' | readonly string[]
@@ -77,7 +92,12 @@ export function readSchedule(text: string): Schedule {
     ...(given['localSessions'] === true ? { localSessions: true } : {}),
     ...(given['overload'] === true ? { overload: true } : {}),
     ...('recipes' in given ? { recipes: readRecipes(given['recipes']) } : {}),
+    ...('liveness' in given ? { liveness: readPhase(given['liveness'], number('servers', 1)) } : {}),
   }
+  if ('liveness' in size && 'recipes' in size)
+    throw new ScheduleError(
+      '"liveness" can\'t be combined with "recipes", whose checks need the tree for themselves',
+    )
   if (size.servers + size.observers === 1)
     throw new ScheduleError('"servers" is 1, which is no ensemble; expected more servers, or "observers"')
   const { faults } = given
@@ -90,6 +110,39 @@ function readRecipes(value: unknown): readonly string[] {
   const isKnown = (name: unknown): name is string => known.some((each) => each === name)
   if (Array.isArray(value) && value.length > 0 && value.every(isKnown)) return value
   throw new ScheduleError(`"recipes" is ${JSON.stringify(value)}; expected a list of ${known.join(', ')}`)
+}
+
+function readPhase(value: unknown, servers: number): LivenessPhase {
+  const { quorum, socketBuffer } = record(value, '"liveness"')
+  const isVoter = (sid: unknown): sid is number => isWhole(sid) && sid >= 1 && sid <= servers
+  if (!Array.isArray(quorum) || !quorum.every(isVoter) || 2 * new Set(quorum).size <= servers)
+    throw new ScheduleError(
+      `liveness.quorum is ${JSON.stringify(quorum)}; expected a majority of the voters, 1 to ${servers}`,
+    )
+  if (!isWhole(socketBuffer) || socketBuffer < 1)
+    throw new ScheduleError(
+      `liveness.socketBuffer is ${JSON.stringify(socketBuffer)}; expected 1 or more bytes`,
+    )
+  return { quorum, socketBuffer }
+}
+
+/** @throws ScheduleError if a fault doesn't fit the liveness phase, or needs one */
+function checkPhase(
+  { at, fault }: Timed,
+  place: string,
+  { liveness, duration }: Omit<Schedule, 'faults'>,
+): void {
+  if (liveness === undefined) {
+    if (isLivenessFault(fault))
+      throw new ScheduleError(
+        `${place}: ${fault.type} needs a liveness phase; expected "liveness" in the file`,
+      )
+  } else if (fault.type === 'reconfigure')
+    throw new ScheduleError(`${place}: reconfigure can't be combined with "liveness", whose quorum is fixed`)
+  else if (at > duration && !sparesQuorum(fault, liveness.quorum))
+    throw new ScheduleError(
+      `${place}: ${fault.type} harms the healed quorum; expected other servers than ${liveness.quorum.join(', ')}, or a time up to ${duration}`,
+    )
 }
 
 function readTimed(value: unknown, place: string, size: Omit<Schedule, 'faults'>): Timed {
@@ -110,7 +163,7 @@ function readTimed(value: unknown, place: string, size: Omit<Schedule, 'faults'>
   const other = Object.keys(given).find((name) => name !== 'type' && !(name in known))
   if (other !== undefined)
     throw new ScheduleError(`${place}.fault.${other} is not a field of ${String(given['type'])}`)
-  if (String(given['type']) in overloadFields && size.overload !== true)
+  if (String(given['type']) in overloadFields && size.overload !== true && size.liveness === undefined)
     throw new ScheduleError(
       `${place}: ${String(given['type'])} needs small limits; expected "overload": true in the file`,
     )
@@ -118,7 +171,9 @@ function readTimed(value: unknown, place: string, size: Omit<Schedule, 'faults'>
     throw new ScheduleError(
       `${place}: server ${String(given['sid'])} votes, and its disk may have the only copy of a vote; expected an observer`,
     )
-  return { at, fault: given as unknown as Fault }
+  const timed = { at, fault: given as unknown as Fault }
+  checkPhase(timed, place, size)
+  return timed
 }
 
 /** The valid values; undefined if the value is valid. */

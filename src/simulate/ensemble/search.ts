@@ -1,7 +1,7 @@
 /** Runs one seed after the other. Half of the runs draw a new schedule; the others vary one that reached new steps. */
 import { Random } from '../../base/random/random.js'
 import { isOwn, type Shard } from '../../base/shards/shard.js'
-import { drawSchedule, type Size } from './draw-schedule.js'
+import { drawLivenessSchedule, drawSchedule, type Size } from './draw-schedule.js'
 import type { Fault, Schedule } from './fault.js'
 import { type RunOptions, type RunResult, runSchedule } from './run-schedule.js'
 
@@ -22,6 +22,8 @@ export interface SearchOptions extends RunOptions {
   readonly only?: readonly Fault['type'][] | undefined
   /** Runs only a part of the seeds. Schedules of this part are not varied, so that each seed is the same run in every division. */
   readonly shard?: Shard | undefined
+  /** Whether runs have a liveness phase. Their schedules are not varied, because each fits its own quorum and limits. */
+  readonly liveness?: boolean
   readonly earlier?: EarlierRuns | undefined
 }
 
@@ -39,14 +41,14 @@ export async function* search(
   count: number,
   options: SearchOptions = {},
 ): AsyncGenerator<SearchRun> {
-  const { shard, earlier } = options
+  const { shard, earlier, liveness = false } = options
   const reached = new Set(earlier?.reached)
   const basis = [...(earlier?.schedules ?? [])]
   for (let seed = first; seed < first + count; seed++) {
     if (shard !== undefined && !isOwn(shard, seed - first)) continue
     const random = new Random(seed, stream)
-    const isVaried = basis.length > 0 && random.below(2) === 0
-    const drawn = drawSchedule(seed, size, options.only)
+    const isVaried = !liveness && basis.length > 0 && random.below(2) === 0
+    const drawn = (liveness ? drawLivenessSchedule : drawSchedule)(seed, size, options.only)
     const schedule = isVaried ? vary(random.pick(basis), drawn, random) : drawn
     const result = await runSchedule(schedule, options)
     const before = reached.size

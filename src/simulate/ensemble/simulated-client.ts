@@ -33,6 +33,7 @@ export class SimulatedClient implements EnsembleClient {
   private watchesToSet: SetWatches | undefined
   private heardAt = 0
   private silentUntil = 0
+  private restsUntil = 0
   private isBusy = true
   private isCalm = false
   /** It has sent closeSession, and sends no more requests on that connection. */
@@ -96,13 +97,14 @@ export class SimulatedClient implements EnsembleClient {
   /** Works now, and again after a random pause. */
   private work(): void {
     if (this.isOver) return
-    const { queue, random } = this.options
+    const { queue, random, minPause = 0 } = this.options
     queue.after(random.part() * Math.min(longestPause, this.patience / 4), () => this.work())
     const { connection } = this
     if (connection === undefined || !this.isReady || queue.now < this.silentUntil) return
     this.endSilence()
     this.keepAlive(connection)
-    if (!this.isBusy || this.isLeaving || !this.isReady) return
+    if (!this.isBusy || this.isLeaving || !this.isReady || queue.now < this.restsUntil) return
+    this.restsUntil = queue.now + minPause
     if (this.workload.isPrompt !== true || this.inFlight.size === 0) this.askSome(connection)
     if (!this.isLeaving) this.misbehave(connection)
   }

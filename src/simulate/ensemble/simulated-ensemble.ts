@@ -9,6 +9,8 @@ import { behaviourOf, sessionTimeouts } from '../../server/config/config.js'
 import { StorageError } from '../../server/storage/errors.js'
 import type { Transaction } from '../../core/tree/txn.js'
 import { deriveLimits } from '../../server/limits.js'
+import { livenessKeys } from '../liveness/bounds.js'
+import { Liveness } from '../liveness/liveness.js'
 import { Overload } from '../overload/overload.js'
 import { drawLimits } from '../overload/small-limits.js'
 import { RecipesInUse } from '../recipes/recipes-in-use.js'
@@ -74,6 +76,7 @@ export class SimulatedEnsemble {
   /** The recipes that clients use instead of single requests. */
   readonly recipes: RecipesInUse | undefined
   readonly overload: Overload | undefined
+  readonly liveness: Liveness | undefined
   readonly order: SpecOrder
   /** Reads from servers without a quorum, in the runs in which they serve. */
   readonly reader: ReadOnlyReader | undefined
@@ -105,7 +108,7 @@ export class SimulatedEnsemble {
   ) {
     this.tracer = tracer
     this.story = new Story(this.queue, told)
-    const { seed, servers, observers, localSessions = false } = schedule
+    const { seed, servers, observers, liveness, localSessions = false } = schedule
     this.network = new SimulatedNetwork(this.queue, new Random(seed, streams.network))
     const sids = Array.from({ length: servers + observers }, (_, at) => at + 1)
     this.hosts = sids.map((sid) => `server${sid}`)
@@ -113,9 +116,10 @@ export class SimulatedEnsemble {
     const isReadOnly = chance.below(2) === 0
     const isChanging = schedule.faults.some(({ fault }) => fault.type === 'reconfigure')
     if (isChanging) this.administrator = new Administrator(password)
-    const small = schedule.overload === true ? drawLimits(seed) : undefined
+    const small = schedule.overload === true || liveness !== undefined ? drawLimits(seed) : undefined
     const keys = {
       ...small?.keys,
+      ...(liveness && livenessKeys),
       'readonlymode.enabled': isReadOnly,
       localSessionsEnabled: localSessions,
       ...(isChanging ? changingKeys : {}),
@@ -124,6 +128,7 @@ export class SimulatedEnsemble {
     const { config, ensemble } = readConfig(configFile(sids, servers, keys), 'zoo.cfg')
     const limits = deriveLimits(config, small?.scale)
     if (small !== undefined) this.overload = new Overload(this, limits)
+    if (liveness !== undefined) this.liveness = new Liveness(this, liveness, limits)
     const { min, max } = sessionTimeouts(config)
     this.active = new ActiveMembers(ensemble!)
     const { skipAcl, extendedTypes, enforceQuota, superDigest, tickTime, reconfigEnabled } = config
@@ -150,6 +155,7 @@ export class SimulatedEnsemble {
         history?.ended(zxid)
         this.recipes?.ended(session)
         this.overload?.sessionEnded(session)
+        this.liveness?.sessionEnded(session)
         // Its requests may still arrive from a server that has not learned of its end (SESSION-51, SESSION-95).
         this.queue.after(60_000, () => {
           if (this.histories.get(session) === history) this.histories.delete(session)
@@ -183,7 +189,7 @@ export class SimulatedEnsemble {
     this.commits = new CommitOrder((transaction) => {
       this.counts.commits++
       this.active.committed(transaction)
-      this.order.take(transaction)
+      this.order.take(this.liveness?.identify(transaction) ?? transaction)
       this.recipes?.check()
       steering?.committed(transaction)
     })
@@ -288,6 +294,7 @@ export class SimulatedEnsemble {
       hosts: this.hosts,
 
       timeOut: random.pick(timeOuts),
+      ...(this.liveness && { minPause: livenessKeys.tickTime }),
       epochAt: (host) => this.servedEpochs.get(host) ?? 0,
       isAlive: (session) => this.order.isAlive(session),
       sessionOpened: (asked, response) => {
@@ -331,6 +338,7 @@ export class SimulatedEnsemble {
         return this.disks.serves(sid, epoch)
       }
       this.counts.elections++
+      this.liveness?.elected(this.member(Number(sid)))
       this.commits.leads(sid, epoch, data)
       if (this.administrator !== undefined) this.active.leads(sid, this.member(Number(sid)).kept.active)
       this.disks.leads(sid, epoch, this.commits.last)
@@ -354,11 +362,12 @@ export class SimulatedEnsemble {
     })
   }
 
-  /** A server has stopped by itself, which only a full or torn disk justifies. It is restarted. */
+  /** A server has stopped by itself, which only a full or torn disk justifies, or a start without its address. It is restarted. */
   private failed(sid: bigint, error: Error): void {
     this.reached.mayHaveTurned()
     const member = this.member(Number(sid))
-    if (!member.hasFailedToWrite && !(error instanceof StorageError && member.repair())) {
+    const lacksAddress = (error.cause as { code?: unknown } | undefined)?.code === 'EAI_AGAIN'
+    if (!member.hasFailedToWrite && !lacksAddress && !(error instanceof StorageError && member.repair())) {
       const where = error instanceof StorageError ? `${error.file}: ${error.message}` : describe(error)
       this.fail(new Violation('BROADCAST-80', `server ${sid} stops without a fault: ${where}`))
     }

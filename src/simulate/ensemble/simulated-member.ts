@@ -10,6 +10,7 @@ import { openElection } from '../../server/ensemble/election-service.js'
 import type { ElectionService } from '../../server/ensemble/ensemble-options.js'
 import { EnsembleServer } from '../../server/ensemble/ensemble-server.js'
 import { MemberTrace } from '../../server/ensemble/member-trace.js'
+import { NameCache } from '../../server/ensemble/name-cache.js'
 import type { EstablishedWith, MemberEvents } from '../../server/ensemble/role.js'
 import { deriveLimits, type Scale } from '../../server/limits.js'
 import { StorageError } from '../../server/storage/errors.js'
@@ -81,6 +82,9 @@ export class SimulatedMember {
   /** The factor by which syncs are slower than usual. */
   diskFactor = 1
   isDiskFull = false
+  /** The files whose fsyncs don't return, and the number of such fsyncs so far. */
+  hungFiles: 'log' | 'all' | undefined
+  hungSyncs = 0
   /** The last server found its disk full. It may take a while to stop, and the disk may have room by then. */
   hasFailedToWrite = false
   /** The machine crashes before this disk operation; `down` is called then. */
@@ -109,6 +113,13 @@ export class SimulatedMember {
     return this.server !== undefined
   }
 
+  /** Whether its disk and its clock have no fault. */
+  get isIntact(): boolean {
+    return (
+      this.diskFactor === 1 && !this.isDiskFull && this.hungFiles === undefined && this.clockError.rate === 1
+    )
+  }
+
   start(): void {
     const { network, host, random, config, logger = silent, sid, failed, scale, steering } = this.options
     this.kept.putBack(sid, this.options.ensemble.members.get(sid)!)
@@ -118,12 +129,12 @@ export class SimulatedMember {
     const { disk } = this
     const clock = (this.clock = new MachineClock(network.queue, this.clockError))
     this.watchDisk(disk)
-    const own = steering?.network(network.of(host)) ?? network.of(host)
+    const peers = this.openNetwork(clock)
     const trace = this.traceOf(clock)
     const whole = { ...defaultConfig(), dataDir: '/data', clientPort: 2181, ...config }
     const isVersioned = whole.reconfigEnabled
     const configuration = new Configuration(ensemble, { isVersioned, logger, files: this.kept, seen })
-    this.clientPort = new ClientPort(own, deriveLimits(whole, scale).connectionInput)
+    this.clientPort = new ClientPort(peers.network, deriveLimits(whole, scale).connectionInput)
     const server: EnsembleServer = new EnsembleServer(
       {
         disk,
@@ -134,12 +145,12 @@ export class SimulatedMember {
         hash: nodeHash,
         compression: noCompression,
         process: { id: 1, version: 'simulated', environment: () => [], fileDescriptors: unused },
-        network: own,
+        network: peers.network,
         elect: async (decided, deserted) => {
           const steered = steering?.elect(decided)
           if (steered === undefined)
             return openElection(
-              { sid, configuration, config: whole, network: own, clock, logger, trace },
+              { sid, configuration, config: whole, ...peers, clock, logger, trace },
               decided,
               deserted,
             )
@@ -222,11 +233,25 @@ export class SimulatedMember {
     this.crashIn = undefined
   }
 
+  resumeDisk(): void {
+    this.hungFiles = undefined
+    this.disk.resumeSyncs()
+  }
+
   /** Restarts the machine with an empty disk. */
   wipe(): void {
     this.crash('kill')
     this.disk = new SimulatedDisk()
     this.options.lostDisk?.()
+  }
+
+  private openNetwork(clock: MachineClock): { readonly network: PeerNetwork; readonly names?: NameCache } {
+    const { network, host, steering, ensemble, logger = silent } = this.options
+    const own = steering?.network(network.of(host)) ?? network.of(host)
+    if (network.names === undefined) return { network: own }
+    const hosts = [...ensemble.members.values()].map(({ election }) => election[0]!.host)
+    const names = new NameCache(network.names.newResolver(), () => hosts, clock, logger)
+    return { network: network.names.attach(own, names.resolve), names }
   }
 
   private leave(isOff: boolean): void {
@@ -245,6 +270,11 @@ export class SimulatedMember {
       }
       if (steering?.holdsSync(finish) === true) return
       this.clock.after((0.2 + random.part() * this.syncTime) * this.diskFactor, finish)
+    }
+    disk.hangs = (path) => {
+      const hangs = this.hungFiles === 'all' || (this.hungFiles === 'log' && path.includes('/log.'))
+      if (hangs) this.hungSyncs++
+      return hangs
     }
     disk.synced = () => {
       // Until a start has accepted the logs, a repair may still remove what a crash left of unsynced writes.
@@ -289,6 +319,15 @@ export class SimulatedMember {
       },
     }
   }
+}
+
+/** The exception of BROADCAST-85. */
+export function isLeftOut({ server }: SimulatedMember, leader: SimulatedMember): boolean {
+  return (
+    server?.isStarted === true &&
+    server.core === undefined &&
+    server.epochs.accepted > leader.server!.epochs.current
+  )
 }
 
 /** The ensemble's configurations that a simulated machine has stored (BROADCAST-100). They survive crashes. */

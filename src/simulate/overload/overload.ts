@@ -12,6 +12,7 @@ import type { Fault, Schedule } from '../ensemble/fault.js'
 import { Violation } from '../ensemble/judge/violation.js'
 import type { SimulatedNetwork } from '../ensemble/network.js'
 import type { SimulatedMember } from '../ensemble/simulated-member.js'
+import { endOfFaults } from '../liveness/phase.js'
 import { MemoryJudge } from './memory-judge.js'
 import { RudeClient } from './rude-client.js'
 import { type RudeKind, rudeLoads } from './rude-loads.js'
@@ -20,7 +21,7 @@ import { longestPause, slowestDisk } from './small-limits.js'
 /** Milliseconds until a rude client connects again. */
 const retry = 500
 
-interface Ensemble {
+export interface Ensemble {
   readonly schedule: Schedule
   readonly queue: EventQueue
   readonly network: SimulatedNetwork
@@ -49,7 +50,7 @@ export class Overload {
   ) {
     const { faults, servers, observers } = ensemble.schedule
     ensemble.network.readSizes = { client: limits.outputChunk, server: limits.frame }
-    this.isMild = faults.every(({ fault }) => isMild(fault))
+    this.isMild = ensemble.schedule.liveness === undefined && faults.every(({ fault }) => isMild(fault))
     this.memory = new MemoryJudge(limits, servers + observers - 1)
   }
 
@@ -61,7 +62,7 @@ export class Overload {
   addClient(kind: RudeKind, member: SimulatedMember, until: number): void {
     const { ensemble, limits } = this
     const { queue, schedule } = ensemble
-    const left = () => Math.min(until, schedule.duration) - queue.now
+    const left = () => Math.min(until, endOfFaults(schedule)) - queue.now
     if (left() <= 0) return
     const again = () => queue.after(retry, () => this.addClient(kind, member, until))
     const options = ensemble.newClientOptions()

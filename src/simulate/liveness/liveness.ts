@@ -1,0 +1,274 @@
+/** Runs the probes of a simulation, and decides which of their waits the liveness rules bound. */
+import type { SessionId } from '../../../spec/vocabulary/index.js'
+import type { Transaction } from '../../core/tree/txn.js'
+import { formatHex } from '../../core/tree/zxid.js'
+import type { Limits } from '../../server/limits.js'
+import { clientPort } from '../ensemble/config-file.js'
+import type { Fault, LivenessPhase } from '../ensemble/fault.js'
+import type { SpecOrder } from '../ensemble/judge/spec-order.js'
+import { Violation } from '../ensemble/judge/violation.js'
+import { NameService } from '../ensemble/name-service.js'
+import { isLeftOut, type SimulatedMember } from '../ensemble/simulated-member.js'
+import type { Ensemble } from '../overload/overload.js'
+import { probeTimeout, tickTime } from './bounds.js'
+import { Deadlines } from './deadlines.js'
+import { endOfFaults, extendFaults, isLoad, sparesQuorum } from './phase.js'
+import { type ProbeKind, probeLoads } from './probe-loads.js'
+import { Probe } from './probe.js'
+import { RestartingClient } from './restarting-client.js'
+
+/** What a run has exercised. */
+export interface LivenessResult extends LivenessPhase {
+  /** The kinds of the servers' faults in the phase, and of all probes. */
+  readonly faults: readonly Fault['type'][]
+  readonly probes: readonly ProbeKind[]
+  readonly waits: Deadlines['waits']
+  readonly hungSyncs: number
+  readonly droppedConnections: number
+  readonly failedLookups: number
+  readonly reusedXids: number
+}
+
+/** A probe's server, and its process and role when the probe connected. */
+interface Connected {
+  readonly kind: ProbeKind
+  readonly member: SimulatedMember
+  readonly server: object | undefined
+  readonly core: object | undefined
+  readonly at: number
+}
+
+/** The probes of one kind that write through one member of the quorum, across connections. */
+interface Writer {
+  readonly kind: ProbeKind
+  readonly member: SimulatedMember
+  /** The time at which its next round begins at the latest. */
+  dueAt: number
+}
+
+export class Liveness {
+  private end: number
+  private readonly deadlines: Deadlines
+  private readonly probes = new Map<Probe, Connected>()
+  private readonly kinds = new Set<ProbeKind>()
+  private readonly writers: Writer[] = []
+  private readonly restarting: RestartingClient[] = []
+  /** The sessions whose probes have died, with the time of that. */
+  private readonly dead = new Map<SessionId, Connected>()
+  private leader: SimulatedMember | undefined
+
+  constructor(
+    private readonly ensemble: Ensemble & { readonly order: SpecOrder },
+    readonly phase: LivenessPhase,
+    private readonly limits: Limits,
+  ) {
+    const { network, queue, schedule } = ensemble
+    network.socketBuffer = phase.socketBuffer
+    network.names = new NameService(queue)
+    this.end = endOfFaults(schedule)
+    this.deadlines = new Deadlines(schedule, queue)
+  }
+
+  get result(): LivenessResult {
+    const { members, network, schedule } = this.ensemble
+    const faults = extendFaults(schedule)
+      .filter(({ at, fault }) => at + ('for' in fault ? fault.for : 0) >= schedule.duration)
+      .filter(({ fault }) => !isLoad(fault) && sparesQuorum(fault, this.phase.quorum))
+    return {
+      ...this.phase,
+      faults: [...new Set(faults.map(({ fault }) => fault.type))].sort(),
+      probes: [...this.kinds].sort(),
+      waits: this.deadlines.waits,
+      hungSyncs: members.reduce((sum, { hungSyncs }) => sum + hungSyncs, 0),
+      droppedConnections: network.dropped,
+      failedLookups: network.names!.failures,
+      reusedXids: this.restarting.reduce((sum, { reusedXids }) => sum + reusedXids, 0),
+    }
+  }
+
+  get isOver(): boolean {
+    return this.ensemble.queue.now >= this.end
+  }
+
+  /** Starts the probes that every phase has. */
+  begin(): void {
+    for (const member of this.ensemble.members) {
+      this.addProbe('dyingWriter', member, this.end)
+      if (!this.isInQuorum(member)) continue
+      for (const kind of ['shortWriter', 'bulkWriter'] as const) {
+        const writer = { kind, member, dueAt: 0 }
+        this.writers.push(writer)
+        this.addProbe(kind, member, this.end, () => this.committed(writer))
+      }
+    }
+  }
+
+  /** Connects a probe, and another one whenever its connection ends. */
+  addProbe(kind: ProbeKind, member: SimulatedMember, until: number, onRound = (): void => {}): void {
+    const { ensemble, limits } = this
+    const { queue, network: wires } = ensemble
+    const left = () => Math.min(until, this.end) - queue.now
+    if (left() <= 0) return
+    const again = () => queue.after(tickTime / 2, () => this.addProbe(kind, member, until, onRound))
+    const options = ensemble.newClientOptions()
+    options.network
+      .connect({ host: member.host, port: clientPort }, tickTime, (link) => {
+        const onEnd = () => {
+          ensemble.judge(() => this.disconnected(probe))
+          again()
+        }
+        const onReply = () => {
+          this.kinds.add(kind)
+          if (this.isActive) this.deadlines.waits.answer.count++
+        }
+        const probe = new Probe(link, {
+          ...options,
+          load: probeLoads[kind],
+          limits,
+          wires,
+          onReply,
+          onRound,
+          onEnd,
+        })
+        const { server } = member
+        this.probes.set(probe, { kind, member, server, core: server?.core, at: queue.now })
+        queue.after(left(), () => probe.die(true))
+        return probe
+      })
+      .catch(again)
+  }
+
+  addRestartingClient(until: number): void {
+    const client = new RestartingClient(
+      this.ensemble.newClientOptions(),
+      () => this.isOver || this.ensemble.queue.now >= until,
+    )
+    this.restarting.push(client)
+    client.connect()
+  }
+
+  /** A committed transaction, with an xid that is unique in its session. */
+  identify(transaction: Transaction): Transaction {
+    const client = this.restarting.find(({ sessions }) => sessions.has(transaction.header.clientId))
+    return client?.identify(transaction) ?? transaction
+  }
+
+  elected(member: SimulatedMember): void {
+    this.leader = member
+    this.deadlines.observe(false)
+  }
+
+  sessionEnded(session: SessionId): void {
+    if (this.dead.delete(session) && this.isActive) this.deadlines.waits.expiry.count++
+    for (const [probe, { kind }] of this.probes)
+      if (probe.sessionId === session && this.isProtected(probe))
+        throw new Violation(
+          'WIRE-86',
+          `session ${formatHex(session)} expires, although its client (${kind}) pings and keeps the minimum rate`,
+        )
+  }
+
+  /** Compares all unfinished waits with their bounds. */
+  check(): void {
+    const { deadlines } = this
+    const { commit, expiry, lateReports, answer } = deadlines.bounds
+    deadlines.observe(this.isLed)
+    // A round of long writes waits for memory and for earlier writes first.
+    for (const { kind, member, dueAt } of this.writers)
+      deadlines.check(
+        'commit',
+        dueAt,
+        kind === 'bulkWriter' ? 2 * commit : commit,
+        () =>
+          `server ${member.sid} is in the healthy quorum, but the writes of its client (${kind}) don't commit`,
+      )
+    for (const [session, { kind, member, at }] of this.dead)
+      deadlines.check(
+        'expiry',
+        at,
+        probeTimeout + expiry + (this.isInQuorum(member) ? 0 : lateReports),
+        () =>
+          `session ${formatHex(session)} of a dead client (${kind}) of server ${member.sid} doesn't expire`,
+      )
+    for (const [probe, { kind, member, server }] of this.probes)
+      if (server === undefined || member.server !== server) probe.die(false)
+      else
+        deadlines.check(
+          'answer',
+          probe.waitsSince,
+          answer,
+          () => `server ${member.sid} neither answers nor closes a client (${kind})`,
+        )
+  }
+
+  /** Ends the phase early, once the longest bound has run out under one healthy leader. */
+  endIfStable(): void {
+    const { queue, schedule } = this.ensemble
+    const { stableSince, bounds } = this.deadlines
+    if (queue.now < Math.max(stableSince, ...schedule.faults.map(({ at }) => at)) + bounds.answer + tickTime)
+      return
+    this.end = queue.now
+    for (const probe of this.probes.keys()) probe.die(true)
+  }
+
+  /** A member's writes stand for those of the members that can't be expected to follow this leader. */
+  private committed(writer: Writer): void {
+    const { kind } = writer
+    const leader = this.leader!
+    const isExcused = (member: SimulatedMember) =>
+      !this.isHealthy(leader) || (leader.isUp && isLeftOut(member, leader))
+    this.deadlines.waits.commit.count++
+    for (const other of this.writers)
+      if (other === writer || (other.kind === kind && isExcused(other.member)))
+        other.dueAt = this.ensemble.queue.now + probeLoads[kind].maxRest
+  }
+
+  private disconnected(probe: Probe): void {
+    const { order, queue } = this.ensemble
+    const { sessionId } = probe
+    const place = this.probes.get(probe)!
+    // WIRE-86, WIRE-92: a server may close a connection that it has kept waiting.
+    if (this.isProtected(probe) && queue.now - probe.waitsSince < probeTimeout)
+      throw new Violation(
+        'WIRE-92',
+        `server ${place.member.sid} closes a client (${place.kind}) that keeps the minimum rate`,
+      )
+    this.probes.delete(probe)
+    if (order.isAlive(sessionId) && !order.isLocal(sessionId))
+      this.dead.set(sessionId, { ...place, at: queue.now })
+  }
+
+  /** Whether neither a probe nor a fault justifies the end of its connection or its session. Slow uploads yield (WIRE-92). */
+  private isProtected(probe: Probe): boolean {
+    const { kind, member, core } = this.probes.get(probe)!
+    if (!probe.isOnTime || probe.isDead || probeLoads[kind].thinLink === 'up') return false
+    const isServed = this.isInQuorum(member) && core !== undefined && member.server?.core === core
+    return isServed && this.isLed && this.ensemble.queue.now >= this.deadlines.stableSince
+  }
+
+  /** Whether the quorum follows a healthy leader. */
+  private get isLed(): boolean {
+    const { leader } = this
+    if (leader?.server?.mode !== 'leading' || !this.isHealthy(leader)) return false
+    return this.ensemble.members.every(
+      (member) => !this.isInQuorum(member) || member.server?.core !== undefined,
+    )
+  }
+
+  private get isActive(): boolean {
+    const { queue, schedule } = this.ensemble
+    return queue.now >= schedule.duration && queue.now < this.end
+  }
+
+  /** A server outside the quorum is healthy too, as long as no fault affects it. */
+  private isHealthy({ host, isIntact }: SimulatedMember): boolean {
+    const { members, network } = this.ensemble
+    const isLinked = (other: SimulatedMember) =>
+      network.isIntact(host, other.host) && network.isIntact(other.host, host)
+    return isIntact && members.filter((member) => this.isInQuorum(member)).every(isLinked)
+  }
+
+  private isInQuorum({ sid }: SimulatedMember): boolean {
+    return this.phase.quorum.includes(Number(sid))
+  }
+}

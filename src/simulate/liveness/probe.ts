@@ -1,0 +1,149 @@
+/** A probe is a client whose waits are timed. It has one session on one connection, pings, and never gives up by itself. */
+import type { Request, SessionId } from '../../../spec/vocabulary/index.js'
+import type { Link, LinkListener } from '../../base/platform/peer-network.js'
+import type { ClientEvent } from '../../client/recorded-events.js'
+import { Client } from '../../client/recording-client.js'
+import type { Limits } from '../../server/limits.js'
+import type { EnsembleClientOptions } from '../ensemble/ensemble-client.js'
+import type { ClientHistory } from '../ensemble/judge/client-history.js'
+import { Violation } from '../ensemble/judge/violation.js'
+import type { SimulatedNetwork } from '../ensemble/network.js'
+import { minRate, probeTimeout } from './bounds.js'
+import type { ProbeLoad } from './probe-loads.js'
+
+interface ProbeOptions extends EnsembleClientOptions {
+  readonly load: ProbeLoad
+  readonly limits: Limits
+  readonly wires: SimulatedNetwork
+  onReply(): void
+  /** All requests of a round have succeeded. */
+  onRound(): void
+  onEnd(): void
+}
+
+/** The most milliseconds that a dying client waits for its replies. */
+const maxLastWait = 100
+
+export class Probe implements LinkListener {
+  /** The time since which the server owes it bytes; Infinity if everything is answered. */
+  waitsSince: number
+  isDead = false
+  /** SESSION-27: whether its handshake has left most of its session's first timeout. */
+  isOnTime = false
+  private readonly client: Client
+  private history: ClientHistory | undefined
+  private sent = 0
+  private answered = 0
+  private isSetUp = false
+  private hasFailed = false
+
+  constructor(
+    private readonly link: Link,
+    private readonly options: ProbeOptions,
+  ) {
+    this.client = new Client(link)
+    this.waitsSince = options.queue.now
+    void this.client.greet({ timeOut: probeTimeout })
+  }
+
+  get sessionId(): SessionId {
+    return this.client.sessionId
+  }
+
+  /** @param isSilent whether its machine dies too, so that the connection stays open for the server */
+  die(isSilent: boolean): void {
+    const { name, wires } = this.options
+    if (this.client.isClosed) return
+    this.isDead = true
+    if (isSilent) {
+      wires.cut(name, this.link.peer)
+      wires.cut(this.link.peer, name)
+    }
+    this.client.destroy()
+  }
+
+  received(bytes: Buffer): void {
+    const { client, options } = this
+    if (this.isSetUp && options.load.thinLink === 'down') this.restartWait()
+    client.received(bytes)
+    options.judge(() => client.events.splice(0).forEach((event) => this.handle(event)))
+  }
+
+  drained(): void {}
+
+  ended(): void {
+    this.client.ended()
+    this.options.onEnd()
+  }
+
+  private handle(event: ClientEvent): void {
+    const { options } = this
+    const { name, queue, load, limits } = options
+    switch (event.type) {
+      case 'connected':
+        options.sessionOpened(
+          { timeOut: probeTimeout, session: 0n, hasPassword: true, wasAlive: false },
+          event.response,
+        )
+        this.history = options.historyOf(this.sessionId, 1)
+        this.isOnTime = queue.now - this.waitsSince < probeTimeout / 3
+        this.ping()
+        return this.send(load.setUp(`/${name}`, limits))
+      case 'notification':
+        return this.history!.notified(event.notification)
+      case 'reply':
+        this.history!.replied(event.reply)
+        if (event.op === 'ping') return
+        if (event.reply.xid !== ++this.answered)
+          throw new Violation(
+            'SERVICE-12',
+            `${name} gets reply ${event.reply.xid} in place of ${this.answered}`,
+          )
+        options.onReply()
+        this.hasFailed ||= event.reply.err !== 0
+        this.restartWait()
+        return this.restIfAnswered()
+      case 'closed':
+        if (event.error !== undefined) throw new Violation('WIRE-30', `${name}: ${event.error.message}`)
+    }
+  }
+
+  private restIfAnswered(): void {
+    const { queue, random, load } = this.options
+    if (this.answered < this.sent) return
+    if (this.isSetUp && !this.hasFailed) this.options.onRound()
+    // The first round of a writer ends an outage, so a rest would count against the server.
+    const isUrgent = !this.isSetUp && load.dies !== true
+    queue.after(isUrgent ? 0 : random.part() * load.maxRest, () => this.sendRound())
+  }
+
+  private sendRound(): void {
+    const { name, queue, random, load, limits, wires } = this.options
+    if (this.client.isClosed) return
+    this.isSetUp = true
+    const rate = minRate(limits) * random.pick([1, 1, 2])
+    if (load.thinLink === 'down') wires.setRate(this.link.peer, name, rate)
+    if (load.thinLink === 'up') wires.setRate(name, this.link.peer, rate)
+    this.send(load.round(`/${name}`, limits))
+    if (load.thinLink === 'up') this.waitsSince += (1000 * limits.frame) / rate
+    if (load.dies === true) queue.after(random.part() * maxLastWait, () => this.die(random.below(2) === 0))
+  }
+
+  private send(requests: readonly Request[]): void {
+    for (const request of requests) {
+      this.history!.ask(++this.sent, request, 1)
+      void this.client.request(request, this.sent)
+    }
+    this.restartWait()
+  }
+
+  private restartWait(): void {
+    this.waitsSince = this.answered < this.sent ? this.options.queue.now : Infinity
+  }
+
+  private ping(): void {
+    if (this.client.isClosed) return
+    void this.client.ping()
+    this.options.queue.after(probeTimeout / 3, () => this.ping())
+  }
+}
