@@ -43,6 +43,7 @@ import { watchMachine } from '../core/watcher/watch-machine.js'
 import { electionMachine as electionMachineHere } from '../core/election/election-machine.js'
 import { clientConnectionMachine } from '../client/session/connection-machine.js'
 import { connectionMachine } from '../server/connection/connection-machine.js'
+import { flowMachine } from '../server/flow/flow-machine.js'
 import { lifeMachine } from '../server/life/life-machine.js'
 import { memberMachine } from '../server/ensemble/member-machine.js'
 
@@ -112,6 +113,7 @@ export const machines: readonly RegisteredMachine[] = [
   machineOf('src/core/watcher/watch-machine.ts', watchMachine),
   machineOf('src/server/life/life-machine.ts', lifeMachine),
   machineOf('src/server/connection/connection-machine.ts', connectionMachine),
+  machineOf('src/server/flow/flow-machine.ts', flowMachine),
   machineOf('src/core/election/election-machine.ts', electionMachineHere),
   machineOf('src/server/ensemble/member-machine.ts', memberMachine),
   machineOf('src/client/session/connection-machine.ts', clientConnectionMachine),

@@ -6,6 +6,8 @@ import type { ConnectionNumber } from './effects.js'
 import { ClientSessions } from './requests/client-sessions.js'
 import { ClientInput } from './requests/client-input.js'
 import { RequestDispatch } from './requests/request-dispatch.js'
+import { Admission } from './flow/admission.js'
+import { FlowControl } from './flow/flow-control.js'
 import { TimeSlicer } from './flow/time-slicer.js'
 import { WordAnswers } from './four-letter/word-answers.js'
 import { Notifications } from './requests/notifications.js'
@@ -24,6 +26,7 @@ export class ServerCore {
   readonly connections = new Map<ConnectionNumber, Client>()
   readonly notifications: Notifications
   private readonly words: WordAnswers
+  private readonly flow: FlowControl
   private readonly slicer: TimeSlicer
   private readonly parts: ServerParts
   private readonly clientSessions: ClientSessions
@@ -34,15 +37,18 @@ export class ServerCore {
 
   constructor(parts: ServerParts) {
     this.parts = parts
-    this.context = new ServerContext(parts)
+    this.context = new ServerContext(parts, (connection) => this.flow.step(connection, 'DRAINED'))
     this.writes = new WriteMeter(parts.metrics, parts.wall)
-    this.slicer = new TimeSlicer(parts.clock, parts.limits.clientSliceMs, () => this.takeTurn())
+    this.slicer = new TimeSlicer(parts.clock, parts.limits.clientSliceMs, () => this.runTimeSlices())
     this.notifications = new Notifications(this.context, this.connections, this.writes)
     this.replies = new Replies(this.context, this.notifications, (id) => this.clientSessions.endLocal(id))
     this.words = new WordAnswers(this.context)
     this.clientSessions = new ClientSessions(this.context, this.notifications, this.words)
     const requests = new RequestDispatch(this.context, this.replies, this.settled)
-    this.input = new ClientInput(this.context, this.clientSessions, requests, this.notifications, this.slicer)
+    this.flow = new FlowControl(this.context, this.notifications)
+    const { context, clientSessions, notifications, slicer, flow } = this
+    const admission = new Admission(context, notifications, this.words, flow)
+    this.input = new ClientInput(context, clientSessions, requests, notifications, slicer, admission, flow)
   }
 
   get state(): Database {
@@ -106,7 +112,7 @@ export class ServerCore {
     const left = this.perAddress.get(connection.ip)! - 1
     if (left === 0) this.perAddress.delete(connection.ip)
     else this.perAddress.set(connection.ip, left)
-    this.input.forget(connection)
+    this.flow.forget(connection)
     this.words.forget(connection)
     if (!connection.isOver) {
       if (connection.isConnected && !connection.isEvicted)
@@ -123,22 +129,19 @@ export class ServerCore {
     const connection = this.connections.get(id)
     if (connection === undefined) return
     this.context.beginInput()
-    if (connection.isConnected && !connection.gate.isOpen) this.input.touch(connection) // WIRE-86
+    this.flow.hasRead(connection)
     this.context.outlet.drained(connection)
-    this.words.drained(connection)
   }
 
   answersWord(id: ConnectionNumber): boolean {
     return (this.connections.get(id)?.word ?? '') !== ''
   }
 
-  awaitsTurn(id: ConnectionNumber): boolean {
+  awaitsTimeSlice(id: ConnectionNumber): boolean {
     const connection = this.connections.get(id)
-    return (
-      connection?.awaits === 'turn' ||
-      connection?.awaits === 'woken' ||
-      connection?.queue?.isBlocked === false
-    )
+    if (connection === undefined) return false
+    const isSending = connection.queue !== undefined && !connection.isBlocked
+    return isSending || connection.awaits === 'timeSlice' || this.flow.retries.has(connection)
   }
 
   /** The log's records up to a zxid are on disk. */
@@ -163,19 +166,15 @@ export class ServerCore {
   tick(heardUntil?: number): void {
     this.context.beginInput()
     const now = heardUntil ?? this.context.now()
+    this.flow.tick(this.connections.values())
     for (const connection of this.connections.values()) {
-      if (connection.isHeldByServer) {
-        // WIRE-86
-        if (connection.isConnected) this.input.touch(connection)
-        else connection.heardAt = now
-      }
+      if (connection.isQueued) connection.heardAt = now // WIRE-86
       const silence = now - connection.heardAt
       if (connection.isAwaitingHandshake && silence > this.parts.config.sessionlessCnxnTimeout) {
         connection.step({ type: 'LATE' })
       }
     }
     this.expireSessions(now)
-    this.evictStalled(now)
     this.context.tickComplaints()
   }
 
@@ -211,10 +210,10 @@ export class ServerCore {
     this.words.closeAll()
   }
 
-  /** Serves the requests that an input has made room for, and sends all output. To be called after every input. */
+  /** Serves the requests that an input has made capacity for, and sends all output. To be called after every input. */
   flush(): void {
     const { evicted, outlet } = this.context
-    if (this.input.needsTurn) {
+    if (this.input.needsTimeSlice) {
       this.context.beginInput()
       this.input.serveWaiting(false)
     }
@@ -224,7 +223,8 @@ export class ServerCore {
       this.connectionClosed(connection.id)
       this.parts.transport.drop(connection.id)
     }
-    if (this.needsTurn) this.slicer.request()
+    this.flow.resumeInput()
+    if (this.needsTimeSlice) this.slicer.request()
   }
 
   // --- decisions ---
@@ -272,45 +272,43 @@ export class ServerCore {
     if (!pending.order.isClear) return
     const { connection: sender, sessionId } = pending
     const connection = sender.isConnected ? sender : this.clientSessions.connectionOf(sessionId)
-    if (connection?.backlog !== undefined) this.input.answered(connection)
+    if (connection !== undefined) this.flow.step(connection, 'ANSWERED')
   }
 
   /** Resumes a connection that has waited for its session. */
   private goOn(connection: Client, event: ConnectionEvent): void {
     connection.step(event)
-    this.input.opened(connection)
+    this.opened(connection)
+  }
+
+  /** A connection's session is open, or its identity is settled. */
+  private opened(connection: Client): void {
+    connection.flow.idleMs = 0
+    this.flow.step(connection, 'ANSWERED')
+    this.flow.regulate(connection, true)
   }
 
   /** WIRE-85: each kind of waiting work gets some time. */
-  private takeTurn(): void {
+  private runTimeSlices(): void {
     const { context, slicer } = this
-    if (!this.needsTurn) return
+    if (!this.needsTimeSlice) return
     context.beginInput()
     this.input.serveWaiting(true)
     slicer.begin()
     this.notifications.fanOut(slicer.hasTime)
     slicer.begin()
     context.outlet.sendLater(slicer.hasTime)
-    this.words.takeTurn()
+    this.words.sendChunks()
     this.flush()
   }
 
-  private get needsTurn(): boolean {
+  private get needsTimeSlice(): boolean {
     return (
-      this.input.needsTurn ||
-      this.notifications.needsTurn ||
-      this.context.outlet.needsTurn ||
-      this.words.needsTurn
+      this.input.needsTimeSlice ||
+      this.notifications.needsTimeSlice ||
+      this.context.outlet.needsTimeSlice ||
+      this.words.needsTimeSlice
     )
-  }
-
-  /** WIRE-81, WIRE-84: a client that makes no progress keeps its memory only while no other one waits for it. */
-  private evictStalled(now: number): void {
-    const { outlet, waiting } = this.context
-    if (waiting.has('replies') || this.notifications.isBlocked) outlet.evictStalled('replies', now)
-    if (waiting.has('hugeReply')) outlet.evictStalled('hugeReply', now)
-    this.input.reading.evictStalled(now)
-    this.words.evictStalled(now)
   }
 
   /** A SASL mechanism has answered after a while, which is an input of its own. */
@@ -319,7 +317,7 @@ export class ServerCore {
     this.context.beginInput()
     connection.isProving = false
     answer()
-    this.input.opened(connection)
+    this.opened(connection)
     this.flush()
   }
 

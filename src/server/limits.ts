@@ -16,9 +16,6 @@ export const fullScale: Scale = { unit: 1 << 20, clientSliceMs: 1 }
 /** The memory of an entry in a queue, beside its bytes. */
 export const entryOverhead = 256
 
-/** WIRE-15: a frame's length is an `int`. */
-export const longestReply = 2 ** 31 - 1
-
 /** Apache reads records and packets that exceed `jute.maxbuffer` by its value, and at least by this. */
 export const minExtraSize = 1024
 
@@ -48,6 +45,8 @@ export interface Limits {
 
   /** A client's frame. */
   readonly frame: number
+  /** WIRE-15: a frame's length is an `int`. */
+  readonly longestReply: number
   /** The identities of one connection, in number and in encoded bytes. A learner forwards them with each write. */
   readonly identityCount: number
   readonly identities: number
@@ -62,11 +61,11 @@ export interface Limits {
 
   // One connection.
 
-  /** Input that each connection may hold. A longer frame, or more input, needs a share of `input`. */
+  /** Input that each connection may hold. A longer frame, or more input, counts against `input`. */
   readonly connectionInput: number
-  /** Input that is read ahead while the client receives replies, so that its pings arrive. */
+  /** Input that is read ahead while a request waits, so that its client's pings arrive. */
   readonly readAhead: number
-  /** Output that is handed to the transport in one write. */
+  /** Output that is handed to the transport in one write. A socket reads as much at once. */
   readonly outputChunk: number
   /** Output that is sent in one time slice, or expected of the reads behind a write. */
   readonly connectionOutput: number
@@ -91,6 +90,8 @@ export interface Limits {
   readonly output: number
   /** The last output of closed connections. */
   readonly lastOutput: number
+  /** The number of long answers to four-letter words. */
+  readonly listings: number
 
   // Replication and files.
 
@@ -126,6 +127,8 @@ export interface Limits {
   readonly stallMs: number
   /** WIRE-86: how long a paused connection counts as touched, after its client's last sign of life. */
   readonly pauseGraceMs: number
+  /** WIRE-86: how much longer than its session's timeout a waiting connection may be silent. */
+  readonly silenceMs: number
   /** WIRE-92: how long a connection may wait without progress, unless its session's timeout is longer. */
   readonly maxWaitMs: number
   /** WIRE-92: a client that reads so many bytes a second has not stalled. */
@@ -146,6 +149,7 @@ export function deriveLimits(
   const stallMs = Math.max(tickTime, 2000)
   return {
     frame,
+    longestReply: 2 ** 31 - 1,
     identityCount: unit / 256,
     identities: unit / 2,
     transaction,
@@ -154,7 +158,7 @@ export function deriveLimits(
     sessionsPerPing: Math.floor(Math.max(frame, minExtraSize) / 12),
 
     connectionInput: unit / 64,
-    readAhead: unit,
+    readAhead: 4 * unit,
     outputChunk: unit / 16,
     connectionOutput: unit / 4,
     shortReply: unit / 64,
@@ -167,6 +171,7 @@ export function deriveLimits(
     notifications: replies + 16 * unit,
     output: 2 * replies,
     lastOutput: 2 * replies,
+    listings: mostListings,
 
     proposals,
     passingProposals: Math.ceil(proposals / 8),
@@ -184,6 +189,7 @@ export function deriveLimits(
     eventsAtOnce: unit / 2048,
     stallMs,
     pauseGraceMs: 2 * stallMs,
+    silenceMs: stallMs,
     maxWaitMs: 20 * stallMs,
     minReadRate: unit / 16,
     maxReadLagMs: 5 * stallMs,

@@ -23,7 +23,7 @@ export interface Inbound {
   /** The client has read the waiting output. */
   drained(id: ConnectionNumber): void
   /** Whether requests of a connection wait only for time. They are served, even if the client has ended its input. */
-  awaitsTurn?(id: ConnectionNumber): boolean
+  awaitsTimeSlice?(id: ConnectionNumber): boolean
   /** Whether a connection has sent a four-letter word. The server closes it after the answer. */
   answersWord?(id: ConnectionNumber): boolean
   /** Called after each input, to send the output. */

@@ -13,21 +13,20 @@ import type { Limits } from './limits.js'
 import { OutputBuffers } from './requests/output-buffers.js'
 import type { Client } from './pipeline/session-order.js'
 import type { Replication } from './replication/replication.js'
-import { kindOf, RepeatLimit } from './repeat-limit.js'
+import { RepeatLimit } from './repeat-limit.js'
 import { ServiceTrace } from './service-trace.js'
 import type { Database } from './database.js'
 import type { ClientMetrics } from './metrics/client-metrics.js'
 import { ServerStats } from './stats.js'
 import { SlowRequests } from './slow-requests.js'
 import { Throttle } from './flow/throttle.js'
-import { WaitingLines } from './flow/waiting-lines.js'
 import { ConnectionThrottle } from './connection-throttle.js'
 import type { Inspection } from './four-letter/inspection.js'
 
 export interface ServerParts {
   readonly config: ServerConfig
   readonly limits: Limits
-  /** Measures turns of work, and schedules the next one. */
+  /** Measures time slices, and schedules the next one. */
   readonly clock: Pick<Clock, 'elapsed' | 'soon'>
   readonly state: Database
   readonly sessions: SessionTracker
@@ -59,7 +58,6 @@ export class ServerContext {
   readonly slow = new SlowRequests()
   readonly outlet: OutputBuffers
   readonly throttle: Throttle
-  readonly waiting = new WaitingLines()
   /** Connections that a limit closes after the current input. */
   readonly evicted: Client[] = []
   readonly connectionThrottle: ConnectionThrottle
@@ -75,13 +73,16 @@ export class ServerContext {
   /** Inputs so far. */
   inputs = 0
 
-  constructor(readonly parts: ServerParts) {
+  constructor(
+    readonly parts: ServerParts,
+    readonly onDrained: (connection: Client) => void,
+  ) {
     this.config = parts.config
     this.metrics = parts.metrics
     this.time = this.started = parts.now()
     this.trace = parts.tracer === undefined ? undefined : new ServiceTrace(parts.tracer, () => this.time)
     this.outlet = new OutputBuffers(parts.transport, parts.limits, this)
-    this.throttle = new Throttle(parts.config)
+    this.throttle = new Throttle(parts.config, parts.limits)
     this.connectionThrottle = new ConnectionThrottle(parts.config, this.time, parts.random ?? (() => 1))
     this.audit = parts.config.auditEnabled ? new AuditLog(parts.logger, userOf(parts.inspection)) : undefined
     this.complaints = new RepeatLimit((fields, message) => parts.logger.warn(fields, message))
@@ -105,12 +106,19 @@ export class ServerContext {
     this.trace?.closed(connection)
   }
 
-  /** WIRE-84: closes a connection without its output, after the current input. @param why names the limit */
-  evict(connection: Client, why: string): void {
+  /** WIRE-84: closes a connection without its output, after the current input. */
+  evict(connection: Client, limit: keyof Limits, why: string): void {
     if (connection.isEvicted) return
     connection.isEvicted = true
     this.evicted.push(connection)
-    this.complain(kindOf(why), connection.about, `connection closed: ${why}`)
+    this.metrics.evictions.of(limit).value++
+    const message = `connection closed: ${why} (limit "${limit}": ${this.parts.limits[limit]})`
+    this.complain(limit, connection.about, message)
+  }
+
+  /** Counts a sign of a client's life. @returns whether its session is open */
+  touch(connection: Client): boolean {
+    return this.parts.sessions.touch(connection.sessionId, connection.timeout, this.time) // SERVICE-14, SESSION-25
   }
 
   /** One line about a client, unless there were many of its kind. */

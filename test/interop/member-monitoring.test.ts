@@ -30,7 +30,10 @@ const waits = /## Waits[^#]+/.exec(readFileSync('docs/metrics.md', 'utf8'))![0]
 const metricOf = (line: string): string =>
   line
     .replace(/^zk_((avg|min|max|cnt|sum|p\d+)_)?/, '')
-    .replace(/^\w+_(ack_latency|learner_handler_qp_\w+|(read|write)_per_namespace)$/, '$1')
+    .replace(
+      /^\w+_(ack_latency|connection_(?:wait_time|evictions)|learner_handler_qp_\w+|(read|write)_per_namespace)$/,
+      '$1',
+    )
 
 const without = (
   lines: ReadonlyMap<string, string>,

@@ -22,7 +22,7 @@ test('WIRE-84: a long answer waits for its reader, and stalled readers give way 
     bench.core.bytesReceived(id, Buffer.from('wchp'))
     bench.core.flush()
   }
-  bench.wait(2000)
+  bench.pass(2000)
   bench.drain(1)
   t.deepEqual(
     [1, 2, last].map((id) => bench.sent.get(id)?.length),
@@ -32,7 +32,7 @@ test('WIRE-84: a long answer waits for its reader, and stalled readers give way 
   bench.wait(1)
   bench.work()
   t.deepEqual(bench.ended.toSorted(), [2, 3, 4, last])
-  t.regex(bench.warnings[0]!, /has not read the answer to wchp for 2000 ms/)
+  t.regex(bench.warnings[0]!, /the answer to wchp left to read.*limit "listings"/)
   t.true(Buffer.concat(bench.sent.get(last)!).toString() === listed(paths))
   bench.core.closeAll()
   bench.core.flush()

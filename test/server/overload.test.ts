@@ -2,61 +2,24 @@
 // runner: computes
 import { isDeepStrictEqual } from 'node:util'
 import test from 'ava'
-import { AddWatchMode, openAcl, type Request } from '../../spec/vocabulary/index.js'
-import { JuteReader, JuteWriter, readResult, writeRequest } from '../../src/core/wire/index.js'
-import { deriveLimits } from '../../src/server/limits.js'
-import { Bench } from '../support/bench.js'
+import { openAcl, type Request } from '../../spec/vocabulary/index.js'
+import { JuteReader, readResult } from '../../src/core/wire/index.js'
+import type { Bench } from '../support/bench.js'
 import { get } from '../support/requests.js'
-
-const unit = 1 << 14
-const config = { juteMaxBuffer: unit, tickTime: 2000, maxClientCnxns: 0 }
-const limits = deriveLimits(config, { unit, clientSliceMs: 1 })
-const long = unit - 100
-const times = <T>(count: number, make: (at: number) => T): T[] =>
-  Array.from({ length: count }, (_, at) => make(at))
-const numbers = (count: number, first = 1) => times(count, (at) => first + at)
-const set = (path: string, size = 1): Request => ({
-  op: 'setData',
-  path,
-  data: Buffer.alloc(size),
-  version: -1,
-})
-const ping: Request = { op: 'ping' }
-const watchAll: Request = { op: 'addWatch', path: '/', mode: AddWatchMode.persistentRecursive }
-
-/** Clients from 1 on, and long znodes from `/0` on. */
-function benchWith({
-  clients = 2,
-  znodes = 1,
-  clientSliceMs = 1,
-  globalOutstandingLimit = 1000,
-} = {}): Bench {
-  const bench = new Bench({ ...config, globalOutstandingLimit, scale: { unit, clientSliceMs } })
-  for (const id of numbers(clients)) bench.connect(id)
-  for (let at = 0; at < znodes; at++) {
-    bench.send(1, 1, { op: 'create', path: `/${at}`, data: Buffer.alloc(long, at), acl: openAcl, flags: 0 })
-    bench.work()
-    bench.durable()
-  }
-  bench.sent.clear()
-  return bench
-}
-
-function readAll(bench: Bench, id: number): void {
-  bench.stalled.delete(id)
-  bench.drain(id)
-}
-
-function encode(...requests: Request[]): Buffer {
-  const writer = new JuteWriter()
-  requests.forEach((request, at) => writeRequest(writer, 1 + at, request))
-  return writer.take()
-}
-
-function receive(bench: Bench, id: number, bytes: Buffer): void {
-  bench.core.bytesReceived(id, bytes)
-  bench.core.flush()
-}
+import {
+  benchWith,
+  encode,
+  limits,
+  long,
+  numbers,
+  ping,
+  readAll,
+  receive,
+  set,
+  times,
+  unit,
+  watchAll,
+} from '../support/small-bench.js'
 
 /** Whether the session of client 1 survives three timeouts. */
 function survives(bench: Bench, eachSecond = (): void => {}): boolean {
@@ -134,7 +97,7 @@ test('WIRE-81: stalled readers are closed only when another client waits for the
     bench.stalled.add(id)
     bench.send(id, 1, get(`/${id}`))
   }
-  bench.wait(limits.stallMs + 1)
+  bench.pass(limits.stallMs + 1)
   bench.send(33, 1, ping, get('/0'))
   bench.work()
   t.deepEqual([bench.xids(33), bench.ended], [[-2], []])
@@ -142,21 +105,6 @@ test('WIRE-81: stalled readers are closed only when another client waits for the
   bench.work()
   t.deepEqual(bench.xids(33), [-2, 2])
   t.regex(bench.warnings[0]!, /^connection closed: .*limit "replies"/)
-})
-
-test('WIRE-84: long frames wait for a share of the input, and stalled senders lose theirs', (t) => {
-  const bench = benchWith({ clients: 17 })
-  const frame = encode(set('/0', long))
-  for (const id of numbers(17)) receive(bench, id, frame.subarray(0, 1000))
-  t.deepEqual([...bench.paused], [17])
-  receive(bench, 1, frame.subarray(1000, 2000))
-  bench.wait(limits.stallMs + 1)
-  t.deepEqual(
-    bench.ended.toSorted((a, b) => a - b),
-    numbers(15, 2),
-  )
-  t.regex(bench.warnings[0]!, /limit "input"/)
-  t.false(bench.paused.has(17))
 })
 
 test('WIRE-84: long writes of many clients wait for the disk, and a short one passes them', (t) => {
@@ -183,7 +131,7 @@ test('WIRE-84: a stalled watcher is closed at the limit of output, and a reading
     bench.send(3, xid, set(path))
     bench.durable()
     bench.work()
-    if (bench.core.notifications.isBlocked) bench.wait(limits.stallMs + 1)
+    if (bench.core.notifications.isBlocked) bench.pass(limits.stallMs + 1)
     t.true(bench.core.context.outlet.bytes <= limits.output)
   }
   t.deepEqual([bench.ended, bench.xids(2).length], [[1], 201])
@@ -193,7 +141,7 @@ test('WIRE-85: pipelined requests wait for their turn, and a quiet client does n
   const bench = benchWith({ clientSliceMs: 0 })
   bench.send(1, 1, ...times(100, () => get('/')))
   bench.send(2, 1, get('/'))
-  t.true(bench.xids(1).length < 50 && bench.core.awaitsTurn(1))
+  t.true(bench.xids(1).length < 50 && bench.core.awaitsTimeSlice(1))
   t.deepEqual(bench.xids(2), [1])
   bench.work()
   t.deepEqual(bench.xids(1), numbers(100))
@@ -234,18 +182,19 @@ test('WIRE-86: the pings of a client with unread replies keep its session, and i
 })
 
 test('WIRE-86: beyond the input that is read ahead, reading keeps a session', (t) => {
-  const bench = stalledReader(2000)
+  const bench = stalledReader(5000)
   t.true(bench.paused.has(1))
   t.true(survives(bench, () => bench.drain(1)))
   t.false(survives(bench))
 })
 
-test('WIRE-86: a session lives while the throttle holds its connection', (t) => {
+test('WIRE-86: the pings of a throttled client keep its session, and its silence ends it', (t) => {
   const bench = benchWith({ globalOutstandingLimit: 3 })
   bench.send(2, 1, ...times(10, () => set('/')))
   bench.send(1, 1, set('/'), ping)
-  t.true(bench.paused.has(1))
-  t.true(survives(bench))
+  t.is(bench.core.connections.get(1)!.awaits, 'throttle')
+  t.true(survives(bench, () => void (bench.paused.has(1) || bench.send(1, -2, ping))))
+  t.false(survives(bench))
 })
 
 test('SESSION-31: a pause between reading the input and checking the sessions ends none', (t) => {

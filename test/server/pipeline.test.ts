@@ -86,17 +86,17 @@ test('all output of one input leaves in one write for each connection', (t) => {
   t.deepEqual(bench.xids(1), [2, 3, 4, 5])
 })
 
-test('WIRE-80: with too many requests in progress, connections that have some are not read until there are fewer', (t) => {
+test('WIRE-80: with too many requests in progress, connections that have some wait until there are fewer', (t) => {
   const bench = new Bench({ globalOutstandingLimit: 3 })
   bench.connect(1)
   bench.connect(2)
   bench.send(1, 1, ...['/a', '/b', '/c', '/d', '/e', '/f'].map(createWithData))
-  t.true(bench.paused.has(1))
+  t.is(bench.core.connections.get(1)!.awaits, 'throttle')
   t.is(bench.logged.length, 2 + 4)
   bench.send(2, 1, get('/a'))
   t.deepEqual(bench.xids(2), [1], 'who has nothing in progress is answered')
   bench.durable()
-  t.false(bench.paused.has(1))
+  t.is(bench.logged.length, 2 + 6)
   bench.durable()
   t.deepEqual(bench.xids(1), [1, 2, 3, 4, 5, 6])
 })

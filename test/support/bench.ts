@@ -28,7 +28,10 @@ export class Bench {
   readonly ended: number[] = []
   /** Clients that don't read. */
   readonly stalled = new Set<number>()
+  /** The bytes that clients have read without a `drain`, until the core asks. */
+  readonly acknowledged = new Map<number, number>()
   readonly warnings: string[] = []
+  readonly notes: string[] = []
   private readonly turns: (() => void)[] = []
 
   /** @param replicate how writes are replicated; by default only by the disk */
@@ -53,6 +56,11 @@ export class Bench {
         this.sent.get(id)!.push(Buffer.from(bytes))
         return this.stalled.has(id) ? 'full' : 'taken'
       },
+      takeAcknowledged: (id) => {
+        const bytes = this.acknowledged.get(id) ?? 0
+        this.acknowledged.delete(id)
+        return bytes
+      },
       close: (id) => void this.ended.push(id),
       drop: (id) => void this.ended.push(id),
       pause: (id) => void this.paused.add(id),
@@ -76,7 +84,11 @@ export class Bench {
           sid: BigInt(sid),
         },
       ),
-      logger: { ...silent, warn: (_, message) => void this.warnings.push(message) },
+      logger: {
+        ...silent,
+        info: (_, message) => void this.notes.push(message),
+        warn: (_, message) => void this.warnings.push(message),
+      },
       now: () => this.now,
       wall: () => this.now,
       metrics: new ClientMetrics(),
@@ -111,6 +123,15 @@ export class Bench {
     this.now += ms
     this.core.tick()
     this.core.flush()
+  }
+
+  /** Time passes with a tick every 250 ms, as in a server that doesn't pause. */
+  pass(ms: number, beforeTick = (): void => {}): void {
+    for (let left = ms; left > 0; left -= 250) {
+      beforeTick()
+      this.wait(Math.min(left, 250))
+      this.work()
+    }
   }
 
   /** Runs the work that waits for its turn. */

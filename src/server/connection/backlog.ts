@@ -36,6 +36,12 @@ export class Backlog {
     return this.runs.peek()
   }
 
+  /** The memory of the oldest frame. */
+  get firstBytes(): number {
+    const { start = 0, end = 0 } = this.first ?? {}
+    return 4 + end - start + entryOverhead
+  }
+
   /** Keeps whole frames, each with its length. The caller must not change them. */
   push(frames: Buffer, now: number): void {
     this.runs.push(new Run(frames, now))

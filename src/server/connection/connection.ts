@@ -7,6 +7,7 @@ import type { ConnectionNumber, Transport } from '../effects.js'
 import type { FrameSplitter } from '../../core/wire/index.js'
 import { Latency } from '../stats.js'
 import type { Backlog } from './backlog.js'
+import { type Cause, FlowState } from './flow-state.js'
 import type { OutputQueue } from './output-queue.js'
 import type { OutputWriter } from './output-writer.js'
 import {
@@ -25,25 +26,6 @@ const finishing = machine.stateOf('finishing')
 const closing = machine.stateOf('closing')
 const closed = machine.stateOf('closed')
 
-/** What a connection's next request waits for. */
-export type Wait =
-  /** Its session is being opened, or its identity proved. */
-  | 'session'
-  /** Its client has output to read (WIRE-81). */
-  | 'client'
-  /** The earlier writes of its session. */
-  | 'writes'
-  /** Too many requests are in progress (WIRE-80). */
-  | 'throttle'
-  /** Room within the limit of this name (WIRE-84). */
-  | 'requests'
-  | 'replies'
-  | 'hugeReply'
-  /** The end of the current input. */
-  | 'woken'
-  /** Its next turn (WIRE-85). */
-  | 'turn'
-
 /** A connection. `Order` keeps its session's requests in order, and is only stored here. */
 export class Connection<Order = unknown> implements Hosted {
   readonly established: number
@@ -55,9 +37,9 @@ export class Connection<Order = unknown> implements Hosted {
   timeout = 0
   order: Order | undefined
   splitter: FrameSplitter | undefined
-  /** Its frames that wait, if there are any, and what the first one waits for. */
+  /** Its frames that wait, if there are any. */
   backlog: Backlog | undefined
-  awaits: Wait | undefined
+  readonly flow = new FlowState()
   /** The first bytes, until they show whether a four-letter word or a frame begins. */
   head: Buffer | undefined
   /** While it is being answered. */
@@ -74,8 +56,9 @@ export class Connection<Order = unknown> implements Hosted {
   queue: OutputQueue | undefined
   /** Whether it has output that leaves after the current input. */
   isDirty = false
-  /** Whether the transport has kept its last output. */
+  /** Whether the transport has kept its last output, and whether it takes no more until the client has read. */
   isOutputKept = false
+  isBlocked = false
   /** It is notified of the waiting changes before this number. */
   notifiedUpTo = 0
   /** Whether a limit closes it after the current input, without its output. */
@@ -140,10 +123,23 @@ export class Connection<Order = unknown> implements Hosted {
     return this.state === establishing || this.state === revalidating
   }
 
-  /** WIRE-86: whether the server doesn't listen to it, and not because its client has output to read. */
-  get isHeldByServer(): boolean {
-    if (this.awaits === 'client') return !this.gate.isOpen && this.queue?.isBlocked !== true
-    return !this.gate.isOpen || this.awaits !== undefined
+  get awaits(): Cause | undefined {
+    return this.flow.wait?.cause
+  }
+
+  /** Whether it waits for capacity or for a time slice. */
+  get isQueued(): boolean {
+    return this.awaits !== undefined && this.awaits !== 'client' && this.awaits !== 'commit'
+  }
+
+  /** The memory of its frames that are not served yet. */
+  get input(): number {
+    return (this.backlog?.bytes ?? 0) + (this.splitter?.buffered ?? 0)
+  }
+
+  /** Its output that the transport doesn't have yet. */
+  get unsent(): number {
+    return (this.queue?.length ?? 0) + (this.output?.length ?? 0)
   }
 
   /** Whether its input no longer matters. */

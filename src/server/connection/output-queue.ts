@@ -46,18 +46,14 @@ export class OutputAccount {
 export class OutputQueue {
   /** Bytes that the client has yet to receive from it. */
   length = 0
-  /** Whether the transport takes no more until the client has read. */
-  isBlocked = false
+  /** Bytes of the notifications since its client fell behind. */
+  eventBytes = 0
   private readonly segments = new Fifo<{ readonly segment: Segment; left: number }>()
   private slices: Iterator<Uint8Array, undefined> | undefined
 
-  /** @param progressAt the last time at which the client was seen to read */
-  constructor(
-    private readonly account: OutputAccount,
-    public progressAt: number,
-  ) {}
+  constructor(private readonly account: OutputAccount) {}
 
-  /** Whether the next piece begins with a frame. */
+  /** Whether the next chunk begins with a frame. */
   get isAtFrame(): boolean {
     return this.slices === undefined
   }
@@ -85,7 +81,7 @@ export class OutputQueue {
   }
 
   /** Copies less than twice `size` bytes, and stops at the end of a segment. */
-  takePiece(into: JuteWriter, size: number): void {
+  takeChunk(into: JuteWriter, size: number): void {
     do into.raw(this.takeSlice(size))
     while (into.position < size && !this.isAtFrame)
   }

@@ -1,48 +1,58 @@
 /** Decides whether the server has the memory for a connection's next request, or what that request waits for (WIRE-80, WIRE-81, WIRE-84). */
 import { OpCode } from '../../../spec/vocabulary/index.js'
 import type { Frame } from '../connection/backlog.js'
-import type { Wait } from '../connection/connection.js'
+import type { Cause } from '../connection/flow-state.js'
+import type { WordAnswers } from '../four-letter/word-answers.js'
 import { entryOverhead, type Limits } from '../limits.js'
 import type { Client } from '../pipeline/session-order.js'
 import type { Notifications } from '../requests/notifications.js'
 import { Kind, kindOf, readsList } from '../requests/request-kinds.js'
 import type { ServerContext } from '../server-context.js'
+import type { FlowControl } from './flow-control.js'
 import { ReplySizes } from './reply-size.js'
 
 export class Admission {
+  /** The connection whose request has reached the head of a queue for memory. It needn't queue for another limit that has capacity. */
+  head: Client | undefined
   private readonly limits: Limits
   private readonly sizes: ReplySizes
 
   constructor(
     private readonly context: ServerContext,
     private readonly notifications: Notifications,
+    private readonly words: WordAnswers,
+    private readonly flow: FlowControl,
   ) {
     this.limits = context.parts.limits
     this.sizes = new ReplySizes(context.parts.state.tree)
   }
 
-  /** Whether the first connection of a line may be admitted now. */
-  hasRoom(wait: Wait): boolean {
+  /** Whether a connection at the head of a queue may be admitted now. */
+  hasCapacity(connection: Client, cause: Cause): boolean {
+    const { limits } = this
     const { outlet, throttle } = this.context
-    switch (wait) {
+    switch (cause) {
       case 'throttle':
         return !throttle.isFull && !throttle.hasTooMany
-      // Writes also wait for the notifications of earlier ones, well before the queue of changes is full.
       case 'requests':
-        return throttle.bytes < this.limits.requests && 2 * this.notifications.bytes < this.limits.changes
+        if (throttle.heavyBytes >= limits.requests || throttle.bytes >= 2 * limits.requests) return false
+        // Writes also wait for earlier notifications, but not for long: short writes could add more for ever.
+        return 2 * this.notifications.bytes < limits.changes || connection.flow.idleMs > limits.stallMs
+      case 'listings':
+        return this.words.size < limits.listings
       case 'replies':
-        return outlet.bytes < this.limits.replies
+        return outlet.bytes < limits.replies
       case 'hugeReply':
         return outlet.hugeBytes === 0
       default:
-        return true
+        return cause === 'timeSlice'
     }
   }
 
   /** @returns the weight with which the request is admitted, or what it waits for */
-  admit(connection: Client, type: number, frame: Frame): number | Wait {
+  admit(connection: Client, type: number, frame: Frame): number | Cause {
     if (connection.isAwaitingHandshake) return 0
-    if (!connection.isConnected || connection.isProving) return 'session' // SESSION-17, WIRE-24, AUTHENTICATION-22
+    if (!connection.isConnected || connection.isProving) return 'commit' // SESSION-17, WIRE-24, AUTHENTICATION-22
     this.notifications.catchUp(connection, true)
     if (connection.queue !== undefined) return 'client' // WIRE-81
     const { throttle } = this.context
@@ -64,28 +74,29 @@ export class Admission {
     )
   }
 
-  private admitRead(connection: Client, type: number, frame: Frame, weight: number): number | Wait {
+  private admitRead(connection: Client, type: number, frame: Frame, weight: number): number | Cause {
     const { limits } = this
     const { isClear } = connection.order!
     if (this.admitsAnyRead(connection)) return weight
     const reply = this.sizes.estimate(connection, type, frame)
     // A read behind a write is answered with that write, whether its client reads or not. The write may lengthen a list.
     const expected = weight + reply + (readsList(type) ? limits.shortReply / 2 : 0)
-    if (!isClear && connection.outstandingBytes + expected > limits.connectionOutput) return 'writes'
+    if (!isClear && connection.outstandingBytes + expected > limits.connectionOutput) return 'commit'
     if (reply > limits.hugeReply && this.mustWait(connection, 'hugeReply')) return 'hugeReply'
     if (reply > limits.shortReply && this.mustWait(connection, 'replies')) return 'replies'
     return isClear ? weight : this.admitKept(connection, expected)
   }
 
-  /** A request that stays in memory. A few short requests of each connection have room beyond the limit, so that a flood doesn't delay them. */
-  private admitKept(connection: Client, weight: number): number | Wait {
-    const { limits } = this
-    const isModest = connection.outstandingBytes + weight <= entryOverhead + limits.connectionInput
-    if (isModest && this.context.throttle.bytes < 2 * limits.requests) return weight
+  /** WIRE-92: a request that stays in memory. A few short ones of each connection have memory of their own, so neither kind starves the other. */
+  private admitKept(connection: Client, weight: number): number | Cause {
+    const { requests } = this.limits
+    const { bytes, heavyBytes, light } = this.context.throttle
+    const isLight = connection.outstandingBytes + weight <= light
+    if (isLight && bytes + weight <= requests + Math.min(heavyBytes, requests)) return weight
     return this.mustWait(connection, 'requests') ? 'requests' : weight
   }
 
-  private mustWait(connection: Client, wait: Wait): boolean {
-    return !this.hasRoom(wait) || this.context.waiting.overtakes(connection, wait)
+  mustWait(connection: Client, cause: Cause): boolean {
+    return !this.hasCapacity(connection, cause) || (this.flow.isAwaited(cause) && connection !== this.head)
   }
 }

@@ -1,6 +1,7 @@
 /** WIRE-80, WIRE-82: counts the requests in progress, and compares them with the limits of Apache's configuration keys. */
 import type { ServerConfig } from '../config/config.js'
 import type { Connection } from '../connection/connection.js'
+import { entryOverhead, type Limits } from '../limits.js'
 
 /** A limit closes a connection. */
 export class ThrottleError extends Error {
@@ -20,11 +21,18 @@ export class Throttle {
   /** Requests in progress, and their weight. */
   outstanding = 0
   bytes = 0
+  /** The part of that weight whose connections have more than `light` in progress. */
+  heavyBytes = 0
+  readonly light: number
   private largeBytes = 0
   private readonly large: number
   private readonly strict: number
 
-  constructor(private readonly config: ServerConfig) {
+  constructor(
+    private readonly config: ServerConfig,
+    limits: Limits,
+  ) {
+    this.light = entryOverhead + limits.connectionInput
     this.large = config.largeRequestThreshold < 0 ? Infinity : config.largeRequestThreshold
     this.strict = config.requestThrottleMaxRequests === 0 ? Infinity : config.requestThrottleMaxRequests
   }
@@ -57,7 +65,9 @@ export class Throttle {
 
   private count({ connection, size, weight }: Counted, sign: 1 | -1): void {
     connection.outstanding += sign
+    if (connection.outstandingBytes > this.light) this.heavyBytes -= connection.outstandingBytes
     connection.outstandingBytes += sign * weight
+    if (connection.outstandingBytes > this.light) this.heavyBytes += connection.outstandingBytes
     this.outstanding += sign
     this.bytes += sign * weight
     if (size > this.large) this.largeBytes += sign * size

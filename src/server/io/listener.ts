@@ -10,16 +10,15 @@ import { guardFiles } from './open-files.js'
 import { javaAddress } from './java-address.js'
 import type { Resolve } from '../../base/platform/peer-network.js'
 import { MovablePort } from './movable-port.js'
+import { SendQueues } from './send-queues.js'
 import { separateWrites, writeFrames } from './tls/frame-records.js'
 import type { SecureClients } from './tls/secure-clients.js'
 import { clearTimeout, elapsed, setImmediate, setTimeout } from '../../base/io/real-time.js'
 
 /** Milliseconds until a closed connection is destroyed, after its client has received everything. */
 const lingerMs = 1000
-/** Milliseconds without progress after which a client that still receives its last answer is dropped. */
-const stalledMs = 10_000
-/** Bytes per millisecond that such a client must receive at least. */
-const slowest = 64
+/** The bytes that a client may have to read before Linux takes more output. */
+const drainBytes = 1.5 * 2 ** 20
 
 /** A socket with its connection's number, so that all sockets share one set of handlers, to save memory. */
 interface NumberedSocket extends Socket {
@@ -56,11 +55,15 @@ export class SocketListener implements Listener {
   private endingBytes = 0
   private readonly limits: Limits
   private readonly refusals: RepeatLimit
+  private readonly sendQueues: SendQueues
 
   constructor(private readonly options: ListenerOptions) {
     const { keepAlive, resolve, unifies = false, logger = silent } = options
     this.limits = options.limits ?? deriveLimits(defaultConfig())
     this.refusals = new RepeatLimit((fields, message) => logger.warn(fields, message))
+    this.sendQueues = new SendQueues(this.limits, (error) =>
+      this.warn(undefined, `can't measure the progress of slow readers: ${String(error)}`),
+    )
     const admits = guardFiles('clients', (peer, why) => this.warn(peer, `connection refused: ${why}`))
     // It bounds both what a paused socket reads ahead, and what waits in a socket before it counts as full.
     const highWaterMark = this.limits.connectionInput
@@ -140,6 +143,11 @@ export class SocketListener implements Listener {
     return socket.writableNeedDrain ? 'full' : 'kept'
   }
 
+  takeAcknowledged(id: ConnectionNumber): number {
+    const socket = this.sockets.get(id)
+    return socket === undefined ? 0 : this.sendQueues.take(socket)
+  }
+
   close(id: ConnectionNumber): void {
     const socket = this.sockets.get(id)
     if (socket === undefined) return
@@ -148,12 +156,13 @@ export class SocketListener implements Listener {
     socket.end()
     socket.resume()
     const giveUp = () => void socket.destroy()
-    let timer = setTimeout(giveUp, lingerMs + left / slowest).unref()
+    const timeToRead = (bytes: number) => (1000 * bytes) / this.limits.minReadRate // WIRE-92
+    let timer = setTimeout(giveUp, left === 0 ? lingerMs : timeToRead(drainBytes + left)).unref()
     if (left > 0) {
       this.forgetEnding(socket)
       this.ending.set(socket, left)
       this.endingBytes += left
-      socket.setTimeout(stalledMs, giveUp)
+      socket.setTimeout(timeToRead(drainBytes), giveUp)
       socket.once('finish', () => {
         this.forgetEnding(socket)
         clearTimeout(timer)
@@ -181,7 +190,7 @@ export class SocketListener implements Listener {
     }
   }
 
-  private warn(peer: string, message: string): void {
+  private warn(peer: string | undefined, message: string): void {
     this.refusals.tick(elapsed())
     this.refusals.write(kindOf(message), elapsed(), { peer }, message)
   }
@@ -251,7 +260,7 @@ function flushAfterRecords(inbound: Inbound): void {
 /** The client sends no more. The server ends its side too, once the work that lacked only time is done. */
 function endOfInput(this: NumberedSocket): void {
   if (this.inbound.answersWord?.(this.number) === true) return
-  if (this.inbound.awaitsTurn?.(this.number) === true) setImmediate(() => endOfInput.call(this))
+  if (this.inbound.awaitsTimeSlice?.(this.number) === true) setImmediate(() => endOfInput.call(this))
   else this.end()
 }
 

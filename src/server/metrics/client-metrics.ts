@@ -34,6 +34,8 @@ export class ClientMetrics extends MetricGroup {
     'Requests that had waited longer than their session’s timeout',
   )
   readonly largeRejected = this.counter('large_requests_rejected', 'Requests beyond largeRequestMaxBytes')
+  readonly waits = this.summaries('connection_wait_time', 'Time that connections waited, by cause')
+  readonly evictions = this.counters('connection_evictions', 'Connections that a limit closed, by limit')
   readonly expired = this.counter('stale_sessions_expired', 'Sessions that expired')
   readonly errors = this.counter(
     'unrecoverable_error_count',

@@ -57,6 +57,16 @@ export abstract class MetricGroup {
     return counter
   }
 
+  protected counters(name: string, help: string): Keyed<Counter> {
+    const counters = new Keyed(() => ({ value: 0 }))
+    const samples = () => [...counters.entries()].map(([key, { value }]) => ({ labels: { key }, value }))
+    this.declared.push({
+      read: () => ({ name, type: 'counter', help, samples: samples() }),
+      reset: () => counters.entries().forEach((counter) => (counter.value = 0)),
+    })
+    return counters
+  }
+
   protected summary(name: string, help: string, detail: Detail = 'median'): Summary {
     const summary = new Summary()
     this.declared.push({

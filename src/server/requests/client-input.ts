@@ -6,12 +6,13 @@ import { OpCode } from '../../../spec/vocabulary/index.js'
 import { FrameError, FrameSplitter, MarshallingError } from '../../core/wire/index.js'
 import { detectNonClient } from '../../core/wire/foreign-protocol.js'
 import { Backlog, type Frame } from '../connection/backlog.js'
-import type { Wait } from '../connection/connection.js'
-import { Admission } from '../flow/admission.js'
-import { ReadControl } from '../flow/read-control.js'
+import type { Cause } from '../connection/flow-state.js'
+import type { Admission } from '../flow/admission.js'
+import type { FlowControl } from '../flow/flow-control.js'
 import { ThrottleError } from '../flow/throttle.js'
 import type { TimeSlicer } from '../flow/time-slicer.js'
 import { wordOf } from '../four-letter/commands.js'
+import { listings } from '../four-letter/listings.js'
 import { isHot } from '../pipeline/hot-reads.js'
 import type { Client } from '../pipeline/session-order.js'
 import type { ServerContext, ServerParts } from '../server-context.js'
@@ -25,16 +26,14 @@ const stride = 32
 const shortFrame = 1024
 
 export class ClientInput {
-  readonly reading: ReadControl
   private readonly parts: ServerParts
-  private readonly admission: Admission
   private isStopped = false
   /** The work for the current connection, counted in short requests, and whether its session was touched for that. */
   private work = 0
   private isTouched = false
   /** The work at which the clock is read next. */
   private nextLook = 0
-  private isRoundSpent = false
+  private isRationed = false
   /** Whether the last request has left nothing that could delay a read. */
   private isUnobstructed = false
 
@@ -44,20 +43,22 @@ export class ClientInput {
     private readonly requests: RequestDispatch,
     private readonly notifications: Notifications,
     private readonly slicer: TimeSlicer,
+    private readonly admission: Admission,
+    private readonly flow: FlowControl,
   ) {
     this.parts = context.parts
-    this.admission = new Admission(context, notifications)
-    this.reading = new ReadControl(context)
   }
 
   /** Whether a waiting connection lacks only time. */
-  get needsTurn(): boolean {
-    const { size, lines } = this.context.waiting
-    if (size > 0)
-      for (const [wait, line] of lines) if (line.size > 0 && this.admission.hasRoom(wait)) return true
-    return false
+  get needsTimeSlice(): boolean {
+    const { queued, queues, retries } = this.flow
+    if (queued > 0)
+      for (const [cause, queue] of queues)
+        if (queue.size > 0 && this.admission.hasCapacity(queue.values().next().value!, cause)) return true
+    return retries.size > 0
   }
 
+  /** Whether the clients have used up their time in this iteration of the event loop. */
   private get isBusy(): boolean {
     return this.slicer.usedMs >= this.parts.limits.timeSliceMs
   }
@@ -70,52 +71,33 @@ export class ClientInput {
   receive(connection: Client, bytes: Buffer): void {
     if (connection.word !== '' || connection.backlog?.fault !== undefined) return
     if (connection.isAwaitingHandshake) connection.heardAt = this.context.now() // WIRE-19
+    connection.flow.heard()
     this.slicer.begin()
     const rest = connection.splitter === undefined ? this.greet(connection, bytes) : bytes
     if (rest !== undefined) this.feed(connection, rest)
     this.slicer.end()
   }
 
-  /** Serves each line that has room, for one turn. @param isScheduled whether the line of those that lacked time is due */
+  /** Serves each queue that has capacity, for one time slice. @param isScheduled whether those that lacked time are due */
   serveWaiting(isScheduled: boolean): void {
+    for (const [cause, queue] of this.flow.queues)
+      if (isScheduled || (cause !== 'timeSlice' && !this.isBusy)) this.serveQueue(queue, cause)
+    if (isScheduled || !this.isBusy) this.serveQueue(this.flow.retries, 'timeSlice')
+  }
+
+  private serveQueue(queue: ReadonlySet<Client>, cause: Cause): void {
+    if (queue.size === 0) return
     const { admission, slicer } = this
-    for (const [wait, line] of this.context.waiting.lines) {
-      if (line.size === 0 || (!isScheduled && (wait === 'turn' || this.isBusy))) continue
-      slicer.begin()
-      for (const connection of line) {
-        if (!admission.hasRoom(wait)) break
-        this.resume(connection)
-        if (!slicer.hasTime()) break
-      }
-      slicer.end()
+    slicer.begin()
+    for (const connection of queue) {
+      if (!admission.hasCapacity(connection, cause)) break
+      if (cause !== 'timeSlice' && cause !== 'throttle') admission.head = connection
+      this.flow.retries.delete(connection)
+      this.resume(connection)
+      admission.head = undefined
+      if (!slicer.hasTime()) break
     }
-  }
-
-  /** The connection's session is open, or its identity is settled. */
-  opened(connection: Client): void {
-    this.context.waiting.wake(connection, 'session')
-    if (!connection.isEnding) this.reading.update(connection, false)
-  }
-
-  /** All earlier requests of a waiting connection are answered. A long request keeps its place in line. */
-  answered(connection: Client): void {
-    const { throttle, waiting } = this.context
-    const { start = 0, end = 0 } = connection.backlog!.first ?? {}
-    waiting.wake(connection, 'writes')
-    if (!throttle.isFull) waiting.wake(connection, 'throttle') // WIRE-80
-    if (end - start <= this.parts.limits.connectionInput) waiting.wake(connection, 'requests')
-  }
-
-  /** Drops the input of a connection that takes no more requests. */
-  forget(connection: Client): void {
-    connection.backlog = undefined
-    this.context.waiting.set(connection, undefined)
-    this.reading.release(connection)
-  }
-
-  /** Counts a sign of the client's life. @returns whether its session is open */
-  touch(connection: Client): boolean {
-    return this.parts.sessions.touch(connection.sessionId, connection.timeout, this.context.now()) // SERVICE-14, SESSION-25
+    slicer.end()
   }
 
   /** Decides by the first four bytes between a four-letter word and frames. @returns the bytes of frames */
@@ -134,9 +116,15 @@ export class ClientInput {
     }
     connection.word = word
     this.context.received(connection)
-    if (this.isBusy) this.context.waiting.set(connection, 'turn')
-    else connection.step({ type: 'WORD' })
+    if (this.isBusy) this.flow.setWait(connection, 'timeSlice')
+    else this.serveWord(connection)
     return undefined
+  }
+
+  private serveWord(connection: Client): void {
+    const mustWait = connection.word in listings && this.admission.mustWait(connection, 'listings')
+    this.flow.setWait(connection, mustWait ? 'listings' : undefined)
+    if (!mustWait) connection.step({ type: 'WORD' })
   }
 
   private feed(connection: Client, bytes: Buffer): void {
@@ -151,7 +139,10 @@ export class ClientInput {
         break
       }
       // WIRE-86: pings can't pass a long frame, and a pause of the server has held up the rest of it.
-      if (splitter.buffered > this.parts.limits.connectionInput) this.keepsAlive(connection, OpCode.ping)
+      if (splitter.buffered > this.parts.limits.connectionInput) {
+        this.keepsAlive(connection, OpCode.ping)
+        if (connection.backlog === undefined) connection.flow.idleMs = 0
+      }
     } catch (error) {
       this.fail(connection, error)
     }
@@ -185,7 +176,7 @@ export class ClientInput {
     const { backlog } = connection
     this.beginServing(false)
     try {
-      if (backlog === undefined) connection.step({ type: 'WORD' })
+      if (backlog === undefined) this.serveWord(connection)
       else {
         for (let frame = backlog.first; frame !== undefined; frame = backlog.first) {
           if (!this.takesRequests(connection) || !this.serve(connection, frame, frame.arrived))
@@ -201,19 +192,17 @@ export class ClientInput {
     this.endServing(connection)
   }
 
-  /** @param isRoundSpent WIRE-85: then only a few short requests are served, so that quiet clients don't wait */
-  private beginServing(isRoundSpent: boolean): void {
+  /** @param isRationed WIRE-85: then only a few short requests are served, so that quiet clients don't wait */
+  private beginServing(isRationed: boolean): void {
     this.work = 0
     this.nextLook = stride
-    this.isRoundSpent = isRoundSpent
+    this.isRationed = isRationed
     this.isTouched = this.isUnobstructed = false
   }
 
   private endServing(connection: Client): void {
-    if (this.takesRequests(connection)) return this.reading.update(connection, this.work > 0)
-    this.forget(connection)
-    connection.splitter?.clear()
-    connection.gate.set(true)
+    if (this.takesRequests(connection)) this.flow.regulate(connection, this.work > 0)
+    else this.flow.forget(connection)
   }
 
   private takesRequests({ isEnding, isLeaving, isEvicted }: Client): boolean {
@@ -238,9 +227,12 @@ export class ClientInput {
     this.isUnobstructed = false
     const isLong = end - start > shortFrame || readsList(type) || this.notifications.isFarBehind(connection)
     const work = isLong ? stride + 1 : 1
-    const weight = this.hasTimeFor(work) ? this.admission.admit(connection, type, frame) : 'turn'
+    const weight = this.hasTimeFor(work) ? this.admission.admit(connection, type, frame) : 'timeSlice'
     if (typeof weight !== 'number') return this.wait(connection, weight)
-    if (connection.awaits !== undefined) this.context.waiting.set(connection, undefined)
+    // A ping behind a slow write doesn't end the wait for that write.
+    if (connection.backlog !== undefined || connection.awaits !== 'commit')
+      this.flow.setWait(connection, undefined)
+    this.admission.head = undefined
     this.work += work
     if (!this.keepsAlive(connection, type)) return true // SESSION-35
     if (this.waitedTooLong(connection, frame, arrived)) return true
@@ -253,23 +245,23 @@ export class ClientInput {
   }
 
   private hasTimeFor(work: number): boolean {
-    if (this.isRoundSpent) return this.work + work <= stride
+    if (this.isRationed) return this.work + work <= stride
     if (this.work < this.nextLook) return true
     this.nextLook = this.work + stride
     return this.slicer.hasTime()
   }
 
-  private wait(connection: Client, wait: Wait): false {
-    const { metrics, throttle, waiting } = this.context
-    if (wait === 'throttle' && throttle.isFull) metrics.throttleWaits.value++
-    waiting.set(connection, wait)
+  private wait(connection: Client, cause: Cause): false {
+    const { metrics, throttle } = this.context
+    if (cause === 'throttle' && throttle.isFull && connection.awaits !== cause) metrics.throttleWaits.value++
+    this.flow.setWait(connection, cause)
     return false
   }
 
   /** Touches the session, once for all frames that are handled together. @returns false if its end is decided */
   private keepsAlive(connection: Client, type: number): boolean {
     if (this.isTouched || !connection.isConnected || !touches(type)) return true
-    return (this.isTouched = this.touch(connection))
+    return (this.isTouched = this.context.touch(connection))
   }
 
   /** WIRE-80: refuses a request that has waited too long. */

@@ -1,5 +1,5 @@
 /**
- * Notifies the watchers of changes. A few are notified at once. For more, the changes wait in one queue, which is worked off in turns
+ * Notifies the watchers of changes. A few are notified at once. For more, the changes wait in one queue, which is worked off in time slices
  * (WIRE-85). A connection catches up with that queue before each request and reply, so no client can tell (SERVICE-40).
  */
 import { type Acl, type Notification, type WatcherEvent, type Zxid } from '../../../spec/vocabulary/index.js'
@@ -54,11 +54,11 @@ export class Notifications {
 
   /** Whether changes wait for clients to read. */
   get isBlocked(): boolean {
-    return this.changes.length > 0 && !this.hasRoom
+    return this.changes.length > 0 && !this.hasCapacity
   }
 
-  get needsTurn(): boolean {
-    return this.changes.length > 0 && this.hasRoom
+  get needsTimeSlice(): boolean {
+    return this.changes.length > 0 && this.hasCapacity
   }
 
   /** SERVICE-42, WATCHER-40, WATCHER-41: the watches on a change fire before the next change. */
@@ -71,7 +71,7 @@ export class Notifications {
     const change = { encoded, oneShot, bytes: entryOverhead + 2 * encoded.frame.length }
     // The first watcher is free: notifying it costs less than the change did.
     this.sentAtOnce += count - 1
-    if (this.changes.length > 0 || this.sentAtOnce > limits.eventsAtOnce || !this.hasRoom)
+    if (this.changes.length > 0 || this.sentAtOnce > limits.eventsAtOnce || !this.hasCapacity)
       return this.postpone(change)
     for (const id of this.watchersOf(change)) this.send(this.connections.get(id), encoded, true)
   }
@@ -87,10 +87,10 @@ export class Notifications {
     this.sentAtOnce = 0
   }
 
-  /** Works off waiting changes for a turn. */
+  /** Works off waiting changes for a time slice. */
   fanOut(hasTime: () => boolean): void {
-    do for (let step = 0; step < stride && this.needsTurn; step++) this.notifyNext()
-    while (this.needsTurn && hasTime())
+    do for (let step = 0; step < stride && this.needsTimeSlice; step++) this.notifyNext()
+    while (this.needsTimeSlice && hasTime())
   }
 
   /** Whether {@link catchUp} may be much work. */
@@ -118,7 +118,7 @@ export class Notifications {
     }
   }
 
-  private get hasRoom(): boolean {
+  private get hasCapacity(): boolean {
     return this.context.outlet.bytes < this.context.parts.limits.notifications
   }
 
@@ -173,6 +173,7 @@ export class Notifications {
     if (acl !== undefined && !access.permits({ op: 'read', znode: acl }, connection.identities)) return
     context.outlet.of(connection).raw(frame)
     context.outlet.wrote(connection, frame.length, isUrgent)
+    if (connection.queue !== undefined) connection.queue.eventBytes += frame.length
     context.metrics.watchBytes.value += frame.length
     context.trace?.notification(connection, notification)
     context.sent(connection)

@@ -1,11 +1,10 @@
 /**
  * The output of all connections, bounded in bytes (WIRE-81, WIRE-84). All replies to one input leave in one write. Longer output waits
- * in a queue, and leaves in pieces as its client reads. Idle connections have no buffer.
+ * in a queue, and leaves in chunks as its client reads. Idle connections have no buffer.
  */
 import { OutputAccount, OutputQueue } from '../connection/output-queue.js'
 import { OutputWriter } from '../connection/output-writer.js'
 import type { Transport } from '../effects.js'
-import type { WaitingLines } from '../flow/waiting-lines.js'
 import type { Limits } from '../limits.js'
 import type { Client } from '../pipeline/session-order.js'
 
@@ -13,14 +12,14 @@ import type { Client } from '../pipeline/session-order.js'
 const spareLimit = 64
 
 interface OutputHost {
-  readonly waiting: WaitingLines
-  now(): number
+  /** The transport has all of the output that had waited. */
+  onDrained(connection: Client): void
   /** Closes a connection without its output, after the current input. */
-  evict(connection: Client, why: string): void
+  evict(connection: Client, limit: keyof Limits, why: string): void
 }
 
 export class OutputBuffers {
-  /** Connections whose output leaves after this input, and those whose output leaves in a later turn. */
+  /** Connections whose output leaves after this input, and those whose output leaves in a later time slice. */
   private readonly dirty: Client[] = []
   private readonly later = new Set<Client>()
   private readonly ending: Client[] = []
@@ -49,7 +48,7 @@ export class OutputBuffers {
     return this.account.hugeBytes
   }
 
-  get needsTurn(): boolean {
+  get needsTimeSlice(): boolean {
     return this.later.size > 0
   }
 
@@ -63,7 +62,7 @@ export class OutputBuffers {
     return (connection.output = out)
   }
 
-  /** A frame is complete. @param isUrgent whether it leaves after this input, and not in a later turn */
+  /** A frame is complete. @param isUrgent whether it leaves after this input, and not in a later time slice */
   wrote(connection: Client, bytes: number, isUrgent = true): void {
     const { length } = connection.output!
     this.gathered += bytes
@@ -75,7 +74,7 @@ export class OutputBuffers {
     }
     if (2 * length < this.limits.outputChunk && this.bytes <= this.limits.output) return
     if (!this.sendWhole(connection)) this.enqueue(connection)
-    if (this.bytes > this.limits.output) this.evictLargest(this.behind, this.limits.notifications, 'output')
+    if (this.bytes > this.limits.output) this.evictLargest()
   }
 
   /** Closes a connection after its last reply. */
@@ -95,7 +94,7 @@ export class OutputBuffers {
     ending.length = 0
   }
 
-  /** WIRE-85: sends output that has waited for a turn. */
+  /** WIRE-85: sends output that has waited for a time slice. */
   sendLater(hasTime: () => boolean): void {
     for (const connection of this.later) {
       this.later.delete(connection)
@@ -106,10 +105,7 @@ export class OutputBuffers {
 
   /** The client has read what the transport had. */
   drained(connection: Client): void {
-    const { queue } = connection
-    if (queue === undefined) return
-    queue.isBlocked = false
-    queue.progressAt = this.host.now()
+    connection.isBlocked = false
     this.send(connection)
   }
 
@@ -118,52 +114,42 @@ export class OutputBuffers {
     this.takeWriter(connection)
     connection.queue?.clear()
     connection.queue = undefined
+    connection.isBlocked = false
     this.behind.delete(connection)
     this.later.delete(connection)
   }
 
-  /** WIRE-81: closes connections whose clients don't read, because others wait for that limit. */
-  evictStalled(limit: 'replies' | 'hugeReply', now: number): void {
-    const since = now - this.limits.stallMs
-    const stalled = [...this.behind].filter(({ queue }) => queue!.isBlocked && queue!.progressAt < since)
-    if (limit === 'replies') return this.evictLargest(stalled, this.limits.replies / 2, limit)
-    const holder = stalled.find(({ queue }) => queue!.hasHugeReply)
-    if (holder !== undefined) this.evict(holder, limit)
-  }
-
-  private evictLargest(candidates: Iterable<Client>, downTo: number, limit: keyof Limits): void {
-    for (const connection of [...candidates].sort((a, b) => unsentOf(b) - unsentOf(a)))
-      if (this.bytes > downTo && unsentOf(connection) > 0) this.evict(connection, limit)
+  private evictLargest(): void {
+    for (const connection of [...this.behind].sort((a, b) => b.unsent - a.unsent))
+      if (this.bytes > this.limits.notifications && connection.unsent > 0) this.evict(connection, 'output')
   }
 
   private evict(connection: Client, limit: keyof Limits): void {
-    this.host.evict(
-      connection,
-      `its client has ${unsentOf(connection)} bytes left to read, and other clients need that memory (limit "${limit}": ${this.limits[limit]} bytes)`,
-    )
+    const why = `its client has ${connection.unsent} bytes left to read, and other clients need that memory`
+    this.host.evict(connection, limit, why)
     this.drop(connection)
   }
 
   private send(connection: Client): void {
-    if (connection.queue?.isBlocked === true) return
+    if (connection.isBlocked) return
     if (connection.output !== undefined && !this.sendWhole(connection)) this.enqueue(connection)
     const { queue } = connection
     if (queue === undefined) return
     const rest = Math.max(0, queue.length - this.limits.connectionOutput)
-    while (queue.length > rest && !queue.isBlocked) {
+    while (queue.length > rest && !connection.isBlocked) {
       const { isAtFrame } = queue
-      const piece = this.spare.pop() ?? new OutputWriter(this.limits.outputChunk)
-      piece.copiesUpTo = Infinity
-      queue.takePiece(piece, this.limits.outputChunk)
-      this.hand(connection, piece, !isAtFrame)
+      const chunk = this.spare.pop() ?? new OutputWriter(this.limits.outputChunk)
+      chunk.copiesUpTo = Infinity
+      queue.takeChunk(chunk, this.limits.outputChunk)
+      this.hand(connection, chunk, !isAtFrame)
     }
-    if (queue.isBlocked) return
+    if (connection.isBlocked) return
     if (queue.length > 0) return void this.later.add(connection)
     this.drop(connection)
-    this.host.waiting.wake(connection, 'client')
+    this.host.onDrained(connection)
   }
 
-  /** Sends the gathered output, if it is one piece and nothing is before it. */
+  /** Sends the gathered output, if it is one chunk and nothing is before it. */
   private sendWhole(connection: Client): boolean {
     const { length, position } = connection.output!
     if (connection.queue !== undefined || length !== position || length > this.limits.outputChunk)
@@ -178,7 +164,8 @@ export class OutputBuffers {
     const taken = this.transport.send(connection.id, isCopied ? out.take() : out.view(), isContinuation)
     connection.isOutputKept = taken !== 'taken'
     if (isCopied || taken === 'taken') this.recycle(out)
-    if (taken === 'full') this.queueOf(connection).isBlocked = true
+    connection.isBlocked = taken === 'full'
+    if (connection.isBlocked) this.queueOf(connection)
   }
 
   private enqueue(connection: Client): void {
@@ -190,7 +177,7 @@ export class OutputBuffers {
 
   /** WIRE-71: the transport takes the last output at once, because it outlives a member's role. */
   private close(connection: Client): void {
-    if (unsentOf(connection) > this.limits.lastOutput) this.evict(connection, 'lastOutput')
+    if (connection.unsent > this.limits.lastOutput) this.evict(connection, 'lastOutput')
     if (connection.isEvicted) return
     if (connection.output !== undefined) this.enqueue(connection)
     const { id, queue } = connection
@@ -204,7 +191,7 @@ export class OutputBuffers {
 
   private queueOf(connection: Client): OutputQueue {
     this.behind.add(connection)
-    return (connection.queue ??= new OutputQueue(this.account, this.host.now()))
+    return (connection.queue ??= new OutputQueue(this.account))
   }
 
   private takeWriter(connection: Client): OutputWriter | undefined {
@@ -219,8 +206,4 @@ export class OutputBuffers {
     out.clear()
     this.spare.push(out)
   }
-}
-
-function unsentOf({ queue, output }: Client): number {
-  return (queue?.length ?? 0) + (output?.length ?? 0)
 }

@@ -8,7 +8,6 @@ import {
   type Zxid,
 } from '../../../spec/vocabulary/index.js'
 import { type JuteReader, writeReply } from '../../core/wire/index.js'
-import { longestReply } from '../limits.js'
 import { answerHot } from '../pipeline/hot-reads.js'
 import type { Client, Pending } from '../pipeline/session-order.js'
 import type { ServerContext } from '../server-context.js'
@@ -101,11 +100,8 @@ export class Replies {
     const before = out.length
     writeReply(out, reply, pending.type)
     const bytes = out.length - before
-    if (bytes > longestReply)
-      context.evict(
-        connection,
-        `a reply of ${bytes} bytes fits no frame (limit "longestReply": ${longestReply} bytes)`,
-      )
+    if (bytes > context.parts.limits.longestReply)
+      context.evict(connection, 'longestReply', `a reply of ${bytes} bytes fits no frame`)
     context.trace?.reply(connection, reply)
     this.measure(pending, bytes)
     this.answered(connection, bytes, pending.type, pending.xid, reply.zxid, pending.arrived)
@@ -140,6 +136,7 @@ export class Replies {
     const { stats, metrics } = this.context
     const now = this.context.now()
     this.context.outlet.wrote(connection, bytes)
+    connection.flow.idleMs = 0
     metrics.responseBytes.value += bytes
     stats.responseSizes.add(bytes - 4)
     stats.latency.add(now - arrived)

@@ -119,7 +119,7 @@ export class Overload {
 
   private checkClosed(client: RudeClient): void {
     const place = this.clients.get(client)!
-    if (client.sessionId !== 0n && this.isProtected(client, place))
+    if (client.sessionId !== 0n && !client.isOverdue && this.isProtected(client, place))
       throw new Violation(
         'WIRE-84',
         `server ${place.member.sid} closes a client (${place.kind}) that it could delay`,

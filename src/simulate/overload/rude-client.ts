@@ -25,6 +25,8 @@ export class RudeClient implements LinkListener {
   private history: ClientHistory | undefined
   private sent = 0
   private answered = 0
+  /** The time of its last reply. */
+  private repliedAt = 0
   private isSetUp = false
   private isRetiring = false
 
@@ -43,6 +45,13 @@ export class RudeClient implements LinkListener {
   /** Whether its session may expire, or its connection close, without a fault of the server. */
   get mayEnd(): boolean {
     return this.isLeaving || this.isLate || this.load.mayBeClosed === true
+  }
+
+  /** WIRE-86: whether it has waited so long that the server may close a connection that it doesn't read. */
+  get isOverdue(): boolean {
+    return (
+      this.unanswered > 0 && this.options.queue.now - this.repliedAt > timeOut + this.limits.silenceMs / 2
+    )
   }
 
   get sessionId(): SessionId {
@@ -82,6 +91,7 @@ export class RudeClient implements LinkListener {
     switch (event.type) {
       case 'connected':
         options.sessionOpened({ timeOut, session: 0n, hasPassword: true, wasAlive: false }, event.response)
+        this.repliedAt = options.queue.now
         this.history = options.historyOf(this.sessionId, 1)
         if (this.load.stallsInFrame === true) return this.stall()
         this.ping()
@@ -89,6 +99,7 @@ export class RudeClient implements LinkListener {
       case 'notification':
         return this.history!.notified(event.notification)
       case 'reply':
+        this.repliedAt = options.queue.now
         this.history!.replied(event.reply)
         if (event.op === 'ping') return
         if (event.reply.xid !== ++this.answered)

@@ -11,12 +11,12 @@ import { temporaryFolder } from '../../support/folders.js'
 import { isReached } from '../../support/sockets.js'
 import { configOf, create, type Effects, errOf, run, say } from './keyed-server.js'
 
-/** Whether a connection that has a request in progress is read no more. */
+/** Whether a connection that has a request in progress has to wait. */
 function isHeld(lines: readonly string[]): boolean {
   const bench = new Bench(configOf(lines))
   bench.connect(1)
   bench.send(1, 1, create('/a'), create('/b'), create('/c'))
-  return bench.paused.has(1)
+  return bench.core.connections.get(1)!.awaits === 'throttle'
 }
 
 export const connectionKeys: Effects = {

@@ -12,6 +12,7 @@ import { sessionMutants } from './session.js'
 import { quorumPortMutants } from './quorum-port.js'
 import { ownerMutants } from './owners.js'
 import { outsideMutants } from './outside.js'
+import { flowMutants } from './flow.js'
 import { overloadMutants } from './overload.js'
 import { readOnlyMutants } from './read-only.js'
 import { bugMutants } from './replayed.js'
@@ -47,5 +48,6 @@ export const mutants: readonly Mutant[] = [
   ...slowMemberMutants,
   ...simulatedMutants,
   ...overloadMutants,
+  ...flowMutants,
   ...bugMutants,
 ]

@@ -121,8 +121,8 @@ export const sessionMutants: readonly Mutant[] = [
   },
   {
     id: 'requests-do-not-renew',
-    file: 'src/server/requests/client-input.ts',
-    find: 'return this.parts.sessions.touch(connection.sessionId, connection.timeout, this.context.now());',
+    file: 'src/server/server-context.ts',
+    find: 'return this.parts.sessions.touch(connection.sessionId, connection.timeout, this.time);',
     replace: 'return this.parts.sessions.isOpen(connection.sessionId);',
     rules: ['SESSION-25', 'SERVICE-14'],
   },

@@ -380,7 +380,7 @@ export const serverSettings = {
   maxCnxns: decodedInt('maxCnxns', 0, { about: 'The limit of all connections; 0 for none.' }),
   globalOutstandingLimit: decodedInt('globalOutstandingLimit', 1000, {
     min: 1,
-    about: 'Requests in progress. At this limit the server stops reading from connections that have some.',
+    about: 'Requests in progress. At this limit the server takes no more from connections that have some.',
   }),
   juteMaxBuffer: decodedInt('jute.maxbuffer', 0xfffff, {
     min: 1,

@@ -1,0 +1,29 @@
+/** A connection's variables of flow control. Only ticks advance its durations, which are milliseconds. */
+
+/** The limits that connections queue for: a number of requests (WIRE-80) or of listings, or memory (WIRE-84). */
+export const capacities = ['input', 'requests', 'throttle', 'hugeReply', 'replies', 'listings'] as const
+
+export type Cause = 'client' | 'commit' | 'timeSlice' | (typeof capacities)[number]
+
+export class FlowState {
+  /** While it waits: the state of its machine, the cause, and the start. */
+  wait: { state: number; readonly cause: Cause; readonly since: number; isLogged: boolean } | undefined
+  /** The time without progress (WIRE-92), and without a sign of the client's life (WIRE-86). */
+  idleMs = 0
+  silentMs = 0
+  /** The time in which the client has not read. It is negative while the client may be reading its own receive buffer. */
+  unreadMs = 0
+  /** The time for which the server has been reading the incomplete frame. */
+  frameMs = 0
+  /** Its part of the limit `input`. */
+  inputBytes = 0
+
+  /** Counts a sign of life. @param extraMs how much later than usual the next one may come */
+  heard(extraMs = 0): void {
+    this.silentMs = Math.min(this.silentMs, 0 - extraMs)
+  }
+
+  reset(): void {
+    this.idleMs = this.silentMs = 0
+  }
+}

@@ -1,0 +1,267 @@
+/** Runs `flow-machine.ts` for all connections: keeps their queues, pauses their sockets, and measures their timeouts (WIRE-86, WIRE-92). */
+import { compile } from '../../core/machine/compile.js'
+import { capacities, type Cause } from '../connection/flow-state.js'
+import type { Limits } from '../limits.js'
+import type { Client } from '../pipeline/session-order.js'
+import type { Notifications } from '../requests/notifications.js'
+import type { ServerContext } from '../server-context.js'
+import { type FlowEvent, type FlowHost, flowMachine } from './flow-machine.js'
+import { InputMemory } from './input-memory.js'
+
+const machine = compile(flowMachine)
+
+export class FlowControl implements FlowHost {
+  /** The waiting connections by cause, oldest first, and their number. */
+  readonly queues = new Map<Cause, Set<Client>>(
+    [...capacities, 'timeSlice' as const].map((cause) => [cause, new Set()]),
+  )
+  queued = 0
+  /** Connections that try their next request again, after the current input. */
+  readonly retries = new Set<Client>()
+  private readonly input: InputMemory
+  private readonly limits: Limits
+  private tickedAt: number
+
+  constructor(
+    private readonly context: ServerContext,
+    private readonly notifications: Notifications,
+  ) {
+    this.limits = context.parts.limits
+    this.input = new InputMemory(this.limits, this.queues.get('input')!)
+    this.tickedAt = context.now()
+  }
+
+  isAwaited(cause: Cause): boolean {
+    return this.queued > 0 && this.queues.get(cause)!.size > 0
+  }
+
+  /** Begins, changes or ends a wait. A connection keeps its place if the cause is the same. */
+  setWait(connection: Client, cause: Cause | undefined): void {
+    if (cause === connection.awaits) return
+    this.step(connection, 'PROCEED')
+    if (cause === undefined) return
+    connection.flow.wait = { state: machine.initial, cause, since: this.context.now(), isLogged: false }
+    this.step(connection, 'WAIT')
+  }
+
+  step(connection: Client, type: FlowEvent['type']): void {
+    const { wait } = connection.flow
+    if (wait !== undefined) wait.state = machine.step(wait.state, this, { type, connection })
+  }
+
+  /** Pauses or resumes a connection, after its input or its state has changed. @param hasServed whether a frame has left it */
+  regulate(connection: Client, hasServed = false): void {
+    if (hasServed) connection.flow.frameMs = 0
+    if (hasServed && !connection.gate.isOpen) connection.flow.heard()
+    const hasMemory = this.input.mayRead(connection, hasServed)
+    connection.gate.set(hasMemory && !connection.isOpening && !connection.isProving)
+    if (!hasMemory && connection.backlog === undefined) this.setWait(connection, 'input')
+    else if (connection.awaits === 'input') this.setWait(connection, undefined)
+  }
+
+  /** Resumes the incomplete frames that have memory now. */
+  resumeInput(): void {
+    if (!this.isAwaited('input')) return
+    for (const connection of this.input.grant()) {
+      connection.flow.heard() // the pause was no stall
+      this.regulate(connection)
+    }
+  }
+
+  /** Drops the input of a connection that takes no more requests. */
+  forget(connection: Client): void {
+    connection.backlog = undefined
+    connection.splitter?.clear()
+    this.setWait(connection, undefined)
+    this.regulate(connection)
+  }
+
+  /** The client has read. Its system acknowledges bytes in bursts, so it gets the time to read them at the minimum rate. */
+  hasRead(connection: Client, bytes = 0): void {
+    const { flow } = connection
+    const { maxReadLagMs, minReadRate, pauseGraceMs } = this.limits
+    const burstMs = Math.ceil((1000 * bytes) / minReadRate)
+    flow.unreadMs = Math.max(-maxReadLagMs, Math.min(flow.unreadMs, 0) - burstMs)
+    flow.heard(Math.max(0, -flow.unreadMs - pauseGraceMs))
+    if (connection.awaits === 'client') flow.idleMs = 0
+  }
+
+  tick(connections: Iterable<Client>): void {
+    // A longer interval was a pause of this process, which counts against no client.
+    const elapsed = Math.min(this.context.now() - this.tickedAt, this.limits.stallMs / 2)
+    this.tickedAt = this.context.now()
+    const waiting: Client[] = []
+    for (const connection of connections) {
+      this.observe(connection, elapsed)
+      if (connection.awaits !== undefined) waiting.push(connection)
+    }
+    this.input.tick()
+    // The fewest evictions free the memory if the largest holders come first.
+    for (const connection of waiting.sort((a, b) => b.unsent - a.unsent)) this.step(connection, 'TICK')
+  }
+
+  /** Advances a connection's durations. It also finds the waits that hold up no further request, which spares each write a step. */
+  private observe(connection: Client, elapsed: number): void {
+    const { flow, gate } = connection
+    if (connection.isEnding && connection.input > 0) this.forget(connection)
+    if (connection.backlog !== undefined) this.regulate(connection)
+    const cause = findCause(connection)
+    const wasIdle = flow.idleMs > 0
+    const isPrompt = cause === 'commit' && !wasIdle && connection.backlog === undefined
+    this.setWait(connection, isPrompt ? undefined : cause)
+    if (cause === undefined) return flow.reset()
+    flow.idleMs += elapsed
+    flow.silentMs += elapsed
+    if (connection.isBlocked) flow.unreadMs += elapsed
+    if (gate.isOpen && flow.inputBytes > 0 && connection.backlog === undefined) flow.frameMs += elapsed
+    if (wasIdle && (connection.isBlocked || !gate.isOpen)) {
+      const bytes = this.context.parts.transport.takeAcknowledged?.(connection.id) ?? 0
+      if (bytes > 0) this.hasRead(connection, bytes)
+    }
+    if (!gate.isOpen && connection.isConnected && flow.silentMs <= this.limits.pauseGraceMs)
+      this.context.touch(connection) // WIRE-86
+  }
+
+  // --- guards ---
+
+  needsClient({ connection }: FlowEvent): boolean {
+    return connection.awaits === 'client'
+  }
+
+  needsCommit({ connection }: FlowEvent): boolean {
+    return connection.awaits === 'commit'
+  }
+
+  needsTimeSlice({ connection }: FlowEvent): boolean {
+    return connection.awaits === 'timeSlice'
+  }
+
+  hasBacklog({ connection }: FlowEvent): boolean {
+    return connection.backlog !== undefined
+  }
+
+  readsNothing({ connection }: FlowEvent): boolean {
+    return connection.flow.unreadMs > this.limits.stallMs && this.findContended(connection) !== undefined
+  }
+
+  lagsBehindEvents({ connection }: FlowEvent): boolean {
+    return (
+      Math.min(connection.queue?.eventBytes ?? 0, connection.unsent) > this.limits.connectionOutput &&
+      this.waitedMs(connection) > this.limits.maxReadLagMs &&
+      this.findContended(connection) === 'replies'
+    )
+  }
+
+  sendsTooSlowly({ connection }: FlowEvent): boolean {
+    const { backlog, flow, gate } = connection
+    const hasStalled = gate.isOpen && flow.silentMs > this.limits.stallMs
+    return (
+      backlog === undefined &&
+      this.input.isSlow(connection) &&
+      this.input.isNeededBy(hasStalled ? 'any' : 'fast')
+    )
+  }
+
+  /** SESSION-57: a pause touches the session, and so does each request that leaves the backlog. Neither shows that the client lives. */
+  isSilentTooLong({ connection }: FlowEvent): boolean {
+    const { awaits, backlog, flow, gate, isConnected, timeout } = connection
+    const isKeptAlive = !gate.isOpen || (backlog !== undefined && awaits !== 'client')
+    return isConnected && isKeptAlive && flow.silentMs > timeout + this.limits.silenceMs
+  }
+
+  makesNoProgress({ connection }: FlowEvent): boolean {
+    return connection.flow.idleMs > Math.max(this.limits.maxWaitMs, connection.timeout)
+  }
+
+  becomesLong({ connection }: FlowEvent): boolean {
+    return !connection.flow.wait!.isLogged && this.waitedMs(connection) > this.limits.stallMs
+  }
+
+  // --- actions ---
+
+  enqueue({ connection }: FlowEvent): void {
+    this.queues.get(connection.awaits!)!.add(connection)
+    this.queued++
+  }
+
+  dequeue({ connection }: FlowEvent): void {
+    this.queues.get(connection.awaits!)!.delete(connection)
+    this.queued--
+  }
+
+  retry({ connection }: FlowEvent): void {
+    this.retries.add(connection)
+  }
+
+  logCause({ connection }: FlowEvent): void {
+    const { about, awaits: cause, flow } = connection
+    flow.wait!.isLogged = true
+    const message = `connection has waited ${this.waitedMs(connection)} ms for ${describe(cause!)}`
+    this.context.note(`waits for ${cause}`, { ...about, cause }, message)
+  }
+
+  recordWait({ connection }: FlowEvent): void {
+    this.context.metrics.waits.of(connection.awaits!).add(this.waitedMs(connection))
+    this.retries.delete(connection)
+    connection.flow.wait = undefined
+  }
+
+  evictReader({ connection }: FlowEvent): void {
+    const output = connection.word === '' ? `${connection.unsent} bytes` : `the answer to ${connection.word}`
+    this.evict(
+      connection,
+      this.findContended(connection)!,
+      `its client has ${output} left to read, and other clients need that memory`,
+    )
+  }
+
+  evictSender({ connection }: FlowEvent): void {
+    const sent = `${connection.input} bytes of a request in ${connection.flow.frameMs} ms`
+    this.evict(connection, 'input', `its client has sent only ${sent}, and other clients need that memory`)
+  }
+
+  evictSilent({ connection }: FlowEvent): void {
+    this.evict(
+      connection,
+      'silenceMs',
+      `its requests wait, and its client has not been heard for ${connection.flow.silentMs} ms`,
+    )
+  }
+
+  evictOverdue({ connection }: FlowEvent): void {
+    this.evict(connection, 'maxWaitMs', `it has waited ${connection.flow.idleMs} ms without progress`)
+  }
+
+  private evict(connection: Client, limit: keyof Limits, why: string): void {
+    this.context.evict(connection, limit, why)
+    this.context.outlet.drop(connection)
+    this.forget(connection)
+  }
+
+  /** A limit that other connections wait for, and of which this reader holds a part. */
+  private findContended({ flow, queue, unsent, word }: Client): keyof Limits | undefined {
+    if (word !== '') return this.isAwaited('listings') ? 'listings' : undefined
+    if (this.isAwaited('hugeReply') && queue?.hasHugeReply === true) return 'hugeReply'
+    const isOutputAwaited = this.isAwaited('replies') || this.notifications.isBlocked
+    if (isOutputAwaited && unsent > 0 && this.context.outlet.bytes > this.limits.replies / 2) return 'replies'
+    return flow.inputBytes > 0 && this.input.isNeededBy('any') ? 'input' : undefined
+  }
+
+  private waitedMs({ flow }: Client): number {
+    return this.context.now() - flow.wait!.since
+  }
+}
+
+function findCause(connection: Client): Cause | undefined {
+  if (connection.backlog !== undefined || connection.isQueued) return connection.awaits
+  if (connection.isBlocked || connection.queue !== undefined || connection.flow.inputBytes > 0)
+    return 'client'
+  const isInProgress = connection.outstanding > 0 || connection.isOpening || connection.isProving
+  return isInProgress && !connection.isOver ? 'commit' : undefined
+}
+
+function describe(cause: Cause): string {
+  if (cause === 'client') return 'its client to read or send'
+  if (cause === 'commit') return 'a commit, or another answer of the leader or of SASL'
+  return cause === 'timeSlice' ? 'a time slice' : `capacity (limit "${cause}")`
+}

@@ -1,0 +1,78 @@
+/**
+ * All waits of a client's connection, with their causes and timeouts (WIRE-92). A connection that doesn't wait takes no step.
+ * `flow-control.ts` has the guards and actions.
+ */
+import { setup } from 'xstate'
+import { methodsOf } from '../../core/machine/methods-of.js'
+import type { Client } from '../pipeline/session-order.js'
+
+export interface FlowEvent {
+  readonly type: 'WAIT' | 'PROCEED' | 'DRAINED' | 'ANSWERED' | 'TICK'
+  readonly connection: Client
+}
+
+type Condition = 'needsClient' | 'needsCommit' | 'needsTimeSlice' | 'hasBacklog' | 'becomesLong'
+type Timeout = 'readsNothing' | 'lagsBehindEvents' | 'sendsTooSlowly' | 'isSilentTooLong' | 'makesNoProgress'
+type Eviction = 'evictReader' | 'evictSender' | 'evictSilent' | 'evictOverdue'
+type Action = 'enqueue' | 'dequeue' | 'retry' | 'logCause' | 'recordWait'
+
+export type FlowHost = Record<Condition | Timeout, (event: FlowEvent) => boolean> &
+  Record<Action | Eviction, (event: FlowEvent) => void>
+
+export const flowMachine = setup({
+  types: { context: {} as FlowHost, events: {} as FlowEvent },
+  ...methodsOf<FlowHost, FlowEvent>(),
+}).createMachine({
+  id: 'flow',
+  initial: 'flowing',
+  context: {} as FlowHost,
+  states: {
+    flowing: {
+      on: {
+        WAIT: [
+          { guard: 'needsClient', target: 'waiting.forClient', meta: { rule: 'WIRE-81' } },
+          { guard: 'needsCommit', target: 'waiting.forCommit', meta: { rule: ['WIRE-24', 'WIRE-31'] } },
+          { guard: 'needsTimeSlice', target: 'waiting.forTimeSlice', meta: { rule: 'WIRE-85' } },
+          { target: 'waiting.forCapacity', meta: { rule: ['WIRE-80', 'WIRE-84'] } },
+        ],
+      },
+    },
+    waiting: {
+      initial: 'forClient',
+      exit: 'recordWait',
+      on: {
+        PROCEED: { target: 'flowing' },
+        // A connection can hold memory in any wait, so all waits have all timeouts.
+        TICK: [
+          // Its client is slow, and others wait for its memory.
+          { guard: 'readsNothing', target: 'evicted', actions: 'evictReader', meta: { rule: 'WIRE-81' } },
+          { guard: 'lagsBehindEvents', target: 'evicted', actions: 'evictReader', meta: { rule: 'WIRE-92' } },
+          { guard: 'sendsTooSlowly', target: 'evicted', actions: 'evictSender', meta: { rule: 'WIRE-92' } },
+          // It has waited too long, whatever the cause.
+          { guard: 'isSilentTooLong', target: 'evicted', actions: 'evictSilent', meta: { rule: 'WIRE-86' } },
+          { guard: 'makesNoProgress', target: 'evicted', actions: 'evictOverdue', meta: { rule: 'WIRE-92' } },
+          { guard: 'becomesLong', actions: 'logCause' },
+        ],
+      },
+      states: {
+        // The client has output to read, or the rest of a long frame to send.
+        forClient: {
+          on: { DRAINED: [{ guard: 'hasBacklog', actions: 'retry' }, { target: '#flow.flowing' }] },
+        },
+        // Its handshake, its SASL token or its session's earlier writes are in progress.
+        forCommit: {
+          on: { ANSWERED: [{ guard: 'hasBacklog', actions: 'retry' }, { target: '#flow.flowing' }] },
+        },
+        // Each limit has a queue. A connection with nothing in progress may pass it with a short request.
+        forCapacity: {
+          entry: 'enqueue',
+          exit: 'dequeue',
+          on: { ANSWERED: { guard: 'hasBacklog', actions: 'retry' } },
+        },
+        forTimeSlice: { entry: 'enqueue', exit: 'dequeue' },
+      },
+    },
+    // The session lives on, so that its client can reconnect.
+    evicted: { type: 'final' },
+  },
+})

@@ -1,0 +1,86 @@
+/**
+ * The memory for input beyond each connection's own (WIRE-84, WIRE-92). Only bytes that have arrived count. As in the banker's
+ * algorithm, a frame is read only while all of it would fit, so one of the incomplete frames can always complete.
+ */
+import type { Limits } from '../limits.js'
+import type { Client } from '../pipeline/session-order.js'
+
+export class InputMemory {
+  private bytes = 0
+  /** The bytes that queued frames lack, as of the last tick. */
+  private demand = { any: 0, fast: 0 }
+  private hasChanged = false
+
+  /** @param queue the connections whose incomplete frames wait for memory, oldest first */
+  constructor(
+    private readonly limits: Limits,
+    private readonly queue: ReadonlySet<Client>,
+  ) {}
+
+  /** Counts a connection's input if it may read more. Otherwise its last chunk stays in its own memory. */
+  mayRead(connection: Client, hasServed: boolean): boolean {
+    const { limits } = this
+    const { flow, input } = connection
+    // The start of the next frame has no claim to the memory of the last one.
+    const own = limits.connectionInput + (hasServed ? limits.outputChunk : 0)
+    if (flow.inputBytes > 0) this.charge(connection, input <= own ? 0 : Math.min(input, flow.inputBytes))
+    if (input <= limits.connectionInput) return true
+    const others = this.bytes - flow.inputBytes
+    const frame = connection.backlog?.firstBytes ?? connection.splitter!.announced
+    // WIRE-86: reading ahead finds the pings of a waiting client, or its end. Half of the memory stays free for frames.
+    const isAhead = input > frame + limits.connectionInput
+    const fits = isAhead
+      ? connection.awaits !== 'timeSlice' &&
+        input <= frame + limits.readAhead &&
+        others + input <= limits.input / 2
+      : others + frame <= limits.input && !this.overtakes(connection)
+    if (fits) this.charge(connection, isAhead ? input : Math.min(input, frame))
+    return fits
+  }
+
+  /** The queued frames that fit together, if memory was freed. The next tick offers again what they haven't used. */
+  *grant(): Generator<Client> {
+    if (!this.hasChanged) return
+    this.hasChanged = false
+    let free = this.limits.input - this.bytes
+    for (const connection of this.queue) {
+      if (lacks(connection) > free || this.overtakes(connection)) continue
+      free -= lacks(connection)
+      yield connection
+    }
+  }
+
+  tick(): void {
+    this.hasChanged = true
+    this.demand = { any: 0, fast: 0 }
+    for (const connection of this.queue) {
+      if (connection.flow.idleMs < this.limits.stallMs / 2) continue
+      this.demand.any += lacks(connection)
+      if (!this.isSlow(connection)) this.demand.fast += lacks(connection)
+    }
+  }
+
+  /** Whether frames of a kind have waited for a while, and still lack memory. */
+  isNeededBy(frames: 'any' | 'fast'): boolean {
+    return this.bytes + this.demand[frames] > this.limits.input
+  }
+
+  isSlow({ flow }: Client): boolean {
+    return flow.frameMs > this.limits.stallMs
+  }
+
+  /** A frame that holds memory may pass, because its completion frees that memory. A slow one must not take what evictions free. */
+  private overtakes(connection: Client): boolean {
+    if (connection.flow.inputBytes > 0) return this.isSlow(connection) && this.demand.fast > 0
+    for (const earlier of this.queue) if (!this.isSlow(earlier)) return earlier !== connection
+    return false
+  }
+
+  private charge({ flow }: Client, bytes: number): void {
+    this.hasChanged ||= bytes < flow.inputBytes
+    this.bytes += bytes - flow.inputBytes
+    flow.inputBytes = bytes
+  }
+}
+
+const lacks = ({ flow, splitter }: Client): number => splitter!.announced - flow.inputBytes
