@@ -25,8 +25,8 @@ export class RudeClient implements LinkListener {
   private history: ClientHistory | undefined
   private sent = 0
   private answered = 0
-  /** The time of its last reply. */
-  private repliedAt = 0
+  /** The time of its last round. */
+  private sentAt = 0
   private isSetUp = false
   private isRetiring = false
 
@@ -50,7 +50,7 @@ export class RudeClient implements LinkListener {
   /** WIRE-86: whether it has waited so long that the server may close a connection that it doesn't read. */
   get isOverdue(): boolean {
     return (
-      this.unanswered > 0 && this.options.queue.now - this.repliedAt > timeOut + this.limits.silenceMs / 2
+      this.unanswered > 0 && this.options.queue.now - this.sentAt > timeOut + this.limits.silenceMs / 2
     )
   }
 
@@ -91,7 +91,6 @@ export class RudeClient implements LinkListener {
     switch (event.type) {
       case 'connected':
         options.sessionOpened({ timeOut, session: 0n, hasPassword: true, wasAlive: false }, event.response)
-        this.repliedAt = options.queue.now
         this.history = options.historyOf(this.sessionId, 1)
         if (this.load.stallsInFrame === true) return this.stall()
         this.ping()
@@ -99,7 +98,6 @@ export class RudeClient implements LinkListener {
       case 'notification':
         return this.history!.notified(event.notification)
       case 'reply':
-        this.repliedAt = options.queue.now
         this.history!.replied(event.reply)
         if (event.op === 'ping') return
         if (event.reply.xid !== ++this.answered)
@@ -115,6 +113,7 @@ export class RudeClient implements LinkListener {
   }
 
   private send(requests: readonly Request[]): void {
+    this.sentAt = this.options.queue.now
     for (const request of requests) {
       this.isLeaving ||= request.op === 'closeSession'
       this.history!.ask(++this.sent, request, 1)
