@@ -14,10 +14,14 @@ export interface Timeouts {
   readonly fsync: number
   /** The total delay of writes for a leader's slow log. */
   readonly logDelay: number
-  /** From a proposal to its commit. */
+  /** The lag at which a leader doesn't rely on a follower for its quorum. */
+  readonly quorumLag: number
+  /** From a proposal to its commit. Also the total time for which a leader's quorum may lag. */
   readonly commit: number
   /** How long a leader that has resigned stays out of elections. */
   readonly abstention: number
+  /** The same after two failures in a row. */
+  readonly longAbstention: number
   /** The time without progress after which probes fail. */
   readonly readiness: number
 }
@@ -34,8 +38,10 @@ export function deriveTimeouts({ tickTime, initLimit, syncLimit }: ServerConfig)
     report: sync,
     fsync: sync,
     logDelay: sync / 2,
+    quorumLag: Math.max(sync / 2, tickTime),
     commit: 2 * sync,
     abstention: 2 * tickTime,
+    longAbstention: (Math.max(initLimit, syncLimit) + 2) * tickTime,
     readiness: Math.max(sync / 2, 2000),
   }
 }

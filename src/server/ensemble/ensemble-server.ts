@@ -258,6 +258,7 @@ export class EnsembleServer implements MemberContext {
     const { database, why, startsOver, nextLeader } = this.leaving!
     this.startsOver = startsOver === true
     this.options.logger.info({ role: this.role!.name }, `role ended: ${why}`)
+    this.search.roleEnded(this.role!)
     this.clients.end(this.role?.core)
     this.role = this.data.role = undefined
     this.settlingMs = 0

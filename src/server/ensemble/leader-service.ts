@@ -149,7 +149,7 @@ export class LeaderService implements Role {
     if (core !== undefined && replication !== undefined && !this.isOver) {
       const { waitCause } = replication.window
       this.waits.sample(passedMs, replication.window)
-      this.health.sample(passedMs, waitCause === 'log')
+      this.health.sample(passedMs, waitCause === 'log', links.slow.isQuorumBehind)
       links.slow.tick(passedMs, waitCause === 'learner')
       const delayed = (core.context.parts.sessions.delayedReports = links.delayedReports)
       if (delayed.size > 0) this.parts.metrics.reportWaits.value += Math.round(passedMs)

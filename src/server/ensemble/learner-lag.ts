@@ -31,8 +31,7 @@ export class LearnerLag {
     this.read = this.sent - unsent
     this.unread.sample(passedMs, this.read, this.sent)
     this.unanswered.sample(passedMs, this.answers, this.pings)
-    if (isFollower)
-      this.unacknowledged.sample(passedMs, logged > since ? logged : since, leader.lastCommitted)
+    if (isFollower) this.unacknowledged.sample(passedMs, logged > since ? logged : since, leader.lastProposed)
     return Math.max(0, this.read - before)
   }
 }

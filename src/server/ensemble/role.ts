@@ -101,8 +101,12 @@ export interface Role {
   readonly learners?: readonly LearnerView[]
   /** The snapshots for its learners, if it leads. */
   readonly snapshots?: readonly SnapshotMemory[]
-  /** BROADCAST-87, if it leads: the reason why it can't commit for now, and the reason to resign. */
-  readonly health?: { readonly stall: string | undefined; readonly failure: string | undefined }
+  /** BROADCAST-87: its `LeaderHealth`, if it leads. */
+  readonly health?: {
+    readonly stall: string | undefined
+    readonly failure: string | undefined
+    readonly isSuspect: boolean
+  }
   readonly heldBytes: RoleBytes
   start(): Promise<void>
   /** Time has passed. @param now milliseconds of a monotonic clock @param passedMs since the last call, without pauses */

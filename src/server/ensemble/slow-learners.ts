@@ -39,6 +39,14 @@ export class SlowLearners {
     return false
   }
 
+  /** BROADCAST-87: whether the followers are a quorum by themselves, but too few of them keep up. The leader's links are then the likely cause. */
+  get isQuorumBehind(): boolean {
+    const { quorums } = this.parts.members
+    const followers = this.leader.learners.filter(({ isFollower }) => isFollower).map(({ sid }) => sid)
+    const timely = [...this.findTimely()].filter((sid) => !this.probations.has(sid))
+    return quorums.isQuorum(new Set(followers)) && !quorums.isQuorum(new Set(timely))
+  }
+
   /** WIRE-84: called after each input, because no back pressure bounds the memory of a learner on probation. */
   enforceLimits(): void {
     if (this.probations.size === 0) return
@@ -109,9 +117,17 @@ export class SlowLearners {
     return !this.probations.has(sid) || this.isNeeded(sid)
   }
 
+  /** The leader, and its serving followers that don't lag. */
+  private findTimely(): ReadonlySet<bigint> {
+    const timely = new Set(this.leader.upToDate)
+    for (const { sid, lag } of this.learners.values())
+      if (lag.ms >= this.parts.timeouts.quorumLag) timely.delete(sid)
+    return timely
+  }
+
   private isNeeded(sid: bigint): boolean {
     const { quorums } = this.parts.members
-    const others = [...this.leader.upToDate].filter((other) => other !== sid)
+    const others = [...this.findTimely()].filter((other) => other !== sid)
     return quorums.isVoter(sid) && !quorums.isQuorum(new Set(others))
   }
 }

@@ -151,3 +151,30 @@ test('BROADCAST-87: a leader whose only follower pings and never acknowledges fa
   await ensemble.pass(2 * tickTime)
   t.is(ensemble.logged(/resigns: a proposal is not committed/).length, 1)
 })
+
+test('BROADCAST-87: a leader with thin links resigns, although each proposal commits in time', async (t) => {
+  const ensemble = await SmallEnsemble.start(1)
+  const clients = [
+    await ensemble.connect(leader),
+    await ensemble.connect(leader),
+    await ensemble.connect(leader),
+  ]
+  const rate = (1000 * limits.proposals) / (1.5 * timeouts.quorumLag)
+  for (const host of ['server1', 'server2']) ensemble.network.setRate('server3', host, rate)
+  for (const client of clients) ignore(write(client, 150))
+  await ensemble.pass(3 * timeouts.commit, () => ensemble.logged(/resigns/).length > 0)
+  t.is(ensemble.logged(/resigns: no quorum has kept up/).length, 1)
+})
+
+test('BROADCAST-86, BROADCAST-87: a server that can never establish its epoch doesn’t win every election', async (t) => {
+  const ensemble = new SmallEnsemble()
+  // Each fsync outlasts `initLimit`, but not its own `syncLimit`.
+  const slow = ensemble.add(leader, undefined, { syncLimit: '30' })
+  await ensemble.pass(100)
+  slow.syncTime = (config.initLimit + 0.5) * tickTime + 100
+  for (const sid of [1, 2]) ensemble.add(sid, undefined, { initLimit: '30' })
+  const isReplaced = () => roles(ensemble).slice(0, 2).includes('leading')
+  await ensemble.pass(3 * timeouts.longAbstention, isReplaced)
+  t.true(isReplaced())
+  t.is(ensemble.logged(/failed to lead twice/).length, 1)
+})

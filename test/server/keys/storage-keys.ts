@@ -19,20 +19,19 @@ import { SmallEnsemble } from '../../support/simulation/small-ensemble.js'
 import { eventually } from '../../support/until.js'
 import { configOf, create, type Effects, errOf, fill, named, run } from './keyed-server.js'
 
-/** The simulated time for 200 writes of each of four clients that wait for their replies, on slow disks. */
-async function timeWrites(groupCommit: string): Promise<number> {
+/** The simulated time for which a leader with a slow disk batches the writes of four clients that wait for their replies. */
+async function batchingTime(groupCommit: string): Promise<number> {
   const ensemble = new SmallEnsemble()
-  for (const sid of [2, 3]) ensemble.add(sid, 1 << 20, { 'groupCommit.enabled': groupCommit }).syncTime = 60
-  await ensemble.pass(3000)
+  for (const sid of [2, 3]) ensemble.add(sid, 1 << 20, { 'groupCommit.enabled': groupCommit }).syncTime = 200
+  await ensemble.pass(4000)
   const clients = []
   while (clients.length < 4) clients.push(await ensemble.connect(3))
-  const began = ensemble.queue.now
   const writes = clients.map(async (client) => {
-    for (let at = 0; at < 200; at++)
+    for (let at = 0; at < 100; at++)
       await client.request({ op: 'setData', path: '/', data: null, version: -1 })
   })
   await ensemble.finish(Promise.all(writes))
-  return ensemble.queue.now - began
+  return ensemble.counted(3, 'write_wait_batch_ms')
 }
 
 /** The number of syncs during ten writes. */
@@ -112,7 +111,8 @@ export const storageKeys: Effects = {
     t.true((await syncs(t, 'forceSync=no')) < 3)
   },
   async 'groupCommit.enabled'(t) {
-    t.true((await timeWrites('true')) < 0.9 * (await timeWrites('false')))
+    t.true((await batchingTime('true')) > 0)
+    t.is(await batchingTime('false'), 0)
   },
   async 'fsync.warningthresholdms'(t) {
     const running = await run(t, ['fsync.warningthresholdms=0'])

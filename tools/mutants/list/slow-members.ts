@@ -75,6 +75,22 @@ export const slowMemberMutants: readonly Mutant[] = [
     tests: ['dist/test/server/ensemble/slow-members.test.js'],
   },
   {
+    id: 'thin-leader-keeps-leading',
+    file: 'src/server/ensemble/leader-health.ts',
+    find: 'this.quorumDelay >= commit',
+    replace: 'false',
+    rules: ['BROADCAST-87'],
+    tests: ['dist/test/server/ensemble/slow-members.test.js'],
+  },
+  {
+    id: 'failed-leader-elected-forever',
+    file: 'src/server/ensemble/leader-search.ts',
+    find: 'this.abstainsUntil = now + ms;',
+    replace: '',
+    rules: ['BROADCAST-87'],
+    tests: ['dist/test/server/ensemble/slow-members.test.js'],
+  },
+  {
     id: 'report-awaited-forever',
     file: 'src/server/ensemble/session-reports.ts',
     find: 'Math.max(this.coveredUntil, this.timedOutUntil)',
