@@ -239,10 +239,11 @@ export class FlowControl implements FlowHost {
   }
 
   /** A limit that other connections wait for, and of which this reader holds a part. */
-  private findContended({ flow, queue, unsent, word }: Client): keyof Limits | undefined {
-    if (word !== '') return this.isAwaited('listings') ? 'listings' : undefined
-    if (this.isAwaited('hugeReply') && queue?.hasHugeReply === true) return 'hugeReply'
-    const isOutputAwaited = this.isAwaited('replies') || this.notifications.isBlocked
+  private findContended({ awaits, flow, queue, unsent, word }: Client): keyof Limits | undefined {
+    const othersAwait = (cause: Cause) => this.queues.get(cause)!.size > (awaits === cause ? 1 : 0)
+    if (word !== '') return othersAwait('listings') ? 'listings' : undefined
+    if (othersAwait('hugeReply') && queue?.hasHugeReply === true) return 'hugeReply'
+    const isOutputAwaited = othersAwait('replies') || this.notifications.isBlocked
     if (isOutputAwaited && unsent > 0 && this.context.outlet.bytes > this.limits.replies / 2) return 'replies'
     return flow.inputBytes > 0 && this.input.isNeededBy('any') ? 'input' : undefined
   }
