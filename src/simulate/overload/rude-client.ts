@@ -49,9 +49,7 @@ export class RudeClient implements LinkListener {
 
   /** WIRE-86: whether it has waited so long that the server may close a connection that it doesn't read. */
   get isOverdue(): boolean {
-    return (
-      this.unanswered > 0 && this.options.queue.now - this.sentAt > timeOut + this.limits.silenceMs / 2
-    )
+    return this.unanswered > 0 && this.options.queue.now - this.sentAt > timeOut + this.limits.silenceMs / 2
   }
 
   get sessionId(): SessionId {
