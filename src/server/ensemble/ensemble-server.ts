@@ -49,7 +49,7 @@ export class EnsembleServer implements MemberContext {
   readonly backup: Backup
   private readonly memberBackup: MemberBackup
   private readonly ending: ServerEnd
-  private readonly metrics = new ServerMetrics()
+  readonly metrics = new ServerMetrics()
 
   constructor(
     private readonly outside: EnsembleOutside,

@@ -40,6 +40,7 @@ interface Connected {
 export class Overload {
   /** Whether no fault of the schedule justifies the end of a role, or of a live session. Otherwise only memory is judged. */
   readonly isMild: boolean
+  private hasShed = false
   private readonly memory: MemoryJudge
   private readonly clients = new Map<RudeClient, Connected>()
   private readonly serving = new WeakSet<EnsembleServer>()
@@ -86,7 +87,7 @@ export class Overload {
       const { server, sid } = member
       this.memory.check(member)
       if (server?.core !== undefined) this.serving.add(server)
-      else if (this.isMild && server !== undefined && this.serving.has(server))
+      else if (this.isMild && server !== undefined && this.serving.has(server) && !this.isShedding)
         throw new Violation('WIRE-87', `server ${sid} has lost its role, although no fault justifies that`)
     }
   }
@@ -126,9 +127,24 @@ export class Overload {
       )
   }
 
-  private isProtected(client: RudeClient, { member, server }: Connected): boolean {
-    return this.isMild && member.server === server && !client.mayEnd
+  /** BROADCAST-86: WIRE-87 yields once a member that a fault has slowed down runs into a timeout. */
+  private get isShedding(): boolean {
+    const { members, schedule } = this.ensemble
+    const isSlowed = schedule.faults.some(
+      ({ fault }) => fault.type === 'slowDisk' || fault.type === 'slowLearner',
+    )
+    return (this.hasShed ||=
+      isSlowed && members.some(({ server }) => server !== undefined && hasTimedOut(server)))
   }
+
+  private isProtected(client: RudeClient, { member, server }: Connected): boolean {
+    return this.isMild && member.server === server && !client.mayEnd && !this.isShedding
+  }
+}
+
+function hasTimedOut(server: EnsembleServer): boolean {
+  const { slowLearners, resignations } = server.metrics.quorum
+  return slowLearners.value + resignations.value > 0
 }
 
 function isMild(fault: Fault): boolean {
