@@ -68,12 +68,15 @@ export const tasks: Readonly<Record<string, Task>> = {
     ),
   },
   seeds: {
-    about: 'simulates 500 ensembles with faults, and 300 whose clients use recipes',
+    about:
+      'simulates 500 ensembles with faults, 300 with a liveness phase, and 300 whose clients use recipes',
     command: tests(
       'SIMULATED_ENSEMBLES=500',
       'SIMULATED_RECIPES=300',
+      'LIVENESS_SEEDS=300',
       'PROOF_SEEDS=100',
       'test/simulate/ensembles.test.ts',
+      'test/simulate/liveness.test.ts',
       'test/simulate/recipes.test.ts',
       'test/simulate/proof-steps.test.ts',
     ),

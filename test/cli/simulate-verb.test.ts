@@ -97,3 +97,14 @@ test('an error is reported with its place', async (t) => {
   t.is(await said('--servers', '0'), '--servers is "0"; expected a whole number of 1 to 9')
   t.is(await said('--minutes', '1.5'), '--minutes is "1.5"; expected a whole number of 1 to 100000')
 })
+
+test('--liveness reports what it has exercised, and refuses flags that do not fit', async (t) => {
+  const { text, code } = await run('--liveness', '--clients', '1', '--faults', 'hungDisk')
+  t.is(code, 0)
+  t.regex(text, /quorum: \d, \d; permanent faults: hungDisk; probes: bulkWriter/)
+  t.regex(text, /exercised: [1-9]\d* hung fsyncs, 0 dropped connections/)
+  t.regex(text, /timed: \d+ rounds of writes \(longest wait: \d+ ticks?\), \d+ expiries/)
+  await t.throwsAsync(run('--faults', 'hungDisk'), { instanceOf: UsageError, message: /needs --liveness/ })
+  for (const other of [['--overload'], ['--recipes', 'lock'], ['--faults', 'reconfigure']])
+    await t.throwsAsync(run('--liveness', ...other), { instanceOf: UsageError, message: /can't be combined/ })
+})

@@ -43,7 +43,9 @@ function describeLiveness(result: LivenessResult): readonly string[] {
   const { quorum, faults, probes, waits, hungSyncs, droppedConnections, failedLookups, reusedXids } = result
   const list = (names: readonly (string | number)[]) => names.join(', ') || 'none'
   const timed = (what: string, { count, longest }: WaitSummary) =>
-    count === 0 ? `no ${what}` : `${count} ${what} (longest wait: ${longest} ticks)`
+    count === 0
+      ? `no ${what}`
+      : `${count} ${what} (longest wait: ${longest} ${longest === 1 ? 'tick' : 'ticks'})`
   return [
     `quorum: ${list(quorum)}; permanent faults: ${list(faults)}; probes: ${list(probes)}`,
     `exercised: ${hungSyncs} hung fsyncs, ${droppedConnections} dropped connections, ${failedLookups} failed look-ups, ${reusedXids} reused xids, socket buffers of ${result.socketBuffer} bytes`,

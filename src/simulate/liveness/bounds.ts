@@ -13,7 +13,7 @@ export const livenessKeys = { tickTime, initLimit, syncLimit, maxSessionTimeout:
 export const probeTimeout = 3 * tickTime
 
 /** WIRE-92: the bytes per second at which a client has not stalled. At full scale that is 64 KiB. */
-export const minRate = (limits: Limits): number => limits.readAhead / 16
+export const minRate = (limits: Limits): number => limits.outputChunk
 
 /** Milliseconds. */
 export interface Bounds {
@@ -25,6 +25,8 @@ export interface Bounds {
   readonly detection: number
   /** SESSION-57, WIRE-86: until a dead client's session expires, beyond its timeout. */
   readonly expiry: number
+  /** WIRE-86: the time that a client gets beyond that, if it is behind with its output. */
+  readonly readLag: number
   /** SESSION-57: the time that a learner outside the quorum can add. */
   readonly lateReports: number
   /** WIRE-92: until a connection makes progress or is closed. */
@@ -40,6 +42,7 @@ export function deriveBounds({ servers, observers }: Pick<Schedule, 'servers' | 
     failover: Math.max(1, faultyVoters) * 2 * (initLimit + syncLimit) * tickTime + 2 * detection,
     detection,
     expiry: (6 + 2) * tickTime,
+    readLag: 3 * tickTime,
     lateReports: 2 * detection,
     answer: (20 + 1) * tickTime,
   }

@@ -171,7 +171,7 @@ export class Liveness {
   /** Compares all unfinished waits with their bounds. */
   check(): void {
     const { deadlines } = this
-    const { commit, expiry, lateReports, answer } = deadlines.bounds
+    const { commit, expiry, readLag, lateReports, answer } = deadlines.bounds
     deadlines.observe(this.isLed)
     // A round of long writes waits for memory and for earlier writes first.
     for (const { kind, member, dueAt } of this.writers)
@@ -186,7 +186,10 @@ export class Liveness {
       deadlines.check(
         'expiry',
         at,
-        probeTimeout + expiry + (this.isInQuorum(member) ? 0 : lateReports),
+        probeTimeout +
+          expiry +
+          (probeLoads[kind].thinLink === 'down' ? readLag : 0) +
+          (this.isInQuorum(member) ? 0 : lateReports),
         () =>
           `session ${formatHex(session)} of a dead client (${kind}) of server ${member.sid} doesn't expire`,
       )
@@ -227,8 +230,10 @@ export class Liveness {
     const { order, queue } = this.ensemble
     const { sessionId } = probe
     const place = this.probes.get(probe)!
-    // WIRE-86, WIRE-92: a server may close a connection that it has kept waiting.
-    if (this.isProtected(probe) && queue.now - probe.waitsSince < probeTimeout)
+    // WIRE-86, WIRE-92: other slow readers may hold the memory for replies until a reader's wait times out.
+    const isStarved =
+      probeLoads[place.kind].thinLink === 'down' && queue.now - probe.waitsSince >= probeTimeout
+    if (this.isProtected(probe) && !isStarved)
       throw new Violation(
         'WIRE-92',
         `server ${place.member.sid} closes a client (${place.kind}) that keeps the minimum rate`,

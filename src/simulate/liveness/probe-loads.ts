@@ -33,7 +33,8 @@ const create = (path: string, size = 0): Request => ({
 const repeat = (count: number, request: Request): Request[] => Array.from({ length: count }, () => request)
 
 const longData = ({ frame }: Limits): number => frame - 100
-const longPath = (path: string, { readAhead }: Limits): string => path.padEnd(readAhead / 16, '-')
+const longPath = (path: string, { connectionOutput }: Limits): string =>
+  path.padEnd(connectionOutput / 2, '-')
 /** Enough long znodes to fill the window of proposals. */
 const bulkPaths = (path: string, { proposals, frame }: Limits): string[] =>
   Array.from({ length: proposals / frame }, (_, at) => `${path}-${at}`)
@@ -68,7 +69,7 @@ const loads = {
   pipeliningReader: {
     maxCount: 2,
     maxRest: 500,
-    setUp: (path, limits) => [create(longPath(path, limits), limits.readAhead / 4)],
+    setUp: (path, limits) => [create(longPath(path, limits), limits.connectionOutput)],
     round: (path, limits) => repeat(64, get(longPath(path, limits))),
     thinLink: 'down',
   },

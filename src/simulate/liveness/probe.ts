@@ -23,6 +23,7 @@ interface ProbeOptions extends EnsembleClientOptions {
 
 /** The most milliseconds that a dying client waits for its replies. */
 const maxLastWait = 100
+const pingReplySize = 20
 
 export class Probe implements LinkListener {
   /** The time since which the server owes it bytes; Infinity if everything is answered. */
@@ -34,6 +35,8 @@ export class Probe implements LinkListener {
   private history: ClientHistory | undefined
   private sent = 0
   private answered = 0
+  /** Bytes that have arrived since the last progress. */
+  private progress = 0
   private isSetUp = false
   private hasFailed = false
 
@@ -64,9 +67,13 @@ export class Probe implements LinkListener {
 
   received(bytes: Buffer): void {
     const { client, options } = this
-    if (this.isSetUp && options.load.thinLink === 'down') this.restartWait()
     client.received(bytes)
     options.judge(() => client.events.splice(0).forEach((event) => this.handle(event)))
+    // A part of a long reply is progress, but the reply to a ping is not.
+    this.progress += bytes.length
+    if (this.progress < 2 * pingReplySize) return
+    this.progress = 0
+    if (options.load.thinLink === 'down') this.restartWait()
   }
 
   drained(): void {}
@@ -93,7 +100,7 @@ export class Probe implements LinkListener {
         return this.history!.notified(event.notification)
       case 'reply':
         this.history!.replied(event.reply)
-        if (event.op === 'ping') return
+        if (event.op === 'ping') return void (this.progress -= pingReplySize)
         if (event.reply.xid !== ++this.answered)
           throw new Violation(
             'SERVICE-12',

@@ -13,6 +13,7 @@ import { quorumPortMutants } from './quorum-port.js'
 import { ownerMutants } from './owners.js'
 import { outsideMutants } from './outside.js'
 import { flowMutants } from './flow.js'
+import { livenessMutants } from './liveness.js'
 import { overloadMutants } from './overload.js'
 import { readOnlyMutants } from './read-only.js'
 import { bugMutants } from './replayed.js'
@@ -48,6 +49,7 @@ export const mutants: readonly Mutant[] = [
   ...slowMemberMutants,
   ...simulatedMutants,
   ...overloadMutants,
+  ...livenessMutants,
   ...flowMutants,
   ...bugMutants,
 ]

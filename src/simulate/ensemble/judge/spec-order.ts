@@ -218,9 +218,10 @@ export class SpecOrder {
   private write({ header, txn }: Transaction): void {
     const { clientId, cxid, zxid, time } = header
     const request = this.options.requestOf(clientId, cxid)
-    if (txn.op === 'closeSession' && request?.op !== 'closeSession') return this.expire(clientId, time)
     // SESSION-51: whether there still is a session is not checked where its client ends it.
-    if (txn.op === 'closeSession' && !this.state.sessions.has(clientId)) return this.pass(zxid)
+    const isRequested = cxid !== 0 || request?.op === 'closeSession'
+    if (txn.op === 'closeSession' && isRequested && !this.state.sessions.has(clientId)) return this.pass(zxid)
+    if (txn.op === 'closeSession' && request?.op !== 'closeSession') return this.expire(clientId, time)
     // SESSION-95: to a leader, a global session that has just ended may be another server's local one.
     const hasEnded = this.options.settings.localSessions && !this.connections.has(clientId)
     if (hasEnded && request !== undefined) this.revive(clientId, time)

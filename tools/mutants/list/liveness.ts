@@ -1,0 +1,120 @@
+/** Mistakes that make a server wait without end. Each has a small schedule in which the simulation's liveness phase finds it. */
+import type { Fault, Schedule } from '../../../src/simulate/ensemble/fault.js'
+import type { ProbeKind } from '../../../src/simulate/liveness/probe-loads.js'
+import type { Mutant } from '../mutant.js'
+
+export interface LivenessMutant extends Mutant {
+  readonly schedule: Schedule
+}
+
+const forever = 1_000_000
+const sids = [1, 2, 3]
+
+const probes = (kind: ProbeKind, count: number): Fault => ({
+  type: 'probeClients',
+  kind,
+  count,
+  sid: 1,
+  for: forever,
+})
+const killLeader: Fault = { type: 'crash', sid: 3, kind: 'kill', for: forever }
+
+/** Server 3 leads, and is outside the quorum. The seed's limits have a unit of 4 KiB, and frames of four units. */
+function schedule(faults: readonly Fault[], { observers = 0, socketBuffer = 256 } = {}): Schedule {
+  return {
+    seed: 38,
+    servers: 3,
+    observers,
+    clients: 1,
+    duration: 1000,
+    liveness: { quorum: [1, 2], socketBuffer },
+    faults: faults.map((fault, at) => ({ at: 5000 + 1000 * at, fault })),
+  }
+}
+
+export const livenessExamples = {
+  hungLeader: schedule([{ type: 'hungDisk', sid: 3, files: 'log', for: forever }]),
+  slowObserver: schedule(
+    [{ type: 'thinLink', sid: 4, direction: 'in', rate: 2048, for: forever }, probes('bulkWriter', 8)],
+    { observers: 1 },
+  ),
+  deadWaiter: schedule([probes('steadyReader', 12), probes('dyingReader', 3)]),
+  starvedReaders: schedule([probes('steadyReader', 10)]),
+  lateProgress: schedule([probes('pipeliningReader', 1)], { socketBuffer: 16_384 }),
+  slowUploads: schedule([probes('slowUploader', 20)]),
+  noLookups: schedule([{ type: 'failLookups', sids, delay: 0, for: forever }, killLeader]),
+  droppedElectionLinks: schedule([{ type: 'dropConnections', sids, idle: 2500 }, killLeader]),
+  restartedXids: schedule(sids.map(() => ({ type: 'restartXids', for: 20_000 }))),
+}
+
+const mistakes: readonly LivenessMutant[] = [
+  {
+    id: 'waiting-client-never-silent',
+    file: 'src/server/flow/flow-control.ts',
+    find: 'flow.silentMs += elapsed;',
+    replace: '',
+    rules: ['SESSION-57'],
+    schedule: livenessExamples.deadWaiter,
+  },
+  {
+    id: 'unread-client-expires-unwarned',
+    file: 'src/server/flow/flow-control.ts',
+    find: 'flow.silentMs > timeout + this.limits.silenceMs',
+    replace: 'false',
+    rules: ['WIRE-86'],
+    schedule: livenessExamples.deadWaiter,
+  },
+  {
+    id: 'evicted-connection-stays-open',
+    file: 'src/server/flow/flow-control.ts',
+    find: 'this.context.evict(connection, limit, why);',
+    replace: '',
+    rules: ['WIRE-92'],
+    schedule: livenessExamples.starvedReaders,
+  },
+  {
+    id: 'progress-only-at-drain',
+    file: 'src/server/flow/flow-control.ts',
+    find: 'if (bytes > 0)',
+    replace: 'if (false)',
+    rules: ['WIRE-92'],
+    schedule: livenessExamples.lateProgress,
+  },
+  {
+    id: 'slow-uploads-never-yield',
+    file: 'src/server/flow/input-memory.ts',
+    find: 'flow.frameMs > this.limits.stallMs',
+    replace: 'false',
+    rules: ['WIRE-92'],
+    schedule: livenessExamples.slowUploads,
+  },
+  {
+    id: 'observer-counts-as-needed',
+    file: 'src/server/ensemble/slow-learners.ts',
+    find: 'quorums.isVoter(sid) && ',
+    replace: '!quorums.isVoter(sid) || ',
+    rules: ['BROADCAST-86'],
+    schedule: livenessExamples.slowObserver,
+  },
+  {
+    id: 'failed-lookup-clears-the-cache',
+    file: 'src/server/ensemble/name-cache.ts',
+    find: "error.code === 'ENOTFOUND'",
+    replace: 'true',
+    rules: ['BROADCAST-86'],
+    schedule: livenessExamples.noLookups,
+  },
+  {
+    id: 'reconnection-needs-no-barrier',
+    file: 'src/server/replication/learner-replication.ts',
+    find: 'this.reconnected.add(sessionId);',
+    replace: ';',
+    rules: ['SERVICE-26'],
+    schedule: livenessExamples.restartedXids,
+  },
+]
+
+export const livenessMutants: readonly LivenessMutant[] = mistakes.map((mutant) => ({
+  ...mutant,
+  tests: ['dist/test/simulate/liveness.long.test.js'],
+}))
