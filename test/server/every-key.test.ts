@@ -32,8 +32,10 @@ test('every documented key is tested here', (t) => {
   t.deepEqual(Object.keys(effects).sort(), offeredKeys.map(({ key }) => key).sort())
 })
 
-function declareFor(key: string): typeof test {
+function declareFor(key: string) {
   if (/Address$|httpHost$/.test(key)) return withSecondAddress(test)
+  // The other tests would take up the time that these measure.
+  if (/handshake/i.test(key)) return test.serial
   if (key.startsWith('ssl.trustStore.password')) return withOpenSsl(test)
   return skipUnless(
     key !== 'clientTcpKeepAlive' || process.platform === 'linux',
