@@ -46,7 +46,14 @@ test('WIRE-84: a pipelined request waits for the answer before it, and too many 
 
 test('WIRE-84: long answers are computed as they are read, and a stalled reader gives way to one that waits', async (t) => {
   const reasons: string[] = []
-  const answers = new LongAnswers(50, (_, reason) => reasons.push(reason))
+  // For a while, the clients read too little for a `drain`.
+  let slowReads = 20 * mostListings
+  const measure = () => ({ take: () => (slowReads-- > 0 ? 1 : 0) })
+  const answers = new LongAnswers(
+    { stallMs: 50, minReadRate: 1000, maxReadLagMs: 250 },
+    measure,
+    (_, reason) => reasons.push(reason),
+  )
   let [begun, finished] = [0, 0]
   function* huge(): Generator<string> {
     begun++
@@ -62,5 +69,6 @@ test('WIRE-84: long answers are computed as they are read, and a stalled reader 
   t.deepEqual(reasons, [])
   t.true((await ask(port, '/polite')).text === `${piece}end`)
   t.regex(reasons[0]!, /has not read its answer for 50 ms/)
+  t.true(slowReads < 0)
   t.is(finished, 0)
 })

@@ -6,15 +6,17 @@ import type { ServerResponse } from 'node:http'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { pieceLength } from '../../../base/collections/lazily.js'
 import { type OnExcess, peerOf } from './one-at-a-time.js'
-import { mostListings } from '../../limits.js'
+import { type Limits, mostListings } from '../../limits.js'
+import type { SendQueues } from '../send-queues.js'
 
 export class LongAnswers {
   private inProgress = 0
   private readonly waiting = new Set<() => void>()
 
-  /** @param stallMs how long a client may read nothing while others wait */
+  /** @param measure returns a meter for one client, which sees progress long before `drain` */
   constructor(
-    private readonly stallMs: number,
+    private readonly limits: Pick<Limits, 'stallMs' | 'minReadRate' | 'maxReadLagMs'>,
+    private readonly measure: () => Pick<SendQueues, 'take'>,
     private readonly onExcess: OnExcess,
   ) {}
 
@@ -56,7 +58,7 @@ export class LongAnswers {
 
   private async write(response: ServerResponse, piece: string): Promise<void> {
     if (response.destroyed || response.write(piece)) return
-    const timer = setInterval(() => this.stalled(response), this.stallMs)
+    const timer = this.watch(response)
     await new Promise<void>((resolve) => {
       const end = (): void => {
         response.off('drain', end).off('close', end)
@@ -67,12 +69,26 @@ export class LongAnswers {
     clearInterval(timer)
   }
 
+  /** WIRE-92: a client's TCP acknowledges bytes in bursts, so the client gets the time to read them at the minimum rate. */
+  private watch(response: ServerResponse): NodeJS.Timeout {
+    const { stallMs, minReadRate, maxReadLagMs } = this.limits
+    const meter = this.measure()
+    const interval = stallMs / 4
+    let leftMs = stallMs
+    return setInterval(() => {
+      const readMs = (1000 * meter.take(response.req.socket)) / minReadRate
+      leftMs -= interval
+      if (readMs > 0) leftMs = Math.min(Math.max(leftMs, stallMs) + readMs, stallMs + maxReadLagMs)
+      if (leftMs <= 0) this.stalled(response)
+    }, interval)
+  }
+
   private stalled(response: ServerResponse): void {
     if (this.waiting.size === 0) return
     const limit = `only ${mostListings} long answers are sent at a time`
     this.onExcess(
       peerOf(response.req.socket),
-      `it has not read its answer for ${this.stallMs} ms, and ${limit}`,
+      `it has not read its answer for ${this.limits.stallMs} ms, and ${limit}`,
     )
     response.destroy()
   }
