@@ -87,8 +87,8 @@ export class SlowLearners {
       this.beginProbation(sid, why)
       this.drop(id, why)
     }
-    // A learner that reads a window of proposals in a tick is healthy, even if the others are faster.
-    return (read / limits.proposals) * config.tickTime
+    // A follower that reads its full queue in a tick is healthy, and the next failure may need it. No failure needs an observer.
+    return learner.isFollower ? (read / limits.learnerLag) * config.tickTime : 0
   }
 
   private charge(sid: bigint, ms: number): void {

@@ -38,7 +38,8 @@ for (const [role, sid] of Object.entries({ follower: 1, leader, observer: 4 }))
   test(`WIRE-84, BROADCAST-69: large writes wait for the slow disk of the ${role}, and short ones pass them`, async (t) => {
     const ensemble = await SmallEnsemble.start(1, 4)
     const [rude, polite] = [await ensemble.connect(leader), await ensemble.connect(2)]
-    ensemble.members[sid]!.syncTime = 600
+    // Writes wait for an observer only until its timeout, however much it reads.
+    ensemble.members[sid]!.syncTime = role === 'observer' ? 150 : 600
     const flooded = flood(rude)
     await ensemble.pass(300)
     t.deepEqual(await ensemble.finish(send(polite, [set(null), { op: 'sync', path: '/' }]), 100), [0])
