@@ -96,6 +96,8 @@ export class SimulatedEnsemble {
     this.durable,
   )
   private readonly histories = new Map<bigint, ClientHistory>()
+  /** Sessions that have expired before any client got them. Only a thin link delays a learner for so long. */
+  private readonly unclaimed = new Set<bigint>()
   private readonly servedEpochs = new Map<string, number>()
   private readonly hosts: readonly string[]
   private readonly settings: Settings
@@ -153,6 +155,7 @@ export class SimulatedEnsemble {
       ended: (session, zxid) => {
         const history = this.histories.get(session)
         history?.ended(zxid)
+        if (history === undefined && liveness !== undefined) this.unclaimed.add(session)
         this.recipes?.ended(session)
         this.overload?.sessionEnded(session)
         this.liveness?.sessionEnded(session)
@@ -300,7 +303,7 @@ export class SimulatedEnsemble {
       sessionOpened: (asked, response) => {
         if (localSessions === true && asked.session === 0n)
           this.order.openLocal(response.sessionId, response.timeOut)
-        judgeHandshake(this.order, asked, response)
+        judgeHandshake(this.order, asked, response, this.unclaimed.delete(response.sessionId))
       },
       historyOf: (session, connection) => {
         const history = new ClientHistory(session, this.shared, connection)

@@ -15,8 +15,13 @@ export interface Hello {
   readonly wasAlive: boolean
 }
 
-/** Throws a {@link Violation} for an answer that no rule allows. */
-export function judgeHandshake(order: SpecOrder, asked: Hello, response: ConnectResponse): void {
+/** Throws a {@link Violation} for an answer that no rule allows. @param isLate whether the new session has expired before its answer (SESSION-27) */
+export function judgeHandshake(
+  order: SpecOrder,
+  asked: Hello,
+  response: ConnectResponse,
+  isLate = false,
+): void {
   const { timeOut, sessionId } = response
   const name = `session ${formatHex(asked.session)}`
   if (timeOut === 0) {
@@ -26,7 +31,7 @@ export function judgeHandshake(order: SpecOrder, asked: Hello, response: Connect
       throw new Violation('SESSION-42', `${name} is rejected by a response that names a session`)
     return
   }
-  if (asked.session === 0n ? !order.isAlive(sessionId) : sessionId !== asked.session)
+  if (asked.session === 0n ? !order.isAlive(sessionId) && !isLate : sessionId !== asked.session)
     throw new Violation(
       asked.session === 0n ? 'SESSION-17' : 'SESSION-43',
       `a client that requests ${name} gets session ${formatHex(sessionId)}, which ${order.isAlive(sessionId) ? 'is another one' : 'does not exist'}`,
