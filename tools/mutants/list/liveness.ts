@@ -93,7 +93,7 @@ const mistakes: readonly LivenessMutant[] = [
     file: 'src/server/ensemble/slow-learners.ts',
     find: 'quorums.isVoter(sid) && ',
     replace: '!quorums.isVoter(sid) || ',
-    rules: ['BROADCAST-86'],
+    rules: ['WIRE-92', 'BROADCAST-86'],
     schedule: livenessExamples.slowObserver,
   },
   {
