@@ -26,6 +26,8 @@ export class LearnerReplication implements Replication {
   private readonly writes = new Map<SessionId, Pending[]>()
   private readonly opening = new Map<SessionId, Client>()
   private readonly syncs = new Fifo<Pending | Barrier>()
+  /** The number of unanswered REVALIDATEs of each session. */
+  private readonly revalidations = new Map<SessionId, number>()
   /** Sessions that haven't written since they reconnected. */
   private readonly reconnected = new Set<SessionId>()
   private readonly behindBarrier = new Set<Pending>()
@@ -73,11 +75,19 @@ export class LearnerReplication implements Replication {
   }
 
   revalidate(sessionId: SessionId, timeout: number): void {
+    this.revalidations.set(sessionId, (this.revalidations.get(sessionId) ?? 0) + 1)
     this.forward({ type: 'REVALIDATE', sessionId, timeout })
   }
 
   /** The leader has confirmed or denied a session. */
   revalidated(sessionId: SessionId, isAlive: boolean): readonly Decision[] {
+    const asked = this.revalidations.get(sessionId) ?? 0
+    // SESSION-53: this answers an earlier connection, and the session may have been at another server since.
+    if (asked > 1) {
+      this.revalidations.set(sessionId, asked - 1)
+      return []
+    }
+    this.revalidations.delete(sessionId)
     if (isAlive) this.reconnected.add(sessionId)
     return [{ type: 'REVALIDATED', sessionId, isAlive }]
   }

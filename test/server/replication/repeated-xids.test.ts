@@ -54,3 +54,11 @@ test('ANSWERS-15: a transaction of another type answers no write', (t) => {
   t.is(commit(OpCode.multi), undefined)
   t.is(commit(OpCode.create), write)
 })
+
+test('SESSION-53: the answer for an earlier connection renews no later one', (t) => {
+  const { learner } = startLearner()
+  learner.revalidate(sessionId, 4000)
+  learner.revalidate(sessionId, 4000)
+  t.deepEqual(learner.revalidated(sessionId, true), [])
+  t.deepEqual(learner.revalidated(sessionId, false), [{ type: 'REVALIDATED', sessionId, isAlive: false }])
+})
