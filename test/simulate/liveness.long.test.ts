@@ -1,10 +1,75 @@
 /** The server makes progress in one small schedule for each kind of endless wait. */
 // runner: computes
 import test from 'ava'
+import type { Schedule } from '../../src/simulate/ensemble/fault.js'
 import { runSchedule } from '../../src/simulate/ensemble/run-schedule.js'
 import { livenessExamples } from '../../tools/mutants/list/liveness.js'
 
-for (const [name, schedule] of Object.entries(livenessExamples))
+/** Drawn schedules that have found a fault. */
+const regressions: Record<string, Schedule> = {
+  slowLeaderWithFullSockets: {
+    seed: 731041,
+    servers: 3,
+    observers: 1,
+    clients: 4,
+    duration: 20000,
+    liveness: { quorum: [1, 2], socketBuffer: 8192 },
+    faults: [
+      { at: 12924, fault: { type: 'thinLink', sid: 4, direction: 'out', rate: 2048, for: 561 } },
+      { at: 23115, fault: { type: 'reset', a: 3, b: 2 } },
+      { at: 24011, fault: { type: 'thinLink', sid: 3, direction: 'in', rate: 2048, for: 15902 } },
+      { at: 24114, fault: { type: 'probeClients', kind: 'dyingReader', count: 2, sid: 4, for: 88000 } },
+      { at: 24779, fault: { type: 'rudeClients', kind: 'idle', count: 21, sid: 3, for: 2000 } },
+      { at: 25767, fault: { type: 'probeClients', kind: 'steadyReader', count: 13, sid: 3, for: 88000 } },
+      { at: 26259, fault: { type: 'rudeClients', kind: 'idle', count: 28, sid: 2, for: 2000 } },
+      { at: 26492, fault: { type: 'setClock', sid: 3, ahead: -47379 } },
+      { at: 26611, fault: { type: 'thinLink', sid: 3, direction: 'out', rate: 512, for: 5646 } },
+      { at: 27726, fault: { type: 'probeClients', kind: 'pipeliningReader', count: 1, sid: 4, for: 88000 } },
+      { at: 28556, fault: { type: 'probeClients', kind: 'pipeliningReader', count: 2, sid: 3, for: 88000 } },
+    ],
+  },
+  slowLeaderWithLargeSockets: {
+    seed: 731335,
+    servers: 3,
+    observers: 0,
+    clients: 4,
+    duration: 20000,
+    liveness: { quorum: [1, 2], socketBuffer: 32768 },
+    faults: [
+      { at: 3396, fault: { type: 'crashAtDisk', sid: 2, operation: 20, for: 2495 } },
+      { at: 5580, fault: { type: 'hungDisk', sid: 2, files: 'all', for: 353 } },
+      { at: 8805, fault: { type: 'crashAtDisk', sid: 2, operation: 24, for: 7762 } },
+      { at: 9426, fault: { type: 'loseClient', client: 3 } },
+      { at: 18477, fault: { type: 'probeClients', kind: 'steadyReader', count: 9, sid: 2, for: 88000 } },
+      { at: 18863, fault: { type: 'hungDisk', sid: 2, files: 'all', for: 12133 } },
+      { at: 24389, fault: { type: 'probeClients', kind: 'steadyReader', count: 11, sid: 3, for: 88000 } },
+      { at: 24924, fault: { type: 'failLookups', sids: [3], delay: 30000, for: 4461 } },
+      { at: 25587, fault: { type: 'probeClients', kind: 'bulkWriter', count: 1, sid: 2, for: 88000 } },
+      { at: 26739, fault: { type: 'dropConnections', sids: [1, 2, 3], idle: 2500 } },
+      { at: 28625, fault: { type: 'thinLink', sid: 3, direction: 'out', rate: 2048, for: 3192 } },
+      { at: 29146, fault: { type: 'probeClients', kind: 'shortWriter', count: 4, sid: 2, for: 88000 } },
+      { at: 31181, fault: { type: 'rudeClients', kind: 'longWrites', count: 14, sid: 3, for: 2000 } },
+    ],
+  },
+  lateRevalidation: {
+    seed: 731301,
+    servers: 3,
+    observers: 0,
+    clients: 4,
+    duration: 20000,
+    liveness: { quorum: [1, 2], socketBuffer: 256 },
+    faults: [
+      { at: 23198, fault: { type: 'probeClients', kind: 'dyingReader', count: 1, sid: 2, for: 88000 } },
+      { at: 23603, fault: { type: 'thinLink', sid: 3, direction: 'in', rate: 4096, for: 6282 } },
+      { at: 24774, fault: { type: 'dropConnections', sids: [1, 2, 3], idle: 2500 } },
+      { at: 27186, fault: { type: 'restartXids', for: 9992 } },
+      { at: 32278, fault: { type: 'probeClients', kind: 'bulkWriter', count: 2, sid: 1, for: 88000 } },
+      { at: 32393, fault: { type: 'rudeClients', kind: 'shortWrites', count: 1, sid: 1, for: 2000 } },
+    ],
+  },
+}
+
+for (const [name, schedule] of Object.entries({ ...livenessExamples, ...regressions }))
   test.serial(`BROADCAST-86, SESSION-57, WIRE-92: the quorum makes progress in ${name}`, async (t) => {
     t.is((await runSchedule(schedule)).violation, undefined)
   })

@@ -25,6 +25,8 @@ export interface Link {
   end(): void
   /** Ends it at once; `ended` follows. */
   close(): void
+  /** As `close`, but also discards the socket's send buffer, so that the other side notices at once. */
+  reset?(): void
 }
 
 /** The events of a connection. */

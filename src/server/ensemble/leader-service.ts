@@ -42,6 +42,7 @@ export class LeaderService implements Role {
   readonly health: LeaderHealth
   private readonly waits: WaitMonitor
   private isOver = false
+  private isTicking = false
   private readonly configuration: LeaderConfiguration
   /** RECONFIGURATION-31, ENSEMBLE-61: its learners leave it once they have its last packets. */
   private endsInOrder = false
@@ -89,6 +90,7 @@ export class LeaderService implements Role {
     this.health = new LeaderHealth(parts, this.leader)
     this.waits = new WaitMonitor(parts.metrics, parts.logger)
     this.links = new LearnerLinks(parts, this.leader, this.loop, this.measured.acks, {
+      hasTimedOut: () => this.isTicking || this.health.isSuspect || this.health.failure !== undefined,
       flush: () => this.flush(),
       forwardedBy: (sid) => this.replication?.window.forwarded.of(sid) ?? 0,
     })
@@ -145,6 +147,7 @@ export class LeaderService implements Role {
 
   tick(now: number, passedMs: number): void {
     const { core, links, replication } = this
+    this.isTicking = true
     links.tick(passedMs)
     if (core !== undefined && replication !== undefined && !this.isOver) {
       const { waitCause } = replication.window
@@ -155,6 +158,7 @@ export class LeaderService implements Role {
       if (delayed.size > 0) this.parts.metrics.reportWaits.value += Math.round(passedMs)
     }
     this.loop.run(() => this.leader.tick(now))
+    this.isTicking = false
     this.flush()
   }
 

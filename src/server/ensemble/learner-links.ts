@@ -23,6 +23,8 @@ import { SlowLearners, type WatchedLearner } from './slow-learners.js'
 import { SessionReports } from './session-reports.js'
 
 interface LinksHost {
+  /** Whether a timeout is the reason for closing connections now. */
+  hasTimedOut(): boolean
   /** Ends an input: sends the replies to clients. */
   flush(): void
   /** Bytes of a learner's requests that wait for a zxid. */
@@ -176,7 +178,7 @@ export class LearnerLinks {
     const learner = this.links.get(id)
     if (learner === undefined) return
     this.forget(id, learner, why)
-    learner.link.close()
+    this.disconnect(learner.link)
   }
 
   /** Closes a connection after all sent packets. */
@@ -204,7 +206,7 @@ export class LearnerLinks {
 
   closeAll(): void {
     for (const link of this.ending) link.close()
-    for (const { link } of this.links.values()) link.close()
+    for (const { link } of this.links.values()) this.disconnect(link)
     this.links.clear()
   }
 
@@ -222,6 +224,12 @@ export class LearnerLinks {
     }
     this.loop.run(() => this.leader.snapshotSent(id))
     this.host.flush()
+  }
+
+  /** BROADCAST-87: over a slow link, a learner would keep following until it has read the socket's whole buffer. */
+  private disconnect(link: Link): void {
+    if (link.reset !== undefined && this.host.hasTimedOut()) link.reset()
+    else link.close()
   }
 
   private forget(id: number, { link, sid }: LearnerLink, why: string): void {

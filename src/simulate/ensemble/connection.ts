@@ -153,6 +153,11 @@ export class End implements Link {
     this.endLater()
   }
 
+  reset(): void {
+    if (!this.isOver) this.buffered = 0
+    this.close()
+  }
+
   /** Ends this end, whatever is on its way to it. */
   endLater(): void {
     this.connection.network.queue.after(0, () => this.finish())

@@ -11,6 +11,7 @@ import type {
 } from '../../../base/platform/peer-network.js'
 import { JuteWriter } from '../../../core/wire/jute-writer.js'
 import { listenOn, systemResolve } from '../../../base/io/listening.js'
+import { resetSocket } from '../../../base/io/reset-socket.js'
 
 const options = { noDelay: true, keepAlive: true, allowHalfOpen: false }
 
@@ -25,7 +26,11 @@ class SocketLink implements Link {
   private isCorked = false
   private readonly gathered = new JuteWriter()
 
-  constructor(private readonly socket: Socket) {
+  /** @param tcp the socket below TLS */
+  constructor(
+    private readonly socket: Socket,
+    private readonly tcp: Socket,
+  ) {
     this.peer = `${socket.remoteAddress ?? 'unknown'}:${socket.remotePort ?? 0}`
   }
 
@@ -60,6 +65,11 @@ class SocketLink implements Link {
   }
 
   close(): void {
+    this.socket.destroy()
+  }
+
+  reset(): void {
+    resetSocket(this.tcp, this.socket)
     this.socket.destroy()
   }
 
@@ -126,7 +136,7 @@ export class SocketPeerNetwork implements PeerNetwork {
     socket.on('error', () => {}) // 'close' follows
     const secured = await security.accept(socket)
     if (secured === undefined || secured.destroyed) return
-    attach(secured, accept)
+    attach(secured, accept, socket)
     secured.resume()
   }
 
@@ -165,7 +175,7 @@ export class SocketPeerNetwork implements PeerNetwork {
       const use = (connected: Socket): void => {
         clearTimeout(timer)
         if (connected.destroyed) reject(new Error('the other server closed the connection'))
-        else resolve(attach(connected, listener))
+        else resolve(attach(connected, listener, socket))
       }
       socket.once('connect', () => {
         if (this.security === undefined) use(socket)
@@ -176,8 +186,8 @@ export class SocketPeerNetwork implements PeerNetwork {
 }
 
 /** Passes a socket's events on. 'close' also follows a reset. */
-function attach(socket: Socket, listen: (link: Link) => LinkListener): Link {
-  const link = new SocketLink(socket)
+function attach(socket: Socket, listen: (link: Link) => LinkListener, tcp = socket): Link {
+  const link = new SocketLink(socket, tcp)
   const listener = listen(link)
   socket.on('data', (bytes) => listener.received(bytes))
   link.drained = () => listener.drained()
