@@ -143,6 +143,7 @@ export class LearnerLinks {
         this.host.flush()
       },
       ended: (why = 'closed by the other side') => {
+        this.slow.disconnected(accepted)
         const { sid } = this.links.get(id) ?? {}
         if (sid !== undefined) {
           this.acks.forget(sid)

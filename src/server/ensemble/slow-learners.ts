@@ -24,6 +24,8 @@ export class SlowLearners {
   private readonly debts = new Map<bigint, number>()
   /** Milliseconds that a learner still has to keep up, by sid. */
   private readonly probations = new Map<bigint, number>()
+  /** The same for those whose last connection ended while they lagged. They only count as lagging. */
+  private readonly recoveries = new Map<bigint, number>()
 
   constructor(
     private readonly parts: RoleParts,
@@ -43,8 +45,17 @@ export class SlowLearners {
   get isQuorumBehind(): boolean {
     const { quorums } = this.parts.members
     const followers = this.leader.learners.filter(({ isFollower }) => isFollower).map(({ sid }) => sid)
-    const timely = [...this.findTimely()].filter((sid) => !this.probations.has(sid))
+    const timely = [...this.findTimely()].filter(
+      (sid) => !this.probations.has(sid) && !this.recoveries.has(sid),
+    )
     return quorums.isQuorum(new Set(followers)) && !quorums.isQuorum(new Set(timely))
+  }
+
+  /** A new connection starts without lag. So followers that time out in turns would hide a leader's slow links. */
+  disconnected({ sid, lag }: WatchedLearner): void {
+    const { members, timeouts } = this.parts
+    if (lag.ms >= timeouts.quorumLag && members.quorums.isVoter(sid))
+      this.recoveries.set(sid, timeouts.learnerLag)
   }
 
   /** WIRE-84: called after each input, because no back pressure bounds the memory of a learner on probation. */
@@ -79,9 +90,12 @@ export class SlowLearners {
     const { link, lag, brake } = this.learners.get(id)!
     // While the leader doesn't read, late answers are its own fault.
     const read = lag.sample(brake.isOn() ? 0 : passedMs, link.unsent, learner, this.leader)
-    const left = this.probations.get(sid)
-    if (left !== undefined)
-      setPositive(this.probations, sid, lag.ms < config.tickTime ? left - passedMs : timeouts.probation)
+    const countDown = (times: Map<bigint, number>, fullMs: number): void => {
+      const left = times.get(sid)
+      if (left !== undefined) setPositive(times, sid, lag.ms < config.tickTime ? left - passedMs : fullMs)
+    }
+    countDown(this.probations, timeouts.probation)
+    countDown(this.recoveries, timeouts.learnerLag)
     if (lag.ms > timeouts.learnerLag && !this.isNeeded(sid)) {
       const why = `server ${sid} is more than ${timeouts.learnerLag} ms behind`
       this.beginProbation(sid, why)
