@@ -72,6 +72,22 @@ const regressions: Record<string, Schedule> = {
       { at: 32889, fault: { type: 'probeClients', kind: 'dyingWriter', count: 2, sid: 1, for: 120000 } },
     ],
   },
+  cutFromTheOtherFollower: {
+    seed: 953024,
+    servers: 3,
+    observers: 1,
+    clients: 4,
+    duration: 20000,
+    liveness: { quorum: [1, 3], socketBuffer: 8192 },
+    faults: [
+      { at: 23125, fault: { type: 'failLookups', sids: [3], delay: 10000, for: 1575 } },
+      { at: 25399, fault: { type: 'crashAtDisk', sid: 4, operation: 22, for: 2874 } },
+      { at: 26531, fault: { type: 'cut', from: 3, to: 2, for: 15244 } },
+      { at: 27136, fault: { type: 'probeClients', kind: 'slowUploader', count: 2, sid: 1, for: 88000 } },
+      { at: 27879, fault: { type: 'dropConnections', sids: [1], idle: 0 } },
+      { at: 29438, fault: { type: 'probeClients', kind: 'steadyReader', count: 14, sid: 4, for: 88000 } },
+    ],
+  },
   lateRevalidation: {
     seed: 731301,
     servers: 3,

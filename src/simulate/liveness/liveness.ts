@@ -219,11 +219,21 @@ export class Liveness {
     const { kind } = writer
     const leader = this.leader!
     const isExcused = (member: SimulatedMember) =>
-      !this.isHealthy(leader) || (leader.isUp && isLeftOut(member, leader))
+      !this.isHealthy(leader) || (leader.isUp && isLeftOut(member, leader)) || this.cannotJoin(member)
     this.deadlines.waits.commit.count++
     for (const other of this.writers)
       if (other === writer || (other.kind === kind && isExcused(other.member)))
         other.dueAt = this.ensemble.queue.now + probeLoads[kind].maxRest
+  }
+
+  /** ELECTION-54: a server joins a leader only if a quorum of other servers names that leader. */
+  private cannotJoin(member: SimulatedMember): boolean {
+    const { members, network, schedule } = this.ensemble
+    const hasRole = ({ server }: SimulatedMember) =>
+      server?.mode === 'leading' || server?.mode === 'following'
+    const isLinked = ({ host }: SimulatedMember) =>
+      !network.isCut(host, member.host) && !network.isCut(member.host, host)
+    return !hasRole(member) && 2 * members.filter(hasRole).filter(isLinked).length <= schedule.servers
   }
 
   private disconnected(probe: Probe): void {
