@@ -3,6 +3,7 @@ import { Election } from '../../core/election/election.js'
 import type { ElectionOptions } from '../../core/election/election-options.js'
 import type { ElectionEffect, ElectionInput } from '../../core/election/election-steps.js'
 import { ElectionConnections, type KnownPeers } from '../../core/election/election-connections.js'
+import { FailedCandidate } from '../../core/election/failed-candidate.js'
 import { ofOneLine, without } from '../../core/election/known-addresses.js'
 import { Repeated } from '../../core/election/repeated-notifications.js'
 import type { Cancel, Clock } from '../../base/platform/clock.js'
@@ -95,6 +96,7 @@ class MemberElection implements ElectionService {
   private cancel: Cancel | undefined
   private stopWatching: Cancel | undefined
   private readonly repeated = new Repeated()
+  private readonly failed: FailedCandidate
 
   constructor(
     private readonly options: ElectionServiceOptions,
@@ -105,6 +107,7 @@ class MemberElection implements ElectionService {
     const logger = (this.logger = new LimitedLogger(options.logger, options.clock))
     const own = configuration.memberOf(sid)!
     this.servers = serversOf(configuration)
+    this.failed = new FailedCandidate(sid, config.tickTime)
     this.connections = new ElectionConnections({
       sid,
       addresses: own.election,
@@ -114,17 +117,7 @@ class MemberElection implements ElectionService {
       introductionTimeout: introductionTimeout(config),
       logger,
       heard: (from, notification) => {
-        if (this.isWithdrawn) return
-        const earlier = this.lastNotifications.get(from)
-        const { vote } = this.election
-        this.lastNotifications.set(from, notification)
-        // The sender may have restarted at another address.
-        if (notification.state === 'LOOKING') this.nextRefresh = 0
-        const { active } = configuration
-        this.adoptNewer(from, notification)
-        if (configuration.active !== active) this.membersChanged()
-        this.tell({ type: 'HEARD', from, notification })
-        if (this.election.vote === vote) this.repeatTo(from, earlier, notification)
+        if (!this.failed.delay(from, notification, this.now())) this.hear(from, notification)
       },
       unreachable: (of) => this.tell({ type: 'UNREACHABLE', sid: of }),
     })
@@ -148,6 +141,21 @@ class MemberElection implements ElectionService {
     })
   }
 
+  private hear(from: bigint, notification: Notification): void {
+    const { configuration } = this.options
+    if (this.isWithdrawn) return
+    const earlier = this.lastNotifications.get(from)
+    const { vote } = this.election
+    this.lastNotifications.set(from, notification)
+    // The sender may have restarted at another address.
+    if (notification.state === 'LOOKING') this.nextRefresh = 0
+    const { active } = configuration
+    this.adoptNewer(from, notification)
+    if (configuration.active !== active) this.membersChanged()
+    this.tell({ type: 'HEARD', from, notification })
+    if (this.election.vote === vote) this.repeatTo(from, earlier, notification)
+  }
+
   /** Tells the election what has happened, and does what it answers. */
   private tell(input: ElectionInput): void {
     for (const effect of this.election.step(input, this.now())) this.do(effect)
@@ -169,6 +177,7 @@ class MemberElection implements ElectionService {
         return trace?.electionStep(effect)
       case 'DECIDED':
         this.stopLooking()
+        this.failed.elected(effect.leader, this.now())
         return this.decided(effect.leader)
       case 'DESERTED':
         return this.deserted()
@@ -180,6 +189,7 @@ class MemberElection implements ElectionService {
     this.refreshNames()
     this.stopWatching = this.options.clock.every(checkInterval, () => {
       this.connections.tick(this.now())
+      for (const [from, notification] of this.failed.takeDue(this.now())) this.hear(from, notification)
       this.reconnectSilent()
       this.refreshNames()
       this.logger.tick()
@@ -194,6 +204,12 @@ class MemberElection implements ElectionService {
     this.lookingSince = this.now()
     this.nextWarning = firstWarning
     this.lastNotifications.clear()
+    const failed = this.failed.look(this.now())
+    if (failed !== undefined)
+      this.logger.info(
+        {},
+        `server ${failed} keeps winning without leading this server: its votes are delayed`,
+      )
     this.cancel ??= this.options.clock.every(tick, () => this.tell({ type: 'TICK' }))
     this.tell({ type: 'LOOK', history: { zxid, peerEpoch: BigInt(epoch) } })
   }
@@ -209,6 +225,7 @@ class MemberElection implements ElectionService {
   }
 
   established(epoch: number): void {
+    this.failed.established()
     this.tell({ type: 'ESTABLISHED', peerEpoch: BigInt(epoch) })
   }
 

@@ -50,8 +50,8 @@ export async function compareMember(program: Program, reached: Reached): Promise
 
 async function openMember(ensemble: Ensemble) {
   const { voters } = serverOf(sid, ensemble)
-  // The scripted connections never fail, so ELECTION-39 must not replace them.
-  const keys = { syncLimit: 10_000 }
+  // No scripted connection or leader times out, so ELECTION-39 and ELECTION-59 must not apply.
+  const keys = { tickTime: 1_000_000 }
   const read = readConfig(configFile([...voters, ...ensemble.observers], voters.length, keys), 'zoo.cfg')
   const configuration = new Configuration(read.ensemble!, { isVersioned: false, logger: silent })
   const network = new ScriptedNetwork((bytes) => formatSent(fromWire(readNotification(bytes.subarray(4)))))

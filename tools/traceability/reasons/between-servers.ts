@@ -86,6 +86,11 @@ export const betweenServers: readonly Reason[] = [
     because: 'it only saves time: the machines send the notification again by ELECTION-35',
   },
   {
+    rules: ['ELECTION-59'],
+    forms: ['machine'],
+    because: "it only delays notifications, which the machines' network does too",
+  },
+  {
     rules: ['ANSWERS-15'],
     forms: ['machine'],
     because: "it concerns xids, and the machines' writes are unique",
