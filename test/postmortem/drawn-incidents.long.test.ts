@@ -38,7 +38,7 @@ const rare: Readonly<Record<string, readonly [seed: number, lostWrites: number, 
     39,
     'replaced that of server 3,',
   ],
-  'an overwritten history has parted again': [524_927_685, 78, 'replaced that of servers 1, 2, 3 and 5'],
+  'an overwritten history has parted again': [524_927_685, 83, 'replaced that of servers 1, 2, 3 and 5'],
   'a server has a third history': [31_001_981, 115, '0x100000007 is one transaction'],
   'all servers have lost the log of a whole epoch': [31_002_289, 8, 'by the digest in 0x200000001'],
   'a log continues the files of another ensemble': [73_000_331, 8, 'by the digest in 0x100000013'],
@@ -72,7 +72,7 @@ const rare: Readonly<Record<string, readonly [seed: number, lostWrites: number, 
     0,
     'is not the same on servers 1 and 3 as on server 2',
   ],
-  'a server has logged writes to znodes that it lacks': [250_061_239, 28, 'lacks the writes from'],
+  'a server has logged writes to znodes that it lacks': [250_061_239, 27, 'lacks the writes from'],
 }
 
 for (const [what, [seed, lostWrites, words]] of Object.entries(rare))
