@@ -70,18 +70,22 @@ export function multi(
   switch (parts.end) {
     case 'unreadable':
       return { tree, err: ErrorCode.MarshallingError, changes: [], rule: 'TREE-83' }
-    case 'failed': {
-      const results = request.ops.map((_, each): MultiResult => {
-        const after = each === parts.index ? parts.err : ErrorCode.RuntimeInconsistency
-        return { op: 'error', err: each < parts.index ? ErrorCode.Ok : after }
-      })
-      return { tree, err: ErrorCode.Ok, result: { op: 'multi', results }, changes: [], rule: 'TREE-81' }
-    }
+    case 'failed':
+      return failedMulti(request, tree, parts.index, parts.err)
     case 'done': {
       const result = { op: 'multi', results: parts.results } as const
       return { tree: parts.tree, err: ErrorCode.Ok, result, changes: parts.changes, rule: 'TREE-80' }
     }
   }
+}
+
+/** TREE-81: the part at `index` has failed with `err`. */
+export function failedMulti({ ops }: Multi, tree: Tree, index: number, err: number): Evaluation {
+  const results = ops.map((_, each): MultiResult => {
+    const after = each === index ? err : ErrorCode.RuntimeInconsistency
+    return { op: 'error', err: each < index ? ErrorCode.Ok : after }
+  })
+  return { tree, err: ErrorCode.Ok, result: { op: 'multi', results }, changes: [], rule: 'TREE-81' }
 }
 
 /** The result of a multi: success, a failed part, or an unreadable part before any failed. */

@@ -6,8 +6,10 @@ import type { AnyStateMachine } from 'xstate'
 import type { ProtocolChange } from '../proof/protocol.js'
 import type { QuorumRules } from '../quorum/quorum.js'
 import type { VariantBounds } from './model-bounds.js'
+import type { NewRequests, Samples } from './new-requests.js'
 import type { OwnGoal } from './own-goals.js'
 import type { OwnInvariant } from './own-invariants.js'
+import type { StepInvariant } from './step-invariants.js'
 
 /** Makes a changed machine. `provide`, `patch` and `add` return such functions. */
 export type Change = (machine: AnyStateMachine) => AnyStateMachine
@@ -28,6 +30,12 @@ export interface Variant {
   readonly quorums?: QuorumRules
   /** Its own invariants. */
   readonly invariants?: readonly OwnInvariant[]
+  /** Its own invariants over a step of `tree` or `service`. */
+  readonly stepInvariants?: readonly StepInvariant[]
+  /** Requests that it adds to the client protocol, by their `op`. */
+  readonly requests?: NewRequests
+  /** Further values for the requests of clients. */
+  readonly samples?: Samples
   /** Its own goals. Each is checked in a run of its own. */
   readonly goals?: readonly OwnGoal[]
   /** Changes of the abstract protocol and its lemmas, which `zoospec prove --variant` proves. */
