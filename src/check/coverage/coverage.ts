@@ -1,6 +1,7 @@
 /** Counts how often a run took each transition, and whether a variant's changes made a difference. */
 import type { AnyStateMachine } from 'xstate'
 import type { Transition } from '../../core/machine/structure.js'
+import { type ExcusedDifference, ExcusedKinds } from './excused.js'
 import { type DefinedTransition, transitionsOf, doTheSame, placeOf } from './transitions-of.js'
 
 /** A transition, and how a run took it. */
@@ -19,6 +20,8 @@ export interface Covered {
   readonly transitions: readonly TransitionCount[]
   /** Whether any step of a variant's machines differed from the spec's; absent without a variant. */
   readonly exercised?: boolean
+  /** Each kind of difference that `replaces` excused; absent if there is none. */
+  readonly excused?: readonly ExcusedDifference[]
 }
 
 type Counted = { -readonly [Field in keyof TransitionCount]: TransitionCount[Field] }
@@ -31,6 +34,9 @@ export const differenceMark = -1
 
 /** Counts for all machines of a model, in one thread. */
 export class Coverage {
+  readonly excused = new ExcusedKinds()
+  /** The rules that the transitions of the unchanged machines name. */
+  readonly specRules = new Set<string>()
   private readonly counts: Counted[] = []
   private readonly definitions: Transition[] = []
   private readonly numbers = new Map<Transition, number>()
@@ -41,6 +47,7 @@ export class Coverage {
   /** Adds a machine of the model. @param made the variant's version of it */
   add(machine: AnyStateMachine, made: AnyStateMachine): void {
     const usual = new Map(transitionsOf(machine).map((each) => [placeOf(each), each]))
+    for (const { rules } of usual.values()) for (const rule of rules) this.specRules.add(rule)
     for (const each of transitionsOf(made)) {
       const was = usual.get(placeOf(each))
       usual.delete(placeOf(each))
@@ -99,7 +106,7 @@ export class Coverage {
   /** The counts so far. */
   covered(): Covered {
     const transitions = this.counts.map((each) => ({ ...each }))
-    return this.exercised === undefined ? { transitions } : { transitions, exercised: this.exercised }
+    return buildCovered(transitions, this.exercised, this.excused.list())
   }
 
   private count(machine: string, defined: DefinedTransition, change: TransitionCount['change']): number {
@@ -125,6 +132,17 @@ export function coveredByAll(parts: readonly Covered[]): Covered {
     }
   }
   const known = parts.flatMap(({ exercised }) => exercised ?? [])
-  const transitions = [...sums.values()]
-  return known.length === 0 ? { transitions } : { transitions, exercised: known.includes(true) }
+  const kinds = new ExcusedKinds()
+  for (const each of parts.flatMap(({ excused = [] }) => excused)) kinds.add(each)
+  return buildCovered([...sums.values()], known.length === 0 ? undefined : known.includes(true), kinds.list())
 }
+
+const buildCovered = (
+  transitions: readonly TransitionCount[],
+  exercised: boolean | undefined,
+  excused: readonly ExcusedDifference[],
+): Covered => ({
+  transitions,
+  ...(exercised !== undefined && { exercised }),
+  ...(excused.length > 0 && { excused }),
+})

@@ -2,6 +2,7 @@
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { CheckResult, ClusterEffort } from '../engine/check-result.js'
 import type { Verdict } from '../engine/verdict.js'
+import { type ExcusedDifference, formatDecisions } from '../coverage/excused.js'
 import { formatRequest } from './format-counterexample.js'
 import { formatCovered, formatMissingEvents } from './format-covered.js'
 import {
@@ -130,6 +131,7 @@ export function summaryRows(
     ['spec', inSpec.length > 0 && formatInSpec(inSpec)],
     ['skipped', replaced.length > 0 && `${replaced.join(', ')}: replaced by the variant`],
     ['skipped', result.verdict === 'found nothing' && 'goals: random walks can not check them'],
+    ...(result.covered.excused ?? []).map((each) => ['excused', formatExcused(each)] as const),
     ['elsewhere', elsewhere && formatElsewhere(elsewhere)],
     ['not run', notRun.length > 0 && formatNotRun(notRun)],
     ['not run', untested.length > 0 && `${untested.join(', ')}: the events of the change never occur there`],
@@ -144,6 +146,9 @@ function formatWithoutFaults({ verdict, distinct }: NonNullable<Beside['withoutF
     ? 'not explored yet: this happens without any'
     : `explored first without: ${verdict}, ${amount(distinct)} states; then with them`
 }
+
+const formatExcused = (difference: ExcusedDifference): string =>
+  `${difference.rule}: ${formatDecisions(difference)}. Example: ${difference.example}`
 
 /** Violations that are no fault of the variant. */
 function formatInSpec(inSpec: readonly Counterexample[]): string {

@@ -1,5 +1,6 @@
 /** Checks of single steps, for models that record the violation in the state. */
 import type { Invariant as SpecInvariant } from '../../../spec/notation/invariant.js'
+import { type Difference, formatDecisions } from '../coverage/excused.js'
 import { comparing, type Invariant } from '../model/model.js'
 
 /** A condition for a step. */
@@ -11,6 +12,8 @@ export interface Statement {
 /** A violation of the last step. */
 export interface Broken extends Statement {
   readonly found: string
+  /** Present if a variant's step is not the spec's; see {@link differs}. */
+  readonly difference?: Difference & { readonly changes: readonly string[] }
 }
 
 /** The violations without their descriptions, which name connections. */
@@ -21,6 +24,21 @@ export const statement = (rule: string, name: string): Statement => ({ rule, nam
 
 /** Compares a machine with the spec's plain model or machine. */
 export const comparison = (rule: string, what: string): Statement => statement(rule, comparing + what)
+
+/**
+ * A step that fails a {@link comparison}.
+ * @param changes the rules of which `replaces` must name one to excuse it, the one that decided first
+ */
+export const differs = (
+  { rule, name }: Statement,
+  difference: Difference,
+  changes = difference.spec.rules,
+): Broken => ({
+  rule,
+  name,
+  found: `${difference.example}: ${formatDecisions(difference)}`,
+  difference: { ...difference, changes: changes.length > 0 ? changes : [rule] },
+})
 
 /** A condition as an invariant of states that record violations. */
 export function brokenOf({ rule, name }: Statement): Invariant<{ readonly broken: readonly Broken[] }> {

@@ -5,6 +5,7 @@ import type { Variant } from '../../../spec/variants/variant.js'
 import { isComparison, type Invariant, type Model, type Unreduced } from '../model/model.js'
 import { didYouMean, InputError } from '../model/input-error.js'
 import type { Network } from '../model/network.js'
+import { unexcused } from './replaced-rules.js'
 import type { Broken, Statement } from './statements.js'
 
 /** A world can record the first violation of a step. */
@@ -208,20 +209,8 @@ export function modelWithChecks<Name extends keyof ModelStates, State extends ob
     ...(goal === undefined ? [] : [goal]),
     ...compared.flatMap(({ rules }) => rules.map((rule) => ({ rule }))),
   ])
-  const isMeant = [...invariants.filter(isComparison), ...compared.flatMap(({ rules }) => rules)].some(
-    (each) => replaced.includes(typeof each === 'string' ? each : each.rule),
-  )
-  const isChecked = (each: Statement): boolean =>
-    !replaced.includes(each.rule) && !(isMeant && isComparison(each))
+  const isChecked = (each: Statement): boolean => !replaced.includes(each.rule) && !isComparison(each)
   const variantGoal = ownGoal(variant, [name])
-  const changed = new Set(compared.filter(({ change }) => change !== undefined).flatMap(({ rules }) => rules))
-  /** A difference from the spec's model, with the rule that the variant changes. */
-  const explained = (difference: Broken, [state, action, after]: readonly [State, Action, State]): Broken => {
-    const rules = model.tell(state, action, after).rules.filter((rule) => changed.has(rule))
-    const [rule = difference.rule] = rules
-    const found = `${rule} is changed: ${difference.found}. If that is meant, add replaces: ['${rule}'] to the variant`
-    return { ...difference, found }
-  }
   const withChecks = (whole: Unreduced<State, Action>) => ({
     ...whole,
     model: modelWithChecks(whole.model, variant, name, of),
@@ -237,10 +226,7 @@ export function modelWithChecks<Name extends keyof ModelStates, State extends ob
       const after = model.next(state, action)
       const { broken = [] } = after as { readonly broken?: readonly Broken[] }
       if (broken.length === 0) return after
-      const left = broken
-        .filter(isChecked)
-        .map((each) => (isComparison(each) ? explained(each, [state, action, after]) : each))
-      return { ...after, broken: left }
+      return { ...after, broken: unexcused(broken, variant.replaces ?? [], model.coverage) }
     },
     ...(goal !== undefined && isChecked(goal) ? { goal } : {}),
     ...(variantGoal === undefined
@@ -255,6 +241,11 @@ export function modelWithChecks<Name extends keyof ModelStates, State extends ob
           },
         }),
     replaced,
-    invariants: [...invariants.filter(isChecked), ...ownInvariants(variant, name, of)],
+    // Comparisons come last: a violated rule says more than a difference.
+    invariants: [
+      ...invariants.filter(isChecked),
+      ...ownInvariants(variant, name, of),
+      ...invariants.filter(isComparison),
+    ],
   }
 }

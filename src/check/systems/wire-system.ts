@@ -8,7 +8,7 @@ import { coveredMachine } from '../coverage/covered-steps.js'
 import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'
 import type { Model } from '../model/model.js'
 import { specBeside } from './ignored-events.js'
-import { brokenOf, comparison, statement, type Broken, type Statement, violationsOf } from './statements.js'
+import { brokenOf, comparison, differs, statement, type Broken, type Statement, violationsOf } from './statements.js'
 
 export const wireBounds = {
   outstanding: { default: 5, min: 1, about: 'requests waiting for a reply' },
@@ -133,9 +133,14 @@ export function wire(
     next(state, event) {
       const step = machine.step(state.value, contextOf(state), event)
       if (step === null) {
-        if (ignored(state, event) === null) throw new Error(`no rule allows ${formatEvent(event)}`)
-        const found = `${formatEvent(event)} is ignored when ${state.value}`
-        return { ...state, broken: [{ ...alike, found }] }
+        const expected = ignored(state, event)
+        if (expected === null) throw new Error(`no rule allows ${formatEvent(event)}`)
+        const difference = {
+          variant: { outcome: 'ignored', rules: [] },
+          spec: { outcome: 'taken', rules: expected.transition.rules },
+          example: `${formatEvent(event)} when ${state.value}`,
+        }
+        return { ...state, broken: [differs(alike, difference)] }
       }
       const { value, context, transition } = step
       const { actions } = transition

@@ -1,0 +1,45 @@
+/** Compares a variant's access decision with the spec's, and finds the rules that a difference changes. */
+import { type AclContext, type AclEvent, aclMachine } from '../../../../spec/acl/acl-machine.js'
+import { compilePure } from '../../../core/machine/compile-pure.js'
+import type { Decision } from '../../coverage/excused.js'
+import { transitionsOf } from '../../coverage/transitions-of.js'
+import { type Broken, comparison, differs } from '../statements.js'
+
+export const decideAlike = comparison('ACL-20', 'decide alike')
+
+const machine = compilePure(aclMachine)
+const transitions = transitionsOf(aclMachine)
+
+/** These rules share a transition with others, and decide only for entries of their scheme. */
+const schemeOfRule: Readonly<Record<string, string>> = {
+  'ACL-24': 'sasl',
+  'ACL-42': 'digest',
+  'ACL-46': 'sasl',
+  'ACL-47': 'x509',
+}
+
+/** @param variant the state in which the variant's machine answers, and the rules of its step */
+export function aclDifferences(
+  client: AclContext,
+  event: AclEvent,
+  variant: Decision,
+  example: () => string,
+): readonly Broken[] {
+  const { value, transition } = machine.step('asked', client, event)!
+  if (value === variant.outcome) return []
+  const spec = { outcome: value, rules: transition.rules }
+  const schemes = event.type === 'PROVE' ? [] : (event.acl ?? []).map(({ id }) => id.scheme)
+  const rules = changedRules(event, variant, spec)
+  const applying = rules.filter((rule) => !(rule in schemeOfRule) || schemes.includes(schemeOfRule[rule]!))
+  return [differs(decideAlike, { variant, spec, example: example() }, applying.length > 0 ? applying : rules)]
+}
+
+/** The first transition whose guard holds decides. So the earlier of the two has changed, and the other only follows it. */
+function changedRules({ type }: AclEvent, variant: Decision, spec: Decision): readonly string[] {
+  const turnOf = ({ rules }: Decision): number =>
+    transitions.findIndex((each) => each.event === type && each.rules.join() === rules.join())
+  if (turnOf(variant) >= turnOf(spec)) return spec.rules
+  // No rule forbids an ACL that is given, whereas a rule demands each other outcome.
+  const isOnlyStricter = turnOf(variant) !== -1 && spec.outcome === 'given'
+  return isOnlyStricter ? variant.rules : [...variant.rules, ...spec.rules]
+}

@@ -1,0 +1,36 @@
+/** What `replaces` means for the steps of a plain model: it skips the invariants of its rules, and excuses differences in them. */
+import type { Coverage } from '../coverage/coverage.js'
+import { isComparison } from '../model/model.js'
+import type { Broken } from './statements.js'
+
+/** Whether a violation or a difference belongs to the change that the variant declares. Excused differences are recorded. */
+function isMeant(broken: Broken, replaces: readonly string[], coverage: Coverage | undefined): boolean {
+  if (broken.difference === undefined) return replaces.includes(broken.rule)
+  const { changes, ...difference } = broken.difference
+  const rule = changes.find((each) => replaces.includes(each))
+  if (rule !== undefined) coverage?.excused.add({ rule, ...difference })
+  return rule !== undefined
+}
+
+/** The violations and differences of a step that `replaces` leaves. Each difference gets a hint. */
+export function unexcused(
+  broken: readonly Broken[],
+  replaces: readonly string[],
+  coverage: Coverage | undefined,
+): readonly Broken[] {
+  const left = broken.filter((each) => !isMeant(each, replaces, coverage))
+  return left.map((each) => {
+    const { rule, name } = each
+    if (isComparison(each)) {
+      const { changes = [rule] } = each.difference ?? {}
+      // A variant's transitions can name rules of its own, which it can't replace.
+      const changed = changes.find((id) => coverage?.specRules.has(id)) ?? changes[0]!
+      return { rule, name, found: withHint(changed, each) }
+    }
+    const cause = left.find(({ difference }) => difference?.changes[0] === rule)
+    return cause === undefined ? each : { rule, name, found: withHint(rule, cause) }
+  })
+}
+
+const withHint = (rule: string, { found }: Broken): string =>
+  `${rule} is changed: ${found}. If that is meant, add replaces: ['${rule}'] to the variant`

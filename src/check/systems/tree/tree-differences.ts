@@ -1,0 +1,107 @@
+/** Compares a variant's evaluation of a request with the spec's, and finds the rules that a difference changes. */
+import { type Checked, checkOrder, type Must } from '../../../../spec/tree/check-order.js'
+import { partOf } from '../../../../spec/tree/multi.js'
+import type { Evaluate, Evaluation } from '../../../../spec/tree/tree-types.js'
+import { ErrorCode } from '../../../../spec/vocabulary/index.js'
+import { isSameValue } from '../../../core/machine/same-value.js'
+import { formatError } from '../format-codes.js'
+import { type Broken, comparison, differs } from '../statements.js'
+
+export const sameDecision = comparison('TREE-30', 'decide the same, by the same rule')
+
+type Asked = Parameters<Evaluate>
+
+/** The requests that have checks, each with the rule of its effect. */
+const checkedRequests: Readonly<Record<string, readonly [checks: Checked, effect: string]>> = {
+  create: ['create', 'TREE-41'],
+  create2: ['create', 'TREE-41'],
+  createContainer: ['create', 'TREE-41'],
+  createTTL: ['create', 'TREE-41'],
+  delete: ['delete', 'TREE-50'],
+  reap: ['reap', 'TREE-50'],
+  setData: ['setData', 'TREE-59'],
+  setACL: ['setACL', 'TREE-65'],
+  check: ['check', 'TREE-69'],
+  exists: ['exists', 'TREE-70'],
+  getData: ['read', 'TREE-73'],
+  getChildren: ['read', 'TREE-74'],
+  getChildren2: ['read', 'TREE-74'],
+  getACL: ['read', 'TREE-75'],
+  getAllChildrenNumber: ['read', 'TREE-76'],
+}
+
+/** The two sides of a comparison. */
+export interface Evaluators {
+  readonly variant: Evaluate
+  readonly spec: Evaluate
+}
+
+/** The differences in a request of the spec. @param found the variant's evaluation of it */
+export function treeDifferences(
+  sides: Evaluators,
+  asked: Asked,
+  found: Evaluation,
+  example: () => string,
+): readonly Broken[] {
+  const expected = sides.spec(...asked)
+  const outcome = differingOutcome(found, expected)
+  if (outcome === null) return []
+  const inParts = differencesInParts(sides, asked, example)
+  if (inParts.length > 0) return inParts
+  const variant = { outcome, rules: [found.rule] }
+  const spec = { outcome: formatError(expected.err), rules: [expected.rule] }
+  const changes = changedRules(asked[1].op, found, expected)
+  return [differs(sameDecision, { variant, spec, example: example() }, changes)]
+}
+
+/** The variant's outcome in words; null if it is the spec's. */
+function differingOutcome(found: Evaluation, expected: Evaluation): string | null {
+  const answer = formatError(found.err)
+  if (found.err !== expected.err || found.rule !== expected.rule) return answer
+  if (!isSameValue(found.tree, expected.tree)) return `${answer} with another tree`
+  if (!isSameValue(found.result, expected.result)) return `${answer} with another reply`
+  return isSameValue(found.changes, expected.changes) ? null : `${answer} with other events for watches`
+}
+
+/** A multi differs by the rules of its parts, if these differ as requests of their own. */
+function differencesInParts(
+  sides: Evaluators,
+  [before, request, by, at, settings]: Asked,
+  example: () => string,
+): readonly Broken[] {
+  if (request.op !== 'multi' && request.op !== 'multiRead') return []
+  const parts = request.op === 'multi' ? request.ops.map((op) => partOf(op, settings)) : request.ops
+  const differences: Broken[] = []
+  let tree = before
+  for (const part of parts) {
+    if (part === undefined) break
+    const asked: Asked = [tree, part, by, at, settings]
+    const found = sides.variant(...asked)
+    differences.push(...treeDifferences(sides, asked, found, example))
+    if (found.err !== ErrorCode.Ok && request.op === 'multi') break
+    tree = found.tree
+  }
+  return differences
+}
+
+/**
+ * A variant that passes a check at which the spec refuses changes that check, whatever it does afterwards. One that refuses
+ * earlier than the spec changes its own check, and narrows the rule of the request's effect.
+ */
+function changedRules(op: string, found: Evaluation, expected: Evaluation): readonly string[] {
+  const checked = checkedRequests[op]
+  if (checked === undefined || found.err === ErrorCode.Ok) return rulesOfCheck(expected)
+  const [checks, effect] = checked
+  const order = Object.values<Must>(checkOrder[checks])
+  const turnOf = ({ err, rule }: Evaluation): number =>
+    err === ErrorCode.Ok
+      ? order.length
+      : order.findIndex((must) => must.rule === rule || must.first?.rule === rule)
+  // A check that the variant adds has no place in the spec's order.
+  if (turnOf(found) === -1) return [...rulesOfCheck(found), effect, expected.rule]
+  return turnOf(found) < turnOf(expected) ? [...rulesOfCheck(found), effect] : rulesOfCheck(expected)
+}
+
+/** ACL-50 restates every check of a permission. */
+const rulesOfCheck = ({ err, rule }: Evaluation): readonly string[] =>
+  err === ErrorCode.NoAuth ? [rule, 'ACL-50'] : [rule]
