@@ -36,7 +36,7 @@ export function canRenew(service: Service, { request }: On<'connect'>): boolean 
 }
 
 /** Whether a session's `closeSession` has arrived and waits. */
-function isClosing(service: Service, id: SessionId): boolean {
+export function isClosing(service: Service, id: SessionId): boolean {
   for (const { session, waiting } of service.connections.values()) {
     if (session === id && waiting.some(({ request }) => request.op === 'closeSession')) return true
   }

@@ -47,6 +47,8 @@ export interface Session {
   readonly seen: Zxid
   /** Only its own server knows it (SESSION-90, SERVICE-83). */
   readonly isLocal?: boolean
+  /** The state of a variant's machine `session`, unless `givenUp` and `connection` imply it. */
+  readonly state?: string
 }
 
 /** A write in the order. The history is a list from the newest back, so that a later spec can read a prefix. */

@@ -16,11 +16,15 @@ export interface Asked {
   readonly settings: Settings
   /** The tree whose counts decide about quotas, if it is another: for a part of a multi the one before the multi (TREE-92). */
   readonly counted?: Tree
+  /** Replaces the checks of ACL-50, if a variant changes the machine `permission`. */
+  readonly isPermitted?: Check
 }
 
 /** A request at its place in the order. */
 export interface Case extends Asked {
   readonly at: At
+  /** How the parts of a multi end, if a variant's machine has evaluated them. */
+  readonly parts?: 'done' | 'failed' | 'unreadable'
 }
 
 export type Check = (asked: Asked) => boolean
@@ -44,7 +48,8 @@ const is =
 const nodeOf = (asked: Asked): Znode | undefined => at(asked.tree, fields(asked).path)
 const parentNode = (asked: Asked): Znode | undefined => at(asked.tree, parentOf(fields(asked).path)!)
 const may = (asked: Asked, node: Znode | undefined, perms: number): boolean =>
-  node !== undefined && permits(node.acl, perms, asked.by.identities, asked.settings)
+  node !== undefined &&
+  (asked.isPermitted?.(asked) ?? permits(node.acl, perms, asked.by.identities, asked.settings))
 const matches = (version: number, current: number | undefined): boolean =>
   version === -1 || version === current
 const isOfSession = (asked: Asked, node: Znode | undefined): boolean =>
@@ -110,7 +115,8 @@ export const mayReadIt: Check = (asked) =>
 
 /** TREE-72: the permission for `exists`, which early releases of 3.8 don't check. */
 export const mayLook: Check = (asked) =>
-  asked.settings.existsNeedsRead !== true || may(asked, nodeOf(asked), Perms.READ)
+  asked.isPermitted?.(asked) ??
+  (asked.settings.existsNeedsRead !== true || may(asked, nodeOf(asked), Perms.READ))
 
 export const versionMatches: Check = (asked) => matches(fields(asked).version, nodeOf(asked)?.version)
 export const aversionMatches: Check = (asked) => matches(fields(asked).version, nodeOf(asked)?.aversion)

@@ -4,8 +4,8 @@ import { endOfParts } from './multi.js'
 
 const partsEnd =
   (end: ReturnType<typeof endOfParts>) =>
-  ({ tree, request, by, at, settings }: Case): boolean =>
-    request.op === 'multi' && endOfParts(request, tree, by, at, settings) === end
+  ({ tree, request, by, at, settings, parts }: Case): boolean =>
+    request.op === 'multi' && (parts ?? endOfParts(request, tree, by, at, settings)) === end
 
 export const everyPartSucceeds = partsEnd('done')
 export const somePartFails = partsEnd('failed')

@@ -15,6 +15,7 @@ import { write } from './writes.js'
 const modes: ReadonlySet<number> = new Set(Object.values(CreateMode))
 
 type Multi = Extract<Request, { op: 'multi' }>
+type WritePart = (tree: Tree, part: MultiOp) => Evaluation
 
 /**
  * The operation of a part. For a creation, see the table of TREE-82. Undefined if its flags need a TTL and the
@@ -33,14 +34,7 @@ const isReadable = (op: MultiOp): boolean =>
   partOf(op) !== undefined && (!('flags' in op) || op.op === 'createTTL' || modes.has(op.flags))
 
 /** The results of the parts, each on the tree that the earlier ones left, up to the first that fails. */
-function evaluateParts(
-  { ops }: Multi,
-  tree: Tree,
-  by: Requester,
-  at: At,
-  settings: Settings,
-  refused: Judge = judge,
-) {
+function evaluateParts({ ops }: Multi, tree: Tree, settings: Settings, writePart: WritePart) {
   let now = tree
   const results: MultiResult[] = []
   const changes: ZnodeChange[] = []
@@ -48,7 +42,7 @@ function evaluateParts(
   for (const op of ops) {
     const part = partOf(op, settings)
     if (part === undefined) return { end: 'unreadable' as const }
-    const { tree: after, err, result, changes: made } = write(now, part, by, at, settings, tree, refused)
+    const { tree: after, err, result, changes: made } = writePart(now, part)
     if (err !== ErrorCode.Ok) return { end: 'failed' as const, index: results.length, err }
     now = after
     changes.push(...made)
@@ -66,7 +60,12 @@ export function multi(
   settings: Settings,
   refused: Judge = judge,
 ): Evaluation {
-  const parts = evaluateParts(request, tree, by, at, settings, refused)
+  return multiBy((now, part) => write(now, part, by, at, settings, tree, refused), request, tree, settings)
+}
+
+/** The same with another evaluation of the parts. */
+export function multiBy(writePart: WritePart, request: Multi, tree: Tree, settings: Settings): Evaluation {
+  const parts = evaluateParts(request, tree, settings, writePart)
   switch (parts.end) {
     case 'unreadable':
       return { tree, err: ErrorCode.MarshallingError, changes: [], rule: 'TREE-83' }
@@ -90,7 +89,7 @@ export function failedMulti({ ops }: Multi, tree: Tree, index: number, err: numb
 
 /** The result of a multi: success, a failed part, or an unreadable part before any failed. */
 export function endOfParts(request: Multi, tree: Tree, by: Requester, at: At, settings: Settings) {
-  return evaluateParts(request, tree, by, at, settings).end
+  return evaluateParts(request, tree, settings, (now, part) => write(now, part, by, at, settings, tree)).end
 }
 
 /** A part's result under the name that multis use: all creations with a Stat are `create2` (WIRE-61). */

@@ -42,14 +42,8 @@ export function read(
       { op: request.op, ephemerals: ephemeralsOf(tree, request.prefixPath, by, settings) },
       'TREE-77',
     )
-  // Each part by itself (WIRE-63).
-  if (request.op === 'multiRead') {
-    const results = request.ops.map((op): MultiResult => {
-      const part = read(tree, op, by, settings, refused)
-      return part.err === ErrorCode.Ok ? (part.result as MultiResult) : { op: 'error', err: part.err }
-    })
-    return found({ op: request.op, results }, 'TREE-78')
-  }
+  if (request.op === 'multiRead')
+    return multiReadBy((part) => read(tree, part, by, settings, refused), request.ops, tree)
   const refusal = refused(request.op === 'exists' ? 'exists' : 'read', { tree, request, by, settings })
   if (refusal !== undefined) return { tree, changes: [], ...refusal }
 
@@ -72,6 +66,19 @@ export function read(
     case 'getAllChildrenNumber':
       return found({ op, totalNumber: countBelow(tree, path) }, 'TREE-76')
   }
+}
+
+/** Evaluates each part of a `multiRead` by itself (WIRE-63). */
+export function multiReadBy(
+  readPart: (part: Read) => Evaluation,
+  parts: readonly Read[],
+  tree: Tree,
+): Evaluation {
+  const results = parts.map((part): MultiResult => {
+    const { err, result } = readPart(part)
+    return err === ErrorCode.Ok ? (result as MultiResult) : { op: 'error', err }
+  })
+  return { tree, err: ErrorCode.Ok, result: { op: 'multiRead', results }, changes: [], rule: 'TREE-78' }
 }
 
 function countBelow(tree: Tree, path: string): number {

@@ -60,6 +60,7 @@ export const machineIds = [
   'localSession',
   'lock',
   'membership',
+  'permission',
   'queue',
   'readOnlyService',
   'restoration',

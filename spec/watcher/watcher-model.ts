@@ -162,11 +162,12 @@ export function checkWatches(
   path: string,
   type: number,
   settings: WatchSettings = {},
+  effect = effectFor(settings),
 ): Watched {
   const seesOthers = settings.keepsWatchesByMode !== true || settings.findsAnyWatch === true // WATCHER-91, WATCHER-53
   // WATCHER-53
   const others = seesOthers && typesOf38.includes(type) ? watchersOf(watches, path) : []
-  const checks = [connection, ...others].map((each) => checkOwn(watches, each, path, type, settings))
+  const checks = [connection, ...others].map((each) => checkOwn(watches, each, path, type, settings, effect))
   return checks.find(({ err }) => err === ErrorCode.Ok) ?? checks[0]!
 }
 
@@ -177,8 +178,9 @@ export function checkOwn(
   path: string,
   type: number,
   settings: WatchSettings = {},
+  effect = effectFor(settings),
 ): Watched {
-  const { err, rule } = removeWatches(watches, connection, path, type, effectFor(settings), settings)
+  const { err, rule } = removeWatches(watches, connection, path, type, effect, settings)
   return { watches, notifications: [], err, rule: checkingRules[rule] ?? rule }
 }
 

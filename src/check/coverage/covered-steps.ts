@@ -29,7 +29,7 @@ export function coveredMachine<Machine extends AnyStateMachine>(
 /** A variant's machine without counts and repetitions, for steps that are compared with those of {@link coveredMachine}. */
 export function uncountedMachine<Machine extends AnyStateMachine>(
   machine: Machine,
-  variant: Variant,
+  variant: Variant | undefined,
 ): Covered<Machine> {
   const made = varied(machine, variant)
   const compiled = compilePure(made)

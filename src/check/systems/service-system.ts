@@ -21,7 +21,7 @@ import {
   eventsOf,
   type ServiceAction,
 } from './service/service-actions.js'
-import { serviceMachineWith } from './service/changed-parts.js'
+import { variedService } from '../variants/service/varied-service.js'
 import { container, node } from './service/client-requests.js'
 import { brokenGuarantees, statements, allWatched, inOrder } from './service/guarantees.js'
 import { decode } from './service/decode-service.js'
@@ -70,7 +70,7 @@ export function service(
 ): Model<ServiceState, ServiceAction> {
   const { sessions, requests, symmetry } = withDefaults(serviceBounds, bounds)
   const coverage = new Coverage()
-  const spec: Spec = coveredSteady(serviceMachineWith(variant, coverage), variant, coverage)
+  const spec: Spec = coveredSteady(variedService(variant, { coverage }).machine, variant, coverage)
   const settle = (state: ServiceState): ServiceState =>
     symmetry ? rename(state, canonicalPlaces(state)) : state
   const clients = Array.from({ length: sessions }, () => ({

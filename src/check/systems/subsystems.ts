@@ -34,7 +34,7 @@ export const subsystems: readonly Subsystem[] = [
   {
     ...withChecks('service', service, (state) => [decode(viewOf(state))]),
     about: 'one abstract ZooKeeper with several sessions',
-    machines: ['service', 'tree'],
+    machines: ['service', 'tree', 'permission'],
     alsoRuns: ['acl', 'session', 'watches', 'watcher'],
     bounds: serviceBounds,
   },

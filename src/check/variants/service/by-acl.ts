@@ -1,0 +1,131 @@
+/** Access control by a variant's machines `acl` and `permission`. */
+import { type AclContext, aclMachine, type Decide } from '../../../../spec/acl/acl-machine.js'
+import { permits } from '../../../../spec/acl/acl-model.js'
+import { permissionMachine } from '../../../../spec/acl/permission-machine.js'
+import { named } from '../../../../spec/notation/named.js'
+import type { ServiceEvent } from '../../../../spec/service/service-events.js'
+import type { ServiceMachine } from '../../../../spec/service/service-machine.js'
+import type { Service } from '../../../../spec/service/service-state.js'
+import {
+  failing,
+  next,
+  serveRead,
+  serveSync,
+  serveWatchRequest,
+} from '../../../../spec/service/serve-requests.js'
+import type { Submodels } from '../../../../spec/service/submodels.js'
+import type { Check } from '../../../../spec/tree/checks.js'
+import { parentOf } from '../../../../spec/tree/paths.js'
+import { at } from '../../../../spec/tree/stat.js'
+import type { Settings } from '../../../../spec/tree/tree-types.js'
+import type { Variant } from '../../../../spec/variants/variant.js'
+import { ErrorCode, type Request } from '../../../../spec/vocabulary/index.js'
+import { isSameValue } from '../../../core/machine/same-value.js'
+import { changes, type Compare, type Observers, rulesOf, variedMachine } from './varied-machine.js'
+
+export interface Access {
+  /** Settings with which the spec's functions ask the variant's machine `acl`. */
+  readonly withAcl: (settings: Settings) => Settings
+  /** The decision of the machine `permission`, if the variant changes it. */
+  readonly isPermitted?: Check
+}
+
+export function accessByMachines(variant: Variant | undefined, observers: Observers): Access {
+  const withAcl = changes(variant, aclMachine) ? byAcl(variant, observers) : (settings: Settings) => settings
+  return changes(variant, permissionMachine)
+    ? { withAcl, isPermitted: byPermission(variant, observers) }
+    : { withAcl }
+}
+
+/** Lets the machine `permission` refuse the requests that need no permission by the spec, and so have no check. */
+export function withPermissions(
+  machine: ServiceMachine,
+  submodels: Submodels<unknown>,
+  { withAcl, isPermitted }: Access,
+): ServiceMachine {
+  if (isPermitted === undefined) return machine
+  const { does } = named<Service, ServiceEvent>()
+  const checked = (serve: typeof serveRead, only?: Request['op']) =>
+    does<'serve'>((service, event) => {
+      const request = next(service, event.connection)!.request as Request
+      const { session: sessionId, identities } = service.connections.get(event.connection)!
+      const asked = {
+        tree: service.tree,
+        request,
+        by: { sessionId, identities },
+        settings: withAcl(service.settings),
+      }
+      const isRefused = (only === undefined || request.op === only) && !isPermitted(asked)
+      return isRefused
+        ? failing(ErrorCode.NoAuth, 'ACL-50')(service, event)
+        : serve(service, event, submodels)
+    })
+  return machine.provide({
+    actions: {
+      serveSync: checked(serveSync),
+      serveWatchRequest: checked(serveWatchRequest),
+      serveRead: checked(serveRead, 'getEphemerals'),
+    },
+  })
+}
+
+function byAcl(variant: Variant | undefined, observers: Observers): Access['withAcl'] {
+  const machine = variedMachine(aclMachine, variant, observers, compareAcl)
+  // The machine gets no `decide`, so that its guards can call the spec's functions.
+  const decide: Decide = ({ identities, settings: { decide: _, ...settings } }, event) =>
+    machine.start({ identities, settings }, event)?.value ?? (event.type === 'GIVE' ? 'invalid' : 'refused')
+  return (settings) => ({ ...settings, decide })
+}
+
+function byPermission(variant: Variant | undefined, observers: Observers): Check {
+  const spec = changes(variant, aclMachine) ? permissionOverAcl() : permissionMachine
+  const machine = variedMachine(spec, variant, observers, comparePermission)
+  return ({ tree, request, by: { identities }, settings }) => {
+    const path = 'path' in request ? request.path : undefined
+    // A missing znode has an empty ACL, which permits everything (ACL-21).
+    const aclAt = (place?: string) => (place === undefined ? [] : (at(tree, place)?.acl ?? []))
+    const op = request.op as Request['op']
+    const event = { type: 'REQUEST', op, znode: aclAt(path), parent: aclAt(path && parentOf(path)) } as const
+    return machine.start({ identities, settings } satisfies AclContext, event)?.value === 'permitted'
+  }
+}
+
+/** The machine `permission` repeats the checks of the spec's `acl`. This one leaves them to the variant's. */
+const permissionOverAcl = () =>
+  permissionMachine.provide({
+    guards: {
+      aclIsSkipped: () => false,
+      listIsEmpty: () => false,
+      clientIsSuper: () => false,
+      someEntryPermits: ({ context: { acl, perms, identities, settings } }) =>
+        permits(acl, perms, identities, settings),
+    },
+  })
+
+const formatAnswers = (own = 'nothing', spec = 'nothing'): string =>
+  `the variant answers ${own}, the spec ${spec}`
+
+const compareAcl: Compare<typeof aclMachine> = (own, spec, { type }) =>
+  own?.value === spec?.value
+    ? null
+    : {
+        specRules: rulesOf(spec),
+        variantRules: rulesOf(own),
+        found: `${type}: ${formatAnswers(own?.value, spec?.value)}`,
+      }
+
+const comparePermission: Compare<typeof permissionMachine> = (own, spec, { op }) => {
+  if (own?.value === spec?.value) return null
+  // If both need the same permission in the same ACL, their last checks have decided. Otherwise the need has.
+  const needsSame =
+    own?.context.perms === spec?.context.perms && isSameValue(own?.context.acl, spec?.context.acl)
+  const deciding = (step: typeof own) => (needsSame ? lastCheck(rulesOf(step)) : rulesOf(step).slice(0, 1))
+  return {
+    specRules: deciding(spec),
+    variantRules: deciding(own),
+    found: `${op}: ${formatAnswers(own?.value, spec?.value)}`,
+  }
+}
+
+/** ACL-24 only defines the match that ACL-23 asks for. */
+const lastCheck = (rules: readonly string[]) => rules.slice(rules.at(-1) === 'ACL-24' ? -2 : -1)

@@ -1,0 +1,45 @@
+/** The service over a variant's machines of the tree, of access control, of watches and of sessions, for any settings. */
+import { permissionMachine } from '../../../../spec/acl/permission-machine.js'
+import { abstractService } from '../../../../spec/service/abstract-service.js'
+import type { ServiceMachine } from '../../../../spec/service/service-machine.js'
+import { serviceMachine, standardSubmodels as spec } from '../../../../spec/service/standard-service.js'
+import type { Submodels } from '../../../../spec/service/submodels.js'
+import { sessionMachine } from '../../../../spec/session/session-machine.js'
+import { treeMachine } from '../../../../spec/tree/tree-machine.js'
+import type { Variant } from '../../../../spec/variants/variant.js'
+import { watcherMachine } from '../../../../spec/watcher/watcher-machine.js'
+import type { Watches } from '../../../../spec/watcher/watcher-model.js'
+import { watchesMachine } from '../../../../spec/watcher/watches-machine.js'
+import { accessByMachines, withPermissions } from './by-acl.js'
+import { withSessions } from './by-session.js'
+import { evaluateByMachines } from './by-tree.js'
+import { watchesByMachine } from './by-watches.js'
+import { changes, type Observers } from './varied-machine.js'
+
+export interface VariedService {
+  readonly submodels: Submodels<Watches>
+  /** The service's machine over them. The caller applies the variant's change of this machine itself. */
+  readonly machine: ServiceMachine
+}
+
+export function variedService(variant: Variant | undefined, observers: Observers = {}): VariedService {
+  if (variant === undefined) return { submodels: spec, machine: serviceMachine }
+  const access = accessByMachines(variant, observers)
+  const { withAcl } = access
+  const submodels: Submodels<Watches> = {
+    ...spec,
+    evaluate: changes(variant, treeMachine, permissionMachine)
+      ? evaluateByMachines(variant, observers, access)
+      : (tree, request, by, at, settings) => spec.evaluate(tree, request, by, at, withAcl(settings)),
+    mayHear: (change, identities, settings) => spec.mayHear(change, identities, withAcl(settings)),
+    authenticate: (scheme, auth, known, settings) =>
+      spec.authenticate(scheme, auth, known, withAcl(settings)),
+    ...(changes(variant, watchesMachine, watcherMachine) && watchesByMachine(variant, observers)),
+  }
+  const parts = submodels as Submodels<unknown>
+  const machine = withPermissions(abstractService(parts).machine, parts, access)
+  return {
+    submodels,
+    machine: changes(variant, sessionMachine) ? withSessions(machine, parts, variant, observers) : machine,
+  }
+}
