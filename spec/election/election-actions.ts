@@ -10,7 +10,7 @@ import {
   type ServerState,
   type Vote,
 } from './election-types.js'
-import { firstVote, isBetter, nobody } from './vote.js'
+import { firstVote, isBetter, nobody, type VoteOrder } from './vote.js'
 
 type Change = Partial<ElectionContext>
 type Notified = On<'NOTIFICATION'>
@@ -59,10 +59,10 @@ export function record({ received }: ElectionContext, notification: Notified): C
  * Joins a later round: drops the votes of the old one, and proposes the better of the notification's vote and its own first one
  * (ELECTION-34).
  */
-export function joinRound(context: ElectionContext, notification: Notified): Change {
+export function joinRound(context: ElectionContext, notification: Notified, order?: VoteOrder): Change {
   const { server, own } = context
   const first = firstVote(server, own)
-  const vote = isBetter(server, notification.vote, first) ? notification.vote : first
+  const vote = isBetter(server, notification.vote, first, order) ? notification.vote : first
   const joined = { ...context, round: notification.round, vote }
   return { round: joined.round, vote, received: [heardFrom(notification)], ...tellAll(joined) }
 }

@@ -8,7 +8,7 @@ import {
   supportersOutside,
 } from './tally.js'
 import type { ElectionContext, Notification, On } from './election-types.js'
-import { isBetter, isJoining, nobody, unknownZxid } from './vote.js'
+import { isBetter, isJoining, nobody, unknownZxid, type VoteOrder } from './vote.js'
 
 type Notified = On<'NOTIFICATION'>
 
@@ -44,16 +44,24 @@ export function isOfLaterRound(context: ElectionContext, notification: Notified)
 }
 
 /** ELECTION-40: of this round, from a looking server, and better than the own proposal. */
-export function isBetterProposal(context: ElectionContext, notification: Notified): boolean {
-  return notification.state === 'looking' && isBetterThanMine(context, notification)
+export function isBetterProposal(
+  context: ElectionContext,
+  notification: Notified,
+  order?: VoteOrder,
+): boolean {
+  return notification.state === 'looking' && isBetterThanMine(context, notification, order)
 }
 
 /** ELECTION-44: while a server waits, notifications that aren't better change nothing, whatever their round and state. */
-export function isNothingBetter(context: ElectionContext, notification: Notified): boolean {
+export function isNothingBetter(
+  context: ElectionContext,
+  notification: Notified,
+  order?: VoteOrder,
+): boolean {
   return (
     !isFromNonVoter(context, notification) &&
     !isLagging(context, notification) &&
-    !isBetterThanMine(context, notification)
+    !isBetterThanMine(context, notification, order)
   )
 }
 
@@ -100,6 +108,10 @@ function isOfOthers({ state }: Notification): boolean {
   return state === 'following' || state === 'leading'
 }
 
-function isBetterThanMine({ server, vote }: ElectionContext, notification: Notification): boolean {
-  return vote !== null && isBetter(server, notification.vote, vote)
+function isBetterThanMine(
+  { server, vote }: ElectionContext,
+  notification: Notification,
+  order?: VoteOrder,
+): boolean {
+  return vote !== null && isBetter(server, notification.vote, vote, order)
 }

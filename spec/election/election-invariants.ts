@@ -5,15 +5,29 @@ import { type ElectionLocal, isLooking } from './process-state.js'
 import type { BrokenByStep, ElectionWorld } from './election-world.js'
 import { isEnough, supportersOfProposal } from './tally.js'
 import type { ElectionEvent, Server } from './election-types.js'
-import { compareVotes, firstVote, isBetter, isSameVote } from './vote.js'
+import {
+  compareHistories,
+  compareVotes,
+  firstVote,
+  isBetter,
+  isSameVote,
+  type VoteOrder,
+  zxidOf,
+} from './vote.js'
 import { formatVote } from './format-election.js'
 
 /** Of one server. */
-export type ServerInvariant = Invariant<[server: Server, local: ElectionLocal]>
+export type ServerInvariant = Invariant<[server: Server, local: ElectionLocal, order?: VoteOrder]>
 
 /** Of one server and the world's history. `processOf` is a server's index in `world.histories`. */
 export type KnownInvariant = Invariant<
-  [server: Server, local: ElectionLocal, world: ElectionWorld, processOf: (sid: Sid) => number]
+  [
+    server: Server,
+    local: ElectionLocal,
+    world: ElectionWorld,
+    processOf: (sid: Sid) => number,
+    order?: VoteOrder,
+  ]
 >
 
 /** Of two servers. */
@@ -25,23 +39,28 @@ export type WholeInvariant = Invariant<[servers: readonly Server[], locals: read
 const hasSettled = ({ value }: ElectionLocal): boolean =>
   value === 'following' || value === 'leading' || value === 'observing'
 
+/** A model has few histories, and an order may be right for just those. So it is also tried on these, before a server starts. */
+const sampleHistories = [1, 2].flatMap((peerEpoch) =>
+  [0, zxidOf(1, 1), zxidOf(1, 2), zxidOf(peerEpoch, 1)].map((zxid) => ({ zxid, peerEpoch })),
+)
+
 export const serverInvariants: readonly ServerInvariant[] = [
   {
     rule: 'ELECTION-80',
     name: 'a proposal is never worse than what a server itself has',
-    broken(server, local) {
+    broken(server, local, order = compareVotes) {
       if (!isLooking(local) || local.vote === null) return null
       const first = firstVote(server, local.own)
-      if (compareVotes(local.vote, first) >= 0) return null
+      if (order(local.vote, first) >= 0) return null
       return `server ${server.sid} proposes ${formatVote(local.vote)} and has ${formatVote(first)}`
     },
   },
   {
     rule: 'ELECTION-80',
     name: 'a proposal is never worse than what was heard of its round',
-    broken(server, { vote, received }) {
+    broken(server, { vote, received }, order) {
       const heard = received.find(
-        (each) => each.state === 'looking' && vote !== null && isBetter(server, each.vote, vote),
+        (each) => each.state === 'looking' && vote !== null && isBetter(server, each.vote, vote, order),
       )
       if (heard === undefined || vote === null) return null
       return `server ${server.sid} proposes ${formatVote(vote)} and has heard ${formatVote(heard.vote)} of ${heard.from}`
@@ -78,27 +97,31 @@ export const serverInvariants: readonly ServerInvariant[] = [
       return `server ${server.sid} is ${local.value} and has settled on ${leader}`
     },
   },
+  {
+    rule: 'ELECTION-89',
+    name: 'a vote with a later history is better',
+    broken({ sid, isVoter, voters }, { value }, order = compareVotes) {
+      if (!isVoter || value !== 'stopped') return null
+      const votesFor = (leader: Sid) => sampleHistories.map((history) => ({ leader, ...history }))
+      for (const own of votesFor(sid))
+        for (const other of voters.flatMap(votesFor))
+          if (compareHistories(own, other) > 0 && (order(own, other) <= 0 || order(other, own) >= 0))
+            return `${formatVote(own)} doesn't win over ${formatVote(other)}`
+      return null
+    },
+  },
 ]
 
 export const knownInvariants: readonly KnownInvariant[] = [
   {
     rule: 'ELECTION-83',
     name: 'a leader has at least what those had that voted for it',
-    broken(server, local, world, processOf) {
-      const { vote } = local
-      if (!hasSettled(local) || vote === null || world.established > 0) return null
-      for (const { sid, isLooking: voted } of local.supporters) {
-        const first = { leader: sid, ...world.histories[processOf(sid)]! }
-        if (voted && compareVotes(vote, first) < 0)
-          return `server ${server.sid} has settled on ${formatVote(vote)} with the vote of ${formatVote(first)}`
-      }
-      return null
-    },
+    broken: findBetterSupporter,
   },
   {
     rule: 'ELECTION-49',
     name: 'who waits and has heard all other voters has nothing better to wait for',
-    broken(server, local, world, processOf) {
+    broken(server, local, world, processOf, order) {
       const { value, vote, round, received } = local
       if (value !== 'looking.settling' || vote === null || world.established > 0) return null
       const others = server.voters.filter((sid) => sid !== server.sid)
@@ -106,12 +129,31 @@ export const knownInvariants: readonly KnownInvariant[] = [
       if (!server.isVoter || !others.every(hasVoted)) return null
       for (const from of others)
         for (const each of world.channels[processOf(from)]![processOf(server.sid)]!)
-          if (each.state === 'looking' && each.round === round && isBetter(server, each.vote, vote))
+          if (each.state === 'looking' && each.round === round && isBetter(server, each.vote, vote, order))
             return `server ${server.sid} waits with ${formatVote(vote)}, has heard all, and ${formatVote(each.vote)} of ${from} is on its way`
       return null
     },
   },
+  {
+    rule: 'ELECTION-89',
+    name: 'no server votes for a leader with an earlier history than its own',
+    broken: (server, local, world, processOf) =>
+      findBetterSupporter(server, local, world, processOf, compareHistories),
+  },
 ]
+
+function findBetterSupporter(
+  ...[server, local, world, processOf, order = compareVotes]: Parameters<KnownInvariant['broken']>
+): string | null {
+  const { vote } = local
+  if (!hasSettled(local) || vote === null || world.established > 0) return null
+  for (const { sid, isLooking: voted } of local.supporters) {
+    const first = { leader: sid, ...world.histories[processOf(sid)]! }
+    if (voted && order(vote, first) < 0)
+      return `server ${server.sid} has settled on ${formatVote(vote)} with the vote of ${formatVote(first)}`
+  }
+  return null
+}
 
 export const pairInvariants: readonly PairInvariant[] = [
   {
@@ -164,6 +206,7 @@ export function brokenByStep(
   event: ElectionEvent,
   after: ElectionLocal,
   rules: readonly string[],
+  order = compareVotes,
 ): BrokenByStep | null {
   if (event.type === 'CRASH') return null
   if (after.round < before.round && !rules.includes('ELECTION-54'))
@@ -172,7 +215,7 @@ export function brokenByStep(
       found: `the round of server ${sid} goes from ${before.round} back to ${after.round}`,
     }
   const stays = isLooking(before) && isLooking(after) && before.round === after.round
-  if (stays && before.vote !== null && after.vote !== null && compareVotes(after.vote, before.vote) < 0)
+  if (stays && before.vote !== null && after.vote !== null && order(after.vote, before.vote) < 0)
     return {
       rule: 'ELECTION-80',
       found: `the proposal of server ${sid} goes from ${formatVote(before.vote)} to ${formatVote(after.vote)}`,

@@ -197,7 +197,7 @@ export function electionNetwork(setup: ElectionSetup, step: StepElection = stepE
       const taken = stepLocal(step, server, local, event)
       if (taken === null) return event.type === 'NOTIFICATION' ? refused(local, event) : null
       const { sends, rules } = taken
-      const broken = brokenByStep(server, local, event, taken.local, rules)
+      const broken = brokenByStep(server, local, event, taken.local, rules, step.order)
       const notes: ElectionNote[] = sends.length === 0 ? [] : [{ type: 'sends', sends }]
       if (broken !== null) notes.push({ type: 'broken', ...broken })
       return { local: taken.local, sends: [], closes: [], notes, rules }

@@ -5,6 +5,7 @@
 import { type AnyMachineSnapshot, getMicrosteps, type StateValue } from 'xstate'
 import { beforeStart, type ElectionMachine, electionMachine } from './election-machine.js'
 import type { ElectionContext, ElectionEvent, Send, Server } from './election-types.js'
+import type { VoteOrder } from './vote.js'
 
 /** A server's state: a leaf of the machine, such as `looking.settling`, and its context. */
 export interface ElectionState {
@@ -23,6 +24,8 @@ export interface StepElection {
   (state: ElectionState, event: ElectionEvent): ElectionStep | null
   /** A server's first state, if a variant may change it. */
   readonly first?: (server: Server) => ElectionState
+  /** The order of votes, if a variant may change it. */
+  readonly order?: VoteOrder
 }
 
 /** A server that has not started. */

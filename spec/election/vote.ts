@@ -18,20 +18,28 @@ export function epochOf(zxid: number): number {
   return Math.max(0, Math.floor(zxid / 2 ** 32))
 }
 
-/** Negative, zero or positive: by peer epoch, then zxid, then sid (ELECTION-13). */
+/** Negative if the first vote is worse, positive if it is better. A variant can replace the spec's, {@link compareVotes}. */
+export type VoteOrder = (one: Vote, other: Vote) => number
+
+/** Negative, zero or positive: by peer epoch, then zxid. */
+export function compareHistories(one: History, other: History): number {
+  return one.peerEpoch - other.peerEpoch || one.zxid - other.zxid
+}
+
+/** Negative, zero or positive: by history, then sid (ELECTION-13). */
 export function compareVotes(one: Vote, other: Vote): number {
-  return one.peerEpoch - other.peerEpoch || one.zxid - other.zxid || one.leader - other.leader
+  return compareHistories(one, other) || one.leader - other.leader
 }
 
 /**
  * Whether a vote wins over another: it is greater, and its leader has weight (ELECTION-13, ELECTION-14). With the same history, a
  * leader of the active configuration wins over one that is only pending (ELECTION-26).
  */
-export function isBetter({ ensemble }: Server, vote: Vote, than: Vote): boolean {
+export function isBetter({ ensemble }: Server, vote: Vote, than: Vote, order = compareVotes): boolean {
   if (!canLead(ensemble, vote.leader)) return false
   const [isOld, isOldToo] = [vote, than].map(({ leader }) => isActive({ sid: leader, ensemble }))
   const isSameHistory = vote.peerEpoch === than.peerEpoch && vote.zxid === than.zxid
-  return isSameHistory && isOld !== isOldToo ? isOld === true : compareVotes(vote, than) > 0
+  return isSameHistory && isOld !== isOldToo ? isOld === true : order(vote, than) > 0
 }
 
 /** Whether two votes are for the same leader with the same history. */

@@ -11,6 +11,7 @@ import {
 } from '../election/election-invariants.js'
 import { isLooking } from '../election/process-state.js'
 import type { Server as Voter } from '../election/election-types.js'
+import type { VoteOrder } from '../election/vote.js'
 import type { ComposedLocal } from './composed-server.js'
 import type { Invariant } from '../notation/invariant.js'
 import {
@@ -79,14 +80,14 @@ function untilEstablished({ rule, name, broken }: PairInvariant): Invariant<[All
 }
 
 /** All of them, by subject. */
-export function composedInvariants(voters: readonly Voter[]) {
+export function composedInvariants(voters: readonly Voter[], order?: VoteOrder) {
   const ofServers = ofTheirServers<ComposedLocal>({ each: ofEach, pair: ofPairs, known: ofKnown })
   const each: readonly Invariant<[Each]>[] = [
     ...ofServers.each,
     ...serverInvariants.map(({ rule, name, broken }) => ({
       rule,
       name,
-      broken: ({ process, local }: Each) => broken(voters[process]!, local.election),
+      broken: ({ process, local }: Each) => broken(voters[process]!, local.election, order),
     })),
     agreeing,
   ]

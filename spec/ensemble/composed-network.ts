@@ -103,7 +103,7 @@ export function composedNetwork(machines: Machines, stepElection: StepElection, 
     isSilent: broadcast.isSilent,
     worldSteps: worldSteps(ensemble) as readonly PossibleSteps<World, ComposedView>[],
     learn: broadcast.learn,
-    invariants: { ...composedInvariants(voters), views: ofViews(ensemble) },
+    invariants: { ...composedInvariants(voters, stepElection.order), views: ofViews(ensemble) },
 
     goal: {
       ...broadcast.goal,

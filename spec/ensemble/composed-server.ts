@@ -128,7 +128,7 @@ interface Told {
 function tell({ stepElection, voter }: Parts, election: ElectionLocal, event: ElectionEvent): Told | null {
   const taken = stepLocal(stepElection, voter, election, event)
   if (taken === null) return null
-  const broken = brokenByStep(voter, election, event, taken.local, taken.rules)
+  const broken = brokenByStep(voter, election, event, taken.local, taken.rules, stepElection.order)
   return {
     election: taken.local,
     sends: taken.sends.map(({ to, notification }) => ({

@@ -1,5 +1,4 @@
 /** The model `composed`: the ensemble with elections message by message, with compiled machines. */
-import { electionMachine } from '../../../spec/election/election-machine.js'
 import {
   composedNetwork,
   type ComposedSetup,
@@ -11,7 +10,6 @@ import type { StepElection } from '../../../spec/election/step-election.js'
 import type { Machines } from '../../../spec/ensemble/ensemble-server.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { Coverage } from '../coverage/coverage.js'
-import { coveredMachine } from '../coverage/covered-steps.js'
 import type { Network } from '../model/network.js'
 import { withinBudget } from './budget.js'
 import {
@@ -26,7 +24,7 @@ import {
 import { cameTo, composedStages } from './ensemble-stages.js'
 import { machinesOf } from './ensemble-system.js'
 import { variedQuorums } from './varied-quorums.js'
-import { electionStep } from '../../compare/traces/compiled-election.js'
+import { variedElection } from './election-system.js'
 
 type ComposedSystem = Network<ComposedLocal, ComposedEvent, Message, BudgetedWorld, Seen, ComposedView>
 
@@ -34,7 +32,7 @@ type ComposedSystem = Network<ComposedLocal, ComposedEvent, Message, BudgetedWor
 export function composed(bounds: Partial<ComposedBounds> = {}, variant?: Variant): ComposedSystem {
   const all = { ...defaultComposedBounds, ...bounds }
   const coverage = new Coverage()
-  const election = electionStep(coveredMachine(electionMachine, variant, coverage))
+  const election = variedElection(variant, coverage)
   const setup = { ...all, ...variedQuorums(variant, all, coverage) }
   return { ...composedWithin(machinesOf(variant, coverage), election, setup), coverage }
 }

@@ -15,7 +15,8 @@ import type { ElectionEvent, Notification } from '../../../spec/election/electio
 import { formatNotification, showElection, tellNotified } from '../../../spec/election/format-election.js'
 import type { ElectionWorldAction } from '../../../spec/election/format-election-step.js'
 import { serverName } from '../../../spec/quorum/server-name.js'
-import type { Variant } from '../../../spec/variants/variant.js'
+import { voteOrderOf } from '../../../spec/variants/order-votes.js'
+import { varied, type Variant } from '../../../spec/variants/variant.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
 import { channelName } from '../model/changes.js'
@@ -51,11 +52,16 @@ const worldStages: Readonly<Record<ElectionWorldAction['type'], Stage>> = {
 export function electionSystem(bounds: ElectionBounds, variant?: Variant): ElectionSystem {
   const coverage = new Coverage()
   variedQuorums(variant, { servers: votersOf(bounds.ensemble.quorums[0]!).length }, coverage)
-  const step = electionStep(coveredMachine(electionMachine, variant, coverage))
-  return { ...electionWithin(bounds, step), coverage }
+  return { ...electionWithin(bounds, variedElection(variant, coverage)), coverage }
 }
 
-/** The same with another step function. */
+/** The step of a variant's election, with its order of votes. */
+export function variedElection(variant: Variant | undefined, coverage: Coverage): StepElection {
+  const step = electionStep(coveredMachine(electionMachine, variant, coverage))
+  return Object.assign(step, { order: voteOrderOf(varied(electionMachine, variant)) })
+}
+
+/** The network with another step function. */
 export function electionWithin(bounds: ElectionBounds, step: StepElection): ElectionSystem {
   const network = boundedElection(bounds, step)
   const { servers } = network
@@ -91,7 +97,7 @@ export function electionWithin(bounds: ElectionBounds, step: StepElection): Elec
       each: serverInvariants.map(({ rule, name, broken }) => ({
         rule,
         name,
-        broken: ({ process, local }) => broken(servers[process]!, local),
+        broken: ({ process, local }) => broken(servers[process]!, local, step.order),
       })),
       pair: pairInvariants.map(({ rule, name, broken }) => ({
         rule,
@@ -101,7 +107,7 @@ export function electionWithin(bounds: ElectionBounds, step: StepElection): Elec
       known: knownInvariants.map(({ rule, name, broken }) => ({
         rule,
         name,
-        broken: ({ process, local, world }) => broken(servers[process]!, local, world, processOf),
+        broken: ({ process, local, world }) => broken(servers[process]!, local, world, processOf, step.order),
       })),
       views: [],
       all: wholeInvariants.map(({ rule, name, broken }) => ({

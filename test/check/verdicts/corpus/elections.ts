@@ -2,8 +2,9 @@
 import { adopt, beginRound } from '../../../../spec/election/election-actions.js'
 import { hasQuorum } from '../../../../spec/election/election-guards.js'
 import type { ElectionContext, ElectionEvent } from '../../../../spec/election/election-types.js'
+import { compareVotes } from '../../../../spec/election/vote.js'
 import { named } from '../../../../spec/notation/named.js'
-import { patch, provide } from '../../../../spec/variants/index.js'
+import { orderVotes, patch, provide } from '../../../../spec/variants/index.js'
 import { exampleVariant } from '../../../support/example-variant.js'
 import { variant as zxidFirst } from '../../changes/zxid-first.js'
 import type { Case } from './case.js'
@@ -11,6 +12,7 @@ import type { Case } from './case.js'
 const { does, when } = named<ElectionContext, ElectionEvent>()
 const nothing = does(() => ({}))
 const leaderHeard = await exampleVariant('leader-heard')
+const leaderPriority = await exampleVariant('leader-priority')
 
 export const elections: readonly Case[] = [
   {
@@ -109,5 +111,41 @@ export const elections: readonly Case[] = [
       election: patch({ states: { looking: { states: { collecting: { on: { RESEND: null } } } } } }),
     },
     verdict: 'holds',
+  },
+  ...['election', 'composed'].map((model): Case => ({
+    change: `a priority breaks ties in the model ${model}`,
+    why: 'a later history still wins',
+    model,
+    bounds: { servers: 2, crashes: 0 },
+    machines: leaderPriority.machines,
+    verdict: 'holds',
+  })),
+  {
+    change: 'a priority comes before the history',
+    why: 'the preferred server may lack writes, although it lacks none within these bounds',
+    model: 'election',
+    bounds: { servers: 2 },
+    machines: { election: orderVotes((a, b) => b.leader - a.leader || compareVotes(a, b)) },
+    replaces: ['ELECTION-13', 'ELECTION-83'],
+    verdict: 'violated',
+    rule: 'ELECTION-89',
+  },
+  {
+    change: 'the order of votes returns a boolean',
+    why: 'no vote would be worse than another',
+    model: 'election',
+    bounds: { servers: 2 },
+    machines: { election: orderVotes((a, b) => (compareVotes(a, b) > 0) as never) },
+    verdict: 'failed',
+  },
+  {
+    change: 'the later zxid before the later epoch, with the rules about the order replaced',
+    why: 'histories are still compared',
+    model: 'election',
+    bounds: { servers: 2, unequal: true },
+    machines: zxidFirst.machines,
+    replaces: ['ELECTION-49', 'ELECTION-80', 'ELECTION-83'],
+    verdict: 'violated',
+    rule: 'ELECTION-89',
   },
 ]
