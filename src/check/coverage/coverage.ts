@@ -2,7 +2,14 @@
 import type { AnyStateMachine } from 'xstate'
 import type { Transition } from '../../core/machine/structure.js'
 import { type ExcusedDifference, ExcusedKinds } from './excused.js'
-import { type DefinedTransition, transitionsOf, doTheSame, placeOf } from './transitions-of.js'
+import {
+  type DefinedTransition,
+  transitionsOf,
+  doTheSame,
+  isOriginal,
+  leadAlike,
+  placeOf,
+} from './transitions-of.js'
 
 /** A transition, and how a run took it. */
 export interface TransitionCount extends Omit<DefinedTransition, 'definition' | 'does' | 'guard'> {
@@ -12,6 +19,8 @@ export interface TransitionCount extends Omit<DefinedTransition, 'definition' | 
   readonly taken: number
   /** How a variant changes it; absent if it doesn't. */
   readonly change?: 'new' | 'gone' | 'changed'
+  /** Whether the spec has no transition like it. */
+  readonly isOriginal?: true
   /** Whether a step with this transition had another outcome than the spec's. */
   readonly differs?: true
 }
@@ -40,20 +49,26 @@ export class Coverage {
   private readonly counts: Counted[] = []
   private readonly definitions: Transition[] = []
   private readonly numbers = new Map<Transition, number>()
+  /** The spec's transitions whose place has an unrelated one in the variant. */
+  private readonly displaced = new Set<Transition>()
   private exercised: boolean | undefined
   /** The transitions of the step inside {@link keep}. */
   private keeping: number[] | undefined
 
   /** Adds a machine of the model. @param made the variant's version of it */
   add(machine: AnyStateMachine, made: AnyStateMachine): void {
-    const usual = new Map(transitionsOf(machine).map((each) => [placeOf(each), each]))
-    for (const { rules } of usual.values()) for (const rule of rules) this.specRules.add(rule)
-    for (const each of transitionsOf(made)) {
+    const [spec, variant] = [transitionsOf(machine), transitionsOf(made)]
+    const usual = new Map(spec.map((each) => [placeOf(each), each]))
+    for (const { rules } of spec) for (const rule of rules) this.specRules.add(rule)
+    for (const each of variant) {
       const was = usual.get(placeOf(each))
       usual.delete(placeOf(each))
       const change = was === undefined ? 'new' : doTheSame(was, each) ? undefined : 'changed'
       const number = this.count(machine.id, each, change)
-      if (was !== undefined) this.numbers.set(was.definition, number)
+      if (change !== undefined && isOriginal(each, spec, variant)) this.counts[number]!.isOriginal = true
+      if (was === undefined) continue
+      this.numbers.set(was.definition, number)
+      if (!leadAlike(was, each)) this.displaced.add(was.definition)
     }
     for (const gone of usual.values()) this.count(machine.id, gone, 'gone')
     if (made !== machine) this.expectDifference()
@@ -70,11 +85,14 @@ export class Coverage {
     else this.keeping.push(number)
   }
 
-  /** To be called for a step that differs from the spec's. @param taken its transitions */
-  differ(taken: readonly Transition[]): void {
+  /**
+   * To be called for a step that differs from the spec's.
+   * @param taken its transitions @param bySpec those of the spec's step: a stricter guard differs when it isn't taken
+   */
+  differ(taken: readonly Transition[], bySpec: readonly Transition[] = []): void {
     this.exercised = true
     this.keeping?.push(differenceMark)
-    for (const transition of taken) {
+    for (const transition of [...taken, ...bySpec.filter((each) => !this.displaced.has(each))]) {
       const count = this.counts[this.numbers.get(transition)!]!
       if (count.change !== undefined) count.differs = true
     }

@@ -127,7 +127,8 @@ function comparedWithSpec<Machine extends AnyStateMachine>(
       transitions.length = 0
       const expected = bySpec(value, () => spec.step(value, context, event))
       // If the variant ignores the event, the spec's transition is the one that differs.
-      if (!isSameOutcome(outcome, expected)) coverage.differ(outcome === null ? transitions : taken)
+      if (!isSameOutcome(outcome, expected))
+        coverage.differ(outcome === null ? transitions : taken, transitions)
       return outcome
     },
     can(value, context, event) {

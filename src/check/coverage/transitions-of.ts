@@ -58,6 +58,25 @@ export const placeOf = ({
 export const doTheSame = ({ does: a }: DefinedTransition, { does: b }: DefinedTransition): boolean =>
   isSameValue(a, b)
 
+/** Whether two transitions have the same target, and name the same actions. */
+export const leadAlike = (a: DefinedTransition, b: DefinedTransition): boolean =>
+  a.does[0] === b.does[0] && isSameValue(a.actions, b.actions)
+
+/** Whether a variant's transition is more than one of the spec's that has moved, has another guard, or is repeated in a new state. */
+export function isOriginal(
+  own: DefinedTransition,
+  spec: readonly DefinedTransition[],
+  variant: readonly DefinedTransition[],
+): boolean {
+  const onEvent = spec.filter(({ event }) => event === own.event)
+  if (!spec.some(({ source }) => source === own.source))
+    return !onEvent.some(({ guard, actions }) => guard === own.guard && isSameValue(actions, own.actions))
+  const isAlike = (each: DefinedTransition) =>
+    each.source === own.source && each.event === own.event && leadAlike(each, own)
+  const keptGuards = variant.filter(isAlike).map(({ guard }) => guard)
+  return !onEvent.filter(isAlike).some(({ guard }) => guard === own.guard || !keptGuards.includes(guard))
+}
+
 /** All that a machine does besides its transitions: two machines with the same of these start and enter states alike. */
 export function statesOf(machine: AnyStateMachine): readonly unknown[] {
   const ofState = (node: AnyStateNode): unknown[] => [

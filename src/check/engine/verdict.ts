@@ -1,10 +1,12 @@
 /** Decides the verdict of a run, and the exit code for several. */
-import type { Covered } from '../coverage/coverage.js'
+import { type Covered, coveredByAll } from '../coverage/coverage.js'
+import { isExercised } from '../coverage/untested-parts.js'
 import type { Counterexample } from '../model/counterexample.js'
 
 /**
  * `holds`: every state within the bounds was reached, and nothing is broken. `not exercised`: the same, but no state shows a difference
- * between the variant and the spec. `found nothing`: nor did random walks meet anything, which proves nothing. `failed`: the model's
+ * between the variant and the spec, or a part of it is untested.
+ * `found nothing`: nor did random walks meet anything, which proves nothing. `failed`: the model's
  * own functions fail. `unfinished`: nothing so far, and states are left.
  */
 export type Verdict = 'holds' | 'not exercised' | 'found nothing' | 'violated' | 'failed' | 'unfinished'
@@ -13,11 +15,21 @@ export type Verdict = 'holds' | 'not exercised' | 'found nothing' | 'violated' |
 export function verdictOf(
   violations: readonly Counterexample[],
   isWhole: boolean,
-  { exercised }: Pick<Covered, 'exercised'> = {},
+  covered: Covered = { transitions: [] },
 ): Exclude<Verdict, 'found nothing'> {
   if (violations.length > 0) return ofViolations(violations)
   if (!isWhole) return 'unfinished'
-  return exercised === false ? 'not exercised' : 'holds'
+  return isExercised(covered) ? 'holds' : 'not exercised'
+}
+
+/** The verdicts of several models on one variant. A part that one of them leaves untested may be tested by another. */
+export function jointVerdicts(
+  results: readonly { readonly verdict: Verdict; readonly covered: Covered }[],
+): readonly Verdict[] {
+  const isTested = isExercised(coveredByAll(results.map(({ covered }) => covered)))
+  return results.map(({ verdict, covered }) =>
+    verdict === 'not exercised' && covered.exercised && isTested ? 'holds' : verdict,
+  )
 }
 
 /** The verdict of random walks. @param isStopped whether they were interrupted */

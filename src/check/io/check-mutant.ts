@@ -33,7 +33,7 @@ export async function checkMutant(variant: Variant, signal: AbortSignal, id: str
     const result = await check(space, { request, signal: ends, maxStates, maxDepth: deepest })
     states += result.distinct
     seconds += result.seconds
-    isExercised ||= result.verdict !== 'not exercised'
+    isExercised ||= result.verdict !== 'not exercised' || result.covered.exercised === true
     const [found] = result.violations
     if (found !== undefined)
       return { killedBy: found.violation.rule || found.violation.kind, isExercised: true, states, seconds }

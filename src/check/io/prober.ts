@@ -1,5 +1,6 @@
 /** Tries a variant at other bounds than its own, and finds the fewest flags that repeat what it saw. All limits count states or walks. */
 import type { Covered } from '../coverage/coverage.js'
+import { isExercised } from '../coverage/untested-parts.js'
 import type { CheckResult } from '../engine/check-result.js'
 import { type Bounds, flagsBeyond, isIncluded } from '../larger-bounds/raise-bounds.js'
 import type { Counterexample, ModelRequest } from '../model/counterexample.js'
@@ -106,7 +107,7 @@ export class Prober {
 
   /** A difference from the spec with as many of the variant's own bounds as possible. */
   nearestDifference(found: Probe): Promise<Probe> {
-    return this.withOwnBounds(found, ({ covered }) => covered.exercised === true)
+    return this.withOwnBounds(found, ({ covered }) => covered.exercised === true && isExercised(covered))
   }
 
   /** The flags that repeat a violation, when they are added to the command. */

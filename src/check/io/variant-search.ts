@@ -12,6 +12,7 @@
  * The order follows the costs at which the corpus's unsafe changes are found (`test/check/verdicts/corpus`).
  */
 import { type Covered, coveredByAll } from '../coverage/coverage.js'
+import { isExercised } from '../coverage/untested-parts.js'
 import { type Corner, cornersAround } from '../larger-bounds/corners.js'
 import {
   boundsToWalk,
@@ -144,7 +145,7 @@ export class VariantSearch {
     if (this.run.result.verdict !== 'not exercised' || this.options.isBrief) return { ahead }
     if (least?.broken)
       return { ahead, exercise: { bounds: least.bounds, breaks: least.broken.violation.rule }, tried: [] }
-    const differing = probes.filter(({ covered }) => covered.exercised)
+    const differing = probes.filter(({ covered }) => covered.exercised && isExercised(covered))
     const nearest = differing.find(({ bounds }) => !this.isCorner(bounds)) ?? differing[0]
     if (nearest === undefined)
       return { ahead, exercise: null, tried: ahead.tried.filter((each) => !this.isCorner(each)) }

@@ -48,7 +48,9 @@ function formatChange(transition: TransitionCount): string {
   const parts = [
     ...(change === 'changed' ? [] : [change === 'gone' ? 'removed' : 'new']),
     ...(change === 'gone' ? [] : [times]),
-    ...(taken === 0 && change !== 'gone' ? [] : [differs ? 'differs from the spec' : 'same as the spec']),
+    ...(taken === 0 && change !== 'gone' && !differs
+      ? []
+      : [differs ? 'differs from the spec' : 'same as the spec']),
   ]
   return `${formatTransition(transition)}: ${parts.join(', ')}`
 }

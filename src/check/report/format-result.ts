@@ -3,6 +3,7 @@ import type { Counterexample, ModelRequest } from '../model/counterexample.js'
 import type { CheckResult, ClusterEffort } from '../engine/check-result.js'
 import type { Verdict } from '../engine/verdict.js'
 import { type ExcusedDifference, formatDecisions } from '../coverage/excused.js'
+import { findUntested } from '../coverage/untested-parts.js'
 import { formatRequest } from './format-counterexample.js'
 import { formatCovered, formatMissingEvents } from './format-covered.js'
 import {
@@ -122,6 +123,9 @@ export function summaryRows(
     ['fixed', fixed],
     ...(ahead === undefined ? [] : formatAhead(ahead, request.bounds)),
     ['variant', isOwn && result.covered.exercised !== undefined && formatExercised(result)],
+    ...(isOwn && result.verdict === 'not exercised' ? findUntested(result.covered) : []).map(
+      (line) => ['untested', line] as const,
+    ),
     ['try', isOwn && exercise !== undefined && formatDifference({ exercise, tried }, request.bounds)],
     ...((isOwn ? formatCovered(result.covered) : undefined) ?? []).map(
       (line, at) => [at === 0 ? 'transitions' : '', line] as const,

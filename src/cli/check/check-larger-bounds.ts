@@ -3,7 +3,7 @@ import { type CheckResult, type Progress, violationsIn } from '../../check/engin
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { formatLargest, formatRaisedBounds } from '../../check/larger-bounds/format-larger-bounds.js'
 import { testsMoreThan } from '../../check/larger-bounds/demanded-bounds.js'
-import { type Bounds, flagsBeyond, leftOut } from '../../check/larger-bounds/raise-bounds.js'
+import { type Bounds, flagsBeyond, isIncluded, leftOut } from '../../check/larger-bounds/raise-bounds.js'
 import type { Ahead, Beyond, LargerBounds } from '../../check/larger-bounds/reached-bounds.js'
 import { type CompleteRun, exploreLargerBounds, searchAbove } from '../../check/io/search-larger-bounds.js'
 import type { Engine } from '../../check/io/engine.js'
@@ -13,12 +13,16 @@ import { unflaggedBounds } from './model-requests.js'
 import type { CheckPlan } from './check-plan.js'
 import type { Output } from '../terminal/output.js'
 
-/** What a complete run didn't cover. @param ranked the larger bounds that test a variant most */
-export function beyondOf(run: CompleteRun, plan: CheckPlan, ranked?: readonly Bounds[]): Beyond {
-  return {
-    leftOut: leftOut(run.request.bounds, run.model),
-    next: searchAbove(withinOwnFaults(run, plan), ranked).next(),
-  }
+/** What a complete run didn't cover, and the next bounds that can tell more. */
+export function beyondOf(run: CompleteRun, plan: CheckPlan, { ahead, exercise }: LargerBounds = {}): Beyond {
+  const canHelp = (bounds: Bounds): boolean =>
+    run.result.verdict === 'not exercised'
+      ? Boolean(exercise && isIncluded(exercise.bounds, bounds))
+      : !ahead?.explored.some((explored) => isIncluded(bounds, explored))
+  const search = searchAbove(withinOwnFaults(run, plan), ahead?.ranked)
+  let next = search.next()
+  while (next !== null && !canHelp(next.bounds)) next = search.next()
+  return { leftOut: leftOut(run.request.bounds, run.model), next }
 }
 
 /** Whether a variant for other models is also checked by this one, within small bounds. */
@@ -71,7 +75,7 @@ export async function searchModels(
     const { ahead, ...difference } = await search.finish()
     const fixed = `${run.request.bounds['servers']} servers, since the variant's quorums are for one size; --servers checks another`
     found.set(run.request, {
-      beyond: beyondOf(run, plan, ahead.ranked),
+      beyond: beyondOf(run, plan, { ahead, ...difference }),
       ahead: withModelNamed(ahead, run, plan),
       ...difference,
       ...(isOneSize ? { fixed } : {}),

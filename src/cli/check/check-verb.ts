@@ -3,7 +3,7 @@ import { Console } from 'node:console'
 import { join } from 'node:path'
 import type { AnyStateMachine } from 'xstate'
 import { varied } from '../../../spec/variants/variant.js'
-import { exitCodeOf, type Verdict, worstOf } from '../../check/engine/verdict.js'
+import { exitCodeOf, jointVerdicts, type Verdict, worstOf } from '../../check/engine/verdict.js'
 import { engine, type Engine } from '../../check/io/engine.js'
 import { loadRecipeMachine } from '../../check/io/model-file.js'
 import { changedMachines, type ModelOption } from '../../check/model/model-options.js'
@@ -96,7 +96,7 @@ async function checkPlan(
   const results = checked.map(({ result }) => result)
   if (!plan.json) showTotal(plan, results, (performance.now() - began) / 1000, output)
   const missing = plan.requests.slice(results.length).map(({ model }) => model)
-  const verdicts = [...results.map(({ verdict }) => verdict), ...missing.map((): Verdict => 'unfinished')]
+  const verdicts = [...jointVerdicts(results), ...missing.map((): Verdict => 'unfinished')]
   const code = exitCodeOf(verdicts, changedBy(plan, on.models))
   const verdict = verdicts.find((each) => exitCodeOf([each]) === code)!
   return { checked, code: code === 0 ? proofCodeOf(plan, checked, output) : code, missing, verdict }

@@ -1,0 +1,32 @@
+/** The parts of a variant that a run didn't test, and what the model lacks for each. */
+import type { Covered, TransitionCount } from './coverage.js'
+import { formatTransition } from './format-transition.js'
+
+/** Their models choose requests from samples. In an ensemble, transitions for faults beyond the bounds are expected to stay untaken. */
+const clientFacing = ['acl', 'permission', 'service', 'session', 'tree', 'watcher', 'watches']
+
+/** Whether a variant differs from the spec, and no part of it is untested. True without a variant. */
+export const isExercised = (covered: Covered): boolean =>
+  covered.exercised !== false && findUntested(covered).length === 0
+
+/** A line for each untested part. */
+export function findUntested({ transitions, exercised }: Covered): readonly string[] {
+  return clientFacing.flatMap((id) => {
+    const own = transitions.filter(({ machine }) => machine === id)
+    const untaken = own.filter(({ isOriginal, taken }) => isOriginal && taken === 0)
+    if (untaken.length > 0) return untaken.map((each) => `${formatTransition(each)}: ${explain(each, own)}`)
+    // A difference in one machine says nothing about the change of another.
+    const isHidden = exercised === true && transitions.some(({ differs }) => differs)
+    const isIdle = own.some(({ change }) => change !== undefined) && !own.some(({ differs }) => differs)
+    return isHidden && isIdle ? [`${id}: no step of this machine differs from the spec`] : []
+  })
+}
+
+function explain({ source, event, guard }: TransitionCount, all: readonly TransitionCount[]): string {
+  const taken = all.filter((each) => each.taken > 0)
+  const unguarded = all.filter((each) => each.event === event && each.guard === undefined)
+  if (event !== '' && unguarded.length > 0 && !taken.some((each) => each.event === event))
+    return `the model causes no ${event}`
+  if (guard !== undefined) return `no request or value of the model makes ${guard} true in this state`
+  return `the model never gets to this transition${source && ` in ${source}`}`
+}
