@@ -38,11 +38,10 @@ export const corpus: readonly Case[] = [
 /** Every fifth of those that take a moment: for the quick tests. */
 export const sample = corpus.filter(({ isLong }) => isLong !== true).filter((_, at) => at % 5 === 0)
 
-/** What the checker must say of a change. One of which it is known to be wrong fails until it is right. */
+/** What the checker must say of a change. */
 export function testCase(each: Case): void {
-  const { change, why, model, verdict, rule, expectedToday } = each
-  const declare = expectedToday === undefined ? test.serial : test.serial.failing
-  declare(`${change}: ${[verdict, rule].filter(Boolean).join(' ')}, as ${why}`, async (t) => {
+  const { change, why, model, verdict, rule } = each
+  test.serial(`${change}: ${[verdict, rule].filter(Boolean).join(' ')}, as ${why}`, async (t) => {
     const bounds = boundsOf(model, each.bounds)
     const result = await check(spaceOf(model, bounds, variantOf(each)), { request: { model, bounds } })
     t.is(result.verdict, verdict)

@@ -21,8 +21,6 @@ export interface Case {
   readonly ruleBeyond?: string
   /** Thousands of states: not among the quick tests. */
   readonly isLong?: true
-  /** What the checker says as long as it is wrong. Whoever mends it takes this away. */
-  readonly expectedToday?: Verdict
 }
 
 export const variantOf = ({ change, machines, invariants, replaces }: Case): Variant => ({
