@@ -51,3 +51,10 @@ test('no copy of a simulated ensemble has a fault, and healed ensembles are clea
   t.log(JSON.stringify(counts))
   t.true(hasEachKind(), JSON.stringify(counts))
 })
+
+test('SESSION-53: an ensemble heals after its deposed leader has renewed a session that has ended', async (t) => {
+  const healed = []
+  for await (const { files, isHealed } of copiesOf(drawSchedule(7_423_590, sizes[3]!, faults[3])))
+    if (isHealed) healed.push(postmortem(files, { compression: noCompression, progress: () => {} }))
+  t.is(healed[0]?.report.verdict, 'clean')
+})

@@ -57,8 +57,9 @@ export async function* copiesOf(
   }
   healAll(ensemble)
   await recover(ensemble)
-  yield { files: await copyAll(() => Promise.resolve()), isHealed: true }
+  // A violation stops the simulation, so the ensemble isn't healed.
   if (ensemble.violation !== undefined) throw ensemble.violation
+  yield { files: await copyAll(() => Promise.resolve()), isHealed: true }
 }
 
 /** As `cp -r`: it lists a folder first. A file that grows meanwhile can end within a record. */

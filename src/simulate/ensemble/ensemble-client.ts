@@ -48,7 +48,8 @@ export interface EnsembleClientOptions extends ClientMachine {
   /** Its requests, instead of the usual ones. */
   readonly requests?: Requests
   historyOf(session: SessionId, connection: number): ClientHistory
-  isAlive(session: SessionId): boolean
+  /** Whether some leader may take the session for alive. */
+  mayRenew(session: SessionId): boolean
   sessionOpened(asked: Hello, response: ConnectResponse): void
   /** Runs the checks of what it receives. */
   judge(work: () => void): void

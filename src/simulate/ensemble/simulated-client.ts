@@ -208,7 +208,7 @@ export class SimulatedClient implements EnsembleClient {
   }
 
   private greet(client: Client): Hello {
-    const { random, timeOut, isAlive } = this.options
+    const { random, timeOut, mayRenew } = this.options
     const { session, history } = this
     const hasPassword = session === undefined || random.below(30) > 0
     const own = session && { sessionId: session.id, passwd: hasPassword ? session.passwd : Buffer.alloc(16) }
@@ -218,7 +218,7 @@ export class SimulatedClient implements EnsembleClient {
       timeOut,
       session: session?.id ?? 0n,
       hasPassword,
-      wasAlive: session !== undefined && isAlive(session.id),
+      wasAlive: session !== undefined && mayRenew(session.id),
     }
   }
 

@@ -1,6 +1,7 @@
 /** An ensemble on simulated machines, with its clients and checks. It runs one schedule. */
 import type { Settings } from '../../../spec/tree/tree-types.js'
-import type { Zxid } from '../../../spec/vocabulary/index.js'
+import { epochOf } from '../../core/tree/zxid.js'
+import type { SessionId, Zxid } from '../../../spec/vocabulary/index.js'
 import type { Logger } from '../../base/platform/logger.js'
 import { Random } from '../../base/random/random.js'
 import type { EstablishedWith } from '../../server/ensemble/role.js'
@@ -99,6 +100,7 @@ export class SimulatedEnsemble {
   /** Sessions that have expired before any client got them. Only a thin link delays a learner for so long. */
   private readonly unclaimed = new Set<bigint>()
   private readonly servedEpochs = new Map<string, number>()
+  private readonly endedInEpoch = new Map<SessionId, number>()
   private readonly hosts: readonly string[]
   private readonly settings: Settings
   private clientsBegun = 0
@@ -155,6 +157,7 @@ export class SimulatedEnsemble {
       ended: (session, zxid) => {
         const history = this.histories.get(session)
         history?.ended(zxid)
+        this.endedInEpoch.set(session, epochOf(zxid))
         if (history === undefined && liveness !== undefined) this.unclaimed.add(session)
         this.recipes?.ended(session)
         this.overload?.sessionEnded(session)
@@ -299,7 +302,7 @@ export class SimulatedEnsemble {
       timeOut: random.pick(timeOuts),
       ...(this.liveness && { minPause: livenessKeys.tickTime }),
       epochAt: (host) => this.servedEpochs.get(host) ?? 0,
-      isAlive: (session) => this.order.isAlive(session),
+      mayRenew: (session) => this.mayRenew(session),
       sessionOpened: (asked, response) => {
         if (localSessions === true && asked.session === 0n)
           this.order.openLocal(response.sessionId, response.timeOut)
@@ -312,6 +315,14 @@ export class SimulatedEnsemble {
       },
       judge: (work) => this.judge(work),
     }
+  }
+
+  /** SESSION-53: a deposed leader doesn't know that its successor has ended a session. */
+  private mayRenew(session: SessionId): boolean {
+    const ended = this.endedInEpoch.get(session) ?? 0
+    const isUnaware = ({ server }: SimulatedMember, at: number) =>
+      server?.mode === 'leading' && (this.servedEpochs.get(this.hosts[at]!) ?? ended) < ended
+    return this.order.isAlive(session) || this.members.some(isUnaware)
   }
 
   private appended(sid: bigint, transaction: Transaction, after: Zxid): void {

@@ -64,7 +64,7 @@ export class RestartingClient {
       timeOut: probeTimeout,
       session: sessionId,
       hasPassword: true,
-      wasAlive: options.isAlive(sessionId),
+      wasAlive: options.mayRenew(sessionId),
     }
     this.serial++
     session?.history.claims()

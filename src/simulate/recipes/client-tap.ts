@@ -20,7 +20,7 @@ export class ClientTap {
   private watchesToSet: SetWatches[] = []
 
   constructor(
-    private readonly options: Pick<EnsembleClientOptions, 'historyOf' | 'isAlive' | 'sessionOpened'>,
+    private readonly options: Pick<EnsembleClientOptions, 'historyOf' | 'mayRenew' | 'sessionOpened'>,
   ) {}
 
   opened(): void {
@@ -65,7 +65,7 @@ export class ClientTap {
   }
 
   private greets({ sessionId, timeOut }: ConnectRequest): void {
-    const wasAlive = sessionId !== 0n && this.options.isAlive(sessionId)
+    const wasAlive = sessionId !== 0n && this.options.mayRenew(sessionId)
     this.asked = { timeOut, session: sessionId, hasPassword: true, wasAlive }
     this.history?.claims()
   }

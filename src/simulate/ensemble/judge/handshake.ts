@@ -11,7 +11,7 @@ export interface Hello {
   /** 0 where it wants a new session. */
   readonly session: SessionId
   readonly hasPassword: boolean
-  /** Whether the session was alive when the client requested it. */
+  /** Whether the session was alive to some leader when the client requested it. */
   readonly wasAlive: boolean
 }
 
