@@ -1,6 +1,6 @@
 /**
  * Watches that survive their connection, so that clients need not set them again. A client then misses the changes that happened
- * while it was disconnected. `replaces` turns off the invariants of the two rules that the change means to break.
+ * while it was disconnected. `replaces` names the two rules that the change means to break.
  */
 import type { watchesMachine } from 'zoospec/spec/watcher/watches-machine'
 import { defineVariant, patch } from 'zoospec/variant'
@@ -13,5 +13,5 @@ export const variant = defineVariant({
   machines: {
     watches: patch<typeof watchesMachine>({ states: { watching: { on: { CONNECTION_LOST: null } } } }),
   },
-  replaces: ['WATCHER-12', 'WATCHER-81'],
+  replaces: ['WATCHER-70', 'WATCHER-81'],
 })

@@ -8,7 +8,7 @@ export type Heard = ReadonlyMap<SessionId, number>
 
 export type SessionInvariant = Invariant<[sessions: Sessions, settings: SessionSettings, heard: Heard]>
 
-/** An invariant of a step under one leader: the sessions before and after, and the time. */
+/** An invariant of a step under one leader: the sessions before and after, and the time. `other` marks a step that may end a session at any time. */
 export type SessionStepInvariant = Invariant<
   [before: Sessions, after: Sessions, now: number, cause: 'expiry' | 'other', heard: Heard]
 >
@@ -50,7 +50,7 @@ export const sessionStepInvariants: readonly SessionStepInvariant[] = [
       cause !== 'expiry' ||
       all(before).every(
         ({ id, closing, timeOut }) =>
-          closing || !(after.get(id)?.closing ?? false) || now > (heard.get(id) ?? 0) + timeOut,
+          closing || after.get(id)?.closing === false || now > (heard.get(id) ?? 0) + timeOut,
       ),
   ),
 ]

@@ -40,7 +40,7 @@ export interface Variant {
   readonly goals?: readonly OwnGoal[]
   /** Changes of the abstract protocol and its lemmas, which `zoospec prove --variant` proves. */
   readonly proof?: ProtocolChange
-  /** Rules that it changes on purpose: their invariants are skipped. */
+  /** Rules that it changes on purpose: their invariants are skipped, and differences in them are excused. */
   readonly replaces?: readonly string[]
 }
 

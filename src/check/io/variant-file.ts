@@ -37,7 +37,7 @@ export async function loadVariant(
   const unasked = (variant.replaces ?? []).find((rule) => !checkedRules().includes(rule))
   if (unasked !== undefined)
     throw new InputError(
-      `${path}: replaces names ${unasked}, which has no invariant; rules with one are ${checkedRules().toSorted().join(', ')}`,
+      `${path}: replaces names ${unasked}, which has no invariant and decides no compared step; remove it, and the check names each rule that the variant changes`,
     )
   return variant
 }

@@ -37,6 +37,12 @@ export const clientSymmetry = {
   about: 'count states that differ only in the names of clients as one',
 } satisfies BoundOption
 
+export const furtherSamples = {
+  default: true,
+  onlyIfGiven: true,
+  about: "a variant's clients send more kinds of requests; in traces only with this flag",
+} satisfies BoundOption
+
 export interface ModelOption {
   readonly name: string
   readonly about: string

@@ -18,6 +18,8 @@ export interface Told {
   readonly messages?: readonly ToldMessage[]
   /** Who brings the step about, for models of clients and a service. */
   readonly by?: 'client' | 'service' | 'fault'
+  /** For traces: the line with codes as numbers, where `text` has their names. */
+  readonly tracedText?: string
   /** For traces: the action without numbers that only the model understands. */
   readonly event?: TracedEvent
   /** For traces: results that no state keeps, such as notifications or a decision. */

@@ -2,20 +2,29 @@
  * The model `acl`: connections prove identities and set ACLs. Each decision is compared with the rules, and a variant's also with
  * the spec's.
  */
-import { aclMachine, type AclContext, type AclEvent, decide } from '../../../spec/acl/acl-machine.js'
+import { aclMachine, type AclContext, type AclEvent, type Client } from '../../../spec/acl/acl-machine.js'
 import { authenticate, digestOf, fixup } from '../../../spec/acl/acl-model.js'
 import type { Variant } from '../../../spec/variants/variant.js'
 import { Perms, type Acl, type Id } from '../../../spec/vocabulary/index.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
 import type { PureMachine } from '../../core/machine/compile-pure.js'
-import { type BoundOptions, type BoundValues, clientSymmetry, withDefaults } from '../model/model-options.js'
+import {
+  type BoundOptions,
+  type BoundValues,
+  clientSymmetry,
+  furtherSamples,
+  withDefaults,
+} from '../model/model-options.js'
 import type { Model, TracedEvent } from '../model/model.js'
 import { canonical } from '../values/canonical.js'
-import { brokenOf, comparison, rulesOf, statement, type Broken, type Statement } from './statements.js'
+import { aclDifferences, decideAlike } from './acl/acl-differences.js'
+import { formatAcl, formatPerms } from './format-codes.js'
+import { brokenOf, rulesOf, statement, type Broken, type Statement } from './statements.js'
 
 export const aclBounds = {
   connections: { default: 2, min: 1, about: 'connections' },
+  'further-samples': furtherSamples,
   symmetry: clientSymmetry,
 } satisfies BoundOptions
 
@@ -40,7 +49,7 @@ type AclAction =
 
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text)
 const superDigest = digestOf(utf8('super:secret'))
-const proofs = [
+const basicProofs = [
   ['digest', 'alice:a'],
   ['digest', 'bob:b'],
   ['digest', 'super:secret'],
@@ -48,9 +57,15 @@ const proofs = [
   ['ip', null],
   ['sasl', 'alice:a'],
 ] as const
+const furtherProofs = [
+  ['ip', '192.168.0.1'],
+  ['world', 'anyone'],
+  ['super', ''],
+  ['x509', null],
+] as const
 const entry = (scheme: string, id: string, perms: number): Acl => ({ perms, id: { scheme, id } })
 const alice = digestOf(utf8('alice:a'))
-const lists: readonly (readonly Acl[] | null)[] = [
+const basicLists: readonly (readonly Acl[] | null)[] = [
   null,
   [],
   [entry('world', 'anyone', 31)],
@@ -63,6 +78,18 @@ const lists: readonly (readonly Acl[] | null)[] = [
   [entry('world', 'alice', 31)],
   [entry('sasl', 'alice', 31)],
 ]
+const invalidIds = [
+  ['world', 'alice'],
+  ['digest', 'alice:a:b'],
+  ['ip', '10.0.0.0/33'],
+  ['super', ''],
+] as const
+const furtherLists: readonly (readonly Acl[])[] = [
+  [entry('ip', '10.1.2.3', Perms.CREATE), entry('digest', alice, Perms.ADMIN), entry('world', 'anyone', 0)],
+  [entry('digest', 'alice:other', 31), entry('ip', '11.0.0.0/8', 31)],
+  ...invalidIds.map(([scheme, id]) => [entry('world', 'anyone', 31), entry(scheme, id, 31)]),
+]
+const lists = [...basicLists, ...furtherLists]
 const wantedPerms = [
   Perms.READ,
   Perms.WRITE,
@@ -72,19 +99,21 @@ const wantedPerms = [
   Perms.READ | Perms.ADMIN,
 ]
 
-const alike = comparison('ACL-20', 'decide alike')
 const deserved = statement('ACL-23', 'an identity that is permitted matches an entry with the permission')
 const growing = statement('ACL-12', 'identities are added, and never taken away')
 const listed = statement('ACL-40', 'a list that is given has an entry')
 const resolved = statement('ACL-44', 'a list that is given names no scheme auth, and no unknown one')
-const statements: readonly Statement[] = [alike, deserved, growing, listed, resolved]
+const statements: readonly Statement[] = [decideAlike, deserved, growing, listed, resolved]
 
 /** The model within bounds, with the spec's machine or a variant's. */
 export function acl(
   bounds: Partial<BoundValues<typeof aclBounds>> = {},
   variant?: Variant,
 ): Model<AclState, AclAction> {
-  const { connections, symmetry } = withDefaults(aclBounds, bounds)
+  const size = withDefaults(aclBounds, bounds)
+  const { connections, symmetry } = size
+  const hasFurther = variant !== undefined && size['further-samples']
+  const proofs = [...basicProofs, ...(hasFurther ? furtherProofs : [])]
   const coverage = new Coverage()
   const machine: PureMachine<AclContext, AclEvent> = coveredMachine(aclMachine, variant, coverage)
   const places = Array.from({ length: connections }, (_, at) => at)
@@ -109,21 +138,25 @@ export function acl(
         ? []
         : places.flatMap((connection): AclAction[] => [
             ...proofs.map(([scheme, auth]) => ({ kind: 'prove' as const, connection, scheme, auth })),
-            ...lists.map((_, list) => ({ kind: 'give' as const, connection, list })),
+            ...(hasFurther ? lists : basicLists).map((_, list) => ({
+              kind: 'give' as const,
+              connection,
+              list,
+            })),
             ...wantedPerms.map((perms) => ({ kind: 'judge' as const, connection, perms })),
           ]),
     next(state, action) {
-      const decision = stepOf(state, action)?.value ?? 'nothing'
-      const should = decide(contextOf(state, action), eventOf(state, action))
-      const broken: Broken[] = []
-      if (decision !== should)
-        broken.push({
-          ...alike,
-          found: `${formatAction(action)}: ${decision} by the machine, ${should} by the model`,
-        })
+      const step = stepOf(state, action)
+      const decision = step?.value ?? 'nothing'
+      const own = { outcome: decision, rules: step?.transition.rules ?? [] }
+      const example = () => formatExample(state, action)
       // What was decided is done: it is the machine that is on trial.
-      const done = decision === 'given' || decision.startsWith('proved') ? granted(state, action) : state
-      broken.push(...judged(state, action, decision, done))
+      const done =
+        decision === 'given' || decision.startsWith('proved') ? granted(state, action, decision) : state
+      const broken = [
+        ...(variant ? aclDifferences(contextOf(state, action), eventOf(state, action), own, example) : []),
+        ...judged(state, action, decision, done),
+      ]
       return { ...(symmetry ? sorted(done) : done), broken }
     },
     invariants: statements.map(brokenOf),
@@ -132,7 +165,7 @@ export function acl(
       ? {
           unreduced: () => ({
             bounds: { symmetry: false },
-            model: acl({ connections, symmetry: false }, variant),
+            model: acl({ ...size, symmetry: false }, variant),
             key: (state) => canonical({ ...sorted(state), broken: rulesOf(state.broken) }),
           }),
         }
@@ -140,11 +173,18 @@ export function acl(
     tell(before, action) {
       const step = stepOf(before, action)
       const text = `${formatAction(action)}: ${step?.value}`
-      return { text, rules: step?.transition.rules ?? [], outputs: [step?.value], event: tracedEvent(action) }
+      const tracedText = `${formatAction(action, asNumbers)}: ${step?.value}`
+      return {
+        text,
+        tracedText,
+        rules: step?.transition.rules ?? [],
+        outputs: [step?.value],
+        event: tracedEvent(action),
+      }
     },
     view: ({ skipAcl, identities, acl }) => ({ skipAcl, identities, acl }),
     show: (state) => ({
-      acl: state.acl.map(formatAclEntry).join(', '),
+      acl: formatAcl(state.acl),
       ...Object.fromEntries(
         state.identities.map((ids, at) => [
           `connection ${at + 1}`,
@@ -159,7 +199,7 @@ export function acl(
 /** What the prose says of what was decided. */
 function judged(before: AclState, action: AclAction, decision: string, after: AclState): readonly Broken[] {
   const broken: Broken[] = []
-  const text = formatAction(action)
+  const text = () => formatAction(action)
   if (decision === 'permitted' && action.kind === 'judge') {
     const ids = before.identities[action.connection]!
     const isMeant = before.acl.some(
@@ -168,17 +208,17 @@ function judged(before: AclState, action: AclAction, decision: string, after: Ac
         (id.scheme === 'world' || ids.some((own) => own.scheme === id.scheme && isOf(own.id, id.id))),
     )
     if (!before.skipAcl && !isMeant && !ids.some(({ scheme }) => scheme === 'super'))
-      broken.push({ ...deserved, found: `${text}, by ${before.acl.map(formatAclEntry).join(', ')}` })
+      broken.push({ ...deserved, found: `${text()}, by ${formatAcl(before.acl)}` })
   }
   const lost = before.identities.some((ids, at) =>
     ids.some(
       ({ scheme, id }) => !after.identities[at]!.some((own) => own.scheme === scheme && own.id === id),
     ),
   )
-  if (lost) broken.push({ ...growing, found: text })
-  if (after.acl.length === 0) broken.push({ ...listed, found: text })
+  if (lost) broken.push({ ...growing, found: text() })
+  if (after.acl.length === 0) broken.push({ ...listed, found: text() })
   if (after.acl.some(({ id }) => !['world', 'digest', 'ip'].includes(id.scheme)))
-    broken.push({ ...resolved, found: `${text}: ${after.acl.map(formatAclEntry).join(', ')}` })
+    broken.push({ ...resolved, found: `${text()}: ${formatAcl(after.acl)}` })
   return broken
 }
 
@@ -187,16 +227,19 @@ const isOf = (own: string, given: string): boolean =>
   given.endsWith('/8') ? own.split('.')[0] === given.split('.')[0] : own === given
 
 /** The state after what is asked is granted. */
-function granted(state: AclState, action: AclAction): AclState {
+function granted(state: AclState, action: AclAction, decision: string): AclState {
+  const settings: AclContext['settings'] & Client['settings'] = {
+    skipAcl: state.skipAcl,
+    superDigest,
+    decide: () => decision,
+  }
   const ids = state.identities[action.connection]!
   if (action.kind === 'judge') return state
   if (action.kind === 'give') {
-    const given = fixup(lists[action.list]!, ids)
-    // A list that must not be given is given as it is, should the machine say so.
-    return { ...state, acl: 'acl' in given ? given.acl : (lists[action.list] ?? []) }
+    const given = fixup(lists[action.list] ?? [], ids, settings)
+    return 'acl' in given ? { ...state, acl: given.acl } : state
   }
-  const auth = action.auth === null ? null : utf8(action.auth)
-  const [address, ...proved] = authenticate(action.scheme, auth, ids, { superDigest }) ?? ids
+  const [address, ...proved] = authenticate(action.scheme, utf8(action.auth ?? ''), ids, settings) ?? ids
   const sortedIds = [address!, ...proved.sort((a, b) => (key(a) < key(b) ? -1 : 1))]
   return { ...state, identities: state.identities.with(action.connection, sortedIds) }
 }
@@ -237,15 +280,24 @@ function tracedEvent(action: AclAction): TracedEvent {
   }
 }
 
-const formatAclEntry = ({ perms, id }: Acl): string => `${id.scheme}:${id.id}:${perms}`
+const asNames = { perms: formatPerms, acl: formatAcl }
+const asNumbers: typeof asNames = {
+  perms: String,
+  acl: (list) => list?.map(({ perms, id }) => `${id.scheme}:${id.id}:${perms}`).join(', ') ?? 'null',
+}
 
-function formatAction(action: AclAction): string {
+function formatExample(state: AclState, action: AclAction): string {
+  const client = `${formatAction(action)}, as ${state.identities[action.connection]!.map(key).join(' ')}`
+  return action.kind === 'judge' ? `${client}, by ${formatAcl(state.acl)}` : client
+}
+
+function formatAction(action: AclAction, format = asNames): string {
   const who = `connection ${action.connection + 1}`
   switch (action.kind) {
     case 'judge':
-      return `${who} wants permission ${action.perms}`
+      return `${who} wants permission ${format.perms(action.perms)}`
     case 'give':
-      return `${who} gives ${lists[action.list]?.map(formatAclEntry).join(', ') ?? 'null'}`
+      return `${who} gives ${format.acl(lists[action.list]!)}`
     case 'prove':
       return `${who} proves ${action.scheme} ${action.auth ?? 'null'}`
   }

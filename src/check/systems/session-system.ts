@@ -6,12 +6,11 @@ import { sessionInvariants, sessionStepInvariants } from '../../../spec/session/
 import {
   sessionMachine,
   type SessionContext,
-  type SessionEvents,
   type SessionInput,
 } from '../../../spec/session/session-machine.js'
 import type { Session, Sessions, SessionSettings } from '../../../spec/session/session-model.js'
 import { type Variant } from '../../../spec/variants/variant.js'
-import type { PureMachine, PureState } from '../../core/machine/compile-pure.js'
+import type { PureState } from '../../core/machine/compile-pure.js'
 import { Coverage } from '../coverage/coverage.js'
 import { coveredMachine } from '../coverage/covered-steps.js'
 import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'
@@ -27,23 +26,21 @@ import {
   type SessionAction,
   type SessionStep,
 } from './session/session-steps.js'
-import { specBeside } from './ignored-events.js'
-import { brokenOf, comparison, type Broken, type Statement, violationsOf } from './statements.js'
+import {
+  agree,
+  openAlike,
+  openingDifferences,
+  sessionDifferences,
+  stepBySpec,
+} from './session/session-differences.js'
+import { effectInvariants, isIn, isOver, type PlainSession } from './session/session-effects.js'
+import { brokenOf, type Broken, type Statement, violationsOf } from './statements.js'
 
 export const sessionBounds = {
   sessions: { default: 2, min: 1, about: 'client sessions' },
   connections: { default: 2, min: 1, about: 'open connections' },
   failovers: { default: true, about: 'a new leader takes over the sessions; in traces only with this flag' },
 } satisfies BoundOptions
-
-/** A session's machine. Times are relative to now. */
-interface PlainSession {
-  readonly value: string
-  readonly timeOut: number
-  /** Negative if it has been overdue for some time. */
-  readonly overdueIn: number
-  readonly connection: number | null
-}
 
 export interface SessionState {
   /** The time since the last tick. */
@@ -54,15 +51,14 @@ export interface SessionState {
   readonly broken: readonly Broken[]
 }
 
-const agree = comparison('SESSION-10', 'agree')
 const statements: readonly Statement[] = [
   ...sessionInvariants,
   ...sessionStepInvariants,
+  ...effectInvariants,
   // Last: a rule that is broken says more than that something differs.
   agree,
+  openAlike,
 ]
-
-type Machine = PureMachine<SessionContext, SessionEvents>
 
 /** The model within bounds, with the spec's machine or a variant's. */
 export function session(
@@ -72,7 +68,7 @@ export function session(
   const { sessions, connections, failovers } = withDefaults(sessionBounds, bounds)
   const coverage = new Coverage()
   const machine = coveredMachine(sessionMachine, variant, coverage)
-  const spec = specBeside(sessionMachine, variant)
+  const isChanged = variant?.machines[sessionMachine.id] !== undefined
   const all = Array.from({ length: sessions }, (_, at) => at)
   const none = all.map(() => null)
 
@@ -87,13 +83,15 @@ export function session(
     const handshakes = connection === undefined ? [] : asked.map((each) => ({ asked: each, connection }))
     if (known === null || known === undefined)
       return handshakes.map((each) => ({ kind: 'open', session: at, ...each }))
-    if (known.value === 'ended') return []
+    // The spec refuses every handshake for an ended session. A variant may not.
+    if (isIn('ended', known) && !isChanged) return []
     const renewals = handshakes.flatMap((each) =>
       [true, false].map((isRight) => ({ kind: 'renew' as const, session: at, isRight, ...each })),
     )
-    const kinds = ['created', 'touch', 'disconnect', 'check expiry', 'close', 'ended'] as const
+    const kinds = ['created', 'touch', 'disconnect', 'check expiry', 'close'] as const
     const others = [
       ...kinds.map((kind) => ({ kind, session: at })),
+      ...(known.isOrdered ? [{ kind: 'ended' as const, session: at }] : []),
       ...places.map((each) => ({ kind: 'learner silent' as const, session: at, connection: each })),
       ...(failovers ? timeOuts : []).map((timeOut) => ({
         kind: 'new leader' as const,
@@ -101,7 +99,7 @@ export function session(
         timeOut,
       })),
     ]
-    const context = machineContext(state, at)
+    const { context } = machineState(state, at)
     const now = epoch + state.phase
     const check = (time: number) =>
       machine.can(known.value, context, eventOf({ kind: 'check expiry', session: at }, time))
@@ -109,20 +107,26 @@ export function session(
       throw new Error(
         `the clock of the model session stops ${ticksAfterDeadline} tick after a session is overdue, and this change waits longer`,
       )
-    return [...(known.value === 'opening' ? [] : renewals), ...others].filter(
+    return [...(isIn('opening', known) ? [] : renewals), ...(isIn('ended', known) ? [] : others)].filter(
       (action) => machine.can(known.value, context, eventOf(action, now)) || ignored(state, action) !== null,
     )
   }
 
-  /** An action's step by the machine, or by the spec beside it. */
-  const stepBy = (step: Machine['step'] | null, state: SessionState, action: SessionStep) => {
-    const { value } = state.machines[action.session]!
-    const event = eventOf(action, epoch + state.phase)
-    return step?.(value, machineContext(state, action.session), event) ?? null
+  function stepOf(state: SessionState, action: SessionStep) {
+    const { value, context } = machineState(state, action.session)
+    return machine.step(value, context, eventOf(action, epoch + state.phase))
   }
+
   /** The spec's step with what a client or the network does, for a machine that ignores it. */
-  const ignored = (state: SessionState, action: SessionStep) =>
-    outside.includes(action.kind) ? stepBy(spec, state, action) : null
+  function ignored(state: SessionState, action: SessionStep) {
+    if (!isChanged || !outside.includes(action.kind)) return null
+    const before = machineState(state, action.session)
+    // An added state without a connection need not expect requests, only handshakes.
+    const isQuiet = !(before.value in sessionMachine.states) && before.context.connection === null
+    return isQuiet && action.kind !== 'renew'
+      ? null
+      : stepBySpec(before, eventOf(action, epoch + state.phase))
+  }
 
   return {
     name: 'session',
@@ -132,37 +136,33 @@ export function session(
     actions(state) {
       if (state.broken.length > 0) return []
       const actions = all.flatMap((at) => actionsOn(state, at))
-      const isAlive = state.machines.some((each) => each !== null && each.value !== 'ended')
+      const isAlive = state.machines.some((each) => each !== null && !isIn('ended', each))
       return isAlive ? [...actions, { kind: 'pass' }] : actions
     },
     next(state, action) {
       if (action.kind === 'pass') return passed(state)
       const at = action.session
+      const now = epoch + state.phase
+      const text = () => formatAction(action)
       if (action.kind === 'open') {
         const { asked, connection } = action
-        const input: SessionInput = { id: idOf(at), settings, asked, connection, now: epoch + state.phase }
-        return judged(state, action, machine.initial(input), null, true)
+        const input: SessionInput = { id: idOf(at), settings, asked, connection, now }
+        const first = machine.initial(input)
+        return judged(state, action, first, [], isChanged ? openingDifferences(input, first, text) : [])
       }
-      const known = state.machines[at]!
-      const taken = stepBy(machine.step, state, action)
-      if (taken === null && ignored(state, action) === null)
-        throw new Error(`no rule allows: ${formatAction(action)}`)
-      const unchanged = { value: known.value, context: machineContext(state, at) }
-      const isComparable = spec !== null && known.value in sessionMachine.states
-      const expected = isComparable ? (stepBy(spec, state, action) ?? unchanged) : null
-      const hears =
-        action.kind === 'touch' ||
-        action.kind === 'new leader' ||
-        (action.kind === 'renew' && action.isRight && !isOver(known))
-      return judged(state, action, taken ?? unchanged, expected, hears)
+      const taken = stepOf(state, action)
+      if (taken === null && ignored(state, action) === null) throw new Error(`no rule allows: ${text()}`)
+      const before = machineState(state, at)
+      const differences = isChanged ? sessionDifferences(before, eventOf(action, now), taken, text) : []
+      return judged(state, action, taken ?? before, taken?.transition.actions ?? [], differences)
     },
     invariants: statements.map(brokenOf),
     mayEnd: ({ machines, broken }) =>
-      broken.length > 0 || machines.every((each) => each !== null && each.value === 'ended'),
+      broken.length > 0 || machines.every((each) => each !== null && isIn('ended', each)),
     goal: {
       rule: 'SESSION-33',
       name: 'every session can end',
-      holds: ({ machines }) => machines.every((each) => each === null || each.value === 'ended'),
+      holds: ({ machines }) => machines.every((each) => each === null || isIn('ended', each)),
       // It must not take its client for that: one that hangs for ever, on an open connection, is what expiry is for.
       isFault: ({ kind }) =>
         ['open', 'learner silent', 'new leader'].includes(kind) || outside.includes(kind),
@@ -170,17 +170,18 @@ export function session(
     tell(state, action) {
       if (action.kind === 'pass' || action.kind === 'open')
         return { text: formatAction(action), rules: [action.kind === 'pass' ? 'SESSION-30' : 'SESSION-16'] }
-      const step = stepBy(machine.step, state, action) ?? ignored(state, action)
+      const step = stepOf(state, action) ?? ignored(state, action)
       return { text: formatAction(action), rules: step?.transition.rules ?? [] }
     },
-    view: ({ phase, machines }) => ({ phase, sessions: machines.map((each) => each ?? { value: 'none' }) }),
+    view: ({ phase, machines }) => ({ phase, sessions: machines.map(tracedSession) }),
     show: ({ machines, silent }) =>
       Object.fromEntries(
         machines.map((each, at) => {
           if (each === null) return [`session ${at + 1}`, 'none']
           const place = each.connection === null ? 'on no connection' : `on connection ${each.connection}`
           const time = `overdue in ${each.overdueIn} of ${each.timeOut}, silent for ${silent[at]}`
-          return [`session ${at + 1}`, `${each.value}, ${place}, ${time}`]
+          const order = isIn('closing', each) && !each.isOrdered ? ', no closeSession is ordered' : ''
+          return [`session ${at + 1}`, `${each.value}, ${place}, ${time}${order}`]
         }),
       ),
   }
@@ -197,46 +198,64 @@ const muchLater = 1000 * settings.tickTime
 /** The least value of `overdueIn`: the clock stops there. */
 const latest = (phase: number): number => -(phase + ticksAfterDeadline * settings.tickTime)
 
-/** The state after a step, with what is wrong with it. */
+type Move = Exclude<SessionAction, { kind: 'pass' }>
+
+/** The state after a step, with what is wrong with it. @param actions those that the machine has run */
 function judged(
   state: SessionState,
-  action: Exclude<SessionAction, { kind: 'pass' }>,
-  { value, context }: PureState<SessionContext>,
-  expected: PureState<SessionContext> | null,
-  hears: boolean,
+  action: Move,
+  reached: PureState<SessionContext>,
+  actions: readonly string[],
+  differences: readonly Broken[],
 ): SessionState {
-  const at = action.session
-  const { timeOut, expiresAt, connection } = context
-  const isEnding = isOver({ value })
-  // When one that is about to end would have been overdue plays no part any more.
-  const overdueIn = isEnding ? 0 : overdueAt(expiresAt, state.phase)
-  const after: SessionState = {
-    phase: state.phase,
-    machines: state.machines.with(at, { value, timeOut, overdueIn, connection }),
-    silent: hears || isEnding ? state.silent.with(at, 0) : state.silent,
-    broken: [],
-  }
+  const after = stateAfter(state, action, reached, actions)
+  const known = state.machines[action.session] ?? null
   const [before, , heardBefore] = sessionsSeen(state)
   const seen = sessionsSeen(after)
-  const now = epoch + state.phase
-  const cause = action.kind === 'check expiry' || action.kind === 'learner silent' ? 'expiry' : 'other'
-  const broken: Broken[] = []
-  const [found, wanted] = [formatStep({ value, context }), expected && formatStep(expected)]
-  if (wanted !== null && found !== wanted) broken.push({ ...agree, found: `${found}; by the spec ${wanted}` })
   const text = () => formatAction(action)
-  broken.push(...violationsOf(sessionInvariants, text, ...seen))
+  const broken = [...differences, ...violationsOf(sessionInvariants, text, ...seen)]
+  if (known === null) return { ...after, broken }
+  // SESSION-83: only its client may end a session before the timeout.
+  const cause = action.kind === 'close' ? 'other' : 'expiry'
   // SESSION-72: a new leader doesn't know that its predecessor had decided an end.
-  const isEndLost = action.kind === 'new leader' && isOver(state.machines[at]!)
+  const isEndLost = action.kind === 'new leader' && isOver(known)
   if (!isEndLost)
-    broken.push(...violationsOf(sessionStepInvariants, text, before, seen[0], now, cause, heardBefore))
+    broken.push(
+      ...violationsOf(sessionStepInvariants, text, before, seen[0], epoch + state.phase, cause, heardBefore),
+    )
+  broken.push(...violationsOf(effectInvariants, text, known, actions, after.machines[action.session]!))
   return { ...after, broken }
 }
 
-/** What clients and other servers notice of a session. */
-function formatStep({ value, context }: PureState<SessionContext>): string {
-  if (value === 'ended') return value
-  const life = isClosing(value) ? 'closing' : 'open'
-  return `${life} on connection ${context.connection}, overdue at ${context.expiresAt}, timeout ${context.timeOut}`
+function stateAfter(
+  { phase, machines, silent }: SessionState,
+  { kind, session: at }: Move,
+  { value, context: { timeOut, expiresAt, connection } }: PureState<SessionContext>,
+  actions: readonly string[],
+): SessionState {
+  const known = machines[at]
+  const isEnding = isOver({ value, connection })
+  // When one that is about to end would have been overdue plays no part any more.
+  const overdueIn = isEnding ? 0 : overdueAt(expiresAt, phase)
+  // An ordered transaction takes effect once, or a new leader lacks it.
+  const staysOrdered = known?.isOrdered === true && kind !== 'ended' && kind !== 'new leader'
+  const isOrdered = staysOrdered || actions.includes('orderCloseSession')
+  const isEmptied = isEnding && (known?.isEmptied === true || actions.includes('deleteEphemerals'))
+  const hears =
+    kind === 'renew' ? actions.includes('welcome') : ['open', 'touch', 'new leader'].includes(kind)
+  return {
+    phase,
+    machines: machines.with(at, { value, timeOut, overdueIn, connection, isOrdered, isEmptied }),
+    silent: hears || isEnding ? silent.with(at, 0) : silent,
+    broken: [],
+  }
+}
+
+/** Traces have only the variables of the machine. */
+function tracedSession(known: PlainSession | null) {
+  if (known === null) return { value: 'none' }
+  const { value, timeOut, overdueIn, connection } = known
+  return { value, timeOut, overdueIn, connection }
 }
 
 const overdueAt = (expiresAt: number, phase: number): number =>
@@ -259,14 +278,12 @@ function passed(state: SessionState): SessionState {
   }
 }
 
-/** Whether a session's end is decided. When it would have been overdue plays no part any more. */
-/** Variants can add states within `closing`. */
-const isClosing = (value: string): boolean => value.split('.')[0] === 'closing'
-const isOver = ({ value }: Pick<PlainSession, 'value'>): boolean => value === 'ended' || isClosing(value)
-
-function machineContext({ machines, phase }: SessionState, at: number): SessionContext {
-  const { timeOut, overdueIn, connection } = machines[at]!
-  return { id: idOf(at), settings, timeOut, expiresAt: epoch + phase + overdueIn, connection }
+function machineState({ machines, phase }: SessionState, at: number): PureState<SessionContext> {
+  const { value, timeOut, overdueIn, connection } = machines[at]!
+  return {
+    value,
+    context: { id: idOf(at), settings, timeOut, expiresAt: epoch + phase + overdueIn, connection },
+  }
 }
 
 /** What the spec's invariants see of a state: the machines' sessions, and when each was heard of. */
@@ -275,9 +292,9 @@ export function sessionsSeen(
 ): [sessions: Sessions, SessionSettings, ReadonlyMap<bigint, number>] {
   const sessions = new Map<bigint, Session>()
   state.machines.forEach((machine, at) => {
-    if (machine === null || machine.value === 'ended') return
-    const { id, timeOut, expiresAt, connection } = machineContext(state, at)
-    const closing = isClosing(machine.value)
+    if (machine === null || isIn('ended', machine)) return
+    const { id, timeOut, expiresAt, connection } = machineState(state, at).context
+    const closing = isIn('closing', machine)
     sessions.set(id, { id, timeOut, expiresAt, connection, owner: null, closing })
   })
   const heard = new Map(state.silent.map((each, at) => [idOf(at), epoch + state.phase - each]))

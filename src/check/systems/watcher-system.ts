@@ -9,20 +9,28 @@ import {
   watcherInvariants,
 } from '../../../spec/watcher/watcher-invariants.js'
 import { modesOf, noModes, setIn, type Modes, type Watches } from '../../../spec/watcher/watch-tables.js'
-import type { Effect, EffectOf } from '../../../spec/watcher/watch-events.js'
+import type { EffectOf } from '../../../spec/watcher/watch-events.js'
 import type { Fired } from '../../../spec/watcher/watcher-model.js'
-import { type BoundOptions, type BoundValues, clientSymmetry, withDefaults } from '../model/model-options.js'
+import {
+  type BoundOptions,
+  type BoundValues,
+  clientSymmetry,
+  furtherSamples,
+  withDefaults,
+} from '../model/model-options.js'
 import { canonical, byKey } from '../values/canonical.js'
 import { Coverage } from '../coverage/coverage.js'
 import type { Model } from '../model/model.js'
-import { brokenOf, comparison, rulesOf, type Broken, type Statement, violationsOf } from './statements.js'
+import { brokenOf, rulesOf, type Broken, type Statement, violationsOf } from './statements.js'
 import { awaitedAfter, isAway, missedBy, setAgain } from './watcher/away-client.js'
 import { changeJudge, stillNotifies, tablesOf } from './watcher/judge-change.js'
 import type { PlainWatch } from './watcher/plain-watch.js'
 import { watchRelease } from './watcher/watch-release.js'
+import { sameTold, sameWatches } from './watcher/watch-differences.js'
 import { effectsOf } from './watcher/watch-effects.js'
 import {
   changes,
+  furtherWatchActions,
   happen,
   watchActions,
   watchActionsOf38,
@@ -44,6 +52,7 @@ export const watcherBounds = {
     demands: true,
     onlyIfGiven: true,
   },
+  'further-samples': furtherSamples,
   symmetry: clientSymmetry,
 } satisfies BoundOptions
 
@@ -62,8 +71,6 @@ interface Outcome {
   readonly different: readonly Broken[]
 }
 
-const sameWatches = comparison('WATCHER-12', 'keep the same watches')
-const sameTold = comparison('WATCHER-35', 'tell the same')
 const statements: readonly Statement[] = [
   sameWatches,
   sameTold,
@@ -82,9 +89,12 @@ export function watcher(
   const places = Array.from({ length: size.paths }, (_, at) => at)
   const coverage = new Coverage()
   const release = watchRelease(variant, size['two-tables'])
-  const requests = size['two-tables'] ? watchActionsOf38 : watchActions
+  const requests = [
+    ...(size['two-tables'] ? watchActionsOf38 : watchActions),
+    ...(variant !== undefined && size['further-samples'] ? furtherWatchActions : []),
+  ]
   const effects = effectsOf(release, coverage)
-  const judgeChange = changeJudge(effects.preview, release.expected)
+  const judgeChange = changeJudge(effects.added, release.expected)
   const fresh = places.map(() => noModes)
 
   /** The outcome of an action, before connections are sorted. */
@@ -92,9 +102,9 @@ export function watcher(
     const rules = new Set<string>()
     const different: Broken[] = []
     const effect: EffectOf = (modes, event) => {
-      const { expected, ...found } = effectOf(modes, event)
+      const found = effectOf(modes, event)
       found.rules.forEach((rule) => rules.add(rule))
-      if (expected !== undefined) different.push(...differences(formatAction(action), found, expected))
+      different.push(...found.differences)
       return found
     }
     let tables = tablesOf(state.watches)
@@ -163,7 +173,8 @@ export function watcher(
       })
       const sets = action.kind === 'back' ? { sets: stepsOf(before, action).map(tracedEvent) } : {}
       const event = { ...tracedEvent(action), ...sets }
-      return { text: [formatAction(action), ...texts].join('; '), rules, outputs, event }
+      const tracedText = [formatAction(action, (_, code) => String(code)), ...texts].join('; ')
+      return { text: [formatAction(action), ...texts].join('; '), tracedText, rules, outputs, event }
     },
     ...(size.symmetry
       ? {
@@ -203,20 +214,6 @@ const stepsOf = ({ watches }: WatcherState, action: WatcherAction): readonly Wat
 
 /** What the spec's invariants see of a state. */
 export const watchesSeen = ({ watches }: WatcherState): [Watches] => [tablesOf(watches)]
-
-/** Where a machine's effect differs from the spec's. */
-function differences(step: string, found: Effect, expected: Effect): readonly Broken[] {
-  const compared = (same: Statement, format: (effect: Effect) => string): readonly Broken[] => {
-    const [own, wanted] = [format(found), format(expected)]
-    return own === wanted
-      ? []
-      : [{ ...same, found: `${step}: ${own} in the machine, ${wanted} in the model` }]
-  }
-  return [
-    ...compared(sameWatches, ({ modes }) => formatModes(modes)),
-    ...compared(sameTold, ({ tells }) => tells.map(nameOf).sort().join(' and ') || 'no notification'),
-  ]
-}
 
 /** The invariants that a step violates. */
 function judged(

@@ -8,7 +8,15 @@ import { coveredMachine } from '../coverage/covered-steps.js'
 import { type BoundOptions, type BoundValues, withDefaults } from '../model/model-options.js'
 import type { Model } from '../model/model.js'
 import { specBeside } from './ignored-events.js'
-import { brokenOf, comparison, differs, statement, type Broken, type Statement, violationsOf } from './statements.js'
+import {
+  brokenOf,
+  comparison,
+  differs,
+  statement,
+  type Broken,
+  type Statement,
+  violationsOf,
+} from './statements.js'
 
 export const wireBounds = {
   outstanding: { default: 5, min: 1, about: 'requests waiting for a reply' },

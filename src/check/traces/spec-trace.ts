@@ -29,8 +29,14 @@ export function tracePath(
   ]
   for (const action of actions) {
     const after = plain.next(at, action)
-    const { text, rules, outputs = [], event = eventOf(action) } = plain.tell(at, action, after)
-    states.push({ event, text, rules, outputs, state: viewOf(plain, after) })
+    const {
+      text,
+      tracedText = text,
+      rules,
+      outputs = [],
+      event = eventOf(action),
+    } = plain.tell(at, action, after)
+    states.push({ event, text: tracedText, rules, outputs, state: viewOf(plain, after) })
     at = after
   }
   return states

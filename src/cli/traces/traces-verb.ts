@@ -8,7 +8,7 @@ import { spaceOf } from '../../check/io/requested-space.js'
 import type { ModelRequest } from '../../check/model/counterexample.js'
 import { InputError } from '../../check/model/input-error.js'
 import type { Space } from '../../check/model/space.js'
-import { systems } from '../../check/systems/systems-table.js'
+import { systemNamed, systems } from '../../check/systems/systems-table.js'
 import { coveringWalks } from '../../check/traces/covering-walks.js'
 import { itfOf } from '../../check/traces/itf-trace.js'
 import { traceOf, type TracedState } from '../../check/traces/spec-trace.js'
@@ -53,7 +53,7 @@ export async function main(args: readonly string[], output: Output = terminal())
   const checkOut = format === 'itf' ? checkWritableFolder : checkWritable
   if (out !== undefined) checkOut(out, '--out')
   const request = await requestOf(flags)
-  const space = await spaceOf(withoutSelfExpiry(request))
+  const space = await spaceOf(withoutOptionalEvents(request))
   const { names, ways, isWhole } = findStepKinds(space, flags.states)
   const walks = coveringWalks(space, ways, { seed, count: flags.count, steps: flags.steps })
   const keep =
@@ -87,9 +87,14 @@ async function requestOf(flags: Flags): Promise<ModelRequest> {
   return { ...request, bounds: { ...request.bounds, ...Object.fromEntries(off) } }
 }
 
-/** A driver must ask for this event too. The header names the bound only if it is given. */
-const withoutSelfExpiry = (request: ModelRequest): ModelRequest =>
-  request.model === 'client' ? { ...request, bounds: { 'self-expiry': false, ...request.bounds } } : request
+/** A driver must ask for these events too. The header names their bounds only if they are given. */
+function withoutOptionalEvents(request: ModelRequest): ModelRequest {
+  const { bounds = {} } = systemNamed(request.model) ?? {}
+  const off = ['self-expiry', 'further-samples']
+    .filter((name) => name in bounds)
+    .map((name) => [name, false] as const)
+  return { ...request, bounds: { ...Object.fromEntries(off), ...request.bounds } }
+}
 
 interface TraceWriter {
   write(number: number, trace: readonly TracedState[]): Promise<void>

@@ -34,7 +34,7 @@ test('ACL-50: a delete that asks the znode, and not its parent, is found', async
 test('TREE-51: a delete of a znode with children is found', async (t) => {
   const change = provide({ guards: { hasNoChildren: () => true } })
   const [rule, , steps] = await firstBroken(tree({}, variantOf('tree', change)))
-  t.deepEqual([rule, steps], ['TREE-30', 3])
+  t.deepEqual([rule, steps], ['TREE-30', 2])
 })
 
 test('two connections and a list: every decision follows the rules', async (t) => {

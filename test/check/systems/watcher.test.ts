@@ -54,7 +54,7 @@ test('WATCHER-70, WATCHER-83: watches that survive their connection, so that the
   t.deepEqual(
     violations[0]?.steps.map(({ text }) => text.replace(/;.*/, '')),
     [
-      'connection 1: exists / with a watch comes to 0',
+      'connection 1: exists / with a watch comes to Ok',
       'connection 1 is lost',
       '/: dataChanged',
       'the client of connection 1 is back',

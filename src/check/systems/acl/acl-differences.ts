@@ -12,7 +12,6 @@ const transitions = transitionsOf(aclMachine)
 
 /** These rules share a transition with others, and decide only for entries of their scheme. */
 const schemeOfRule: Readonly<Record<string, string>> = {
-  'ACL-24': 'sasl',
   'ACL-42': 'digest',
   'ACL-46': 'sasl',
   'ACL-47': 'x509',

@@ -2,17 +2,20 @@
 import { AddWatchMode } from '../../../../spec/vocabulary/index.js'
 import {
   type Mode,
+  type Modes,
   modesOf,
   noModes,
   noWatches,
+  setIn,
   type TableName as Table,
   withModes,
 } from '../../../../spec/watcher/watch-tables.js'
 import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
+import { tablesIn, type WatchRelease } from './watch-release.js'
 import { changes, happen, paths, watchActions, type WatcherStep } from './watcher-steps.js'
 
 /** A client's watches in one table. */
-export interface Held {
+interface Held {
   readonly lasting: Exclude<Mode, 'standard'> | null
   readonly hasStandard: boolean
 }
@@ -26,23 +29,63 @@ const ofSpec: Readonly<Record<string, Held>> = {
   persistentRecursive: { lasting: 'persistentRecursive', hasStandard: false },
 }
 
-export const isAdded = (mode: string): boolean => !Object.hasOwn(ofSpec, mode)
-
 /** The requests on a path, and the changes at it and below it. */
 const steps: readonly WatcherStep[] = [
   ...watchActions.map((deed) => ({ kind: 'deed' as const, connection: 0, path: 0, deed })),
   ...[0, 1].flatMap((path) => changes.map((type) => ({ kind: 'change' as const, type, path }))),
 ]
 
-/** The watches in each mode; undefined for a mode that one table alone doesn't reach. */
-export function heldBy(effect: EffectOf): (table: Table, mode: string) => Held | undefined {
-  const known: Partial<Record<Table, ReadonlyMap<string, Held>>> = {}
-  return (table, mode) => ofSpec[mode] ?? (known[table] ??= exploreModes(table, effect)).get(mode)
+export class AddedModes {
+  private readonly known: Partial<Record<Table, ReadonlyMap<string, Held>>> = {}
+
+  /** @param effect that of the variant's machine */
+  constructor(
+    private readonly release: WatchRelease,
+    private readonly effect: EffectOf,
+  ) {}
+
+  has(table: Table, mode: string): boolean {
+    return !this.specModes(table).includes(mode)
+  }
+
+  holdsTwo(table: Table, mode: string): boolean {
+    return this.watchesIn(table, mode).length === 2
+  }
+
+  /** The same watches in the spec's modes. @param preferred the watch that stands for a mode with two */
+  inSpec(modes: Modes, preferred: 'lasting' | 'standard' = 'lasting'): Modes {
+    const chosen = { ...noModes }
+    for (const [table, mode] of setIn(modes))
+      chosen[table] = this.watchesIn(table, mode).at(preferred === 'lasting' ? 0 : -1) ?? 'none'
+    return chosen
+  }
+
+  /** The watches that a mode stands for, the lasting one first. */
+  private watchesIn(table: Table, mode: string): readonly Mode[] {
+    const possible = this.specModes(table).filter((each) => each !== 'none') as Mode[]
+    if (!this.has(table, mode)) return possible.filter((each) => each === mode)
+    const held = this.heldIn(table).get(mode)
+    if (held?.lasting === null && !held.hasStandard) return []
+    const watches = possible.filter((each) =>
+      each === 'standard' ? held?.hasStandard : each === held?.lasting,
+    )
+    // A mode that none of the table's own requests leads to counts as its usual watch.
+    return watches.length > 0 ? watches.reverse() : possible.slice(0, 1)
+  }
+
+  private heldIn(table: Table): ReadonlyMap<string, Held> {
+    const isKept = (mode: string) => mode in tablesIn(this.release.machine)[table]!.states
+    return (this.known[table] ??= exploreModes(table, this.specModes(table).filter(isKept), this.effect))
+  }
+
+  private specModes(table: Table): readonly string[] {
+    return Object.keys(tablesIn(this.release.usual)[table]?.states ?? { none: {} })
+  }
 }
 
 /** `none` comes first: a read that leads to the same mode with and without a persistent watch has replaced that watch (WATCHER-12). */
-function exploreModes(table: Table, effect: EffectOf): ReadonlyMap<string, Held> {
-  const found = new Map(Object.entries(ofSpec))
+function exploreModes(table: Table, from: readonly string[], effect: EffectOf): ReadonlyMap<string, Held> {
+  const found = new Map(from.map((mode) => [mode, ofSpec[mode]!]))
   for (const [mode, held] of found)
     for (const step of steps) {
       const before = withModes(noWatches, paths[0], 0, { ...noModes, [table]: mode })

@@ -13,12 +13,11 @@ import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
 import { firingInvariants } from '../../../../spec/watcher/watcher-invariants.js'
 import { fire, type Fired } from '../../../../spec/watcher/watcher-model.js'
 import { type Broken, violationsOf } from '../statements.js'
-import { type Held, heldBy, isAdded } from './added-modes.js'
+import type { AddedModes } from './added-modes.js'
 import { paths } from './watcher-steps.js'
 
 /** Watches by connection, then by path. */
 type AllModes = readonly (readonly Modes[])[]
-type Mode = Modes['data']
 
 export const tablesOf = (watches: AllModes): Watches =>
   watches.reduce(
@@ -37,25 +36,19 @@ export const stillNotifies = statement<[due: readonly Fired[], told: readonly Fi
     ),
 )
 
-const lastingFirst = ({ lasting, hasStandard }: Held): Mode => lasting ?? (hasStandard ? 'standard' : 'none')
-const standardFirst = ({ lasting, hasStandard }: Held): Mode =>
-  hasStandard ? 'standard' : (lasting ?? 'none')
+/** @param expected the spec's effect */
+export function changeJudge(added: AddedModes, expected: EffectOf) {
+  const hasAdded = (watches: AllModes): boolean =>
+    watches.flat().some((modes) => setIn(modes).some((watch) => added.has(...watch)))
+  const seen = (watches: AllModes, convert = (modes: Modes) => added.inSpec(modes)): Watches =>
+    tablesOf(watches.map((own) => own.map(convert)))
 
-/** @param effect that of the machine, whose modes may be a variant's own @param expected the spec's */
-export function changeJudge(effect: EffectOf, expected: EffectOf) {
-  const held = heldBy(effect)
-
-  /** The tables in the spec's modes, which have room for one watch of a client. */
-  function seen(watches: AllModes, choose: (held: Held, mode: Mode) => Mode): Watches {
-    const inSpec = (modes: Modes): Modes => {
-      const chosen = { ...noModes }
-      for (const [table, mode] of setIn(modes)) {
-        const own = held(table, mode)
-        chosen[table] = own === undefined ? mode : choose(own, mode)
-      }
-      return chosen
-    }
-    return tablesOf(watches.map((own) => own.map(inSpec)))
+  /** The persistent and recursive watches that are in added modes. */
+  function lastingInAdded(modes: Modes): Modes {
+    const watches = setIn(added.inSpec(modes)).filter(
+      ([table, mode]) => mode !== 'standard' && added.has(table, modes[table]!),
+    )
+    return { ...noModes, ...Object.fromEntries(watches) }
   }
 
   return (
@@ -67,18 +60,16 @@ export function changeJudge(effect: EffectOf, expected: EffectOf) {
   ): readonly Broken[] => {
     if (!hasAdded(before) && !hasAdded(after))
       return violationsOf(firingInvariants, found, tablesOf(before), change, tablesOf(after), told)
-    const added = seen(before, ({ lasting }, mode) => (isAdded(mode) ? (lasting ?? 'none') : 'none'))
-    const [lasting, left] = [seen(before, lastingFirst), seen(after, lastingFirst)]
+    const due = fire(seen(before, lastingInAdded), change, expected).notifications
+    const [lasting, left] = [seen(before), seen(after)]
     return [
       ...firingInvariants.flatMap((invariant) => {
         // A standard watch beside a recursive one may hear that children changed.
-        const had = invariant.rule === 'WATCHER-34' ? seen(before, standardFirst) : lasting
+        const had =
+          invariant.rule === 'WATCHER-34' ? seen(before, (modes) => added.inSpec(modes, 'standard')) : lasting
         return violationsOf([invariant], found, had, change, left, told)
       }),
-      ...violationsOf([stillNotifies], found, fire(added, change, expected).notifications, told),
+      ...violationsOf([stillNotifies], found, due, told),
     ]
   }
 }
-
-const hasAdded = (watches: AllModes): boolean =>
-  watches.some((own) => own.some((modes) => setIn(modes).some(([, mode]) => isAdded(mode))))

@@ -16,6 +16,9 @@ export interface WatchRelease {
   readonly expected: EffectOf
 }
 
+/** The regions of a machine, each a table with its modes as states. */
+export const tablesIn = (machine: AnyStateMachine) => machine.root.states['watching']!.states
+
 export function watchRelease(variant: Variant | undefined, hasTwoTables = false): WatchRelease {
   const changesWatches = variant?.machines[watchesMachine.id] !== undefined
   if (hasTwoTables && changesWatches)

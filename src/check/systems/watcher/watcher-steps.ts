@@ -5,6 +5,7 @@ import * as model from '../../../../spec/watcher/watcher-model.js'
 import type { Watches } from '../../../../spec/watcher/watcher-model.js'
 import type { EffectOf } from '../../../../spec/watcher/watch-events.js'
 import type { TracedEvent } from '../../model/model.js'
+import { formatCode } from '../format-codes.js'
 
 interface Node {
   readonly mzxid: number
@@ -65,6 +66,10 @@ export const watchActions: readonly WatchAction[] = [
 export const watchActionsOf38 = watchActions.filter(
   (action) => action.kind !== 'remove' || action.type <= WatcherType.any,
 )
+/** A znode that is older than the client's last zxid, and one that is newer in both ways. */
+export const furtherWatchActions: readonly WatchAction[] = (['data', 'exist', 'child'] as const).flatMap(
+  (list) => [0, 3].map((zxid) => ({ kind: 'set' as const, list, node: { mzxid: zxid, pzxid: zxid } })),
+)
 export const changes = ['dataChanged', 'childrenChanged', 'deleted', 'created'] as const
 
 /** The action in the model, with the effects of a machine. */
@@ -104,9 +109,7 @@ function nodeOf(node: Node | null): { readonly mzxid: bigint; readonly pzxid: bi
   return node === null ? undefined : { mzxid: BigInt(node.mzxid), pzxid: BigInt(node.pzxid) }
 }
 
-export function nameOf(type: number): string {
-  return Object.entries(EventType).find(([, code]) => code === type)?.[0] ?? String(type)
-}
+export const nameOf = (type: number): string => formatCode(EventType, type)
 
 /** An action with its path and numbers in full. */
 export function tracedEvent(action: WatcherAction): TracedEvent {
@@ -127,7 +130,7 @@ export function tracedEvent(action: WatcherAction): TracedEvent {
   }
 }
 
-export function formatAction(action: WatcherAction): string {
+export function formatAction(action: WatcherAction, format = formatCode): string {
   if (action.kind === 'lost') return `connection ${action.connection + 1} is lost`
   if (action.kind === 'back') return `the client of connection ${action.connection + 1} is back`
   const path = paths[action.path]!
@@ -136,11 +139,11 @@ export function formatAction(action: WatcherAction): string {
   const who = `connection ${action.connection + 1}`
   switch (deed.kind) {
     case 'read':
-      return `${who}: ${deed.op} ${path} with a watch comes to ${deed.err}`
+      return `${who}: ${deed.op} ${path} with a watch comes to ${format(ErrorCode, deed.err)}`
     case 'add':
-      return `${who}: addWatch ${path} mode ${deed.mode}`
+      return `${who}: addWatch ${path} mode ${format(AddWatchMode, deed.mode)}`
     case 'remove':
-      return `${who}: removeWatches ${path} type ${deed.type}`
+      return `${who}: removeWatches ${path} type ${format(WatcherType, deed.type)}`
     case 'set': {
       const { node } = deed
       const was = node === null ? 'not there' : `of mzxid ${node.mzxid}, pzxid ${node.pzxid}`

@@ -103,7 +103,7 @@ export const onceMore: readonly Case[] = [
     bounds: { requests: 3 },
     machines: { tree: provide({ guards: { mayCreate: () => true } }) },
     replaces: ['TREE-36'],
-    verdict: 'not exercised',
+    verdict: 'holds',
   },
   {
     change: 'a follower notes twice that a write is applied',

@@ -1,0 +1,119 @@
+/** Compares a step of a variant's session with the spec's, by all that clients and other subsystems notice. */
+import {
+  type SessionContext,
+  type SessionEvents,
+  type SessionInput,
+  sessionMachine,
+} from '../../../../spec/session/session-machine.js'
+import {
+  compilePure,
+  firstContext,
+  type PureState,
+  type PureStep,
+} from '../../../core/machine/compile-pure.js'
+import type { Difference } from '../../coverage/excused.js'
+import { transitionsOf } from '../../coverage/transitions-of.js'
+import { type Broken, comparison, differs } from '../statements.js'
+
+type State = PureState<SessionContext>
+/** A step; null if the machine ignores the event. */
+type Step = PureStep<SessionContext> | null
+
+export const agree = comparison('SESSION-10', 'agree')
+export const openAlike = comparison('SESSION-16', 'open a session alike')
+
+const spec = compilePure(sessionMachine)
+const transitions = transitionsOf(sessionMachine)
+
+/** The actions that stand for effects on other subsystems. */
+const effects = [
+  'welcome',
+  'refuse',
+  'closeEarlierConnection',
+  'orderCloseSession',
+  'deleteEphemerals',
+  'closeConnection',
+]
+
+/** The state of the spec that a state is in. A new top-level state is an open session. */
+export function specStateOf(value: string, connection: number | null): string {
+  const outer = value.split('.')[0]!
+  if (spec.values.includes(outer)) return outer
+  return connection === null ? 'detached' : 'attached'
+}
+
+export const stepBySpec = ({ value, context }: State, event: SessionEvents): Step =>
+  spec.step(specStateOf(value, context.connection), context, event)
+
+/** @param taken the variant's step */
+export function sessionDifferences(
+  before: State,
+  event: SessionEvents,
+  taken: Step,
+  example: () => string,
+): readonly Broken[] {
+  const [found, expected] = [noticed(before, taken), noticed(before, stepBySpec(before, event))]
+  const difference = compare(found, expected, () => `${example()}, when ${before.value}`)
+  return difference === null ? [] : [differs(agree, difference, changedRules(event, found, expected))]
+}
+
+/** @param first the variant's first state for the handshake */
+export function openingDifferences(
+  input: SessionInput,
+  first: State,
+  example: () => string,
+): readonly Broken[] {
+  const expected = noticed(spec.initial(firstContext(sessionMachine, input)), null)
+  const difference = compare(noticed(first, null), expected, example)
+  return difference === null
+    ? []
+    : [differs(openAlike, difference, ['SESSION-16', 'SESSION-30', 'SESSION-82'])]
+}
+
+interface Noticed {
+  readonly life: string
+  readonly effects: readonly string[]
+  readonly variables: Readonly<Record<string, number | null>>
+  readonly rules: readonly string[]
+}
+
+function noticed(before: State, step: Step): Noticed {
+  const { value, context } = step ?? before
+  const { connection, timeOut: timeout, expiresAt: deadline } = context
+  const state = specStateOf(value, connection)
+  return {
+    life: state === 'closing' || state === 'ended' ? state : 'open',
+    effects: step?.transition.actions.filter((name) => effects.includes(name)) ?? [],
+    variables: state === 'ended' ? {} : { connection, timeout, deadline },
+    rules: step?.transition.rules ?? [],
+  }
+}
+
+function compare(found: Noticed, expected: Noticed, example: () => string): Difference | null {
+  const format = ({ life, effects: done }: Noticed) =>
+    done.length === 0 ? life : `${life} after ${done.join(', ')}`
+  const changed = Object.keys(found.variables).filter(
+    (name) => name in expected.variables && found.variables[name] !== expected.variables[name],
+  )
+  if (changed.length === 0 && format(found) === format(expected)) return null
+  const others = changed.length === 0 ? '' : ` with another ${changed.join(' and ')}`
+  const values = changed.map(
+    (name) => `; ${name} ${found.variables[name] ?? 'none'}, not ${expected.variables[name] ?? 'none'}`,
+  )
+  return {
+    variant: { outcome: format(found) + others, rules: found.rules },
+    spec: { outcome: format(expected), rules: expected.rules },
+    example: example() + values.join(''),
+  }
+}
+
+/**
+ * The spec's rule has changed. The variant's counts too if it refuses, or is new for the event. Otherwise the rule of a renewal
+ * would excuse a renewal with a wrong password.
+ */
+function changedRules({ type }: SessionEvents, found: Noticed, expected: Noticed): readonly string[] {
+  const ofEvent = transitions.filter(({ event }) => event === type).flatMap(({ rules }) => rules)
+  if (expected.rules.length === 0) return [...found.rules, ...ofEvent]
+  if (found.effects.includes('refuse')) return [...found.rules, ...expected.rules]
+  return [...expected.rules, ...found.rules.filter((rule) => !ofEvent.includes(rule))]
+}

@@ -1,0 +1,48 @@
+/** The requests and znodes of the model `tree` in words. */
+import type { Operation } from '../../../../spec/variants/step-invariants.js'
+import { type AskedAcl, CreateMode, openAcl } from '../../../../spec/vocabulary/index.js'
+import { isSameValue } from '../../../core/machine/same-value.js'
+import { formatAcl } from '../format-codes.js'
+import type { TreeNode } from './plain-tree.js'
+
+/** @param isBrief whether to name only path, mode and version, as the lines of traces do */
+export function formatRequest(
+  { op, path = '', flags, version, ...others }: Operation,
+  isBrief = false,
+): string {
+  if (op === 'reap') return `${path} is reaped`
+  if (op === 'multi' || op === 'multiRead')
+    return `${op} (${(others['ops'] as Operation[]).map((part) => formatRequest(part, isBrief)).join(', ')})`
+  const words = [
+    op,
+    path.replaceAll('\0', '\\0'),
+    ...(typeof flags === 'number' ? [modeName(flags)] : []),
+    ...(typeof version === 'number' ? [`version ${version}`] : []),
+  ]
+  return (isBrief ? words : [...words, ...Object.entries(others).map(formatArgument)].filter(Boolean)).join(
+    ' ',
+  )
+}
+
+const modeName = (flags: number): string =>
+  Object.entries(CreateMode).find(([, mode]) => mode === flags)?.[0] ?? `mode ${flags}`
+
+/** Empty for a usual value. */
+function formatArgument([name, value]: readonly [string, unknown]): string {
+  if (name === 'acl')
+    return isSameValue(value, openAcl) ? '' : `with ${formatAcl(value as AskedAcl[] | null)}`
+  if (value === null || value === false) return ''
+  if (value instanceof Uint8Array) return `${name} ${formatData([...value])}`
+  return `${name} ${JSON.stringify(value, (_, each: unknown) => (typeof each === 'bigint' ? Number(each) : each))}`
+}
+
+const formatData = (data: readonly number[]): string =>
+  data.length > 8 ? `of ${data.length} bytes` : `[${data.join(' ')}]`
+
+export const formatNodes = (nodes: readonly TreeNode[]): string =>
+  nodes
+    .map(({ path, owner, version, acl, data }) => {
+      const fields = [`version ${version}`, owner, data && `data ${formatData(data)}`, formatAcl(acl)]
+      return `${path} ${fields.filter(Boolean).join(', ')}`
+    })
+    .join('; ')

@@ -1,0 +1,117 @@
+/** Compares the effect of an event on a variant's watches with the spec's, table by table. */
+import type { AnyStateMachine } from 'xstate'
+import { AddWatchMode, EventType, WatcherType } from '../../../../spec/vocabulary/index.js'
+import type { Effect, WatcherEvents } from '../../../../spec/watcher/watch-events.js'
+import { type Modes, setIn, type TableName, tableNames } from '../../../../spec/watcher/watch-tables.js'
+import { rulesOf, type Transition } from '../../../core/machine/structure.js'
+import { transitionsOf } from '../../coverage/transitions-of.js'
+import { formatCode, formatError } from '../format-codes.js'
+import { type Broken, comparison, differs, type Statement } from '../statements.js'
+import type { AddedModes } from './added-modes.js'
+
+export const sameWatches = comparison('WATCHER-12', 'keep the same watches')
+export const sameTold = comparison('WATCHER-35', 'tell the same')
+
+/** An effect, with the transitions that cause it. */
+export interface TakenEffect extends Effect {
+  readonly taken: readonly Transition[]
+}
+
+interface ComparedStep {
+  readonly before: Modes
+  readonly event: WatcherEvents
+  readonly found: TakenEffect
+  /** The spec's effect on the watches that `before` stands for. */
+  readonly expected: TakenEffect
+}
+
+/** @param spec the unchanged machine */
+export function watchDifferences(
+  spec: AnyStateMachine,
+  added: AddedModes,
+  step: ComparedStep,
+): readonly Broken[] {
+  const { before, event, found, expected } = step
+  const differsIn = (
+    tables: readonly TableName[],
+    same: Statement,
+    format: (effect: Effect) => string,
+  ): Broken => {
+    const [own, usual] = [rulesIn(tables, found), rulesIn(tables, expected)]
+    const decided = usual.length > 0 ? usual : rulesOfEvent(spec, tables, event)
+    const difference = {
+      variant: { outcome: format(found), rules: own },
+      spec: { outcome: format(expected), rules: decided },
+      example: `${formatEvent(event)}, with ${formatWatches(before)}`,
+    }
+    return differs(same, difference, [
+      ...decided,
+      ...own,
+      ...tables.flatMap((table) => widerRules(table, added, step)),
+    ])
+  }
+  const kept = added.inSpec(found.modes)
+  const inTables = tableNames
+    .filter((table) => modeIn(kept, table) !== modeIn(expected.modes, table))
+    .map((table) => differsIn([table], sameWatches, ({ modes }) => `${table}.${modeIn(modes, table)}`))
+  if (formatTells(found) === formatTells(expected)) return inTables
+  const telling = [...found.taken, ...expected.taken].filter(({ actions }) => actions.length > 0)
+  const tables = tableNames.filter((table) => telling.some((each) => concerns([table], each)))
+  return [...inTables, differsIn(tables.length > 0 ? tables : tableNames, sameTold, formatTells)]
+}
+
+const modeIn = (modes: Modes, table: TableName): string => modes[table] ?? 'none'
+
+/** A transition outside the tables concerns them all. */
+const concerns = (tables: readonly string[], { source: { path } }: Transition): boolean =>
+  path.length < 2 || tables.includes(path[1]!)
+
+const rulesIn = (tables: readonly TableName[], { taken }: TakenEffect): readonly string[] => [
+  ...new Set(taken.filter((each) => concerns(tables, each)).flatMap(({ meta }) => rulesOf(meta))),
+]
+
+/** Where the spec takes no transition, the event's rule decides that nothing happens: that of these tables, if they have one. */
+function rulesOfEvent(
+  spec: AnyStateMachine,
+  tables: readonly TableName[],
+  { type }: WatcherEvents,
+): readonly string[] {
+  const all = transitionsOf(spec).filter(({ event }) => event === type)
+  return (all.find(({ definition }) => concerns(tables, definition)) ?? all[0]!).rules
+}
+
+/** Rules that no transition of the step names, and that describe it too. */
+function widerRules(
+  table: TableName,
+  added: AddedModes,
+  { before, event, expected }: ComparedStep,
+): readonly string[] {
+  if (event.type === 'CONNECTION_LOST') return ['WATCHER-81']
+  // In Apache 3.8, two watches compete for one place in a table.
+  const [old, next] = [modeIn(added.inSpec(before), table), modeIn(expected.modes, table)]
+  const isReplaced = old !== next && old !== 'none' && next !== 'none'
+  if (isReplaced || added.holdsTwo(table, modeIn(before, table))) return ['WATCHER-12']
+  return event.type === 'CHILDREN_CHANGED' && old === 'persistentRecursive' ? ['WATCHER-34'] : []
+}
+
+const formatTells = ({ tells }: Effect): string =>
+  tells
+    .map((type) => formatCode(EventType, type))
+    .sort()
+    .join(' and ') || 'no notification'
+
+const formatWatches = (modes: Modes): string =>
+  setIn(modes)
+    .map((watch) => watch.join('.'))
+    .join(' and ') || 'no watch'
+
+function formatEvent(event: WatcherEvents): string {
+  if ('err' in event) return `${event.type} ${formatError(event.err)}`
+  if ('mode' in event) return `${event.type} ${formatCode(AddWatchMode, event.mode)}`
+  if ('kind' in event) return `${event.type} ${formatCode(WatcherType, event.kind)}`
+  if ('at' in event) return `${event.type} ${event.at}`
+  if (!('node' in event)) return event.type
+  const { type, relativeZxid, node } = event
+  const znode = node === undefined ? 'no znode' : `mzxid ${node.mzxid}, pzxid ${node.pzxid}`
+  return `${type} from zxid ${relativeZxid} (${znode})`
+}
